@@ -9,7 +9,20 @@ import { createListeners } from "../nara/base/listeners.ts";
 import type { Cancel, Clock } from "../nara/base/ports.ts";
 import type { TimeSource } from "./clock.ts";
 
-export type ServerTime = ReturnType<typeof createServerTime>;
+/** The device's time, corrected by the server's clock. */
+export interface ServerTime extends TimeSource {
+  /** Returns the correction that is added to the device's time. */
+  offsetMs(): number;
+  /**
+   * Measures the offset, and retries until the server responds. Also runs automatically when the
+   * device's clock jumps. Never rejects.
+   */
+  check(): Promise<void>;
+  /** Resolves after the server's first response. */
+  readonly known: Promise<void>;
+  /** Adds a listener that is called when the offset changes. */
+  onChange(listener: (change: { readonly isFirstResponse: boolean }) => void): Cancel;
+}
 
 export interface ServerTimeDeps extends Pick<Clock, "after"> {
   readonly device: TimeSource;
@@ -28,7 +41,7 @@ const toleranceMs = 3000;
 const requestTimeoutMs = 10_000;
 const retryDelayMs = 5000;
 
-export function createServerTime({ device, fetchServerTime, after }: ServerTimeDeps) {
+export function createServerTime({ device, fetchServerTime, after }: ServerTimeDeps): ServerTime {
   const changes = createListeners<{ readonly isFirstResponse: boolean }>();
   /**
    * Returns the wall-clock time of the monotonic clock's origin. The value is constant, unless the
@@ -75,16 +88,9 @@ export function createServerTime({ device, fetchServerTime, after }: ServerTimeD
       return device.wallMs() + offsetMs;
     },
     monotonicMs: device.monotonicMs,
-    /** Returns the correction that is added to the device's time. */
     offsetMs: () => offsetMs,
-    /**
-     * Measures the offset, and retries until the server responds. Also runs automatically when the
-     * device's clock jumps. Never rejects.
-     */
     check,
-    /** Resolves after the server's first response. */
     known,
-    /** Adds a listener that is called when the offset changes. */
     onChange: changes.add,
   };
 }

@@ -21,8 +21,41 @@ export interface Spot {
   readonly y: number;
 }
 
-export type Creatures = ReturnType<typeof createCreatures>;
-type LivingCreature = ReturnType<typeof createCreature>;
+/** All animated creatures of a page. */
+export interface Creatures {
+  /** Draws a creature into an empty element with the class `creature` (creature.css). */
+  add(element: HTMLElement): LivingCreature;
+  /** Stops animating the creature in `element`. */
+  remove(element: HTMLElement): void;
+  /** Returns the first creature inside the element, or the creature of the element itself. */
+  in(element: Element): LivingCreature | undefined;
+}
+
+/** One animated creature. */
+interface LivingCreature {
+  /** Sets the appearance and the base mood, which lasts until the next call. */
+  show(appearance: CreatureAppearance, mood: Mood): void;
+  /** Overrides the mood, for `durationMs` if given. Passing undefined restores the base mood. */
+  feel(mood: Mood | undefined, durationMs?: number): void;
+  /**
+   * Turns the eyes towards `spot` until the next call or pointer movement. Passing undefined
+   * looks straight ahead.
+   */
+  lookAt(spot: Spot | undefined): void;
+  /**
+   * Reacts to a tap: the creature wobbles and briefly shows a happy mood, or stirs if it is
+   * asleep.
+   */
+  pat(): void;
+  /**
+   * Returns whether to blink in this round. Each creature skips every third round, at its own
+   * offset, so that the creatures do not all blink together.
+   */
+  wantsToBlink(round: number): boolean;
+  setEyesShut(areShut: boolean): void;
+  glance(): void;
+  watch(pointer: Spot, box: DOMRect): void;
+}
 
 /** Animation parameters. They depend on the nara's temper, which derives from its personality. */
 interface MotionStyle {
@@ -108,7 +141,7 @@ const breath = ["1", "0.985 1.035", "1"].map((scale) => ({ scale, easing: "ease-
 export function createCreatures(
   page: Window & typeof globalThis,
   onBeat: (beat: number) => void = () => {},
-) {
+): Creatures {
   const all = new WeakMap<Element, LivingCreature>();
   const visible = new Map<Element, LivingCreature>();
   const reducedMotion = page.matchMedia("(prefers-reduced-motion: reduce)");
@@ -153,7 +186,6 @@ export function createCreatures(
   page.addEventListener("pointerdown", watchPointer, { passive: true });
 
   return {
-    /** Draws a creature into an empty element with the class `creature` (creature.css). */
     add(element: HTMLElement) {
       count += 1;
       const creature = createCreature(page, element, count, () => reducedMotion.matches);
@@ -166,7 +198,6 @@ export function createCreatures(
       visible.delete(element);
       all.delete(element);
     },
-    /** Returns the first creature inside the element, or the creature of the element itself. */
     in: (element: Element) => all.get(element.querySelector(".creature") ?? element),
   };
 }
@@ -180,7 +211,7 @@ function createCreature(
   element: HTMLElement,
   number: number,
   isStill: () => boolean,
-) {
+): LivingCreature {
   const [ground, body] = [addLayer(element, "ground"), addLayer(element, "body")];
   let shown: { readonly appearance: CreatureAppearance; readonly mood: Mood } | undefined;
   let passingMood: Mood | undefined;
@@ -237,35 +268,21 @@ function createCreature(
   };
 
   return {
-    /** Sets the appearance and the base mood, which lasts until the next call. */
     show(appearance: CreatureAppearance, mood: Mood) {
       shown = { appearance, mood };
       motion = motionStyles[temperOf(appearance.personality)];
       draw();
     },
-    /** Overrides the mood, for `durationMs` if given. Passing undefined restores the base mood. */
     feel,
-    /**
-     * Turns the eyes towards `spot` until the next call or pointer movement. Passing undefined
-     * looks straight ahead.
-     */
     lookAt(spot: Spot | undefined) {
       attentiveUntilMs = spot === undefined ? 0 : Number.POSITIVE_INFINITY;
       if (spot === undefined) turnEyes(0, 0);
       else turnEyesTo(spot, element.getBoundingClientRect());
     },
-    /**
-     * Reacts to a tap: the creature wobbles and briefly shows a happy mood, or stirs if it is
-     * asleep.
-     */
     pat() {
       feel(shown?.mood === "asleep" ? "stirring" : motion.whenPatted, pattedMs);
       if (!isStill()) body.animate(wobble, { duration: 650, easing: "ease-out" });
     },
-    /**
-     * Returns whether to blink in this round. Each creature skips every third round, at its own
-     * offset, so that the creatures do not all blink together.
-     */
     wantsToBlink: (round: number) => (round + number) % 3 !== 0,
     setEyesShut: (areShut: boolean) => setOn(".eye", areShut ? "scale(1.1 0.14)" : ""),
     glance() {

@@ -17,7 +17,13 @@ import { listen } from "./scoped.ts";
  */
 export type InstallMethod = "button" | "ios" | "no";
 
-export type Installer = ReturnType<typeof createInstaller>;
+/** Installs the page as an app. */
+export interface Installer {
+  /** Returns how the app can currently be installed. */
+  way(): InstallMethod;
+  /** Opens the browser's install prompt. */
+  install(): Promise<void>;
+}
 
 /**
  * Chromium's `beforeinstallprompt` event. It fires soon after the page has loaded, and must be
@@ -27,7 +33,7 @@ interface InstallPrompt extends Event {
   prompt(): Promise<unknown>;
 }
 
-export const createInstaller = (page: Window) => {
+export const createInstaller = (page: Window): Installer => {
   const [prompt, setPrompt] = createSignal<InstallPrompt>();
   const [isInstalled, setInstalled] = createSignal(isStandalone(page));
   listen(page, "beforeinstallprompt", (event: InstallPrompt) => {
@@ -48,7 +54,6 @@ export const createInstaller = (page: Window) => {
       if (prompt() !== undefined) return "button";
       return isIos(page) ? "ios" : "no";
     },
-    /** Opens the browser's install prompt. */
     async install(): Promise<void> {
       await prompt()?.prompt();
       // The event's `prompt()` can be called only once.

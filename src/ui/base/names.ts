@@ -25,7 +25,33 @@ import { generatedNamePattern, numberedName, shortName } from "../../shared/shor
  */
 export type NaraKind = "me" | "person" | "resident" | "unknown";
 
-export type NaraNames = ReturnType<typeof createNames>;
+/** Looks up how the page names and classifies naras. */
+export interface NaraNames {
+  /**
+   * Returns the nickname, or else `plainName`. An ambiguous nickname is followed by the real
+   * name: "Ben (noisy-bear-189)".
+   */
+  shownName(name: string): string;
+  /**
+   * Returns the name without regard to the nickname: "Salty Donut", or "Salty Donut 996" if that
+   * is ambiguous.
+   */
+  plainName(name: string): string;
+  /**
+   * Returns the nickname, if any. Nicknames can be spoofed, so always show the real name beside
+   * it.
+   */
+  nicknameOf(name: string): string | undefined;
+  kindOf(name: string): NaraKind;
+  /** Returns whether the nara belongs to another user. */
+  isPerson(name: string): boolean;
+  /** Returns whether the name belongs to the user's nara, a neighbour or a cached nara. */
+  isKnown(name: string): boolean;
+  /** Splits a sentence so that the parts at odd indices are names or nicknames. */
+  splitAtNames(text: string): string[];
+  /** Moves the naras of users before all others. The sort is stable. */
+  peopleFirst<Item extends string | { readonly name: string }>(items: readonly Item[]): Item[];
+}
 
 interface Named {
   readonly name: string;
@@ -79,7 +105,7 @@ export const createNames = (
     host(): { readonly status: string };
   },
   remembered: readonly Omit<Named, "kind">[],
-) => {
+): NaraNames => {
   const naras = createMemo<readonly Named[]>(
     (before) => {
       if (client.host().status !== "running") return before;
@@ -133,29 +159,13 @@ export const createNames = (
     byName().get(name)?.plain ??
     (usedWords().has(normalise(shortName(name))) ? numberedName(name) : shortName(name));
   return {
-    /**
-     * Returns the nickname, or else `plainName`. An ambiguous nickname is followed by the real
-     * name: "Ben (noisy-bear-189)".
-     */
     shownName: (name: string) => byName().get(name)?.shown ?? plainName(name),
-    /**
-     * Returns the name without regard to the nickname: "Salty Donut", or "Salty Donut 996" if that
-     * is ambiguous.
-     */
     plainName,
-    /**
-     * Returns the nickname, if any. Nicknames can be spoofed, so always show the real name beside
-     * it.
-     */
     nicknameOf: (name: string) => byName().get(name)?.nickname || undefined,
     kindOf,
-    /** Returns whether the nara belongs to another user. */
     isPerson: (name: string) => kindOf(name) === "person",
-    /** Returns whether the name belongs to the user's nara, a neighbour or a cached nara. */
     isKnown: (name: string) => byName().has(name),
-    /** Splits a sentence so that the parts at odd indices are names or nicknames. */
     splitAtNames: (text: string) => text.split(anyName()),
-    /** Moves the naras of users before all others. The sort is stable. */
     peopleFirst: <Item extends string | { readonly name: string }>(items: readonly Item[]) =>
       items.toSorted((a, b) => rank(a) - rank(b)),
   };

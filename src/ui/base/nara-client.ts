@@ -6,7 +6,7 @@
  * nara), into a Solid store, and sends commands. The host sends one snapshot and then numbered
  * deltas. After a sequence gap, the client sends another hello to get a new snapshot.
  */
-import { batch, createComputed, createSignal, untrack } from "solid-js";
+import { type Accessor, batch, createComputed, createSignal, untrack } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import type { SyncState } from "../../app/services/user-data/device-sync.ts";
 import type { CarriedPostcard } from "../../app/view/view.ts";
@@ -48,7 +48,63 @@ export interface NaraConnection {
 /** A postcard that the nara has forwarded, with its original, untranslated message. */
 export type WrittenPostcard = Pick<CarriedPostcard, "from" | "message">;
 
-export type NaraClient = ReturnType<typeof createNaraClient>;
+/** A page's reactive replica of its host's state, and its way to send commands. */
+export interface NaraClient {
+  /** The state of the host, without the view. */
+  readonly host: Accessor<HostStatus>;
+  /**
+   * A user-facing message that says why the host does not respond, or undefined while it is
+   * healthy.
+   */
+  readonly hostError: Accessor<string | undefined>;
+  /** Returns whether the deployment is known to have a capability. Promises depend on this. */
+  offers(capability: Capability): boolean;
+  /**
+   * Returns whether the deployment is known not to have a capability. Only then is a control
+   * hidden. Until the server has been reached, both this and `offers` return false.
+   */
+  lacks(capability: Capability): boolean;
+  /** The nara's clock minus the device's clock, in milliseconds. */
+  readonly clockOffsetMs: Accessor<number>;
+  /**
+   * Returns the nara's time in Unix milliseconds. Use this instead of `Date.now()`, because the
+   * device's clock may be wrong.
+   */
+  nowMs(): number;
+  /**
+   * The state of the host's storage. Unless it is `"working"`, the nara and all changes exist
+   * only in memory.
+   */
+  readonly storage: Accessor<StorageState>;
+  /**
+   * Returns whether the host has restored the nara after the browser lost its storage. Not
+   * reactive.
+   */
+  isRestored(): boolean;
+  /**
+   * The view as a Solid store, so components re-render only for the properties that they read.
+   * This getter and `settings` throw until `host().status` has been `"running"` once.
+   */
+  readonly view: PageView;
+  /**
+   * Returns the settings that the user has chosen. They may differ from the values in effect,
+   * which are in `view`.
+   */
+  settings(): Settings;
+  /**
+   * Replaces the message of each forwarded postcard in the view with the result of `translate`,
+   * now and after every change. `translate` runs in a tracking scope.
+   */
+  translatePostcards(translate: (card: WrittenPostcard) => string): void;
+  /**
+   * Sends a command to the host, and resolves with its result. Never rejects: a failure, a
+   * timeout or a restart of the host resolves with a user-facing error message.
+   */
+  request<Name extends CommandName>(
+    name: Name,
+    input: CommandInputs[Name],
+  ): Promise<Result<CommandResults[Name]>>;
+}
 
 type HostStatus =
   | Exclude<HostState, { status: "running" }>
@@ -58,7 +114,7 @@ export const createNaraClient = (
   connection: NaraConnection,
   texts: Catalogue["client"],
   withCachedAppearance: WithCachedAppearance = (neighbours) => neighbours,
-) => {
+): NaraClient => {
   const [host, setHost] = createSignal<HostStatus>({ status: "starting" });
   const [view, setView] = createStore<Partial<NaraView>>({});
   const [settings, setSettings] = createSignal<Settings>();
@@ -163,68 +219,29 @@ export const createNaraClient = (
   connection.hello();
 
   return {
-    /** The state of the host, without the view. */
     host,
-    /**
-     * A user-facing message that says why the host does not respond, or undefined while it is
-     * healthy.
-     */
     hostError,
-    /** Returns whether the deployment is known to have a capability. Promises depend on this. */
     offers: (capability: Capability): boolean => capabilities()?.has(capability) === true,
-    /**
-     * Returns whether the deployment is known not to have a capability. Only then is a control
-     * hidden. Until the server has been reached, both this and `offers` return false.
-     */
     lacks: (capability: Capability): boolean => capabilities()?.has(capability) === false,
-    /** The nara's clock minus the device's clock, in milliseconds. */
     clockOffsetMs,
-    /**
-     * Returns the nara's time in Unix milliseconds. Use this instead of `Date.now()`, because the
-     * device's clock may be wrong.
-     */
     nowMs: () => Date.now() + untrack(clockOffsetMs),
-    /**
-     * The state of the host's storage. Unless it is `"working"`, the nara and all changes exist
-     * only in memory.
-     */
     storage,
-    /**
-     * Returns whether the host has restored the nara after the browser lost its storage. Not
-     * reactive.
-     */
     isRestored: () => replica.host.status === "running" && replica.host.isRestored === true,
-    /**
-     * The view as a Solid store, so components re-render only for the properties that they read.
-     * This getter and `settings` throw until `host().status` has been `"running"` once.
-     */
     get view() {
       if (untrack(settings) === undefined) throw notRunningYet();
       return view as PageView;
     },
-    /**
-     * Returns the settings that the user has chosen. They may differ from the values in effect,
-     * which are in `view`.
-     */
     settings: () => {
       const chosen = settings();
       if (chosen === undefined) throw notRunningYet();
       return chosen;
     },
-    /**
-     * Replaces the message of each forwarded postcard in the view with the result of `translate`,
-     * now and after every change. `translate` runs in a tracking scope.
-     */
     translatePostcards: (translate: (card: WrittenPostcard) => string) =>
       // `createComputed` runs before effects, so no effect ever sees the untranslated message.
       createComputed(() => {
         for (const [index, card] of writtenCards().entries())
           writeView("postcards", "carriedCards", index, "message", translate(card));
       }),
-    /**
-     * Sends a command to the host, and resolves with its result. Never rejects: a failure, a
-     * timeout or a restart of the host resolves with a user-facing error message.
-     */
     request<Name extends CommandName>(name: Name, input: CommandInputs[Name]) {
       lastId += 1;
       const id = lastId;

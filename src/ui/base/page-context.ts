@@ -9,24 +9,70 @@ import {
   createEffect,
   createSignal,
   onCleanup,
+  type Signal,
   useContext,
 } from "solid-js";
 import { createStore } from "solid-js/store";
 import { type Catalogue, languages, loadCatalogue } from "../../locales/catalogue.ts";
 import { firstLanguageIn } from "../../locales/language-tags.ts";
 import type { Language } from "../../locales/languages.ts";
-import { createAppearanceCache, readLastAppearance, rememberedNaras } from "./appearance-cache.ts";
-import { createCreatures, createLandscapeMotion } from "./creatures.ts";
-import { createInstaller } from "./installer.ts";
-import { createNames } from "./names.ts";
-import { createNaraClient, type NaraConnection } from "./nara-client.ts";
+import {
+  createAppearanceCache,
+  type LastAppearance,
+  type RememberedNara,
+  readLastAppearance,
+  rememberedNaras,
+} from "./appearance-cache.ts";
+import { type Creatures, createCreatures, createLandscapeMotion } from "./creatures.ts";
+import { createInstaller, type Installer } from "./installer.ts";
+import { createNames, type NaraNames } from "./names.ts";
+import {
+  createNaraClient,
+  type NaraClient,
+  type NaraConnection,
+  type WrittenPostcard,
+} from "./nara-client.ts";
 import { createPageStorage, type PageStorage } from "./page-storage.ts";
 import type { Absence } from "./page-visibility.ts";
 import { listen } from "./scoped.ts";
-import { createRecentLines, loadResidentLines } from "./spoken-lines.ts";
-import { betweenFrames, createStartQueue } from "./start-queue.ts";
+import { createRecentLines, loadResidentLines, type RecentLines } from "./spoken-lines.ts";
+import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.ts";
 
-export type PageContext = ReturnType<typeof createPageContext>;
+/** What {@link usePage} gives a component. */
+export interface PageContext {
+  readonly client: NaraClient;
+  readonly names: NaraNames;
+  /** The naras that earlier visits have cached. */
+  readonly rememberedNaras: readonly RememberedNara[];
+  readonly catalogue: Catalogue;
+  /** Returns a stable id for the template of a character's postcard, if it has one. */
+  identifyPostcard(card: WrittenPostcard): string | undefined;
+  readonly creatures: Creatures;
+  /**
+   * The lines that naras have said recently. Held here because the home page's components are
+   * rebuilt on each navigation to Home.
+   */
+  readonly recentLines: RecentLines;
+  readonly startQueue: StartQueue;
+  /** The nara's name and aura as stored by the previous visit. Undefined on the first visit. */
+  readonly lastAppearance: LastAppearance | undefined;
+  /** A reactive `client.nowMs()`, updated every second while the page is visible. */
+  now(): number;
+  /** Whether the user prefers reduced motion. */
+  readonly reducedMotion: boolean;
+  /** Boolean flags that persist between visits. */
+  readonly flags: PageFlags;
+  readonly pageStorage: PageStorage;
+  readonly installer: Installer;
+  /**
+   * The most recent long interval during which the page was hidden. Undefined if there was none.
+   */
+  readonly absence: Signal<Absence | undefined>;
+  /** Held here so that the draft survives closing the notebook. */
+  readonly noteDraft: Signal<NoteDraft | undefined>;
+  /** Held here so that the draft survives navigation to other views. */
+  readonly postcardDraft: Signal<string>;
+}
 
 /** Unsaved text in the notebook. */
 export interface NoteDraft {
@@ -35,7 +81,15 @@ export interface NoteDraft {
   readonly basedOn: string;
 }
 
-export type PageFlags = ReturnType<typeof createPageFlags>;
+/** Reactive boolean flags that are persisted in local storage. */
+export interface PageFlags {
+  has(flag: PageFlag): boolean;
+  /**
+   * Sets a flag. Returns false if it could not be persisted, in which case it lasts until the
+   * page closes.
+   */
+  set(flag: PageFlag, yes: boolean): boolean;
+}
 
 /**
  * Boolean flags in local storage: which one-time screens the user has seen, and the user's settings
@@ -72,7 +126,7 @@ export const createPageContext = (
   host: NaraConnection,
   catalogue: Catalogue,
   installer = createInstaller(window),
-) => {
+): PageContext => {
   const pageStorage = createPageStorage(window);
   const lastAppearance = readLastAppearance(pageStorage);
   const flags = createPageFlags(pageStorage);
@@ -93,32 +147,19 @@ export const createPageContext = (
     client,
     names,
     rememberedNaras: remembered,
-    catalogue: { ...catalogue, jokes } satisfies Catalogue,
+    catalogue: { ...catalogue, jokes },
     identifyPostcard,
     creatures: createCreatures(window, createLandscapeMotion(document)),
-    /**
-     * The lines that naras have said recently. Held here because the home page's components are
-     * rebuilt on each navigation to Home.
-     */
     recentLines: createRecentLines(client.nowMs),
     startQueue: createStartQueue(betweenFrames(window, lastAppearance === undefined)),
-    /** The nara's name and aura as stored by the previous visit. Undefined on the first visit. */
     lastAppearance,
-    /** A reactive `client.nowMs()`, updated every second while the page is visible. */
     now: () => deviceNow() + client.clockOffsetMs(),
-    /** Whether the user prefers reduced motion. */
     reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,
-    /** Boolean flags that persist between visits. */
     flags,
     pageStorage,
     installer,
-    /**
-     * The most recent long interval during which the page was hidden. Undefined if there was none.
-     */
     absence: createSignal<Absence>(),
-    /** Held here so that the draft survives closing the notebook. */
     noteDraft: createSignal<NoteDraft>(),
-    /** Held here so that the draft survives navigation to other views. */
     postcardDraft: createSignal(""),
   };
 };
@@ -148,15 +189,10 @@ const createClock = (page: Window): Accessor<number> => {
   return now;
 };
 
-/** Creates reactive boolean flags that are persisted in local storage. */
-function createPageFlags(pageStorage: PageStorage) {
+function createPageFlags(pageStorage: PageStorage): PageFlags {
   const [changed, setChanged] = createStore<Partial<Record<PageFlag, boolean>>>({});
   return {
     has: (flag: PageFlag) => changed[flag] ?? pageStorage.read(flag) !== undefined,
-    /**
-     * Sets a flag. Returns false if it could not be persisted, in which case it lasts until the
-     * page closes.
-     */
     set(flag: PageFlag, yes: boolean): boolean {
       setChanged(flag, yes);
       return pageStorage.write(flag, yes ? "yes" : undefined);

@@ -138,25 +138,29 @@ export const withJoke = (
 ): string =>
   (action === "tease" && keyedJokes(jokes).find(([key]) => key === detail)?.[1]) || detail;
 
-export type RecentLines = ReturnType<typeof createRecentLines>;
-
-const repeatAfterMs = 30 * 60_000;
-
 /**
  * Tracks the lines that naras have said in the animation on the home page, so that no line repeats
  * within half an hour.
  */
-export function createRecentLines(nowMs: () => number) {
+export interface RecentLines {
+  /** Returns whether the line was said recently. */
+  has(line: string): boolean;
+  /**
+   * Chooses a line that was not used recently, and records it. Returns undefined if all lines
+   * were used recently.
+   */
+  take(lines: readonly string[]): string | undefined;
+}
+
+const repeatAfterMs = 30 * 60_000;
+
+export function createRecentLines(nowMs: () => number): RecentLines {
   const saidAtMs = new Map<string, number>();
   const isRecent = (atMs: number | undefined): boolean =>
     atMs !== undefined && nowMs() - atMs < repeatAfterMs;
   const has = (line: string): boolean => isRecent(saidAtMs.get(line));
   return {
     has,
-    /**
-     * Chooses a line that was not used recently, and records it. Returns undefined if all lines
-     * were used recently.
-     */
     take(lines: readonly string[]): string | undefined {
       for (const [line, atMs] of saidAtMs) if (!isRecent(atMs)) saidAtMs.delete(line);
       const unused = lines.filter((line) => !has(line));

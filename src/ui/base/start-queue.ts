@@ -10,11 +10,21 @@
  */
 export type StartPriority = "first" | "rest";
 
+export interface StartQueue {
+  /**
+   * Queues a task behind those of the same priority. Once the initial render is complete, tasks
+   * run synchronously.
+   */
+  add(priority: StartPriority, task: () => void): void;
+  /** Pauses or resumes the `rest` tasks. */
+  setPaused(isPaused: boolean): void;
+}
+
 /**
  * Creates the queue.
  * @param scheduleTask runs its argument in a new task of the event loop
  */
-export const createStartQueue = (scheduleTask: (run: () => void) => void) => {
+export const createStartQueue = (scheduleTask: (run: () => void) => void): StartQueue => {
   const waiting: Record<StartPriority, (() => void)[]> = { first: [], rest: [] };
   let isPaused = false;
   let isScheduled = false;
@@ -36,10 +46,6 @@ export const createStartQueue = (scheduleTask: (run: () => void) => void) => {
   };
 
   return {
-    /**
-     * Queues a task behind those of the same priority. Once the initial render is complete, tasks
-     * run synchronously.
-     */
     add(priority: StartPriority, task: () => void): void {
       if (isComplete) {
         task();

@@ -10,10 +10,45 @@ import { explainError, refusalOf } from "../base/connection-status.ts";
 import { usePage } from "../base/page-context.ts";
 import { NamesIn } from "./nara-name.tsx";
 
-export type CommandFeedback = ReturnType<typeof createFeedback>;
+/** The reactive state that {@link Feedback} renders. */
+export interface CommandFeedback {
+  busy(): boolean;
+  /** The progress, result or error to show, or "" for none. */
+  text(): string;
+  hasFailed(): boolean;
+  /**
+   * Sets `busy` and shows `busyText` until the promise resolves. Then shows the error, if any,
+   * and returns the result.
+   */
+  waitFor<Output>(pending: Promise<Result<Output>>, busyText?: string): Promise<Result<Output>>;
+  /** Sends a command to the nara, and tracks it with `waitFor`. */
+  request<Name extends CommandName>(
+    name: Name,
+    input: CommandInputs[Name],
+    busyText?: string,
+  ): Promise<Result<CommandResults[Name]>>;
+  /**
+   * Runs a button's action, and shows the text that `textOf` returns for its result. Calls are
+   * ignored while an earlier action is pending, so the button does not need to be disabled, which
+   * would make it lose the focus.
+   *
+   * @returns the result, or undefined if the action failed or was ignored
+   */
+  send<Output>(
+    execute: () => Promise<Result<Output>>,
+    textOf: (result: Output) => string,
+  ): Promise<Output | undefined>;
+  /** Sends a command to the nara through `send`. */
+  sendCommand<Name extends CommandName>(
+    name: Name,
+    input: CommandInputs[Name],
+    textOf: (result: CommandResults[Name]) => string,
+  ): Promise<CommandResults[Name] | undefined>;
+  /** Shows a text that is not an error. */
+  show(shown: string): void;
+}
 
-/** Creates the reactive state that {@link Feedback} renders. */
-export const createFeedback = () => {
+export const createFeedback = (): CommandFeedback => {
   const { catalogue, client } = usePage();
   const [busy, setBusy] = createSignal(false);
   const [text, setText] = createSignal("");
@@ -32,13 +67,6 @@ export const createFeedback = () => {
     setFailed(false);
     setText(shown);
   };
-  /**
-   * Runs a button's action, and shows the text that `textOf` returns for its result. Calls are
-   * ignored while an earlier action is pending, so the button does not need to be disabled, which
-   * would make it lose the focus.
-   *
-   * @returns the result, or undefined if the action failed or was ignored
-   */
   async function send<Output>(
     execute: () => Promise<Result<Output>>,
     textOf: (result: Output) => string,
@@ -53,19 +81,13 @@ export const createFeedback = () => {
     busy,
     text,
     hasFailed,
-    /**
-     * Sets `busy` and shows `busyText` until the promise resolves. Then shows the error, if any,
-     * and returns the result.
-     */
     waitFor,
-    /** Sends a command to the nara, and tracks it with `waitFor`. */
     request: <Name extends CommandName>(
       name: Name,
       input: CommandInputs[Name],
       busyText?: string,
     ) => waitFor(client.request(name, input), busyText),
     send,
-    /** Sends a command to the nara through `send`. */
     sendCommand: <Name extends CommandName>(
       name: Name,
       input: CommandInputs[Name],

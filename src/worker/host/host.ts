@@ -119,9 +119,12 @@ interface ConnectedPage {
   hasFocus?: boolean;
 }
 
-export type Host = ReturnType<typeof createHost>;
+export interface Host {
+  /** Accepts a page, which must then say hello within {@link helloTimeoutMs}. */
+  connect(port: PagePort): void;
+}
 
-export function createHost(deps: HostDeps) {
+export function createHost(deps: HostDeps): Host {
   const { clock, locks } = deps;
   const epoch = bytesToHex(deps.random.bytes(8));
   const pages = new Set<ConnectedPage>();
@@ -376,19 +379,22 @@ function createNaraCopies(clock: Clock, runner: NaraRunner, receivers: () => rea
   };
 }
 
-type HostLanguage = ReturnType<typeof createHostLanguage>;
+interface HostLanguage {
+  texts(): AppTexts;
+  /** Switches the language, and returns whether it has changed. */
+  chooseLanguage(language: Language): boolean;
+}
 
 /**
  * Holds the current language of a host and its nara (docs/explanation/texts.md).
  *
  * @param logDetail receives the technical details of errors, which are hidden from the user
  */
-export function createHostLanguage(logDetail: (detail: string) => void) {
+export function createHostLanguage(logDetail: (detail: string) => void): HostLanguage {
   let chosen: Language = "en";
   let texts = { ...textsByLanguage[chosen], logDetail };
   return {
     texts: (): AppTexts => texts,
-    /** Switches the language, and returns whether it has changed. */
     chooseLanguage(language: Language): boolean {
       const isChanged = language !== chosen;
       chosen = language;

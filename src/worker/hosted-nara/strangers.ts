@@ -31,12 +31,22 @@ export interface Strangers {
 
 const storageKey = "stranger policy";
 
-export type PolicyTracker = ReturnType<typeof trackStrangerPolicy>;
-
 /**
  * Tracks the current policy. It is persisted, so that it also applies when the app starts offline.
  */
-export function trackStrangerPolicy(values: Pick<KeyValueStore, "get" | "set">) {
+export interface PolicyTracker {
+  /** Resolves when the stored policy has been loaded. */
+  readonly loaded: Promise<void>;
+  current(): StrangerPolicy;
+  /**
+   * Updates the policy from a response header. A missing or invalid header, as on a proxy's error
+   * page, is ignored.
+   */
+  update(header: string | null): void;
+  onChange(listener: () => void): Cancel;
+}
+
+export function trackStrangerPolicy(values: Pick<KeyValueStore, "get" | "set">): PolicyTracker {
   const changes = createListeners<void>();
   let policy = defaultStrangerPolicy;
   const loaded = values.get(storageKey).then(
@@ -53,13 +63,8 @@ export function trackStrangerPolicy(values: Pick<KeyValueStore, "get" | "set">) 
     changes.notify();
   };
   return {
-    /** Resolves when the stored policy has been loaded. */
     loaded,
     current: (): StrangerPolicy => policy,
-    /**
-     * Updates the policy from a response header. A missing or invalid header, as on a proxy's error
-     * page, is ignored.
-     */
     update: (header: string | null) => void loaded.then(() => apply(parseStrangerPolicy(header))),
     onChange: changes.add,
   };

@@ -58,9 +58,26 @@ const helloTimeout = { firstMs: 5000, maxMs: 40_000 };
 /** How long to wait for an outdated host to say chau and terminate. */
 const oldHostStopMs = 500;
 
-export type HostLink = ReturnType<typeof createHostLink>;
+/** A page's connection to its host, which outlasts individual workers. */
+export interface HostLink {
+  /** Sends a message to the current worker. It is dropped if there is none. */
+  post(message: ToHost): void;
+  onMessage(listener: (message: ToPage) => void): Cancel;
+  /** Adds a listener for host errors. It is called with undefined when the host recovers. */
+  onError(listener: (error: HostError | undefined) => void): Cancel;
+  /**
+   * Says hello, unless a hello is already pending. The host responds with a welcome and a
+   * snapshot.
+   */
+  hello(): void;
+  /**
+   * Disconnects when the page closes. A page that is restored from the back/forward cache calls
+   * `hello` again.
+   */
+  leave(): void;
+}
 
-export function createHostLink(deps: HostLinkDeps) {
+export function createHostLink(deps: HostLinkDeps): HostLink {
   const listeners = createListeners<ToPage>();
   const errorListeners = createListeners<HostError | undefined>();
   let worker: WorkerPort | undefined;
@@ -207,17 +224,8 @@ export function createHostLink(deps: HostLinkDeps) {
   return {
     post: (message: ToHost) => worker?.post(message),
     onMessage: listeners.add,
-    /** Adds a listener for host errors. It is called with undefined when the host recovers. */
     onError: errorListeners.add,
-    /**
-     * Says hello, unless a hello is already pending. The host responds with a welcome and a
-     * snapshot.
-     */
     hello,
-    /**
-     * Disconnects when the page closes. A page that is restored from the back/forward cache calls
-     * `hello` again.
-     */
     leave: () => {
       isPageOpen = false;
       cancelTimeout?.();

@@ -48,13 +48,29 @@ const replacedSoul = v.object({
   replacedAtMs: v.number(),
 });
 
-export type SoulStore = ReturnType<typeof createSoulStore>;
-
 /**
- * Creates the store. Its methods never reject. A failed read is an error with a message for the
- * user. If a value could not be persisted, `storage.state()` reports that.
+ * The methods never reject. A failed read is an error with a message for the user. If a value could
+ * not be persisted, `storage.state()` reports that.
  */
-export function createSoulStore(storage: HostStorage, texts: () => AppTexts) {
+export interface SoulStore {
+  read(): Promise<StoredSoul>;
+  write(soul: NamedSoul): Promise<void>;
+  /** Writes the soul only if none is stored. Atomic across tabs. */
+  writeIfNone(soul: NamedSoul): Promise<Result<void>>;
+  /** Returns the valid replaced souls, newest first. */
+  readReplaced(): Promise<Result<readonly ReplacedSoul[]>>;
+  /** Archives a soul. Atomic across tabs. */
+  addReplaced(soul: ReplacedSoul): Promise<Result<void>>;
+  removeReplaced(soul: NamedSoul): Promise<Result<void>>;
+  /** Returns whether this device has a tombstone for the nara. */
+  isErased(identity: Identity): Promise<Result<boolean>>;
+  markErased(identity: Identity): Promise<void>;
+  /** Returns the settings, with defaults for those that are missing or invalid. */
+  readSettings(): Promise<Result<Settings>>;
+  writeSettings(next: Settings): Promise<void>;
+}
+
+export function createSoulStore(storage: HostStorage, texts: () => AppTexts): SoulStore {
   const asResult = <Value>(access: Promise<Value>): Promise<Result<Value>> =>
     access.then(ok, () => err(texts().host.cannotRead));
 
@@ -65,14 +81,11 @@ export function createSoulStore(storage: HostStorage, texts: () => AppTexts) {
         () => ({ status: "unreadable", stored: "", message: texts().host.cannotRead }),
       ),
     write: (soul: NamedSoul): Promise<void> => storage.set(soulKey, { ...soul }),
-    /** Writes the soul only if none is stored. Atomic across tabs. */
     writeIfNone: (soul: NamedSoul) =>
       asResult(
         storage.update(soulKey, (existing) => (existing === undefined ? { ...soul } : existing)),
       ),
-    /** Returns the valid replaced souls, newest first. */
     readReplaced: () => asResult(storage.get(replacedSoulsKey).then(parseReplacedSouls)),
-    /** Archives a soul. Atomic across tabs. */
     addReplaced: (soul: ReplacedSoul) =>
       asResult(
         storage.update(replacedSoulsKey, (stored) => [soul, ...entriesExcept(soul, stored)]),
@@ -82,7 +95,6 @@ export function createSoulStore(storage: HostStorage, texts: () => AppTexts) {
     isErased: (identity: Identity) =>
       asResult(storage.get(tombstoneKeyOf(identity)).then((stored) => stored !== undefined)),
     markErased: (identity: Identity): Promise<void> => storage.set(tombstoneKeyOf(identity), true),
-    /** Returns the settings, with defaults for those that are missing or invalid. */
     readSettings: () => asResult(storage.get(settingsKey).then(parseSettings)),
     writeSettings: (next: Settings): Promise<void> => storage.set(settingsKey, next),
   };

@@ -26,18 +26,35 @@ import { drawDream } from "./pictures/draw-dream.ts";
 import "./dreams.css";
 
 export type DreamTexts = typeof import("../../../locales/en/dreams.ts");
-export type DreamViews = ReturnType<typeof createDreamViews>;
 
-const napDurationMs = 4000;
-
-/** Creates the dream components with the lazy-loaded texts of one language. */
-export function createDreamViews(texts: DreamTexts) {
-  const { labels } = texts;
-
+/** The dream components, with the lazy-loaded texts of one language. */
+export interface DreamViews {
+  readonly texts: DreamTexts;
   /**
    * Renders the picture of a dream. Renders nothing if the dream's place (its setting) is unknown,
    * which happens when a newer version of the app created the dream.
    */
+  DreamImage(props: { readonly picture: DreamPicture }): JSX.Element;
+  /** Renders a dream like a photo print, with its caption and the buttons to send and share it. */
+  DreamPrint(props: {
+    readonly dream: Dream;
+    readonly note?: string;
+    readonly firstButton?: JSX.Element;
+  }): JSX.Element;
+  /** Shows today's dream on the Home page until the user dismisses it. */
+  TodaysDream(props: { readonly dream: Dream; readonly isNewPlace: boolean }): JSX.Element;
+  /**
+   * Shows a button that makes the nara take a short nap and dream. Without it, a new user would
+   * have to wait until the next day for the first dream.
+   */
+  NapOffer(props: { readonly onSleepChange: (isAsleep: boolean) => void }): JSX.Element;
+}
+
+const napDurationMs = 4000;
+
+export function createDreamViews(texts: DreamTexts): DreamViews {
+  const { labels } = texts;
+
   const DreamImage = (props: { readonly picture: DreamPicture }) => {
     const { flags } = usePage();
     const place = (): Place | undefined =>
@@ -69,7 +86,6 @@ export function createDreamViews(texts: DreamTexts) {
     });
   }
 
-  /** Renders a dream like a photo print, with its caption and the buttons to send and share it. */
   const DreamPrint = (props: {
     readonly dream: Dream;
     /** The line below the caption. Defaults to the date of the dream. */
@@ -140,7 +156,6 @@ export function createDreamViews(texts: DreamTexts) {
     );
   };
 
-  /** Shows today's dream on the Home page until the user dismisses it. */
   const TodaysDream = (props: { readonly dream: Dream; readonly isNewPlace: boolean }) => {
     const { client, now } = usePage();
     const feedback = createFeedback();
@@ -175,10 +190,6 @@ export function createDreamViews(texts: DreamTexts) {
     );
   };
 
-  /**
-   * Shows a button that makes the nara take a short nap and dream. Without it, a new user would
-   * have to wait until the next day for the first dream.
-   */
   const NapOffer = (props: { readonly onSleepChange: (isAsleep: boolean) => void }) => {
     const { client } = usePage();
     const feedback = createFeedback();

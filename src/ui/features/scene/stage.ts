@@ -46,7 +46,46 @@ export interface OpenPostcard {
   readonly stamp: string | undefined;
 }
 
-export type Stage = ReturnType<typeof createStage>;
+/** The animation primitives from which plays are composed. */
+export interface Stage {
+  /** The width of the stage, in pixels. */
+  readonly width: number;
+  /** Scales a distance in pixels down if the stage is smaller than on the Home page. */
+  scaled(pixels: number): number;
+  /** Returns the body element of a nara, or undefined if the nara is not on the stage. */
+  body(name: string): HTMLElement | undefined;
+  /** Returns the centre of a body's layout position, ignoring running animations. */
+  centreOf(element: Element): Point;
+  /**
+   * Animates a body, which returns to its original state afterwards. Frames with `transform`
+   * affect only the creature. Other frames, such as `translate`, also move its shadow and name
+   * tag.
+   */
+  move(element: Element, frames: Keyframe[], timing: Timing): void;
+  /** Sets the mood of the creature in a body element for a while. */
+  feel(element: Element, mood: Mood, timing: Timing): void;
+  /** Turns the eyes of the creature in a body element towards a point, from the given time on. */
+  look(element: Element, target: Point, atMs: number): void;
+  /** Adds an object that is visible only for the duration of its animation. */
+  add(kind: ThingKind, frames: Keyframe[], timing: Timing, text?: string): void;
+  /**
+   * Shows a speech bubble above a body, and makes all other creatures look at the speaker. The
+   * bubble is omitted if it does not fit.
+   *
+   * @param position the speaker's position at that time.
+   */
+  say(speaker: HTMLElement, words: string | undefined, timing: Timing, position?: Point): void;
+  /** Shows a postcard at a readable size, rising from the body of the nara that reads it. */
+  openPostcard(reader: HTMLElement, postcard: OpenPostcard, timing: Timing): void;
+  /**
+   * Pauses the animations and renders only one frame at each of the given times, to save battery.
+   */
+  showOnlyAt(timesMs: readonly number[]): void;
+  /** Cancels the scene's timers and animations, and removes its objects. */
+  end(): void;
+  /** Turns the light of the nearest house in the landscape on or off. */
+  setLight(near: Point, isLit: boolean): void;
+}
 
 export interface StageOptions {
   /**
@@ -84,7 +123,7 @@ export const createStage = ({
   isReducedMotion,
   body,
   neverCovered,
-}: StageOptions) => {
+}: StageOptions): Stage => {
   const scaled = (pixels: number): number => pixels * Math.min(1, area.clientHeight / fullHeight);
   const animations: Animation[] = [];
   const timers: number[] = [];
@@ -117,7 +156,6 @@ export const createStage = ({
     });
   };
 
-  /** Returns the centre of a body's layout position, ignoring running animations. */
   const centreOf = ({ parentElement: slot }: Element): Point => {
     if (slot === null) return { x: 0, y: 0 };
     let [x, y] = [slot.offsetWidth / 2, slot.offsetHeight / 2];
@@ -169,32 +207,21 @@ export const createStage = ({
   };
 
   return {
-    /** The width of the stage, in pixels. */
     width: area.clientWidth,
-    /** Scales a distance in pixels down if the stage is smaller than on the Home page. */
     scaled,
-    /** Returns the body element of a nara, or undefined if the nara is not on the stage. */
     body,
     centreOf,
-    /**
-     * Animates a body, which returns to its original state afterwards. Frames with `transform`
-     * affect only the creature. Other frames, such as `translate`, also move its shadow and name
-     * tag.
-     */
     move(element: Element, frames: Keyframe[], timing: Timing) {
       const isPose = frames.some(({ transform }) => transform !== undefined);
       animate((isPose && element.querySelector(".body")) || element, frames, timing);
     },
-    /** Sets the mood of the creature in a body element for a while. */
     feel(element: Element, mood: Mood, { atMs, durationMs }: Timing) {
       schedule(atMs, () =>
         creatures.in(element)?.feel(mood, isReducedMotion ? undefined : durationMs),
       );
       moved.add(element);
     },
-    /** Turns the eyes of the creature in a body element towards a point, from the given time on. */
     look,
-    /** Adds an object that is visible only for the duration of its animation. */
     add(kind: ThingKind, frames: Keyframe[], timing: Timing, text?: string) {
       if (isReducedMotion && kind === "flash") return;
       // With reduced motion, show the postcard only once, on the last leg of its route.
@@ -209,12 +236,6 @@ export const createStage = ({
       // does not jump to the top left corner in the meantime.
       animations.at(-1)?.effect?.updateTiming({ fill: "both" });
     },
-    /**
-     * Shows a speech bubble above a body, and makes all other creatures look at the speaker. The
-     * bubble is omitted if it does not fit.
-     *
-     * @param position the speaker's position at that time.
-     */
     say(
       speaker: HTMLElement,
       words: string | undefined,
@@ -249,7 +270,6 @@ export const createStage = ({
       bubble.style.setProperty("--tail", `${placed.tail}px`);
       popUp(bubble, { x: left, y: placed.top }, timing);
     },
-    /** Shows a postcard at a readable size, rising from the body of the nara that reads it. */
     openPostcard(reader: HTMLElement, postcard: OpenPostcard, timing: Timing) {
       const { words, isFolded = false, caption, stamp = "" } = postcard;
       const card = createThing("open-postcard", words);
@@ -260,9 +280,6 @@ export const createStage = ({
       const top = Math.max(y - reader.offsetHeight / 2 - card.offsetHeight, scaled(70));
       popUp(card, { x: left, y: top }, timing, { x: left, y: y - card.offsetHeight / 2 });
     },
-    /**
-     * Pauses the animations and renders only one frame at each of the given times, to save battery.
-     */
     showOnlyAt(timesMs: readonly number[]) {
       if (isReducedMotion) return;
       for (const animation of animations) animation.pause();
@@ -272,7 +289,6 @@ export const createStage = ({
         });
       }
     },
-    /** Cancels the scene's timers and animations, and removes its objects. */
     end() {
       for (const timer of timers) window.clearTimeout(timer);
       for (const animation of animations) animation.cancel();
@@ -282,7 +298,6 @@ export const createStage = ({
       }
       things.replaceChildren();
     },
-    /** Turns the light of the nearest house in the landscape on or off. */
     setLight(near: Point, isLit: boolean) {
       const [nearest] = [...document.querySelectorAll(".landscape .house")]
         .filter((house) => house.hasAttribute("data-dark") === isLit)
