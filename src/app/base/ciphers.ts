@@ -19,7 +19,14 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { type Identity, identityOf } from "../../nara/identity/identity.ts";
 import { nonceLength, seal, symmetricKey, unseal } from "../../nara/identity/seal.ts";
 
-export type TextCipher = ReturnType<typeof createTextCipher>;
+export interface TextCipher {
+  /** Returns the nonce followed by the ciphertext, in base64. */
+  encrypt(plaintext: string): string;
+  /**
+   * Returns the plaintext, or undefined if the data is corrupt or was encrypted with another key.
+   */
+  decrypt(data: string): string | undefined;
+}
 
 /**
  * Creates a symmetric cipher for strings. Its key is derived from `secret` with HKDF, and `purpose`
@@ -29,17 +36,13 @@ export function createTextCipher(
   secret: Uint8Array,
   purpose: string,
   random: Pick<Random, "bytes">,
-) {
+): TextCipher {
   const key = symmetricKey(secret, purpose);
   return {
-    /** Returns the nonce followed by the ciphertext, in base64. */
     encrypt(plaintext: string): string {
       const nonce = random.bytes(nonceLength);
       return encodeBase64(concatBytes(nonce, seal(key, nonce, utf8(plaintext))));
     },
-    /**
-     * Returns the plaintext, or undefined if the data is corrupt or was encrypted with another key.
-     */
     decrypt(data: string): string | undefined {
       const bytes = decodeBase64(data) ?? new Uint8Array();
       const opened = unseal(key, bytes.subarray(0, nonceLength), bytes.subarray(nonceLength));

@@ -82,9 +82,23 @@ export const latestOf = (lists: readonly FriendMessage[][], count: number): Frie
     .sort(compareMessages)
     .slice(-count);
 
-export type Conversations = ReturnType<typeof indexConversations>;
+/** An index of the stored messages, by friend. */
+export interface Conversations {
+  /** Returns the live index of a conversation. Callers must not mutate it. */
+  with(friendKey: string): Conversation;
+  /** Returns a message's state, which is `pending` or `unread` until another is stored. */
+  stateOf(friendKey: string, message: FriendMessage): MailState;
+  /** Returns the current value of a conversation's Lamport clock. */
+  sequenceOf(friendKey: string): number;
+  /** Appends an outgoing message with the next sequence number. */
+  append(
+    transaction: Transaction,
+    friendKey: string,
+    draft: Omit<FriendMessage, "sequence" | "isMine">,
+  ): FriendMessage;
+}
 
-export function indexConversations(userData: UserData) {
+export function indexConversations(userData: UserData): Conversations {
   const conversations = new Map<string, Conversation>();
 
   const conversationWith = (friendKey: string): Conversation => {
@@ -138,12 +152,9 @@ export function indexConversations(userData: UserData) {
     );
 
   return {
-    /** Returns the live index of a conversation. Callers must not mutate it. */
     with: conversationWith,
     stateOf,
-    /** Returns the current value of a conversation's Lamport clock. */
     sequenceOf,
-    /** Appends an outgoing message with the next sequence number. */
     append(
       transaction: Transaction,
       friendKey: string,

@@ -51,14 +51,21 @@ import { type Mail, type NaraCard, parseMail } from "./mail.ts";
  */
 export type MailboxState = "open" | "full" | "unreachable" | "none";
 
-export type Mailbox = ReturnType<typeof createMailbox>;
-
 /**
  * Keeps the server's allowlist up to date: the keys of friends, and the tickets (hashed secrets) of
  * open invitations. Each update replaces the whole list, so the device pulls the synced user data
  * first. A stale list would lock out a friend who was added on another device.
  */
-export function createMailbox(nara: FriendsContext, sync: Sync, myCard: () => NaraCard) {
+export interface Mailbox {
+  /** Sends the allowlist if it has changed. Failures are retried in the background. */
+  update(): Promise<MailboxState>;
+  /** Forces the next update to resend the allowlist, in case the server has lost it. */
+  invalidate(): void;
+  state(): MailboxState;
+  stop(): void;
+}
+
+export function createMailbox(nara: FriendsContext, sync: Sync, myCard: () => NaraCard): Mailbox {
   const { userData, server } = nara;
   let lastResult: Exclude<MailboxState, "none"> = "open";
   let sentJson: string | undefined;
@@ -112,9 +119,7 @@ export function createMailbox(nara: FriendsContext, sync: Sync, myCard: () => Na
     ];
 
   return {
-    /** Sends the allowlist if it has changed. Failures are retried in the background. */
     update: (): Promise<MailboxState> => task.run().then(state),
-    /** Forces the next update to resend the allowlist, in case the server has lost it. */
     invalidate(): void {
       sentJson = undefined;
     },

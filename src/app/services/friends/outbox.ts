@@ -54,9 +54,28 @@ const directTimeoutMs = 5000;
 /** Chosen so that a receipt is no larger than a letter may be. */
 const idsPerReceipt = 200;
 
-export type MailOutbox = ReturnType<typeof createOutbox>;
+/** Sends mail to friends, and resends it until its receipt arrives. */
+export interface MailOutbox {
+  /** Sends everything that is due. Failures are retried in the background. */
+  flush(): Promise<boolean>;
+  /** Queues the receipt for a friend's message. */
+  sendReceipt(friendKey: string, messageId: string): void;
+  /**
+   * Sends a friend request without retries: directly if the recipient is a reachable neighbour,
+   * and otherwise through the server.
+   */
+  sendRequest(
+    to: MailRecipient,
+    content: Mail["content"],
+  ): Promise<"sent" | "full" | "unreachable">;
+  /** Retries failed deliveries to a friend whose mail has just arrived. */
+  heardFrom(key: string): void;
+  /** Resets the backoff of all mail that has not failed permanently. */
+  reconnected(): void;
+  stop(): void;
+}
 
-export function createOutbox(nara: FriendsContext, deps: OutboxDeps) {
+export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox {
   const { userData, server, clock } = nara;
   const { mailbox, conversations } = deps;
   /** The last attempt for each undelivered message, by id. */
@@ -246,16 +265,11 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps) {
   };
 
   return {
-    /** Sends everything that is due. Failures are retried in the background. */
     flush: task.run,
     sendReceipt(friendKey: string, messageId: string): void {
       owedReceipts.set(friendKey, (owedReceipts.get(friendKey) ?? new Set()).add(messageId));
       void task.run();
     },
-    /**
-     * Sends a friend request without retries: directly if the recipient is a reachable neighbour,
-     * and otherwise through the server.
-     */
     sendRequest,
     heardFrom(key: string): void {
       forgetAttempts(({ friendKey, result }) => friendKey === key && result !== "sent");

@@ -29,9 +29,18 @@ export const isOnlineHere = (
 
 const pollIntervalMs = 30_000;
 
-export type RemoteFriends = ReturnType<typeof trackRemoteFriends>;
+/** What the server reports about friends who are not online in this village. */
+export interface RemoteFriends {
+  /** Returns a friend's presence, or undefined unless the friend is in another village. */
+  of(card: NaraCard): RemoteFriend | undefined;
+  /** Looks up a friend again after mail from that friend, who may have come online. */
+  heardFrom(key: string): void;
+  /** Looks up all friends again that are not online in this village. */
+  refresh(): void;
+  stop(): void;
+}
 
-export function trackRemoteFriends(nara: FriendsContext) {
+export function trackRemoteFriends(nara: FriendsContext): RemoteFriends {
   /**
    * Remote friends by public key. An entry stays, as offline, if the server forgets the friend, for
    * example after a server restart.
@@ -75,16 +84,13 @@ export function trackRemoteFriends(nara: FriendsContext) {
   );
 
   return {
-    /** Returns a friend's presence, or undefined unless the friend is in another village. */
     of: (card: NaraCard): RemoteFriend | undefined =>
       isOnlineHere(nara, card) ? undefined : remote.get(card.key),
-    /** Looks up a friend again after mail from that friend, who may have come online. */
     heardFrom(key: string): void {
       if (remote.get(key)?.isOnline) return;
       lookedUp.delete(key);
       void task.run();
     },
-    /** Looks up all friends again that are not online in this village. */
     refresh(): void {
       lookedUp.clear();
       void task.run();

@@ -19,7 +19,17 @@ import { openWith, sealFor } from "../../base/ciphers.ts";
 import type { SignedMail } from "../../base/schemas.ts";
 
 /** Seals and opens boxes. Keys and boxes are base64. */
-export type SealedBox = ReturnType<typeof createSealedBox>;
+export interface SealedBox {
+  /** Signs a text and encrypts it for `toKey`. Resolves with undefined if the key is invalid. */
+  seal(toKey: string, text: string): Promise<string | undefined>;
+  /**
+   * Decrypts a box and verifies its signature. Resolves with undefined if the box is corrupt,
+   * forged, or for another nara.
+   */
+  open(
+    sealed: string,
+  ): Promise<{ readonly fromKey: string; readonly signed: SignedMail } | undefined>;
+}
 
 const keyBytes = 32;
 const headBytes = keyBytes + 64;
@@ -31,21 +41,14 @@ export const createSealedBox = (
   keyPair: KeyPair,
   seed: Uint8Array,
   crypto: Pick<Crypto, "verify">,
-) => ({
-  /** Signs a text and encrypts it for `toKey`. Resolves with undefined if the key is invalid. */
-  async seal(toKey: string, text: string): Promise<string | undefined> {
+): SealedBox => ({
+  async seal(toKey, text) {
     const signature = keyPair.sign(signedBytes(toKey, text));
     const plaintext = concatBytes(keyPair.publicKey, signature, utf8(text));
     const sealed = await sealFor(decodeBase64(toKey) ?? new Uint8Array(), plaintext);
     return sealed && encodeBase64(sealed);
   },
-  /**
-   * Decrypts a box and verifies its signature. Resolves with undefined if the box is corrupt,
-   * forged, or for another nara.
-   */
-  async open(
-    sealed: string,
-  ): Promise<{ readonly fromKey: string; readonly signed: SignedMail } | undefined> {
+  async open(sealed) {
     const plaintext = await openWith(seed, decodeBase64(sealed) ?? new Uint8Array());
     if (plaintext === undefined) return undefined;
     const fromKey = encodeBase64(plaintext.subarray(0, keyBytes));
