@@ -126,7 +126,7 @@ test("each of 30 daily visits adds a new item, and nothing is lost after two wee
       ...(await done(ana.listDreams())).map(({ place, caption }) => `${place} ${caption}`),
       ...ana
         .view()
-        .acquaintances.characters.flatMap(({ id, presents }) =>
+        .presents.characters.flatMap(({ id, presents }) =>
           presents.filter(({ state }) => state === "opened").map(({ part }) => `${id} ${part}`),
         ),
     ];

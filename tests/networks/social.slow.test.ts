@@ -392,7 +392,7 @@ test("a page fetches the actual opinions of its bootstrap peers, and queries no 
   expect(points).not.toBe(0);
   expect(opinionsOfMe.filter(({ isGuess }) => !isGuess)).toMatchObject([{ name: "ana" }]);
   expect(opinionsOfMe.find(({ name }) => name === "ana")?.points).toBeCloseTo(points, 3);
-  expect((await waitFor(clock, unwrap(page.describeAcquaintance("ana")))).opinionOfMe).toBeCloseTo(
+  expect((await waitFor(clock, unwrap(page.describeRelationship("ana")))).opinionOfMe).toBeCloseTo(
     points,
     3,
   );

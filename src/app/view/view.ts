@@ -49,10 +49,10 @@ export type {
 export type { CloutOpinion, CloutStep, CloutView } from "../services/own-clout/clout-ladder.ts";
 export type { OwnCloutView } from "../services/own-clout/own-clout.ts";
 export type {
-  AcquaintanceView,
   DistanceView,
   LifeView,
   OnlinePeriod,
+  RelationshipView,
 } from "../services/recall/details.ts";
 export type { TimelineEntry } from "../services/recall/event-entries.ts";
 export type {

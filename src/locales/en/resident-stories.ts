@@ -15,7 +15,7 @@ export const presents = {
   thank: (giver: string) => `Thanks, ${giver}`,
 };
 
-export const acquaintance = {
+export const closeness = {
   levels: {
     new: "You two have only just met",
     nodding: "You two are on nodding terms",

@@ -11,7 +11,7 @@ export const presents: typeof english.presents = {
   thank: (giver) => `Gracias, ${giver}`,
 };
 
-export const acquaintance: typeof english.acquaintance = {
+export const closeness: typeof english.closeness = {
   levels: {
     new: "Apenas te conoce",
     nodding: "Ya te conoce de vista",

@@ -17,13 +17,13 @@ import {
 import type { NaraConnection } from "../base/nara-client.ts";
 import { type FakeCommands, memoryHandlers } from "./sample-memory.ts";
 import {
-  sampleAcquaintance,
   sampleAppearance,
   sampleChain,
   sampleClout,
   sampleEntry,
   sampleLife,
   sampleNeighbour,
+  sampleRelationship,
   sampleSettings,
   sampleView,
 } from "./sample-view.ts";
@@ -55,7 +55,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
       exportSoul: () => ok({ soul, name: view.me.name }),
       listCheckpoints: (name) =>
         ok(sampleChain([name, ...view.neighbours.map((nara) => nara.name)], Date.now())),
-      describeAcquaintance: (name) => ok(sampleAcquaintance(name, view, Date.now())),
+      describeRelationship: (name) => ok(sampleRelationship(name, view, Date.now())),
       describeLife: (name) => ok(sampleLife(name, view, Date.now())),
       wave: () => ok({ route: "direct", isStored: true }),
       tease: () =>

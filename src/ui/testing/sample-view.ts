@@ -2,7 +2,6 @@
 
 import { createIdleNara } from "../../app/testing/idle-nara.ts";
 import type {
-  AcquaintanceView,
   CheckpointsView,
   CheckpointView,
   CloutView,
@@ -12,6 +11,7 @@ import type {
   NeighbourView,
   OnlineState,
   PostcardsView,
+  RelationshipView,
   TimelineEntry,
 } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
@@ -274,11 +274,11 @@ export const sampleChain = (names: readonly string[], nowMs: number): readonly C
     })),
   }));
 
-export const sampleAcquaintance = (
+export const sampleRelationship = (
   name: string,
   { neighbours }: Pick<NaraView, "neighbours">,
   nowMs: number,
-): AcquaintanceView => {
+): RelationshipView => {
   const at = neighbours.findIndex((neighbour) => neighbour.name === name);
   return {
     sinceMs: nowMs - (at + 1) * 31 * 3_600_000,

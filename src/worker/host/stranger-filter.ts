@@ -86,7 +86,7 @@ type Filter<Value> = (value: Value, strangers: Rules) => Value;
 
 /** View parts that need no filter, because they never contain free text from strangers. */
 type UnfilteredPart =
-  | "acquaintances"
+  | "presents"
   | "album"
   | "clockSkewMs"
   | "clout"
@@ -120,7 +120,7 @@ const partFilters: {
  */
 type UnfilteredCommand =
   | "acceptInvitation"
-  | "describeAcquaintance"
+  | "describeRelationship"
   | "addCookieKey"
   | "addLinkKey"
   | "addPasskey"

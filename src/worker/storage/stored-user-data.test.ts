@@ -145,7 +145,7 @@ test("a rename copies the whole album, including dreams, presents and residents'
   const readAlbum = async () => ({
     items: await runCommand(host, page, "listAlbumItems", []),
     dreams: await runCommand(host, page, "listDreams", []),
-    presents: view().acquaintances,
+    presents: view().presents,
   });
   const before = await readAlbum();
   expect(before).toMatchObject({

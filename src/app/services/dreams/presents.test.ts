@@ -6,14 +6,14 @@ import { syncSetting } from "../../user-data/records.ts";
 import { userDataService } from "../../user-data/user-data.ts";
 import { countPresents } from "./presents.ts";
 
-const pimOf = (nara: AppNara) => nara.view().acquaintances.characters[0];
+const pimOf = (nara: AppNara) => nara.view().presents.characters[0];
 
 /** Meets the characters on `day`, opens all waiting presents, and returns who gave them. */
 async function visit(nara: AppNara, day: number, met: readonly CharacterId[] = characters) {
   await nara.meetResidents(day, met);
   const givers = nara
     .view()
-    .acquaintances.characters.filter(({ presents }) =>
+    .presents.characters.filter(({ presents }) =>
       presents.some(({ state }) => state === "waiting"),
     )
     .map(({ id }) => id);
@@ -27,7 +27,7 @@ test("thirty daily visits bring all 21 presents, the first on day 2, and never t
   for (let day = 1; day <= 30; day++) days.push(await visit(nara, day));
   expect(days.slice(0, 2)).toEqual([[], ["pim"]]);
   expect(days.filter((givers) => givers.length === 1)).toHaveLength(21);
-  expect(nara.view().acquaintances.presentCount).toBe(21);
+  expect(nara.view().presents.presentCount).toBe(21);
   expect(countPresents(nara.runtime.apiOf(userDataService))).toBe(21);
 });
 
@@ -42,7 +42,7 @@ test("a present cannot be opened before it is due", async () => {
   const nara = createIdleNara();
   await nara.meetResidents(1, ["pim"]);
   await nara.openPresent("pim");
-  expect(nara.view().acquaintances.presentCount).toBe(0);
+  expect(nara.view().presents.presentCount).toBe(0);
 });
 
 test("meetings on two devices are merged, a day counts once, and only opening a present enables sync", async () => {

@@ -14,7 +14,7 @@ import { collection } from "../../user-data/records.ts";
 import type { UserData } from "../../user-data/user-data.ts";
 import { userDataService } from "../../user-data/user-data.ts";
 
-export interface AcquaintancesView {
+export interface PresentsView {
   /** The number of opened presents. */
   readonly presentCount: number;
   /** All seven characters, including those that do not live in this village. */
@@ -67,7 +67,7 @@ export const countPresents = (userData: Pick<UserData, "ids">): number =>
   userData.ids(openedPresents).length;
 
 export const presentsService = builtInService({
-  name: "acquaintances",
+  name: "presents",
   needs: { userData: userDataService },
   setup(nara, { userData }) {
     userData.watch(meetings, nara.viewChanged);
@@ -93,7 +93,7 @@ export const presentsService = builtInService({
 
     return {
       views: {
-        acquaintances: (): AcquaintancesView => ({
+        presents: (): PresentsView => ({
           presentCount: countPresents(userData),
           characters: characters.map((id) => viewCharacter(userData, id)),
         }),

@@ -12,7 +12,7 @@ import { addEvent } from "../../../nara/testing/add-event.ts";
 import { createVirtualClock } from "../../../nara/testing/virtual-clock.ts";
 import { createWatchedLives } from "../../../nara/testing/watched-lives.ts";
 import { cloutOrder } from "../own-clout/clout-ladder.ts";
-import { describeAcquaintance, distances, lifeViewOf } from "./details.ts";
+import { describeRelationship, distances, lifeViewOf } from "./details.ts";
 
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 const minute = 60_000_000_000n;
@@ -44,7 +44,7 @@ function meetingOf(events: EventSpecs, ignored: EventSpecs = []) {
         newSyncEvent(svc, nowNs - minutesAgo * minute, payload),
       ),
   };
-  const view = describeAcquaintance("bob", 0, { me: { name: "ann" }, ledger, ignoredTeases });
+  const view = describeRelationship("bob", 0, { me: { name: "ann" }, ledger, ignoredTeases });
   const scores = projections.clout.scores(secondsOf(nowNs));
   const order = cloutOrder({ name: "ann", points: scores.get("ann") ?? 0 }, [], scores);
   const lifeOfNara = (name: string) => lifeViewOf(name, order, { lives, projections });

@@ -11,10 +11,10 @@ import { isOnline, type Neighbour } from "../../../nara/neighbours/neighbour.ts"
 import type { ReaderDeps, ServiceContext } from "../../../nara/runtime/service.ts";
 import type { CloutPlace } from "../own-clout/clout-ladder.ts";
 
-export type AcquaintanceView = ReturnType<typeof describeAcquaintance>;
+export type RelationshipView = ReturnType<typeof describeRelationship>;
 
 /** Summarises the interactions between this nara and the nara `name`. */
-export function describeAcquaintance(
+export function describeRelationship(
   name: string,
   opinionOfMe: number,
   { me, ledger, ignoredTeases }: ReaderDeps<"ignoredTeases" | "ledger">,

@@ -16,7 +16,7 @@ import { builtInService, type ReaderDeps } from "../../../nara/runtime/service.t
 import { command, query, shortText } from "../../../nara/runtime/service-api.ts";
 import { coordinatesService } from "../../../nara/services/coordinates/coordinates.ts";
 import { ownCloutService } from "../own-clout/own-clout.ts";
-import { describeAcquaintance, distances, lifeViewOf } from "./details.ts";
+import { describeRelationship, distances, lifeViewOf } from "./details.ts";
 import { descriptionOf, entryOf, jokeKeyOfEvent } from "./event-entries.ts";
 import { explainBeliefs, explainEvent } from "./explanations.ts";
 
@@ -62,11 +62,11 @@ export const recallService = builtInService({
           explainBeliefs(name, agoMs, nara),
         ),
         listDistances: query([], () => distances(coordinates.place(), nara.neighbours())),
-        describeAcquaintance: command({
+        describeRelationship: command({
           takes: [shortText],
           sends: false,
           run: async (name: string) =>
-            ok(describeAcquaintance(name, await ownClout.opinionOf(name), nara)),
+            ok(describeRelationship(name, await ownClout.opinionOf(name), nara)),
         }),
         describeLife: query([shortText], (name: string) =>
           lifeViewOf(name, ownClout.order(), nara),

@@ -13,7 +13,7 @@ const howdy: Howdy = {
   signature: "S",
 };
 
-const acquaintance = (name: string, online: "ONLINE" | undefined, lastSeenS: number) => ({
+const knownNara = (name: string, online: "ONLINE" | undefined, lastSeenS: number) => ({
   name,
   life: { ...noLife, online, lastSeenS },
 });
@@ -53,12 +53,12 @@ test("invalid neighbours in a howdy are omitted", () => {
 
 test("online neighbours that were seen least recently are recommended first, and none twice", () => {
   const known = [
-    acquaintance("bob", "ONLINE", 1),
-    acquaintance("me", "ONLINE", 1),
-    acquaintance("mentioned", "ONLINE", 1),
-    acquaintance("away", undefined, 2),
-    acquaintance("lately", "ONLINE", 9),
-    acquaintance("longago", "ONLINE", 5),
+    knownNara("bob", "ONLINE", 1),
+    knownNara("me", "ONLINE", 1),
+    knownNara("mentioned", "ONLINE", 1),
+    knownNara("away", undefined, 2),
+    knownNara("lately", "ONLINE", 9),
+    knownNara("longago", "ONLINE", 5),
   ];
   const chosen = chooseNeighbours(known, { ...greeting, mentioned: new Set(["mentioned"]) });
   expect(chosen.map(({ name }) => name)).toEqual(["longago", "lately", "away"]);
@@ -66,7 +66,7 @@ test("online neighbours that were seen least recently are recommended first, and
 
 test("a howdy recommends ten neighbours, or five in short memory mode", () => {
   const known = Array.from({ length: 12 }, (_, index) =>
-    acquaintance(`n${index}`, undefined, index + 1),
+    knownNara(`n${index}`, undefined, index + 1),
   );
   expect(chooseNeighbours(known, greeting)).toHaveLength(10);
   expect(chooseNeighbours(known, { ...greeting, shortMemory: true })).toHaveLength(5);

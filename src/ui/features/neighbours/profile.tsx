@@ -304,13 +304,13 @@ const NeighbourHistory = (props: {
   const { client, now } = usePage();
   const { view } = client;
   const texts = useTexts("profile");
-  const acquaintance = createQuery("describeAcquaintance", () => [props.name], {
+  const relationship = createQuery("describeRelationship", () => [props.name], {
     refetchOn: () => view.timeline.findLast(({ isMine }) => isMine)?.id,
     pollIntervalMs,
   });
   const album = useAlbum();
   const lines = (): readonly string[] => {
-    const found = acquaintance.value();
+    const found = relationship.value();
     if (found === undefined) return [];
     const known = props.isPersonalityKnown ? found : { ...found, opinionOfMe: 0 };
     const items = albumItemsOf(album.items(), view.me.id);

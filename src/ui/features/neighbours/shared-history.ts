@@ -1,6 +1,6 @@
 /** Summarises the shared history of the user's nara and a neighbour. */
 
-import type { AcquaintanceView, Score } from "../../../app/view/view.ts";
+import type { RelationshipView, Score } from "../../../app/view/view.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import { type AlbumItem, playedGameOf } from "../post/album-items.ts";
 
@@ -14,7 +14,7 @@ import { type AlbumItem, playedGameOf } from "../post/album-items.ts";
 export function describeSharedHistory(
   texts: Catalogue["profile"],
   name: string,
-  { sinceMs, teases, postcardsPassedOn, opinionOfMe }: AcquaintanceView,
+  { sinceMs, teases, postcardsPassedOn, opinionOfMe }: RelationshipView,
   items: readonly AlbumItem[],
   nowMs: number,
 ): readonly string[] {

@@ -50,7 +50,7 @@ export const Door = (props: WithStories) => {
     <Show
       when={opened()}
       keyed
-      fallback={<Parcel texts={props.texts} givers={view.acquaintances.characters} onOpen={show} />}
+      fallback={<Parcel texts={props.texts} givers={view.presents.characters} onOpen={show} />}
     >
       {({ giver, part }) => (
         <section
@@ -81,7 +81,7 @@ export const CharacterStory = (props: WithStories & { readonly character: Charac
   const { presents, stories } = props.texts;
   let heading: HTMLHeadingElement | undefined;
   return (
-    <Show when={view.acquaintances.characters.find(({ id }) => id === props.character)}>
+    <Show when={view.presents.characters.find(({ id }) => id === props.character)}>
       {(giver) => (
         <>
           <Closeness texts={props.texts} character={giver()} />
@@ -120,7 +120,7 @@ export const PresentSlots = (props: WithStories) => {
   const { view } = usePage().client;
   const { presents, stories } = props.texts;
   const slots = createMemo(() =>
-    view.acquaintances.characters
+    view.presents.characters
       .filter(({ daysMet }) => daysMet > 0)
       .flatMap((giver) => giver.presents.map((present) => ({ giver, ...present })))
       .sort((a, b) => a.dueAtDays - b.dueAtDays),
@@ -204,11 +204,11 @@ const Note = (props: WithStories & Present) => {
 
 /** Shows how well the user knows a character, and the progress towards the next present. */
 const Closeness = (props: WithStories & { readonly character: CharacterView }) => {
-  const { acquaintance: texts } = props.texts;
+  const { closeness: texts } = props.texts;
   const days = () => props.character.daysMet;
   const next = () => props.character.presents.find(({ state }) => state === "not-due");
   /**
-   * Returns the level of acquaintance, which rises by one with each present that has become due.
+   * Returns the level of closeness, which rises by one with each present that has become due.
    */
   const level = (): keyof typeof texts.levels => {
     const part = next()?.part;

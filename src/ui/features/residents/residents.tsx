@@ -55,7 +55,7 @@ export const PresentAtDoor = () => {
   const hasHadPresent = createMemo(
     (before) =>
       before ||
-      view.acquaintances.characters.some(({ presents }) =>
+      view.presents.characters.some(({ presents }) =>
         presents.some(({ state }) => state === "waiting"),
       ),
     false,
