@@ -79,6 +79,7 @@ export type { Aura, Barrio, OnlineState, Personality } from "../nara/identity/ap
 export type { NaraPreferences, QuietHours } from "../nara/identity/preferences.ts";
 export type { Sealed, UnsealError } from "../nara/identity/seal.ts";
 export type { Life } from "../nara/life/lives.ts";
+export type { Support } from "../nara/neighbours/extensions.ts";
 export type { RoundTrip } from "../nara/neighbours/life-record.ts";
 export type { Neighbour } from "../nara/neighbours/neighbour.ts";
 export type { NaraStatus } from "../nara/neighbours/status.ts";

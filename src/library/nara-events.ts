@@ -33,6 +33,7 @@ import { errorMessage, type Result } from "../nara/base/result.ts";
 import { cleanText } from "../nara/codec/written-text.ts";
 import { jokeKeyOfIndex } from "../nara/events/gestures.ts";
 import type { SyncEvent } from "../nara/events/sync-event.ts";
+import { isSupportKnown } from "../nara/neighbours/extensions.ts";
 import { isOnline } from "../nara/neighbours/neighbour.ts";
 import { type ApiOf, builtInService, type ServiceContext } from "../nara/runtime/service.ts";
 import { postcardsService } from "../nara/services/postcards/postcards.ts";
@@ -319,18 +320,19 @@ function followPostcards(
 }
 
 function followNeighbours(
-  { keyring, trust }: ServiceContext,
+  nara: ServiceContext,
   emitter: NaraEmitter,
   presence: ApiOf<typeof presenceService>,
 ): void {
+  const { keyring, trust } = nara;
   const announced = new Set<string>();
   presence.onNeighbourForgotten((name) => announced.delete(name));
   presence.onNeighbourChange(({ after: neighbour }) => {
     const { name, status } = neighbour;
     const key = keyring.keyOf(name);
     if (!isOnline(neighbour)) announced.delete(name);
-    // Messages can be addressed to a neighbour only once its id is known.
-    else if (key && status.id && !announced.has(name)) {
+    // Messages can be addressed to a neighbour only once its id and its extensions are known.
+    else if (key && status.id && isSupportKnown(nara, neighbour) && !announced.has(name)) {
       announced.add(name);
       void emitter.emit("neighbour", { name, key, isResident: trust.tierOf(name) === "bootstrap" });
     }

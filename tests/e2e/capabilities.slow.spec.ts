@@ -44,7 +44,7 @@ test("a server that stores in memory promises nothing that a restart would undo"
   await visitAfterBirth(page, server.url);
   await openView(page, "/about");
   await expect(page.getByText("This site keeps no backup of your nara.")).toBeVisible();
-  await expect(page.getByRole("dialog")).not.toContainText(/residents|cookie|reports/);
+  await expect(page.getByRole("dialog")).not.toContainText(/residents|cookie|reports/i);
 
   await openSetting(page, "Sign out");
   await expect(page.getByText("This may be the only copy of your nara.")).toBeVisible();

@@ -64,6 +64,18 @@ test("two pages on a static host meet on the broker, and deep links and invitati
   await expect(bob.getByText("Everything stays on this device.")).toBeVisible();
   await bob.goto(`${host.url}post`);
   await expect(bob.getByText("This site doesn't offer postcards.")).toBeVisible();
+  for (const [path, shown] of [
+    ["about", "programs that run on their own"],
+    ["album", "after a game"],
+    ["clout", "Good teases earn clout"],
+    ["notebook", "stays on this device"],
+  ] as const) {
+    await bob.goto(host.url + path);
+    await expect(bob.getByRole("dialog")).toContainText(shown);
+    await expect(bob.getByRole("dialog")).not.toContainText(
+      /their postcards|a postcard|present|resident|confidant/i,
+    );
+  }
 
   await Promise.all([alice.close(), bob.close()]);
   host.stop();

@@ -3,12 +3,16 @@
  * neighbours, the plaza connection, drop counts and clock skew. These parts change often, so they
  * are sent as patches.
  */
+
 import { isSuspicious } from "../../nara/base/drops.ts";
+import { findSupport } from "../../nara/neighbours/extensions.ts";
 import type { Neighbour } from "../../nara/neighbours/neighbour.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { presenceService } from "../../nara/services/presence/presence.ts";
 import { socialService } from "../../nara/services/social/social.ts";
 import { characterName, findCharacter } from "../base/characters.ts";
+import { directMail } from "../services/friends/mail.ts";
+import { challenge } from "../services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { MeView, NeighbourView } from "./view.ts";
 import type { NaraViewDelta } from "./view-parts.ts";
 
@@ -69,6 +73,10 @@ export const liveViewsService = builtInService({
         version: status.version,
         memoryMode: status.memoryMode,
         greetedMe,
+        supports: {
+          games: findSupport(nara, name, challenge.kind),
+          friends: findSupport(nara, name, directMail.kind),
+        },
         userMayTeaseAtMs: social.userMayTeaseAtMs(name),
         isBootstrapPeer,
         keyConflicts: keyring.conflictsOf(name),

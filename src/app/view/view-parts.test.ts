@@ -114,6 +114,7 @@ function neighbour(name: string, buzz: number): NeighbourView {
     version: "",
     memoryMode: "",
     greetedMe: false,
+    supports: { games: "supported", friends: "supported" },
     userMayTeaseAtMs: 0,
     isBootstrapPeer: false,
     keyConflicts: 0,

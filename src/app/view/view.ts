@@ -3,8 +3,10 @@
  * it can be sent between threads by structured clone. Fields named `…AtMs` are Unix milliseconds.
  * view-parts.ts combines these types into `NaraView`.
  */
+
 import type { TeaseReason } from "../../nara/events/quips.ts";
 import type { Aura, Barrio, OnlineState, Personality } from "../../nara/identity/appearance.ts";
+import type { Support } from "../../nara/neighbours/extensions.ts";
 import type { CharacterId } from "../base/characters.ts";
 
 export type { DropCount } from "../../nara/base/drops.ts";
@@ -142,6 +144,8 @@ export interface NeighbourView extends NaraAppearance {
   readonly memoryMode: string;
   /** Whether the neighbour has sent this nara a howdy since this nara started. */
   readonly greetedMe: boolean;
+  /** Whether the neighbour runs the services for `play` and for mail. Go naras run neither. */
+  readonly supports: { readonly games: Support; readonly friends: Support };
   /** When the user may tease the neighbour again, or 0 if the user has not teased it. */
   readonly userMayTeaseAtMs: number;
   /**

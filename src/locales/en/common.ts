@@ -69,6 +69,8 @@ export const dates = dateFormats("en-GB", "en");
 
 /** The title of each view, as shown in the browser tab and in link previews. */
 export const titles = {
+  /** Replaces `views.report` on a site that takes no reports. */
+  block: (name: string) => `Block ${name}`,
   views: {
     home: () => "nara",
     neighbours: () => "Neighbours",

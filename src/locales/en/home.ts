@@ -165,8 +165,10 @@ export const install = {
   install: "Install",
   showHow: "Show me how",
   decline: "No thanks",
-  howToOnIos:
-    "To install, tap Share, then “Add to Home Screen”. If the app asks for a code, get one here in Me › Settings › Add a device.",
+  howToOnIos: "To install, tap Share, then “Add to Home Screen”.",
+  moveWithBackup:
+    "To bring your nara along, save a backup in Me › Settings and restore it in the app.",
+  moveWithCode: "If the app asks for a code, get one here in Me › Settings › Add a device.",
 };
 
 /** Notices that explain why the browser cannot store the nara. */

@@ -28,6 +28,7 @@ export const rockPaperScissors = {
     detail: `${mine} against ${theirs ?? "nothing"}: ${ends[outcome]}`,
   }),
   unknownPlayer: (name: string) => `You can play once you've met ${name}.`,
+  notAPlayer: (name: string) => `${name} doesn't play games.`,
   stillPlaying: (name: string) => `Finish your game with ${name} first.`,
   tooManyGames: "Too many games. Try again in a minute.",
   silentPlayer: (name: string) => `${name} isn't answering. Try another neighbour.`,
@@ -56,8 +57,7 @@ export const friends = {
     "This invitation has expired or was withdrawn, or the link is incomplete. Ask your friend for a new one.",
   requestsAreOff:
     "Friend requests are turned off on this server. Share an invitation link instead.",
-  notAUser: (name: string) =>
-    `${name} lives on a server and can't take friend requests. If you know its owner, send them an invitation.`,
+  notAUser: (name: string) => `${name} can't take friend requests.`,
   damagedInvitation: "This invitation is incomplete. Ask your friend to send the whole link again.",
   ownInvitation: "This is your own invitation. Send it to a friend.",
   falseInvitation: (name: string) =>

@@ -20,6 +20,7 @@ export const neighbours = {
     person: { title: "People", help: "Visiting, just like you." },
     unknown: { title: "New faces", help: "They haven't introduced themselves yet." },
     resident: { title: "Residents", help: "They live here all year round." },
+    program: { title: "Other naras", help: "They run on their own, with no one at the keyboard." },
   },
   interests: {
     pim: "collects stones",
@@ -74,6 +75,7 @@ export const profile = {
     me: "This is your nara.",
     person: "Someone else's nara.",
     resident: "A resident.",
+    program: "A nara that runs on its own.",
     unknown: "It hasn't introduced itself yet.",
   },
   lately: "Lately",
@@ -169,11 +171,13 @@ export const clout = {
   unranked: "You're not on the ladder yet.",
   explanation:
     "Good teases and postcards earn clout. Everyone's clout fades over a few days, awake or asleep.",
+  explanationWithoutMesh:
+    "Good teases earn clout. Everyone's clout fades over a few days, awake or asleep.",
   ownTaste: "Every nara has its own taste. This is how yours sees things.",
   ignoresPostcards: "It's too reserved to count postcards.",
   ignoresTeases: "Most teases leave it cold.",
   catchingUp: "Catching up with the neighbours…",
-  nobodyHasClout: "No one has any clout yet. Tease someone or send a postcard!",
+  nobodyHasClout: "No one has any clout yet. Try teasing someone!",
   you: "(you)",
   noChanges: "Nothing yet.",
   rest: "everything else",
@@ -221,7 +225,11 @@ export const inviting = {
 
 /** The actions, history and mail errors of a friendship. */
 export const friendship = {
-  friends: { title: "Friends", help: "You can write to them even while they're asleep." },
+  friends: {
+    title: "Friends",
+    help: "You can write to them even while they're asleep.",
+    helpWithoutMailboxes: "Your letters arrive when you're both online.",
+  },
   isFriend: "Your friend.",
   isInvited: "Your friend, though they haven't heard yet that you accepted.",
   sendRequest: "Ask to be friends",
@@ -271,6 +279,8 @@ export const moderation = {
   blockOrReport: "Block or report",
   blockHelp:
     "Blocking stops their letters, postcards and friend requests. They aren't notified, but a friend who writes to you will see “Not delivered”. You can unblock them in Settings.",
+  blockHelpWithoutMailboxes:
+    "Blocking stops their mail and friend requests. They aren't notified. You can unblock them in Settings.",
   report: "Report",
   titles: {
     letter: "Report this letter",

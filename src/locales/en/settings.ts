@@ -5,7 +5,7 @@ export const me = {
   character: (traits: readonly string[], mood: string) => `${traits.join(", ")} · ${mood}`,
   links: {
     nara: { label: "Profile", meaning: "How the neighbours see you" },
-    album: { label: "Album", meaning: "Dreams, presents and postcards" },
+    album: { label: "Album", meaning: "Dreams and keepsakes" },
     settings: { label: "Settings", meaning: "Name, language, backup" },
     about: { label: "Help", meaning: "What's a nara?" },
     hood: { label: "Under the hood", meaning: "Events, connection, notebook" },
@@ -17,6 +17,7 @@ export const notebook = {
   title: "Notebook",
   open: "Open notebook",
   introduction: "A private note. Your neighbours store encrypted copies that only you can read.",
+  introductionWithoutMesh: "A private note that stays on this device.",
   note: "Your note",
   tooLong: (bytes: number) => `Your note is ${bytes === 1 ? "1 byte" : `${bytes} bytes`} too long.`,
   notSaved: "Unsaved changes",
@@ -28,6 +29,9 @@ export const notebook = {
     searching: "Asking the neighbours for your note…",
     noNote: "No saved note found.",
     onlyHere: "Saved on this device. The neighbours will get a copy when they're around.",
+    noLocalNote: "No note on this device yet.",
+    onDevice: "Saved on this device.",
+    onlyInPage: "Your browser can't save your note. Copy it before you close this page.",
     notBackedUp:
       "Your note isn't backed up. Keep this page open until a neighbour has a copy, or you'll lose it.",
     tooFewCopies: (count: number, wanted: number) =>
@@ -50,6 +54,8 @@ export const notebook = {
 export const about = {
   whatItIs:
     "A nara is a little creature that lives in this page, and yours is one of a kind. It teases the neighbours, carries their postcards and remembers it all, hazily.",
+  whatItIsWithoutMesh:
+    "A nara is a little creature that lives in this page, and yours is one of a kind. It teases the neighbours, follows their trends and remembers it all, hazily.",
   questions: [
     {
       question: "What do I have to do?",
@@ -66,7 +72,8 @@ export const about = {
     question: "Are the neighbours real people?",
     answer: "The ones with a coloured name tag are.",
     residents:
-      "The rest are residents, characters who live in the village. Get to know them and they'll tell you their stories, and bring you the odd present.",
+      "Residents are characters who live in the village. Get to know them and they'll tell you their stories, and bring you the odd present.",
+    programs: "Any others are programs that run on their own.",
   },
   privacy: {
     question: "Who can read my letters?",
@@ -92,7 +99,11 @@ export const settings = {
   preferences: "Behaviour",
   teasesOthers: { label: "Tease the neighbours" },
   followsTrends: { label: "Follow trends" },
-  quietHours: { label: "Quiet hours", meaning: "No teasing, new trends or notifications" },
+  quietHours: {
+    label: "Quiet hours",
+    meaning: "No teasing, new trends or notifications",
+    meaningWithoutPush: "No teasing or new trends",
+  },
   fromMinute: "From",
   toMinute: "To",
   sameTimes: "Choose different start and end times.",
@@ -143,6 +154,7 @@ export const name = {
   whatChanges:
     "A new name gives your nara a new body and a new personality, so nobody will recognise it.",
   whatStays: "Your other devices, passkey and recovery link stay with your old nara.",
+  whatStaysWithoutSync: "Your other devices stay with your old nara.",
   newName: "New name",
   newNameHint: "Use lowercase letters, numbers and hyphens, like noisy-bear-189.",
   preview: "Preview",

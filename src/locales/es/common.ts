@@ -68,6 +68,7 @@ export const common: typeof english.common = {
 export const dates: typeof english.dates = { ...dateFormats("es", "es") };
 
 export const titles: typeof english.titles = {
+  block: (name) => `Bloquear a ${name}`,
   views: {
     home: () => "nara",
     neighbours: () => "Vecinos",

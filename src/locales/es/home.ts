@@ -144,8 +144,10 @@ export const install: typeof english.install = {
   install: "Instalar",
   showHow: "Ver cómo",
   decline: "No, gracias",
-  howToOnIos:
-    "Para instalar la app, toca Compartir y luego «Añadir a pantalla de inicio». Si te pide un código, lo tienes aquí, en Yo › Ajustes › Añadir un dispositivo.",
+  howToOnIos: "Para instalar la app, toca Compartir y luego «Añadir a pantalla de inicio».",
+  moveWithBackup:
+    "Para llevarte tu nara, guarda una copia de seguridad en Yo › Ajustes y restáurala en la app.",
+  moveWithCode: "Si te pide un código, lo tienes aquí, en Yo › Ajustes › Añadir un dispositivo.",
 };
 
 export const storage: typeof english.storage = {

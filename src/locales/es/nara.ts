@@ -195,6 +195,7 @@ export const rockPaperScissors: typeof english.rockPaperScissors = {
     detail: `${handNames[mine]} contra ${theirs ? handNames[theirs] : "nada"}: ${ends[outcome]}`,
   }),
   unknownPlayer: (name) => `Podrás jugar cuando conozcas a ${name}.`,
+  notAPlayer: (name) => `${name} no sabe jugar.`,
   stillPlaying: (name) => `Termina primero tu partida con ${name}.`,
   tooManyGames: "Demasiadas partidas. Inténtalo en un minuto.",
   silentPlayer: (name) => `${name} no responde. Prueba con otro vecino.`,
@@ -224,8 +225,7 @@ export const friends: typeof english.friends = {
     "Esta invitación ha caducado o se ha retirado, o el enlace está incompleto. Pide una nueva.",
   requestsAreOff:
     "Las solicitudes de amistad están desactivadas en este servidor. Comparte un enlace de invitación.",
-  notAUser: (name) =>
-    `${name} vive en un servidor y no recibe solicitudes de amistad. Si sabes de quién es, envíale una invitación.`,
+  notAUser: (name) => `${name} no recibe solicitudes de amistad.`,
   damagedInvitation:
     "Esta invitación está incompleta. Pide que te envíen otra vez el enlace entero.",
   ownInvitation: "Esta invitación es tuya. Envíasela a un amigo.",

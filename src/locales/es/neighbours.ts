@@ -13,6 +13,7 @@ export const neighbours: typeof english.neighbours = {
     person: { title: "Personas", help: "Están de visita, como tú." },
     unknown: { title: "Caras nuevas", help: "Aún no se han presentado." },
     resident: { title: "Residentes", help: "Viven aquí todo el año." },
+    program: { title: "Otros naras", help: "Funcionan solos, sin nadie al teclado." },
   },
   interests: {
     pim: "colecciona piedras",
@@ -62,6 +63,7 @@ export const profile: typeof english.profile = {
     me: "Este es tu nara.",
     person: "El nara de otra persona.",
     resident: "Un residente.",
+    program: "Un nara que funciona solo.",
     unknown: "Aún no se ha presentado.",
   },
   lately: "Últimamente",
@@ -138,11 +140,13 @@ export const clout: typeof english.clout = {
   unranked: "Aún no estás en la clasificación.",
   explanation:
     "Las buenas bromas y las postales dan fama. La de todos se va apagando con los días, duerman o no.",
+  explanationWithoutMesh:
+    "Las buenas bromas dan fama. La de todos se va apagando con los días, duerman o no.",
   ownTaste: "Cada nara tiene sus gustos. Así lo ve el tuyo.",
   ignoresPostcards: "Es demasiado reservado para contar las postales.",
   ignoresTeases: "Casi ninguna broma le hace gracia.",
   catchingUp: "Poniéndose al día con los vecinos…",
-  nobodyHasClout: "Nadie tiene fama todavía. ¡Haz una broma o envía una postal!",
+  nobodyHasClout: "Nadie tiene fama todavía. ¡Prueba a hacer una broma!",
   you: "(tú)",
   noChanges: "Nada todavía.",
   rest: "todo lo demás",
@@ -188,7 +192,11 @@ export const inviting: typeof english.inviting = {
 };
 
 export const friendship: typeof english.friendship = {
-  friends: { title: "Amigos", help: "Puedes escribirles aunque estén durmiendo." },
+  friends: {
+    title: "Amigos",
+    help: "Puedes escribirles aunque estén durmiendo.",
+    helpWithoutMailboxes: "Tus cartas les llegan cuando están en línea a la vez que tú.",
+  },
   isFriend: "Tu amigo.",
   isInvited: "Tu amigo, aunque todavía no sabe que aceptaste.",
   sendRequest: "Enviar solicitud de amistad",
@@ -238,6 +246,8 @@ export const moderation: typeof english.moderation = {
   blockOrReport: "Bloquear o denunciar",
   blockHelp:
     "Dejarás de recibir sus cartas, postales y solicitudes. No se le avisará, pero si es tu amigo y te escribe, verá que su carta no se ha entregado. Puedes quitar el bloqueo en Ajustes.",
+  blockHelpWithoutMailboxes:
+    "Dejarás de recibir su correo y sus solicitudes. No se le avisará. Puedes quitar el bloqueo en Ajustes.",
   report: "Denunciar",
   titles: {
     letter: "Denunciar esta carta",

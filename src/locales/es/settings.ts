@@ -4,7 +4,7 @@ export const me: typeof english.me = {
   character: (traits, mood) => `${traits.join(", ")} · ${mood}`,
   links: {
     nara: { label: "Perfil", meaning: "Cómo te ven los vecinos" },
-    album: { label: "Álbum", meaning: "Sueños, regalos y postales" },
+    album: { label: "Álbum", meaning: "Sueños y recuerdos" },
     settings: { label: "Ajustes", meaning: "Nombre, idioma, copia de seguridad" },
     about: { label: "Ayuda", meaning: "¿Qué es un nara?" },
     hood: { label: "Entre bastidores", meaning: "Eventos, conexión, cuaderno" },
@@ -15,6 +15,7 @@ export const notebook: typeof english.notebook = {
   title: "Cuaderno",
   open: "Abrir el cuaderno",
   introduction: "Una nota privada. Tus vecinos guardan copias cifradas que solo tú puedes leer.",
+  introductionWithoutMesh: "Una nota privada que se queda en este dispositivo.",
   note: "Tu nota",
   tooLong: (bytes) => `A la nota le ${bytes === 1 ? "sobra 1 byte" : `sobran ${bytes} bytes`}.`,
   notSaved: "Cambios sin guardar",
@@ -26,6 +27,9 @@ export const notebook: typeof english.notebook = {
     searching: "Pidiendo tu nota a los vecinos…",
     noNote: "No hay ninguna nota guardada.",
     onlyHere: "Guardada en este dispositivo. Los vecinos recibirán una copia cuando aparezcan.",
+    noLocalNote: "Aún no hay ninguna nota en este dispositivo.",
+    onDevice: "Guardada en este dispositivo.",
+    onlyInPage: "Tu navegador no puede guardar tu nota. Cópiala antes de cerrar esta página.",
     notBackedUp:
       "No hay ninguna copia de tu nota. No cierres esta página hasta que un vecino la guarde, o la perderás.",
     tooFewCopies: (count, wanted) =>
@@ -47,6 +51,8 @@ export const notebook: typeof english.notebook = {
 export const about: typeof english.about = {
   whatItIs:
     "Un nara es una criaturita que vive en esta página, y no hay otro como el tuyo. Bromea con los vecinos, les lleva las postales y se acuerda de todo, más o menos.",
+  whatItIsWithoutMesh:
+    "Un nara es una criaturita que vive en esta página, y no hay otro como el tuyo. Bromea con los vecinos, sigue sus modas y se acuerda de todo, más o menos.",
   questions: [
     {
       question: "¿Qué tengo que hacer?",
@@ -63,7 +69,8 @@ export const about: typeof english.about = {
     question: "¿Los vecinos son personas de verdad?",
     answer: "Los que llevan el nombre en una etiqueta de color, sí.",
     residents:
-      "Los demás son residentes, personajes que viven en la aldea. Cuando te tomen confianza, te contarán su historia y te traerán algún que otro regalo.",
+      "Los residentes son personajes que viven en la aldea. Cuando te tomen confianza, te contarán su historia y te traerán algún que otro regalo.",
+    programs: "Si hay otros, son programas que funcionan solos.",
   },
   privacy: {
     question: "¿Quién puede leer mis cartas?",
@@ -88,7 +95,11 @@ export const settings: typeof english.settings = {
   preferences: "Comportamiento",
   teasesOthers: { label: "Bromear con los vecinos" },
   followsTrends: { label: "Seguir modas" },
-  quietHours: { label: "No molestar", meaning: "Sin bromas, modas nuevas ni notificaciones" },
+  quietHours: {
+    label: "No molestar",
+    meaning: "Sin bromas, modas nuevas ni notificaciones",
+    meaningWithoutPush: "Sin bromas ni modas nuevas",
+  },
   fromMinute: "Desde",
   toMinute: "Hasta",
   sameTimes: "La hora de inicio y la de fin deben ser distintas.",
@@ -139,6 +150,7 @@ export const name: typeof english.name = {
     "Con otro nombre, tu nara tendrá otro cuerpo y otro carácter, así que nadie lo reconocerá.",
   whatStays:
     "Tus otros dispositivos, tu llave de acceso y tu enlace de recuperación seguirán vinculados a tu nara anterior.",
+  whatStaysWithoutSync: "Tus otros dispositivos seguirán vinculados a tu nara anterior.",
   newName: "Nombre nuevo",
   newNameHint: "Usa minúsculas, números y guiones, como en oso-ruidoso-189.",
   preview: "Vista previa",

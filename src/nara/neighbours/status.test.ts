@@ -134,3 +134,14 @@ test("a nara calls the style that it has started its own", () => {
 test("the line about a trend is about its founder, so that a page can show that nara's name", () => {
   expect(trendNote("join", { name: "bob-style", emoji: "🎩" }, "alice").about).toBe("bob");
 });
+
+test.each([
+  ["absent", undefined, undefined],
+  ["empty", [], []],
+  ["too long", Array.from({ length: 65 }, () => "a"), undefined],
+  ["too large", ["a".repeat(1025)], undefined],
+])("decodes a list of extensions that is %s", (_, extensions, expected) => {
+  expect(decodeStatus(encodeStatus(statusWith({ extensions })))).toMatchObject({
+    value: { extensions: expected },
+  });
+});

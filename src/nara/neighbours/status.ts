@@ -14,6 +14,7 @@ import {
   float64,
   type GoType,
   int64,
+  list,
   map,
   omitEmpty,
   pointer,
@@ -98,6 +99,11 @@ export interface NaraStatus {
    * forward.
    */
   readonly nickname: string;
+  /**
+   * The kinds of direct messages that the nara handles beyond those of the protocol, such as
+   * `rps:challenge`. Undefined if it has not listed them, which Go naras never do.
+   */
+  readonly extensions: readonly string[] | undefined;
 }
 
 /** A hundred years in seconds. */
@@ -129,6 +135,19 @@ const coordinatesType = convertedType(
   coordinatesOnWire,
   (value) => (value !== undefined && isPossibleCoordinate(value) ? value : undefined),
   (value) => value,
+);
+
+/** A longer list of extensions is ignored, which bounds the memory per neighbour. */
+const maxExtensions = { count: 64, bytes: 1024 };
+const extensionsType = convertedType(
+  pointer(list(text, maxExtensions.count)),
+  (kinds) =>
+    kinds &&
+    kinds.length <= maxExtensions.count &&
+    utf8Length(kinds.join("")) <= maxExtensions.bytes
+      ? kinds
+      : undefined,
+  (kinds) => kinds,
 );
 
 const wireType = struct({
@@ -170,6 +189,7 @@ const wireType = struct({
   stash_bytes: omitEmpty(signedAmount),
   stash_confidants: omitEmpty(signedAmount),
   nickname: omitEmpty(text),
+  extensions: omitEmpty(extensionsType),
 });
 
 /**
@@ -221,6 +241,7 @@ export const statusType: GoType<NaraStatus> = convertedType(
     stashBytes: wire.stash_bytes,
     stashConfidants: wire.stash_confidants,
     nickname: cleanNickname(wire.nickname),
+    extensions: wire.extensions,
   }),
   (status) => ({
     LicensePlate: status.licensePlate,
@@ -265,6 +286,7 @@ export const statusType: GoType<NaraStatus> = convertedType(
     stash_bytes: status.stashBytes,
     stash_confidants: status.stashConfidants,
     nickname: status.nickname,
+    extensions: status.extensions,
   }),
 );
 
@@ -321,6 +343,7 @@ export function mergeStatus(old: NaraStatus, received: NaraStatus): NaraStatus {
     buzz: received.buzz,
     meshEnabled: received.meshEnabled,
     meshIp: received.meshIp,
+    extensions: received.extensions,
     flair: received.flair || old.flair,
     hostStats: hasValues(received.hostStats) ? received.hostStats : old.hostStats,
     version: received.version || old.version,

@@ -171,7 +171,7 @@ export interface Behaviour<Payload = unknown> {
   readonly receive: readonly ReceiveStage[];
   /** Whether a failed delivery to a peer is retried with exponential backoff. */
   readonly isRetried: boolean;
-  /** Whether the message falls back to the plaza if its recipient has no mesh address. */
+  /** Whether the message falls back to the plaza if either nara has no mesh address. */
   readonly alsoOverPlaza: boolean;
   /** The behaviour of the response, if this message is a request. */
   readonly response?: Behaviour;

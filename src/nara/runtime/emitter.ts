@@ -20,6 +20,7 @@ import {
 import type { Personality } from "../identity/appearance.ts";
 import { alreadyChecked } from "../ledger/event-trust.ts";
 import type { Mesh } from "../mesh/mesh.ts";
+import { findSupport } from "../neighbours/extensions.ts";
 import { storesEvent } from "../trust/personality-filter.ts";
 import {
   type AnyBehaviour,
@@ -40,6 +41,7 @@ import {
 import type { NetworkState } from "./network-state.ts";
 import { type PlazaConnection, peerTopic } from "./plaza-connection.ts";
 import type { EmitEventOptions, EmitOptions, Recipient, ServiceContext } from "./service.ts";
+import { isExtension } from "./stages.ts";
 
 export interface EmitterDeps {
   readonly me: Self;
@@ -51,7 +53,7 @@ export interface EmitterDeps {
   readonly registry: Registry;
   readonly requests: PendingRequests;
   readonly connection: Pick<PlazaConnection, "publish">;
-  readonly mesh: Pick<Mesh, "peers" | "client">;
+  readonly mesh: Pick<Mesh, "peers" | "client" | "unreachableReason">;
   readonly log: Logger;
   readonly dispatch: EmitStageDeps["dispatch"];
   /** Returns whether the nara is in read-only mode, in which it sends nothing but responses. */
@@ -75,14 +77,16 @@ export function createEmitter(deps: EmitterDeps): Emitter {
   const { me, keyPair, clock, registry, requests, connection, mesh, log, isReadOnly } = deps;
   const { keyring, ledger, lives, ignoredTeases, drops } = deps.networkState;
 
+  const hasMeshRoute = (to: string): boolean =>
+    mesh.unreachableReason() === undefined && mesh.peers.addressesOf(to).length > 0;
+
   const tools: EmitStageDeps = {
     keyPair,
     dispatch: deps.dispatch,
     publish: (topic, text, qos) => connection.publish(topic, utf8(text), qos),
     sendToPeer(to, message, { envelope, isRetried, alsoOverPlaza }) {
       const text = envelope.encode(message);
-      const hasNoAddress = alsoOverPlaza && mesh.peers.addressesOf(to).length === 0;
-      if (hasNoAddress && tools.publish(peerTopic(to), text, 0)) return;
+      if (alsoOverPlaza && !hasMeshRoute(to) && tools.publish(peerTopic(to), text, 0)) return;
       let sendError: string | undefined;
       const send = async (): Promise<boolean> => {
         sendError = await mesh.client.sendMessage(to, text);
@@ -103,6 +107,21 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     if (!registry.has(behaviour)) return `no service declares ${behaviour.kind}`;
     if (isResponse || isLocal(behaviour)) return undefined;
     return isReadOnly() ? "this nara is in read-only mode" : undefined;
+  };
+
+  /** Rejects an extension for a neighbour that has neither requested it nor supports it. */
+  const validateRecipient = (
+    behaviour: Behaviour,
+    { to, inReplyTo }: Draft,
+  ): string | undefined => {
+    const { networkState } = deps;
+    if (to === undefined || inReplyTo !== undefined || !isExtension(behaviour)) return undefined;
+    if (networkState.neighbourStore.get(to) === undefined) return undefined;
+    const support = findSupport(networkState, to, behaviour.kind);
+    // Without a mesh route, the message can take only the peer topic, which no Go nara reads.
+    return support === "supported" || (support === "unknown" && !hasMeshRoute(to))
+      ? undefined
+      : `${to} has not announced support for ${behaviour.kind}`;
   };
 
   const publish: Emitter["publish"] = ({ plaza }, event) => {
@@ -176,7 +195,8 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     behaviour: Behaviour<Payload>,
     draft: Draft<Payload>,
   ): Result<Message<Payload>> => {
-    const emitError = validateEmit(behaviour, draft.inReplyTo !== undefined);
+    const emitError =
+      validateEmit(behaviour, draft.inReplyTo !== undefined) ?? validateRecipient(behaviour, draft);
     if (emitError !== undefined) return err(emitError);
     const id = behaviour.envelope.id(draft);
     let message: Message = frozen({ ...draft, id, contentKey: undefined, signature: "" });

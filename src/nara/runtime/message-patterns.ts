@@ -5,7 +5,7 @@
  *
  * | factory | the message is |
  * |---|---|
- * | `meshRequest` | sent to one nara over the mesh, or with `alsoOverPlaza` over the plaza if that nara has no mesh address |
+ * | `meshRequest` | sent to one nara over the mesh, or with `alsoOverPlaza` over the plaza if either nara has no mesh address |
  * | `ephemeral` | broadcast on the plaza, and not stored |
  * | `local` | passed to the services of the same nara |
  *
@@ -94,8 +94,8 @@ export interface MeshRequestOptions extends MessageOptions {
   /** Whether a failed delivery is retried with exponential backoff. Default: false. */
   readonly isRetried?: boolean;
   /**
-   * Whether the message is sent over the plaza, where anyone can read it, if the recipient has no
-   * mesh address. Default: false.
+   * Whether the message is sent over the plaza, where anyone can read it, if the sender or the
+   * recipient has no mesh address. Default: false.
    */
   readonly alsoOverPlaza?: boolean;
 }

@@ -32,6 +32,7 @@ import {
 } from "./service-api.ts";
 import { createServiceHost, type ViewChange } from "./service-host.ts";
 import type { NaraSettings } from "./settings.ts";
+import { isExtension } from "./stages.ts";
 
 export interface RuntimeDeps {
   readonly me: Self;
@@ -132,6 +133,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
   const contacts = createListeners<string>(log);
   const viewChanges = createListeners<ViewChange>(log);
   const notes = createListeners<TimelineNote>(log);
+  const extensions = new Set<string>();
   let hasStarted = false;
   let hasStopped = false;
   let isPlazaEnabled = true;
@@ -194,7 +196,10 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
   const services = createServiceHost({
     services: deps.services,
     ports,
-    addHandler: receiver.on,
+    addHandler(behaviour, handler) {
+      if (behaviour.type === "message" && isExtension(behaviour)) extensions.add(behaviour.kind);
+      receiver.on(behaviour, handler);
+    },
     onViewChange: viewChanges.notify,
     shared: {
       ...state,
@@ -241,6 +246,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
       addNote: notes.notify,
       onNote: notes.add,
       clockSkewMs: clockSkew.medianMs,
+      extensions: () => [...extensions],
     },
   });
 

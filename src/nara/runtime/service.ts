@@ -206,7 +206,10 @@ export interface PublicContext {
    * name, or if the neighbour's id is unknown.
    */
   contact(name: string): Addressee | undefined;
-  /** Sends a request to one peer, and resolves with the response or an error. Never rejects. */
+  /**
+   * Sends a request to one peer, and resolves with the response or an error. Never rejects. Fails
+   * at once with `not-sent` if the neighbour has no handler for it, or may be a Go nara.
+   */
   request<Payload, Reply>(
     behaviour: RequestBehaviour<Payload, Reply>,
     payload: Payload,
@@ -308,6 +311,8 @@ export interface ServiceContext extends PublicContext, SharedNetworkState {
    * if nothing has changed.
    */
   patchView(createPatch: () => object | undefined): void;
+  /** Returns the kinds of extensions that this nara's services handle (neighbours/extensions.ts). */
+  extensions(): readonly string[];
   /** Returns how far the local clock is ahead of the neighbours' clocks; null if unknown. */
   clockSkewMs(): number | null;
   /** Registers a behaviour whose stages depend on the state of the service. Call it in `setup`. */

@@ -10,6 +10,7 @@ import { maxFutureNs } from "../base/limits.ts";
 import { msOf } from "../base/nanoseconds.ts";
 import { decodeBase64, decodePublicKey, encodeBase64 } from "../codec/base64.ts";
 import type { Keyring } from "../trust/keyring.ts";
+import type { Behaviour } from "./behaviour.ts";
 import {
   drop,
   type EmitStage,
@@ -57,6 +58,10 @@ export const toPeer: EmitStage = {
     return message;
   },
 };
+
+/** Returns whether a message is direct, and not one of the protocol, which has only the stash's. */
+export const isExtension = ({ kind, emit }: Pick<Behaviour, "kind" | "emit">): boolean =>
+  emit.includes(toPeer) && !kind.startsWith("stash:");
 
 /** Passes a local message to the handlers of this nara's services. */
 export const toServices: EmitStage = {

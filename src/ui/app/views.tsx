@@ -103,7 +103,8 @@ const PageWithSheet = (props: RouteSectionProps) => {
     document.documentElement.dataset.page = page();
     const { name } = view();
     const shown = names.shownName(name === "home" ? client.view.me.name : subjectName());
-    document.title = `${name === "home" ? shown : titles.views[name](shown)} · nara`;
+    const title = name === "report" && client.lacks("reports") ? titles.block : titles.views[name];
+    document.title = `${name === "home" ? shown : title(shown)} · nara`;
   });
   const preload = (): void => WithLazyViews.preload(catalogue.language);
   onMount(() => window.setTimeout(() => startQueue.add("rest", preload), preloadDelayMs));

@@ -64,7 +64,10 @@ test("a right-to-left nickname is isolated from the surrounding text", () => {
 
 test("only a nara that runs in a browser belongs to a user", () => {
   expect(kindOfNeighbour({ isBootstrapPeer: false, flair: "💎🪟📱" })).toBe("person");
-  expect(kindOfNeighbour({ isBootstrapPeer: false, flair: "💎🍓" })).toBe("resident");
+  expect(kindOfNeighbour({ isBootstrapPeer: false, flair: "💎🍓" })).toBe("program");
+  expect(kindOfNeighbour({ isBootstrapPeer: false, character: "pim", flair: "💎" })).toBe(
+    "resident",
+  );
   expect(kindOfNeighbour({ isBootstrapPeer: true, flair: "" })).toBe("resident");
   expect(kindOfNeighbour({ isBootstrapPeer: false, flair: "" })).toBe("unknown");
 });

@@ -20,10 +20,11 @@ import { generatedNamePattern, numberedName, shortName } from "../../shared/shor
  * |---|---|
  * | `me` | it is the nara of this page |
  * | `person` | its flair has the browser badge, so another user runs it in a page |
- * | `resident` | its flair lacks the browser badge (as for a Go nara), or the server lists it as a resident |
+ * | `resident` | this page's server lists it as a bootstrap peer, or did so on an earlier visit |
+ * | `program` | any other nara without the browser badge: a Go nara, a bot, or another server's resident |
  * | `unknown` | its flair has not been received yet |
  */
-export type NaraKind = "me" | "person" | "resident" | "unknown";
+export type NaraKind = "me" | "person" | "resident" | "program" | "unknown";
 
 /** Looks up how the page names and classifies naras. */
 export interface NaraNames {
@@ -75,7 +76,7 @@ export const browserBadge = "🪟";
 
 /**
  * Returns whether the page should say that a nara acted without its user (`isOwnIdea`). Residents
- * have no user, so the remark is omitted for them.
+ * and programs have no user, so the remark is omitted for them.
  */
 export const isNotableOwnIdea = (
   {
@@ -83,14 +84,14 @@ export const isNotableOwnIdea = (
     actor = "",
   }: { readonly isOwnIdea?: boolean | undefined; readonly actor?: string },
   kindOf: NaraNames["kindOf"],
-): boolean => isOwnIdea && kindOf(actor) !== "resident";
+): boolean => isOwnIdea && !["resident", "program"].includes(kindOf(actor));
 
 export const kindOfNeighbour = (
-  nara: Pick<NeighbourView, "isBootstrapPeer" | "flair">,
+  nara: Pick<NeighbourView, "isBootstrapPeer" | "character" | "flair">,
 ): NaraKind => {
-  if (nara.isBootstrapPeer) return "resident";
+  if (nara.isBootstrapPeer || nara.character !== undefined) return "resident";
   if (nara.flair === "") return "unknown";
-  return nara.flair.includes(browserBadge) ? "person" : "resident";
+  return nara.flair.includes(browserBadge) ? "person" : "program";
 };
 
 /**

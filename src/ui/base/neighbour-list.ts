@@ -32,6 +32,7 @@ const asleep: Omit<
   lastRestartAtMs: 0,
   restarts: 0,
   greetedMe: false,
+  supports: { games: "unknown", friends: "supported" },
   userMayTeaseAtMs: 0,
   isBootstrapPeer: false,
   keyConflicts: 0,

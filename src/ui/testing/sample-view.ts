@@ -107,6 +107,7 @@ export const sampleNeighbour = (seed: number, nowMs: number): NeighbourView => {
     version: "0.2.0",
     memoryMode: "short",
     greetedMe: seed < 4,
+    supports: { games: "supported", friends: "supported" },
     userMayTeaseAtMs: 0,
     isBootstrapPeer: !isPerson,
     keyConflicts: seed === 3 ? 2 : 0,

@@ -9,6 +9,7 @@ import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
 import { browserBadge } from "../../../nara/identity/flair.ts";
+import { findSupport } from "../../../nara/neighbours/extensions.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
 import type { Transaction } from "../../user-data/user-data.ts";
 import {
@@ -37,7 +38,7 @@ import {
   parseFullCode,
   ticketOf,
 } from "./invitation.ts";
-import { type NaraCard, newToken } from "./mail.ts";
+import { directMail, type NaraCard, newToken } from "./mail.ts";
 import type { Mailbox } from "./mailbox.ts";
 import type { MailOutbox } from "./outbox.ts";
 
@@ -110,7 +111,9 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
     if (nara.hidesStrangers()) return err(texts().requestsAreOff);
     const { commandErrors } = nara.texts();
     const flair = nara.neighbours().find((neighbour) => neighbour.name === name)?.status.flair;
-    if (flair && !flair.includes(browserBadge)) return err(texts().notAUser(name));
+    const hasNoUser = flair && !flair.includes(browserBadge);
+    if (hasNoUser || findSupport(nara, name, directMail.kind) === "unsupported")
+      return err(texts().notAUser(name));
     // Use the server's directory, which also knows naras that are offline or in another village.
     const owner = await lookUpOwner(server, name);
     if (!owner.ok && server.state() !== "unsupported") return err(commandErrors.notConnected);

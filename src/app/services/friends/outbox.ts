@@ -14,7 +14,7 @@
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { ok, type Result } from "../../../nara/base/result.ts";
 import { backoffMs } from "../../../nara/base/retry.ts";
-import { browserBadge } from "../../../nara/identity/flair.ts";
+import { findSupport } from "../../../nara/neighbours/extensions.ts";
 import { createBackgroundTask } from "../../../nara/runtime/background-task.ts";
 import { namePrefix } from "../../../nara/runtime/behaviour.ts";
 import { createItemGuard } from "../../../nara/runtime/item-guard.ts";
@@ -109,24 +109,15 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
     return (await nara.request(directMail, { sealed }, { to, timeoutMs: directTimeoutMs })).ok;
   };
 
-  /**
-   * Returns whether mail can be sent directly. A friend who has not yet confirmed the friendship
-   * must be running in a browser. Otherwise a forged invitation could direct mail to a nara of the
-   * Go reference implementation, which logs a warning for each mail.
-   */
-  const acceptsDirectMail = ({ card, secret }: Friend): boolean =>
-    isOnlineHere(nara, card) && (secret === undefined || isInBrowser(card));
-  const isInBrowser = (to: MailRecipient): boolean =>
-    nara
-      .neighbours()
-      .some(({ name, status }) => name === to.name && status.flair.includes(browserBadge));
+  const acceptsDirectMail = (to: MailRecipient): boolean =>
+    isOnlineHere(nara, to) && findSupport(nara, to.name, directMail.kind) === "supported";
 
   const sendRequest = async (
     to: MailRecipient,
     content: Mail["content"],
   ): Promise<"sent" | "full" | "unreachable"> => {
     const mail = compose(to.key, content);
-    if (isOnlineHere(nara, to) && isInBrowser(to) && (await sendDirectly(to, mail))) return "sent";
+    if (acceptsDirectMail(to) && (await sendDirectly(to, mail))) return "sent";
     const sealed = await seal(to.key, mail);
     if (sealed === undefined) return "unreachable";
     const response = await server.request("mail.sendFriendRequest", {
@@ -177,7 +168,7 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
     const attempt = attempts.get(id);
     if (attempt === undefined) return true;
     if (isFinal(attempt)) return false;
-    const canGoDirectly = attempt.result === "no-mailbox" && acceptsDirectMail(friend);
+    const canGoDirectly = attempt.result === "no-mailbox" && acceptsDirectMail(friend.card);
     const delayMs =
       attempt.result === "sent"
         ? backoff.maxMs
@@ -201,7 +192,7 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
   /** Sends all due mail to one friend. Returns false if a request to the server failed. */
   const sendTo = async (friend: Friend, hasServer: boolean): Promise<boolean> => {
     const { card, secret } = friend;
-    let isReachable = acceptsDirectMail(friend);
+    let isReachable = acceptsDirectMail(card);
     const sendBatch = async (batch: Outgoing[]): Promise<Result<unknown>> => {
       const response = hasServer
         ? await sendToServer(friend, batch)

@@ -194,7 +194,10 @@ test("the error distinguishes a timeout from an unknown nara", async () => {
 
 test("a nara cannot impersonate another player by claiming its id in a howdy", async () => {
   const setup = scene();
-  const carol = { name: "carol", status: { ...zeroStatus, id: setup.bob.id } };
+  const carol = {
+    name: "carol",
+    status: { ...zeroStatus, id: setup.bob.id, extensions: [challenge.kind] as readonly string[] },
+  };
   setup.mock.runtime.neighbourStore.set("carol", carol as Neighbour);
   setup.mock.runtime.keyring.pin("carol", undefined, setup.mock.stranger("carol").publicKey);
   setup.mock.runtime.mesh.peers.setProven("carol", mockAddressOf("carol"));

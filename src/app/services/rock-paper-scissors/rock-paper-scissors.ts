@@ -9,6 +9,7 @@
  * | `rps:challenge`: its commitment | `rps:commit`: its commitment, or "" to decline |
  * | `rps:reveal`: its hand and nonce | `rps:result`: its hand and nonce |
  */
+
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import { sha256Hex } from "#sha256";
@@ -17,6 +18,7 @@ import { err, ok, type Result } from "../../../nara/base/result.ts";
 import { createRateLimit } from "../../../nara/base/token-bucket.ts";
 import { struct, text, type ValueOf } from "../../../nara/codec/go-types.ts";
 import type { Personality } from "../../../nara/identity/appearance.ts";
+import { findSupport } from "../../../nara/neighbours/extensions.ts";
 import { meshRequest } from "../../../nara/runtime/message-patterns.ts";
 import { type Addressee, builtInService } from "../../../nara/runtime/service.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
@@ -135,6 +137,8 @@ export const rockPaperScissorsService = builtInService({
     };
 
     const play = async (name: string, hand: Hand): Promise<Result<GameResult>> => {
+      if (findSupport(nara, name, challenge.kind) === "unsupported")
+        return err(ports.texts().rockPaperScissors.notAPlayer(name));
       const to = nara.contact(name);
       if (to === undefined) return err(ports.texts().rockPaperScissors.unknownPlayer(name));
       if (isPlaying(name)) return err(ports.texts().rockPaperScissors.stillPlaying(name));

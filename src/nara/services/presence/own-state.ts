@@ -272,6 +272,7 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
       coordinates: sources.coordinates(),
       transportMode: settings.transport.mode(),
       nickname: settings.preferences.nickname,
+      extensions: nara.extensions(),
       eventStoreTotal: ledger.count(),
       eventStoreByKind: ledger.countsByKind(),
       eventStoreCritical: ledger.criticalCount(),
@@ -343,6 +344,7 @@ const withoutDetails = (status: NaraStatus): NaraStatus => ({
   meshIp: status.meshIp,
   transportMode: status.transportMode,
   nickname: status.nickname,
+  extensions: status.extensions,
 });
 
 interface CachedBarrio {

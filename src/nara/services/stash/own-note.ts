@@ -15,6 +15,7 @@ import type { Cancel } from "../../base/ports.ts";
 import { err, ok, type Result } from "../../base/result.ts";
 import { backoffMs } from "../../base/retry.ts";
 import { utf8Length } from "../../codec/utf8.ts";
+import { mayBeGoNara } from "../../neighbours/extensions.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { type ConfidantClient, type ReturnedNote, stashRecovered } from "./messages.ts";
 import {
@@ -185,16 +186,28 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
       status: state.status === "holding" || state.status === "unsure" ? "unsure" : "unasked",
     });
 
+  /**
+   * A Go nara logs a warning when it is asked for a note that it lacks, and returns one that it has
+   * after every hey_there. So it is left alone until a note is known to exist.
+   */
+  const isWorthAsking = ({ name }: Candidate): boolean => {
+    const neighbour = nara.neighbourStore.get(name);
+    return versions.length > 0 || neighbour === undefined || !mayBeGoNara(nara, neighbour);
+  };
+
   const updatePeers = (): void => {
     const newPeer = (name: string): Omit<NotePeer, keyof Candidate> => ({
       tieBreaker: nara.random.fraction(),
       state: { status: earlySenders.delete(name) ? "unsure" : "unasked" },
       pending: undefined,
     });
-    const online = deps.candidates().map((candidate) => ({
-      ...(peers.get(candidate.name) ?? newPeer(candidate.name)),
-      ...candidate,
-    }));
+    const online = deps
+      .candidates()
+      .filter(isWorthAsking)
+      .map((candidate) => ({
+        ...(peers.get(candidate.name) ?? newPeer(candidate.name)),
+        ...candidate,
+      }));
     peers = new Map(online.map((peer) => [peer.name, peer]));
     // Ignore the copies that non-confidants hold. Anyone who has seen the encrypted note can send
     // it back, and must not become a confidant that way.

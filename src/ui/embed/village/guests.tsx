@@ -127,6 +127,8 @@ export const Guests = (props: GuestsProps) => {
     void actions.wave(name);
   };
   const actions = createActions(feedback);
+  const canPlay = (name: string): boolean =>
+    neighbours().some((nara) => nara.name === name && nara.supports.games !== "unsupported");
 
   /** Returns the status text for the user's last action or selection, if there is one. */
   const actionText = (): string | undefined => {
@@ -263,13 +265,14 @@ export const Guests = (props: GuestsProps) => {
           <footer>
             <Action text={texts.wave} onClick={() => actions.wave(name())} />
             <Action text={texts.tease} onClick={() => actions.tease(name())} />
-            {hands.map((hand) => (
-              <Action
-                text={handIcons[hand]}
-                label={texts.play[hand]}
-                onClick={() => actions.play(name(), hand)}
-              />
-            ))}
+            {canPlay(name()) &&
+              hands.map((hand) => (
+                <Action
+                  text={handIcons[hand]}
+                  label={texts.play[hand]}
+                  onClick={() => actions.play(name(), hand)}
+                />
+              ))}
             <Action text="×" label={texts.back} onClick={endChoice} />
           </footer>
         )}

@@ -7,12 +7,7 @@
 import { createMemo, createSignal, For, type JSX, onCleanup, Show } from "solid-js";
 import { unwrap } from "solid-js/store";
 import type { Dream } from "../../../app/services/dreams/dreams.ts";
-import {
-  captionsPerKind,
-  isPlace,
-  type Place,
-  placeNames,
-} from "../../../app/services/dreams/places.ts";
+import { captionsPerKind, isPlace, type Place } from "../../../app/services/dreams/places.ts";
 import type { DreamPicture } from "../../../app/user-data/dream-picture.ts";
 import type { FriendView } from "../../../app/view/view.ts";
 import { shortName } from "../../../shared/short-name.ts";
@@ -22,6 +17,7 @@ import { LinkButton } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { noonOf } from "../../base/time.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
+import { attainablePlaces } from "./attainable-places.ts";
 import { drawDream } from "./pictures/draw-dream.ts";
 import "./dreams.css";
 
@@ -163,7 +159,12 @@ export function createDreamViews(texts: DreamTexts): DreamViews {
       [
         props.dream.isNap ? labels.napDream : labels.lastNight,
         ...(props.isNewPlace
-          ? [labels.newPlace(client.view.dreams.placeCount, placeNames.length)]
+          ? [
+              labels.newPlace(
+                client.view.dreams.placeCount,
+                Math.max(client.view.dreams.placeCount, attainablePlaces(client).length),
+              ),
+            ]
           : []),
       ].join(" · ");
     const dismiss = async (): Promise<void> => {

@@ -42,6 +42,8 @@ const WithNeighbour = (props: { readonly name: string }) => {
   const [mine, setMine] = createSignal<Hand | undefined>();
   const [played, setPlayed] = createSignal<GameResult | undefined>();
   const feedback = createFeedback();
+  const { notAPlayer } = useTexts("rockPaperScissors");
+  const opponent = () => client.view.neighbours.find(({ name }) => name === props.name);
 
   const play = async (hand: Hand): Promise<void> => {
     setMine(hand);
@@ -54,7 +56,14 @@ const WithNeighbour = (props: { readonly name: string }) => {
   };
 
   return (
-    <>
+    <Show
+      when={opponent()?.supports.games !== "unsupported"}
+      fallback={
+        <p>
+          <NamesIn text={notAPlayer(props.name)} among={[props.name]} />
+        </p>
+      }
+    >
       <Table
         name={props.name}
         mine={mine()}
@@ -72,7 +81,7 @@ const WithNeighbour = (props: { readonly name: string }) => {
       <Show when={client.view.games.won + client.view.games.lost + client.view.games.drawn > 0}>
         <p class="help game-score">{texts.score(client.view.games)}</p>
       </Show>
-    </>
+    </Show>
   );
 };
 

@@ -282,14 +282,16 @@ export const InstallOffer = () => {
  * the app.
  */
 export const HowToInstall = () => {
-  const { installer } = usePage();
+  const { client, installer } = usePage();
   const texts = useTexts("install");
   return (
     <Switch>
       <Match when={installer.way() === "button"}>
         {texts.offer} <LinkButton onClick={() => installer.install()}>{texts.install}</LinkButton>
       </Match>
-      <Match when={installer.way() === "ios"}>{texts.howToOnIos}</Match>
+      <Match when={installer.way() === "ios"}>
+        {texts.howToOnIos} {client.lacks("linking") ? texts.moveWithBackup : texts.moveWithCode}
+      </Match>
     </Switch>
   );
 };

@@ -84,7 +84,7 @@ export const About = () => {
   const { neighbours, privacy } = texts;
   return (
     <Dialog id="about" title={useTexts("titles").views.about()}>
-      <p class="story-line">{texts.whatItIs}</p>
+      <p class="story-line">{lacks("mesh") ? texts.whatItIsWithoutMesh : texts.whatItIs}</p>
       <For each={texts.questions}>
         {({ question, answer }) => (
           <section class="field">
@@ -96,7 +96,7 @@ export const About = () => {
       <section class="field">
         <h3>{neighbours.question}</h3>
         <p>
-          {neighbours.answer} {offers("residents") && neighbours.residents}
+          {neighbours.answer} {offers("residents") && neighbours.residents} {neighbours.programs}
         </p>
       </section>
       <section class="field">

@@ -92,17 +92,19 @@ export const FlagLink = (props: {
     | { readonly letter: string }
     | { readonly postcard: string; readonly folded?: "yes" };
 }) => {
-  const label = useTexts("moderation").blockOrReport;
+  const { client, catalogue } = usePage();
+  const label = (): string =>
+    client.lacks("reports") ? catalogue.friendship.block : catalogue.moderation.blockOrReport;
   return (
     <Link
       view="report"
       subject={props.nara.name}
       search={toSearch(props.nara, props.item)}
       class="flag-link"
-      label={label}
+      label={label()}
     >
       <svg viewBox="0 0 16 16" aria-hidden="true">
-        <title>{label}</title>
+        <title>{label()}</title>
         <path d="M3.500 14V2.500h9l-2 3.250 2 3.250h-9" />
       </svg>
     </Link>
@@ -152,10 +154,12 @@ export const ReportSheet = (props: { readonly name: string }) => {
   );
   // The title is not reactive, because blocking the nara hides its nickname and would change the
   // title.
-  const title = useTexts("titles").views.report(names.shownName(props.name));
+  const titles = useTexts("titles");
+  const title = (): string =>
+    (client.lacks("reports") ? titles.block : titles.views.report)(names.shownName(props.name));
 
   return (
-    <Dialog id="report" title={title}>
+    <Dialog id="report" title={title()}>
       {nara === undefined ? (
         <p>{texts.gone}</p>
       ) : (
@@ -170,7 +174,7 @@ export const ReportSheet = (props: { readonly name: string }) => {
           </Show>
           <section class="stack">
             <h3>{useTexts("friendship").block}</h3>
-            <p>{texts.blockHelp}</p>
+            <p>{client.lacks("mailboxes") ? texts.blockHelpWithoutMailboxes : texts.blockHelp}</p>
             <BlockButton nara={nara} />
           </section>
         </>

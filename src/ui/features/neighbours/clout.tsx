@@ -48,7 +48,7 @@ export const Clout = () => {
       <p class="story-line" role="status">
         {status()}
       </p>
-      <p class="help">{texts.explanation}</p>
+      <p class="help">{client.lacks("mesh") ? texts.explanationWithoutMesh : texts.explanation}</p>
       <Show when={hasClout()}>
         <ol class="ladder">
           <Rows each={shown()?.steps}>

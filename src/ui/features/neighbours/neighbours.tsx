@@ -1,5 +1,5 @@
 /**
- * The page that lists all neighbours: friends first, then the naras of other users, then residents.
+ * The page that lists all neighbours: friends, the naras of other users, residents, and the rest.
  */
 
 import {
@@ -35,6 +35,7 @@ export const Neighbours = () => {
   const { client, names } = usePage();
   const { view } = client;
   const texts = useTexts("neighbours");
+  const { friends } = useTexts("friendship");
   const [words, setWords] = createSignal("");
   /**
    * Friends that are missing from `view.neighbours`. That list has one entry per name, so it omits
@@ -92,7 +93,10 @@ export const Neighbours = () => {
       </div>
       <Requests requests={view.friends.requests} />
       <Show when={ofKind("friend").length > 0}>
-        <PageSection {...useTexts("friendship").friends}>
+        <PageSection
+          title={friends.title}
+          help={client.offers("mailboxes") ? friends.help : friends.helpWithoutMailboxes}
+        >
           <Cards neighbours={ofKind("friend")} />
           <InviteButton />
         </PageSection>
@@ -111,7 +115,7 @@ export const Neighbours = () => {
           <InviteButton />
         </PageSection>
       </Show>
-      <For each={["person", "unknown", "resident"] as const}>
+      <For each={["person", "unknown", "resident", "program"] as const}>
         {(kind) => (
           <Show when={ofKind(kind).length > 0}>
             <PageSection {...texts.kinds[kind]}>

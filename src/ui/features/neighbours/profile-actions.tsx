@@ -19,6 +19,7 @@ import { BlockButton, ReportProfileLink } from "../moderation/moderation.tsx";
 interface NeighbourActionsProps {
   readonly name: string;
   readonly isOnline: boolean;
+  readonly canPlay: boolean;
   /** When the cooldown ends and the user may tease this neighbour again, in Unix milliseconds. */
   readonly mayTeaseAtMs: number;
   /** Called when the neighbour has confirmed that it stored the wave or the tease. */
@@ -66,9 +67,11 @@ export const NeighbourActions = (props: NeighbourActionsProps) => {
             <small>{texts.teaseAgainIn(minutesToWait())}</small>
           </Show>
         </button>
-        <Link view="game" subject={props.name} class="button">
-          {texts.play}
-        </Link>
+        <Show when={props.canPlay}>
+          <Link view="game" subject={props.name} class="button">
+            {texts.play}
+          </Link>
+        </Show>
       </Show>
       <Feedback feedback={feedback} about={props.name} />
     </div>
@@ -202,6 +205,7 @@ interface StrangerActionsProps {
    * server.
    */
   readonly isHere: boolean;
+  readonly acceptsFriends: boolean;
   readonly onPat: () => void;
 }
 
@@ -219,6 +223,7 @@ export const StrangerActions = (props: StrangerActionsProps) => {
   const ownRequest = () =>
     friends.invitations.find(({ askedKey }) => askedKey === props.nara.publicKey);
   const canRequest = (): boolean =>
+    props.acceptsFriends &&
     !friends.hidesStrangers &&
     !friends.requests.some(({ from }) => from.name === props.nara.name) &&
     (props.isHere || !client.lacks("mailboxes") || ownRequest() !== undefined);

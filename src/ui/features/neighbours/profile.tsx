@@ -211,6 +211,7 @@ export const Profile = (props: { readonly subject: string }) => {
               <NeighbourActions
                 name={name()}
                 isOnline={isAwake()}
+                canPlay={nara().supports.games === "supported"}
                 mayTeaseAtMs={nara().userMayTeaseAtMs}
                 onReceived={pat}
               />
@@ -233,6 +234,7 @@ export const Profile = (props: { readonly subject: string }) => {
           <StrangerActions
             nara={nara()}
             isHere={neighbour() !== undefined && isAwake()}
+            acceptsFriends={neighbour()?.supports.friends !== "unsupported"}
             onPat={pat}
           />
         )}

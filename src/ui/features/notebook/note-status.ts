@@ -26,6 +26,16 @@ export function noteSafety(
   return count < wanted ? safety.tooFewCopies(count, wanted) : safety.safe;
 }
 
+/** Like `noteSafety`, for a deployment without a mesh, on which a nara has no confidants. */
+export function localNoteSafety(
+  { safety }: Catalogue["notebook"],
+  { savedAtMs }: NoteState,
+  isOnDevice: boolean,
+): string {
+  if (savedAtMs === 0) return safety.noLocalNote;
+  return isOnDevice ? safety.onDevice : safety.onlyInPage;
+}
+
 /** Returns by how many UTF-8 bytes the text exceeds the limit, or 0 if it fits. */
 export const excessBytes = (text: string, maxBytes: number): number =>
   Math.max(0, new TextEncoder().encode(text).length - maxBytes);

@@ -11,7 +11,13 @@ import { Face } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
-import { excessBytes, isNoteInDanger, noteSafety, updatedDraft } from "./note-status.ts";
+import {
+  excessBytes,
+  isNoteInDanger,
+  localNoteSafety,
+  noteSafety,
+  updatedDraft,
+} from "./note-status.ts";
 import "./notebook.css";
 
 export const Notebook = () => {
@@ -47,10 +53,12 @@ export const Notebook = () => {
     if (stash.confidants.length > 0 && untrack(feedback.hasFailed)) feedback.show("");
   });
   const safety = (): string =>
-    noteSafety(texts, stash, {
-      isOffline: isCutOff(client.view),
-      isOnDevice: client.storage() === "working",
-    });
+    client.lacks("mesh")
+      ? localNoteSafety(texts, stash, client.storage() === "working")
+      : noteSafety(texts, stash, {
+          isOffline: isCutOff(client.view),
+          isOnDevice: client.storage() === "working",
+        });
 
   const save = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
@@ -73,7 +81,9 @@ export const Notebook = () => {
 
   return (
     <Dialog id="notebook" class="notebook" title={texts.title}>
-      <p class="story-line">{texts.introduction}</p>
+      <p class="story-line">
+        {client.lacks("mesh") ? texts.introductionWithoutMesh : texts.introduction}
+      </p>
       <form onSubmit={save}>
         <label for="note-text">{texts.note}</label>
         <textarea
@@ -124,20 +134,22 @@ export const Notebook = () => {
           </section>
         )}
       </Show>
-      <section class="stack">
-        <h3>{texts.confidantsTitle}</h3>
-        <ul class="buttons" aria-label={texts.confidantsTitle}>
-          <For each={stash.confidants}>
-            {(name) => (
-              <li class="confidant">
-                <Face name={name} size={40} />
-                <NaraName name={name} />
-              </li>
-            )}
-          </For>
-        </ul>
-        <p class="help">{texts.storedForOthers(stash.keeping.owners)}</p>
-      </section>
+      <Show when={!client.lacks("mesh")}>
+        <section class="stack">
+          <h3>{texts.confidantsTitle}</h3>
+          <ul class="buttons" aria-label={texts.confidantsTitle}>
+            <For each={stash.confidants}>
+              {(name) => (
+                <li class="confidant">
+                  <Face name={name} size={40} />
+                  <NaraName name={name} />
+                </li>
+              )}
+            </For>
+          </ul>
+          <p class="help">{texts.storedForOthers(stash.keeping.owners)}</p>
+        </section>
+      </Show>
     </Dialog>
   );
 };

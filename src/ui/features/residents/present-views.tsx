@@ -117,12 +117,13 @@ export const CharacterStory = (props: WithStories & { readonly character: Charac
  * including characters that are not in the current village.
  */
 export const PresentSlots = (props: WithStories) => {
-  const { view } = usePage().client;
+  const { view, lacks } = usePage().client;
   const { presents, stories } = props.texts;
   const slots = createMemo(() =>
     view.presents.characters
       .filter(({ daysMet }) => daysMet > 0)
       .flatMap((giver) => giver.presents.map((present) => ({ giver, ...present })))
+      .filter(({ state }) => state !== "not-due" || !lacks("residents"))
       .sort((a, b) => a.dueAtDays - b.dueAtDays),
   );
   const isOpenedOrNext = ({ giver, part }: ReturnType<typeof slots>[number]): boolean =>

@@ -115,7 +115,7 @@ export const ImportSoul = (props: ImportSoulProps) => {
  * preview. The appearance, the personality and the key derive from the name, so all of them change.
  */
 export const StartOver = () => {
-  const { flags } = usePage();
+  const { client, flags } = usePage();
   const { open } = useViews();
   const texts = useTexts("name");
   const [name, setName] = createSignal("");
@@ -143,7 +143,7 @@ export const StartOver = () => {
   return (
     <form onSubmit={preview}>
       <p>{texts.whatChanges}</p>
-      <p>{texts.whatStays}</p>
+      <p>{client.lacks("sync") ? texts.whatStaysWithoutSync : texts.whatStays}</p>
       <TextField
         label={texts.newName}
         value={name()}

@@ -210,7 +210,10 @@ const Preferences = () => {
         )}
       </For>
       <Toggle
-        {...texts.quietHours}
+        label={texts.quietHours.label}
+        meaning={
+          client.lacks("push") ? texts.quietHours.meaningWithoutPush : texts.quietHours.meaning
+        }
         isOn={preferences().quietHours !== null}
         onChange={toggleQuietHours}
       />

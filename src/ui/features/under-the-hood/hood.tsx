@@ -73,7 +73,10 @@ export const Connection = () => {
   return (
     <>
       <Plaza />
-      <Mesh />
+      {/* A nara in gossip mode needs this section to return to the plaza. */}
+      <Show when={!client.lacks("mesh") || client.settings().transport === "gossip"}>
+        <Mesh />
+      </Show>
       <Privacy />
       <Section title={texts.title} help={texts.introduction}>
         <Show when={client.view.drops.length > 0} fallback={<p>{texts.none}</p>}>
@@ -182,13 +185,15 @@ const Privacy = () => {
             />
           )}
         </For>
-        <Toggle
-          {...texts.webApi}
-          isOn={client.settings().publicWebApi}
-          onChange={(value) => change({ setting: "publicWebApi", value })}
-        />
+        <Show when={!client.lacks("mesh")}>
+          <Toggle
+            {...texts.webApi}
+            isOn={client.settings().publicWebApi}
+            onChange={(value) => change({ setting: "publicWebApi", value })}
+          />
+        </Show>
       </div>
-      <Show when={client.settings().publicWebApi}>
+      <Show when={client.settings().publicWebApi && !client.lacks("mesh")}>
         <p class="web-api">
           {mesh.address
             ? texts.openAt(<code translate="no">{webApiUrl(mesh.address)}</code>)

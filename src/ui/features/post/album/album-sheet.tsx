@@ -14,7 +14,7 @@ import {
   type ParentProps,
   Show,
 } from "solid-js";
-import { isPlace, placeNames, places } from "../../../../app/services/dreams/places.ts";
+import { isPlace, places } from "../../../../app/services/dreams/places.ts";
 import { shareImage } from "../../../base/downloads.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage, useTexts } from "../../../base/page-context.ts";
@@ -22,6 +22,7 @@ import { createQuery } from "../../../base/query.ts";
 import { Rows } from "../../../components/boundary.tsx";
 import { Dialog } from "../../../components/layout.tsx";
 import { PlainNamesIn } from "../../../components/nara-name.tsx";
+import { attainablePlaces } from "../../dreams/attainable-places.ts";
 import type { DreamViews } from "../../dreams/dream-views.tsx";
 import { WithDreamViews } from "../../dreams/load-dreams.tsx";
 import { WithPresentViews } from "../../residents/residents.tsx";
@@ -40,11 +41,15 @@ const isPostcard = ({ kind }: AlbumItem): boolean =>
   kind === "postcard" || kind === "resident-postcard";
 
 export const AlbumSheet = () => {
+  const { view, lacks } = usePage().client;
   const texts = useTexts("album");
   const album = useAlbum();
   const error = collectAlbumItems();
   const postcards = () => album.items().filter(isPostcard);
   const keepsakes = () => album.items().filter((item) => !isPostcard(item));
+  const hasOpponent = (): boolean =>
+    view.friends.all.length > 0 ||
+    view.neighbours.some(({ supports }) => supports.games === "supported");
 
   return (
     <Dialog id="album" class="album" title={texts.title}>
@@ -53,10 +58,10 @@ export const AlbumSheet = () => {
       </Show>
       <WithDreamViews>{(views) => <DreamsSection views={views} />}</WithDreamViews>
       <WithPresentViews>{(views) => <views.PresentSlots texts={views.texts} />}</WithPresentViews>
-      <ItemSection title={texts.postcards} items={postcards()}>
+      <ItemSection title={texts.postcards} items={postcards()} canCollect={!lacks("mesh")}>
         <Link view="post">{texts.postcardHint}</Link>
       </ItemSection>
-      <ItemSection title={texts.keepsakes} items={keepsakes()}>
+      <ItemSection title={texts.keepsakes} items={keepsakes()} canCollect={hasOpponent()}>
         <Link view="neighbours">{texts.keepsakeHint}</Link>
       </ItemSection>
     </Dialog>
@@ -66,25 +71,34 @@ export const AlbumSheet = () => {
 /**
  * Renders a paginated section of the album.
  *
+ * @param props.canCollect whether the user can follow the hint. If not, an empty section is hidden.
  * @param props.children the hint for the empty slot at the end of the section.
  */
 const ItemSection = (
-  props: ParentProps<{ readonly title: string; readonly items: readonly AlbumItem[] }>,
+  props: ParentProps<{
+    readonly title: string;
+    readonly items: readonly AlbumItem[];
+    readonly canCollect: boolean;
+  }>,
 ) => {
   const texts = useTexts("album");
   const [shown, setShown] = createSignal(perPage);
   return (
-    <AlbumSection title={props.title} count={String(props.items.length)}>
-      <ul class="slots">
-        <Rows each={props.items.slice(0, shown())}>{(item) => <ItemSlot item={item} />}</Rows>
-        <EmptySlot>{props.children}</EmptySlot>
-      </ul>
-      <Show when={props.items.length > shown()}>
-        <button type="button" class="more" onClick={() => setShown(shown() + perPage)}>
-          {texts.showMore}
-        </button>
-      </Show>
-    </AlbumSection>
+    <Show when={props.canCollect || props.items.length > 0}>
+      <AlbumSection title={props.title} count={String(props.items.length)}>
+        <ul class="slots">
+          <Rows each={props.items.slice(0, shown())}>{(item) => <ItemSlot item={item} />}</Rows>
+          <Show when={props.canCollect}>
+            <EmptySlot>{props.children}</EmptySlot>
+          </Show>
+        </ul>
+        <Show when={props.items.length > shown()}>
+          <button type="button" class="more" onClick={() => setShown(shown() + perPage)}>
+            {texts.showMore}
+          </button>
+        </Show>
+      </AlbumSection>
+    </Show>
   );
 };
 
@@ -172,13 +186,17 @@ const DreamsSection = ({ views }: { readonly views: DreamViews }) => {
     refetchOn: () => [client.view.me.id, client.view.dreams.count],
   });
   const found = createMemo(() => [...new Set(dreams()?.map(({ place }) => place))].filter(isPlace));
+  const undiscovered = () => attainablePlaces(client).filter((place) => !found().includes(place));
   const newestAt = (place: string) =>
     (dreams() ?? []).filter((dream) => dream.place === place).reverse();
 
   return (
     <AlbumSection
       title={texts.labels.dreams}
-      count={catalogue.album.collected(client.view.dreams.placeCount, placeNames.length)}
+      count={catalogue.album.collected(
+        client.view.dreams.placeCount,
+        found().length + undiscovered().length,
+      )}
     >
       <ul class="slots">
         <For each={found()}>
@@ -193,7 +211,7 @@ const DreamsSection = ({ views }: { readonly views: DreamViews }) => {
             </Slot>
           )}
         </For>
-        <For each={placeNames.filter((place) => !found().includes(place)).slice(0, maxEmptySlots)}>
+        <For each={undiscovered().slice(0, maxEmptySlots)}>
           {(place) => (
             <EmptySlot>
               <Show
