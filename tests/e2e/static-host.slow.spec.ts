@@ -64,6 +64,7 @@ test("two pages on a static host meet on the broker, and deep links and invitati
   await expect(bob.getByText("Everything stays on this device.")).toBeVisible();
   await bob.goto(`${host.url}post`);
   await expect(bob.getByText("This site doesn't offer postcards.")).toBeVisible();
+  await expect(bob.getByText("Back home")).toHaveCount(0);
   for (const [path, shown] of [
     ["about", "programs that run on their own"],
     ["album", "after a game"],

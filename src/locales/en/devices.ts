@@ -12,8 +12,9 @@ export const devices = {
   },
   add: {
     title: "Add a device",
-    onlyThisComputer: <Part>(host: string, command: Part) => [
-      `${host} only works on this computer. To use a phone, start the server with `,
+    onlyThisComputer: (host: string) => `${host} only works on this computer.`,
+    useLan: <Part>(command: Part) => [
+      "To use a phone, start the server with ",
       command,
       " and open the address it prints.",
     ],

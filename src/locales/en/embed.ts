@@ -78,6 +78,7 @@ export const village = {
     name,
     " will leave the village for a while to join whoever's reading. Its memories will be here when it's back.",
   ],
+  notOffered: "This site doesn't host villages for other websites.",
   meetWarning: "The site and its readers will see its name, so they could recognise it elsewhere.",
   goThere: "Let's go",
   amongGuests: <Part>(name: Part, website: Part) => [name, " is visiting the readers of ", website],

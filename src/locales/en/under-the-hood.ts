@@ -60,6 +60,7 @@ export const hood = {
 };
 
 export const map = {
+  notOffered: "This site has no mesh, so latency can't be measured.",
   measuring: "Measuring latency…",
   help: "Closer neighbours have lower latency.",
   arrows: "The arrows trace your last postcard's route.",

@@ -13,8 +13,9 @@ export const devices: typeof english.devices = {
   },
   add: {
     title: "Añadir un dispositivo",
-    onlyThisComputer: (host, command) => [
-      `${host} solo funciona en este equipo. Para usar un teléfono, inicia el servidor con `,
+    onlyThisComputer: (host) => `${host} solo funciona en este equipo.`,
+    useLan: (command) => [
+      "Para usar un teléfono, inicia el servidor con ",
       command,
       " y abre la dirección que aparezca.",
     ],

@@ -74,6 +74,7 @@ export const village: typeof english.village = {
     name,
     " saldrá un rato de la aldea para ver a quienes estén leyendo. Sus recuerdos lo esperarán aquí.",
   ],
+  notOffered: "Este sitio no aloja aldeas para otras webs.",
   meetWarning:
     "La web y sus lectores verán su nombre, así que podrían reconocerlo en otros sitios.",
   goThere: "Vamos",

@@ -53,6 +53,7 @@ export const hood: typeof english.hood = {
 };
 
 export const map: typeof english.map = {
+  notOffered: "Este sitio no tiene malla, así que no se puede medir la latencia.",
   measuring: "Midiendo la latencia…",
   help: "Cuanto más cerca, menor latencia.",
   arrows: "Las flechas marcan la ruta de tu última postal.",

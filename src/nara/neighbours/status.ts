@@ -140,14 +140,15 @@ const coordinatesType = convertedType(
 /** A longer list of extensions is ignored, which bounds the memory per neighbour. */
 const maxExtensions = { count: 64, bytes: 1024 };
 const extensionsType = convertedType(
-  pointer(list(text, maxExtensions.count)),
+  // An empty list is written too, because it differs from an absent one.
+  { ...list(text, maxExtensions.count), isEmpty: (kinds) => kinds === null },
   (kinds) =>
     kinds &&
     kinds.length <= maxExtensions.count &&
     utf8Length(kinds.join("")) <= maxExtensions.bytes
       ? kinds
       : undefined,
-  (kinds) => kinds,
+  (kinds) => kinds ?? null,
 );
 
 const wireType = struct({

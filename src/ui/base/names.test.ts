@@ -63,13 +63,14 @@ test("a right-to-left nickname is isolated from the surrounding text", () => {
 });
 
 test("only a nara that runs in a browser belongs to a user", () => {
-  expect(kindOfNeighbour({ isBootstrapPeer: false, flair: "💎🪟📱" })).toBe("person");
-  expect(kindOfNeighbour({ isBootstrapPeer: false, flair: "💎🍓" })).toBe("program");
-  expect(kindOfNeighbour({ isBootstrapPeer: false, character: "pim", flair: "💎" })).toBe(
-    "resident",
-  );
-  expect(kindOfNeighbour({ isBootstrapPeer: true, flair: "" })).toBe("resident");
-  expect(kindOfNeighbour({ isBootstrapPeer: false, flair: "" })).toBe("unknown");
+  expect(kindOfNeighbour({ version: "", isBootstrapPeer: false, flair: "💎🪟📱" })).toBe("person");
+  expect(kindOfNeighbour({ version: "", isBootstrapPeer: false, flair: "💎🍓" })).toBe("program");
+  expect(
+    kindOfNeighbour({ version: "", isBootstrapPeer: false, character: "pim", flair: "💎" }),
+  ).toBe("resident");
+  expect(kindOfNeighbour({ version: "", isBootstrapPeer: true, flair: "" })).toBe("resident");
+  expect(kindOfNeighbour({ version: "", isBootstrapPeer: false, flair: "" })).toBe("unknown");
+  expect(kindOfNeighbour({ version: "0.2.0", isBootstrapPeer: false, flair: "" })).toBe("program");
 });
 
 test("a zero-width non-joiner is allowed in a Persian nickname, but does not make it distinct", () => {

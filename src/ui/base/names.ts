@@ -22,7 +22,7 @@ import { generatedNamePattern, numberedName, shortName } from "../../shared/shor
  * | `person` | its flair has the browser badge, so another user runs it in a page |
  * | `resident` | this page's server lists it as a bootstrap peer, or did so on an earlier visit |
  * | `program` | any other nara without the browser badge: a Go nara, a bot, or another server's resident |
- * | `unknown` | its flair has not been received yet |
+ * | `unknown` | its Status has not been received yet |
  */
 export type NaraKind = "me" | "person" | "resident" | "program" | "unknown";
 
@@ -87,10 +87,11 @@ export const isNotableOwnIdea = (
 ): boolean => isOwnIdea && !["resident", "program"].includes(kindOf(actor));
 
 export const kindOfNeighbour = (
-  nara: Pick<NeighbourView, "isBootstrapPeer" | "character" | "flair">,
+  nara: Pick<NeighbourView, "isBootstrapPeer" | "character" | "flair" | "version">,
 ): NaraKind => {
   if (nara.isBootstrapPeer || nara.character !== undefined) return "resident";
-  if (nara.flair === "") return "unknown";
+  // A Go nara that has just started sends a Status with a version, but without a flair.
+  if (nara.flair === "" && nara.version === "") return "unknown";
   return nara.flair.includes(browserBadge) ? "person" : "program";
 };
 

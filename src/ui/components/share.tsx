@@ -78,7 +78,7 @@ export const CopyButton = (props: { readonly text: string }) => {
  * deployment has no embeds.
  */
 export const EmbedOffer = (props: ParentProps<{ readonly name: string }>) => {
-  const { client, catalogue } = usePage();
+  const { client, catalogue, names } = usePage();
   const { language } = catalogue;
   const texts = useTexts("sharing");
   const villageHtml = villageLine(location.origin, texts.villageLink);
@@ -106,7 +106,9 @@ export const EmbedOffer = (props: ParentProps<{ readonly name: string }>) => {
           </textarea>
         </label>
         <CopyButton text={naraSnippet(props.name, location.origin)} />
-        <p>{texts.sleepsWhileClosed}</p>
+        <Show when={["me", "person"].includes(names.kindOf(props.name))}>
+          <p>{texts.sleepsWhileClosed}</p>
+        </Show>
         <p>
           {texts.villageLine(<code translate="no">{villageHtml}</code>)}{" "}
           <CopyButton text={villageHtml} />

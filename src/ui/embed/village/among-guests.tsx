@@ -3,7 +3,7 @@
  * separate plaza for a website that embeds naras. Each visitor of that website appears there as a
  * nara, called a guest (docs/explanation/embedding.md).
  */
-import { onMount } from "solid-js";
+import { onMount, Show } from "solid-js";
 import { homeHref } from "../../base/navigation.tsx";
 import { usePage, useTexts } from "../../base/page-context.ts";
 import { GuardedButton } from "../../components/controls.tsx";
@@ -64,20 +64,24 @@ export const MeetGuests = (props: { readonly website: string }) => {
   const firstScreen = useTexts("firstScreen");
   const { me } = client.view;
   const feedback = createFeedback();
+  // Every full server hosts them, even one that withholds `embeds` for lack of residents.
+  const hasWebsiteVillages = (): boolean => !client.lacks("linking");
   const go = () => feedback.request("goToVillage", [props.website]);
   return (
     <Dialog id="readers" title={texts.meetGuests(<bdi translate="no">{props.website}</bdi>)}>
-      <section class="found" aria-label={firstScreen.yourNara}>
-        <Creature appearance={me} />
-        <p>{texts.meetExplanation(<NaraName name={me.name} withRealName />)}</p>
-        <p>{texts.meetWarning}</p>
-        <p class="buttons">
-          <GuardedButton isBusy={feedback.busy()} onClick={() => void go()}>
-            {texts.goThere}
-          </GuardedButton>
-        </p>
-        <Feedback feedback={feedback} />
-      </section>
+      <Show when={hasWebsiteVillages()} fallback={<p>{texts.notOffered}</p>}>
+        <section class="found" aria-label={firstScreen.yourNara}>
+          <Creature appearance={me} />
+          <p>{texts.meetExplanation(<NaraName name={me.name} withRealName />)}</p>
+          <p>{texts.meetWarning}</p>
+          <p class="buttons">
+            <GuardedButton isBusy={feedback.busy()} onClick={() => void go()}>
+              {texts.goThere}
+            </GuardedButton>
+          </p>
+          <Feedback feedback={feedback} />
+        </section>
+      </Show>
     </Dialog>
   );
 };

@@ -7,7 +7,7 @@ import encodeQR from "qr";
 import { BarcodeDetector } from "qr/decode.js";
 import { createSignal, type JSX, onCleanup, onMount, Show } from "solid-js";
 import { LinkButton } from "../../base/navigation.tsx";
-import { useTexts } from "../../base/page-context.ts";
+import { usePage, useTexts } from "../../base/page-context.ts";
 import { TextField } from "../../components/controls.tsx";
 import { type CommandFeedback, Feedback } from "../../components/feedback.tsx";
 import { CopyButton } from "../../components/share.tsx";
@@ -79,10 +79,14 @@ export const isOnLoopback = (): boolean => loopbackHost.test(location.hostname);
 
 /** Explains that a phone cannot open a loopback URL, and how to get a URL that it can open. */
 export const LoopbackNotice = () => {
+  const { lacks } = usePage().client;
+  const command = (): string =>
+    lacks("mailboxes") ? "nara-tab relay --lan" : "npm start -- --lan";
   const texts = useTexts("devices").add;
   return (
     <p class="notice">
-      {texts.onlyThisComputer(location.host, <code translate="no">npm start -- --lan</code>)}
+      {texts.onlyThisComputer(location.host)}{" "}
+      {!lacks("mesh") && texts.useLan(<code translate="no">{command()}</code>)}
     </p>
   );
 };

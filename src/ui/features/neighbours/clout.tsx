@@ -34,7 +34,8 @@ export const Clout = () => {
     (shown()?.opinionsOfMe ?? []).filter(({ points }) => points >= 0.1).slice(0, maxFans);
   const taste = (): string => {
     const { personality } = client.view.me;
-    const postcards = storesPostcards(personality) ? "" : texts.ignoresPostcards;
+    const postcards =
+      storesPostcards(personality) || client.lacks("mesh") ? "" : texts.ignoresPostcards;
     return `${postcards} ${storesSocial(personality, "tease", "random") ? "" : texts.ignoresTeases}`;
   };
   const status = (): string => {

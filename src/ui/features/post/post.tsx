@@ -104,23 +104,25 @@ const Postcards = () => {
           </ul>
         </PageSection>
       </Show>
-      <PageSection title={texts.returnedTitle}>
-        <p class="help">
-          {texts.savedInAlbum((words) => (
-            <Link view="album">{words}</Link>
-          ))}{" "}
-          <Show when={now() - (cards().home[0]?.homeAtMs ?? 0) < journeyLinkDurationMs}>
-            <Link view="home">{texts.watchJourney}</Link>
-          </Show>
-        </p>
-        <ul class="gallery" aria-label={texts.returnedList} ref={returned}>
-          <Rows each={cards().home}>
-            {(card, index) => (
-              <ReturnedPostcard card={card} ownCards={cards().home} id={`card-${index()}`} />
-            )}
-          </Rows>
-        </ul>
-      </PageSection>
+      <Show when={!client.lacks("mesh")}>
+        <PageSection title={texts.returnedTitle}>
+          <p class="help">
+            {texts.savedInAlbum((words) => (
+              <Link view="album">{words}</Link>
+            ))}{" "}
+            <Show when={now() - (cards().home[0]?.homeAtMs ?? 0) < journeyLinkDurationMs}>
+              <Link view="home">{texts.watchJourney}</Link>
+            </Show>
+          </p>
+          <ul class="gallery" aria-label={texts.returnedList} ref={returned}>
+            <Rows each={cards().home}>
+              {(card, index) => (
+                <ReturnedPostcard card={card} ownCards={cards().home} id={`card-${index()}`} />
+              )}
+            </Rows>
+          </ul>
+        </PageSection>
+      </Show>
       <Show when={otherCarried().length > 0}>
         <PageSection title={texts.carriedTitle}>
           <ul class="travellers">

@@ -247,7 +247,8 @@ const maxNaras = 12;
  * returned postcard.
  */
 export const NeighbourMap = () => {
-  const { me, postcards } = usePage().client.view;
+  const { view, lacks } = usePage().client;
+  const { me, postcards } = view;
   const texts = useTexts("map");
   const distances = createQuery("listDistances", () => [], { pollIntervalMs: 5000, key: "name" });
   const all = () => distances.value() ?? [];
@@ -267,7 +268,10 @@ export const NeighbourMap = () => {
   return (
     <>
       <QueryError error={distances.error()} />
-      <Show when={all().length > 0} fallback={<p class="empty">{texts.measuring}</p>}>
+      <Show
+        when={all().length > 0}
+        fallback={<p class="empty">{lacks("mesh") ? texts.notOffered : texts.measuring}</p>}
+      >
         <div class="neighbour-map" aria-hidden="true">
           <svg viewBox="0 0 100 100" aria-hidden="true">
             {circlesMs.map((ms) => (
