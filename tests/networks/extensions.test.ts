@@ -8,6 +8,7 @@ import { meshRequest } from "../../src/nara/runtime/message-patterns.ts";
 import { service } from "../../src/nara/runtime/service.ts";
 import { createAppNetwork } from "../support/app-network.ts";
 import { startGoNara } from "../support/go-nara/go-nara.ts";
+import { createNetwork } from "../support/network.ts";
 
 const door = meshRequest("knocks:door", struct({}), { perMinute: 10 });
 const knock = meshRequest("knocks:knock", struct({}), { perMinute: 10, response: door });
@@ -25,10 +26,10 @@ const knocksService = service({
 
 async function startVillage() {
   const network = createAppNetwork();
-  const extraServices = [knocksService];
+  const services = [knocksService];
   const preferences = { ...defaultPreferences, stealth: true };
-  const alice = network.join("alice", { meshIp: "100.64.0.1", extraServices, mayHaveNote: true });
-  network.join("bob", { meshIp: "100.64.0.2", extraServices, preferences });
+  const alice = network.join("alice", { meshIp: "100.64.0.1", services, mayHaveNote: true });
+  network.join("bob", { meshIp: "100.64.0.2", services, preferences });
   const carol = network.join("carol");
   startGoNara(network, { name: "gopher", meshIp: "100.64.0.9", seed: "" });
   await network.clock.advance(60_000);
@@ -74,4 +75,12 @@ test("a nara without a mesh can play with one that has a mesh address", async ()
   const { alice, carol, finish } = await startVillage();
   expect(await finish(carol.play("alice", "rock"))).toMatchObject({ ok: true });
   expect(await finish(alice.play("carol", "rock"))).toMatchObject({ ok: true });
+});
+
+test("a nara that runs only the protocol announces an empty list of extensions", async () => {
+  const network = createNetwork();
+  const alice = network.join("alice");
+  network.join("bot");
+  await network.clock.advance(30_000);
+  expect(alice.neighbour("bot")?.status.extensions).toEqual([]);
 });
