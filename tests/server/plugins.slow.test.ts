@@ -12,7 +12,7 @@ const folder = mkdtempSync(join(buildFolder, "plugins-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 const newFolder = foldersForFile();
 
-const imports = `import { createNara, ephemeral, meshRequest, service, struct, text } from "nara-tab";`;
+const imports = `import { createNara, ephemeral, meshRequest, service, struct, text, userDataService } from "nara-tab";`;
 
 function writeModule(name: string, code: string, parent = folder): string {
   const file = join(parent, `${name}.mjs`);
@@ -37,6 +37,7 @@ writeModule(
   export const echo = ephemeral("echo:echo", words, { ...limits, topic: "nara/custom/echo" });
   export default service({
     name: "echo",
+    needs: { userData: userDataService },
     messages: [request, call, echo],
     setup(nara) {
       nara.on(call, async () => { throw new Error("boom"); });
@@ -96,7 +97,7 @@ test.for<[string, string, string]>([
   ["setup", serviceWith(`setup() { throw new Error("boom"); }`), "boom"],
   ["start", serviceWith(`setup: () => ({ start: () => Promise.reject("boom") })`), "start: boom"],
   ["name", serviceWith(`name: "echo", setup: () => ({})`), "“echo”, which is taken"],
-  ["view", serviceWith("setup: () => ({ views: { friends: () => 1 } })"), "“friends”, which is"],
+  ["view", serviceWith("setup: () => ({ views: { stash: () => 1 } })"), "“stash”, which is"],
   [
     "topic",
     serviceWith(`messages: [ephemeral("a", text, { topic: "a/b" })], setup: () => ({})`),
