@@ -65,7 +65,7 @@ export default defineConfig({
     solid({ solid: { moduleName: "/src/ui/base/dom-guard.ts" } }),
     serviceWorker,
     inlineFileGuard(),
-    repeatableImports(),
+    { ...repeatableImports(), applyToEnvironment: ({ name }) => name !== "ssr" },
     precompress(),
   ],
   define,

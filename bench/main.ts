@@ -11,6 +11,7 @@ import type { BenchOptions } from "./options.ts";
 const groups = new Map<string, () => Promise<{ run(options: BenchOptions): Promise<void> }>>([
   ["memory", () => import("./memory.ts")],
   ["mesh", () => import("./mesh.ts")],
+  ["footprint", () => import("./footprint.ts")],
   ["page", () => import("./page.ts")],
   ["letters", () => import("./letters.ts")],
   ["store", () => import("./store.ts")],

@@ -54,6 +54,13 @@ test("a folder imports only itself and the folders before it", () => {
   expect(violations("src/nara/base/ports.ts", `import "../nara.ts";`)).toHaveLength(1);
 });
 
+test.for(["server/store/store.ts", "app/base/server-api.ts", "nara/nara.ts"])(
+  "the relay may not import %s, not even its types",
+  (file) => {
+    expect(violations("src/relay/run.ts", `import type { A } from "../${file}";`)).toHaveLength(1);
+  },
+);
+
 test("there are no import cycles between files", () => {
   expect(findCycle(importGraph(texts))).toBeUndefined();
 });

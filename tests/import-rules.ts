@@ -75,6 +75,29 @@ const mayPageImport = (target: string, typeOnly: boolean): boolean =>
   isNaraForPages(target, typeOnly) ||
   isOneOf(target, "solid-js", "@solidjs/router", "qr", "valibot", "@noble/hashes");
 
+/** The folders and files outside src/relay that the relay may import. */
+const sourcesForRelay = [
+  // Identity and utilities.
+  "src/nara/identity/",
+  "src/nara/base/",
+  "src/nara/runtime/plaza-connection.ts",
+  // Wire formats and their bounds.
+  "src/nara/codec/",
+  "src/nara/events/",
+  "src/nara/mesh/wire/",
+  "src/nara/mesh/endpoints/peer-info.ts",
+  "src/nara/neighbours/buzz.ts",
+  "src/nara/runtime/custom-topics.ts",
+  "src/nara/sync/legacy-ledger.ts",
+  // The platform, and the contract with the page.
+  "src/adapters/clock.ts",
+  "src/adapters/commonjs.ts",
+  "src/adapters/random.ts",
+  "src/adapters/crypto/",
+  "src/adapters/plaza/",
+  "src/shared/",
+];
+
 /**
  * The folders of each root, lowest layer first. A file may import its own folder and those listed
  * before it. A folder includes its unlisted subfolders. "" is the root folder itself, which wires
@@ -99,15 +122,15 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "",
   ],
   "src/app/": ["base", "user-data", "services", "view", ""],
+  "src/relay/": ["tunnel", "base", "admission", "plaza", "mesh", "web", "options", "process", ""],
   "src/server/": [
     "base",
     "store",
     "cluster",
-    "entry",
+    "access",
     "erasure",
     "api",
-    "plaza",
-    "relay",
+    "villages",
     "options",
     "residents",
     "admin",
@@ -195,10 +218,10 @@ const layers: readonly Layer[] = [
     mayImport: mayPageImport,
   },
   {
-    folder: "src/tunnel/",
+    folder: "src/relay/tunnel/",
     rule: "the tunnel imports only itself, noble, valibot, and the nara's codecs and contracts, because both ends use it",
     mayImport: (target) =>
-      startsWithAny(target, "src/tunnel/", "src/nara/codec/") ||
+      startsWithAny(target, "src/relay/tunnel/", "src/nara/codec/") ||
       isOneOf(
         target,
         "src/nara/base/result.ts",
@@ -210,11 +233,17 @@ const layers: readonly Layer[] = [
       ),
   },
   {
+    folder: "src/relay/",
+    rule: "the relay imports neither server nor app, and from the nara only wire formats, identity and utilities",
+    mayImport: (target) =>
+      isPackage(target) || startsWithAny(target, "src/relay/", ...sourcesForRelay),
+  },
+  {
     folder: "src/adapters/",
     rule: "an adapter imports the nara's contracts, the tunnel and libraries, no host and no page",
     mayImport: (target) =>
       isPackage(target) ||
-      startsWithAny(target, "src/nara/", "src/app/base/", "src/adapters/", "src/tunnel/"),
+      startsWithAny(target, "src/nara/", "src/app/base/", "src/adapters/", "src/relay/tunnel/"),
   },
   {
     folder: "src/library/",
@@ -248,7 +277,7 @@ const layers: readonly Layer[] = [
         "src/nara/",
         "src/app/",
         "src/adapters/",
-        "src/tunnel/",
+        "src/relay/",
         "src/server/",
         "src/shared/",
         "src/locales/",
@@ -403,7 +432,7 @@ export function repeatedTypeNames(
 /**
  * Returns the static and dynamic imports, re-exports and `new URL(…, import.meta.url)` references.
  */
-function importsOf(source: string): readonly Import[] {
+export function importsOf(source: string): readonly Import[] {
   const code = source.replace(/\/\*[\s\S]*?\*\//g, "").replace(/^\s*\/\/.*$/gm, "");
   const fromClauses = code.matchAll(
     /^\s*(?:import|export)\s+(type\s+)?(?:[\w$*\s{},]+?\s+from\s+)?["']([^"']+)["']/gm,
@@ -419,7 +448,7 @@ function importsOf(source: string): readonly Import[] {
   ];
 }
 
-function targetOf(file: string, specifier: string): string {
+export function targetOf(file: string, specifier: string): string {
   return specifier.startsWith(".")
     ? new URL(specifier.replace(/\?.*$/, ""), `file:///${file}`).pathname.slice(1)
     : specifier;

@@ -7,6 +7,8 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { Rate } from "../src/nara/base/token-bucket.ts";
+import { usage } from "../src/relay/options/given-options.ts";
+import { relayOptionTable } from "../src/relay/options/option-table.ts";
 import { limits } from "../src/server/base/limits.ts";
 import {
   counters,
@@ -15,7 +17,6 @@ import {
   otherMetrics,
   tableGauges,
 } from "../src/server/base/metrics.ts";
-import { usage } from "../src/server/options/given-options.ts";
 import { optionRows } from "../src/server/options/option-table.ts";
 import type { Growth } from "../src/server/store/capacity.ts";
 import { defaultMaxUsers, maxEntriesOf, tables } from "../src/server/store/tables.ts";
@@ -36,39 +37,46 @@ const timeUnits: Units = [
 
 test("the options page matches the option table", async () => {
   const code = (text = ""): string => text && `\`${text.replaceAll("|", "\\|")}\``;
-  const rows = optionRows.map(
-    ([name, { defaultValue, platformDefault, help, requires, conflictsWith = [] }]) => {
-      const defaults = [
-        code(defaultValue),
-        platformDefault && `with \`PORT\`: ${code(platformDefault)}`,
-      ];
-      const meaning = [
-        help.replace(/https:\/\/[\w.]+/g, code),
-        requires && `requires \`--${requires}\``,
-        ...conflictsWith.map((other) => `not with \`--${other}\``),
-      ];
-      return row(
-        code(usage(name)),
-        ...[defaults, meaning].map((x) => x.filter(Boolean).join("; ")),
-      );
-    },
-  );
+  const rows = optionRows.map(([name, option]) => {
+    const { defaultValue, platformDefault, help, requires, conflictsWith = [] } = option;
+    const defaults = [
+      code(defaultValue),
+      platformDefault && `with \`PORT\`: ${code(platformDefault)}`,
+    ];
+    const meaning = [
+      help.replace(/https:\/\/[\w.]+/g, code),
+      requires && `requires \`--${requires}\``,
+      ...conflictsWith.map((other) => `not with \`--${other}\``),
+    ];
+    return row(
+      code(usage(name, option)),
+      name in relayOptionTable ? "yes" : "",
+      ...[defaults, meaning].map((x) => x.filter(Boolean).join("; ")),
+    );
+  });
 
   await expect(
-    page("Options of the server", "src/server/options/option-table.ts", [
+    page("Options of the server", "src/{relay,server}/options/option-table.ts", [
       "Each option is also an environment variable, and a key of the [configuration file](server.md#options).",
+      "[`nara-tab relay`](../how-to/relay.md) accepts only the options marked *relay*, and ignores the variables of the others. It",
+      "stores nothing, so it reserves names only until it restarts.",
       "",
-      row("option", "default", "meaning"),
-      "|---|---|---|",
+      row("option", "relay", "default", "meaning"),
+      "|---|---|---|---|",
       ...rows,
     ]),
   ).toMatchFileSnapshot("../docs/reference/options.md");
 });
 
 test("the limits page lists each limit with its comment", async () => {
-  const file = "src/server/base/limits.ts";
   const read = (path: string) => readFileSync(new URL(`../${path}`, import.meta.url), "utf8");
-  const source = read(file) + read("src/server/store/tables.ts");
+  const source = [
+    "src/relay/base/limits.ts",
+    "src/server/base/limits.ts",
+    "src/server/store/tables.ts",
+  ]
+    .map(read)
+    .join("");
   // The comments are in the same order as the limits, so one iterator serves all lookups.
   const comments = source.matchAll(/\/\*\* (.+) \*\/\s+(\w+)[:,]/g);
   const commentOn = (name: string): string => {
@@ -90,7 +98,7 @@ test("the limits page lists each limit with its comment", async () => {
   });
 
   await expect(
-    page("Limits of the server", file, [
+    page("Limits of the server", "src/{relay,server}/base/limits.ts", [
       "[How the server works](../explanation/server.md#one-way-to-limit) says what happens above a limit.",
       "",
       row("limit", "value", "meaning"),

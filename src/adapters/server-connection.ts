@@ -25,9 +25,9 @@ import { waitAtMost } from "../nara/base/retry.ts";
 import type { CurrentTexts } from "../nara/base/texts.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
 import { type Identity, nextNamesOf } from "../nara/identity/identity.ts";
-import { firstVillage } from "../tunnel/handshake.ts";
+import { firstVillage } from "../relay/tunnel/handshake.ts";
 import { createTunnelClient, type TunnelClient } from "./mesh/tunnel-client.ts";
-import { withNewClientIds } from "./plaza/mqtt-plaza.ts";
+import { lastWillTopic, withNewClientIds } from "./plaza/mqtt-plaza.ts";
 import { createWebSocketPlaza } from "./plaza/mqtt-web-socket.ts";
 
 export interface ServerConnectionOptions extends Pick<Ports, "clock" | "random"> {
@@ -92,7 +92,7 @@ export function connectToServer(options: ServerConnectionOptions): ServerConnect
     // When the plaza opens, the nara announces its mesh address. Reconnect the tunnel immediately,
     // so that peers can reach that address.
     withOpenListener(plazaAt(urlOfVillage(plazaUrl, village)), mesh.reconnectNow);
-  // The server's own broker allows duplicate client ids (src/server/plaza/client-session.ts), so
+  // The server's own broker allows duplicate client ids (src/relay/plaza/client-session.ts), so
   // `withNewClientIds` is not needed.
   if (isPlazaOfServer) return { plaza: plazaAfterWelcome(plazaIn, mesh, clock), mesh, server };
   // The plaza is a third-party broker. The relay's server does not know the naras on that broker,
@@ -247,13 +247,6 @@ export function socketUrl(path: string, origin: string): string {
   url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
   return url.href;
 }
-
-/**
- * The topic on which a nara registers its last will with the broker of a website village. The
- * broker intercepts these messages and does not deliver them to clients. The payload is a signed
- * chau event, or empty to withdraw the previous one.
- */
-export const lastWillTopic = "chau";
 
 /**
  * Connects to a website village. A nara normally leaves its last will (a pre-signed chau) with the

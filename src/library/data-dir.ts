@@ -17,7 +17,8 @@ import { createSystemRandom } from "../adapters/random.ts";
 import type { DeviceStore } from "../app/base/app-ports.ts";
 import { parseJsonAs } from "../nara/base/schemas.ts";
 import { type Identity, mintIdentity, withNextName } from "../nara/identity/identity.ts";
-import { lockFile, readTextFile, replaceFile } from "../server/base/file-system.ts";
+import { readTextFile } from "../relay/base/text-file.ts";
+import { lockFile, replaceFile } from "../server/base/file-system.ts";
 import type { NaraStorage } from "./create-nara.ts";
 import { parseStoredIdentity, serialiseIdentity } from "./stored-identity.ts";
 

@@ -2,19 +2,16 @@
  * Starts the server with the built web app and real residents. The `nara-tab` command and the
  * library's `startServer` share this wiring.
  */
-import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
+
 import type { Log } from "../nara/base/ports.ts";
 import type { Result } from "../nara/base/result.ts";
 import { createNaraWebApi } from "../nara/nara-web-api.ts";
 import type { Service } from "../nara/runtime/service.ts";
+import { builtPageFolder } from "../relay/web/static-pages.ts";
 import type { Options } from "./options/options.ts";
 import { createNodeHost, createResidentNara } from "./residents/node-host.ts";
 import { loadServices } from "./residents/plugins.ts";
 import { type RunningServer, type ServerDeps, startServer } from "./server.ts";
-
-/** The build puts the web app in a folder next to the server's. */
-const builtPageFolder = join(dirname(fileURLToPath(import.meta.url)), "..", "page");
 
 interface LaunchOptions extends Pick<ServerDeps, "cluster"> {
   /** Custom services for the residents, in addition to those of `--plugin`. */

@@ -1,12 +1,10 @@
 #!/usr/bin/env node
 import process from "node:process";
-import { errorCode } from "./base/file-system.ts";
-import { launchServer } from "./launch.ts";
-import { run } from "./run.ts";
+import type { ProcessPorts } from "./run.ts";
 
 /**
- * The entry point of the `nara-tab` command. One process serves the web app, an MQTT broker and a
- * relay, and runs a few naras of its own, the residents. `--help` lists the options.
+ * The entry point of the `nara-tab` command, which runs the full server or, as `nara-tab relay`,
+ * only the relay. Both are imported dynamically, so that the relay loads none of the server's code.
  */
 
 /**
@@ -21,25 +19,34 @@ function onNpmEnded(listener: () => void): void {
 }
 
 // Ignore EPIPE, because the reader of a pipe may exit early, as in `nara-tab status | head`.
-process.stdout.on("error", (error) => {
-  if (errorCode(error) !== "EPIPE") throw error;
+process.stdout.on("error", (error: NodeJS.ErrnoException) => {
+  if (error.code !== "EPIPE") throw error;
 });
 
-await run(
-  {
-    args: process.argv.slice(2),
-    environment: process.env,
-    print: (text) => console.log(text),
-    printError: (line) => console.error(line),
-    openStreams: () => ({ stdin: process.stdin, stdout: process.stdout }),
-    exit: (code) => process.exit(code),
-    onSignal: (listener) => {
-      process.on("SIGINT", listener);
-      process.on("SIGTERM", listener);
-    },
-    onNpmEnded,
-    onExportSignal: (listener) => process.on("SIGUSR2", listener),
-    onUncaughtError: (listener) => process.on("uncaughtException", listener),
+const ports: ProcessPorts = {
+  args: process.argv.slice(2),
+  environment: process.env,
+  print: (text) => console.log(text),
+  printError: (line) => console.error(line),
+  openStreams: () => ({ stdin: process.stdin, stdout: process.stdout }),
+  exit: (code) => process.exit(code),
+  onSignal: (listener) => {
+    process.on("SIGINT", listener);
+    process.on("SIGTERM", listener);
   },
-  launchServer,
-);
+  onNpmEnded,
+  onExportSignal: (listener) => process.on("SIGUSR2", listener),
+  onUncaughtError: (listener) => process.on("uncaughtException", listener),
+};
+
+const [command, ...args] = ports.args;
+if (command === "relay") {
+  const { runRelay } = await import("../relay/run.ts");
+  await runRelay({ ...ports, args });
+} else {
+  const [{ run }, { launchServer }] = await Promise.all([
+    import("./run.ts"),
+    import("./launch.ts"),
+  ]);
+  await run(ports, launchServer);
+}

@@ -2,7 +2,8 @@ import { PassThrough } from "node:stream";
 import decodeQR from "qr/decode.js";
 import { expect, test } from "vitest";
 import { err, ok, type Result } from "../nara/base/result.ts";
-import { banner, type ProcessPorts, run, type StartServer } from "./run.ts";
+import { banner } from "../relay/process/banner.ts";
+import { type ProcessPorts, run, type StartServer } from "./run.ts";
 import type { RunningServer } from "./server.ts";
 
 interface FakeProcess extends ProcessPorts {
@@ -178,11 +179,16 @@ function scan(text: string): string {
 }
 
 test("with --lan, the banner has the address for phones, its QR code, and what needs HTTPS", () => {
-  const text = banner(server, {
-    host: "0.0.0.0",
-    publicUrl: [],
-    lanAddresses: ["192.168.1.20", "10.0.0.7"],
-  });
+  const text = banner(
+    server,
+    {
+      host: "0.0.0.0",
+      publicUrl: [],
+      lanAddresses: ["192.168.1.20", "10.0.0.7"],
+      logFormat: "text",
+    },
+    { program: "server" },
+  );
   expect(text).toMatch(/open http:\/\/192\.168\.1\.20:8080\/\n.*try http:\/\/10\.0\.0\.7:8080\//);
   expect(text).toContain("on all interfaces");
   expect(scan(text)).toBe("http://192.168.1.20:8080/");

@@ -3,48 +3,62 @@
  * which they appear here, and stop in reverse order. If one fails to start, those before it are
  * stopped.
  */
-import type { Server as HttpsServer } from "node:https";
+
 import type { Server } from "node:net";
 import type { Log, Ports } from "../nara/base/ports.ts";
-import { err, ok, type Result } from "../nara/base/result.ts";
+import { err, type Result } from "../nara/base/result.ts";
 import type { MemoryProfile } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { Nara } from "../nara/nara.ts";
-import { firstVillage } from "../tunnel/handshake.ts";
+import { type ClientIpLimits, createClientIps } from "../relay/admission/client-ips.ts";
+import { hostAndPort, listenOn, readCertificate } from "../relay/admission/http-server.ts";
+import { createRequestRules } from "../relay/admission/request-rules.ts";
+import { createClosableClock } from "../relay/base/context.ts";
+import { quotaPerHolder } from "../relay/base/name-registry.ts";
+import type { AtStop } from "../relay/base/startup.ts";
+import { startInOrder, unwrapOrThrow } from "../relay/base/startup.ts";
+import type { NaraInVillage } from "../relay/mesh/connected-naras.ts";
+import { publicAddressFilterOf, resolveHost } from "../relay/mesh/egress-policy.ts";
+import { createRelay } from "../relay/mesh/relay.ts";
+import { openUplink } from "../relay/plaza/uplink.ts";
+import type { ListeningRelay } from "../relay/process/banner.ts";
+import { addressesOf } from "../relay/process/banner.ts";
+import { firstVillage } from "../relay/tunnel/handshake.ts";
+import { loadBuiltPage } from "../relay/web/static-pages.ts";
+import { createWebServer, describeOutages } from "../relay/web/web-server.ts";
+import { openBlocklist } from "./access/blocklist.ts";
 import { serveStatus } from "./admin/status.ts";
 import { createApi } from "./api/api.ts";
 import { openPushNotifier } from "./api/push.ts";
-import { createClosableClock, createContext } from "./base/context.ts";
+import { createPushEgress } from "./api/push-egress.ts";
+import { createContext } from "./base/context.ts";
+import { limits } from "./base/limits.ts";
 import type { MetricsSample } from "./base/metrics.ts";
 import { type Cluster, openCluster } from "./cluster/cluster.ts";
+import { createClusterRelays } from "./cluster/cluster-relays.ts";
 import { createOccupancy } from "./cluster/occupancy.ts";
-import { openBlocklist } from "./entry/blocklist.ts";
-import { type ClientIpLimits, createClientIps } from "./entry/client-ips.ts";
-import { hostAndPort, listenOn, readCertificate, renewCertificate } from "./entry/http-server.ts";
-import { createRequestRules } from "./entry/request-rules.ts";
 import { openErasures } from "./erasure/erasures.ts";
 import { capabilitiesOf } from "./options/capabilities.ts";
 import type { Options } from "./options/options.ts";
-import { createTcpServer, labelOf } from "./plaza/plaza.ts";
-import { openBridge, openUplink } from "./plaza/uplink.ts";
-import { createVillageAssignments, createVillages } from "./plaza/villages.ts";
-import { createPushEgress } from "./relay/egress.ts";
-import { publicAddressFilterOf, resolveHost } from "./relay/egress-policy.ts";
-import { createRelay } from "./relay/relay.ts";
 import { createEmbeddedNaras } from "./residents/embedded-naras.ts";
 import { createHeapGuard, watchHeap } from "./residents/heap-guard.ts";
+import { createResidentRelay } from "./residents/resident-mesh.ts";
 import { chooseResidents } from "./residents/souls.ts";
 import { bootstrapPeerOf, prepareResidents } from "./residents/village-residents.ts";
-import { watchCapacity } from "./store/capacity.ts";
+import { createDailyQuota, watchCapacity } from "./store/capacity.ts";
+import { onStoreError } from "./store/failures.ts";
 import { ensureFormat } from "./store/format.ts";
-import { StoreError } from "./store/store.ts";
 import { createStoredNames } from "./store/stored-names.ts";
 import { tables } from "./store/tables.ts";
+import { createTunnelHooks } from "./tunnel-hooks.ts";
+import { openBridge } from "./villages/bridge.ts";
+import { createTcpServer, labelOf } from "./villages/village-plaza.ts";
+import { createVillageAssignments, createVillages } from "./villages/villages.ts";
 import { findDomains } from "./web/domains.ts";
 import { openPatCounter } from "./web/embed-routes.ts";
-import { createStaticPages } from "./web/static-pages.ts";
+import { createServerPages } from "./web/server-pages.ts";
+import { createServerRoutes } from "./web/server-routes.ts";
 import { startWebApis } from "./web/web-apis.ts";
-import { createWebServer } from "./web/web-server.ts";
 
 export interface ServerDeps {
   readonly options: Options;
@@ -58,11 +72,7 @@ export interface ServerDeps {
   createResident(identity: Identity, ports: Ports, memory: MemoryProfile): Nara;
 }
 
-export interface RunningServer {
-  /** The URL to open in a browser. */
-  readonly url: string;
-  /** The MQTT URLs at which other clients can reach the plaza. */
-  readonly plazaAddresses: readonly string[];
+export interface RunningServer extends ListeningRelay {
   /** The names of the first village's residents, the naras that the server runs itself. */
   readonly residents: readonly string[];
   /** The URLs of the residents' web APIs, in the same order. Empty if web APIs are disabled. */
@@ -80,35 +90,21 @@ export interface RunningServer {
  * Starts the server. An error is a one-line message for the operator that says why startup failed.
  */
 export async function startServer(deps: ServerDeps): Promise<Result<RunningServer>> {
-  const stops: (() => unknown)[] = [];
-  const stopComponents = async (): Promise<void> => {
-    for (const stopComponent of stops.toReversed()) await stopComponent();
-  };
-  let stopping: Promise<void> | undefined;
-  const stop = (): Promise<void> => {
-    stopping ??= stopComponents();
-    return stopping;
-  };
-  try {
-    return ok({ ...(await startComponents(deps, (step) => void stops.push(step))), stop });
-  } catch (error) {
-    await stop();
-    if (error instanceof StartupError) return err(error.message);
-    if (error instanceof StoreError) return err(`the store cannot be used: ${error.message}`);
-    throw error;
-  }
+  return startInOrder((atStop) => startComponents(deps, atStop)).catch(
+    onStoreError(({ message }) => err(`the store cannot be used: ${message}`)),
+  );
 }
 
 async function startComponents(
   deps: ServerDeps,
-  atStop: (stop: () => unknown) => void,
+  atStop: AtStop,
 ): Promise<Omit<RunningServer, "stop">> {
   const { options, log, pageFolder, clientIpLimits, createResident } = deps;
   const { host, publicUrl, embedOn, certificateFiles, mesh } = options;
   const clock = createClosableClock();
   atStop(clock.close);
   const context = createContext(log, clock);
-  const pages = unwrapOrThrow(createStaticPages(pageFolder, publicUrl[0], embedOn));
+  const pages = createServerPages(unwrapOrThrow(loadBuiltPage(pageFolder)), publicUrl[0], embedOn);
   const certificate = certificateFiles && unwrapOrThrow(readCertificate(certificateFiles));
 
   // Storage and clustering.
@@ -136,23 +132,17 @@ async function startComponents(
   const blocklist = await openBlocklist({ store, bus, log }, options);
   atStop(blocklist.stop);
   const trustedProxies = options.trustProxy;
-  const clientIps = createClientIps({
-    ...context,
-    storeSize: { maxTableBytes: store.maxTableBytes, maxUsers: options.maxUsers },
-    blocklist,
-    trustedProxies,
-    clientIpLimits,
-  });
+  const clientIps = createClientIps({ ...context, blocklist, trustedProxies, clientIpLimits });
   atStop(clientIps.closeAll);
   const rules = createRequestRules({ ...options, ...context, usesTls: certificate !== undefined });
-  const shared = { ...context, store, bus, blocklist, erasures, names, clientIps, rules };
+  const storeSize = { maxTableBytes: store.maxTableBytes, maxUsers: options.maxUsers };
+  const quotaOf = quotaPerHolder(({ onQuotaExceeded }) =>
+    createDailyQuota(clock, limits.daily, { ...storeSize, onExceeded: onQuotaExceeded }),
+  );
+  const shared = { ...context, store, bus, blocklist, erasures, names, quotaOf, clientIps, rules };
 
   // Villages, each with its own plaza.
-  const externalBroker = { urls: options.plaza, insecure: options.plazaInsecure };
-  const uplink =
-    externalBroker.urls.length === 0
-      ? undefined
-      : unwrapOrThrow(await openUplink(context, externalBroker));
+  const uplink = unwrapOrThrow(await openUplink(context, options));
   const villages = createVillages({
     ...shared,
     leases,
@@ -182,10 +172,13 @@ async function startComponents(
   atStop(() => notifier?.stop());
   const pats = openPatCounter(shared);
   const embeddedNaras = createEmbeddedNaras({ store, bus, assignments });
+  const otherRelays = createClusterRelays(shared);
+  const onArrival = (nara: NaraInVillage) => villages.plazaOf(nara.village)?.lastWills.cancel(nara);
   const relay = createRelay(
-    { ...shared, villages, assignments },
-    { ...options, addressing: mesh, residents: bootstrapPeers },
+    { ...shared, plaza: villages.first, otherRelays, onArrival },
+    { ...options, addressing: mesh },
   );
+  for (const cache of [relay, otherRelays]) erasures.onChange(() => cache.forget(erasures));
   atStop(relay.stop);
   const api = createApi({
     ...shared,
@@ -208,25 +201,25 @@ async function startComponents(
       identities,
       assignments,
       embeddedNaras,
-      relay,
+      relay: createResidentRelay({ ...shared, relay, otherRelays, identities }),
       createResident,
     }),
   );
 
   // Monitoring.
-  const outages = () =>
-    describeOutages({
-      plaza: villages.first.outageReason(),
-      bus: bus.outage(),
-      store: store.outage(),
-    });
+  const outages = () => ({
+    plaza: villages.first.outageReason(),
+    bus: bus.outage(),
+    store: store.outage(),
+  });
   const sample = async (): Promise<MetricsSample> => {
     const usage = await store.usage();
     const gauges = {
       ...relay.gauges(),
+      ...otherRelays.gauges(),
       ...villages.gauges(),
       ...occupancy.gauges(),
-      ready: outages().length === 0 ? 1 : 0,
+      ready: describeOutages(outages()).length === 0 ? 1 : 0,
       daily_active_users: usage.get(tables.activeUsers.name)?.entries,
       pending_mail: usage.get(tables.mail.name)?.entries,
     };
@@ -236,10 +229,23 @@ async function startComponents(
   atStop(watchCapacity(context, store));
 
   // Listeners.
+  const hooks = createTunnelHooks({
+    ...shared,
+    assignments,
+    api,
+    bootstrapPeersOf: residents.bootstrapPeersOf,
+  });
   const web = createWebServer({
     ...shared,
+    ...createServerRoutes({
+      ...shared,
+      pats,
+      villages,
+      findNara: async (name) => (blocklist.hasNara(name) ? undefined : embeddedNaras.find(name)),
+      metricsText: options.metrics ? async () => context.metrics.text(await sample()) : undefined,
+    }),
     pages,
-    pats,
+    certificate,
     capabilities,
     strangers: options.strangers,
     operator: {
@@ -247,19 +253,14 @@ async function startComponents(
       termsUrl: options.termsUrl,
       domains: findDomains(publicUrl),
     },
-    tls: certificate?.secureContext,
-    admitToPlaza: villages.admit,
-    admitTunnel: relay.serveTunnels(api, residents.bootstrapPeersOf),
-    findNara: async (name) => (blocklist.hasNara(name) ? undefined : embeddedNaras.find(name)),
+    admitTunnel: (connection, dialled) => relay.serveTunnel(connection, dialled, hooks),
     outages,
-    metricsText: options.metrics ? async () => context.metrics.text(await sample()) : undefined,
   });
   const listen = async (server: Server, port: number, optionToChange: string) => {
     atStop(() => server.close());
     return unwrapOrThrow(await listenOn(server, { host, port, optionToChange }));
   };
   const port = await listen(web, options.port, "--port");
-  if (certificate !== undefined) renewCertificate(web as HttpsServer, certificate, log);
   const tcp = createTcpServer(clientIps, (client) =>
     villages.first.admit(client, residents.recentMessagesOn),
   );
@@ -280,28 +281,13 @@ async function startComponents(
   const guarded = { villages, memory: options.memoryMode, residents: residents.running };
   atStop(watchHeap(createHeapGuard({ ...context, ...guarded })));
 
-  const secure = certificate === undefined ? "" : "s";
-  const shown = (port: number): string => hostAndPort(options.lanAddresses[0] ?? host, port);
-  const otherAddresses = uplink?.addresses ?? (tcpPort ? [`mqtt://${shown(tcpPort)}`] : []);
+  const tcpAddresses = tcpPort
+    ? [`mqtt://${hostAndPort(options.lanAddresses[0] ?? host, tcpPort)}`]
+    : [];
   return {
-    url: `http${secure}://${hostAndPort(host, port)}/`,
-    plazaAddresses: [`ws${secure}://${shown(port)}/mqtt`, ...otherAddresses],
+    ...addressesOf(options, port, uplink?.addresses ?? tcpAddresses),
     residents: identities.map(({ name }) => name),
     webApis: webApis.urls,
     exportEvents: residents.exportEvents,
   };
-}
-
-const describeOutages = (
-  reasons: Readonly<Record<string, string | undefined>>,
-): readonly string[] =>
-  Object.entries(reasons).flatMap(([component, reason]) =>
-    reason === undefined ? [] : `the ${component} is unavailable`,
-  );
-
-class StartupError extends Error {}
-
-function unwrapOrThrow<Component>(started: Result<Component>): Component {
-  if (!started.ok) throw new StartupError(started.error);
-  return started.value;
 }

@@ -5,15 +5,16 @@ import { apiLimits } from "../../src/app/base/server-api.ts";
 import { err, ok } from "../../src/nara/base/result.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+import { dayMs } from "../../src/relay/base/limits.ts";
 import type { UnseenMail } from "../../src/server/api/mail.ts";
 import { readWrappedSoul } from "../../src/server/api/sync.ts";
-import { dayMs, limits } from "../../src/server/base/limits.ts";
+import { limits } from "../../src/server/base/limits.ts";
 import { createMemoryBus } from "../../src/server/cluster/bus.ts";
-import { createVillageAssignments } from "../../src/server/plaza/villages.ts";
 import { createDailyQuota, type QuotaTable } from "../../src/server/store/capacity.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
 import { defaultMaxUsers, maxEntriesOf, tables } from "../../src/server/store/tables.ts";
 import { createMemoryServer } from "../../src/server/testing/memory-server.ts";
+import { createVillageAssignments } from "../../src/server/villages/villages.ts";
 import {
   allowSenders,
   append,

@@ -6,8 +6,9 @@ import { ok } from "../../src/nara/base/result.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { heyThereTopic } from "../../src/nara/events/presence.ts";
 import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
-import { dayMs, limits } from "../../src/server/base/limits.ts";
-import { claimNamesOfClient } from "../../src/server/plaza/name-claims.ts";
+import { dayMs } from "../../src/relay/base/limits.ts";
+import { claimNamesOfClient } from "../../src/relay/plaza/name-claims.ts";
+import { limits } from "../../src/server/base/limits.ts";
 import { createDailyQuota } from "../../src/server/store/capacity.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
 import { createStoredNames } from "../../src/server/store/stored-names.ts";
@@ -81,8 +82,8 @@ test("an MQTT client keeps its name while it publishes, and a forged hey_there r
   const clock = { ...createVirtualClock(), nowNs: () => nsOfMs(Date.now() + days * dayMs) };
   const names = createStoredNames({ clock, store: createMemoryStore(clock) });
   const publish = claimNamesOfClient(
-    { clock, names, crypto: createNobleCrypto() },
-    { quota: createDailyQuota(clock), mayRequest: () => true, hold: () => () => true },
+    { clock, names, crypto: createNobleCrypto(), quotaOf: () => createDailyQuota(clock) },
+    { onQuotaExceeded() {}, mayRequest: () => true, hold: () => () => true },
   );
   await publish(heyThereTopic, utf8(heyThereOf("gopher", "")));
   await publish(heyThereTopic, utf8(heyThereOf("alice", "", "alice", "mallory")));

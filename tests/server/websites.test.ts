@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
 import { expect, test } from "vitest";
-import { tunnelProtocol } from "../../src/tunnel/handshake.ts";
+import { tunnelProtocol } from "../../src/relay/tunnel/handshake.ts";
 import { writeTestCertificate } from "./support/certificate.ts";
 import {
   apiPortsOf,

@@ -10,9 +10,10 @@ export interface TemporaryDataDir {
   remove(): void;
 }
 
-/** Creates an empty data folder, unless the given options already select a store. */
+/** Creates an empty data folder, unless the given options select a store or run only the relay. */
 export function temporaryDataDir(given: readonly string[]): TemporaryDataDir {
-  if (given.includes("--data-dir") || given.includes("--nats")) return { options: [], remove() {} };
+  if (given[0] === "relay" || given.includes("--data-dir") || given.includes("--nats"))
+    return { options: [], remove() {} };
   const folder = mkdtempSync(join(tmpdir(), "nara-"));
   return {
     options: ["--data-dir", folder],

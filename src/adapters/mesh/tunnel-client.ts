@@ -35,7 +35,7 @@ import {
   type HeadFields,
   type RequestHead,
   toFieldText,
-} from "../../tunnel/frames.ts";
+} from "../../relay/tunnel/frames.ts";
 import {
   displacedReason,
   erasedReason,
@@ -50,7 +50,7 @@ import {
   tunnelProtocol,
   type VillagePreference,
   type Welcome,
-} from "../../tunnel/handshake.ts";
+} from "../../relay/tunnel/handshake.ts";
 import {
   directoryTarget,
   isMailNotification,
@@ -59,7 +59,7 @@ import {
   ownersTarget,
   parseDirectory,
   relayAuthority,
-} from "../../tunnel/relay-requests.ts";
+} from "../../relay/tunnel/relay-requests.ts";
 import {
   createTunnel,
   type ExchangeResult,
@@ -67,7 +67,7 @@ import {
   type Tunnel,
   type TunnelResponse,
   tunnelLimits,
-} from "../../tunnel/tunnel.ts";
+} from "../../relay/tunnel/tunnel.ts";
 import { createTunnelApi } from "./tunnel-api.ts";
 
 const backoff = { firstMs: 1000, maxMs: 60_000 };

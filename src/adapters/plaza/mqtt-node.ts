@@ -2,9 +2,9 @@
 
 import { connect as connectTcp, isIP } from "node:net";
 import { connect as connectTls } from "node:tls";
-import { createWebSocketStream, WebSocket } from "ws";
 import type { Plaza } from "../../nara/base/ports.ts";
 import { ok, type Result } from "../../nara/base/result.ts";
+import { requireMqttClient, webSockets } from "../commonjs.ts";
 import {
   type BrokerConnection,
   createMqttPlaza,
@@ -35,7 +35,7 @@ export function createNodePlaza(settings: NodePlazaOptions): Result<Plaza> {
       address: url.address,
       user: settings.user ?? url.user,
       password: settings.password ?? url.password,
-      writeCache: true,
+      clientClass: requireMqttClient(),
       openConnection: () =>
         url.scheme === "ws" || url.scheme === "wss"
           ? openWebSocket(url, insecure)
@@ -84,7 +84,7 @@ function openSocket(url: PlazaUrl, insecure: boolean): BrokerConnection {
 }
 
 function openWebSocket(url: PlazaUrl, insecure: boolean): BrokerConnection {
-  const socket = new WebSocket(url.address + url.query, ["mqtt"], {
+  const socket = new webSockets.WebSocket(url.address + url.query, ["mqtt"], {
     rejectUnauthorized: !insecure,
     handshakeTimeout: openTimeoutMs,
     ...messageLimits(maxMessageBytes),
@@ -106,7 +106,7 @@ function openWebSocket(url: PlazaUrl, insecure: boolean): BrokerConnection {
   socket.once("close", (code, reason) => {
     closeReason = describeWebSocketClose({ code, reason: reason.toString() }, isOpen, url.address);
   });
-  const stream = createWebSocketStream(socket);
+  const stream = webSockets.createWebSocketStream(socket);
   stream.on("error", () => {});
   stream.on("end", () => stream.destroy());
   return {

@@ -54,11 +54,8 @@ export interface MqttPlazaOptions {
   readonly address: string;
   readonly user?: string | undefined;
   readonly password?: string | undefined;
-  /**
-   * Whether mqtt.js precomputes the encodings of all 16-bit numbers before its first packet. This
-   * pays off for programs that write many packets. The setting is global to the process.
-   */
-  readonly writeCache: boolean;
+  /** The client class of mqtt.js. By default, the whole library is loaded on demand. */
+  readonly clientClass?: typeof MqttClient;
   /** Provides the translations of close reasons. Defaults to English. */
   readonly texts?: CurrentTexts | undefined;
   openConnection(): BrokerConnection;
@@ -112,10 +109,11 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
   };
 
   const start = async (): Promise<void> => {
-    const mqttJs = await loadMqttJs();
+    const Client = await (settings.clientClass ??
+      loadMqttJs().then(({ MqttClient }) => MqttClient));
     if (state !== "opening") return;
     const connection = settings.openConnection();
-    client = new mqttJs.MqttClient(() => connection.stream, optionsOf(settings, attempt.clientId));
+    client = new Client(() => connection.stream, optionsOf(settings, attempt.clientId));
     // Use our own timers instead of those of mqtt.js, whose timeout errors have no error code.
     connectDeadline = setTimeout(onTimeout, connectTimeoutMs);
     tolerateLatePingResponses(client, onTimeout);
@@ -223,10 +221,7 @@ function tolerateLatePingResponses(client: MqttClient, onTimeout: () => void): v
   client.onKeepaliveTimeout = () => (hasReceivedSincePing ? client.sendPing() : onTimeout());
 }
 
-const optionsOf = (
-  { user, password, writeCache }: MqttPlazaOptions,
-  clientId: string,
-): IClientOptions => ({
+const optionsOf = ({ user, password }: MqttPlazaOptions, clientId: string): IClientOptions => ({
   clientId,
   protocolVersion: 4,
   clean: true,
@@ -235,7 +230,8 @@ const optionsOf = (
   resubscribe: false,
   queueQoSZero: false,
   timerVariant: "native",
-  writeCache,
+  // Do not precompute the encodings of all 16-bit numbers, which costs time and memory.
+  writeCache: false,
   ...(user === undefined ? {} : { username: user }),
   ...(password === undefined ? {} : { password }),
 });
@@ -294,6 +290,13 @@ const networkReasons: Readonly<Record<string, string>> = {
   ECONNRESET: "connection reset by",
   EPIPE: "connection reset by",
 };
+
+/**
+ * The topic on which a nara registers its last will with the broker of a website village. The
+ * broker intercepts these messages and does not deliver them to clients. The payload is a signed
+ * chau event, or empty to withdraw the previous one.
+ */
+export const lastWillTopic = "chau";
 
 export const leftReason = "left the plaza";
 /**

@@ -52,7 +52,6 @@ export function createWebSocketPlaza(settings: WebSocketPlazaOptions): Plaza {
     user,
     password,
     texts: settings.texts,
-    writeCache: false,
     openConnection: () =>
       wrapSocket(openSocket(address + query, protocols), address, settings.texts),
   });

@@ -73,6 +73,8 @@ export const maxPostcardHops = 250;
  * (docs/reference/protocol/presence-and-life.md §6).
  */
 export const maxCoordinateMs = 100_000;
+/** The largest error estimate of a network coordinate. */
+export const maxCoordinateError = 2;
 /**
  * CPU budget for serving mesh requests, in milliseconds per second. A server runs seven naras in
  * one process by default. Together they use at most 35 % of its CPU time, which leaves the rest for

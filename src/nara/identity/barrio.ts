@@ -6,7 +6,9 @@
  *
  * "§6" refers to docs/reference/protocol/identity.md.
  */
+
 import { formatRfc3339 } from "../codec/go-time.ts";
+import { float64, pointer, struct } from "../codec/go-types.ts";
 import { hash64 } from "../codec/hash-id.ts";
 import { utf8 } from "../codec/utf8.ts";
 import type { Barrio } from "./appearance.ts";
@@ -19,6 +21,13 @@ export interface Coordinate {
   readonly height: number;
   readonly error: number;
 }
+
+/**
+ * The codec for coordinates, without validation. Check decoded values with `isPossibleCoordinate`.
+ */
+export const coordinatesOnWire = pointer(
+  struct({ x: float64, y: float64, height: float64, error: float64 }),
+);
 
 /** Position of a cell, counted in cells from the origin. */
 export interface Cell {

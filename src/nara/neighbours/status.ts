@@ -3,6 +3,7 @@
  * validation and merging. For field order, types and omitted fields on the wire, see
  * docs/reference/protocol/identity.md §8.
  */
+
 import type { DropReason } from "../base/drops.ts";
 import { maxCoordinateMs, maxFieldBytes } from "../base/limits.ts";
 import { err, type Result } from "../base/result.ts";
@@ -17,7 +18,6 @@ import {
   list,
   map,
   omitEmpty,
-  pointer,
   struct,
   text,
   uint64,
@@ -26,6 +26,7 @@ import { utf8Length } from "../codec/utf8.ts";
 import { cleanNickname } from "../codec/written-text.ts";
 import { type Aura, founderOf, type Personality } from "../identity/appearance.ts";
 import type { Coordinate } from "../identity/barrio.ts";
+import { coordinatesOnWire } from "../identity/barrio.ts";
 import { isValidPeerName } from "../identity/names.ts";
 import { highestBuzz, lowestBuzz, maxChattiness } from "./buzz.ts";
 import { type LifeRecord, lifeRecordType } from "./life-record.ts";
@@ -124,12 +125,6 @@ const colour = convertedType(
   text,
   (value) => (/^#[0-9A-Fa-f]{6}$/.test(value) ? value : ""),
   (value) => value,
-);
-/**
- * The codec for coordinates, without validation. Check decoded values with `isPossibleCoordinate`.
- */
-export const coordinatesOnWire = pointer(
-  struct({ x: float64, y: float64, height: float64, error: float64 }),
 );
 const coordinatesType = convertedType(
   coordinatesOnWire,

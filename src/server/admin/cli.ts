@@ -2,16 +2,19 @@
  * Parses an admin command from the command line, opens the server's data, and runs the command.
  * docs/how-to/administration.md describes the commands.
  */
+
 import { existsSync, lchownSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import type { Log } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { createContext, type ServerContext } from "../base/context.ts";
+import { argumentTypesOf, quoted } from "../../relay/options/given-options.ts";
+import type { ServerContext } from "../base/context.ts";
+import { createContext } from "../base/context.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { openCluster } from "../cluster/cluster.ts";
 import { createCommandBus } from "../cluster/command-socket.ts";
-import { argumentTypes, quoted } from "../options/given-options.ts";
+import { optionTable } from "../options/option-table.ts";
 import type { Options } from "../options/options.ts";
 import { connectToServer, openDataFolder, pathsIn, shareDataFolder } from "../store/data-folder.ts";
 import { onStoreError } from "../store/failures.ts";
@@ -64,11 +67,17 @@ const progressEveryMs = 2000;
  * neither an option nor an option's value.
  */
 export function parseCommandLine(args: readonly string[]): Result<CommandLine> {
-  const config = { args: [...args], options: argumentTypes, strict: false, tokens: true } as const;
+  const config = {
+    args: [...args],
+    options: argumentTypesOf(optionTable),
+    strict: false,
+    tokens: true,
+  } as const;
   const { tokens, positionals } = parseArgs(config);
   const [name = "", ...operands] = positionals;
   const command = isCommandName(name) ? adminCommands[name] : undefined;
   if (command === undefined) {
+    if (name === "relay") return err("relay must come first: nara-tab relay [options]");
     // Report an unknown command only if it is the first argument. A later word may be the value of
     // a mistyped option, and the option parser reports that mistake.
     const isMistyped = tokens[0]?.kind === "positional";

@@ -6,8 +6,9 @@ import { Readable } from "node:stream";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
-import { firstVillage } from "../../tunnel/handshake.ts";
-import { formatName, withoutNamePrefix } from "../entry/blocklist.ts";
+import { quoted } from "../../relay/options/given-options.ts";
+import { firstVillage } from "../../relay/tunnel/handshake.ts";
+import { formatName, withoutNamePrefix } from "../access/blocklist.ts";
 import { eraseNara, findOwnKeys } from "../erasure/erase.ts";
 import { applyRule } from "../erasure/rules.ts";
 import { sweepNow } from "../erasure/sweep.ts";
@@ -17,7 +18,6 @@ import {
   readErasureTime,
   tombstonesOf,
 } from "../erasure/tombstones.ts";
-import { quoted } from "../options/given-options.ts";
 import { parseSouls, readOwnerKey, readRegistration } from "../store/records.ts";
 import type { Store } from "../store/store.ts";
 import { type TableSpec, tables } from "../store/tables.ts";

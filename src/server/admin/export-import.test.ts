@@ -7,7 +7,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { createSystemRandom } from "../../adapters/random.ts";
 import { err } from "../../nara/base/result.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
-import { dayMs } from "../base/limits.ts";
+import { dayMs } from "../../relay/base/limits.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { parseOptions } from "../options/options.ts";
 import { mintResidents } from "../residents/souls.ts";

@@ -26,9 +26,10 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
-import { firstVillage } from "../../tunnel/handshake.ts";
-import { errorCode, errorReason, replaceFile } from "../base/file-system.ts";
-import { readBlocklistFile } from "../entry/blocklist.ts";
+import { errorCode, errorReason } from "../../relay/base/text-file.ts";
+import { firstVillage } from "../../relay/tunnel/handshake.ts";
+import { readBlocklistFile } from "../access/blocklist.ts";
+import { replaceFile } from "../base/file-system.ts";
 import { createFilteredStore } from "../erasure/filtered-store.ts";
 import { readErasureRecords } from "../erasure/tombstones.ts";
 import {

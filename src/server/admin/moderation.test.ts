@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test } from "vitest";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { openBlocklist } from "../access/blocklist.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
-import { openBlocklist } from "../entry/blocklist.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import { tables } from "../store/tables.ts";
 import type { AdminCommand } from "./command.ts";

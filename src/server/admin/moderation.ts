@@ -7,15 +7,15 @@ import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
-import { type AbuseReport, reportSchema } from "../api/reports.ts";
-import { parseIpRange } from "../base/network-address.ts";
+import { parseIpRange } from "../../relay/base/network-address.ts";
+import { quoted } from "../../relay/options/given-options.ts";
 import {
   blocksChangedSubject,
   classifyBlock,
   formatName,
   withoutNamePrefix,
-} from "../entry/blocklist.ts";
-import { quoted } from "../options/given-options.ts";
+} from "../access/blocklist.ts";
+import { type AbuseReport, reportSchema } from "../api/reports.ts";
 import { readAppearance, readOwnerKey } from "../store/records.ts";
 import { decodeJson, encodeJson, type Table } from "../store/store.ts";
 import { tables } from "../store/tables.ts";

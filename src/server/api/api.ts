@@ -14,9 +14,9 @@ import type { Clock } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { keySchema } from "../../nara/base/schemas.ts";
 import { canonicalBase64 } from "../../nara/codec/base64.ts";
+import type { Warn } from "../../relay/base/context.ts";
+import { firstVillage } from "../../relay/tunnel/handshake.ts";
 import type { Capabilities } from "../../shared/capabilities.ts";
-import { firstVillage } from "../../tunnel/handshake.ts";
-import type { Warn } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { Metrics } from "../base/metrics.ts";
 import type { Bus } from "../cluster/bus.ts";
@@ -30,6 +30,7 @@ import {
   setAside,
   toWriteResponse,
 } from "./handler.ts";
+import type { MailNotifications } from "./mail.ts";
 import { createMailHandlers, createMailNotifications, type MailDeps } from "./mail.ts";
 import { createRegistrar, type RegistrarDeps } from "./registrations.ts";
 import { createReportHandlers, type ReportDeps } from "./reports.ts";
@@ -56,9 +57,16 @@ export interface ApiDeps
   readonly pushHandlers?: Partial<ApiHandlers> | undefined;
 }
 
-export type Api = ReturnType<typeof createApi>;
+/** The server API, independent of its transport. */
+export interface Api {
+  /** Validates and runs one request. A failure of the store is the error "unavailable". */
+  handle(caller: ApiCaller, method: string, params: unknown): Promise<Result<unknown, ApiError>>;
+  /** Subscribes to the new-mail notifications for a public key. */
+  readonly onMail: MailNotifications["subscribe"];
+  stop(): void;
+}
 
-export function createApi(deps: ApiDeps) {
+export function createApi(deps: ApiDeps): Api {
   const { store, capabilities } = deps;
   const isSyncEnabled = capabilities.has("sync");
   const notifications = createMailNotifications(deps.bus, deps.clock);
@@ -100,11 +108,7 @@ export function createApi(deps: ApiDeps) {
   };
 
   return {
-    handle: async (
-      caller: ApiCaller,
-      method: string,
-      params: unknown,
-    ): ReturnType<typeof dispatch> =>
+    handle: async (caller, method, params) =>
       isMethod(method) ? dispatch(caller, method, params) : err("unsupported"),
     onMail: notifications.subscribe,
     stop: notifications.stop,

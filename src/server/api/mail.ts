@@ -327,7 +327,7 @@ function toUnseenMail(
   };
 }
 
-type MailNotifications = ReturnType<typeof createMailNotifications>;
+export type MailNotifications = ReturnType<typeof createMailNotifications>;
 
 const timeoutMs = 5000;
 /**

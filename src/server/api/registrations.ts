@@ -10,8 +10,9 @@
 
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
-import { dayMs, limits } from "../base/limits.ts";
-import type { NameRegistry } from "../base/name-registry.ts";
+import { dayMs } from "../../relay/base/limits.ts";
+import type { NameRegistry } from "../../relay/base/name-registry.ts";
+import { limits } from "../base/limits.ts";
 import { type DailyQuota, growthOf, type QuotaTable } from "../store/capacity.ts";
 import { ignoreStoreError } from "../store/failures.ts";
 import { readRegistration, registrationSchema } from "../store/records.ts";

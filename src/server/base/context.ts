@@ -1,134 +1,16 @@
-/** The dependencies that all parts of the server share, and logging as plain text or JSON lines. */
+/** The dependencies that all parts of the server share: those of the relay, with real metrics. */
 
-import { LRUCache } from "lru-cache";
-import { createSystemClock } from "../../adapters/clock.ts";
-import { createNodeCrypto, createServerCrypto } from "../../adapters/crypto/server-crypto.ts";
-import { createSystemRandom } from "../../adapters/random.ts";
-import type {
-  Cancel,
-  Clock,
-  Crypto,
-  Log,
-  LogLevel,
-  LogLine,
-  Random,
-} from "../../nara/base/ports.ts";
-import { sleep } from "../../nara/base/retry.ts";
-import { TokenBucket } from "../../nara/base/token-bucket.ts";
-import { limits } from "./limits.ts";
-import { createMetrics, type Metrics } from "./metrics.ts";
+import type { Clock, Log } from "../../nara/base/ports.ts";
+import type { RelayContext } from "../../relay/base/context.ts";
+import { createRelayContext } from "../../relay/base/context.ts";
+import type { Metrics } from "./metrics.ts";
+import { createMetrics } from "./metrics.ts";
 
-export interface ServerContext {
-  readonly clock: Clock;
-  readonly random: Random;
-  readonly crypto: Crypto;
-  readonly log: Log;
-  readonly warn: Warn;
+export interface ServerContext extends RelayContext {
   readonly metrics: Metrics;
 }
 
-export function createContext(log: Log, clock: Clock = createSystemClock()): ServerContext {
-  return {
-    clock,
-    random: createSystemRandom(),
-    crypto: createServerCrypto(createNodeCrypto(clock)),
-    log,
-    warn: createWarn(log, clock.monotonicMs),
-    metrics: createMetrics(),
-  };
-}
-
-/**
- * Creates a system clock whose `close` cancels all pending timers and ignores new ones, so that a
- * stopped server does not keep the process alive. Unlike `scopeClock`, it catches no exceptions.
- */
-export function createClosableClock(): Clock & { close(): void } {
-  const clock = createSystemClock();
-  const pending = new Set<Cancel>();
-  let isClosed = false;
-  return {
-    ...clock,
-    after(delayMs, task) {
-      if (isClosed) return () => {};
-      const cancelTimer = clock.after(delayMs, () => {
-        pending.delete(cancelTimer);
-        task();
-      });
-      pending.add(cancelTimer);
-      return () => {
-        pending.delete(cancelTimer);
-        cancelTimer();
-      };
-    },
-    close() {
-      isClosed = true;
-      for (const cancelTimer of pending) cancelTimer();
-    },
-  };
-}
-
-export const logFormats = ["text", "json"] as const;
-export type LogFormat = (typeof logFormats)[number];
-
-const marks: Readonly<Record<LogLevel, string>> = { debug: " ", info: "·", warn: "!", error: "✗" };
-
-const textLine = ({ level, service, text }: LogLine): string =>
-  `${marks[level]} ${service}: ${toSingleLine(text)}`;
-
-export const jsonLine = ({ level, service, text }: LogLine, extraFields: object = {}): string =>
-  JSON.stringify({ time: new Date().toISOString(), level, service, message: text, ...extraFields });
-
-/**
- * Creates a log that passes formatted lines to `write`.
- * @param verbose if false, only warnings and errors are written
- */
-export function createLog(format: LogFormat, verbose: boolean, write: (line: string) => void): Log {
-  return (line) => {
-    if (!verbose && line.level !== "warn" && line.level !== "error") return;
-    write(format === "json" ? jsonLine(line) : textLine(line));
-  };
-}
-
-/**
- * Replaces line breaks and control characters with spaces, to prevent log injection, and truncates
- * the text to 500 characters.
- */
-export const toSingleLine = (text: string): string =>
-  text.replace(/[\p{C}\s]+/gu, " ").slice(0, 500);
-
-/** Logs a warning with a rate limit. Use it for warnings that clients can trigger at will. */
-export type Warn = (service: string, text: string) => void;
-
-/**
- * Creates a `Warn` that logs the same text at most once in ten minutes, and applies a token bucket
- * to all warnings. The next logged warning reports how many were suppressed.
- */
-export function createWarn(log: Log, nowMs: () => number): Warn {
-  const budget = new TokenBucket(limits.server.warnings, { monotonicMs: nowMs });
-  const written = new LRUCache<string, true>({ max: 100, ttl: 600_000 });
-  let suppressed = 0;
-  return (service, text) => {
-    if (written.has(text)) return;
-    if (!budget.take(1)) {
-      suppressed += 1;
-      return;
-    }
-    written.set(text, true);
-    const suffix = suppressed === 0 ? "" : ` (${suppressed} earlier warnings were suppressed)`;
-    suppressed = 0;
-    log({ level: "warn", service, text: `${text}${suffix}` });
-  };
-}
-
-/**
- * Resolves when `condition` is true, or after `maxMs`. It polls every 20 ms, so use it only during
- * shutdown.
- */
-export async function waitUntil(
-  clock: Clock,
-  maxMs: number,
-  condition: () => boolean,
-): Promise<void> {
-  const endMs = clock.monotonicMs() + maxMs;
-  while (!condition() && clock.monotonicMs() < endMs) await sleep(clock, 20);
-}
+export const createContext = (log: Log, clock?: Clock): ServerContext => ({
+  ...createRelayContext(log, clock),
+  metrics: createMetrics(),
+});

@@ -1,18 +1,18 @@
 /**
- * Atomic file replacement, an inter-process lock, and helpers for file system errors.
+ * Atomic file replacement and an inter-process lock.
  *
  * Atomic replacement is implemented here because the available libraries are unsafe. On a full
  * disk, `write-file-atomic` (7 and 8) and `atomically` (2) ignore a short write and rename the
  * truncated file. `steno` and `fast-write-atomic` do not preserve the file mode. Node's `writeFile`
  * continues after a short write, and therefore reports the error.
  */
+
 import {
   chmodSync,
   existsSync,
   lstatSync,
   mkdirSync,
   mkdtempSync,
-  readFileSync,
   realpathSync,
   rmSync,
   symlinkSync,
@@ -21,37 +21,7 @@ import * as fs from "node:fs/promises";
 import { connect, createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
-import { getSystemErrorMap } from "node:util";
-import { err, ok, type Result } from "../../nara/base/result.ts";
-
-/** Returns the code of a system error, such as `ENOENT`, or undefined if the error has no code. */
-export const errorCode = (error: unknown): string | undefined =>
-  error instanceof Error && "code" in error ? String(error.code) : undefined;
-
-/**
- * Returns the description of a system error, such as "no such file or directory". Falls back to the
- * error's code, if it has one.
- */
-export function errorReason(error: unknown): string | undefined {
-  const code = errorCode(error);
-  return [...getSystemErrorMap().values()].find(([name]) => name === code)?.[1] ?? code;
-}
-
-/**
- * Reads a UTF-8 file. The error has the form "cannot be read (reason)", so that the caller can put
- * the file's name in front of it.
- * @param ifMissing the text to return if the file does not exist. Without it, a missing file is an
- *   error
- */
-export function readTextFile(file: string, ifMissing?: string): Result<string> {
-  try {
-    // Strip the byte order mark that some editors write.
-    return ok(readFileSync(file, "utf8").replace(/^\u{feff}/u, ""));
-  } catch (error) {
-    if (ifMissing !== undefined && errorCode(error) === "ENOENT") return ok(ifMissing);
-    return err(`cannot be read (${errorReason(error)})`);
-  }
-}
+import { errorCode } from "../../relay/base/text-file.ts";
 
 /** The suffix of temporary files. A crash can leave one behind, and the next write removes it. */
 const tempSuffix = ".part";

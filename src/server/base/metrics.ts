@@ -2,8 +2,10 @@
  * The server's Prometheus metrics. docs/reference/metrics.md is generated from the help texts. Each
  * server instance has its own registry, so that several can run in one process.
  */
+
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
 import { version } from "../../../package.json";
+import type { RelayMetrics } from "../../relay/base/metrics.ts";
 
 export const metricPrefix = "nara_relay_";
 
@@ -77,9 +79,15 @@ export interface MetricsSample {
   readonly tables: ReadonlyMap<string, { readonly entries: number; readonly ratio: number }>;
 }
 
-export type Metrics = ReturnType<typeof createMetrics>;
+export interface Metrics extends RelayMetrics {
+  add<Name extends CounterName>(name: Name, amount: number, ...label: LabelOf<Name>): void;
+  /** Starts collecting process metrics: CPU, memory, open files, GC and event loop lag. */
+  watchProcess(): void;
+  /** Renders all metrics in the Prometheus text format. */
+  text(sample: MetricsSample): Promise<string>;
+}
 
-export function createMetrics() {
+export function createMetrics(): Metrics {
   const registry = new Registry();
   const config = (name: string, help: string, label?: string) => ({
     name: metricPrefix + name,
@@ -116,13 +124,9 @@ export function createMetrics() {
 
   return {
     add,
-    /** Counts a rejected connection, request or message. `reason` becomes a label value. */
     countRejection: (reason: string) => add("rejections", 1, reason),
-    /** Records the duration of a mesh request. */
     observeMs: (durationMs: number) => durations.observe(durationMs / 1000),
-    /** Starts collecting process metrics: CPU, memory, open files, GC and event loop lag. */
     watchProcess: () => collectDefaultMetrics({ register: registry }),
-    /** Renders all metrics in the Prometheus text format. */
     text(sample: MetricsSample) {
       const values = new Map(Object.entries(sample.gauges));
       for (const [name, gauge] of gaugeByName) {

@@ -16,6 +16,14 @@ import { createNatsBus } from "./nats-bus.ts";
 import { type NatsCredentialOptions, openNatsLink } from "./nats-link.ts";
 import { createNatsStore } from "./nats-store.ts";
 
+export interface Cluster {
+  readonly store: Store;
+  readonly bus: Bus;
+  readonly leases: Leases;
+  /** Closes the bus, and then the store. */
+  close(): Promise<void>;
+}
+
 export interface ClusterSettings extends NatsCredentialOptions {
   /** The URLs of the NATS nodes. Empty for a single server. */
   readonly nats: readonly string[];
@@ -29,7 +37,7 @@ export interface ClusterSettings extends NatsCredentialOptions {
 export async function openCluster(
   context: ServerContext,
   { nats, dataDir, maxUsers, ...credentials }: ClusterSettings,
-): Promise<Result<ReturnType<typeof createCluster>>> {
+): Promise<Result<Cluster>> {
   if (nats.length === 0) {
     const bus = createMemoryBus();
     const store =
@@ -54,9 +62,7 @@ export async function openCluster(
   return ok({ ...cluster, close: () => cluster.close().then(link.value.close) });
 }
 
-export type Cluster = ReturnType<typeof createCluster>;
-
-const createCluster = (store: Store, bus: Bus, leases: Leases) => ({
+const createCluster = (store: Store, bus: Bus, leases: Leases): Cluster => ({
   store,
   bus,
   leases,

@@ -70,7 +70,7 @@ export function createNatsBus(link: NatsLink, log: Log): Bus {
     const nats = connection();
     if (nats === undefined || message.length > maxBusMessageBytes) return;
     // Drop the message if the backlog is full, because NATS disconnects a slow consumer at 64 MB.
-    if (unconfirmedBytes + message.length > limits.server.backlogBytes) return;
+    if (unconfirmedBytes + message.length > limits.hosting.backlogBytes) return;
     for (const chunk of splitIntoChunks(message, nats.info?.max_payload ?? defaultMaxPayload)) {
       nats.publish(subject, chunk, options);
     }
@@ -194,7 +194,7 @@ export function createChunkJoiner(): (
 ) => Uint8Array | undefined {
   const incomplete = new LRUCache<string, { bytes: Uint8Array; filled: number }>({
     max: limits.server.cacheEntries,
-    maxSize: limits.server.backlogBytes,
+    maxSize: limits.hosting.backlogBytes,
     ttl: limits.connection.heartbeatMs,
     ttlAutopurge: true,
   });

@@ -27,9 +27,9 @@ import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel, Log } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
-import { createWarn } from "../base/context.ts";
-import { readTextFile } from "../base/file-system.ts";
-import { hostOfUrl } from "../base/network-address.ts";
+import { createWarn } from "../../relay/base/context.ts";
+import { hostOfUrl } from "../../relay/base/network-address.ts";
+import { readTextFile } from "../../relay/base/text-file.ts";
 
 export interface NatsLinkOptions {
   /** Each is `nats://[user:password@]host[:port]` or `tls://…`. */

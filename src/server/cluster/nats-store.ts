@@ -15,7 +15,7 @@ import { InvalidArgumentError } from "@nats-io/transport-node";
 import pLimit from "p-limit";
 import type { Log } from "../../nara/base/ports.ts";
 import { errorMessage } from "../../nara/base/result.ts";
-import { createWarn, type Warn } from "../base/context.ts";
+import { createWarn, type Warn } from "../../relay/base/context.ts";
 import { limits } from "../base/limits.ts";
 import { readUsableFormat } from "../store/format.ts";
 import {
@@ -206,7 +206,7 @@ function openTable(
   /** @throws {StoreError} if the store is closed or the backlog is full */
   async function admit<Output>(bytes: number, operation: () => Promise<Output>) {
     if (isClosed()) throw new StoreError("the store is closed");
-    if (pendingBytes > limits.server.backlogBytes) {
+    if (pendingBytes > limits.hosting.backlogBytes) {
       const reason = `too many operations on the table ${spec.name} are waiting for NATS`;
       warn("store", reason);
       throw new StoreError(reason);

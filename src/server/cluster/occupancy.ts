@@ -10,7 +10,19 @@ import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { decodeJson, encodeJson } from "../store/store.ts";
 import type { Bus } from "./bus.ts";
 
-export type Occupancy = ReturnType<typeof createOccupancy>;
+export interface Occupancy {
+  /**
+   * Counts one more nara in a village. Call the returned function exactly once when it leaves.
+   */
+  add(village: string): Cancel;
+  /** Returns the number of naras in a village, on all servers. */
+  count(village: string): number;
+  /**
+   * Returns the number of live servers, including this one, and of the naras connected to them.
+   */
+  gauges(): Record<"servers" | "visitors", number>;
+  stop(): void;
+}
 
 const subject = "census";
 const reportSchema = v.object({
@@ -22,7 +34,7 @@ const reportDelayMs = { changed: 100, unchanged: 5000 };
 /** A server's counts are discarded if it has not reported for this long. */
 const ttlMs = 3 * reportDelayMs.unchanged;
 
-export function createOccupancy(clock: Pick<Clock, "after" | "monotonicMs">, bus: Bus) {
+export function createOccupancy(clock: Pick<Clock, "after" | "monotonicMs">, bus: Bus): Occupancy {
   const serverId = randomUUID();
   const own = new Map<string, number>();
   const others = new Map<string, { counts: ReadonlyMap<string, number>; reportedAtMs: number }>();
@@ -57,9 +69,6 @@ export function createOccupancy(clock: Pick<Clock, "after" | "monotonicMs">, bus
   report();
 
   return {
-    /**
-     * Counts one more nara in a village. Call the returned function exactly once when it leaves.
-     */
     add(village: string): Cancel {
       change(village, 1);
       return () => change(village, -1);
@@ -69,9 +78,6 @@ export function createOccupancy(clock: Pick<Clock, "after" | "monotonicMs">, bus
         (sum, { counts }) => sum + (counts.get(village) ?? 0),
         own.get(village) ?? 0,
       ),
-    /**
-     * Returns the number of live servers, including this one, and of the naras connected to them.
-     */
     gauges: () => ({
       servers: others.size + 1,
       visitors: [own, ...[...others.values()].map(({ counts }) => counts)]

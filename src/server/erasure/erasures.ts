@@ -94,7 +94,7 @@ export async function openErasures(deps: ErasuresDeps): Promise<Erasures> {
   const scheduleReload = (): void => {
     if (stopping.signal.aborted) return;
     cancelReload = clock.after(
-      limits.server.tombstoneReloadMs,
+      limits.hosting.tombstoneReloadMs,
       () => void load().catch(ignoreStoreError).then(scheduleReload),
     );
   };

@@ -51,7 +51,7 @@ type SweepState = v.InferOutput<typeof stateSchema>;
 type Pace = () => Promise<void>;
 
 /** By this time after an erasure, even a server that missed its announcement filters its writes. */
-const propagationMs = 2 * limits.server.tombstoneReloadMs;
+const propagationMs = 2 * limits.hosting.tombstoneReloadMs;
 /** Entries that are read concurrently. Each has up to 1 MB. */
 const batchSize = 16;
 /** A background sweep works in time slices, and then pauses for a multiple of the time it used. */
@@ -109,7 +109,7 @@ function planSweep(
   nowMs: number,
 ): Progress | undefined {
   if (state?.status === "running") return state;
-  if (state && nowMs < state.endedMs + limits.server.sweepIntervalMs) return undefined;
+  if (state && nowMs < state.endedMs + limits.hosting.sweepIntervalMs) return undefined;
   const cutoffMs = nowMs - propagationMs;
   // Imported tombstones may have no pending record, and need one complete sweep.
   const isDue =

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import type { Result } from "../../nara/base/result.ts";
-import { parseIpRanges } from "../base/network-address.ts";
-import type { Environment } from "./given-options.ts";
+import { parseIpRanges } from "../../relay/base/network-address.ts";
+import type { Environment } from "../../relay/options/given-options.ts";
 import { parseOptions, parseProgramOptions, type ServerCommand } from "./options.ts";
 
 interface ConfigFile {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { memoryProfile } from "../../nara/identity/host.ts";
 import { defaultPreferences } from "../../nara/identity/preferences.ts";
-import { parseIpRanges } from "../base/network-address.ts";
+import { parseIpRanges } from "../../relay/base/network-address.ts";
 import { optionRows } from "./option-table.ts";
 import { type Options, parseOptions } from "./options.ts";
 

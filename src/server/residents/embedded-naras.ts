@@ -15,14 +15,15 @@ import { isGeneratedName, isValidPeerName } from "../../nara/identity/names.ts";
 import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
-import { firstVillage } from "../../tunnel/handshake.ts";
-import { dayMs, limits } from "../base/limits.ts";
+import { dayMs } from "../../relay/base/limits.ts";
+import { firstVillage } from "../../relay/tunnel/handshake.ts";
+import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
-import type { VillageAssignments } from "../plaza/villages.ts";
 import { ignoreStoreError } from "../store/failures.ts";
 import { readAppearance } from "../store/records.ts";
 import { encodeJson, type Store, type Table } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
+import type { VillageAssignments } from "../villages/villages.ts";
 
 /** The subset of a resident that a lookup reads. */
 export type QueriedResident = Pick<

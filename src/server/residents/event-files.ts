@@ -22,7 +22,8 @@ import {
   restoreDump,
 } from "../../nara/sync/dump.ts";
 import { countUnprovedCheckpoints } from "../../nara/trust/checkpoint-proof.ts";
-import { errorReason, replaceFile } from "../base/file-system.ts";
+import { errorReason } from "../../relay/base/text-file.ts";
+import { replaceFile } from "../base/file-system.ts";
 import type { Options } from "../options/options.ts";
 
 export interface EventFilesDeps {

@@ -13,7 +13,7 @@ import { getHeapSpaceStatistics, getHeapStatistics } from "node:v8";
 import type { Cancel, Clock, Log } from "../../nara/base/ports.ts";
 import { type MemoryProfile, minMemoryEvents } from "../../nara/identity/host.ts";
 import { limits } from "../base/limits.ts";
-import type { Villages } from "../plaza/villages.ts";
+import type { Villages } from "../villages/villages.ts";
 
 export interface GuardedResident {
   readonly runtime: { readonly ledger: { count(): number } };

@@ -9,7 +9,7 @@ import { rockPaperScissorsService } from "../../app/services/rock-paper-scissors
 import type { HostInfo, HostMetrics } from "../../nara/identity/host.ts";
 import { residentEndpoints } from "../../nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara, type Nara, type NaraDeps } from "../../nara/nara.ts";
-import { readTextFile } from "../base/file-system.ts";
+import { readTextFile } from "../../relay/base/text-file.ts";
 
 /**
  * Creates a resident. Unlike other naras, it proposes its first checkpoint early, and serves the

@@ -12,7 +12,7 @@ import { mintIdentity } from "../../nara/identity/identity.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { validateCustomTopics } from "../../nara/runtime/custom-topics.ts";
 import { isService, type Service } from "../../nara/runtime/service.ts";
-import { errorCode, readTextFile } from "../base/file-system.ts";
+import { errorCode, readTextFile } from "../../relay/base/text-file.ts";
 import { createResidentNara } from "./node-host.ts";
 
 const trialTimeoutMs = 30_000;

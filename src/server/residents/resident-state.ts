@@ -33,8 +33,8 @@ import {
   medianEntries,
   pinAcquaintance,
 } from "../../nara/trust/acquaintances.ts";
-import { firstVillage } from "../../tunnel/handshake.ts";
-import { dayMs } from "../base/limits.ts";
+import { dayMs } from "../../relay/base/limits.ts";
+import { firstVillage } from "../../relay/tunnel/handshake.ts";
 import { onStoreError, retryOnStoreError } from "../store/failures.ts";
 import type { Store, Table } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
@@ -56,7 +56,25 @@ export interface ResidentStateDeps {
   readonly residents: readonly BootstrapPeer[];
 }
 
-export type ResidentState = ReturnType<typeof openResidentState>;
+/** The persisted events and acquaintances of one village's residents. */
+export interface ResidentState {
+  /**
+   * Restores a resident. Await it before the resident starts: all keys and lives are restored by
+   * then. A large set of events continues to load in the background.
+   */
+  restore(resident: SavedResident): Promise<void>;
+  /**
+   * Writes the changes, after all earlier writes have ended. Failures are logged.
+   *
+   * @param residents the residents that have started
+   */
+  write(residents: readonly SavedResident[]): Promise<void>;
+  /**
+   * Stops all retries and writes, including one in progress. Call it after the last write, or
+   * when another server has taken over the village.
+   */
+  abandon(): void;
+}
 
 /**
  * How long a resident's start waits for its events to be restored. It is short, so that users do
@@ -68,7 +86,7 @@ const eventsPerBatch = 2000;
 /**
  * Opens the stored state of a village. Returns immediately, and reads the state in the background.
  */
-export function openResidentState(deps: ResidentStateDeps) {
+export function openResidentState(deps: ResidentStateDeps): ResidentState {
   const { village = firstVillage, clock, residents: keys } = deps;
   const log = (level: "info" | "warn" | "error", text: string): void =>
     deps.log({ level, service: "persistence", text });
@@ -211,10 +229,6 @@ export function openResidentState(deps: ResidentStateDeps) {
   };
 
   return {
-    /**
-     * Restores a resident. Await it before the resident starts: all keys and lives are restored by
-     * then. A large set of events continues to load in the background.
-     */
     async restore(resident: SavedResident): Promise<void> {
       const { keyring, lives } = resident.runtime;
       for (const entry of await summaries)
@@ -225,18 +239,9 @@ export function openResidentState(deps: ResidentStateDeps) {
         void restoreEvents(resident).then(cancel).then(resolve);
       });
     },
-    /**
-     * Writes the changes, after all earlier writes have ended. Failures are logged.
-     *
-     * @param residents the residents that have started
-     */
     write(residents: readonly SavedResident[]): Promise<void> {
       return writeMutex(() => write([...residents]));
     },
-    /**
-     * Stops all retries and writes, including one in progress. Call it after the last write, or
-     * when another server has taken over the village.
-     */
     abandon() {
       abandoned.abort();
     },

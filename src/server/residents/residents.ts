@@ -21,7 +21,7 @@ import { bindSoul } from "../../nara/identity/soul.ts";
 import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { limits } from "../base/limits.ts";
-import type { VillageResidents } from "../plaza/villages.ts";
+import type { VillageResidents } from "../villages/villages.ts";
 
 export interface ResidentsDeps
   extends Pick<Ports, "clock" | "random" | "crypto" | "plaza" | "log"> {
@@ -37,14 +37,28 @@ export interface ResidentsDeps
   onJoined?(resident: Nara): void;
 }
 
-export type Residents = ReturnType<typeof startResidents>;
+/** The running residents of one village. */
+export interface Residents {
+  /** Returns the residents that have started. */
+  joined(): readonly Nara[];
+  /**
+   * Resolves when all residents have started. It may never resolve if they are stopped before
+   * that.
+   */
+  readonly allJoined: Promise<unknown>;
+  /**
+   * Stops all residents concurrently. They say chau, unless another server has taken them over
+   * (`isReplaced`).
+   */
+  stop(isReplaced?: boolean): Promise<void>;
+}
 
 /** The delay between the starts of two residents, which spreads out their howdys. */
 const residentStaggerMs = 400;
 /** The time within which all residents start. The delay between starts shrinks to fit it. */
 const maxJoinMs = 10_000;
 
-export function startResidents(deps: ResidentsDeps) {
+export function startResidents(deps: ResidentsDeps): Residents {
   const { identities, clock, random, crypto, plaza } = deps;
   const staggerMs = Math.min(residentStaggerMs, maxJoinMs / Math.max(1, identities.length));
   const joined: Nara[] = [];
@@ -81,17 +95,8 @@ export function startResidents(deps: ResidentsDeps) {
       scheduled.push(clock.after(index * staggerMs, () => resolve(join(identity))));
     });
   return {
-    /** Returns the residents that have started. */
     joined: (): readonly Nara[] => joined,
-    /**
-     * Resolves when all residents have started. It may never resolve if they are stopped before
-     * that.
-     */
     allJoined: Promise.all(identities.map(joinLater)),
-    /**
-     * Stops all residents concurrently. They say chau, unless another server has taken them over
-     * (`isReplaced`).
-     */
     stop: async (isReplaced?: boolean): Promise<void> => {
       isStopping = true;
       for (const cancel of scheduled) cancel();

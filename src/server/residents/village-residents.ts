@@ -6,6 +6,7 @@
  * A tunnel is the WebSocket over which a nara in a browser sends and receives mesh requests. Go
  * naras are naras that run the reference implementation.
  */
+
 import { LRUCache } from "lru-cache";
 import { createListeners } from "../../nara/base/listeners.ts";
 import {
@@ -27,22 +28,23 @@ import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
 import type { Keyring } from "../../nara/trust/keyring.ts";
 import type { WebApi } from "../../nara/web-api/web-api.ts";
-import { firstVillage } from "../../tunnel/handshake.ts";
+import type { NameRegistry } from "../../relay/base/name-registry.ts";
+import type { RelayPlaza } from "../../relay/plaza/plaza.ts";
+import { firstVillage } from "../../relay/tunnel/handshake.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
-import type { NameRegistry } from "../base/name-registry.ts";
 import type { Options } from "../options/options.ts";
-import type { ServerPlaza, VillageId } from "../plaza/plaza.ts";
-import type { VillageAssignments, VillageResidents } from "../plaza/villages.ts";
-import type { Relay } from "../relay/relay.ts";
 import { storeBackoff } from "../store/failures.ts";
 import { type Store, StoreError } from "../store/store.ts";
+import type { VillageId } from "../villages/village-plaza.ts";
+import type { VillageAssignments, VillageResidents } from "../villages/villages.ts";
 import type { EmbeddedNaras } from "./embedded-naras.ts";
 import { createEntertainers, createWelcome, startDailyLife } from "./entertainers.ts";
 import { createEventFiles } from "./event-files.ts";
 import type { GuardedResident } from "./heap-guard.ts";
 import { claimNeighbourNames } from "./neighbour-names.ts";
 import { minuteOfDay } from "./node-host.ts";
+import type { ResidentRelay } from "./resident-mesh.ts";
 import { openResidentState } from "./resident-state.ts";
 import {
   type Residents,
@@ -59,7 +61,7 @@ export interface VillageResidentsDeps extends ServerContext {
   readonly identities: readonly Identity[];
   readonly assignments: Pick<VillageAssignments, "storeAssignment">;
   readonly embeddedNaras: Pick<EmbeddedNaras, "serveVillage">;
-  readonly relay: Relay;
+  readonly relay: ResidentRelay;
   readonly names: NameRegistry;
   readonly erasures: ErasedNaras & { hasKey(publicKey: string): boolean };
   createResident(identity: Identity, ports: Ports, memory: MemoryProfile): Nara;
@@ -112,7 +114,7 @@ export async function prepareResidents(deps: VillageResidentsDeps) {
     if (claim === "failed") throw new StoreError("the name of a resident cannot be reserved");
     return claim === "granted";
   };
-  /** The tombstone of a name does not apply to guests (plaza/plaza.ts). */
+  /** The tombstone of a name does not apply to guests (villages/village-plaza.ts). */
   const erasedGuests: ErasedNaras = {
     ...erasures,
     has: (_name, publicKey) => publicKey !== undefined && erasures.hasKey(publicKey),
@@ -122,7 +124,7 @@ export async function prepareResidents(deps: VillageResidentsDeps) {
   /** Caches the list of each village's residents, because every new tunnel needs that list. */
   const rosterCache = new LRUCache<number, Promise<Roster>>({
     max: limits.server.cacheEntries,
-    ttl: limits.plaza.idleMs,
+    ttl: limits.hosting.idleMs,
     ttlAutopurge: true,
     memoMethod: (village) => soulsOfVillage(deps, village, count, { claimName }).then(withKeys),
   });
@@ -144,7 +146,7 @@ export async function prepareResidents(deps: VillageResidentsDeps) {
   const joinsInFirst = createListeners<Nara>();
   joinsInFirst.add((resident) => void eventFiles.restore(resident.name, resident));
 
-  const start = async (village: VillageId, plaza: ServerPlaza): Promise<VillageResidents> => {
+  const start = async (village: VillageId, plaza: RelayPlaza): Promise<VillageResidents> => {
     if (typeof village === "string")
       return startWebsiteResidents({ ...deps, create: createOnWebsite }, plaza);
     const isFirst = village === firstVillage;
@@ -199,7 +201,7 @@ type RunningVillage = ReturnType<typeof runVillage>;
 function runVillage(
   deps: VillageResidentsDeps,
   village: number,
-  plaza: ServerPlaza,
+  plaza: RelayPlaza,
   { identities, keys }: Roster,
   onJoined?: (resident: Nara) => void,
 ) {
@@ -250,10 +252,7 @@ function runVillage(
     create: factoryOf(deps, capped(options.memoryMode)),
     prepare: async (resident) => storedState?.restore(resident),
     meshOf(identity) {
-      const mesh = relay.connectResident(
-        { ...bootstrapPeerOf(crypto, identity), village },
-        async () => keys,
-      );
+      const mesh = relay.connectResident({ ...bootstrapPeerOf(crypto, identity), village }, keys);
       afterChau.push(mesh.leave);
       return mesh;
     },

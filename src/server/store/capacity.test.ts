@@ -34,6 +34,6 @@ test("a table that fills up is logged once at each threshold, and again after it
 
 test("a table in memory is also measured in bytes", async () => {
   const { table, newWarnings } = start();
-  await table.put("large", new Uint8Array(Math.ceil(0.8 * limits.server.memoryTableBytes)));
+  await table.put("large", new Uint8Array(Math.ceil(0.8 * limits.hosting.memoryTableBytes)));
   expect(await newWarnings()).toEqual([expect.stringContaining("80 % full (entries: 1)")]);
 });

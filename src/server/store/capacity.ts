@@ -2,10 +2,13 @@
  * Protects the store's tables from filling up, with a daily quota for each client IP and with
  * warnings for the operator.
  */
+
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
+import { dayMs } from "../../relay/base/limits.ts";
+import type { NameQuota } from "../../relay/base/name-registry.ts";
 import type { ServerContext } from "../base/context.ts";
-import { dayMs, limits } from "../base/limits.ts";
+import { limits } from "../base/limits.ts";
 import { ignoreStoreError, onStoreError } from "./failures.ts";
 import type { Store, WriteResult } from "./store.ts";
 import { tables } from "./tables.ts";
@@ -18,7 +21,16 @@ export interface Growth {
   readonly bytes: number;
 }
 
-export type DailyQuota = ReturnType<typeof createDailyQuota>;
+/** What one client IP may add to the store. */
+export interface DailyQuota extends NameQuota {
+  /** Refunds the quota for data that was added today and has now been deleted. */
+  refund(table: QuotaTable, growth: Growth): void;
+  /**
+   * Runs `write` if the growth is within the quota, and otherwise returns "full". The quota is
+   * only charged if the write succeeds. A `StoreError` counts as "failed".
+   */
+  write(table: QuotaTable, growth: Growth, write: () => Promise<WriteResult>): Promise<WriteResult>;
+}
 
 export const dayOf = (unixMs: number): number => Math.floor(unixMs / dayMs);
 
@@ -55,7 +67,7 @@ export function createDailyQuota(
   clock: Pick<Clock, "nowNs">,
   quotas = limits.daily,
   { maxTableBytes = Infinity, maxUsers = Infinity, onExceeded }: QuotaOptions = {},
-) {
+): DailyQuota {
   const used = new Map<
     QuotaTable,
     { readonly day: number; readonly today: Growth; readonly total: Growth }
@@ -83,17 +95,12 @@ export function createDailyQuota(
     void add(table, { entries: -entries, bytes: -bytes });
 
   return {
-    /** Refunds the quota for data that was added today and has now been deleted. */
     refund,
-    /** Implements `NameQuota`. Reservations have a fixed size, so only their number is limited. */
+    /** Reservations have a fixed size, so only their number is limited. */
     chargeName() {
       const growth = { entries: 1, bytes: 0 };
       return add("names", growth) ? () => refund("names", growth) : undefined;
     },
-    /**
-     * Runs `write` if the growth is within the quota, and otherwise returns "full". The quota is
-     * only charged if the write succeeds. A `StoreError` counts as "failed".
-     */
     async write(table: QuotaTable, growth: Growth, write: () => Promise<WriteResult>) {
       const { entries, bytes } = growth;
       // Growth is reserved before the write, and shrinkage is credited after it.

@@ -2,8 +2,10 @@
  * Helpers for the places that handle a `StoreError` (docs/explanation/server.md, Store failures).
  * All other code lets it propagate. Any other exception is a bug, and is rethrown.
  */
+
 import type { Clock } from "../../nara/base/ports.ts";
 import { backoffMs, sleep } from "../../nara/base/retry.ts";
+import { catchOnly } from "../../relay/base/failures.ts";
 import { StoreError } from "./store.ts";
 
 export const storeBackoff = { firstMs: 1000, maxMs: 60_000 };
@@ -13,12 +15,7 @@ export const storeBackoff = { firstMs: 1000, maxMs: 60_000 };
  *
  * @example handle(request).catch(onStoreError(() => err("unavailable")))
  */
-export const onStoreError =
-  <const Fallback>(handle: (error: StoreError) => Fallback) =>
-  (error: unknown): Fallback => {
-    if (error instanceof StoreError) return handle(error);
-    throw error;
-  };
+export const onStoreError = catchOnly(StoreError);
 
 /** The rejection handler for background work that runs again anyway, or may be skipped. */
 export const ignoreStoreError = onStoreError(() => undefined);

@@ -14,7 +14,7 @@ import {
 } from "./store.ts";
 import { defaultMaxUsers, maxEntriesOf } from "./tables.ts";
 
-const maxTableBytes = limits.server.memoryTableBytes;
+const maxTableBytes = limits.hosting.memoryTableBytes;
 
 export function createMemoryStore(clock: Clock, maxUsers = defaultMaxUsers): Store {
   const tables = new Map<string, ReturnType<typeof createTable>>();
@@ -22,9 +22,9 @@ export function createMemoryStore(clock: Clock, maxUsers = defaultMaxUsers): Sto
 
   const deleteExpired = (): void => {
     for (const table of tables.values()) table.deleteExpired();
-    cancelExpiry = clock.after(limits.server.expiryIntervalMs, deleteExpired);
+    cancelExpiry = clock.after(limits.hosting.expiryIntervalMs, deleteExpired);
   };
-  let cancelExpiry = clock.after(limits.server.expiryIntervalMs, deleteExpired);
+  let cancelExpiry = clock.after(limits.hosting.expiryIntervalMs, deleteExpired);
 
   return {
     isDurable: false,

@@ -13,7 +13,8 @@ import { keySchema } from "../../nara/base/schemas.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { type Identity, identityNamed } from "../../nara/identity/identity.ts";
 import { parseSoul } from "../../nara/identity/soul.ts";
-import { errorReason, readTextFile, replaceFile } from "../base/file-system.ts";
+import { errorReason, readTextFile } from "../../relay/base/text-file.ts";
+import { replaceFile } from "../base/file-system.ts";
 import { limits } from "../base/limits.ts";
 import { compareAndSwap, DamagedEntryError, decodeEntry, decodeJson, type Store } from "./store.ts";
 import { tables } from "./tables.ts";
@@ -109,7 +110,7 @@ export function parseSouls(text: string): Result<readonly Identity[]> {
       return err(`${at}: duplicate name "${name}"`);
     }
     residents.push(resident.value);
-    const maxResidents = limits.server.residents;
+    const maxResidents = limits.hosting.residents;
     if (residents.length > maxResidents) return err(`${at}: more than ${maxResidents} souls`);
   }
   return ok(residents);

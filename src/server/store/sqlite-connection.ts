@@ -8,7 +8,8 @@
  *   reason, the write lock is polled while another process holds it.
  */
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
-import { createWarn, type ServerContext } from "../base/context.ts";
+import { createWarn } from "../../relay/base/context.ts";
+import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import {
   classifyFailure,
@@ -78,7 +79,7 @@ export function createConnection(
 
   /** Repeats `attempt` while another connection holds a lock that it needs. */
   async function whenUnlocked(attempt: () => void): Promise<void> {
-    const deadlineMs = clock.monotonicMs() + limits.server.databaseLockMs;
+    const deadlineMs = clock.monotonicMs() + limits.hosting.databaseLockMs;
     for (;;) {
       try {
         assertIntact();
@@ -125,7 +126,7 @@ export function createConnection(
 
   async function write<Output>(change: () => Output, bytes = 0): Promise<Output> {
     assertOpen();
-    if (queuedBytes > limits.server.backlogBytes)
+    if (queuedBytes > limits.hosting.backlogBytes)
       throw report(new StoreError(`too many writes to ${file} are waiting for the disk`));
     queuedBytes += bytes + bookkeepingBytes;
     try {

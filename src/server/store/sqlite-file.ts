@@ -8,7 +8,7 @@ import { createRequire } from "node:module";
 import { Worker } from "node:worker_threads";
 import { crc32 } from "node:zlib";
 import { errorMessage } from "../../nara/base/result.ts";
-import { errorCode, errorReason } from "../base/file-system.ts";
+import { errorCode, errorReason } from "../../relay/base/text-file.ts";
 import { limits } from "../base/limits.ts";
 import { type StoredEntry, StoreError } from "./store.ts";
 

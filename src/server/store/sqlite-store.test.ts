@@ -66,7 +66,7 @@ test("expired entries are deleted from the file, however many there are", async 
   await Promise.all(Array.from({ length: 700 }, (_, index) => table.put(`${index}`, value)));
   const database = openDatabase(file);
   onTestFinished(() => database.close());
-  await clock.advance(limits.server.expiryIntervalMs);
+  await clock.advance(limits.hosting.expiryIntervalMs);
   await expect.poll(() => database.prepare("SELECT id FROM entries").all()).toEqual([]);
 });
 
@@ -87,12 +87,12 @@ test("while another program holds the lock, reads work, and writes wait and fina
   other.exec("BEGIN IMMEDIATE");
   const failing = table.put("alice", bytesOf("other"));
   await expect
-    .poll(() => clock.advance(limits.server.databaseLockMs).then(store.outage))
+    .poll(() => clock.advance(limits.hosting.databaseLockMs).then(store.outage))
     .toContain("locked for too long");
   expect(await failing).toBe("failed");
   other.exec("COMMIT");
   await expect
-    .poll(() => clock.advance(limits.server.expiryIntervalMs).then(store.outage))
+    .poll(() => clock.advance(limits.hosting.expiryIntervalMs).then(store.outage))
     .toBeUndefined();
   expect(await table.get("alice")).toEqual(value);
 });
@@ -129,7 +129,7 @@ test("after a damaged page is found, the store reports an outage and writes noth
   const store = await open();
   await expect(store.table(tables.names).get("alice")).rejects.toThrow(/is damaged.*backup/);
   const content = textOf(file);
-  await clock.advance(limits.server.expiryIntervalMs);
+  await clock.advance(limits.hosting.expiryIntervalMs);
   expect(await store.table(tables.mail).put("letter", value)).toBe("failed");
   await expect(store.compact()).rejects.toThrow(StoreError);
   expect(store.outage()).toContain("is damaged");

@@ -68,12 +68,12 @@ export function openSqliteStore(deps: SqliteStoreDeps): Store & Pick<SqliteConne
 function repeat(clock: Clock, maintain: () => Promise<void>): Cancel {
   let running: Promise<unknown> | undefined;
   const run = async (): Promise<void> => {
-    cancel = clock.after(limits.server.expiryIntervalMs, run);
+    cancel = clock.after(limits.hosting.expiryIntervalMs, run);
     running ??= Promise.allSettled([maintain()]);
     await running;
     running = undefined;
   };
-  let cancel = clock.after(limits.server.expiryIntervalMs, run);
+  let cancel = clock.after(limits.hosting.expiryIntervalMs, run);
   return () => cancel();
 }
 

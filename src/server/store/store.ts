@@ -2,9 +2,11 @@
  * The interface to all of the server's persistent data: key-value tables whose entries have a TTL.
  * There are adapters for memory, SQLite and NATS, and each must pass store-acceptance.ts.
  */
+
 import type * as v from "valibot";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { UnavailableError } from "../../relay/base/failures.ts";
 import type { TableSpec } from "./tables.ts";
 
 export const maxKeyBytes = 400;
@@ -15,7 +17,7 @@ export const bookkeepingBytes = 1024;
  * The store could not answer, so nothing is known about the entry. The adapter has already logged
  * the cause, and the message never contains a key or a value.
  */
-export class StoreError extends Error {}
+export class StoreError extends UnavailableError {}
 
 /**
  * The result of a write. "stored" means that it survives a crash. "exists" and "full" leave the

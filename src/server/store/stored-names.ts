@@ -7,8 +7,14 @@ import { LRUCache } from "lru-cache";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
-import { dayMs, limits } from "../base/limits.ts";
-import type { ClaimResult, NameOwner, NameQuota, NameRegistry } from "../base/name-registry.ts";
+import { dayMs } from "../../relay/base/limits.ts";
+import type {
+  ClaimResult,
+  NameOwner,
+  NameQuota,
+  NameRegistry,
+} from "../../relay/base/name-registry.ts";
+import { limits } from "../base/limits.ts";
 import { dayOf } from "./capacity.ts";
 import { onStoreError } from "./failures.ts";
 import { readOwnerKey } from "./records.ts";

@@ -5,7 +5,9 @@
  * docs/reference/limits.md is generated from it, so each table needs a comment of exactly one line
  * that is written for operators.
  */
-import { dayMs, limits, minuteMs, secondMs } from "../base/limits.ts";
+
+import { dayMs, minuteMs, secondMs } from "../../relay/base/limits.ts";
+import { limits } from "../base/limits.ts";
 
 export interface TableSpec {
   /** Part of the stored format. Consists of a–z, digits and "-", because it names a NATS bucket. */

@@ -23,6 +23,8 @@ import { frame as frameTexts } from "../../locales/en/embed.ts";
 import { buzzLevel } from "../../locales/formats.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { charactersOf } from "../../nara/codec/written-text.ts";
+import type { ClientIp } from "../../relay/admission/client-ips.ts";
+import { streamInChunks, type WebRoutes } from "../../relay/web/web-routes.ts";
 import {
   type CreatureAppearance,
   creatureSvg,
@@ -34,8 +36,6 @@ import { shortName } from "../../shared/short-name.ts";
 import { defaultAura, type Tokens, tokensFromAura } from "../../shared/tokens.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
-import type { ClientIp } from "../entry/client-ips.ts";
-import { streamInChunks, type WebRoutes } from "./web-routes.ts";
 
 export interface CardsDeps extends Pick<ServerContext, "log"> {
   readonly clock: Pick<Clock, "monotonicMs">;
@@ -61,7 +61,7 @@ export const defaultPicture = { path: "/install/link-preview.jpg", width: 1200, 
 
 export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
   /** The cache, by nara name. All unknown naras share the placeholder under the key "". */
-  const pictures = new LRUCache<string, CachedPicture>({ max: limits.server.pictures });
+  const pictures = new LRUCache<string, CachedPicture>({ max: limits.hosting.pictures });
   const renderQueue = pLimit(1);
   let loaded: Promise<DrawCard | undefined> | undefined;
 
@@ -86,7 +86,7 @@ export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
     const key = nara === undefined ? "" : name;
     const cached = pictures.get(key);
     if (cached !== undefined && clock.monotonicMs() - cached.drawnAtMs < cacheTtlMs) return cached;
-    const isBusy = renderQueue.pendingCount >= limits.server.pictures;
+    const isBusy = renderQueue.pendingCount >= limits.hosting.pictures;
     if (isBusy || !clientIp.mayRequest(limits.cost.file)) return cached;
     const picture: CachedPicture = {
       status: nara === undefined ? 404 : 200,

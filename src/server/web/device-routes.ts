@@ -2,21 +2,25 @@
  * The HTTP routes through which a new device obtains its soul: by recovery, or from another device.
  * Souls are always wrapped (encrypted) by the client.
  */
+
 import { type Context, Hono } from "hono";
-import { getCookie, setCookie } from "hono/cookie";
+import { getCookie } from "hono/cookie";
 import type { Clock } from "../../nara/base/ports.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
-import { recoveryCookiePath } from "../../shared/addresses.ts";
+import {
+  cookieName,
+  cookieRoute,
+  createCookieRoutes,
+  writeCookie,
+} from "../../relay/web/cookie-routes.ts";
+import { scriptsOnly, type WebRoutes } from "../../relay/web/web-routes.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
 import { isErasedEntry, readWrappedSoul } from "../api/sync.ts";
 import { limits } from "../base/limits.ts";
 import type { Store } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
-import { scriptsOnly, type WebRoutes } from "./web-routes.ts";
 
-const cookieName = "nara-recovery";
-const cookieRoute = "/recovery/cookie/:port";
 const cookieLifetimeS = 365 * 86_400;
 const keyPattern = /^[0-9a-f]{64}$/;
 
@@ -40,10 +44,9 @@ const keyPattern = /^[0-9a-f]{64}$/;
  * CSRF.
  */
 export function createRecoveryRoutes(store: Store): WebRoutes {
-  const routes: WebRoutes = new Hono();
+  const routes = createCookieRoutes();
   const gone = async ({ body }: Context, id: string): Promise<Response> =>
     body((await isErasedEntry(store, id)) ? erasedMarker : "", 410);
-  routes.use("/recovery/*", scriptsOnly);
   routes.get("/recovery/souls/:id{[0-9a-f]{64}}", async (context) => {
     const { req, env, body } = context;
     if (!env.clientIp.mayRequest(limits.cost.lookUp)) return body(null, 429);
@@ -51,16 +54,12 @@ export function createRecoveryRoutes(store: Store): WebRoutes {
     return wrappedSoul === undefined ? gone(context, req.param("id")) : body(wrappedSoul);
   });
 
-  routes.use(cookieRoute, async (context, next) =>
-    isFromOwnPage(context) ? next() : context.body(null, 403),
-  );
   routes.put(cookieRoute, (context) => {
     const key = fromUtf8(context.env.body);
     return keyPattern.test(key)
       ? writeCookie(context, key, cookieLifetimeS)
       : context.body(null, 400);
   });
-  routes.delete(cookieRoute, (context) => writeCookie(context, "", 0));
   return routes.post(cookieRoute, async (context) => {
     const key = getCookie(context, cookieName);
     if (key === undefined || !keyPattern.test(key)) return context.body(null, 204);
@@ -70,29 +69,6 @@ export function createRecoveryRoutes(store: Store): WebRoutes {
       ? gone(context, sha256Hex(key))
       : context.json({ key, wrappedSoul });
   });
-}
-
-/**
- * Returns whether the request is strictly same-origin. The general request rules are not enough,
- * because they also allow pages listed in `--origin`, and clients that send no `Origin`.
- */
-function isFromOwnPage({ req }: Context): boolean {
-  const { origin, "sec-fetch-site": site = "same-origin" } = req.header();
-  if (origin === undefined || !URL.canParse(origin) || site !== "same-origin") return false;
-  return req.path === `/${recoveryCookiePath(new URL(origin))}`;
-}
-
-function writeCookie(context: Context, key: string, maxAge: number): Response {
-  // Take the scheme from `Origin`, which is correct even behind a proxy that terminates TLS.
-  const secure = context.req.header("origin")?.startsWith("https:") === true;
-  setCookie(context, cookieName, key, {
-    path: context.req.path,
-    httpOnly: true,
-    sameSite: "Strict",
-    secure,
-    maxAge,
-  });
-  return context.body(null, 204);
 }
 
 export interface RendezvousDeps {

@@ -1,7 +1,7 @@
 /** Determines which `--public-url` values are secondary domains (docs/how-to/hosting.md). */
 import { isIP } from "node:net";
+import { hostOfUrl, isPublic } from "../../relay/base/network-address.ts";
 import type { Domains } from "../../shared/server-contract.ts";
-import { hostOfUrl, isPublic } from "../base/network-address.ts";
 
 /** Matches single-label names, and top-level domains that public DNS does not resolve. */
 const privateName = /^[^.]+$|\.(localhost|local|lan|home|home\.arpa|internal|onion)$/;

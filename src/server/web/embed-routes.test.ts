@@ -37,7 +37,7 @@ test("a client IP can pat again on the next day, but not after a collection or a
 
 test("one client IP cannot fill the table, and its limit does not affect others", async () => {
   const { pats } = startCounting();
-  const { pattedNaras } = limits.clientIp;
+  const { pattedNaras } = limits.hosting;
   for (let number = 1; number <= pattedNaras; number++) await pats.add(`nara ${number}`, ana);
   await pats.add("alice", ana);
   await pats.add("alice", ben);

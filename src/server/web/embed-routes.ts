@@ -13,12 +13,12 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Random } from "../../nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
+import { type Connection, openEventStream } from "../../relay/admission/connection.ts";
+import type { WebRoutes } from "../../relay/web/web-routes.ts";
 import { limits } from "../base/limits.ts";
-import { type Connection, openEventStream } from "../entry/connection.ts";
 import { ignoreStoreError, onStoreError } from "../store/failures.ts";
 import { decodeEntry, type Store, type Table } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
-import type { WebRoutes } from "./web-routes.ts";
 
 export interface EmbedDeps {
   readonly clock: Pick<Clock, "after" | "nowNs">;
@@ -49,7 +49,7 @@ export function createEmbedNews({ clock, findNara }: EmbedDeps): WebRoutes {
     if (event !== lastEvent) for (const watcher of connections) watcher.send(withTime(event));
     const intervalMs = Math.max(
       minPollIntervalMs,
-      (1000 * watchers.size) / limits.server.lookUpsPerSecond,
+      (1000 * watchers.size) / limits.hosting.lookUpsPerSecond,
     );
     clock.after(intervalMs, () => void poll(name, connections, event));
   };
@@ -122,7 +122,7 @@ export function openPatCounter({ clock, random, store }: PatCounterDeps) {
     if (secret === undefined) return;
     const [ipHash, patHash] = [hashOf(secret, network), hashOf(secret, `${network} ${key}`)];
     const earlier = (await readText(patters, ipHash))?.split(" ") ?? [];
-    if (earlier.includes(patHash) || earlier.length >= limits.clientIp.pattedNaras) return;
+    if (earlier.includes(patHash) || earlier.length >= limits.hosting.pattedNaras) return;
     if ((await patters.put(ipHash, utf8([...earlier, patHash].join(" ")))) !== "stored") return;
     await counts.put(key, utf8(String((await countOf(key)) + 1)));
   };

@@ -7,9 +7,8 @@ import { maxBatchBytes } from "../../nara/base/limits.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { clientIpHeader } from "../../nara/mesh/wire/http.ts";
 import { maxListeners, streamPath, type WebApi } from "../../nara/web-api/web-api.ts";
-import { fromFieldText, toFieldText } from "../../tunnel/frames.ts";
-import { type ClientIps, limitMessages } from "../entry/client-ips.ts";
-import { openEventStream } from "../entry/connection.ts";
+import { type ClientIps, limitMessages } from "../../relay/admission/client-ips.ts";
+import { openEventStream } from "../../relay/admission/connection.ts";
 import {
   createHttpServer,
   dataOnlyHeaders,
@@ -18,8 +17,9 @@ import {
   hostAndPort,
   listenOn,
   rejectRequest,
-} from "../entry/http-server.ts";
-import type { RequestRules } from "../entry/request-rules.ts";
+} from "../../relay/admission/http-server.ts";
+import type { RequestRules } from "../../relay/admission/request-rules.ts";
+import { fromFieldText, toFieldText } from "../../relay/tunnel/frames.ts";
 
 export interface WebApisDeps {
   readonly clientIps: ClientIps;

@@ -25,12 +25,18 @@ export async function startServerOf(
 ): Promise<TestServer> {
   const plaza = options.includes("--plaza") ? [] : ["--plaza-tcp", "off"];
   const data = temporaryDataDir(options);
-  const program = await startProgram(
-    process.execPath,
-    [join(build, "server", "main.js"), "--port", "0", ...plaza, ...data.options, ...options],
-    /http:\/\/[^\s/]+:(\d+)/,
-  );
-  void program.ended.then(data.remove);
+  const server = await startCommand(build, ["--port", "0", ...plaza, ...data.options, ...options]);
+  void server.ended.then(data.remove);
+  return server;
+}
+
+/** Starts `nara-tab relay` with these command-line options. */
+export const startRelayCommand = (...options: readonly string[]): Promise<TestServer> =>
+  startCommand(buildFolder, ["relay", "--port", "0", ...options]);
+
+async function startCommand(build: string, args: readonly string[]): Promise<TestServer> {
+  const main = join(build, "server", "main.js");
+  const program = await startProgram(process.execPath, [main, ...args], /http:\/\/[^\s/]+:(\d+)/);
   const host = `127.0.0.1:${program.readyMatch[1]}`;
   return { ...program, url: `http://${host}`, plazaUrl: `ws://${host}/mqtt` };
 }

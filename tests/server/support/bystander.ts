@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, onTestFinished } from "vitest";
 import { httpRequest, startRelay } from "./relay.ts";
-import type { StartedServer } from "./server.ts";
+import type { StartedServer, StartOptions } from "./server.ts";
 import { type HttpOptions, statusAt } from "./web-client.ts";
 
 declare module "vitest" {
@@ -43,9 +43,12 @@ export function expectBoundedMemory({ pid }: StartedServer): void {
 }
 
 /** Starts a server with a small heap for one test, and connects alice to it. */
-export async function startWithBystander(onFinished = onTestFinished) {
+export async function startWithBystander(
+  onFinished = onTestFinished,
+  overrides: StartOptions = {},
+) {
   const nodeOptions = ["--max-old-space-size=256"];
-  const relay = await startRelay(["--allow-egress", "127.0.0.1"], { nodeOptions });
+  const relay = await startRelay(["--allow-egress", "127.0.0.1"], { nodeOptions, ...overrides });
   onFinished(relay.stop);
   const alice = await relay.join("alice");
   const processFolder = `/proc/${relay.server.pid}`;

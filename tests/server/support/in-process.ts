@@ -1,10 +1,13 @@
 /** Runs the `nara-tab` command inside the test process, which saves the time to load its modules. */
+
 import { EventEmitter, once } from "node:events";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { finished } from "node:stream/promises";
+import { runRelay } from "../../../src/relay/run.ts";
 import type { Cluster } from "../../../src/server/cluster/cluster.ts";
 import { launchServer } from "../../../src/server/launch.ts";
+import type { ProcessPorts } from "../../../src/server/run.ts";
 import { run } from "../../../src/server/run.ts";
 import { buildFolder, type RunningCommand, type StartOptions } from "./server.ts";
 
@@ -33,22 +36,21 @@ function runInProcess(
   const printTo = (stream: PassThrough) => (text: string) => {
     if (stream.writable) stream.write(`${text}\n`);
   };
-  void run(
-    {
-      args,
-      environment: env,
-      print: printTo(stdout),
-      printError: printTo(stderr),
-      openStreams: () => ({ stdin: new PassThrough().end(), stdout }),
-      exit: (code) => events.emit("exit", code),
-      onSignal: (listener) => events.once("signal", listener),
-      onNpmEnded() {},
-      onExportSignal() {},
-      onUncaughtError() {},
-    },
-    (options, log) =>
-      launchServer(options, log, { pageFolder: join(buildFolder, "page"), cluster }),
-  );
+  const ports: ProcessPorts = {
+    args,
+    environment: env,
+    print: printTo(stdout),
+    printError: printTo(stderr),
+    openStreams: () => ({ stdin: new PassThrough().end(), stdout }),
+    exit: (code) => events.emit("exit", code),
+    onSignal: (listener) => events.once("signal", listener),
+    onNpmEnded() {},
+    onExportSignal() {},
+    onUncaughtError() {},
+  };
+  const pageFolder = join(buildFolder, "page");
+  if (args[0] === "relay") void runRelay({ ...ports, args: args.slice(1) }, pageFolder);
+  else void run(ports, (options, log) => launchServer(options, log, { pageFolder, cluster }));
   const kill = (signal: NodeJS.Signals): void => {
     if (signal !== "SIGTERM") throw new Error(`${signal} requires a child process.`);
     events.emit("signal");

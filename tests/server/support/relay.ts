@@ -27,8 +27,8 @@ import {
   encodeFrame,
   type RequestHead,
   type TunnelFrame,
-} from "../../../src/tunnel/frames.ts";
-import { respondToChallenge, type VillagePreference } from "../../../src/tunnel/handshake.ts";
+} from "../../../src/relay/tunnel/frames.ts";
+import { respondToChallenge, type VillagePreference } from "../../../src/relay/tunnel/handshake.ts";
 import { startServer } from "./server.ts";
 
 const crypto = createNobleCrypto();
@@ -118,7 +118,10 @@ export async function startRelay(
   options: readonly string[] = [],
   overrides: Parameters<typeof startServer>[1] = {},
 ) {
-  const server = await startServer(["--metrics", ...options], overrides);
+  const server = await startServer(
+    overrides.command ? options : ["--metrics", ...options],
+    overrides,
+  );
   const address = `127.0.0.1:${server.port}`;
   const tunnelUrl = `ws://${address}/tunnel`;
   const stops: (() => void)[] = [];

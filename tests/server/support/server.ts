@@ -9,6 +9,8 @@ import { temporaryDataDir } from "../../support/temporary-data-dir.ts";
 export const buildFolder = fileURLToPath(new URL("../../../dist", import.meta.url));
 
 export interface StartOptions {
+  /** Runs `nara-tab relay` instead of the full server. */
+  readonly command?: "relay";
   readonly env?: Readonly<Record<string, string>>;
   /** The default options to omit, such as `--port`. */
   readonly without?: readonly string[];
@@ -110,18 +112,18 @@ export async function freeRange(
   throw new Error("All ranges of ports are in use.");
 }
 
-async function withDefaults(options: readonly string[], { without = [] }: StartOptions) {
+async function withDefaults(options: readonly string[], { without = [], command }: StartOptions) {
   const lacks = (...names: string[]) =>
     !names.some((name) => options.includes(name) || without.includes(name));
   const defaults: string[] = [];
   if (lacks("--port")) defaults.push("--port", "0");
-  if (lacks("--residents")) defaults.push("--residents", "0");
-  if (lacks("--plaza-tcp", "--plaza")) defaults.push("--plaza-tcp", "0");
+  if (!command && lacks("--residents")) defaults.push("--residents", "0");
+  if (!command && lacks("--plaza-tcp", "--plaza")) defaults.push("--plaza-tcp", "0");
   if (lacks("--mesh-ports", "--mesh-domain")) {
     const { first, last } = await freeRange();
     defaults.push("--mesh-ports", `${first}-${last}`);
   }
-  return [...defaults, ...options];
+  return [...(command ? [command] : []), ...defaults, ...options];
 }
 
 function runInChildProcess(
@@ -156,7 +158,7 @@ function launch(
     command.stdout.setEncoding("utf8").on("data", (text: string) => {
       stdout += text;
       const address = /(https?):\/\/[^\s/]+:(\d+)/.exec(stdout);
-      if (address !== null && /Ctrl\+C|"The server is running/.test(stdout)) start(address);
+      if (address !== null && /Ctrl\+C|"The \w+ is running/.test(stdout)) start(address);
     }),
   );
   return {

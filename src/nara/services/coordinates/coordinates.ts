@@ -6,7 +6,8 @@
  * Every 30 s, the nara pings one neighbour, adjusts its coordinate, and emits a signed `ping`
  * event. If the request goes through a relay, the measured time includes that detour.
  */
-import { maxCoordinateMs } from "../../base/limits.ts";
+
+import { maxCoordinateError, maxCoordinateMs } from "../../base/limits.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
 import type { Random } from "../../base/ports.ts";
 import { ping } from "../../events/ping.ts";
@@ -166,7 +167,6 @@ const heightShare = 0.1;
 const minHeightMs = 1e-5;
 const startingError = 1;
 const minError = 0.001;
-export const maxError = 2;
 /** Replaces an error sum of 0, to avoid a division by zero. */
 const minErrorSum = 0.001;
 const startingRadiusMs = 0.001;
@@ -208,7 +208,7 @@ export function updateCoordinate(
     x: me.x + direction.x * step,
     y: me.y + direction.y * step,
     height: Math.max(minHeightMs, me.height + step * heightShare),
-    error: Math.min(maxError, Math.max(minError, error)),
+    error: Math.min(maxCoordinateError, Math.max(minError, error)),
   };
 }
 

@@ -1,0 +1,42 @@
+/** Compares the memory and the code of `nara-tab relay` with those of a default server. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { listenToPlaza } from "../tests/e2e/support/plaza-listener.ts";
+import { startRelayCommand } from "../tests/e2e/support/server.ts";
+import { codeLoadedBy } from "../tests/support/loaded-code.ts";
+import { resourcesOf, startBuiltServer } from "./built-server.ts";
+import type { BenchOptions } from "./options.ts";
+import { printMeasurement } from "./report.ts";
+
+export async function run({ isSmall }: BenchOptions): Promise<void> {
+  const server = await startBuiltServer();
+  const relay = await startRelayCommand();
+  const uplinked = await startRelayCommand("--plaza", server.mqttUrl);
+  try {
+    for (const { url } of [server, relay, uplinked]) {
+      await (await fetch(url)).text();
+      await (await listenToPlaza(`${url.replace("http", "ws")}/mqtt`)).close();
+    }
+    // The residents need time to start, and the garbage of the startup to be collected.
+    await sleep(isSmall ? 5000 : 150_000);
+    const baseline = resourcesOf(server);
+    for (const [name, program] of Object.entries({ relay, "relay --plaza": uplinked })) {
+      const { peakMegabytes, megabytes } = resourcesOf(program);
+      printShare(`${name}: peak resident memory`, peakMegabytes, baseline.peakMegabytes, "MB");
+      printShare(`${name}: idle resident memory`, megabytes, baseline.megabytes, "MB");
+    }
+  } finally {
+    await Promise.all([relay.stop(), uplinked.stop(), server.stop()]);
+  }
+  printShare(
+    "Source code that the relay loads",
+    codeLoadedBy("src/relay/run.ts").lines,
+    codeLoadedBy("src/server/main.ts").lines,
+    "lines",
+  );
+}
+
+function printShare(name: string, value: number, baseline: number, unit: string): void {
+  const ratio = value / baseline;
+  const budget = "≤ 60 % of the server";
+  printMeasurement({ name, value, baseline, unit, ratio, budget, isWithinBudget: ratio <= 0.6 });
+}

@@ -1,0 +1,18 @@
+/**
+ * The CommonJS packages that the relay uses. To `import` such a package, Node 20 first scans its
+ * source for exports, and optimising that scanner costs about 10 MB that the process never releases.
+ * `require` needs no scan.
+ */
+import { createRequire } from "node:module";
+
+const require = createRequire(import.meta.url);
+
+export const ipaddr: typeof import("ipaddr.js") = require("ipaddr.js");
+export const webSockets: typeof import("ws") = require("ws");
+export const mqttPacket: typeof import("mqtt-packet") = require("mqtt-packet");
+// By default, the first encoded packet allocates a buffer for each of the 65,536 two-byte numbers.
+mqttPacket.writeToStream.cacheNumbers = false;
+
+/** Loads the client of mqtt.js, without the transports and proxies of its entry point. */
+export const requireMqttClient = (): typeof import("mqtt").MqttClient =>
+  require("mqtt/lib/client").default;

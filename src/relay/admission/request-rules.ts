@@ -1,0 +1,283 @@
+/**
+ * Validates the `Host`, `Origin` and `Sec-Fetch-Site` headers, to prevent DNS rebinding and
+ * cross-site requests. All ports use the same rules (promise 3 in
+ * docs/explanation/threat-model.md):
+ *
+ * - `Host` must be an IP address or one of this server's names. A DNS rebinding attack sends the
+ *   attacker's host name, and is therefore rejected. If the server does not know its public
+ *   address, it also accepts any name through an HTTPS proxy, but only for the public page and
+ *   WebSockets. This is safe because the proxy has no certificate for an attacker's name.
+ * - `Origin` must match `Host` (and use HTTPS if `--tls-cert` is set), or be listed in
+ *   `--public-url` or `--origin`. Browsers always send it with WebSockets and CORS requests. Other
+ *   clients send none, and are accepted.
+ * - A request without `Origin` is rejected if `Sec-Fetch-Site` shows that another website is
+ *   loading it as a subresource, such as an image. The page's static files are exempt.
+ */
+import type { IncomingHttpHeaders } from "node:http";
+import { isIP } from "node:net";
+import { hostname, type NetworkInterfaceInfo, networkInterfaces } from "node:os";
+import { memoize } from "../../nara/base/bounded-map.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
+import type { RelayContext } from "../base/context.ts";
+import { parseAuthority } from "../base/network-address.ts";
+
+export interface AccessError {
+  readonly status: 400 | 403 | 421;
+  /** The label under which the rejection is counted in `/metrics`. */
+  readonly reason: string;
+  /** A human-readable explanation, which names the option that would allow the request. */
+  readonly message: string;
+}
+
+/** The checks of request headers. Each kind of route uses one of them. */
+export interface RequestRules {
+  /**
+   * Validates `Host`, `Origin` and `Sec-Fetch-Site`. Returns undefined if the request is allowed.
+   */
+  validate(headers: IncomingHttpHeaders): AccessError | undefined;
+  /**
+   * Validates only `Host` and `Origin`, because other websites may embed the page's static files.
+   */
+  validatePageRequest(headers: IncomingHttpHeaders): AccessError | undefined;
+  /**
+   * Validates only `Origin` and `Sec-Fetch-Site`, for callers that validate `Host` themselves.
+   */
+  validateCrossSite(headers: IncomingHttpHeaders): AccessError | undefined;
+  /**
+   * Returns the `host:port` that a nara has connected to. The nara signs this value to
+   * authenticate its WebSocket. The host must belong to this server, unless the server does not
+   * know its own address. Otherwise a malicious server could obtain a signature from one of its
+   * clients, and present it here. Errors are not counted in the metrics.
+   */
+  requestedHost(headers: IncomingHttpHeaders): Result<string, AccessError>;
+}
+
+export interface RequestRulesDeps extends Pick<RelayContext, "warn" | "metrics"> {
+  /** Host names of this server, from the options. */
+  readonly ownHosts?: readonly string[];
+  /** Origins of this server's own pages, like `https://nara.example`. */
+  readonly publicUrl?: readonly string[];
+  /** Origins of pages that are hosted elsewhere. */
+  readonly origin?: readonly string[];
+  /** The server runs in a container or on a platform, and no option gives its public address. */
+  readonly isAddressUnknown?: boolean;
+  /** Whether the server itself serves HTTPS. */
+  readonly usesTls?: boolean;
+}
+
+export function createRequestRules(deps: RequestRulesDeps): RequestRules {
+  const { publicUrl: publicUrls = [], origin: origins = [], usesTls = false, warn, metrics } = deps;
+  const ownHosts = createOwnHosts([
+    ...(deps.ownHosts ?? []),
+    ...publicUrls.map((url) => new URL(url).hostname),
+  ]);
+  const allowedOrigins = new Set([...publicUrls, ...origins].map(normaliseOrigin));
+  const publicOrigins = new Set(publicUrls.map(normaliseOrigin));
+
+  /**
+   * Returns whether the request is same-origin. If the server uses TLS, the origin must use HTTPS
+   * too, because anybody on the network could forge a plain HTTP page.
+   */
+  const isOwnPage = (origin: string, host: string): boolean =>
+    matchesHost(origin, host) && (!usesTls || new URL(origin).protocol === "https:");
+  const isAllowedPage = (origin: string, host: string): boolean =>
+    allowedOrigins.has(normaliseOrigin(origin)) || isOwnPage(origin, host);
+  const logged = (error: AccessError): AccessError => {
+    warn("web", error.message);
+    return error;
+  };
+  const unknownHost = (text: string): AccessError => {
+    const host = parseHost(text)?.host ?? text;
+    return logged({
+      status: 421,
+      reason: "unknown host name",
+      // The name is attacker-controlled, so do not suggest a complete option that an operator might
+      // paste.
+      message:
+        `This server does not know the host name ${host}. ` +
+        "If it is a name of this server, add it with --public-url.",
+    });
+  };
+
+  /** Memoized, because every request has a `Host`, and the URL parser is slow. */
+  const readCachedHost = memoize(256, (host: string) => parseHost(host));
+  /**
+   * Validates `Host`.
+   * @param isResponsePublic the response is public, so DNS rebinding would reveal nothing
+   */
+  const validateHost = (
+    headers: IncomingHttpHeaders,
+    isResponsePublic = false,
+  ): AccessError | undefined => {
+    const { host = "" } = headers;
+    const requested = readCachedHost(host);
+    if (requested === undefined) {
+      return { status: 400, reason: "invalid Host header", message: "The Host header is invalid." };
+    }
+    if (isIP(requested.host) !== 0 || ownHosts.has(requested.host)) return undefined;
+    const mayTrustProxy = deps.isAddressUnknown && (isResponsePublic || isWebSocket(headers));
+    if (mayTrustProxy && isThroughHttpsProxy(headers)) return undefined;
+    return unknownHost(host.toLowerCase());
+  };
+  const validateOrigin = ({ origin, host = "" }: IncomingHttpHeaders): AccessError | undefined => {
+    if (origin === undefined) return undefined;
+    if (isAllowedPage(origin, host)) return undefined;
+    const page = normaliseOrigin(origin);
+    return logged({
+      status: 403,
+      reason: "cross-origin request not allowed",
+      message:
+        page === "null"
+          ? "Requests from an opaque origin are not allowed."
+          : `The origin ${page} is not allowed. Add it with --origin, or with --public-url if it is this server's.`,
+    });
+  };
+  const validateEmbedding = (headers: IncomingHttpHeaders): AccessError | undefined => {
+    if (headers.origin !== undefined || !isEmbedded(headers)) return undefined;
+    return logged({
+      status: 403,
+      reason: "cross-origin request not allowed",
+      message: "Cross-site embedding of a nara's mesh address is not allowed.",
+    });
+  };
+  const validateCrossSite = (headers: IncomingHttpHeaders): AccessError | undefined =>
+    validateOrigin(headers) ?? validateEmbedding(headers);
+  const counted = (error: AccessError | undefined): AccessError | undefined => {
+    if (error !== undefined) metrics.countRejection(error.reason);
+    return error;
+  };
+
+  return {
+    validate: (headers: IncomingHttpHeaders) =>
+      counted(validateHost(headers) ?? validateCrossSite(headers)),
+    validatePageRequest: (headers: IncomingHttpHeaders) =>
+      counted(validateHost(headers, true) ?? validateOrigin(headers)),
+    validateCrossSite: (headers: IncomingHttpHeaders) => counted(validateCrossSite(headers)),
+    requestedHost: ({
+      host = "",
+      origin = "",
+    }: IncomingHttpHeaders): Result<string, AccessError> => {
+      // Prefer `Origin`, because a proxy may have rewritten `Host`, and a page always connects to
+      // the server that served the page.
+      const isListed = publicOrigins.has(normaliseOrigin(origin));
+      const requested =
+        isListed || isOwnPage(origin, host) ? new URL(origin).host : host.toLowerCase();
+      const parsed = parseHost(requested);
+      return deps.isAddressUnknown || (parsed !== undefined && ownHosts.has(parsed.host))
+        ? ok(requested)
+        : err(unknownHost(requested));
+    },
+  };
+}
+
+/**
+ * Returns whether another website is loading the response as a subresource. Following a link is
+ * allowed, and has the destination `document`.
+ */
+const isEmbedded = (headers: IncomingHttpHeaders): boolean =>
+  headers["sec-fetch-site"] === "cross-site" && headers["sec-fetch-dest"] !== "document";
+
+/**
+ * Returns whether the headers indicate an HTTPS proxy. A page can forge `X-Forwarded-Proto` with
+ * `fetch`, so rely on the result only for WebSockets and public responses. `Origin` cannot be
+ * forged by a page.
+ */
+const isThroughHttpsProxy = (headers: IncomingHttpHeaders): boolean =>
+  /^(https|wss)\b/.test(String(headers["x-forwarded-proto"])) &&
+  !headers.origin?.startsWith("http:");
+
+/** Detects a WebSocket handshake by a header that page scripts cannot set on other requests. */
+const isWebSocket = (headers: IncomingHttpHeaders): boolean => "sec-websocket-key" in headers;
+
+/**
+ * Returns whether `origin` has this `host:port`. The scheme is ignored, because a proxy may
+ * terminate TLS.
+ */
+function matchesHost(origin: string, host: string): boolean {
+  if (normaliseOrigin(origin) === "null") return false;
+  const { protocol, host: pageHost } = new URL(origin);
+  const scheme = protocol === "https:" ? "https:" : "http:";
+  const [page, requested] = [parseHost(pageHost, scheme), parseHost(host, scheme)];
+  return page !== undefined && page.host === requested?.host && page.port === requested.port;
+}
+
+const visibleAsciiExceptPercent = "[!-$&-~]";
+/**
+ * Browsers send ASCII host names without percent signs. Other names are rejected before parsing,
+ * which would be slow.
+ */
+const plainOrigin = new RegExp(`^https?:${visibleAsciiExceptPercent}{1,300}$`, "i");
+
+/**
+ * Normalises an origin. Returns "null" for invalid and opaque origins, such as that of a `file:`
+ * page.
+ */
+function normaliseOrigin(origin: string): string {
+  if (!plainOrigin.test(origin) || !URL.canParse(origin)) return "null";
+  const url = new URL(origin);
+  return url.origin.replace(/\.(?=:\d+$|$)/, "");
+}
+
+/**
+ * The machine's host name and IP addresses. They are not cached, because they change when a laptop
+ * switches networks.
+ */
+export interface MachineNames {
+  name(): string;
+  addresses(): readonly string[];
+}
+
+/**
+ * Creates the set of this server's own hosts: `localhost`, the configured hosts, and the machine's
+ * name and addresses.
+ * @param named the hosts from `--host`, `--mesh-host`, `--public-url` and similar options
+ */
+export function createOwnHosts(named: readonly string[], machine: MachineNames = thisMachine) {
+  const fixed = new Set(["localhost", ...named].map(normaliseHost));
+  return {
+    /** `host` must have been normalised by `parseHost`. */
+    has: (host: string): boolean => {
+      if (fixed.has(host)) return true;
+      if (isIP(host) !== 0) {
+        return machine.addresses().some((address) => normaliseHost(address) === host);
+      }
+      // On a LAN, mDNS also makes the machine reachable as `name.local` (RFC 6762 §3).
+      const name = normaliseHost(machine.name());
+      if (name === undefined) return false;
+      const first = name.split(".")[0] ?? name;
+      return [name, first, `${first}.local`].includes(host);
+    },
+  };
+}
+
+const thisMachine: MachineNames = {
+  name: hostname,
+  addresses: () => interfaceAddresses().map(({ address }) => address.replace(/%.*$/, "")),
+};
+
+/** Returns the addresses of all of this machine's network interfaces. */
+export const interfaceAddresses = (): readonly NetworkInterfaceInfo[] =>
+  Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
+
+const normaliseHost = (host: string): string | undefined =>
+  parseHost(isIP(host) === 6 ? `[${host}]` : host)?.host;
+
+export interface HostAndPort {
+  /** Lower case, without brackets or a trailing dot. IP addresses are in canonical notation. */
+  readonly host: string;
+  readonly port: number;
+}
+
+/**
+ * Parses a `Host` header, or the host of an origin. Returns undefined if it is invalid.
+ * @param scheme determines the default port
+ */
+export function parseHost(
+  text: string,
+  scheme: "http:" | "https:" = "http:",
+): HostAndPort | undefined {
+  const authority = parseAuthority(text, scheme);
+  if (authority === undefined) return undefined;
+  const host = authority.host.replace(/\.$/, "");
+  return host === "" ? undefined : { host, port: authority.port };
+}

@@ -1,0 +1,38 @@
+import { expect, test } from "vitest";
+import { limits } from "../base/limits.ts";
+import { createLog, createWarn, type LogFormat } from "./context.ts";
+
+function linesOf(format: LogFormat, verbose: boolean): string[] {
+  const lines: string[] = [];
+  const log = createLog(format, verbose, (line) => lines.push(line));
+  log({ level: "info", service: "plaza", text: "hello" });
+  log({ level: "warn", service: "relay", text: "one\n\u001btwo" });
+  return lines;
+}
+
+test("newlines and control characters cannot forge a log line, and info lines need verbose mode", () => {
+  expect(linesOf("text", false)).toEqual(["! relay: one two"]);
+  expect(linesOf("text", true)).toEqual(["· plaza: hello", "! relay: one two"]);
+});
+
+test("a JSON line has the time, the level, the service and the message", () => {
+  expect(linesOf("json", false).map((line) => JSON.parse(line))).toEqual([
+    { time: expect.any(String), level: "warn", service: "relay", message: "one\n\u001btwo" },
+  ]);
+});
+
+test("warnings are deduplicated and rate limited, and the next one reports how many were suppressed", () => {
+  const { burst, perSecond } = limits.server.warnings;
+  const texts: string[] = [];
+  let nowMs = 0;
+  const warn = createWarn(
+    ({ text }) => texts.push(text),
+    () => nowMs,
+  );
+  warn("limits", "warning 0");
+  for (let count = 0; count < burst + 3; count++) warn("limits", `warning ${count}`);
+  expect([texts.length, new Set(texts).size]).toEqual([burst, burst]);
+  nowMs += 1000 / perSecond;
+  warn("limits", "later");
+  expect(texts.at(-1)).toBe("later (3 earlier warnings were suppressed)");
+});

@@ -1,0 +1,108 @@
+/**
+ * Parses and normalises IP addresses, CIDR ranges and `host:port`, so that different notations of
+ * the same address compare as equal.
+ */
+import { isIP } from "node:net";
+import type { IPv4, IPv6 } from "ipaddr.js";
+import { ipaddr } from "../../adapters/commonjs.ts";
+import { meshUrl } from "../../nara/mesh/wire/protocol.ts";
+
+type IpAddress = IPv4 | IPv6;
+
+/** A CIDR range: any address in the range, and the prefix length. */
+export type IpRange = readonly [address: IpAddress, bits: number];
+
+/**
+ * Parses a range like `10.0.0.0/8` or `fd00::/8`, or a single address. Returns undefined if
+ * invalid.
+ */
+export function parseIpRange(text: string): IpRange | undefined {
+  const [, address = "", bits] = /^([0-9a-f.:]+)(?:\/(\d{1,3}))?$/i.exec(text) ?? [];
+  const allBits = isIP(address) === 4 ? 32 : 128;
+  const length = Number(bits ?? allBits);
+  return isIP(address) === 0 || length > allBits ? undefined : [ipaddr.parse(address), length];
+}
+
+/** Parses several ranges, and skips invalid ones. */
+export const parseIpRanges = (...texts: readonly string[]): readonly IpRange[] =>
+  texts.map(parseIpRange).filter((range) => range !== undefined);
+
+export function isInRanges(address: string, ranges: readonly IpRange[]): boolean {
+  const parsed = ranges.length === 0 ? undefined : parseIp(address);
+  return ranges.some(([base, bits]) => parsed?.kind() === base.kind() && parsed.match(base, bits));
+}
+
+export const loopbackRanges = parseIpRanges("127.0.0.0/8", "::1");
+/**
+ * Private, carrier-grade NAT (also used by Tailscale), link-local and unique local ranges (RFC
+ * 1918, RFC 6598, RFC 3927, RFC 4193).
+ */
+export const privateRanges = parseIpRanges(
+  "10.0.0.0/8",
+  "172.16.0.0/12",
+  "192.168.0.0/16",
+  "100.64.0.0/10",
+  "169.254.0.0/16",
+  "fc00::/7",
+);
+const globalRanges = parseIpRanges("0.0.0.0/0", "2000::/3");
+
+/** Returns whether an address is globally routable: in none of IANA's special-purpose ranges. */
+export const isPublic = (address: string): boolean =>
+  parseIp(address)?.range() === "unicast" && isInRanges(address, globalRanges);
+
+/** Returns the canonical notation of an IP address, or undefined if the text is not one. */
+export const normaliseIp = (address: string): string | undefined => parseIp(address)?.toString();
+
+/**
+ * Returns the network that counts as one client: an IPv4 address itself, or the /56 of an IPv6
+ * address, which is the prefix that providers assign to one customer (RFC 6177).
+ */
+export function networkOf(address: string): string {
+  const parsed = parseIp(address);
+  if (parsed?.kind() !== "ipv6") return parsed?.toString() ?? address;
+  return `${ipaddr.IPv6.networkAddressFromCIDR(`${parsed}/56`)}/56`;
+}
+
+/** Parses an IP address. IPv4-mapped and NAT64 addresses yield the embedded IPv4 address. */
+function parseIp(text: string): IpAddress | undefined {
+  if (isIP(text) === 0 || text.includes("%")) return undefined;
+  const address = ipaddr.process(text);
+  const isTranslated = address.toNormalizedString().startsWith("64:ff9b:0:0:0:0:");
+  return isTranslated ? ipaddr.fromByteArray(address.toByteArray().slice(12)) : address;
+}
+
+export interface Authority {
+  /** A host name, or an IP address without brackets. */
+  readonly host: string;
+  readonly port: number;
+  /** The normalised `host:port`. */
+  readonly text: string;
+}
+
+/**
+ * Parses `host` or `host:port`. Returns undefined if the text is not a valid authority.
+ * @param scheme determines the default port
+ */
+export function parseAuthority(
+  text: string,
+  scheme: "http:" | "https:" = "http:",
+): Authority | undefined {
+  if (!/^[A-Za-z0-9._:[\]-]{1,255}$/.test(text)) return undefined;
+  // The URL parser normalises unusual IP notations, such as 0x7f.1 and 017700000001 (WHATWG URL
+  // §3.5).
+  if (!URL.canParse(`${scheme}//${text}/`)) return undefined;
+  const url = new URL(`${scheme}//${text}/`);
+  const port = url.port === "" ? (scheme === "https:" ? 443 : 80) : Number(url.port);
+  if (port === 0) return undefined;
+  return { host: hostOfUrl(url), port, text: `${url.hostname}:${port}` };
+}
+
+/** Returns the host and port of the mesh address that a nara announces in its `MeshIP` field. */
+export const authorityOfMeshIp = (meshIp: string): Authority | undefined =>
+  parseAuthority(meshUrl(meshIp).replace(/^http:\/\//, ""));
+
+/**
+ * Returns the host name of a URL in the form that sockets need: IPv6 addresses without brackets.
+ */
+export const hostOfUrl = ({ hostname }: URL): string => hostname.replace(/^\[(.*)\]$/, "$1");

@@ -1,0 +1,155 @@
+/**
+ * The HTTP server behind a mesh address. It forwards requests from outside to the nara that owns
+ * the address, and returns the response with its signed parts unchanged. Node's strict HTTP parser
+ * rejects the ambiguous requests that enable request smuggling.
+ */
+import type { IncomingMessage, OutgoingHttpHeaders, Server } from "node:http";
+import { type ClientIp, type ClientIps, limitMessages } from "../admission/client-ips.ts";
+import {
+  createHttpServer,
+  dataOnlyHeaders,
+  type HttpExchange,
+  holdUntilClosed,
+  rejectRequest,
+} from "../admission/http-server.ts";
+import type { RequestRules } from "../admission/request-rules.ts";
+import { limits } from "../base/limits.ts";
+import type { RelayMetrics } from "../base/metrics.ts";
+import {
+  type CancelReason,
+  type HeadFields,
+  type ResponseHead,
+  validateHead,
+} from "../tunnel/frames.ts";
+import {
+  type CancelToken,
+  type ExchangeResult,
+  type SendRequest,
+  signalCancel,
+  type TunnelResponse,
+} from "../tunnel/tunnel.ts";
+import { chargeRequest, fieldsFromRaw, forwardedFields } from "./forwarding.ts";
+
+interface IngressDeps {
+  readonly clientIps: ClientIps;
+  readonly metrics: RelayMetrics;
+  readonly validateHeaders: RequestRules["validate"];
+  /**
+   * Forwards a request to its nara. Resolves with undefined if no nara has the requested address.
+   */
+  forward(
+    clientIp: ClientIp,
+    ...request: Parameters<SendRequest>
+  ): Promise<ExchangeResult | undefined>;
+}
+
+const statusOfCancel: Readonly<Record<CancelReason, number>> = {
+  gone: 502,
+  deadline: 504,
+  busy: 503,
+  "too large": 502,
+  failed: 502,
+  forbidden: 403,
+  unreachable: 503,
+};
+
+/** Creates the HTTP server for a mesh address. The caller must call `listen` on it. */
+export const createIngress = (deps: IngressDeps): Server =>
+  createHttpServer({
+    clientIps: deps.clientIps,
+    maxBodyBytes: limits.connection.bodyBytes,
+    validate(request) {
+      const { headers } = request;
+      const host = hostOf(request);
+      return deps.validateHeaders(host === headers.host ? headers : { ...headers, host });
+    },
+    handle: (exchange) => handleRequest(deps, exchange),
+  });
+
+async function handleRequest(deps: IngressDeps, exchange: HttpExchange): Promise<void> {
+  const { request, response, body, clientIp } = exchange;
+  const reject = (status: number, reason: string): void => {
+    deps.metrics.countRejection(reason);
+    rejectRequest(response, status, reason);
+  };
+  const { method = "", url: target = "", rawHeaders } = request;
+  const fields = fieldsFromRaw(rawHeaders);
+  const head = { method, target, authority: hostOf(request), fields: forwardedFields(fields) };
+  const hasTwoHosts = fields.filter(([name]) => name === "host").length > 1;
+  const error = hasTwoHosts ? "duplicate header" : validateHead(head);
+  if (error !== undefined) return reject(400, error);
+
+  const token: CancelToken = { isCancelled: false };
+  response.on("close", () => signalCancel(token));
+  const result = await chargeRequest(clientIp, body.length, token, () =>
+    deps.forward(clientIp, head, body, token),
+  );
+  if (result === undefined) return reject(421, "no nara has this address");
+  if (!result.ok) {
+    const reason =
+      result.error === "unreachable" ? "this nara is offline" : `upstream error: ${result.error}`;
+    return reject(statusOfCancel[result.error], reason);
+  }
+  const forwarded = result.value;
+  const responseError = validateResponse(forwarded.head);
+  if (responseError !== undefined) return reject(502, responseError);
+  // A body larger than the socket's buffer stays in memory until the caller has read it, so charge
+  // it to the caller.
+  const { length } = forwarded.body;
+  if (length > request.socket.writableHighWaterMark && !holdUntilClosed(clientIp, response)(length))
+    return reject(503, limitMessages.memory);
+  response.writeHead(forwarded.head.status, responseHeaders(forwarded)).end(forwarded.body);
+  deps.metrics.add("ingress_requests", 1);
+  deps.metrics.add("ingress_request_bytes", body.length);
+  deps.metrics.add("ingress_response_bytes", length);
+}
+
+/**
+ * Returns the `Host` header without a duplicate port. Some versions of the reference implementation
+ * append the default mesh port to an address that already has one, as in `127.0.0.1:7501:7433`.
+ */
+const hostOf = ({ headers: { host = "" } }: IncomingMessage): string =>
+  host.replace(/^([^:]+|\[[^\]]+\])(:\d{1,5}):\d{1,5}$/, "$1$2");
+
+/** The default content type. Without one, browsers would use MIME sniffing. */
+const plainText = "text/plain; charset=utf-8";
+/**
+ * The only content types that naras and their web APIs send. The whole header must match, because
+ * browsers use the last type of a comma-separated list.
+ */
+const knownType = /^(application\/json|text\/plain)(; ?charset=utf-8)?$/i;
+
+/**
+ * Returns an error message if a nara's response must not be forwarded, otherwise undefined. The
+ * response is untrusted but is served under the operator's host name, so it must not make a browser
+ * execute, render, redirect or cache anything (docs/reference/server.md, The mesh).
+ */
+function validateResponse({ status, fields }: ResponseHead): string | undefined {
+  // Naras send only 200, error statuses, and 307 from `/peer/query`. Other statuses below 400 can
+  // trigger special behaviour in browsers.
+  if (status !== 200 && status !== 307 && status < 400)
+    return "upstream response with a disallowed status";
+  return knownType.test(typeOf(fields))
+    ? undefined
+    : "upstream response with a disallowed content type";
+}
+
+/**
+ * Returns the headers to send with a validated response. `location` is omitted to prevent open
+ * redirects.
+ */
+function responseHeaders({ head: { fields }, body }: TunnelResponse): OutgoingHttpHeaders {
+  // Keep the spread last. In Node 20, adding properties to an object that starts with a spread is
+  // ten times slower.
+  const headers: OutgoingHttpHeaders = {
+    "content-type": typeOf(fields),
+    "content-length": body.length,
+    ...dataOnlyHeaders,
+  };
+  for (const [name, value] of fields)
+    if (name === "retry-after" || name.startsWith("x-nara-")) headers[name] = value;
+  return headers;
+}
+
+const typeOf = (fields: HeadFields): string =>
+  fields.find(([name]) => name === "content-type")?.[1] ?? plainText;

@@ -1,0 +1,117 @@
+/** The declaration of a command-line option, and the schemas for common kinds of value. */
+
+import * as v from "valibot";
+import type { Result } from "../../nara/base/result.ts";
+
+export interface OptionRow {
+  /** The placeholder for the value in `--help`, such as `FILE`. Undefined for a boolean flag. */
+  readonly value?: string;
+  readonly defaultValue?: string;
+  /**
+   * The default if the environment variable `PORT` is set, as in containers and on hosting
+   * platforms.
+   */
+  readonly platformDefault?: string;
+  /** The default if another option is given. It outranks `platformDefault`. */
+  readonly defaultWith?: { readonly option: string; readonly value: string };
+  /** An option that must be given together with this one. */
+  readonly requires?: string;
+  /** Options that cannot be combined with this one. */
+  readonly conflictsWith?: readonly string[];
+  /** Whether the option can be repeated. Its values are then joined with commas. */
+  readonly isList?: true;
+  /** Whether the value is the path of a file or folder. */
+  readonly isPath?: true;
+  /** Whether a valid value may contain "@". The errors of its schema must not echo the value. */
+  readonly allowsAtSign?: true;
+  readonly help: string;
+  /** A shorter `help`, for `nara-tab relay --help`. */
+  readonly summary?: string;
+  /**
+   * Parses the value. An error is printed as `--host must be a host name, not "VALUE"`. Errors from
+   * `parsedBy` are printed without the value.
+   */
+  readonly schema: v.GenericSchema<string, unknown>;
+}
+
+/** Creates a schema from a parser function. */
+export const parsedBy = <Value>(parse: (text: string) => Result<Value>) =>
+  v.pipe(
+    v.string(),
+    v.rawTransform<string, Value>(({ dataset, addIssue, NEVER }) => {
+      const result = parse(dataset.value);
+      if (result.ok) return result.value;
+      addIssue({ message: result.error });
+      return NEVER;
+    }),
+  );
+
+export const wholeNumber = (min: number, max: number, alternative = "") => {
+  const message = `must be an integer from ${min} to ${max}${alternative}`;
+  return v.pipe(
+    v.string(),
+    v.regex(/^\d{1,7}$/, message),
+    v.transform(Number),
+    v.minValue(min, message),
+    v.maxValue(max, message),
+  );
+};
+export const highestPort = 65_535;
+/** Port 0 selects any free port. */
+export const portNumber = wholeNumber(0, highestPort);
+export const off = v.pipe(
+  v.literal("off"),
+  v.transform(() => undefined),
+);
+
+export const anyText = v.string();
+/** The values of an environment variable that disable a boolean flag. */
+export const switchedOff = v.pipe(v.string(), v.regex(/^(0|false|no|off)$/i));
+export const onOrOff = v.pipe(
+  v.string(),
+  v.transform((text) => !v.is(switchedOff, text)),
+);
+
+export const listOf = <Item>(
+  item: v.GenericSchema<string, Item>,
+  separator: string | RegExp = ",",
+) =>
+  v.pipe(
+    v.string(),
+    v.transform((text) => text.split(separator).flatMap((entry) => entry.trim() || [])),
+    v.array(item),
+  );
+/** Matches a comma only if a URL scheme follows, because a password in a URL may contain commas. */
+export const beforeUrl = /,(?=\s*[a-z]+:\/\/)/;
+
+/** A URL without a path, normalised to the form of the `Origin` header. */
+const origin = v.pipe(
+  v.string(),
+  v.check((text) => {
+    const url = /^https?:/i.test(text) && URL.canParse(text) ? new URL(text) : undefined;
+    return url !== undefined && url.href === `${url.origin}/`;
+  }, "must be a URL without a path, such as https://nara.example"),
+  v.transform((text) => new URL(text).origin),
+);
+export const origins = listOf(origin);
+
+/** The options that apply only to the command, and not to a configuration file or `startServer`. */
+export const commandOnlyOptions = ["config", "help", "version"] as const;
+
+export type CamelCase<Name> = Name extends `${infer First}-${infer Rest}`
+  ? `${First}${Capitalize<CamelCase<Rest> & string>}`
+  : Name;
+export const camelCase = (name: string): string =>
+  name.replace(/-(.)/g, (_, letter) => letter.toUpperCase());
+
+export type OptionTable = Readonly<Record<string, OptionRow>>;
+
+/**
+ * The parsed value of each option, by its camelCase name. An option that takes a value and has no
+ * default is undefined if it is omitted.
+ */
+export type OptionValues<Table extends OptionTable> = {
+  readonly [Name in keyof Table as CamelCase<Name>]:
+    | v.InferOutput<Table[Name]["schema"]>
+    | (Table[Name] extends { value: string; defaultValue?: never } ? undefined : never);
+};

@@ -1,0 +1,207 @@
+/** The options of the relay. The full server has them too, with the same meaning. */
+
+import * as v from "valibot";
+import { parsePlazaUrl } from "../../adapters/plaza/plaza-url.ts";
+import { err, ok } from "../../nara/base/result.ts";
+import { meshPort } from "../../nara/mesh/wire/protocol.ts";
+import { logFormats } from "../base/context.ts";
+import { loopbackRanges, parseIpRanges, privateRanges } from "../base/network-address.ts";
+import { parseEgressList } from "../mesh/egress-policy.ts";
+import type { OptionTable } from "./option-row.ts";
+import {
+  anyText,
+  beforeUrl,
+  highestPort,
+  listOf,
+  off,
+  onOrOff,
+  origins,
+  parsedBy,
+  portNumber,
+  wholeNumber,
+} from "./option-row.ts";
+
+const namedNetworks = new Map(Object.entries({ loopback: loopbackRanges, private: privateRanges }));
+const networks = parsedBy((text) => {
+  const ranges = namedNetworks.get(text) ?? parseIpRanges(text);
+  const error = `${JSON.stringify(text.slice(0, 80))} is not an IP address, a CIDR range, loopback or private`;
+  return ranges.length === 0 ? err(error) : ok(ranges);
+});
+
+const portRange = v.pipe(
+  v.string(),
+  v.regex(/^\d{1,5}-\d{1,5}$/, "must be a port range such as 7500-7999, or off"),
+  v.transform((text) => {
+    const [first = 0, last = 0] = text.split("-").map(Number);
+    return { first, last };
+  }),
+  v.check(
+    ({ first, last }) => first >= 1 && first <= last && last <= highestPort,
+    "must be a port range such as 7500-7999, or off",
+  ),
+);
+
+const domain = v.pipe(
+  v.string(),
+  v.regex(/^(?!-)[a-z0-9-]+(\.[a-z0-9-]+)*$/, "must be a domain such as relay.example"),
+  // A host name has at most 253 characters (RFC 1035 §2.3.4). The domain must leave space for a
+  // nara's name (up to 63 characters) and a dot.
+  v.maxLength(180, "must be a domain such as relay.example"),
+);
+
+export const relayOptionTable = {
+  port: {
+    value: "PORT",
+    defaultValue: "8080",
+    help: "HTTP port for the web app and its WebSocket connections",
+    summary: "HTTP port",
+    schema: portNumber,
+  },
+  host: {
+    value: "ADDRESS",
+    defaultValue: "127.0.0.1",
+    platformDefault: "0.0.0.0",
+    help: "IP address or host name to bind to",
+    summary: "address to bind to",
+    schema: v.pipe(
+      v.string(),
+      v.regex(/^[\p{L}\p{N}.:_-]+$/u, "must be an IP address or a host name"),
+    ),
+  },
+  lan: {
+    conflictsWith: ["host"],
+    help: "bind to all interfaces, and print the LAN address and a QR code for phones",
+    summary: "bind to all interfaces, and show a QR code",
+    schema: onOrOff,
+  },
+  "tls-cert": {
+    requires: "tls-key",
+    value: "FILE",
+    help: "TLS certificate chain in PEM format; enables HTTPS on --port",
+    summary: "certificate chain (PEM); enables HTTPS",
+    schema: anyText,
+    isPath: true,
+  },
+  "tls-key": {
+    requires: "tls-cert",
+    value: "FILE",
+    help: "TLS private key in PEM format",
+    summary: "private key (PEM)",
+    schema: anyText,
+    isPath: true,
+  },
+  "public-url": {
+    value: "URL",
+    defaultValue: "",
+    isList: true,
+    help: "public URLs of this server, comma-separated, such as https://nara.example; all of them work, and the first is the main one",
+    summary: "public URLs, comma-separated",
+    schema: origins,
+  },
+  origin: {
+    value: "URL",
+    defaultValue: "",
+    isList: true,
+    help: "additional allowed origins for WebSocket connections, comma-separated, such as https://pages.example",
+    summary: "other origins that may open WebSockets",
+    schema: origins,
+  },
+  "trust-proxy": {
+    value: "LIST",
+    defaultValue: "",
+    isList: true,
+    help: "reverse proxies whose X-Forwarded-For header is trusted, comma-separated: IP addresses, CIDR ranges, loopback or private",
+    platformDefault: "loopback,private",
+    summary: "proxies whose X-Forwarded-For is trusted",
+    schema: v.pipe(
+      listOf(networks),
+      v.transform((ranges) => ranges.flat()),
+    ),
+  },
+  plaza: {
+    allowsAtSign: true,
+    value: "URL",
+    defaultValue: "",
+    isList: true,
+    help: "external MQTT broker to use instead of the built-in one (mqtt, mqtts, ws or wss); comma-separated for failover",
+    summary: "external MQTT broker (default: built in)",
+    schema: listOf(parsedBy(parsePlazaUrl), beforeUrl),
+  },
+  "plaza-user": {
+    requires: "plaza",
+    value: "USER",
+    help: "user name for the external broker; never sent to browsers",
+    summary: "user name for that broker",
+    schema: anyText,
+  },
+  "plaza-pass": {
+    requires: "plaza",
+    value: "PASSWORD",
+    help: "password for the external broker; never sent to browsers",
+    summary: "password for that broker",
+    schema: anyText,
+  },
+  "plaza-insecure": {
+    requires: "plaza",
+    help: "skip TLS certificate verification for the external broker",
+    summary: "do not verify that broker's certificate",
+    schema: onOrOff,
+  },
+  "mesh-ports": {
+    value: "FIRST-LAST|off",
+    defaultValue: "7500-7999",
+    platformDefault: "off",
+    conflictsWith: ["mesh-domain"],
+    help: "port range for inbound mesh requests, one port per nara; off: open no mesh ports",
+    summary: "one inbound port per nara",
+    schema: v.union([off, portRange], "must be a port range such as 7500-7999, or off"),
+  },
+  "mesh-host": {
+    value: "HOST",
+    help: "host name to advertise in mesh addresses (default: the host of --public-url or --host)",
+    summary: "host name in mesh addresses",
+    schema: v.pipe(v.string(), v.regex(/^[A-Za-z0-9.-]{1,253}$/, "must be a host name")),
+  },
+  "mesh-domain": {
+    value: "DOMAIN",
+    help: "serve each nara at NAME.DOMAIN on one shared port, instead of one port per nara; requires wildcard DNS",
+    summary: "serve each nara at NAME.DOMAIN instead",
+    schema: domain,
+  },
+  "mesh-port": {
+    value: "PORT",
+    defaultValue: String(meshPort),
+    help: "shared port for --mesh-domain; Go naras can ping only the default port",
+    summary: "port for --mesh-domain",
+    schema: wholeNumber(1, highestPort),
+  },
+  "allow-egress": {
+    value: "LIST",
+    defaultValue: "",
+    isList: true,
+    help: "allowlist for outbound requests in addition to the public addresses that naras advertise, comma-separated: HOST:PORT or CIDR ranges",
+    summary: "more HOST:PORT or CIDR ranges that naras may call",
+    schema: parsedBy(parseEgressList),
+  },
+  config: {
+    isPath: true,
+    value: "FILE",
+    help: 'JSON configuration file, such as {"port": 8080, "verbose": true}',
+    summary: "JSON file with options",
+    schema: anyText,
+  },
+  "log-format": {
+    value: "FORMAT",
+    defaultValue: "text",
+    help: "log format: text, or json for one JSON object per line",
+    summary: "text or json",
+    schema: v.picklist(logFormats, "must be text or json"),
+  },
+  verbose: {
+    help: "also log info and debug messages",
+    summary: "also log info and debug messages",
+    schema: onOrOff,
+  },
+  version: { help: "show the version and exit", schema: onOrOff },
+  help: { help: "show this help and exit", schema: onOrOff },
+} as const satisfies OptionTable;

@@ -1,0 +1,264 @@
+/**
+ * A plaza on this relay. MQTT clients connect through client-session.ts, and
+ * naras in this process connect through direct function calls. The plaza may have an uplink: a
+ * connection to an external broker or to the cluster's message bus. Every message then travels
+ * through the uplink before it is delivered.
+ *
+ * A client's message is dropped if its client IP exceeds the rate limit, if its sender is blocked
+ * or erased, if it would harm naras that run the reference implementation (message-filter.ts), or
+ * if it exceeds the rate limit for ledger requests to one nara.
+ *
+ * A last will is a signed chau that a client leaves with the server, to be published if the client
+ * disappears.
+ */
+
+import { LRUCache } from "lru-cache";
+import { lastWillTopic, leftReason } from "../../adapters/plaza/mqtt-plaza.ts";
+import type { Plaza, PlazaAttempt, PlazaLink } from "../../nara/base/ports.ts";
+import { TokenBucket } from "../../nara/base/token-bucket.ts";
+import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { chauTopic } from "../../nara/events/presence.ts";
+import type { Blocklist } from "../admission/blocklist.ts";
+import { limitMessages } from "../admission/client-ips.ts";
+import { type Connection, closeCode } from "../admission/connection.ts";
+import type { RelayContext } from "../base/context.ts";
+import { limits } from "../base/limits.ts";
+import { createBroker } from "./broker.ts";
+import { type SessionHost, startClientSession } from "./client-session.ts";
+import type { LastWillStorage, LastWills } from "./last-wills.ts";
+import { createLastWills, maxPresenceEventBytes, reconnectGraceMs } from "./last-wills.ts";
+import { harmsGoNaras, sendersOf } from "./message-filter.ts";
+import { claimNamesOfBroker, claimNamesOfClient, type NameClaimsDeps } from "./name-claims.ts";
+import type { Uplink } from "./uplink.ts";
+
+/** A plaza that accepts MQTT clients. Naras in this process use it as their `Plaza` port. */
+export interface RelayPlaza extends Plaza {
+  /** Serves an MQTT client, or closes its connection if a limit is reached. */
+  admit(connection: Connection, recentMessagesOn?: SessionHost["recentMessagesOn"]): void;
+  readonly lastWills: LastWills;
+  /** Returns the unauthenticated name of each client, or undefined for a client without one. */
+  clientNames(): readonly (string | undefined)[];
+  /** Returns why the plaza is unavailable, or undefined if it is available. */
+  outageReason(): string | undefined;
+  /** Delivers all queued messages and pending last wills. Call it before a shutdown. */
+  flush(): Promise<void>;
+  /** Flushes the plaza, and then disconnects all clients and the uplink. */
+  stop(): Promise<void>;
+}
+
+export interface PlazaDeps extends RelayContext, NameClaimsDeps {
+  readonly blocklist: Blocklist;
+}
+
+export interface PlazaSettings {
+  /** The name of the plaza in the log. It must be unique in this process. */
+  readonly label: string;
+  readonly limits: Pick<typeof limits.plaza, "clients" | "eventRequests">;
+  /** Visitors also have a tunnel to the relay, whereas guests use only the plaza. */
+  readonly audience: "visitors" | "guests";
+  readonly uplink: Uplink | undefined;
+  readonly willStorage?: LastWillStorage;
+  /** Returns whether to drop a message without logging its senders, which are names and keys. */
+  isFromErased?(topic: string, senders: readonly string[]): boolean;
+}
+
+/** What an MQTT client has claimed about itself. Nothing here is verified. */
+interface PlazaClient {
+  /** The client id. Undefined if it is not a valid nara name. */
+  name: string | undefined;
+  /** The names and public keys in the client's latest hey_there, chau or newspaper. */
+  senders: readonly string[];
+  /** The chau to publish if the client disappears, as JSON. */
+  lastWill: string | undefined;
+}
+
+const goingAwayText = "the server is shutting down";
+
+export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaza {
+  const { clock, log, warn, metrics, blocklist } = deps;
+  const { uplink, audience, isFromErased = () => false } = settings;
+  const { clients: maxClients, eventRequests } = settings.limits;
+  const broker = createBroker(clock);
+  const clients = new Map<Connection, PlazaClient>();
+  const ledgerRequestBuckets = new LRUCache<string, TokenBucket>({
+    maxSize: limits.server.cacheEntries,
+  });
+  let isStopped = false;
+
+  const outageReason = (): string | undefined =>
+    isStopped ? goingAwayText : uplink?.outageReason();
+  const publish: Uplink["publish"] = (topic, payload, qos, network) =>
+    uplink?.publish(topic, payload, qos, network) ?? broker.publish(topic, payload);
+  const lastWills = createLastWills({
+    ...deps,
+    storage: settings.willStorage,
+    publish: (chau) => publish(chauTopic, chau, 0),
+  });
+
+  // A bridge has no addresses. Its messages come from servers that have claimed the names already.
+  const claimExternalName = uplink?.addresses.length ? claimNamesOfBroker(deps) : undefined;
+  uplink?.onFrame(({ topic, payload, retained }) => {
+    if (retained || payload.length > limits.connection.packetBytes) return;
+    if (topic === lastWillTopic)
+      return void lastWills.cancelIfSuperseded(fromUtf8(payload), () => true);
+    const senders = sendersOf(payload);
+    if (blocklist.hasNara(...senders) || isFromErased(topic, senders)) return;
+    void claimExternalName?.(topic, payload);
+    broker.publish(topic, payload);
+  });
+  uplink?.onOutage((reason) => {
+    for (const member of broker.members()) member.close(closeCode.restart, reason);
+  });
+
+  const closeIfBlocked = (connection: Connection, { name, senders }: PlazaClient): void => {
+    const claimed = name === undefined ? senders : [name, ...senders];
+    if (blocklist.hasNara(...claimed)) connection.close(closeCode.policy, blocklist.reason);
+  };
+  const stopBlocking = blocklist.onChange(() => {
+    for (const [connection, client] of clients) closeIfBlocked(connection, client);
+  });
+
+  const isWithinLedgerRequestLimit = (topic: string): boolean => {
+    if (!/^nara\/ledger\/.+\/request$/.test(topic)) return true;
+    const bucket = ledgerRequestBuckets.get(topic) ?? new TokenBucket(eventRequests, clock);
+    ledgerRequestBuckets.set(topic, bucket, { size: 1 });
+    return bucket.take(1);
+  };
+
+  const admit = (
+    connection: Connection,
+    recentMessagesOn: SessionHost["recentMessagesOn"] = () => [],
+  ) => {
+    const { clientIp } = connection;
+    if (clients.size >= maxClients) {
+      warn("plaza", `${settings.label} has reached its limit of ${maxClients} clients`);
+      return connection.close(closeCode.tryLater, "the plaza is full");
+    }
+    const releaseSlot = clientIp.acquireSlot(settings.label, maxClients);
+    if (releaseSlot === undefined) return connection.close(closeCode.tryLater, limitMessages.slots);
+    const client: PlazaClient = { name: undefined, senders: [], lastWill: undefined };
+    const label = (): string => client.name ?? clientIp.network;
+    /**
+     * Describes the client in warnings. It includes the client IP, which the operator may want to
+     * block.
+     */
+    const offender = (): string => `${client.name ?? "a client"} at ${clientIp.network}`;
+    const claimName = claimNamesOfClient(deps, clientIp);
+    clients.set(connection, client);
+    connection.onClose((reason) => {
+      clients.delete(connection);
+      releaseSlot();
+      if (reason !== undefined && outageReason() === undefined)
+        warn("plaza", `disconnected ${offender()}: ${reason}`);
+      else log({ level: "info", service: "plaza", text: `${label()} disconnected` });
+      if (client.lastWill !== undefined && clientIp.mayRequest(limits.cost.proof))
+        void lastWills.publishAfter(reconnectGraceMs, client.lastWill);
+    });
+    startClientSession(connection, {
+      join: broker.join,
+      outageReason,
+      recentMessagesOn,
+      onRejected(action, reason) {
+        metrics.countRejection(reason);
+        warn("plaza", `rejected ${action} from ${offender()}: ${reason}`);
+      },
+      onConnected(name) {
+        client.name = name;
+        log({ level: "info", service: "plaza", text: `${label()} connected` });
+        closeIfBlocked(connection, client);
+      },
+      publish(topic, payload, qos) {
+        // The rate limit charges a fixed overhead per message, and scales with the fan-out.
+        const weight = (payload.length + 1024) * Math.max(1, broker.count() / 100);
+        if (!clientIp.mayPublish(weight))
+          return {
+            code: "quotaExceeded",
+            reason: "publish rate limit exceeded for this client IP",
+          };
+        const senders = sendersOf(payload);
+        if (blocklist.hasNara(...senders)) {
+          connection.close(closeCode.policy, blocklist.reason);
+          return undefined;
+        }
+        if (isFromErased(topic, senders)) {
+          // Do not return an error here, because the standard warning would write the erased name
+          // to the log.
+          metrics.countRejection("message from an erased nara");
+          warn("plaza", `rejected a message from an erased nara at ${clientIp.network}`);
+          return undefined;
+        }
+        if (senders.length > 1 && payload.length <= maxPresenceEventBytes) client.senders = senders;
+        if (harmsGoNaras(topic, payload))
+          return { code: "payloadFormatInvalid", reason: "message is unsafe for Go naras" };
+        if (!isWithinLedgerRequestLimit(topic))
+          return { code: "quotaExceeded", reason: "rate limit for ledger requests exceeded" };
+        void claimName(topic, payload);
+        if (publish(topic, payload, qos, clientIp.network)) return undefined;
+        return { code: "quotaExceeded", reason: "the plaza's queue is full" };
+      },
+      setLastWill(chau) {
+        // An empty or oversized message withdraws the last will.
+        const text = chau.length > maxPresenceEventBytes ? "" : chau.toString();
+        client.lastWill = text || undefined;
+        const mayVerify = (): boolean => clientIp.mayRequest(limits.cost.proof);
+        // A new last will cancels the pending one from the nara's previous connection. For the
+        // guests of a website village, nothing else shows that they have reconnected. Their pending
+        // last will may be on another server of the cluster, so the new one is broadcast.
+        if (audience === "visitors" || uplink === undefined)
+          void lastWills.cancelIfSuperseded(text, mayVerify);
+        else if (mayVerify()) publish(lastWillTopic, utf8(text), 0, clientIp.network);
+      },
+    });
+  };
+
+  /** Connects a nara that runs in this process, without MQTT or a socket. */
+  const connect = (attempt: PlazaAttempt): PlazaLink => {
+    let isOpen = true;
+    const close = (reason: string): void => {
+      if (!isOpen) return;
+      isOpen = false;
+      membership.leave();
+      attempt.onClosed({ reason });
+    };
+    const membership = broker.join({
+      deliver: ({ topic, payload }) =>
+        isOpen && attempt.onFrame({ topic, payload, retained: false }),
+      close: (_code, reason) => close(reason),
+    });
+    queueMicrotask(() => {
+      const reason = outageReason();
+      if (reason !== undefined) close(reason);
+      else if (isOpen) attempt.onOpen();
+    });
+    return {
+      subscribe: async (filter) => membership.subscribe(filter),
+      publish: (...message) => isOpen && publish(...message),
+      close: async () => close(leftReason),
+    };
+  };
+
+  const flush = async (): Promise<void> => {
+    await lastWills.flush();
+    broker.flush();
+  };
+
+  return {
+    address:
+      uplink?.addresses.join(", ") ||
+      (audience === "guests" ? "this village" : "this server's own plaza"),
+    connect,
+    admit,
+    lastWills,
+    clientNames: () => [...clients.values()].map(({ name }) => name),
+    outageReason,
+    flush,
+    async stop() {
+      await flush();
+      isStopped = true;
+      stopBlocking();
+      for (const peer of [...broker.members(), ...clients.keys()])
+        peer.close(closeCode.goingAway, goingAwayText);
+      await uplink?.stop();
+    },
+  };
+}

@@ -1,0 +1,23 @@
+/** The command `nara-tab relay`. */
+
+import { limits } from "./base/limits.ts";
+import { parseRelayOptions } from "./options/options.ts";
+import { banner } from "./process/banner.ts";
+import type { DaemonPorts } from "./process/daemon.ts";
+import { exitWithError, openLog, runDaemon } from "./process/daemon.ts";
+import { startStandaloneRelay } from "./standalone.ts";
+
+/** @param pageFolder the built web app. Required if the relay runs from its sources */
+export async function runRelay(ports: DaemonPorts, pageFolder?: string): Promise<void> {
+  const command = parseRelayOptions(ports.args, ports.environment);
+  if (!command.ok) return exitWithError(ports, command.error);
+  if (command.value.type === "print") {
+    ports.print(command.value.text);
+    return ports.exit(0);
+  }
+  const { options } = command.value;
+  const log = openLog(ports, command.value);
+  const start = () => startStandaloneRelay(options, log, pageFolder);
+  const relay = await runDaemon(ports, { options, log, stopMs: limits.server.stopMs, start });
+  if (relay !== undefined) ports.print(banner(relay, options, { program: "relay" }));
+}

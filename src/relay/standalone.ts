@@ -1,0 +1,86 @@
+/**
+ * The composition root of `nara-tab relay` (docs/how-to/relay.md): the page, one plaza and the mesh
+ * relay. All of its state is in memory.
+ */
+
+import type { Log } from "../nara/base/ports.ts";
+import type { Result } from "../nara/base/result.ts";
+import { defaultStrangerPolicy } from "../shared/server-contract.ts";
+import { emptyBlocklist } from "./admission/blocklist.ts";
+import { createClientIps } from "./admission/client-ips.ts";
+import { listenOn, readCertificate } from "./admission/http-server.ts";
+import { createRequestRules } from "./admission/request-rules.ts";
+import { createClosableClock, createRelayContext } from "./base/context.ts";
+import { limits } from "./base/limits.ts";
+import { createMemoryNames, createNameQuotas } from "./base/memory-names.ts";
+import { startInOrder, unwrapOrThrow } from "./base/startup.ts";
+import { createRelay } from "./mesh/relay.ts";
+import type { RelayOptions } from "./options/options.ts";
+import { createPlaza } from "./plaza/plaza.ts";
+import { openUplink } from "./plaza/uplink.ts";
+import type { ListeningRelay } from "./process/banner.ts";
+import { addressesOf } from "./process/banner.ts";
+import { firstVillage } from "./tunnel/handshake.ts";
+import { createNoRecoveryRoutes } from "./web/cookie-routes.ts";
+import { builtPageFolder, createStaticPages, loadBuiltPage } from "./web/static-pages.ts";
+import { createWebServer, pathOf } from "./web/web-server.ts";
+
+/** Starts the relay. An error is a one-line message for the operator. */
+export function startStandaloneRelay(
+  options: RelayOptions,
+  log: Log,
+  pageFolder = builtPageFolder,
+): Promise<Result<ListeningRelay>> {
+  return startInOrder(async (atStop) => {
+    const clock = createClosableClock();
+    atStop(clock.close);
+    const context = { ...createRelayContext(log, clock), blocklist: emptyBlocklist };
+    const pages = createStaticPages(unwrapOrThrow(loadBuiltPage(pageFolder)));
+    const { certificateFiles } = options;
+    const certificate = certificateFiles && unwrapOrThrow(readCertificate(certificateFiles));
+
+    // Admission.
+    const clientIps = createClientIps({ ...context, trustedProxies: options.trustProxy });
+    atStop(clientIps.closeAll);
+    const rules = createRequestRules({ ...options, ...context, usesTls: Boolean(certificate) });
+    const names = createMemoryNames(clock);
+    const shared = { ...context, clientIps, rules, names, quotaOf: createNameQuotas(clock) };
+
+    // The plaza.
+    const uplink = unwrapOrThrow(await openUplink(context, options));
+    const plaza = createPlaza(shared, {
+      label: "the plaza",
+      limits: limits.plaza,
+      audience: "visitors",
+      uplink,
+    });
+    atStop(plaza.stop);
+
+    // The mesh.
+    const { lastWills } = plaza;
+    const relay = createRelay(
+      { ...shared, plaza, onArrival: lastWills.cancel },
+      { ...options, addressing: options.mesh },
+    );
+    atStop(relay.stop);
+    const admit = async () => ({ village: firstVillage, lastWills, bootstrapPeers: [] });
+
+    // The HTTP port.
+    const web = createWebServer({
+      ...shared,
+      pages,
+      certificate,
+      routes: createNoRecoveryRoutes(),
+      capabilities: new Set(["mesh"]),
+      strangers: defaultStrangerPolicy,
+      operator: {},
+      validate: ({ headers }) => rules.validatePageRequest(headers),
+      plazaAt: (request) => (pathOf(request) === "/mqtt" ? plaza : undefined),
+      admitTunnel: (connection, host) => relay.serveTunnel(connection, host, { admit }),
+      outages: () => ({ plaza: plaza.outageReason() }),
+    });
+    atStop(() => web.close());
+    const port = unwrapOrThrow(await listenOn(web, { ...options, optionToChange: "--port" }));
+    return addressesOf(options, port, uplink?.addresses ?? []);
+  });
+}

@@ -1,0 +1,197 @@
+/**
+ * Serves the built single-page app from memory. All files are read once at startup, so request
+ * paths never reach the file system, and rebuilding while the server runs cannot mix two versions.
+ * The URL of every view (a screen of the app) is served with `index.html`.
+ */
+
+import { createHash } from "node:crypto";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { brotliDecompressSync, gzipSync } from "node:zlib";
+import { type Context, Hono, type HonoRequest, type MiddlewareHandler } from "hono";
+import { etag, RETAINED_304_HEADERS } from "hono/etag";
+import { secureHeaders } from "hono/secure-headers";
+import { serveStatic } from "hono/serve-static";
+import { err, ok, type Result } from "../../nara/base/result.ts";
+import { type View, viewAt } from "../../shared/addresses.ts";
+import { streamInChunks } from "./web-routes.ts";
+
+export interface BuiltPage {
+  readonly indexHtml: string;
+  /** The CSP sources for scripts, with the hash of the one inline script (retry-failed-assets.ts). */
+  readonly scriptSrc: string[];
+  fileNamed(name: string): StaticFile | undefined;
+}
+
+/** Lets a server add link previews and embeddable pages. */
+export interface StaticPageHooks {
+  /** Returns the variant of `index.html` for a view. */
+  pageOf(view: View, request: HonoRequest): StaticFile;
+  /** Returns the security headers for a path, or undefined for those of the app. */
+  headersAt(path: string): MiddlewareHandler | undefined;
+  readonly filesByRoute: Readonly<Record<string, string>>;
+}
+
+export interface StaticFile {
+  readonly plain: Uint8Array<ArrayBuffer>;
+  /** Undefined if compression does not reduce the size enough. */
+  readonly gzipped: Uint8Array<ArrayBuffer> | undefined;
+  /** Precompressed by the build (scripts/loading-plugins.ts). */
+  readonly brotli?: Uint8Array<ArrayBuffer> | undefined;
+  readonly etag: string;
+}
+
+/** The build puts the web app in a folder next to that of the Node modules. */
+export const builtPageFolder = join(dirname(fileURLToPath(import.meta.url)), "..", "page");
+
+/** Matches files with a content hash in their name, which can be cached forever. */
+const hashedName = /^assets\/[^/]+-[A-Za-z0-9_-]{8,}\.[a-z0-9]+$/;
+/**
+ * Scripts need this header, because an iframe with a Cross-Origin-Embedder-Policy may only start
+ * workers whose script has the header too.
+ */
+const embedderPolicy = "cross-origin-embedder-policy";
+
+/** Loads the files in `folder`. Returns an error if there is no `index.html`. */
+export function loadBuiltPage(folder: string): Result<BuiltPage> {
+  const indexFile = join(folder, "index.html");
+  if (!existsSync(indexFile)) return err(`the page is not built: ${folder} has no index.html`);
+  const indexHtml = readFileSync(indexFile, "utf8");
+  const files = new Map(readFiles(folder));
+  const script = /<script>(.*?)<\/script>/s.exec(indexHtml)?.[1] ?? "";
+  const scriptSrc = [self, `'sha256-${createHash("sha256").update(script).digest("base64")}'`];
+  return ok({ indexHtml, scriptSrc, fileNamed: (name) => files.get(name) });
+}
+
+export function createStaticPages(built: BuiltPage, hooks?: StaticPageHooks): Hono {
+  const headers = pageHeaders(built);
+  const app = new Hono();
+  app.use((context, next) => (hooks?.headersAt(rawPathOf(context)) ?? headers)(context, next));
+  app.use(etag({ retainedHeaders: [...RETAINED_304_HEADERS, embedderPolicy] }));
+  app.get("*", (context, next) => {
+    const view = viewAt(rawPathOf(context));
+    if (view === undefined) return next();
+    const find = (name: string) => hooks?.pageOf(view, context.req) ?? built.fileNamed(name);
+    return serve(find, "index.html")(context, next);
+  });
+  for (const [route, file] of Object.entries(hooks?.filesByRoute ?? {}))
+    app.get(route, serve(built.fileNamed, file));
+  app.get("*", serve(built.fileNamed), missingPage);
+  return app.all("*", () => errorPage(405, "Method not allowed\n", { allow: "GET, HEAD" }));
+}
+
+/**
+ * Creates a handler that serves a file.
+ * @param path the file to serve. The default is the request's path
+ */
+const serve = (find: (name: string) => StaticFile | undefined, path?: string) =>
+  serveStatic({
+    ...(path !== undefined && { path }),
+    precompressed: true,
+    // Hono requests the plain file first, and then each compressed variant that the client accepts.
+    async getContent(requested, { header }) {
+      const [, name = "", extension] = /^(.*?)(\.(?:gz|br|zst))?$/s.exec(requested) ?? [];
+      const file = find(name);
+      const bytes = { "": file?.plain, ".gz": file?.gzipped, ".br": file?.brotli }[extension ?? ""];
+      if (file === undefined || !bytes) return null;
+      header("etag", file.etag);
+      header("content-length", String(bytes.length));
+      header(
+        "cache-control",
+        hashedName.test(name) ? "public, max-age=31536000, immutable" : "no-cache",
+      );
+      // Set `Vary` only for the plain file, because Hono adds it to compressed responses itself.
+      header("vary", extension === undefined && file.gzipped ? "Accept-Encoding" : undefined);
+      if (name.endsWith(".js")) header(embedderPolicy, "require-corp");
+      return streamInChunks(bytes);
+    },
+  });
+
+/** Returns the request's path without decoding percent escapes. */
+const rawPathOf = ({ req }: Context): string => new URL(req.url).pathname;
+
+/** Returns the 404 page. It has a link home, because an installed app has no address bar. */
+function missingPage(): Response {
+  const html = `<!doctype html><html lang="en"><meta name="viewport" content="width=device-width">
+<title>Not found</title><p>There's nothing here.</p><p><a href="/">Open your nara</a></p></html>\n`;
+  return errorPage(404, html, { "content-type": "text/html; charset=utf-8" });
+}
+
+export const errorPage = (status: number, text: string, headers: object = {}): Response =>
+  new Response(text, {
+    status,
+    headers: {
+      "content-type": "text/plain; charset=utf-8",
+      "cache-control": "no-cache",
+      ...headers,
+    },
+  });
+
+/**
+ * Reads all files below `folder`, except hidden ones, and yields them with their relative paths.
+ */
+function* readFiles(folder: string, start = ""): Iterable<[string, StaticFile]> {
+  for (const entry of readdirSync(folder, { withFileTypes: true })) {
+    const [path, name] = [join(folder, entry.name), start + entry.name];
+    if (entry.name.startsWith(".") || entry.name.endsWith(".br")) continue;
+    if (entry.isDirectory()) yield* readFiles(path, `${name}/`);
+    if (!entry.isFile()) continue;
+    const file = toStaticFile(readFileSync(path));
+    yield [name, { ...file, brotli: file.gzipped && readBrotliCopy(path, file.plain) }];
+  }
+}
+
+/** Returns the precompressed `.br` copy of a file, or undefined if it is missing or out of date. */
+function readBrotliCopy(path: string, plain: Uint8Array): StaticFile["brotli"] {
+  if (!existsSync(`${path}.br`)) return undefined;
+  const copy = readFileSync(`${path}.br`);
+  return brotliDecompressSync(copy).equals(plain) ? copy : undefined;
+}
+
+export function toStaticFile(bytes: Uint8Array<ArrayBuffer>): StaticFile {
+  const gzipped = new Uint8Array(gzipSync(bytes, { level: 9 }));
+  const hash = createHash("sha256").update(bytes).digest("base64url").slice(0, 22);
+  // Skip gzip for small files, which fit in one packet anyway, and for already compressed formats.
+  const isSmaller = bytes.length > 1024 && gzipped.length < 0.9 * bytes.length;
+  return {
+    plain: bytes,
+    gzipped: isSmaller ? gzipped : undefined,
+    etag: `W/"${hash}"`,
+  };
+}
+
+export const self = "'self'";
+export const none = "'none'";
+
+/**
+ * No HSTS, because it would affect the operator's whole domain. No X-Frame-Options, because the CSP
+ * controls framing.
+ */
+export const commonHeaders = {
+  strictTransportSecurity: false,
+  xFrameOptions: false,
+  originAgentCluster: false,
+};
+export const commonPolicy = { baseUri: [none], formAction: [none], objectSrc: [none] };
+
+/** Creates the security headers of the app, which no other page may frame. */
+const pageHeaders = ({ scriptSrc }: BuiltPage): MiddlewareHandler =>
+  secureHeaders({
+    ...commonHeaders,
+    contentSecurityPolicy: {
+      ...commonPolicy,
+      defaultSrc: [self],
+      scriptSrc,
+      // Users can connect to any MQTT broker.
+      connectSrc: [self, "ws:", "wss:"],
+      imgSrc: [self, "data:"],
+      styleSrc: [self],
+      // The colours of an aura are set in inline styles.
+      styleSrcAttr: ["'unsafe-inline'"],
+      workerSrc: [self],
+      frameAncestors: [none],
+    },
+    // The camera is needed to scan the QR code for linking a device.
+    permissionsPolicy: { camera: ["self"], geolocation: [], microphone: [] },
+  });

@@ -1,0 +1,208 @@
+/**
+ * The server on the main HTTP port: its routes, and the WebSocket endpoints for plazas and tunnels.
+ *
+ * A tunnel is the WebSocket over which a nara in a browser sends and receives mesh requests.
+ */
+
+import type { IncomingMessage, Server } from "node:http";
+import type { Server as HttpsServer } from "node:https";
+import { getRequestListener } from "@hono/node-server";
+import { Hono } from "hono";
+import type { WebSocketServer } from "ws";
+import { webSockets } from "../../adapters/commonjs.ts";
+import { messageLimits } from "../../adapters/plaza/mqtt-node.ts";
+import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
+import {
+  type Capabilities,
+  capabilitiesHeader,
+  formatCapabilities,
+} from "../../shared/capabilities.ts";
+import {
+  type OperatorInfo,
+  operatorPath,
+  type StrangerPolicy,
+  strangerPolicyHeader,
+} from "../../shared/server-contract.ts";
+import type { ClientIp, ClientIps } from "../admission/client-ips.ts";
+import {
+  type Connection,
+  closeCode,
+  createWebSocketConnection,
+  maxReasonBytes,
+} from "../admission/connection.ts";
+import type { Certificate } from "../admission/http-server.ts";
+import {
+  createHttpServer,
+  type HttpExchange,
+  rejectRequest,
+  renewCertificate,
+} from "../admission/http-server.ts";
+import type { AccessError, RequestRules } from "../admission/request-rules.ts";
+import type { RelayContext } from "../base/context.ts";
+import { UnavailableError } from "../base/failures.ts";
+import { limits } from "../base/limits.ts";
+import type { RelayPlaza } from "../plaza/plaza.ts";
+import { maxFrameBytes } from "../tunnel/frames.ts";
+import { storeFailureReason, tunnelProtocol } from "../tunnel/handshake.ts";
+import { errorPage } from "./static-pages.ts";
+import type { WebRoutes } from "./web-routes.ts";
+
+export interface WebServerDeps extends RelayContext {
+  readonly clientIps: ClientIps;
+  readonly rules: RequestRules;
+  /** Further routes, which take precedence over `pages`. */
+  readonly routes: WebRoutes;
+  readonly pages: Hono;
+  readonly capabilities: Capabilities;
+  readonly strangers: StrangerPolicy;
+  readonly operator: OperatorInfo;
+  /** If set, the server uses HTTPS. */
+  readonly certificate: Certificate | undefined;
+  /** Returns the plaza that a WebSocket URL selects, or undefined if it selects none. */
+  plazaAt(request: IncomingMessage): PlazaEntrance | undefined;
+  admitTunnel(connection: Connection, host: string): void;
+  /** Checks the headers of a request for `routes` or `pages`. */
+  validate(request: IncomingMessage): AccessError | undefined;
+  /** Returns why each component is unavailable, or undefined for one that is available. */
+  outages(): Outages;
+}
+
+type PlazaEntrance = Pick<RelayPlaza, "admit">;
+type Outages = Readonly<Record<string, string | undefined>>;
+
+/** Returns one public line for each unavailable component. The server is ready if there is none. */
+export function describeOutages(outages: Outages): readonly string[] {
+  return Object.entries(outages).flatMap(([component, reason]) =>
+    reason === undefined ? [] : `the ${component} is unavailable`,
+  );
+}
+
+/** Creates the server without listening. */
+export function createWebServer(deps: WebServerDeps): Server {
+  const { clientIps, certificate } = deps;
+  const routes = createRoutes(deps);
+  const exchanges = new WeakMap<object, HttpExchange>();
+  const listener = getRequestListener(
+    (request, { incoming }) => routes.fetch(request, exchanges.get(incoming)),
+    // The fallback host for HTTP/1.0 health checks, which send no `Host`.
+    { hostname: "localhost" },
+  );
+  const server = createHttpServer({
+    clientIps,
+    tls: certificate?.secureContext,
+    maxBodyBytes: maxWrappedSoulBytes,
+    upgrade: createUpgrade(deps),
+    validate: (request) => (isHealthCheck(request) ? undefined : deps.validate(request)),
+    async handle(exchange) {
+      const { request, response } = exchange;
+      // Reject absolute URLs, which could name a different host than the validated `Host` header.
+      if (!request.url?.startsWith("/"))
+        return rejectRequest(response, 400, "invalid request target");
+      exchanges.set(request, exchange);
+      await listener(request, response);
+    },
+  });
+  if (certificate !== undefined) renewCertificate(server as HttpsServer, certificate, deps.log);
+  return server;
+}
+
+/** Health checks skip validation, because they use internal host names and reveal nothing. */
+const isHealthCheck = (request: IncomingMessage): boolean =>
+  ["/healthz", "/readyz"].includes(pathOf(request));
+
+function createRoutes(deps: WebServerDeps): WebRoutes {
+  const { outages, log } = deps;
+  // These responses must not be cached: pages read the server's current time, its capabilities and
+  // the value of `--strangers` from `/healthz`.
+  const noStore = { "cache-control": "no-store" };
+  const routes: WebRoutes = new Hono();
+  routes.all("/healthz", ({ text }) =>
+    text("ok\n", 200, {
+      ...noStore,
+      [capabilitiesHeader]: formatCapabilities(deps.capabilities),
+      [strangerPolicyHeader]: deps.strangers,
+    }),
+  );
+  routes.all("/readyz", ({ text }) => {
+    const lines = describeOutages(outages());
+    return lines.length === 0
+      ? text("ok\n", 200, noStore)
+      : text(`${lines.join("\n")}\n`, 503, noStore);
+  });
+  routes.get(`/${operatorPath}`, ({ json }) => json(deps.operator, 200, noStore));
+  routes.route("/", deps.routes);
+  routes.route("/", deps.pages);
+  return routes.onError((error, { req }) => {
+    if (error instanceof UnavailableError) {
+      deps.warn("web", `a request failed: ${error.message}`);
+      return errorPage(503, `${storeFailureReason}\n`, { ...noStore, "retry-after": "5" });
+    }
+    log({ level: "error", service: "web", text: `${req.path}: ${error.stack}` });
+    return errorPage(500, "Internal server error\n");
+  });
+}
+
+function createUpgrade({ rules, admitTunnel, plazaAt, warn }: WebServerDeps) {
+  // MQTT 3.1 clients request the subprotocol `mqttv3.1`.
+  const plazaSockets = webSocketServer(limits.connection.bodyBytes, "mqtt", "mqttv3.1");
+  const tunnelSockets = webSocketServer(maxFrameBytes, tunnelProtocol);
+
+  const admit = (connection: Connection, request: IncomingMessage, plaza?: PlazaEntrance) => {
+    const error = rules.validate(request.headers);
+    if (error !== undefined) return closeWithError(connection, error);
+    if (plaza !== undefined) return plaza.admit(connection);
+    const host = rules.requestedHost(request.headers);
+    if (host.ok) admitTunnel(connection, host.value);
+    else closeWithError(connection, host.error);
+  };
+
+  return (
+    request: IncomingMessage,
+    head: Buffer,
+    clientIp: ClientIp,
+    limitError?: string,
+  ): void => {
+    const { socket } = request;
+    const isTunnel = pathOf(request) === "/tunnel";
+    const plaza = plazaAt(request);
+    if (!isTunnel && plaza === undefined) {
+      warn("web", `rejected a WebSocket from ${clientIp.network}: the path of the plaza is /mqtt`);
+      const response = "HTTP/1.1 404 Not Found\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
+      return void socket.end(response, () => socket.destroy());
+    }
+    // Complete the handshake even to reject the client: browsers expose the reason of a close frame
+    // to the page, but not the body of a failed handshake.
+    (isTunnel ? tunnelSockets : plazaSockets).handleUpgrade(request, socket, head, (ws) => {
+      const connection = createWebSocketConnection(ws, socket, clientIp);
+      if (limitError !== undefined) connection.close(closeCode.tryLater, limitError);
+      else admit(connection, request, plaza);
+    });
+  };
+}
+
+function closeWithError(connection: Connection, { message }: AccessError): void {
+  const tooLong = "Origin or host not allowed. See the server log for the missing option.";
+  const fits = Buffer.byteLength(message) <= maxReasonBytes;
+  connection.close(closeCode.policy, fits ? message : tooLong);
+}
+
+function webSocketServer(
+  maxMessageBytes: number,
+  ...protocols: readonly string[]
+): WebSocketServer {
+  const options = {
+    ...messageLimits(maxMessageBytes),
+    noServer: true,
+    clientTracking: false,
+    perMessageDeflate: false,
+    // Each queued pong retains the whole buffer in which its ping arrived, so bound their number.
+    maxPendingAutoPongs: 4,
+    // Bounds the wait for a client that sends a close frame, but leaves its socket open.
+    closeTimeout: 1000,
+    handleProtocols: (offered: Set<string>) =>
+      protocols.find((protocol) => offered.has(protocol)) ?? false,
+  };
+  return new webSockets.WebSocketServer(options);
+}
+
+export const pathOf = ({ url = "" }: IncomingMessage): string => url.split("?", 1)[0] ?? "";

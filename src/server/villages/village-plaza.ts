@@ -1,0 +1,83 @@
+/** Configures the relay's plaza for one village: its limits, stored last wills and erased naras. */
+
+import { createServer, type Server } from "node:net";
+import { chauTopic } from "../../nara/events/presence.ts";
+import type { ClientIps } from "../../relay/admission/client-ips.ts";
+import { limitMessages } from "../../relay/admission/client-ips.ts";
+import type { Connection } from "../../relay/admission/connection.ts";
+import { closeCode, createTcpConnection } from "../../relay/admission/connection.ts";
+import type { PlazaDeps, RelayPlaza } from "../../relay/plaza/plaza.ts";
+import { createPlaza } from "../../relay/plaza/plaza.ts";
+import type { Uplink } from "../../relay/plaza/uplink.ts";
+import { limits } from "../base/limits.ts";
+import type { NaraSet } from "../erasure/tombstones.ts";
+import type { Store } from "../store/store.ts";
+import { createStoredWills } from "./stored-wills.ts";
+
+/**
+ * A number identifies one of the server's own villages. A string identifies a website village, in
+ * which the visitors of a website that embeds nara meet as guests.
+ */
+export type VillageId = number | string;
+
+/** Returns the name of a village in the log, the store and the message bus. */
+export const labelOf = (village: VillageId): string =>
+  typeof village === "number" ? `village ${village}` : `website ${village}`;
+
+export const limitsOf = (village: VillageId) =>
+  typeof village === "number" ? { ...limits.plaza, ...limits.village } : limits.website;
+
+export interface VillagePlazaDeps extends PlazaDeps {
+  readonly store: Store;
+  readonly erasures: NaraSet;
+}
+
+export function createVillagePlaza(
+  deps: VillagePlazaDeps,
+  village: VillageId,
+  uplink: Uplink | undefined,
+): RelayPlaza {
+  const isWebsiteVillage = typeof village === "string";
+
+  /**
+   * Returns whether a message must be dropped because its sender's data has been erased. A chau is
+   * still allowed, so that other naras stop routing postcards through the erased nara. Each sender
+   * is a name or a public key, and only keys end in "=".
+   *
+   * A guest cannot change its name, which another nara may have owned and erased. In a website
+   * village, only the erased key is therefore silenced.
+   */
+  const isFromErased = (topic: string, senders: readonly string[]): boolean =>
+    topic !== chauTopic &&
+    senders.some((sender) =>
+      sender.endsWith("=")
+        ? deps.erasures.hasKey(sender)
+        : !isWebsiteVillage && deps.erasures.hasName(sender),
+    );
+
+  return createPlaza(deps, {
+    label: labelOf(village),
+    limits: limitsOf(village),
+    audience: isWebsiteVillage ? "guests" : "visitors",
+    uplink,
+    willStorage: createStoredWills(deps, labelOf(village)),
+    isFromErased,
+  });
+}
+
+/**
+ * Creates the MQTT-over-TCP server (`--plaza-tcp`) through which the reference implementation and
+ * MQTT tools reach the first village. The caller must call `listen` on it.
+ */
+export const createTcpServer = (
+  clientIps: ClientIps,
+  admit: (client: Connection) => void,
+): Server =>
+  createServer({ noDelay: true }, (socket) => {
+    const clientIp = clientIps.admit(socket);
+    if (clientIp === undefined) return;
+    const connection = createTcpConnection(socket, clientIp);
+    clientIps.meterCpuTime(socket);
+    if (clientIp.isWithinConnectionLimit()) admit(connection);
+    else connection.close(closeCode.tryLater, limitMessages.connections);
+  });

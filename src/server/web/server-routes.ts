@@ -1,0 +1,80 @@
+/** What the server adds to the relay's HTTP port: villages, metrics, embeds and device routes. */
+
+import type { IncomingMessage } from "node:http";
+import { Hono } from "hono";
+import type { EmbeddedNara } from "../../app/view/view.ts";
+import { copyText } from "../../nara/codec/json-reader.ts";
+import type { AccessError, RequestRules } from "../../relay/admission/request-rules.ts";
+import { firstVillage } from "../../relay/tunnel/handshake.ts";
+import type { WebRoutes } from "../../relay/web/web-routes.ts";
+import type { WebServerDeps } from "../../relay/web/web-server.ts";
+import { pathOf } from "../../relay/web/web-server.ts";
+import type { ServerContext } from "../base/context.ts";
+import type { Store } from "../store/store.ts";
+import type { VillageId } from "../villages/village-plaza.ts";
+import type { Villages } from "../villages/villages.ts";
+import { createCards } from "./cards.ts";
+import { createRecoveryRoutes, createRendezvous } from "./device-routes.ts";
+import type { PatCounter } from "./embed-routes.ts";
+import { createEmbedNews, createPatRoute } from "./embed-routes.ts";
+import { isForEmbeds } from "./server-pages.ts";
+
+interface ServerRoutesDeps extends ServerContext {
+  readonly rules: RequestRules;
+  readonly store: Store;
+  readonly pats: PatCounter;
+  readonly villages: Pick<Villages, "admit">;
+  /** Returns what the residents know about a nara, for embeds and pictures. */
+  findNara(name: string): Promise<EmbeddedNara | undefined>;
+  /** Renders `/metrics`. Undefined if that endpoint is disabled. */
+  readonly metricsText: (() => Promise<string>) | undefined;
+}
+
+export function createServerRoutes(
+  deps: ServerRoutesDeps,
+): Pick<WebServerDeps, "routes" | "validate" | "plazaAt"> {
+  const { rules, villages, metricsText } = deps;
+  const routes: WebRoutes = new Hono();
+  routes.get("/metrics", async ({ env, body }, next) => {
+    // `validateRequest` applies its stricter rules only to the exact path `/metrics`, so do not
+    // serve other spellings, such as percent-encoded ones.
+    if (metricsText === undefined || pathOf(env.request) !== "/metrics") return next();
+    const type = "text/plain; version=0.0.4; charset=utf-8";
+    return body(await metricsText(), 200, { "content-type": type });
+  });
+  routes.route("/", createEmbedNews(deps));
+  routes.route("/", createPatRoute(deps, deps.pats));
+  routes.route("/", createRendezvous(deps));
+  routes.route("/", createRecoveryRoutes(deps.store));
+  routes.route("/", createCards(deps));
+  return {
+    routes,
+    validate: (request) => validateRequest(rules, request),
+    plazaAt(request) {
+      const village = villageAt(request);
+      if (village === undefined) return undefined;
+      return { admit: (connection) => villages.admit(village, connection) };
+    },
+  };
+}
+
+function validateRequest(rules: RequestRules, request: IncomingMessage): AccessError | undefined {
+  const path = pathOf(request);
+  if (path === "/metrics") return rules.validate(request.headers);
+  // Ignore `Origin` for embed resources, because sandboxed iframes on other websites have an opaque
+  // origin.
+  const { origin, ...withoutOrigin } = request.headers;
+  return rules.validatePageRequest(isForEmbeds(path) ? withoutOrigin : request.headers);
+}
+
+/**
+ * Returns the village that a WebSocket URL selects: `/mqtt` is the first village, `/mqtt?village=2`
+ * the second, and `/mqtt/NAME` the village of an embedding website.
+ */
+function villageAt(request: IncomingMessage): VillageId | undefined {
+  const [isPlaza, website] = /^\/mqtt(?:\/([^/]+))?$/.exec(pathOf(request)) ?? [];
+  if (isPlaza === undefined || website !== undefined) return website && copyText(website);
+  const [, number = firstVillage] =
+    /[?&]village=([1-9]\d{0,5})(?:&|$)/.exec(request.url ?? "") ?? [];
+  return Number(number);
+}
