@@ -3,10 +3,12 @@
 import { createPublicKey, verify } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
 import { createSystemClock } from "../../src/adapters/clock.ts";
+import { notificationsService } from "../../src/app/services/notifications.ts";
 import type { ServiceCommands } from "../../src/app/services/service-list.ts";
 import type { NaraView } from "../../src/app/view/view-parts.ts";
 import { createNara } from "../../src/library/node.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
+import type { Service } from "../../src/nara/runtime/service.ts";
 import { emptyBlocklist } from "../../src/relay/admission/blocklist.ts";
 import { createClientIps } from "../../src/relay/admission/client-ips.ts";
 import { createPublicAddressFilter } from "../../src/relay/mesh/egress-policy.ts";
@@ -108,9 +110,10 @@ test("redirects are not followed, and Retry-After and network errors are reporte
 test("the server logs a 502 without the endpoint, and still pushes the next letter", async () => {
   const { host, subscription, nextResponse, received } = await start();
   const server = await serverForTest(`--allow-egress ${host}`);
+  const services: readonly Service[] = [notificationsService];
   const [ana, ben] = [
-    await createNara({ server: server.url }),
-    await createNara({ server: server.url }),
+    await createNara({ server: server.url, services }),
+    await createNara({ server: server.url, services }),
   ];
   for (const nara of [ana, ben]) {
     onTestFinished(nara.stop);
