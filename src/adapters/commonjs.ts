@@ -13,6 +13,5 @@ export const mqttPacket: typeof import("mqtt-packet") = require("mqtt-packet");
 // By default, the first encoded packet allocates a buffer for each of the 65,536 two-byte numbers.
 mqttPacket.writeToStream.cacheNumbers = false;
 
-/** Loads the client of mqtt.js, without the transports and proxies of its entry point. */
-export const requireMqttClient = (): typeof import("mqtt").MqttClient =>
-  require("mqtt/lib/client").default;
+/** Loads mqtt.js, which only a process with an external broker needs. */
+export const requireMqttClient = (): typeof import("mqtt").MqttClient => require("mqtt").MqttClient;

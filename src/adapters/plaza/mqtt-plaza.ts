@@ -54,7 +54,7 @@ export interface MqttPlazaOptions {
   readonly address: string;
   readonly user?: string | undefined;
   readonly password?: string | undefined;
-  /** The client class of mqtt.js. By default, the whole library is loaded on demand. */
+  /** The client class of mqtt.js. By default, it is imported on demand. */
   readonly clientClass?: typeof MqttClient;
   /** Provides the translations of close reasons. Defaults to English. */
   readonly texts?: CurrentTexts | undefined;
