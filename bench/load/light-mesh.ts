@@ -103,7 +103,13 @@ export function startLightMesh(nara: LightNara): void {
         query.mode === "page"
           ? { mode: "page", page_size: query.size }
           : { max_events: query.size };
-      const request = { from: me.name, services: query.kinds, subjects: query.subjects, ...size };
+      const request = {
+        from: me.name,
+        services: query.kinds,
+        subjects: query.subjects,
+        unfiltered: true,
+        ...size,
+      };
       const responseBody = await sendTo(peer, "/events/sync", JSON.stringify(request));
       const list =
         responseBody && (await runCoroutine(readSyncResponse(fromUtf8(responseBody)), clock));

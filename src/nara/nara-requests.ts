@@ -65,6 +65,7 @@ export function createNaraRequests(
     keyPair,
     keyring,
     ledger,
+    lives: runtime.lives,
     clout: projections.clout,
     extraEndpoints,
     ingestion,

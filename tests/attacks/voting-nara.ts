@@ -21,7 +21,7 @@ import {
   toObservation,
   vote,
 } from "../../src/nara/services/checkpoints/messages.ts";
-import { createVoter } from "../vectors/checkpoint-voter.ts";
+import { createVoter, markAsOurs } from "../vectors/checkpoint-voter.ts";
 import { alice, nowNs, nowS, type SigningNara, secondsNs } from "./attacked-nara.ts";
 
 export interface VotingNara {
@@ -76,6 +76,7 @@ export async function createVotingNara(
   const learnKeyOf = ({ name, id, publicKey }: SigningNara): void => {
     runtime.keyring.pin(name, id, publicKey);
     runtime.lives.restore(name, { ...unknownLife, startMs: Number(startTimeS) * 1000 });
+    markAsOurs(runtime, name);
   };
   known.forEach(learnKeyOf);
   await clock.pass({ seconds: earlierS });

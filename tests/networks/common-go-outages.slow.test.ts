@@ -1,6 +1,6 @@
 /**
- * Tests that our naras and Go naras (the reference implementation) agree on uptimes and restarts
- * after outages (promise 7 of docs/explanation/threat-model.md). The remaining scenarios run in
+ * Tests that our naras and Go naras (the reference implementation) recover
+ * from outages (promise 7 of docs/explanation/threat-model.md). The remaining scenarios run in
  * go-outages.slow.test.ts.
  */
 
@@ -13,7 +13,7 @@ import { startWatchedNetwork } from "../support/watched-network.ts";
 
 for (const { title, isSlow, run } of outageCases) if (!isSlow) test(title, () => run());
 
-test("after a Go checkpoint with fewer than two residents among its voters, uptime keeps counting and the next checkpoint succeeds", async () => {
+test("after a Go checkpoint with fewer than two residents among its voters, our naras keep counting uptime and the next checkpoint succeeds", async () => {
   const network = await startMixedNetwork("built-in");
   const residentIds = network.server.residents().map((resident) => resident.status().id);
   const subjects: string[] = [];

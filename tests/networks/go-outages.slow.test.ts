@@ -5,6 +5,7 @@
 import { expect, test } from "vitest";
 import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { type GoNara, startGoNara } from "../support/go-nara/go-nara.ts";
+import type { Tailnet } from "../support/go-nara/process.ts";
 import { outageCases } from "../support/go-outages.ts";
 import { goNames } from "../support/mixed-network.ts";
 import { createNetwork } from "../support/network.ts";
@@ -17,10 +18,11 @@ for (const { title, isSlow, run } of outageCases) if (isSlow) test(title, () => 
 async function countRestartsOfKilledNara(seed: string): Promise<number[]> {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
+  const tailnet: Tailnet = new Map();
   const goNaras: GoNara[] = [];
   for (const [index, name] of [...goNames, "guest", "guide", "gull", "guru"].entries()) {
     const meshIp = `100.64.0.${index + 1}${goNames.includes(name) ? "" : ":8080"}`;
-    goNaras.push(startGoNara(network, { name, meshIp, seed }));
+    goNaras.push(startGoNara(network, { name, meshIp, seed, tailnet }));
     await network.clock.pass({ seconds: 40 });
   }
   await network.clock.pass({ minutes: 10 });

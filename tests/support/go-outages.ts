@@ -109,7 +109,7 @@ const defaultTests: Record<BrokerKind, readonly string[]> = {
 /** Every scenario, with the built-in broker and with an external one. */
 export const outageCases = (["built-in", "external"] as const).flatMap((brokerKind) =>
   Object.entries<Scenario>(scenarios).map(([failure, scenario]) => ({
-    title: `${brokerKind} broker: all naras agree after ${failure}`,
+    title: `${brokerKind} broker: uptimes, restarts and checkpoints are right after ${failure}`,
     isSlow: !defaultTests[brokerKind].includes(failure),
     run: (seed?: string) => startMixedNetwork(brokerKind, seed).then(scenario),
   })),

@@ -1,12 +1,14 @@
 /**
  * A simulated network of six Go naras (the reference implementation), three residents and two
- * browser naras ("pages"), with assertions that they agree on uptimes and restarts (promise 7 of
- * docs/explanation/threat-model.md).
+ * browser naras ("pages"), with assertions about uptimes and restarts. All naras must agree about
+ * our naras. About a Go nara, each implementation must agree within itself, because Go naras stop
+ * counting its uptime at a checkpoint or an absence.
  */
 import { expect } from "vitest";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { type GoNara, startGoNara } from "./go-nara/go-nara.ts";
+import type { Tailnet } from "./go-nara/process.ts";
 import { createServer } from "./restartable-server.ts";
 
 export type MixedNetwork = Awaited<ReturnType<typeof startMixedNetwork>>;
@@ -25,6 +27,7 @@ export async function startMixedNetwork(brokerKind: BrokerKind, seed = "") {
   const hasBootstrapPeers = brokerKind === "built-in";
   const server = createServer({ names: residentNames, hasBootstrapPeers, seed });
   const { clock, network } = server;
+  const tailnet: Tailnet = new Map();
   const goNaras = new Map<string, GoNara>();
   const pages = new Map<string, Nara>();
   /** The actual restart count of each nara. */
@@ -45,7 +48,7 @@ export async function startMixedNetwork(brokerKind: BrokerKind, seed = "") {
   const startGo = (name: string): void => {
     noteStart(name);
     const meshIp = `100.64.0.${goNames.indexOf(name) + 1}`;
-    goNaras.set(name, startGoNara(network, { name, meshIp, seed: `${seed} ${nowS()}` }));
+    goNaras.set(name, startGoNara(network, { name, meshIp, tailnet, seed: `${seed} ${nowS()}` }));
   };
   const startServer = async (): Promise<void> => {
     residentNames.forEach(noteStart);
@@ -67,24 +70,32 @@ export async function startMixedNetwork(brokerKind: BrokerKind, seed = "") {
     startGo(name);
     // Let the first Go nara finish booting, because only then does it report newcomers. Without
     // those reports, a network of only Go naras would know no start times.
-    await clock.pass({ seconds: brokerKind === "external" && name === goNames[0] ? 160 : 7 });
+    await clock.pass({ seconds: name === goNames[0] ? 160 : 7 });
   }
   if (brokerKind === "external") await clock.pass({ minutes: 4 }).then(startServer);
   pageNames.forEach(openPage);
   await clock.pass({ minutes: 11 });
 
-  /** Returns a nara's uptime according to each observer, by the observer's name. */
+  /** Returns a nara's uptime according to each of our naras, by the observer's name. */
   const uptimesOf = (name: string): Record<string, number> =>
-    Object.fromEntries([
-      ...[...goNaras.values()].map((go) => [go.name, Number(go.statsOf(name).total_uptime)]),
-      ...ours().map((nara) => [nara.name, nara.runtime.lives.lifeOf(name).totalUptimeS]),
-    ]);
+    Object.fromEntries(
+      ours().map((nara) => [nara.name, nara.runtime.lives.lifeOf(name).totalUptimeS]),
+    );
+  const goUptimesOf = (name: string): Record<string, number> =>
+    Object.fromEntries(
+      [...goNaras.values()].map((go) => [go.name, Number(go.statsOf(name).total_uptime)]),
+    );
 
   const findDisagreements = (name: string): string[] => {
     const problems: string[] = [];
-    const uptimes = Object.values(uptimesOf(name));
-    if (Math.max(...uptimes) - Math.min(...uptimes) > toleranceS)
-      problems.push(`uptime of ${name}: ${JSON.stringify(uptimesOf(name))}`);
+    const groups = goNames.includes(name)
+      ? [uptimesOf(name), goUptimesOf(name)]
+      : [{ ...uptimesOf(name), ...goUptimesOf(name) }];
+    for (const group of groups) {
+      const uptimes = Object.values(group);
+      if (Math.max(...uptimes) - Math.min(...uptimes) > toleranceS)
+        problems.push(`uptime of ${name}: ${JSON.stringify(group)}`);
+    }
     const actual = restarts.get(name) ?? 0;
     for (const nara of ours()) {
       const believed = nara.runtime.lives.lifeOf(name).restarts;
@@ -145,14 +156,14 @@ export async function startMixedNetwork(brokerKind: BrokerKind, seed = "") {
       await server.crash();
     },
     startServer,
-    /** Asserts that all observers credit a nara with uninterrupted uptime since its first start. */
+    /** Asserts that our naras credit a nara with uninterrupted uptime since its first start. */
     expectFullUptime(name: string): void {
       const ageS = nowS() - (firstStartsS.get(name) ?? 0);
       expect.soft(Math.min(...Object.values(uptimesOf(name)))).toBeGreaterThan(ageS - toleranceS);
     },
     /**
-     * Asserts that all naras agree, that both implementations can propose and vote on checkpoints,
-     * and that uptime keeps counting afterwards.
+     * Asserts that the naras agree, that both implementations can propose and vote on checkpoints,
+     * and that our naras keep counting uptime afterwards.
      */
     async expectRecovery(): Promise<void> {
       expectAgreement();

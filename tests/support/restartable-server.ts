@@ -122,6 +122,7 @@ export function createServer(options: ServerOptions = {}) {
     },
     openPage(name: string): Nara {
       addresses.add(addressOf(name));
+      if (isUp) mesh.plugIn(addressOf(name));
       return network.join(name, {
         device: `${name}${seed}`,
         plaza,
@@ -130,6 +131,11 @@ export function createServer(options: ServerOptions = {}) {
         wrapMesh: (transport) => ({ ...transport, address: () => addressOf(name) }),
         bootstrapPeers: hasBootstrapPeers ? keysOf("soul") : [],
       });
+    },
+    /** Ends a page without a chau or a final zine. */
+    crashPage(page: Nara): Promise<void> {
+      mesh.unplug(addressOf(page.name));
+      return advanceWhile(page.stopWithoutChau(), 3000);
     },
     closePage: (page: Nara) => advanceWhile(page.stop(), 3000),
   };

@@ -7,6 +7,7 @@ import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { type KeyPair, noMesh } from "../../src/nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
+import { heartbeatPayload } from "../../src/nara/events/social.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createVault } from "../../src/nara/identity/seal.ts";
 import { unknownLife } from "../../src/nara/life/fold.ts";
@@ -97,7 +98,7 @@ export async function createVoter(options: {
   clock.beforeNext(() => runtime.settled());
   for (const { name, id, publicKey } of knows) runtime.keyring.pin(name, id, publicKey);
   // Restore each nara as OFFLINE, so that its uptime does not grow while time passes.
-  const believe = (name: string, { restarts, totalUptimeS, startTimeS }: CheckpointStats): void =>
+  const believe = (name: string, { restarts, totalUptimeS, startTimeS }: CheckpointStats): void => {
     runtime.lives.restore(name, {
       ...unknownLife,
       online: "OFFLINE",
@@ -105,6 +106,8 @@ export async function createVoter(options: {
       restarts: Number(restarts),
       uptimeMs: Number(totalUptimeS) * 1000,
     });
+    markAsOurs(runtime, name);
+  };
   believe(who.name, {
     restarts: 0n,
     totalUptimeS: 0n,
@@ -137,6 +140,10 @@ export async function createVoter(options: {
         .map((sent) => ({ topic: sent.topic, qos: sent.qos, wire: fromUtf8(sent.payload) })),
   };
 }
+
+/** Records an old heartbeat, without which the voter would apply the rules for Go naras. */
+export const markAsOurs = ({ lives }: Runtime, name: string): void =>
+  lives.recordEvent({ ...newSyncEvent("social", 1n, heartbeatPayload(name)), emitter: name });
 
 /** Builds a stub with only the fields of a neighbour that the checkpoint service reads. */
 const onlineNeighbour = (name: string): Neighbour =>

@@ -23,7 +23,6 @@ import { meshHeaders } from "../../src/nara/testing/mesh-nara.ts";
 import { documentedSignatureOf } from "../support/documented-signatures.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 import type { HttpExchange } from "./exchanges.ts";
-import { usesOwnVectors } from "./folder.ts";
 import {
   accepted,
   checkpointTopics,
@@ -97,11 +96,9 @@ coverSections("plaza-mesh-recording.jsonl", {
       }
     });
 
-    test("the listener votes at most once on a proposal, and abstains instead of dissenting without reports", () => {
+    test("the listener votes at most once on a proposal, and never against a Go nara", () => {
       const votes = votesOf(replayResult);
-      // In a recording from another folder, the listener's values may by chance match what the
-      // empty reports imply, in which case it may dissent.
-      if (usesOwnVectors()) expect(votes.filter((text) => !JSON.parse(text).approved)).toEqual([]);
+      expect(votes.filter((text) => !JSON.parse(text).approved)).toEqual([]);
       const proposals = of(checkpointTopics.propose).map(({ payload }) => ballotOf(payload));
       const ballots = votes.map(ballotOf);
       expect(proposals).toEqual(expect.arrayContaining(ballots));

@@ -19,6 +19,7 @@
  * Invariant: folding any prefix of the evidence into the summary first does not change the result.
  */
 import type { OnlineState } from "../identity/appearance.ts";
+import { outlivesOurOutages } from "./go-naras.ts";
 
 /**
  * A life up to its last evidence. Times are Unix milliseconds, and 0 means unknown or never.
@@ -190,7 +191,8 @@ export function foldLife(
     transitionTo(applySilence(life, item.atMs, { ...context, timeoutMs: item.timeoutMs }));
     const absenceMs = nextAbsenceMs(life, context);
     const isPresumedOnline =
-      isKnownGoNara(life, context) && (absenceMs === undefined || absenceMs > item.atMs);
+      outlivesOurOutages(context.goNaraSinceMs, life.lastSeenMs) &&
+      (absenceMs === undefined || absenceMs > item.atMs);
     const hasTimedOut = isSilent(life, item.atMs, item.timeoutMs) && !isPresumedOnline;
     if (hasTimedOut)
       changes.push({ online: undefined, atMs: graceEndMs(life, context), restart: 0 });
@@ -262,16 +264,13 @@ function graceEndMs(life: LifeSummary, context: FoldContext): number {
   // A Go nara may be reported absent during an offline interval of the observer. The Go nara is
   // then presumed online until that report.
   const isPresumedOnline =
-    isKnownGoNara(life, context) &&
+    outlivesOurOutages(context.goNaraSinceMs, life.lastSeenMs) &&
     context.offlineIntervals.some((interval) => isWithin(interval, absenceMs));
   return isPresumedOnline ? absenceMs : Math.min(life.lastSeenMs + livenessTtlMs, absenceMs);
 }
 
 const nextAbsenceMs = ({ lastSeenMs }: LifeSummary, context: FoldContext): number | undefined =>
   context.reportedAbsencesMs?.find((atMs) => atMs > lastSeenMs);
-
-const isKnownGoNara = ({ lastSeenMs }: LifeSummary, { goNaraSinceMs }: FoldContext): boolean =>
-  goNaraSinceMs !== undefined && lastSeenMs >= goNaraSinceMs;
 
 /**
  * Returns the longest uninterrupted time between `fromMs` and `toMs` for which the observer was

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { nsOfMs } from "../base/nanoseconds.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { alreadyChecked } from "../ledger/event-trust.ts";
+import { checkpointAt } from "../testing/reports-about-bob.ts";
 import { createWatchedLives } from "../testing/watched-lives.ts";
 import { isForgettable, type Lives } from "./lives.ts";
 
@@ -38,6 +39,21 @@ test("an event that predates a chau but arrives after it changes nothing, even i
   passUntil(startMs + 116_000);
   lives.recordEvent(byBob("social", 115));
   expect(bobIn(lives).online).toBe("OFFLINE");
+});
+
+test("a checkpoint can raise a Go nara's uptime, but a frozen figure does not lower it", () => {
+  const { lives, passUntil } = createWatchedLives(startMs);
+  const agreeOn = (uptimeS: number, atS: number): void => {
+    passUntil(startMs + atS * 1000);
+    const { tsNs, payload } = checkpointAt(startMs / 1000 + atS, uptimeS, 0);
+    lives.recordEvent(
+      newSyncEvent("checkpoint", tsNs, { ...payload, subject_id: "id", voter_ids: ["id"] }),
+    );
+  };
+  lives.recordEvent(byBob("hey-there", 0));
+  agreeOn(5000, 100);
+  agreeOn(5000, 300);
+  expect(bobIn(lives).totalUptimeS).toBe(5200);
 });
 
 const dayS = 86_400;

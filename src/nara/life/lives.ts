@@ -9,7 +9,7 @@
  *   message without a timestamp, such as a ping response.
  * - Reports are observations and checkpoints about a nara.
  * - Bootstrap peers are residents of this nara's server, which it trusts by configuration.
- * - A Go nara runs the reference implementation, and sends no heartbeats.
+ * - A Go nara runs the reference implementation, and sends no heartbeats (go-naras.ts).
  *
  * Invariants:
  * - Evidence is folded into the summary before it leaves the buffer.
@@ -21,7 +21,6 @@
 import { msOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
 import { createTieredStore, type TierOf } from "../base/tiers.ts";
-import { isHeartbeat } from "../events/social.ts";
 import { embedsKey, type SyncEvent, type SyncEventOf, targetOf } from "../events/sync-event.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 import type { Ledger } from "../ledger/ledger.ts";
@@ -39,6 +38,12 @@ import {
   livenessTtlMs,
   unknownLife,
 } from "./fold.ts";
+import {
+  firstHeartbeatWithinMs,
+  isHeartbeatEvent,
+  outlivesOurOutages,
+  uptimeAfterGoCheckpoint,
+} from "./go-naras.ts";
 import type { OfflineTracker } from "./offline-tracker.ts";
 import { absencesIn } from "./reports.ts";
 
@@ -294,10 +299,15 @@ export function createLives(deps: LivesDeps): Lives {
    */
   const recordCheckpoint = ({ id, payload }: SyncEventOf<"checkpoint">): void => {
     const { subject, subject_id, voter_ids, as_of_time, observation } = payload;
-    if (!voter_ids?.includes(subject_id) || tracked.get(subject) === undefined) return;
-    const agreedUptimeMs = Number(observation.total_uptime) * 1000;
+    const entry = tracked.get(subject);
     const atMs = Number(as_of_time) * 1000;
-    if (isRecent(atMs)) addEvidence(subject, { kind: "contact", atMs, id, agreedUptimeMs });
+    if (!voter_ids?.includes(subject_id) || entry === undefined || !isRecent(atMs)) return;
+    const signedMs = Number(observation.total_uptime) * 1000;
+    const agreedUptimeMs =
+      entry.goNaraSinceMs === undefined
+        ? signedMs
+        : uptimeAfterGoCheckpoint(signedMs, foldNow(subject, entry).uptimeMs - (nowMs() - atMs));
+    addEvidence(subject, { kind: "contact", atMs, id, agreedUptimeMs });
   };
 
   /**
@@ -307,8 +317,7 @@ export function createLives(deps: LivesDeps): Lives {
    */
   const wasMissedAsBootstrapPeer = (name: string, atMs: number): boolean => {
     if (deps.tierOf(me) !== "bootstrap") return false;
-    const { goNaraSinceMs } = entryOf(name);
-    if (goNaraSinceMs === undefined || atMs <= goNaraSinceMs) return false;
+    if (!outlivesOurOutages(entryOf(name).goNaraSinceMs, atMs)) return false;
     return offlineTracker.intervals().some((interval) => isWithin(interval, atMs));
   };
 
@@ -374,11 +383,15 @@ export function createLives(deps: LivesDeps): Lives {
     isGoNara: (name) => entryOf(name).goNaraSinceMs !== undefined,
     runningGoNaras: () =>
       [...tracked.entries()].flatMap(([name, { goNaraSinceMs, folded }]) =>
-        goNaraSinceMs !== undefined && folded.uptimeMs >= 60_000 && !isAbsent(folded) ? name : [],
+        goNaraSinceMs !== undefined &&
+        folded.uptimeMs >= firstHeartbeatWithinMs &&
+        !isAbsent(folded)
+          ? name
+          : [],
       ),
     names: () => Array.from(tracked.entries(), ([name]) => name),
     recordEvent(event) {
-      const { kind, emitter: name, id, tsNs, payload } = event;
+      const { kind, emitter: name, id, tsNs } = event;
       // An observation does not show that its author is online now, because it is dated at the time
       // of the reported change.
       if (kind === "observation") return;
@@ -395,7 +408,7 @@ export function createLives(deps: LivesDeps): Lives {
         dirty.add(name);
       }
       const entry = tracked.get(name);
-      if (entry?.goNaraSinceMs === undefined || kind !== "social" || !isHeartbeat(payload)) return;
+      if (entry?.goNaraSinceMs === undefined || !isHeartbeatEvent(event)) return;
       entry.goNaraSinceMs = undefined;
       refold(name, entry);
     },

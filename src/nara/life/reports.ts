@@ -12,7 +12,7 @@
 
 import { msOf, nsOfMs, secondsOf } from "../base/nanoseconds.ts";
 import type { ObservationPayload } from "../events/observation.ts";
-import { oldestFirst, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
+import { isSigned, oldestFirst, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import { latestCheckpoint } from "../ledger/queries.ts";
@@ -172,6 +172,15 @@ export function reportedUptime(
 /** Returns the counter's uptime at `untilMs`. Counts whole seconds, as Go naras do. */
 export const uptimeAt = ({ atMs, uptimeMs, isUp }: CountedUptime, untilMs: number): number =>
   uptimeMs + (isUp ? Math.max(0, Math.floor(untilMs / 1000) - Math.floor(atMs / 1000)) * 1000 : 0);
+
+/**
+ * Returns the uptime that Go naras compute for one of their own, in seconds. Signed reports are by
+ * our naras, and do not reach them (go-naras.ts).
+ */
+export function uptimeAmongGoNarasS(reports: Reports, nowMs: number): number {
+  const observations = reports.observations.filter((event) => !isSigned(event));
+  return uptimeAt(reportedUptime({ ...reports, observations }), nowMs) / 1000;
+}
 
 /**
  * Returns the start time from the checkpoint, or else the median over all observers. Only each

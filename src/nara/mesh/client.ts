@@ -506,4 +506,5 @@ const toSyncRequest = (from: string, query: SyncOptions) => ({
   slice_index: BigInt(query.sliceIndex ?? 0),
   slice_total: BigInt(query.sliceTotal ?? 0),
   max_events: BigInt(query.maxEvents ?? 0),
+  unfiltered: true,
 });

@@ -50,19 +50,28 @@ export function sampleEvents(
   sampler: Sampler,
   matches: (event: SyncEvent) => boolean = () => true,
 ): readonly SyncEvent[] {
-  const pool = toSamplePool(events);
-  const eventAt = (index: number): SyncEvent | undefined => {
-    const event = pool.eventAt(index);
-    return event !== undefined && matches(event) ? event : undefined;
-  };
+  const pool = filterPool(toSamplePool(events), matches);
   const critical: number[] = [];
   for (let index = 0; index < pool.size && critical.length < size; index++) {
-    if (pool.importanceAt(index) === 0 && eventAt(index) !== undefined) critical.push(index);
+    if (pool.importanceAt(index) === 0 && pool.eventAt(index) !== undefined) critical.push(index);
   }
-  const drawn = drawIndexes({ ...pool, eventAt }, size - critical.length, sampler);
+  const drawn = drawIndexes(pool, size - critical.length, sampler);
   const indexes = Int32Array.from([...critical, ...drawn]).sort();
   return Array.from(indexes, pool.eventAt).filter((event) => event !== undefined);
 }
+
+/** Returns a view of a pool that contains only the matching events. */
+export const filterPool = (
+  pool: SamplePool,
+  matches: (event: SyncEvent) => boolean,
+): SamplePool => ({
+  ...pool,
+  eventAt(index) {
+    const event = pool.eventAt(index);
+    return event !== undefined && matches(event) ? event : undefined;
+  },
+  [Symbol.iterator]: () => [...pool].filter(matches).values(),
+});
 
 /**
  * Draws the indexes of at most `count` non-critical events.

@@ -14,6 +14,7 @@ import { maxBatchEvents, maxSyncEvents } from "../base/limits.ts";
 import type { Random } from "../base/ports.ts";
 import { err, type Result } from "../base/result.ts";
 import {
+  bool,
   decodeGoStream,
   int64,
   list,
@@ -32,7 +33,7 @@ import {
 } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import type { Author } from "./event-list.ts";
-import { sampleEvents } from "./sample.ts";
+import { filterPool, sampleEvents } from "./sample.ts";
 import { type EventPage, type PrintEvent, writeSyncResponse } from "./sync-response.ts";
 
 /** The wire format. */
@@ -52,6 +53,11 @@ export const syncRequest = struct({
   slice_index: omitEmpty(int64),
   slice_total: omitEmpty(int64),
   max_events: omitEmpty(int64),
+  /**
+   * An extension that Go naras ignore. Our naras set it to also receive the events that are withheld
+   * from Go naras (life/go-naras.ts), because they sync before their first heartbeat.
+   */
+  unfiltered: omitEmpty(bool),
 });
 
 export interface SyncResponder extends Author {
@@ -103,13 +109,17 @@ export function readSyncRequest(body: string): Result<SyncRequest> {
 /**
  * Returns the shareable events that are candidates for the response. Where possible, only the
  * relevant part of the ledger is read.
+ *
+ * @param maySend Returns whether the requester may receive an event.
  */
 export function eventsForRequest(
   request: SyncRequest,
   ledger: Pick<Ledger, "since" | "mayShare" | "ofKind" | "newest" | "sharedSamplePool">,
+  maySend: (event: SyncEvent) => boolean = () => true,
 ): Iterable<SyncEvent> {
   const matches = matcherOf(request);
-  const isIncluded = (event: SyncEvent): boolean => matches(event) && ledger.mayShare(event);
+  const isIncluded = (event: SyncEvent): boolean =>
+    matches(event) && ledger.mayShare(event) && maySend(event);
   // Fast path: every nara requests all checkpoints at startup, and they are only a small part of
   // the ledger.
   if (request.services?.length === 1 && request.services[0] === "checkpoint") {
@@ -117,7 +127,7 @@ export function eventsForRequest(
   }
   switch (request.mode) {
     case "sample":
-      return ledger.sharedSamplePool();
+      return filterPool(ledger.sharedSamplePool(), maySend);
     case "page":
       return ledger.since(parseCursor(request.cursor), maxBatchEvents, isIncluded);
     case "recent": {
@@ -129,7 +139,7 @@ export function eventsForRequest(
     default:
       return request.since_time > 0n
         ? ledger.since(request.since_time, undefined, isIncluded)
-        : ledger.sharedSamplePool();
+        : filterPool(ledger.sharedSamplePool(), maySend);
   }
 }
 

@@ -4,7 +4,7 @@
 import { nsOfS } from "../base/nanoseconds.ts";
 import { naraObservation } from "../events/checkpoint.ts";
 import type { ObservationPayload } from "../events/observation.ts";
-import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
+import { newSyncEvent, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
 
 /** Returns an observation about bob whose emitter is its observer, carol by default. */
 export const reportAt = (atS: number, fields: Partial<ObservationPayload>): SyncEvent => {
@@ -29,7 +29,11 @@ export const saidAt = (atS: number, kind: "hey-there" | "chau"): SyncEvent => ({
   emitter: "bob",
 });
 
-export const checkpointAt = (atS: number, uptimeS: number, restarts: number): SyncEvent =>
+export const checkpointAt = (
+  atS: number,
+  uptimeS: number,
+  restarts: number,
+): SyncEventOf<"checkpoint"> =>
   newSyncEvent("checkpoint", nsOfS(BigInt(atS)), {
     subject: "bob",
     as_of_time: BigInt(atS),

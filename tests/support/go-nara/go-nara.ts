@@ -4,9 +4,8 @@
  * including the reference's bugs, and shares no logic with src/nara/life.
  * tests/vectors/go-nara.vectors.test.ts checks its pure functions against the reference.
  *
- * The model omits signature verification, teases, the stash, postcards, peer resolution and the
- * background sync. Without teases and the background sync, it has less liveness evidence and fewer
- * reports than a real Go nara.
+ * The model omits signature verification, teases, the stash, postcards and peer resolution. Without
+ * teases, it has less liveness evidence than a real Go nara.
  */
 import type { Network } from "../network.ts";
 import { createGoCheckpoints } from "./checkpoints.ts";
@@ -48,6 +47,7 @@ export function startGoNara(network: Network, options: GoNaraOptions) {
     void go.loop(intervalMs, plaza.publishNewspaper);
     for (let pass = 0; pass < 6; pass++) go.after(pass * 30_000, neighbourhood.adoptOpinions);
     go.after(5 * 30_000, neighbourhood.backfill);
+    void go.loop(() => 60_000 * (25 + go.below(10)), mesh.syncInBackground);
     await go.sleep(30_000);
     void go.loop(intervalMs, mesh.gossip);
     void go.loop(() => 30_000, neighbourhood.pingForCoordinates);
@@ -62,6 +62,8 @@ export function startGoNara(network: Network, options: GoNaraOptions) {
     statsOf: (name: string) => go.ledger.statsOf(name, go.nowNs()),
     /** Proposes a checkpoint immediately. A real Go nara proposes one per day. */
     proposeCheckpoint: checkpoints.propose,
+    /** Runs the background sync immediately, in addition to its run every half hour. */
+    syncInBackground: mesh.syncInBackground,
     kill: go.kill,
     /** Shuts down gracefully, which takes about half a second. */
     async stop(): Promise<void> {

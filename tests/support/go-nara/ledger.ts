@@ -9,6 +9,7 @@ import {
   oldestFirst,
   type SyncEvent,
   type SyncEventOf,
+  targetOf,
   validateEvent,
 } from "../../../src/nara/events/sync-event.ts";
 
@@ -18,24 +19,22 @@ type Observation = SyncEventOf<"observation">;
 const maxPingsPerTarget = 5;
 const maxObservationsPerPair = 20;
 export const missingAfterS = 300;
+const missingAfterNs = BigInt(missingAfterS) * nsPerS;
 
 export function createGoLedger() {
   /** The events by id, in order of arrival. */
   const stored = new Map<string, SyncEvent>();
-  /** The projection of online states. It is rebuilt lazily after an eviction. */
-  let projection: Map<string, { status: string; tsNs: bigint }> | undefined;
+  /** The same events by kind and target. */
+  const index = new Map<string, Set<SyncEvent>>();
+  const keyOf = (event: SyncEvent): string => `${event.kind} ${targetOf(event)}`;
+  /** The online states that the events imply for each nara. The decisive one is last. */
+  const evidence = new Map<string, { status: string; event: SyncEvent }[]>();
 
   const events = (): readonly SyncEvent[] => [...stored.values()];
-  const observationsAbout = (name: string): readonly Observation[] =>
-    events().filter(
-      (event): event is Observation =>
-        event.kind === "observation" && event.payload.subject === name,
-    );
-  const checkpointsAbout = (name: string) =>
-    events().filter(
-      (event): event is SyncEventOf<"checkpoint"> =>
-        event.kind === "checkpoint" && event.payload.subject === name,
-    );
+  const about = <Kind extends SyncEvent["kind"]>(kind: Kind, name: string) =>
+    [...(index.get(`${kind} ${name}`) ?? [])] as SyncEventOf<Kind>[];
+  const observationsAbout = (name: string): readonly Observation[] => about("observation", name);
+  const checkpointsAbout = (name: string) => about("checkpoint", name);
   const latestCheckpoint = (name: string) =>
     newestFirst(
       checkpointsAbout(name).map((event) => ({ event, tsNs: event.payload.as_of_time })),
@@ -43,14 +42,23 @@ export function createGoLedger() {
 
   const project = (event: SyncEvent): void => {
     for (const [name, status] of Object.entries(statusesIn(event))) {
-      const known = projection?.get(name);
-      if (known === undefined || event.tsNs > known.tsNs)
-        projection?.set(name, { status, tsNs: event.tsNs });
+      const known = evidence.get(name) ?? [];
+      known.splice(known.findLastIndex((item) => item.event.tsNs < event.tsNs) + 1, 0, {
+        status,
+        event,
+      });
+      evidence.set(name, known);
     }
   };
 
   const evict = (event: SyncEvent | undefined): void => {
-    if (event !== undefined && stored.delete(event.id)) projection = undefined;
+    if (event === undefined) return;
+    stored.delete(event.id);
+    index.get(keyOf(event))?.delete(event);
+    for (const name of Object.keys(statusesIn(event))) {
+      const remaining = evidence.get(name)?.filter((item) => item.event !== event);
+      evidence.set(name, remaining ?? []);
+    }
   };
 
   /**
@@ -70,14 +78,13 @@ export function createGoLedger() {
     if (event.kind === "observation") compactPair(event);
     if (stored.has(event.id) || validateEvent(event) !== undefined) return false;
     if (event.kind === "ping") {
-      const pings = events().filter(
-        ({ kind, payload }) => kind === "ping" && payload.target === event.payload.target,
-      );
+      const pings = about("ping", event.payload.target);
       const oldest = pings.length < maxPingsPerTarget ? undefined : oldestFirst(pings)[0];
       if (oldest !== undefined && event.tsNs <= oldest.tsNs) return false;
       evict(oldest);
     }
     stored.set(event.id, event);
+    index.set(keyOf(event), (index.get(keyOf(event)) ?? new Set<SyncEvent>()).add(event));
     project(event);
     return true;
   };
@@ -147,13 +154,9 @@ export function createGoLedger() {
      * Returns a nara's online state according to the newest event about it, or "" if there is none.
      */
     statusOf(name: string, nowNs: bigint): string {
-      if (projection === undefined) {
-        projection = new Map();
-        oldestFirst(stored.values()).forEach(project);
-      }
-      const { status = "", tsNs = 0n } = projection.get(name) ?? {};
-      const isStale = nowNs - tsNs > BigInt(missingAfterS) * nsPerS;
-      return status === "ONLINE" && isStale ? "MISSING" : status;
+      const latest = evidence.get(name)?.at(-1);
+      if (latest?.status !== "ONLINE") return latest?.status ?? "";
+      return nowNs - latest.event.tsNs > missingAfterNs ? "MISSING" : "ONLINE";
     },
     /** Returns the values that a Go nara proposes, and against which it checks proposals. */
     statsOf: (name: string, nowNs: bigint) => ({

@@ -1,5 +1,5 @@
 /**
- * Models the zines, boot recovery and HTTP endpoints of a Go nara, the reference implementation
+ * Models the zines, event sync and HTTP endpoints of a Go nara, the reference implementation
  * (docs/reference/protocol/events-and-ledger.md §6, §7).
  */
 import { secondsOf } from "../../../src/nara/base/nanoseconds.ts";
@@ -23,48 +23,60 @@ import { readSyncRequest, respondToSync } from "../../../src/nara/sync/sync-requ
 import { createEventPrinter, readSyncResponse } from "../../../src/nara/sync/sync-response.ts";
 import { readZine, saysChau, writeZine } from "../../../src/nara/sync/zine.ts";
 import type { GoNeighbour, GoNeighbourhood } from "./neighbourhood.ts";
-import type { GoProcess } from "./process.ts";
+import type { GoProcess, GoZine } from "./process.ts";
 
 export function createGoMesh(go: GoProcess, neighbourhood: GoNeighbourhood) {
   const { me, ledger, random } = go;
   const printEvent = createEventPrinter(Infinity, () => "");
 
-  /** Encodes a zine with all events of the last five minutes, regardless of their author. */
-  const printZine = (): string => {
-    const recent = ledger.events().filter(({ tsNs }) => tsNs >= go.nowNs() - 300_000_000_000n);
-    return writeZine(
-      recent.map((event) => ({ event, text: printEvent(event) })),
+  const knowsKeyOf = (name: string): boolean => Boolean(neighbourhood.get(name)?.publicKey);
+
+  /** Returns a zine with all events of the last five minutes, regardless of their author. */
+  const createZine = (): GoZine => {
+    const sinceNs = go.nowNs() - 300_000_000_000n;
+    const events = ledger.events().filter(({ tsNs }) => tsNs >= sinceNs);
+    return { from: me.name, createdAtS: BigInt(go.nowS()), events };
+  };
+  const printZine = ({ events }: GoZine): string =>
+    writeZine(
+      events.map((event) => ({ event, text: printEvent(event) })),
       me,
       go.nowNs(),
     );
+
+  const respondToZine = (theirs: GoZine): GoZine => {
+    neighbourhood.merge(theirs.events);
+    if (!saysChau(theirs)) neighbourhood.markOnline(theirs.from, Number(theirs.createdAtS));
+    return createZine();
+  };
+  go.tailnet.set(me.meshIp, (zine) => (knowsKeyOf(zine.from) ? respondToZine(zine) : undefined));
+
+  const postZine = async (meshIp: string, mine: GoZine): Promise<GoZine | undefined> => {
+    if (go.tailnet.has(meshIp)) return go.sleep(20).then(() => go.tailnet.get(meshIp)?.(mine));
+    const text = await go.request(meshUrl(meshIp), "/gossip/zine", printZine(mine));
+    const theirs = finish(readZine(text ?? ""));
+    return theirs.ok ? theirs.value : undefined;
   };
 
-  const exchangeZine = async ({ meshIp, isIndexed }: GoNeighbour, mine: string): Promise<void> => {
-    if (!isIndexed) return;
-    const theirs = finish(
-      readZine((await go.request(meshUrl(meshIp), "/gossip/zine", mine)) ?? ""),
-    );
-    if (!theirs.ok) return;
-    neighbourhood.merge(theirs.value.events);
-    neighbourhood.markOnline(theirs.value.from, Number(theirs.value.createdAtS));
+  const exchangeZine = async ({ meshIp, isIndexed }: GoNeighbour, mine: GoZine): Promise<void> => {
+    const theirs = isIndexed ? await postZine(meshIp, mine) : undefined;
+    if (theirs === undefined) return;
+    neighbourhood.merge(theirs.events);
+    neighbourhood.markOnline(theirs.from, Number(theirs.createdAtS));
   };
 
-  const fetchEvents = async ({ meshIp }: GoNeighbour, query: object): Promise<void> => {
+  const fetchEvents = async ({ meshIp }: GoNeighbour, query: object) => {
     const body = JSON.stringify({ from: me.name, ...query });
     const text = await go.request(meshUrl(meshIp), "/events/sync", body);
     const response = finish(readSyncResponse(text ?? ""));
-    if (response.ok) neighbourhood.merge(response.value.events);
+    return response.ok ? response.value.events : [];
   };
 
   const badRequest = () => textResponse(400, "Invalid JSON");
   const endpoints: Record<string, (body: string) => MeshResponse> = {
     "/gossip/zine"(body) {
       const theirs = finish(readZine(body));
-      if (!theirs.ok) return badRequest();
-      neighbourhood.merge(theirs.value.events);
-      if (!saysChau(theirs.value))
-        neighbourhood.markOnline(theirs.value.from, Number(theirs.value.createdAtS));
-      return rawJsonResponse(printZine());
+      return theirs.ok ? rawJsonResponse(printZine(respondToZine(theirs.value))) : badRequest();
     },
     "/events/sync"(body) {
       const request = readSyncRequest(body);
@@ -89,7 +101,7 @@ export function createGoMesh(go: GoProcess, neighbourhood: GoNeighbourhood) {
     }
     const endpoint = endpoints[target];
     if (endpoint === undefined) return notFound();
-    if (!neighbourhood.get(headers.get(nameHeader) ?? "")?.publicKey)
+    if (!knowsKeyOf(headers.get(nameHeader) ?? ""))
       return textResponse(401, "Authentication failed: unknown sender");
     const response = endpoint(fromUtf8(body));
     const signature = signResponse(me, go.nowNs(), response.body);
@@ -104,7 +116,7 @@ export function createGoMesh(go: GoProcess, neighbourhood: GoNeighbourhood) {
 
   return {
     async gossip(): Promise<void> {
-      const zine = printZine();
+      const zine = createZine();
       const receivers = peers().slice(0, 3 + go.below(3));
       await Promise.all(receivers.map((receiver) => exchangeZine(receiver, zine)));
     },
@@ -113,10 +125,24 @@ export function createGoMesh(go: GoProcess, neighbourhood: GoNeighbourhood) {
       await Promise.all(
         peers()
           .slice(0, 10)
-          .map((peer) => fetchEvents(peer, sample)),
+          .map((peer) => fetchEvents(peer, sample).then(neighbourhood.merge)),
       );
-      for (const peer of peers().slice(0, 5))
-        await fetchEvents(peer, { mode: "page", page_size: 1000, services: ["checkpoint"] });
+      // Peers are queried until five of them have returned at least one checkpoint.
+      const page = { mode: "page", page_size: 1000, services: ["checkpoint"] };
+      let sources = 0;
+      for (const peer of peers()) {
+        const checkpoints = await fetchEvents(peer, page);
+        neighbourhood.merge(checkpoints);
+        if (checkpoints.length > 0 && ++sources === 5) break;
+      }
+    },
+    /** Stores the latest events of one or two peers. Their authors are not marked as online. */
+    async syncInBackground(): Promise<void> {
+      for (const peer of peers().slice(0, 1 + go.below(2))) {
+        const events = await fetchEvents(peer, { mode: "recent", limit: 100 });
+        for (const event of events)
+          if (["observation", "ping", "social"].includes(event.kind)) ledger.add(event);
+      }
     },
   };
 }

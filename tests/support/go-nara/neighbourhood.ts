@@ -2,6 +2,7 @@
  * Models how a Go nara (the reference implementation) tracks its neighbours' online states and
  * restarts, and reports them (docs/reference/protocol/presence-and-life.md §5, §6).
  */
+import { nsOfS } from "../../../src/nara/base/nanoseconds.ts";
 import type { ObservationPayload } from "../../../src/nara/events/observation.ts";
 import {
   actorOf,
@@ -129,12 +130,13 @@ export function createGoNeighbourhood(go: GoProcess, isBooting: () => boolean) {
   };
 
   const discoverNames = (events: readonly SyncEvent[]): void => {
+    const sinceNs = isBooting() ? 0n : nsOfS(BigInt(nowS() - missingAfterS + 1));
     for (const event of events) {
       if (event.kind === "hey-there") {
         const neighbour = meet(event.payload.From);
         neighbour.publicKey ||= event.payload.PublicKey;
         neighbour.meshIp ||= event.payload.MeshIP;
-      } else if (isBooting() || nowS() - Number(event.tsNs / 1_000_000_000n) < missingAfterS) {
+      } else if (event.tsNs >= sinceNs) {
         [event.emitter, actorOf(event), targetOf(event)].forEach(meet);
       }
     }
@@ -178,8 +180,9 @@ export function createGoNeighbourhood(go: GoProcess, isBooting: () => boolean) {
      * Runs every second.
      */
     async maintain(): Promise<void> {
+      const nowNs = go.nowNs();
       for (const neighbour of isBooting() ? [] : all()) {
-        const status = ledger.statusOf(neighbour.name, go.nowNs());
+        const status = ledger.statusOf(neighbour.name, nowNs);
         const isGoingMissing = neighbour.online === "ONLINE" && status === "MISSING";
         if (status === "" || (isGoingMissing && (await verifyOnline(neighbour)))) continue;
         neighbour.online = status as OnlineState;
@@ -192,6 +195,7 @@ export function createGoNeighbourhood(go: GoProcess, isBooting: () => boolean) {
      */
     async pingForCoordinates(): Promise<void> {
       const [target] = online()
+        .filter(({ meshIp }) => meshIp !== "")
         .map((neighbour) => {
           const { lastPingTimeS } = neighbour;
           const priority = lastPingTimeS === 0 ? 1000 : nowS() - lastPingTimeS + 200;
@@ -209,7 +213,7 @@ export function createGoNeighbourhood(go: GoProcess, isBooting: () => boolean) {
     },
     backfill(): void {
       for (const neighbour of all())
-        if (ledger.backfillOf(neighbour.name) === undefined)
+        if (neighbour.startTimeS > 0 && ledger.backfillOf(neighbour.name) === undefined)
           reportRestart(neighbour, true, neighbour.lastRestartS);
     },
   };

@@ -16,14 +16,27 @@ import { createGoLedger } from "./ledger.ts";
 
 export type GoProcess = ReturnType<typeof createGoProcess>;
 
+export interface GoZine {
+  readonly from: string;
+  readonly createdAtS: bigint;
+  readonly events: readonly SyncEvent[];
+}
+
+/**
+ * The zine handlers of a network's Go naras, by mesh address. They exchange zines as objects, because
+ * encoding them would take most of the time of a large simulation.
+ */
+export type Tailnet = Map<string, (zine: GoZine) => GoZine | undefined>;
+
 export interface GoNaraOptions {
+  readonly tailnet: Tailnet;
   readonly name: string;
   readonly meshIp: string;
   /** Seeds the random number generator. The keys are derived from the name alone. */
   readonly seed: string;
 }
 
-export function createGoProcess(network: Network, { name, meshIp, seed }: GoNaraOptions) {
+export function createGoProcess(network: Network, { name, meshIp, seed, tailnet }: GoNaraOptions) {
   const { clock, broker } = network;
   const { id, soul } = createIdentity(bindSoul(seedOf(name), name), name);
   const keyPair = network.crypto.keyPair(soul.seed);
@@ -64,6 +77,7 @@ export function createGoProcess(network: Network, { name, meshIp, seed }: GoNara
   return {
     me,
     random,
+    tailnet,
     ledger: createGoLedger(),
     nowNs: clock.nowNs,
     nowS: () => secondsOf(clock.nowNs()),
@@ -104,6 +118,7 @@ export function createGoProcess(network: Network, { name, meshIp, seed }: GoNara
     },
     kill(): void {
       isAlive = false;
+      tailnet.delete(meshIp);
       stopServing();
       void link?.close();
     },

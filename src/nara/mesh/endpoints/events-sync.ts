@@ -5,7 +5,9 @@
 import { maxFrameBytes } from "../../base/limits.ts";
 import type { Clock, MeshResponse } from "../../base/ports.ts";
 import { bool, encodeGo, int64, list, raw, struct, text } from "../../codec/go-types.ts";
+import type { SyncEvent } from "../../events/sync-event.ts";
 import type { Ledger } from "../../ledger/ledger.ts";
+import { maySendToGo } from "../../life/go-naras.ts";
 import {
   eventsForRequest,
   readSyncRequest,
@@ -41,7 +43,9 @@ export function eventsSyncEndpoint(deps: EndpointDeps): Endpoint {
 
   const write = (request: SyncRequest): MeshResponse => {
     const responder = { name: me.name, keyPair, nowNs: clock.nowNs(), random, printEvent };
-    return rawJsonResponse(respondToSync(request, eventsForRequest(request, ledger), responder));
+    const maySend = (event: SyncEvent) => request.unfiltered || maySendToGo(event, deps.lives);
+    const events = eventsForRequest(request, ledger, maySend);
+    return rawJsonResponse(respondToSync(request, events, responder));
   };
 
   return {

@@ -10,7 +10,7 @@
  * - All statistics are derived from events (`nara.lives`). A nara does not vote on a subject whose
  *   start time it does not know.
  * - A nara neither proposes nor votes while its statistics may be stale.
- * - A nara abstains where a dissenting vote could only make a Go nara's proposal fail.
+ * - A nara approves a Go nara's proposal or abstains, but never dissents (life/go-naras.ts).
  */
 
 import type { DropReason } from "../../base/drops.ts";
@@ -18,10 +18,10 @@ import { minCheckpointIntervalS } from "../../base/limits.ts";
 import { msOf, nsPerS } from "../../base/nanoseconds.ts";
 import { isTrustedTier, trustTiers } from "../../base/tiers.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
-import { voterTolerance } from "../../events/checkpoint.ts";
 import { latestCheckpointOf, provenOnly } from "../../ledger/queries.ts";
 import { livenessTtlMs } from "../../life/fold.ts";
-import { reportedUptime, reportsInLedger, uptimeAt } from "../../life/reports.ts";
+import { approvesGoUptime } from "../../life/go-naras.ts";
+import { reportsInLedger, uptimeAmongGoNarasS } from "../../life/reports.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
 import { type ApiOf, builtInService } from "../../runtime/service.ts";
 import { command, query, shortText } from "../../runtime/service-api.ts";
@@ -32,9 +32,16 @@ import {
   castVoteView,
   listCheckpointsAbout,
 } from "./checkpoints-view.ts";
-import { type CheckpointStats, type Proposal, proposal, vote, voteWindowS } from "./messages.ts";
+import {
+  type CheckpointStats,
+  type CheckpointVote,
+  type Proposal,
+  proposal,
+  vote,
+  voteWindowS,
+} from "./messages.ts";
 import { createProposer } from "./proposer.ts";
-import { isNear, voteOn } from "./voting.ts";
+import { voteOn } from "./voting.ts";
 
 /** The maximum random delay before voting, so that naras do not all vote at once (§5). */
 const voteJitterMs = 3000;
@@ -105,21 +112,16 @@ export const checkpointsService = builtInService({
       return isWithinRate(tierOf(subject), votesPerMinutePerTier) ? undefined : "rate_limited";
     };
 
-    /**
-     * Decides whether to abstain instead of voting against the proposal of a Go nara (the reference
-     * implementation). A Go nara closes its round after five votes, and needs all five to agree.
-     * Dissent in round 1 changes the values that are proposed in round 2. That helps only if Go
-     * voters compute the same uptime as this nara. Dissent in round 2, the last round, can only
-     * make the proposal fail.
-     */
-    const shouldAbstainFromDissent = (
-      { subject, round }: Proposal,
-      { totalUptimeS }: CheckpointStats,
-    ): boolean => {
-      if (!nara.lives.isGoNara(subject)) return false;
-      const reported = reportedUptime(reportsInLedger(nara.ledger, subject));
-      const reportedS = BigInt(Math.floor(uptimeAt(reported, msOf(clock.nowNs())) / 1000));
-      return round === 2n || !isNear(reportedS, totalUptimeS, voterTolerance.totalUptimeS);
+    /** Returns the vote on a proposal, or undefined to abstain. */
+    const decideVote = (proposed: Proposal, stats: CheckpointStats): CheckpointVote | undefined => {
+      if (!nara.lives.isGoNara(proposed.subject)) return voteOn(proposed, { me, stats });
+      const totalUptimeS = proposed.observation.total_uptime;
+      const reports = reportsInLedger(nara.ledger, proposed.subject);
+      const goFigureS = uptimeAmongGoNarasS(reports, msOf(clock.nowNs()));
+      const countedS = Number(stats.totalUptimeS);
+      if (!approvesGoUptime(Number(totalUptimeS), { goFigureS, countedS })) return undefined;
+      const myVote = voteOn(proposed, { me, stats: { ...stats, totalUptimeS } });
+      return myVote.approved ? myVote : undefined;
     };
 
     const handleProposal = (proposed: Proposal): void => {
@@ -130,8 +132,8 @@ export const checkpointsService = builtInService({
         nara.drops.count(reason);
         return;
       }
-      const myVote = voteOn(proposed, { me, stats });
-      if (!myVote.approved && shouldAbstainFromDissent(proposed, stats)) return;
+      const myVote = decideVote(proposed, stats);
+      if (myVote === undefined) return;
       nara.after(Math.floor(nara.random.fraction() * voteJitterMs), () => {
         const isLate = clock.nowNs() / nsPerS - proposed.as_of_time > voteWindowS;
         if (isLate || !nara.emit(vote, myVote).ok) return;

@@ -8,8 +8,8 @@
  * - A nara in a browser learns who is online from the plaza and from its server's residents. Zines
  *   from or to such a nara therefore carry only the sender's own events, and interactions such as
  *   teases.
- * - Go naras run the reference implementation, which can mistake some events for a restart. Those
- *   events are omitted (`selectSafeForGo`).
+ * - Go naras, which run the reference implementation, are told only about our naras
+ *   (life/go-naras.ts).
  */
 
 import { createListeners } from "../../base/listeners.ts";
@@ -18,8 +18,12 @@ import { shuffled } from "../../base/random.ts";
 import { ok, type Result } from "../../base/result.ts";
 import { isTrustedTier } from "../../base/tiers.ts";
 import { isHeartbeat, social } from "../../events/social.ts";
-import type { SyncEvent } from "../../events/sync-event.ts";
-import type { Lives } from "../../life/lives.ts";
+import {
+  goPush,
+  isHeartbeatEvent,
+  maySendToGo,
+  selectZineEventsForGo,
+} from "../../life/go-naras.ts";
 import type { PeerRequestError } from "../../mesh/client.ts";
 import type { ZineExchange } from "../../mesh/endpoints/endpoint.ts";
 import type { TransportMode } from "../../mesh/transport-mode.ts";
@@ -49,11 +53,6 @@ export interface ZineCounts {
  * out).
  */
 const finalZineTimeoutMs = 500;
-/**
- * Limits for `pushToGoNaras`. Go naras beyond `maxReceivers` get the events through ordinary
- * gossip.
- */
-const goPush = { periodMs: 30_000, maxReceivers: 12 };
 
 export const gossipService = builtInService({
   name: "gossip",
@@ -111,12 +110,14 @@ export const gossipService = builtInService({
       recentReports: presence.recentReports,
     };
     const contentsAt = createZineContents(nara.ledger, author);
+    const reportsForGo = () =>
+      presence.recentReports().filter((event) => maySendToGo(event, nara.lives));
     const contentsForGoAt = createZineContents(
       {
         mayShare: nara.ledger.mayShare,
-        since: (sinceNs) => selectSafeForGo(nara.ledger.since(sinceNs), nara.lives),
+        since: (sinceNs) => selectZineEventsForGo(nara.ledger.since(sinceNs), nara.lives),
       },
-      author,
+      { ...author, recentReports: reportsForGo },
     );
 
     const needsOnlyInteractions = (receiver: string): boolean =>
@@ -167,18 +168,17 @@ export const gossipService = builtInService({
     let pushedIds = new Set<string>();
 
     /**
-     * Sends this nara's new observations directly to Go naras. Go naras forward only the events of
-     * the last five minutes, and an observation often has an older timestamp. Gossip alone would
-     * therefore reach only some Go naras, and they would disagree about uptimes. While the plaza is
-     * down, heartbeats are pushed in the same way.
+     * Sends new reports about our naras directly to Go naras, which need them to vote on our
+     * checkpoints. A report is dated at the change that it describes, so Go naras forward it only
+     * briefly or not at all. While the plaza is down, heartbeats are pushed in the same way.
      */
     const pushToGoNaras = (): void => {
       const goNaras = new Set(nara.lives.runningGoNaras());
       const isPlazaDown = presence.canGossipHeartbeat();
       if (goNaras.size === 0 || mode() === "mqtt") return;
       if (presence.hasJustReturned() && !isPlazaDown) return;
-      // `selectSafeForGo` withholds an observation until its author has sent a later heartbeat.
-      if (presence.recentReports().some(({ id }) => !pushedIds.has(id))) presence.sendHeartbeat();
+      // An observation is withheld until its author has sent a later heartbeat.
+      if (reportsForGo().some(({ id }) => !pushedIds.has(id))) presence.sendHeartbeat();
       const contents = contentsForGoAt(nara.clock.nowNs());
       const ids = contents
         .filter(({ event }) => event.emitter === nara.me.name)
@@ -227,30 +227,6 @@ export const gossipService = builtInService({
     };
   },
 });
-
-const isHeartbeatEvent = ({ kind, payload }: SyncEvent): boolean =>
-  kind === "social" && isHeartbeat(payload);
-
-/**
- * Filters events for a Go nara. A Go nara counts a restart if a zine contains any event by a nara
- * that it considers absent (docs/reference/protocol/events-and-ledger.md §4, Batch order). Two
- * kinds of events are therefore omitted:
- * - Pings and observations that are newer than their author's last heartbeat. The author may have
- *   crashed since, and the receiver would then count a false restart.
- * - The chau of a nara that is online again. A receiver that missed the later hey_there would mark
- *   that nara as absent.
- * @param events Sorted oldest first.
- */
-function selectSafeForGo(events: readonly SyncEvent[], lives: Lives): SyncEvent[] {
-  const heartbeatsNs = new Map(
-    events.filter(isHeartbeatEvent).map(({ emitter, tsNs }) => [emitter, tsNs]),
-  );
-  return events.filter(({ kind, emitter, tsNs }) => {
-    if (kind === "chau") return lives.lifeOf(emitter).online !== "ONLINE";
-    if (kind !== "ping" && kind !== "observation") return true;
-    return lives.isGoNara(emitter) || tsNs <= (heartbeatsNs.get(emitter) ?? 0n);
-  });
-}
 
 /** The delay before the gossip timer starts. The first round follows one interval later. */
 export const firstRoundDelayMs = 30_000;

@@ -22,6 +22,7 @@ import { createListeners } from "../../base/listeners.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { chau, chauPayload, heyThere, heyTherePayload } from "../../events/presence.ts";
+import { goReconnectMs } from "../../life/go-naras.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import {
@@ -83,11 +84,6 @@ type AnnouncerEvent =
 const joinJitterMs = 5000;
 /** The minimum time between two hey_theres (presence-and-life.md §2). */
 const minHeyThereIntervalMs = 5000;
-/**
- * After an outage of the plaza, Go naras reconnect up to this much later than this nara, and miss
- * everything that it publishes in the meantime (presence-and-life.md §1, Connection lost).
- */
-const goReconnectMs = 35_000;
 /** Debounces changes of the mesh address, because each hey_there triggers up to ten howdys. */
 const addressDebounceMs = 6000;
 

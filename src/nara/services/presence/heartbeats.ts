@@ -15,6 +15,7 @@ import type { Cancel } from "../../base/ports.ts";
 import { heartbeatPayload, social } from "../../events/social.ts";
 import { newSyncEvent } from "../../events/sync-event.ts";
 import { heartbeatPeriodMs, livenessTtlMs } from "../../life/fold.ts";
+import { goMaintenanceMs } from "../../life/go-naras.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 
 export interface Heartbeats {
@@ -62,11 +63,6 @@ export interface Heartbeats {
 const maxSilenceMs = livenessTtlMs - 30_000;
 /** How long other messages are held after such a heartbeat, until all naras have processed it. */
 export const holdAfterHeartbeatMs = 3000;
-/**
- * Go naras update online states from their ledgers once a second. This is that period, plus a
- * margin.
- */
-const goMaintenanceMs = 1200;
 /**
  * The maximum jitter in either direction, so that naras that started together do not send
  * heartbeats in step.

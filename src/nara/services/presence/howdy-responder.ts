@@ -12,6 +12,7 @@ import type { Random } from "../../base/ports.ts";
 import { pick } from "../../base/random.ts";
 import { perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { copyText } from "../../codec/json-reader.ts";
+import { lifeForHowdy } from "../../life/go-naras.ts";
 import { lifeRecordOf } from "../../neighbours/life-record.ts";
 import { hasSentStatus, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -115,7 +116,7 @@ export function createHowdyResponder(
       publicKey: status.publicKey,
       meshIp: status.meshIp,
       id: status.id,
-      life: lifeRecordOf(life),
+      life: lifeRecordOf(lifeForHowdy({ name, life }, nara.lives)),
     }));
     const sent = nara.emit(
       howdy,

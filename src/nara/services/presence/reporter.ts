@@ -1,7 +1,8 @@
 /**
  * Signs reports: observation events about a nara's status changes, restarts and start time. Go
  * naras, which run the reference implementation, compute uptime only from such reports, so this
- * module adds the reports that the ledger lacks (life/reports.ts).
+ * module adds the reports that the ledger lacks (life/reports.ts). Reports about a Go nara reach
+ * only our own naras, which use them for the periods that they missed (life/go-naras.ts).
  *
  * Reports travel only in zines, so a nara without a mesh address signs none. A nara that relies on
  * bootstrap peers (trusted residents of its server) also signs none, because it would only

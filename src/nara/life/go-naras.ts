@@ -1,0 +1,131 @@
+/**
+ * The rules for sharing a network with Go naras, which run the reference implementation
+ * (docs/explanation/trust-and-life.md, Compatibility with Go naras).
+ *
+ * Invariant: whenever our naras come, go or crash, Go naras agree about each other at least as well
+ * as without us. A Go nara believes every event, but forwards only those of the last five minutes.
+ * Even a true report may therefore reach only some Go naras, and split them for good. So our naras
+ * speak to Go naras only about our naras, and never vote against a Go nara.
+ *
+ * A nara counts as a Go nara until its first heartbeat arrives, so these rules also cover every
+ * nara whose implementation is still unknown.
+ */
+import { voterTolerance } from "../events/checkpoint.ts";
+import { isHeartbeat } from "../events/social.ts";
+import { type SyncEvent, targetOf } from "../events/sync-event.ts";
+import type { OnlineState } from "../identity/appearance.ts";
+
+interface HasOnlineState {
+  readonly online: OnlineState | undefined;
+}
+
+/** The part of `Lives` on which the rules depend. */
+interface PeerLookup {
+  isGoNara(name: string): boolean;
+  lifeOf(name: string): HasOnlineState;
+}
+
+// ── Who is a Go nara ──────────────────────────────────────────────────────────────────────────
+
+/** Returns whether an event is a heartbeat, which shows that its author is not a Go nara. */
+export const isHeartbeatEvent = ({ kind, payload }: SyncEvent): boolean =>
+  kind === "social" && isHeartbeat(payload);
+
+/** Any of our naras has sent a heartbeat after this much uptime. */
+export const firstHeartbeatWithinMs = 60_000;
+
+/**
+ * Returns whether a nara is presumed to keep running through an outage of ours after `atMs`. Our
+ * naras depend on their server, but Go naras keep each other online through gossip.
+ *
+ * @param goNaraSinceMs Since when the nara has counted as a Go nara, or undefined if it is ours.
+ */
+export const outlivesOurOutages = (goNaraSinceMs: number | undefined, atMs: number): boolean =>
+  goNaraSinceMs !== undefined && atMs >= goNaraSinceMs;
+
+// ── When a Go nara is told (docs/reference/protocol/presence-and-life.md) ─────────────────────
+
+/** Go naras update online states once a second (§5). This is that period, plus a margin. */
+export const goMaintenanceMs = 1200;
+/**
+ * After an outage of the plaza, Go naras reconnect up to this much later than our naras, and miss
+ * everything that is published in the meantime (§1, Connection lost).
+ */
+export const goReconnectMs = 35_000;
+/**
+ * Limits for sending new reports about our naras directly to Go naras. Not all of them need a
+ * report, because our proposers wait for five votes that agree.
+ */
+export const goPush = { periodMs: 30_000, maxReceivers: 12 } as const;
+
+// ── What a Go nara is told ────────────────────────────────────────────────────────────────────
+
+/**
+ * Returns whether an event may be sent to a Go nara, in a zine or in a sync response. Events by a
+ * Go nara are withheld, because a late copy can count as its restart. So are reports and pings
+ * about a Go nara. Checkpoints are safe, because the plaza has delivered them to all Go naras.
+ */
+export function maySendToGo(event: SyncEvent, { isGoNara }: Pick<PeerLookup, "isGoNara">): boolean {
+  if (event.kind === "checkpoint") return true;
+  return !isGoNara(event.emitter) && (event.kind === "social" || !isGoNara(targetOf(event)));
+}
+
+/**
+ * Selects the events for a zine to a Go nara. A Go nara counts a restart if a zine contains any
+ * event by a nara that it considers absent (docs/reference/protocol/events-and-ledger.md §4, Batch
+ * order). In addition to `maySendToGo`, two kinds of events are therefore omitted:
+ * - Pings and observations that are newer than their author's last heartbeat. The author may have
+ *   crashed since, and the receiver would then count a false restart.
+ * - The chau of a nara that is online again. A receiver that missed the later hey_there would mark
+ *   that nara as absent.
+ *
+ * @param events Sorted oldest first.
+ */
+export function selectZineEventsForGo(
+  events: readonly SyncEvent[],
+  lives: PeerLookup,
+): readonly SyncEvent[] {
+  const heartbeatsNs = new Map(
+    events.filter(isHeartbeatEvent).map(({ emitter, tsNs }) => [emitter, tsNs]),
+  );
+  return events.filter((event) => {
+    const { kind, emitter, tsNs } = event;
+    if (!maySendToGo(event, lives)) return false;
+    if (kind === "chau") return lives.lifeOf(emitter).online !== "ONLINE";
+    return (kind !== "ping" && kind !== "observation") || tsNs <= (heartbeatsNs.get(emitter) ?? 0n);
+  });
+}
+
+/**
+ * Returns what a howdy may say about a neighbour's life. A Go nara copies start times and restart
+ * counts from howdys, and later repeats them in its own reports.
+ */
+export const lifeForHowdy = <Life extends HasOnlineState>(
+  { name, life }: { readonly name: string; readonly life: Life },
+  { isGoNara }: Pick<PeerLookup, "isGoNara">,
+): Life | HasOnlineState => (isGoNara(name) ? { online: life.online } : life);
+
+// ── Checkpoints about a Go nara ───────────────────────────────────────────────────────────────
+
+/**
+ * Returns whether to approve the uptime that a Go nara proposes. Otherwise, the voter must abstain:
+ * a Go nara closes its round after five votes, and needs all five to agree.
+ *
+ * The uptime must match the figure that Go voters compute. Anybody can forge the reports behind that
+ * figure, so the uptime must also not exceed the voter's own count.
+ */
+export function approvesGoUptime(
+  proposedS: number,
+  { goFigureS, countedS }: { readonly goFigureS: number; readonly countedS: number },
+): boolean {
+  const toleranceS = Number(voterTolerance.totalUptimeS);
+  return Math.abs(proposedS - goFigureS) <= toleranceS && proposedS <= countedS + toleranceS;
+}
+
+/**
+ * Returns a Go nara's uptime after a checkpoint about it. Go naras stop counting at a nara's first
+ * checkpoint or absence, because they never report it as ONLINE. Their figure therefore never
+ * lowers our count, on which trust depends.
+ */
+export const uptimeAfterGoCheckpoint = (agreedMs: number, countedMs: number): number =>
+  Math.max(agreedMs, countedMs);
