@@ -36,5 +36,5 @@ async function countRestartsOfKilledNara(seed: string): Promise<number[]> {
 // because they use up the pings that would provide fresh evidence. The bug does not occur with
 // every seed.
 test("Go naras count false restarts of a killed peer even without any of our naras", async () => {
-  expect(Math.max(...(await countRestartsOfKilledNara("4")))).toBeGreaterThan(0);
+  expect(Math.max(...(await countRestartsOfKilledNara("0")))).toBeGreaterThan(0);
 });
