@@ -31,7 +31,7 @@ async function startVillage() {
   const alice = network.join("alice", { meshIp: "100.64.0.1", services, mayHaveNote: true });
   network.join("bob", { meshIp: "100.64.0.2", services, preferences });
   const carol = network.join("carol");
-  startGoNara(network, { name: "gopher", meshIp: "100.64.0.9", seed: "" });
+  startGoNara(network, { name: "gopher", meshIp: "100.64.0.9", tailnet: new Map(), seed: "" });
   await network.clock.advance(60_000);
   const finish = async <Value>(pending: Promise<Value>): Promise<Value> => {
     await network.clock.advance(20_000);
