@@ -15,8 +15,7 @@ import { rockPaperScissorsService } from "../app/services/rock-paper-scissors/ro
 import { deviceSyncService } from "../app/services/user-data/device-sync.ts";
 import { preferencesService } from "../app/services/user-data/preferences.ts";
 import { storedNoteService } from "../app/services/user-data/stored-note.ts";
-import type { UserData } from "../app/user-data/user-data.ts";
-import { userDataService } from "../app/user-data/user-data.ts";
+import { type UserData, userDataService } from "../app/user-data/user-data.ts";
 import { liveViewsService } from "../app/view/live-views.ts";
 import { timelineService } from "../app/view/timeline.ts";
 import type { PlazaView } from "../app/view/view.ts";

@@ -7,8 +7,7 @@
 import type { Log } from "../nara/base/ports.ts";
 import type { Service } from "../nara/runtime/service.ts";
 import { createLog, toSingleLine } from "../relay/base/context.ts";
-import type { CamelCase, commandOnlyOptions } from "../relay/options/option-row.ts";
-import { camelCase } from "../relay/options/option-row.ts";
+import { type CamelCase, camelCase, type commandOnlyOptions } from "../relay/options/option-row.ts";
 import { launchServer } from "../server/launch.ts";
 import { type OptionName, type OptionValue, optionTable } from "../server/options/option-table.ts";
 import { parseProgramOptions } from "../server/options/options.ts";

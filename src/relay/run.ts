@@ -3,8 +3,7 @@
 import { limits } from "./base/limits.ts";
 import { parseRelayOptions } from "./options/options.ts";
 import { banner } from "./process/banner.ts";
-import type { DaemonPorts } from "./process/daemon.ts";
-import { exitWithError, openLog, runDaemon } from "./process/daemon.ts";
+import { type DaemonPorts, exitWithError, openLog, runDaemon } from "./process/daemon.ts";
 import { startStandaloneRelay } from "./standalone.ts";
 
 /** @param pageFolder the built web app. Required if the relay runs from its sources */

@@ -5,10 +5,8 @@
 
 import type { Log } from "../nara/base/ports.ts";
 import type { Result } from "../nara/base/result.ts";
-import type { BannerDetails } from "../relay/process/banner.ts";
-import { banner } from "../relay/process/banner.ts";
-import type { DaemonPorts } from "../relay/process/daemon.ts";
-import { exitWithError, openLog, runDaemon } from "../relay/process/daemon.ts";
+import { type BannerDetails, banner } from "../relay/process/banner.ts";
+import { type DaemonPorts, exitWithError, openLog, runDaemon } from "../relay/process/daemon.ts";
 import { describeCommands, parseCommandLine, runCommand } from "./admin/cli.ts";
 import type { StandardStreams } from "./admin/command.ts";
 import { limits } from "./base/limits.ts";

@@ -15,14 +15,12 @@ import { hostAndPort, listenOn, readCertificate } from "../relay/admission/http-
 import { createRequestRules } from "../relay/admission/request-rules.ts";
 import { createClosableClock } from "../relay/base/context.ts";
 import { quotaPerHolder } from "../relay/base/name-registry.ts";
-import type { AtStop } from "../relay/base/startup.ts";
-import { startInOrder, unwrapOrThrow } from "../relay/base/startup.ts";
+import { type AtStop, startInOrder, unwrapOrThrow } from "../relay/base/startup.ts";
 import type { NaraInVillage } from "../relay/mesh/connected-naras.ts";
 import { publicAddressFilterOf, resolveHost } from "../relay/mesh/egress-policy.ts";
 import { createRelay } from "../relay/mesh/relay.ts";
 import { openUplink } from "../relay/plaza/uplink.ts";
-import type { ListeningRelay } from "../relay/process/banner.ts";
-import { addressesOf } from "../relay/process/banner.ts";
+import { addressesOf, type ListeningRelay } from "../relay/process/banner.ts";
 import { firstVillage } from "../relay/tunnel/handshake.ts";
 import { loadBuiltPage } from "../relay/web/static-pages.ts";
 import { createWebServer, describeOutages } from "../relay/web/web-server.ts";

@@ -5,12 +5,9 @@
 
 import type { BootstrapPeer, Cancel, Clock } from "../nara/base/ports.ts";
 import { waitAtMost } from "../nara/base/retry.ts";
-import type { Connection } from "../relay/admission/connection.ts";
-import { closeCode } from "../relay/admission/connection.ts";
-import type { NameRegistry, QuotaOf } from "../relay/base/name-registry.ts";
-import { quotaPerHolder } from "../relay/base/name-registry.ts";
-import type { AuthenticatedNara, TunnelHooks } from "../relay/mesh/session.ts";
-import { closeTaken } from "../relay/mesh/session.ts";
+import { type Connection, closeCode } from "../relay/admission/connection.ts";
+import { type NameRegistry, type QuotaOf, quotaPerHolder } from "../relay/base/name-registry.ts";
+import { type AuthenticatedNara, closeTaken, type TunnelHooks } from "../relay/mesh/session.ts";
 import type { NaraKey } from "../relay/plaza/last-wills.ts";
 import { erasedReason, firstVillage } from "../relay/tunnel/handshake.ts";
 import type { Api } from "./api/api.ts";

@@ -246,7 +246,7 @@ test("a ping response from a spoofed address does not keep a crashed nara online
   await clock.pass({ seconds: 30 });
   broker.rejectWith("gopher has crashed");
   for (const client of broker.clients().filter((id) => id.includes("gopher"))) broker.cut(client);
-  mesh.cut("100.64.0.99");
+  mesh.unplug("100.64.0.99");
   await clock.pass({ minutes: 15 });
   for (const resident of residents) expect(onlineStates(resident).gopher).toBe("MISSING");
 });

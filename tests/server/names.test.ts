@@ -55,6 +55,24 @@ test("a nara on an external broker owns the name that it announces", async () =>
   await expectReserved("gopher", own);
 });
 
+test("a visitor cannot use up the quota of the naras on an external broker", async () => {
+  const quota = vi.spyOn(limits.daily, "names", "get").mockReturnValue({ entries: 2, bytes: 0 });
+  onTestFinished(() => quota.mockRestore());
+  const broker = await serverForTest("--residents 0", inProcess);
+  const own = await startRelay(["--plaza", `mqtt://127.0.0.1:${broker.mqttPort}`], inProcess);
+  onTestFinished(own.stop);
+  const hoarder = await joinPlaza(own.server, "hoarder", {
+    from: "127.9.9.8",
+    filter: heyThereTopic,
+  });
+  for (let count = 0; count < 6; count++) {
+    hoarder.publish(heyThereTopic, heyThereOf(`hoarded-${count}`, ""));
+    await hoarder.waitForMessage(`hoarded-${count}`);
+  }
+  (await joinPlaza(broker, "gopher")).publish(heyThereTopic, heyThereOf("gopher", ""));
+  await expectReserved("gopher", own);
+});
+
 test("beyond its client IP's quota, a nara that residents and embeds know reserves nothing", async () => {
   const quota = vi.spyOn(limits.daily, "names", "get").mockReturnValue({ entries: 1, bytes: 0 });
   onTestFinished(() => quota.mockRestore());

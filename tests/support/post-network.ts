@@ -4,8 +4,7 @@
  */
 
 import type { AppNara } from "../../src/app/app-nara.ts";
-import type { DeviceStore } from "../../src/app/base/app-ports.ts";
-import { appPorts } from "../../src/app/base/app-ports.ts";
+import { appPorts, type DeviceStore } from "../../src/app/base/app-ports.ts";
 import type { ServerApi } from "../../src/app/base/server-api.ts";
 import { createSealedBox } from "../../src/app/services/friends/sealed-box.ts";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";

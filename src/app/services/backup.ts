@@ -5,11 +5,9 @@ import { err, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
-import type { AppTexts } from "../base/app-ports.ts";
-import { appPorts } from "../base/app-ports.ts";
+import { type AppTexts, appPorts } from "../base/app-ports.ts";
 import { recordSchema } from "../user-data/records.ts";
-import type { UserData } from "../user-data/user-data.ts";
-import { userDataService } from "../user-data/user-data.ts";
+import { type UserData, userDataService } from "../user-data/user-data.ts";
 
 const snapshotSchema = v.object({ owner: v.string(), records: v.array(recordSchema) });
 

@@ -16,8 +16,7 @@ import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { builtInService, type Service } from "../../nara/runtime/service.ts";
-import type { AppTexts, DeviceStore } from "../base/app-ports.ts";
-import { appPorts } from "../base/app-ports.ts";
+import { type AppTexts, appPorts, type DeviceStore } from "../base/app-ports.ts";
 import {
   type Collection,
   createRecord,

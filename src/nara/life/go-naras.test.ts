@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { newSyncEvent } from "../events/sync-event.ts";
 import { changeAt, checkpointAt, restartAt, saidAt } from "../testing/reports-about-bob.ts";
-import { approvesGoUptime, lifeForHowdy, maySendToGo } from "./go-naras.ts";
+import { approveOrAbstain, lifeForHowdy, maySendToGo } from "./go-naras.ts";
 import { reportsAbout, uptimeAmongGoNarasS } from "./reports.ts";
 
-const bobRunsGo = { isGoNara: (name: string) => name === "bob" };
-const nobodyRunsGo = { isGoNara: () => false };
+const bobRunsGo = { mayBeGoNara: (name: string) => name === "bob" };
+const nobodyRunsGo = { mayBeGoNara: () => false };
 
 test.each(
   Object.entries({
@@ -42,5 +42,7 @@ test.each([
   const ourReport = { ...changeAt(1001, "ONLINE"), sig: "signature" };
   const reports = reportsAbout("bob", [checkpointAt(1000, 500, 0), ourReport]);
   const goFigureS = uptimeAmongGoNarasS(reports, 2_000_000);
-  expect(approvesGoUptime(proposedS, { goFigureS, countedS })).toBe(approves);
+  const figures = { proposedS, goFigureS, countedS };
+  expect(approveOrAbstain({ approved: true }, figures) !== undefined).toBe(approves);
+  expect(approveOrAbstain({ approved: false }, figures)).toBeUndefined();
 });

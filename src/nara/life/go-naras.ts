@@ -7,13 +7,21 @@
  * Even a true report may therefore reach only some Go naras, and split them for good. So our naras
  * speak to Go naras only about our naras, and never vote against a Go nara.
  *
- * A nara counts as a Go nara until its first heartbeat arrives, so these rules also cover every
- * nara whose implementation is still unknown.
+ * A Go nara does not identify itself, so there are three degrees of certainty:
+ *
+ * | test | evidence | used to |
+ * |---|---|---|
+ * | `lives.mayBeGoNara` | no heartbeat so far, which is also true of every newcomer | withhold events and votes |
+ * | `looksLikeGoNara` | nor any other sign of this implementation | choose which messages to send and expect |
+ * | `isRunningGoNara` | no heartbeat, although one is overdue | do extra work for Go naras |
  */
+
+import type { TierOf } from "../base/tiers.ts";
 import { voterTolerance } from "../events/checkpoint.ts";
 import { isHeartbeat } from "../events/social.ts";
 import { type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { OnlineState } from "../identity/appearance.ts";
+import { browserBadge } from "../identity/flair.ts";
 
 interface HasOnlineState {
   readonly online: OnlineState | undefined;
@@ -21,7 +29,7 @@ interface HasOnlineState {
 
 /** The part of `Lives` on which the rules depend. */
 interface PeerLookup {
-  isGoNara(name: string): boolean;
+  mayBeGoNara(name: string): boolean;
   lifeOf(name: string): HasOnlineState;
 }
 
@@ -31,8 +39,43 @@ interface PeerLookup {
 export const isHeartbeatEvent = ({ kind, payload }: SyncEvent): boolean =>
   kind === "social" && isHeartbeat(payload);
 
+/** A service's context satisfies this type. */
+export interface GoNaraEvidence {
+  readonly lives: Pick<PeerLookup, "mayBeGoNara">;
+  readonly trust: { readonly tierOf: TierOf };
+}
+
+interface PeerWithStatus {
+  readonly name: string;
+  readonly status: { readonly flair: string; readonly extensions?: readonly string[] | undefined };
+}
+
+/** Returns whether nothing suggests that a nara runs this implementation. */
+export const looksLikeGoNara = (
+  { lives, trust }: GoNaraEvidence,
+  { name, status }: PeerWithStatus,
+): boolean =>
+  lives.mayBeGoNara(name) &&
+  trust.tierOf(name) !== "bootstrap" &&
+  status.extensions === undefined &&
+  !status.flair.includes(browserBadge);
+
 /** Any of our naras has sent a heartbeat after this much uptime. */
-export const firstHeartbeatWithinMs = 60_000;
+const firstHeartbeatWithinMs = 60_000;
+
+/**
+ * Returns whether a nara is not absent, and has been up for too long to be one of ours.
+ *
+ * @param goNaraSinceMs Since when the nara has counted as a Go nara, or undefined if it is ours.
+ */
+export const isRunningGoNara = (
+  goNaraSinceMs: number | undefined,
+  { online, uptimeMs }: HasOnlineState & { readonly uptimeMs: number },
+): boolean =>
+  goNaraSinceMs !== undefined &&
+  uptimeMs >= firstHeartbeatWithinMs &&
+  online !== "OFFLINE" &&
+  online !== "MISSING";
 
 /**
  * Returns whether a nara is presumed to keep running through an outage of ours after `atMs`. Our
@@ -64,10 +107,16 @@ export const goPush = { periodMs: 30_000, maxReceivers: 12 } as const;
  * Returns whether an event may be sent to a Go nara, in a zine or in a sync response. Events by a
  * Go nara are withheld, because a late copy can count as its restart. So are reports and pings
  * about a Go nara. Checkpoints are safe, because the plaza has delivered them to all Go naras.
+ *
+ * Ledger responses on the plaza need no filter, because they hold only social events, and Go
+ * does not mark their authors as seen.
  */
-export function maySendToGo(event: SyncEvent, { isGoNara }: Pick<PeerLookup, "isGoNara">): boolean {
+export function maySendToGo(
+  event: SyncEvent,
+  { mayBeGoNara }: Pick<PeerLookup, "mayBeGoNara">,
+): boolean {
   if (event.kind === "checkpoint") return true;
-  return !isGoNara(event.emitter) && (event.kind === "social" || !isGoNara(targetOf(event)));
+  return !mayBeGoNara(event.emitter) && (event.kind === "social" || !mayBeGoNara(targetOf(event)));
 }
 
 /**
@@ -102,24 +151,32 @@ export function selectZineEventsForGo(
  */
 export const lifeForHowdy = <Life extends HasOnlineState>(
   { name, life }: { readonly name: string; readonly life: Life },
-  { isGoNara }: Pick<PeerLookup, "isGoNara">,
-): Life | HasOnlineState => (isGoNara(name) ? { online: life.online } : life);
+  { mayBeGoNara }: Pick<PeerLookup, "mayBeGoNara">,
+): Life | HasOnlineState => (mayBeGoNara(name) ? { online: life.online } : life);
 
 // ── Checkpoints about a Go nara ───────────────────────────────────────────────────────────────
 
 /**
- * Returns whether to approve the uptime that a Go nara proposes. Otherwise, the voter must abstain:
- * a Go nara closes its round after five votes, and needs all five to agree.
+ * Returns the vote on a Go nara's proposal: an approval, or undefined to abstain. A Go nara closes
+ * its round after five votes, and needs all five to agree, so a dissent would only make it fail.
  *
  * The uptime must match the figure that Go voters compute. Anybody can forge the reports behind that
  * figure, so the uptime must also not exceed the voter's own count.
+ *
+ * @param vote the vote of a nara that believes the proposed uptime
  */
-export function approvesGoUptime(
-  proposedS: number,
-  { goFigureS, countedS }: { readonly goFigureS: number; readonly countedS: number },
-): boolean {
+export function approveOrAbstain<Vote extends { readonly approved: boolean }>(
+  vote: Vote,
+  {
+    proposedS,
+    goFigureS,
+    countedS,
+  }: Readonly<Record<"proposedS" | "goFigureS" | "countedS", number>>,
+): Vote | undefined {
   const toleranceS = Number(voterTolerance.totalUptimeS);
-  return Math.abs(proposedS - goFigureS) <= toleranceS && proposedS <= countedS + toleranceS;
+  const isPlausible =
+    Math.abs(proposedS - goFigureS) <= toleranceS && proposedS <= countedS + toleranceS;
+  return isPlausible && vote.approved ? vote : undefined;
 }
 
 /**

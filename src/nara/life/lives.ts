@@ -39,8 +39,8 @@ import {
   unknownLife,
 } from "./fold.ts";
 import {
-  firstHeartbeatWithinMs,
   isHeartbeatEvent,
+  isRunningGoNara,
   outlivesOurOutages,
   uptimeAfterGoCheckpoint,
 } from "./go-naras.ts";
@@ -83,7 +83,7 @@ export interface Lives {
    * Returns whether a nara is presumed to be a Go nara, because no heartbeat from it has arrived so
    * far. The result is also true for an unknown nara, and for any nara in its first 35 s.
    */
-  isGoNara(name: string): boolean;
+  mayBeGoNara(name: string): boolean;
   /**
    * Returns the presumed Go naras that are not known to be absent. A nara is listed only after a
    * minute of uptime, because by then any other nara would have sent a heartbeat.
@@ -380,14 +380,10 @@ export function createLives(deps: LivesDeps): Lives {
     lifeOf: (name) => lifeFrom(foldNow(name, entryOf(name))),
     onlineMinutesOf: (name) => Math.floor((tracked.get(name)?.folded.uptimeMs ?? 0) / 60_000),
     has: (name) => tracked.get(name) !== undefined,
-    isGoNara: (name) => entryOf(name).goNaraSinceMs !== undefined,
+    mayBeGoNara: (name) => entryOf(name).goNaraSinceMs !== undefined,
     runningGoNaras: () =>
       [...tracked.entries()].flatMap(([name, { goNaraSinceMs, folded }]) =>
-        goNaraSinceMs !== undefined &&
-        folded.uptimeMs >= firstHeartbeatWithinMs &&
-        !isAbsent(folded)
-          ? name
-          : [],
+        isRunningGoNara(goNaraSinceMs, folded) ? name : [],
       ),
     names: () => Array.from(tracked.entries(), ([name]) => name),
     recordEvent(event) {

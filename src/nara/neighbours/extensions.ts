@@ -6,8 +6,7 @@
  * Our naras list the extensions that they handle in their Status (docs/reference/differences.md).
  */
 
-import type { Lives } from "../life/lives.ts";
-import type { Trust } from "../trust/trust.ts";
+import { type GoNaraEvidence, looksLikeGoNara } from "../life/go-naras.ts";
 import { hasSentStatus, type Neighbour } from "./neighbour.ts";
 
 /**
@@ -18,9 +17,7 @@ import { hasSentStatus, type Neighbour } from "./neighbour.ts";
 export type Support = "supported" | "unsupported" | "unknown";
 
 /** A service's context satisfies this type. */
-interface SupportDeps {
-  readonly lives: Pick<Lives, "isGoNara">;
-  readonly trust: Pick<Trust, "tierOf">;
+interface SupportDeps extends GoNaraEvidence {
   readonly neighbourStore: { get(name: string): Neighbour | undefined };
 }
 
@@ -31,14 +28,10 @@ export function findSupport(deps: SupportDeps, name: string, kind: string): Supp
   const { extensions } = neighbour.status;
   if (extensions !== undefined) return extensions.includes(kind) ? "supported" : "unsupported";
   // The list may never arrive, for example in gossip mode. An attempt harms only a Go nara.
-  if (!mayBeGoNara(deps, neighbour)) return "supported";
+  if (!looksLikeGoNara(deps, neighbour)) return "supported";
   return hasSentStatus(neighbour) ? "unsupported" : "unknown";
 }
 
 /** Returns whether `findSupport` has a definite result for the neighbour. */
 export const isSupportKnown = (deps: SupportDeps, neighbour: Neighbour): boolean =>
-  hasSentStatus(neighbour) || !mayBeGoNara(deps, neighbour);
-
-/** Narrows `isGoNara`, which is also true for our own naras until their first heartbeat. */
-export const mayBeGoNara = ({ lives, trust }: SupportDeps, { name, status }: Neighbour): boolean =>
-  status.extensions === undefined && lives.isGoNara(name) && trust.tierOf(name) !== "bootstrap";
+  hasSentStatus(neighbour) || !looksLikeGoNara(deps, neighbour);

@@ -25,8 +25,7 @@ import {
 import { utf8Length } from "../codec/utf8.ts";
 import { cleanNickname } from "../codec/written-text.ts";
 import { type Aura, founderOf, type Personality } from "../identity/appearance.ts";
-import type { Coordinate } from "../identity/barrio.ts";
-import { coordinatesOnWire } from "../identity/barrio.ts";
+import { type Coordinate, coordinatesOnWire } from "../identity/barrio.ts";
 import { isValidPeerName } from "../identity/names.ts";
 import { highestBuzz, lowestBuzz, maxChattiness } from "./buzz.ts";
 import { type LifeRecord, lifeRecordType } from "./life-record.ts";

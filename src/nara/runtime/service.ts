@@ -28,16 +28,17 @@ import type { Mesh } from "../mesh/mesh.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { EventOrigin } from "../trust/event-verifier.ts";
 import type { Ingestion } from "../trust/ingestion.ts";
-import type {
-  AnyBehaviour,
-  Behaviour,
-  EventBehaviour,
-  Message,
-  RequestBehaviour,
-  RequestResult,
-  Self,
+import {
+  type AnyBehaviour,
+  type Behaviour,
+  type EventBehaviour,
+  isBehaviour,
+  isLocal,
+  type Message,
+  type RequestBehaviour,
+  type RequestResult,
+  type Self,
 } from "./behaviour.ts";
-import { isBehaviour, isLocal } from "./behaviour.ts";
 import type { NetworkState } from "./network-state.ts";
 import type { PlazaConnection } from "./plaza-connection.ts";
 import type { ServiceApi } from "./service-api.ts";

@@ -10,8 +10,8 @@ import { maxFutureNs } from "../base/limits.ts";
 import { msOf } from "../base/nanoseconds.ts";
 import { decodeBase64, decodePublicKey, encodeBase64 } from "../codec/base64.ts";
 import type { Keyring } from "../trust/keyring.ts";
-import type { Behaviour } from "./behaviour.ts";
 import {
+  type Behaviour,
   drop,
   type EmitStage,
   type Message,

@@ -16,8 +16,7 @@ import type {
 import { sleep } from "../../nara/base/retry.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { limits } from "./limits.ts";
-import type { RelayMetrics } from "./metrics.ts";
-import { noMetrics } from "./metrics.ts";
+import { noMetrics, type RelayMetrics } from "./metrics.ts";
 
 export interface RelayContext {
   readonly clock: Clock;

@@ -11,8 +11,14 @@ import type { Clock } from "../../nara/base/ports.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
 import { dayMs, limits, secondMs } from "./limits.ts";
-import type { ClaimResult, NameOwner, NameQuota, NameRegistry, QuotaOf } from "./name-registry.ts";
-import { quotaPerHolder } from "./name-registry.ts";
+import {
+  type ClaimResult,
+  type NameOwner,
+  type NameQuota,
+  type NameRegistry,
+  type QuotaOf,
+  quotaPerHolder,
+} from "./name-registry.ts";
 
 interface NameReservation {
   readonly publicKey: string;

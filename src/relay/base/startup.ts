@@ -1,7 +1,6 @@
 /** Starts the components of a composition root in order, and stops them in reverse order. */
 
-import type { Result } from "../../nara/base/result.ts";
-import { err, ok } from "../../nara/base/result.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 
 /** Registers the function that stops the component that has just started. */
 export type AtStop = (stop: () => unknown) => void;

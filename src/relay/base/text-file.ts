@@ -2,8 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { getSystemErrorMap } from "node:util";
-import type { Result } from "../../nara/base/result.ts";
-import { err, ok } from "../../nara/base/result.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 
 /** Returns the code of a system error, such as `ENOENT`, or undefined if the error has no code. */
 export const errorCode = (error: unknown): string | undefined =>

@@ -28,22 +28,20 @@ import {
   insideDomain,
   type MeshAddresses,
 } from "./addresses.ts";
-import type { ConnectedNaras, OtherRelays } from "./connected-naras.ts";
 import {
   type ConnectedNara,
+  type ConnectedNaras,
   createConnectedNaras,
   type NaraInVillage,
   nameTakenError,
+  type OtherRelays,
 } from "./connected-naras.ts";
-import type { Directory } from "./directory.ts";
-import { directoryFor, watchAnnouncements } from "./directory.ts";
+import { type Directory, directoryFor, watchAnnouncements } from "./directory.ts";
 import { createEgress } from "./egress.ts";
 import { createEgressHint, type EgressList, publicAddressFilterOf } from "./egress-policy.ts";
 import { createIngress } from "./ingress.ts";
-import type { Routes } from "./routes.ts";
-import { createRoutes } from "./routes.ts";
-import type { TunnelHooks } from "./session.ts";
-import { startSession } from "./session.ts";
+import { createRoutes, type Routes } from "./routes.ts";
+import { startSession, type TunnelHooks } from "./session.ts";
 
 export interface RelayDeps extends RelayContext {
   readonly clientIps: ClientIps;

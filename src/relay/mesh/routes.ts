@@ -11,14 +11,12 @@ import { clientIpHeader } from "../../nara/mesh/wire/http.ts";
 import type { Blocklist } from "../admission/blocklist.ts";
 import type { ClientIp } from "../admission/client-ips.ts";
 import type { RelayContext } from "../base/context.ts";
-import type { RequestHead } from "../tunnel/frames.ts";
-import { fromFieldText } from "../tunnel/frames.ts";
+import { fromFieldText, type RequestHead } from "../tunnel/frames.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import type { CancelToken, ExchangeResult, SendRequest } from "../tunnel/tunnel.ts";
 import type { MeshAddresses } from "./addresses.ts";
 import type { ConnectedNaras, NaraInVillage, OtherRelays } from "./connected-naras.ts";
-import type { Egress } from "./forwarding.ts";
-import { forwardedFields, isForwarded } from "./forwarding.ts";
+import { type Egress, forwardedFields, isForwarded } from "./forwarding.ts";
 
 export interface Routes {
   /** Returns the number of requests in flight. */

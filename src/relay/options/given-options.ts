@@ -7,8 +7,7 @@ import { dirname, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { readTextFile } from "../base/text-file.ts";
-import type { OptionRow, OptionTable } from "./option-row.ts";
-import { camelCase, commandOnlyOptions } from "./option-row.ts";
+import { camelCase, commandOnlyOptions, type OptionRow, type OptionTable } from "./option-row.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -7,12 +7,12 @@ import { meshPort } from "../../nara/mesh/wire/protocol.ts";
 import { logFormats } from "../base/context.ts";
 import { loopbackRanges, parseIpRanges, privateRanges } from "../base/network-address.ts";
 import { parseEgressList } from "../mesh/egress-policy.ts";
-import type { OptionTable } from "./option-row.ts";
 import {
   anyText,
   beforeUrl,
   highestPort,
   listOf,
+  type OptionTable,
   off,
   onOrOff,
   origins,

@@ -1,15 +1,21 @@
 /** The configuration of the relay: its parsed options, and the settings that derive from them. */
 
-import type { Result } from "../../nara/base/result.ts";
-import { err, ok } from "../../nara/base/result.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { CertificateFiles } from "../admission/http-server.ts";
 import { interfaceAddresses } from "../admission/request-rules.ts";
 import type { Addressing } from "../mesh/addresses.ts";
 import type { Environment } from "./given-options.ts";
 import type { OptionValues } from "./option-row.ts";
 import { relayOptionTable } from "./option-table.ts";
-import type { HostMachine, MachineAddress, OptionParser, ParsedCommand } from "./parse-options.ts";
-import { describeOptions, findConflict, parseCommand } from "./parse-options.ts";
+import {
+  describeOptions,
+  findConflict,
+  type HostMachine,
+  type MachineAddress,
+  type OptionParser,
+  type ParsedCommand,
+  parseCommand,
+} from "./parse-options.ts";
 
 type RelayValues = OptionValues<typeof relayOptionTable>;
 

@@ -3,12 +3,22 @@
 import type { NetworkInterfaceInfo } from "node:os";
 import * as v from "valibot";
 import { version } from "../../../package.json";
-import type { Result } from "../../nara/base/result.ts";
-import { err, ok } from "../../nara/base/result.ts";
-import type { Environment, GivenOptions, OptionSyntax } from "./given-options.ts";
-import { collectOptions, quoted, usage } from "./given-options.ts";
-import type { OptionRow, OptionTable, OptionValues } from "./option-row.ts";
-import { camelCase, switchedOff } from "./option-row.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
+import {
+  collectOptions,
+  type Environment,
+  type GivenOptions,
+  type OptionSyntax,
+  quoted,
+  usage,
+} from "./given-options.ts";
+import {
+  camelCase,
+  type OptionRow,
+  type OptionTable,
+  type OptionValues,
+  switchedOff,
+} from "./option-row.ts";
 
 export interface OptionParser<Table extends OptionTable, Parsed> extends OptionSyntax<Table> {
   helpText(): string;

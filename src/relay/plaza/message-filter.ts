@@ -29,8 +29,7 @@ import {
 import { fromUtf8, utf8Length } from "../../nara/codec/utf8.ts";
 import type { EventKind } from "../../nara/events/event-kind.ts";
 import { type EventPayload, eventKinds } from "../../nara/events/sync-event.ts";
-import type { Coordinate } from "../../nara/identity/barrio.ts";
-import { coordinatesOnWire } from "../../nara/identity/barrio.ts";
+import { type Coordinate, coordinatesOnWire } from "../../nara/identity/barrio.ts";
 import { highestBuzz, lowestBuzz } from "../../nara/neighbours/buzz.ts";
 import { readLedgerRequest } from "../../nara/sync/legacy-ledger.ts";
 import { topicPatterns } from "./topics.ts";

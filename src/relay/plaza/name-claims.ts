@@ -3,9 +3,11 @@
  * Their proof is a hey_there, whose signature covers both the name and the key.
  */
 
+import { BoundedMap } from "../../nara/base/bounded-map.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
+import { hashId } from "../../nara/codec/hash-id.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { heyThereTopic } from "../../nara/events/presence.ts";
 import type { ClientIp } from "../admission/client-ips.ts";
@@ -48,21 +50,41 @@ export function claimNamesOfClient(
   };
 }
 
-/**
- * Returns a listener for the messages of an external broker. It does not reveal its clients, so
- * they share one quota.
- */
-export function claimNamesOfBroker(deps: NameClaimsDeps): MessageListener {
-  const quota = deps.quotaOf({ onQuotaExceeded() {} });
-  const verifications = new TokenBucket(limits.server.heyTheres, deps.clock);
-  let pending = 0;
+/** Reserves the names of the naras on an external broker. */
+interface BrokerNameClaims {
+  /** Handles a message from the broker. */
+  readonly receive: MessageListener;
+  /** Records a message of one of our clients, so that the broker does not pay for its echo. */
+  expectEcho(topic: string, payload: Uint8Array): void;
+}
 
-  return async (topic, payload) => {
-    if (topic !== heyThereTopic || pending >= limits.server.heyTheres.burst) return;
-    pending += 1;
-    const author = verifications.take(1) && (await verifyAuthor(deps, payload));
-    if (author) await deps.names.claim(author, quota);
-    pending -= 1;
+/** An external broker does not reveal its clients, so they share one quota. */
+export function claimNamesOfBroker(
+  deps: NameClaimsDeps & Pick<RelayContext, "warn">,
+): BrokerNameClaims {
+  const quota = deps.quotaOf({
+    onQuotaExceeded: () =>
+      deps.warn("plaza", "too many new naras on the broker, so their names are not reserved"),
+  });
+  const verifications = new TokenBucket(limits.server.heyTheres, deps.clock);
+  /** The hashes of our clients' latest hey_theres. */
+  const echoes = new BoundedMap<string, true>(limits.server.cacheEntries);
+  let pending = 0;
+  const isCandidate = (topic: string, payload: Uint8Array): boolean =>
+    topic === heyThereTopic && payload.length <= maxPresenceEventBytes;
+
+  return {
+    expectEcho(topic, payload) {
+      if (isCandidate(topic, payload)) echoes.set(hashId(fromUtf8(payload)), true);
+    },
+    async receive(topic, payload) {
+      if (!isCandidate(topic, payload) || pending >= limits.server.heyTheres.burst) return;
+      if (echoes.has(hashId(fromUtf8(payload)))) return;
+      pending += 1;
+      const author = verifications.take(1) && (await verifyAuthor(deps, payload));
+      if (author) await deps.names.claim(author, quota);
+      pending -= 1;
+    },
   };
 }
 

@@ -25,8 +25,13 @@ import type { RelayContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { createBroker } from "./broker.ts";
 import { type SessionHost, startClientSession } from "./client-session.ts";
-import type { LastWillStorage, LastWills } from "./last-wills.ts";
-import { createLastWills, maxPresenceEventBytes, reconnectGraceMs } from "./last-wills.ts";
+import {
+  createLastWills,
+  type LastWillStorage,
+  type LastWills,
+  maxPresenceEventBytes,
+  reconnectGraceMs,
+} from "./last-wills.ts";
 import { harmsGoNaras, sendersOf } from "./message-filter.ts";
 import { claimNamesOfBroker, claimNamesOfClient, type NameClaimsDeps } from "./name-claims.ts";
 import type { Uplink } from "./uplink.ts";
@@ -96,14 +101,14 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
   });
 
   // A bridge has no addresses. Its messages come from servers that have claimed the names already.
-  const claimExternalName = uplink?.addresses.length ? claimNamesOfBroker(deps) : undefined;
+  const brokerClaims = uplink?.addresses.length ? claimNamesOfBroker(deps) : undefined;
   uplink?.onFrame(({ topic, payload, retained }) => {
     if (retained || payload.length > limits.connection.packetBytes) return;
     if (topic === lastWillTopic)
       return void lastWills.cancelIfSuperseded(fromUtf8(payload), () => true);
     const senders = sendersOf(payload);
     if (blocklist.hasNara(...senders) || isFromErased(topic, senders)) return;
-    void claimExternalName?.(topic, payload);
+    void brokerClaims?.receive(topic, payload);
     broker.publish(topic, payload);
   });
   uplink?.onOutage((reason) => {
@@ -193,8 +198,10 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
         if (!isWithinLedgerRequestLimit(topic))
           return { code: "quotaExceeded", reason: "rate limit for ledger requests exceeded" };
         void claimName(topic, payload);
-        if (publish(topic, payload, qos, clientIp.network)) return undefined;
-        return { code: "quotaExceeded", reason: "the plaza's queue is full" };
+        if (!publish(topic, payload, qos, clientIp.network))
+          return { code: "quotaExceeded", reason: "the plaza's queue is full" };
+        brokerClaims?.expectEcho(topic, payload);
+        return undefined;
       },
       setLastWill(chau) {
         // An empty or oversized message withdraws the last will.

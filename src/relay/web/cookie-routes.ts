@@ -6,8 +6,7 @@
 import { type Context, Hono } from "hono";
 import { setCookie } from "hono/cookie";
 import { recoveryCookiePath } from "../../shared/addresses.ts";
-import type { WebRoutes } from "./web-routes.ts";
-import { scriptsOnly } from "./web-routes.ts";
+import { scriptsOnly, type WebRoutes } from "./web-routes.ts";
 
 export const cookieName = "nara-recovery";
 export const cookieRoute = "/recovery/cookie/:port";

@@ -30,8 +30,8 @@ import {
   createWebSocketConnection,
   maxReasonBytes,
 } from "../admission/connection.ts";
-import type { Certificate } from "../admission/http-server.ts";
 import {
+  type Certificate,
   createHttpServer,
   type HttpExchange,
   rejectRequest,

@@ -9,8 +9,8 @@ import { parseJsonAs } from "../../nara/base/schemas.ts";
 import type { ClientIp } from "../../relay/admission/client-ips.ts";
 import type { NaraInVillage } from "../../relay/mesh/connected-naras.ts";
 import type { TunnelApi } from "../../relay/mesh/session.ts";
-import type { ApiCipher } from "../../relay/tunnel/relay-requests.ts";
 import {
+  type ApiCipher,
   createApiCipher,
   focusStatus,
   mailNotificationHead,

@@ -30,8 +30,12 @@ import {
   setAside,
   toWriteResponse,
 } from "./handler.ts";
-import type { MailNotifications } from "./mail.ts";
-import { createMailHandlers, createMailNotifications, type MailDeps } from "./mail.ts";
+import {
+  createMailHandlers,
+  createMailNotifications,
+  type MailDeps,
+  type MailNotifications,
+} from "./mail.ts";
 import { createRegistrar, type RegistrarDeps } from "./registrations.ts";
 import { createReportHandlers, type ReportDeps } from "./reports.ts";
 import { createRecoveryHandlers, createSyncHandlers, deleteSyncedData } from "./sync.ts";

@@ -6,8 +6,12 @@ import type { ClientIps } from "../../relay/admission/client-ips.ts";
 import type { RelayContext } from "../../relay/base/context.ts";
 import { parseAuthority } from "../../relay/base/network-address.ts";
 import { requestOverHttp } from "../../relay/mesh/egress.ts";
-import type { EgressList, PublicAddressFilter, Resolve } from "../../relay/mesh/egress-policy.ts";
-import { isOnList } from "../../relay/mesh/egress-policy.ts";
+import {
+  type EgressList,
+  isOnList,
+  type PublicAddressFilter,
+  type Resolve,
+} from "../../relay/mesh/egress-policy.ts";
 import { limits } from "../base/limits.ts";
 import type { PushEgress } from "./push.ts";
 

@@ -1,7 +1,7 @@
 /**
  * Registers naras that have a mailbox or synced data. A registration reserves the nara's name and
  * village for a year after its last visit. Ordinary reservations expire much sooner
- * (store/stored-names.ts, plaza/villages.ts). Renewing a registration also renews the TTL of the
+ * (store/stored-names.ts, villages/villages.ts). Renewing a registration also renews the TTL of the
  * nara's synced data.
  *
  * A nara is registered before its data is accepted. Otherwise its name could expire while its data

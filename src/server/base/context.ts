@@ -1,10 +1,8 @@
 /** The dependencies that all parts of the server share: those of the relay, with real metrics. */
 
 import type { Clock, Log } from "../../nara/base/ports.ts";
-import type { RelayContext } from "../../relay/base/context.ts";
-import { createRelayContext } from "../../relay/base/context.ts";
-import type { Metrics } from "./metrics.ts";
-import { createMetrics } from "./metrics.ts";
+import { createRelayContext, type RelayContext } from "../../relay/base/context.ts";
+import { createMetrics, type Metrics } from "./metrics.ts";
 
 export interface ServerContext extends RelayContext {
   readonly metrics: Metrics;

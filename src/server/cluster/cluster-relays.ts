@@ -13,10 +13,18 @@ import type { ClientIps } from "../../relay/admission/client-ips.ts";
 import { authorityOfMeshIp } from "../../relay/base/network-address.ts";
 import type { NaraInVillage, OtherRelays } from "../../relay/mesh/connected-naras.ts";
 import { chargeRequest } from "../../relay/mesh/forwarding.ts";
-import type { RequestHead } from "../../relay/tunnel/frames.ts";
-import { decodeFrame, encodeFrame, validateHead } from "../../relay/tunnel/frames.ts";
-import type { CancelToken, ExchangeResult, SendRequest } from "../../relay/tunnel/tunnel.ts";
-import { tunnelLimits } from "../../relay/tunnel/tunnel.ts";
+import {
+  decodeFrame,
+  encodeFrame,
+  type RequestHead,
+  validateHead,
+} from "../../relay/tunnel/frames.ts";
+import {
+  type CancelToken,
+  type ExchangeResult,
+  type SendRequest,
+  tunnelLimits,
+} from "../../relay/tunnel/tunnel.ts";
 import { limits } from "../base/limits.ts";
 import type { Bus } from "./bus.ts";
 

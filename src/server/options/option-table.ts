@@ -14,12 +14,13 @@ import {
 } from "../../nara/identity/host.ts";
 import type { QuietHours } from "../../nara/identity/preferences.ts";
 import { transportChoices } from "../../nara/mesh/transport-mode.ts";
-import type { OptionRow, OptionTable } from "../../relay/options/option-row.ts";
 import {
   anyText,
   beforeUrl,
   highestPort,
   listOf,
+  type OptionRow,
+  type OptionTable,
   off,
   onOrOff,
   origins,

@@ -15,17 +15,14 @@ import {
   variableOf,
 } from "../../relay/options/given-options.ts";
 import type { OptionValues } from "../../relay/options/option-row.ts";
-import type { RelayOptions } from "../../relay/options/options.ts";
-import { deriveRelayOptions } from "../../relay/options/options.ts";
-import type {
-  HostMachine,
-  MachineAddress,
-  OptionParser,
-  ParsedCommand,
-} from "../../relay/options/parse-options.ts";
+import { deriveRelayOptions, type RelayOptions } from "../../relay/options/options.ts";
 import {
   describeOptions,
   findConflict,
+  type HostMachine,
+  type MachineAddress,
+  type OptionParser,
+  type ParsedCommand,
   parseCommand,
   readValues,
 } from "../../relay/options/parse-options.ts";

@@ -143,7 +143,7 @@ export function createConnection(
         };
         queue.push({ apply, reject });
         // A commit serves all writers. It starts in a callback, so that its CPU time is not charged
-        // to the first of them (entry/cpu-meter.ts).
+        // to the first of them (admission/cpu-meter.ts).
         committing ??= new Promise((done) => setImmediate(() => done(commitQueue())));
       });
     } finally {

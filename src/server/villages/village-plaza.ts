@@ -2,12 +2,13 @@
 
 import { createServer, type Server } from "node:net";
 import { chauTopic } from "../../nara/events/presence.ts";
-import type { ClientIps } from "../../relay/admission/client-ips.ts";
-import { limitMessages } from "../../relay/admission/client-ips.ts";
-import type { Connection } from "../../relay/admission/connection.ts";
-import { closeCode, createTcpConnection } from "../../relay/admission/connection.ts";
-import type { PlazaDeps, RelayPlaza } from "../../relay/plaza/plaza.ts";
-import { createPlaza } from "../../relay/plaza/plaza.ts";
+import { type ClientIps, limitMessages } from "../../relay/admission/client-ips.ts";
+import {
+  type Connection,
+  closeCode,
+  createTcpConnection,
+} from "../../relay/admission/connection.ts";
+import { createPlaza, type PlazaDeps, type RelayPlaza } from "../../relay/plaza/plaza.ts";
 import type { Uplink } from "../../relay/plaza/uplink.ts";
 import { limits } from "../base/limits.ts";
 import type { NaraSet } from "../erasure/tombstones.ts";

@@ -39,8 +39,13 @@ import { onStoreError } from "../store/failures.ts";
 import { readRegistration } from "../store/records.ts";
 import { decodeEntry, encodeJson, type Store, type WriteResult } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
-import type { VillageId, VillagePlazaDeps } from "./village-plaza.ts";
-import { createVillagePlaza, labelOf, limitsOf } from "./village-plaza.ts";
+import {
+  createVillagePlaza,
+  labelOf,
+  limitsOf,
+  type VillageId,
+  type VillagePlazaDeps,
+} from "./village-plaza.ts";
 
 export interface VillageResidents {
   /** Resolves when all residents have connected to the plaza. */

@@ -1,15 +1,15 @@
 /** Extends the relay's pages with link previews, and with the iframes that other websites embed. */
 
-import type { MiddlewareHandler } from "hono";
-import { Hono, type HonoRequest } from "hono";
+import { Hono, type HonoRequest, type MiddlewareHandler } from "hono";
 import { secureHeaders } from "hono/secure-headers";
 import { LRUCache } from "lru-cache";
-import type { BuiltPage, StaticFile } from "../../relay/web/static-pages.ts";
 import {
+  type BuiltPage,
   commonHeaders,
   commonPolicy,
   createStaticPages,
   none,
+  type StaticFile,
   self,
   toStaticFile,
 } from "../../relay/web/static-pages.ts";

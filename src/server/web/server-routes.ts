@@ -7,16 +7,14 @@ import { copyText } from "../../nara/codec/json-reader.ts";
 import type { AccessError, RequestRules } from "../../relay/admission/request-rules.ts";
 import { firstVillage } from "../../relay/tunnel/handshake.ts";
 import type { WebRoutes } from "../../relay/web/web-routes.ts";
-import type { WebServerDeps } from "../../relay/web/web-server.ts";
-import { pathOf } from "../../relay/web/web-server.ts";
+import { pathOf, type WebServerDeps } from "../../relay/web/web-server.ts";
 import type { ServerContext } from "../base/context.ts";
 import type { Store } from "../store/store.ts";
 import type { VillageId } from "../villages/village-plaza.ts";
 import type { Villages } from "../villages/villages.ts";
 import { createCards } from "./cards.ts";
 import { createRecoveryRoutes, createRendezvous } from "./device-routes.ts";
-import type { PatCounter } from "./embed-routes.ts";
-import { createEmbedNews, createPatRoute } from "./embed-routes.ts";
+import { createEmbedNews, createPatRoute, type PatCounter } from "./embed-routes.ts";
 import { isForEmbeds } from "./server-pages.ts";
 
 interface ServerRoutesDeps extends ServerContext {

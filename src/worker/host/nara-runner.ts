@@ -26,7 +26,7 @@ import * as changes from "./runner-changes.ts";
 import { createRunnerMachine } from "./runner-machine.ts";
 import { claim, load, type NaraRunnerDeps, prepare, recover } from "./runner-startup.ts";
 import {
-  isStarting,
+  isTransient,
   noNaraError,
   type RunnerEvent,
   type RunnerState,
@@ -109,7 +109,7 @@ export function createNaraRunner(
   const machine = createRunnerMachine(deps, {
     perform,
     onTransition(state) {
-      if (state.status === "locking" || !isStarting(state)) onState();
+      if (state.status === "locking" || !isTransient(state)) onState();
     },
   });
   const context: RunnerContext = { ...deps, machine, origin: "", invitedBy: undefined };
@@ -251,7 +251,7 @@ function hostStateOf(
   restoredId: string | undefined,
 ): HostState {
   const state = machine.state();
-  if (isStarting(state))
+  if (isTransient(state))
     return { status: "starting", ...("identity" in state && { me: previewOf(state.identity) }) };
   switch (state.status) {
     case "soul-unreadable":

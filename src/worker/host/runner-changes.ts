@@ -29,12 +29,12 @@ import type { RunnerMachine } from "./runner-machine.ts";
 import { lockOf, type NaraRunnerDeps, readStartConditions } from "./runner-startup.ts";
 import {
   type Claim,
-  type Farewell,
   isIn,
-  isStarting,
+  isTransient,
   type Launch,
   noNaraError,
   type StateOf,
+  type StopMode,
 } from "./runner-states.ts";
 
 /** The runner's dependencies, and the data that outlives its states. */
@@ -64,7 +64,7 @@ export async function changeIdentity(
 ): Promise<Result<void>> {
   const { machine, texts } = context;
   const old = machine.state();
-  if (isStarting(old) || old.status === "elsewhere") return err(noNaraError(old, texts()));
+  if (isTransient(old) || old.status === "elsewhere") return err(noNaraError(old, texts()));
   const current = "identity" in old ? old.identity : undefined;
   const isSame = current !== undefined && isSameIdentity(next, current);
   if (isSame && old.status === "running" && settings === undefined) return ok(undefined);
@@ -171,7 +171,7 @@ export async function yieldToOtherDevice({ machine }: RunnerContext, old: Runnin
     isSyncOff: !isEnabled || state === "unsupported",
     // Upload changes that were made offline. The other device pulls them when it reconnects to the
     // server.
-    farewell: state === "syncing" || state === "offline" ? "after-sync" : "silent",
+    stopMode: state === "syncing" || state === "offline" ? "after-sync" : "silent",
   });
 }
 
@@ -248,8 +248,8 @@ export function startSettingsOf(
 }
 
 /** Stops the nara if it is running, and retains its lock. */
-const suspend = ({ machine }: RunnerContext, farewell: Farewell = "chau"): Promise<void> =>
-  machine.send({ type: "suspend", farewell });
+const suspend = ({ machine }: RunnerContext, stopMode: StopMode = "chau"): Promise<void> =>
+  machine.send({ type: "suspend", stopMode });
 
 /** Starts a nara whose lock is held. A failure to start is reported through the state. */
 const run = (

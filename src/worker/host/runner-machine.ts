@@ -16,7 +16,7 @@ import { waitAtMost } from "../../nara/base/retry.ts";
 import type { Locks } from "../base/locks.ts";
 import { createWorkQueue } from "../base/work-queue.ts";
 import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
-import { type Farewell, nextState, type RunnerEvent, type RunnerState } from "./runner-states.ts";
+import { nextState, type RunnerEvent, type RunnerState, type StopMode } from "./runner-states.ts";
 
 export interface RunnerMachine {
   state(): RunnerState;
@@ -79,16 +79,16 @@ export function createRunnerMachine(
     stateScope.abort();
     stateScope = new AbortController();
     const { signal } = stateScope;
-    if (next.status !== "running") releaseNara("farewell" in event ? event.farewell : "chau");
+    if (next.status !== "running") releaseNara("stopMode" in event ? event.stopMode : "chau");
     const work = hooks.perform(next, signal);
     hooks.onTransition(next);
     const [outcome] = await Promise.all([work, naraStopped]);
     if (outcome !== undefined && !signal.aborted) await send(outcome);
   };
 
-  const releaseNara = (farewell: Farewell): void => {
+  const releaseNara = (stopMode: StopMode): void => {
     if (startedNara === undefined) return;
-    naraStopped = stopNara(startedNara, farewell, clock).catch((error: unknown) =>
+    naraStopped = stopNara(startedNara, stopMode, clock).catch((error: unknown) =>
       log({ level: "error", service: "host", text: String(error) }),
     );
     startedNara = undefined;
@@ -129,12 +129,12 @@ export function createRunnerMachine(
   };
 }
 
-async function stopNara(nara: HostedNara, farewell: Farewell, clock: Clock): Promise<void> {
-  if (farewell === "by-caller") return;
-  if (farewell === "after-sync") await waitAtMost(clock, finalSyncTimeoutMs, nara.syncNow());
+async function stopNara(nara: HostedNara, stopMode: StopMode, clock: Clock): Promise<void> {
+  if (stopMode === "by-caller") return;
+  if (stopMode === "after-sync") await waitAtMost(clock, finalSyncTimeoutMs, nara.syncNow());
   await waitAtMost(
     clock,
     stopTimeoutMs,
-    farewell === "chau" ? nara.stop() : nara.stopWithoutChau(),
+    stopMode === "chau" ? nara.stop() : nara.stopWithoutChau(),
   );
 }

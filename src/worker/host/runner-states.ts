@@ -53,7 +53,7 @@ interface VillageVisit {
  * How a nara is stopped. `silent` and `after-sync` omit the chau, because the nara continues.
  * `by-caller` is for an erasure, which stops the nara itself.
  */
-export type Farewell = "chau" | "silent" | "after-sync" | "by-caller";
+export type StopMode = "chau" | "silent" | "after-sync" | "by-caller";
 
 /** A nara and the name of its lock. The lock is retained for as long as the state names it. */
 export interface Claim {
@@ -131,8 +131,8 @@ export type RunnerEvent =
   | Event<"prepared", Prepared>
   | Event<"launched", { nara: HostedNara }>
   | Event<"configured", { settings: Settings }>
-  | Event<"suspend", { farewell: Farewell }>
-  | Event<"displaced", Displacement & { farewell: Farewell }>
+  | Event<"suspend", { stopMode: StopMode }>
+  | Event<"displaced", Displacement & { stopMode: StopMode }>
   | Event<"erased">
   | Event<"cleared", { isErased: boolean }>
   | Event<"stop">;
@@ -197,7 +197,7 @@ export const isIn = <Status extends RunnerState["status"]>(
 ): state is StateOf<Status> => statuses.some((status) => status === state.status);
 
 /** Returns whether the runner is stopped or between two states that pages can display. */
-export const isStarting = (state: RunnerState) =>
+export const isTransient = (state: RunnerState) =>
   isIn(
     state,
     "stopped",

@@ -1,8 +1,7 @@
 /** Helpers that send requests to the server API, over a real tunnel or an in-memory connection. */
 
 import { randomBytes } from "node:crypto";
-import type { ApiParams, ServerApi } from "../../../src/app/base/server-api.ts";
-import { isUnreadable } from "../../../src/app/base/server-api.ts";
+import { type ApiParams, isUnreadable, type ServerApi } from "../../../src/app/base/server-api.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { keyOf } from "./relay.ts";
 

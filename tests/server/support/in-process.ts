@@ -7,8 +7,7 @@ import { finished } from "node:stream/promises";
 import { runRelay } from "../../../src/relay/run.ts";
 import type { Cluster } from "../../../src/server/cluster/cluster.ts";
 import { launchServer } from "../../../src/server/launch.ts";
-import type { ProcessPorts } from "../../../src/server/run.ts";
-import { run } from "../../../src/server/run.ts";
+import { type ProcessPorts, run } from "../../../src/server/run.ts";
 import { buildFolder, type RunningCommand, type StartOptions } from "./server.ts";
 
 /** Saves over a second per server, in tests that do not examine its process, memory or CPU limits. */

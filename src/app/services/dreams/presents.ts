@@ -11,8 +11,7 @@ import { builtInService } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";
 import { type CharacterId, characterName, characters } from "../../base/characters.ts";
 import { collection } from "../../user-data/records.ts";
-import type { UserData } from "../../user-data/user-data.ts";
-import { userDataService } from "../../user-data/user-data.ts";
+import { type UserData, userDataService } from "../../user-data/user-data.ts";
 
 export interface PresentsView {
   /** The number of opened presents. */

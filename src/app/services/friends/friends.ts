@@ -18,8 +18,7 @@ import { presenceService } from "../../../nara/services/presence/presence.ts";
 import { appPorts } from "../../base/app-ports.ts";
 import { type Hand, hands } from "../../base/hands.ts";
 import { type DreamPicture, dreamPictureSchema } from "../../user-data/dream-picture.ts";
-import type { Transaction } from "../../user-data/user-data.ts";
-import { userDataService } from "../../user-data/user-data.ts";
+import { type Transaction, userDataService } from "../../user-data/user-data.ts";
 import { deviceSyncService } from "../user-data/device-sync.ts";
 import { befriendingCommands } from "./befriending.ts";
 import {

@@ -118,7 +118,7 @@ export interface EndpointDeps extends Pick<Ports, "sharing"> {
   readonly crypto: Pick<Crypto, "verify">;
   readonly keyring: Pick<Keyring, "confirm" | "idOf" | "keyOf">;
   readonly ledger: Ledger;
-  readonly lives: Pick<Lives, "isGoNara">;
+  readonly lives: Pick<Lives, "mayBeGoNara">;
   readonly clout: Pick<Clout, "scores">;
   /** Additional endpoints, such as those that only residents serve. */
   readonly extraEndpoints?: readonly CreateEndpoint[] | undefined;

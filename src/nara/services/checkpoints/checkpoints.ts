@@ -20,7 +20,7 @@ import { isTrustedTier, trustTiers } from "../../base/tiers.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { latestCheckpointOf, provenOnly } from "../../ledger/queries.ts";
 import { livenessTtlMs } from "../../life/fold.ts";
-import { approvesGoUptime } from "../../life/go-naras.ts";
+import { approveOrAbstain } from "../../life/go-naras.ts";
 import { reportsInLedger, uptimeAmongGoNarasS } from "../../life/reports.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
 import { type ApiOf, builtInService } from "../../runtime/service.ts";
@@ -114,14 +114,14 @@ export const checkpointsService = builtInService({
 
     /** Returns the vote on a proposal, or undefined to abstain. */
     const decideVote = (proposed: Proposal, stats: CheckpointStats): CheckpointVote | undefined => {
-      if (!nara.lives.isGoNara(proposed.subject)) return voteOn(proposed, { me, stats });
+      if (!nara.lives.mayBeGoNara(proposed.subject)) return voteOn(proposed, { me, stats });
       const totalUptimeS = proposed.observation.total_uptime;
       const reports = reportsInLedger(nara.ledger, proposed.subject);
-      const goFigureS = uptimeAmongGoNarasS(reports, msOf(clock.nowNs()));
-      const countedS = Number(stats.totalUptimeS);
-      if (!approvesGoUptime(Number(totalUptimeS), { goFigureS, countedS })) return undefined;
-      const myVote = voteOn(proposed, { me, stats: { ...stats, totalUptimeS } });
-      return myVote.approved ? myVote : undefined;
+      return approveOrAbstain(voteOn(proposed, { me, stats: { ...stats, totalUptimeS } }), {
+        proposedS: Number(totalUptimeS),
+        goFigureS: uptimeAmongGoNarasS(reports, msOf(clock.nowNs())),
+        countedS: Number(stats.totalUptimeS),
+      });
     };
 
     const handleProposal = (proposed: Proposal): void => {

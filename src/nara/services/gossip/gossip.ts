@@ -130,7 +130,7 @@ export const gossipService = builtInService({
 
     /** Returns the events that a zine for `receiver` would contain now. */
     const zineContents = (receiver: string, all?: readonly PrintedEvent[]) => {
-      if (nara.lives.isGoNara(receiver)) return contentsForGoAt(nara.clock.nowNs());
+      if (nara.lives.mayBeGoNara(receiver)) return contentsForGoAt(nara.clock.nowNs());
       const contents = all ?? contentsAt(nara.clock.nowNs());
       return needsOnlyInteractions(receiver) ? contents.filter(isOwnOrInteraction) : contents;
     };

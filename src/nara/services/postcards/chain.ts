@@ -155,7 +155,7 @@ export interface AuthorshipDeps {
   /** Returns the pinned key for a name, in base64. */
   keyOf(name: string): string | undefined;
   /** Returns whether `name` may be a Go nara, which does not add an author signature. */
-  mayBeGoNara(name: string): boolean;
+  looksLikeGoNara(name: string): boolean;
 }
 
 /**
@@ -170,7 +170,7 @@ export interface AuthorshipDeps {
 export async function findSigner(
   card: Postcard,
   caller: string | undefined,
-  { verify, keyOf, mayBeGoNara }: AuthorshipDeps,
+  { verify, keyOf, looksLikeGoNara }: AuthorshipDeps,
 ): Promise<PostcardSigner | undefined> {
   const { originator } = card;
   const [firstHop] = hopsOf(card);
@@ -178,7 +178,8 @@ export async function findSigner(
   if (key !== undefined) {
     const author = { name: originator, key, role: "author" } as const;
     if (await isSignedBy(card, author, verify)) return author;
-    if (firstHop === undefined && caller === originator && mayBeGoNara(originator)) return author;
+    if (firstHop === undefined && caller === originator && looksLikeGoNara(originator))
+      return author;
   }
   const signerKey = firstHop && keyOf(firstHop.nara);
   if (firstHop === undefined || signerKey === undefined) return undefined;

@@ -27,9 +27,10 @@ import { decodeBase64 } from "../../codec/base64.ts";
 import { cleanText, validatePostcardMessage } from "../../codec/written-text.ts";
 import { type Stamp, stamps } from "../../events/gestures.ts";
 import { social } from "../../events/social.ts";
+import { looksLikeGoNara } from "../../life/go-naras.ts";
 import type { PeerRequestError } from "../../mesh/client.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
-import { canReach, isExpectedToStayOnline } from "../../neighbours/neighbour.ts";
+import { canReach, hasSentStatus, isExpectedToStayOnline } from "../../neighbours/neighbour.ts";
 import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
 import { coordinatesService } from "../coordinates/coordinates.ts";
@@ -196,7 +197,12 @@ export const postcardsService = builtInService({
       const from = await findSigner(card, isReplay ? undefined : sender, {
         verify: nara.crypto.verify,
         keyOf: nara.keyring.keyOf,
-        mayBeGoNara: (name) => mayBeGoNara(nara, name),
+        looksLikeGoNara(name) {
+          const neighbour = nara.neighbourStore.get(name);
+          return (
+            neighbour !== undefined && hasSentStatus(neighbour) && looksLikeGoNara(nara, neighbour)
+          );
+        },
       });
       const arrived = await receive(card, sender, authorName(from));
       if (!arrived.ok) return arrived;
@@ -323,13 +329,5 @@ const mayTravelAfter: Record<PeerRequestError["type"], boolean> = {
 
 const authorName = (from: PostcardSigner | undefined): string | undefined =>
   from?.role === "author" ? from.name : undefined;
-
-/**
- * Returns whether `name` may be a Go nara. Browser naras and the residents of this nara's server
- * are known to run this implementation.
- */
-const mayBeGoNara = (nara: ServiceContext, name: string): boolean =>
-  nara.trust.tierOf(name) !== "bootstrap" &&
-  isExpectedToStayOnline(nara.neighbours().find((neighbour) => neighbour.name === name));
 
 const nowMs = ({ clock }: Pick<ServiceContext, "clock">): number => msOf(clock.nowNs());

@@ -94,9 +94,13 @@ function nextState(state: AnnouncerState, event: AnnouncerEvent): AnnouncerState
     case "connected":
       return { status: event.mustAwaitGoNaras ? "awaiting-go" : "greeting" };
     case "greeted":
+      if (state.status !== "greeting") return state;
       return event.holdMs > 0 ? { status: "holding", holdMs: event.holdMs } : { status: "jitter" };
     case "timeout":
-      return { status: state.status === "awaiting-go" ? "greeting" : "announced" };
+      if (state.status === "awaiting-go") return { status: "greeting" };
+      return state.status === "holding" || state.status === "jitter"
+        ? { status: "announced" }
+        : state;
     case "key-needed":
       return state.status === "jitter" ? { status: "announced" } : state;
     case "stop":

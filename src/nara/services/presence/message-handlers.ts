@@ -158,7 +158,7 @@ export function handleMessages(
    * as evidence of being online only for naras without heartbeats.
    */
   const sendsHeartbeats = (name: string): boolean =>
-    lives.lifeOf(name).online !== undefined && !lives.isGoNara(name);
+    lives.lifeOf(name).online !== undefined && !lives.mayBeGoNara(name);
 
   const onNewspaper = ({ payload: { from, status } }: Message<Newspaper>): void => {
     const { uptimeS } = status.hostStats;

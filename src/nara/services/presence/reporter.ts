@@ -69,8 +69,8 @@ export function createReporter(nara: ServiceContext) {
     const life = { ...folded, changes };
     const reports = reportsAbout(subject, lives.trustedEventsAbout(subject));
     // An outage of the server takes the naras of this implementation offline, but not Go naras.
-    const reportsOutages = isBootstrapPeer() && !lives.isGoNara(subject);
-    const unknownTimes = lives.isGoNara(subject)
+    const reportsOutages = isBootstrapPeer() && !lives.mayBeGoNara(subject);
+    const unknownTimes = lives.mayBeGoNara(subject)
       ? offlineTracker.intervals().filter(({ toMs }) => toMs !== undefined)
       : [];
     // Anybody can create an unverified checkpoint with any date. Ignore such a checkpoint if it is

@@ -15,7 +15,7 @@ import type { Cancel } from "../../base/ports.ts";
 import { err, ok, type Result } from "../../base/result.ts";
 import { backoffMs } from "../../base/retry.ts";
 import { utf8Length } from "../../codec/utf8.ts";
-import { mayBeGoNara } from "../../neighbours/extensions.ts";
+import { looksLikeGoNara } from "../../life/go-naras.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { type ConfidantClient, type ReturnedNote, stashRecovered } from "./messages.ts";
 import {
@@ -192,7 +192,7 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
    */
   const isWorthAsking = ({ name }: Candidate): boolean => {
     const neighbour = nara.neighbourStore.get(name);
-    return versions.length > 0 || neighbour === undefined || !mayBeGoNara(nara, neighbour);
+    return versions.length > 0 || neighbour === undefined || !looksLikeGoNara(nara, neighbour);
   };
 
   const updatePeers = (): void => {
@@ -244,7 +244,7 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
     // Skip the request if the neighbour cannot have a copy and runs the Go reference
     // implementation, which would log a warning.
     const mayHaveCopy = hasOtherWriters || recipients.has(to.name);
-    if (!mayHaveCopy && nara.lives.isGoNara(to.name))
+    if (!mayHaveCopy && nara.lives.mayBeGoNara(to.name))
       return { status: "empty", atMs: clock.monotonicMs() };
     const response = await confidantClient.requestFrom(to);
     if (response.ok) return openCopy(response.value, to.name);
