@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { newSyncEvent } from "../events/sync-event.ts";
 import { changeAt, checkpointAt, restartAt, saidAt } from "../testing/reports-about-bob.ts";
-import { approveOrAbstain, lifeForHowdy, maySendToGo } from "./go-naras.ts";
+import { approveOrAbstain, maySendToGo } from "./go-naras.ts";
 import { reportsAbout, uptimeAmongGoNarasS } from "./reports.ts";
 
 const bobRunsGo = { mayBeGoNara: (name: string) => name === "bob" };
@@ -26,12 +26,6 @@ test("Go naras receive checkpoints and teases about each other", () => {
   const tease = newSyncEvent("social", 1n, { type: "tease", actor: "carol", target: "bob" });
   expect(maySendToGo({ ...tease, emitter: "carol" }, bobRunsGo)).toBe(true);
   expect(maySendToGo(checkpointAt(100, 50, 0), bobRunsGo)).toBe(true);
-});
-
-test("a howdy lists a Go nara without its figures", () => {
-  const bob = { name: "bob", life: { online: "ONLINE", startTimeS: 100, restarts: 2 } } as const;
-  expect(lifeForHowdy(bob, bobRunsGo)).toEqual({ online: "ONLINE" });
-  expect(lifeForHowdy(bob, nobodyRunsGo)).toEqual(bob.life);
 });
 
 test.each([

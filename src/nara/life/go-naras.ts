@@ -5,7 +5,7 @@
  * Invariant: whenever our naras come, go or crash, Go naras agree about each other at least as well
  * as without us. A Go nara believes every event, but forwards only those of the last five minutes.
  * Even a true report may therefore reach only some Go naras, and split them for good. So our naras
- * speak to Go naras only about our naras, and never vote against a Go nara.
+ * report to Go naras only on our naras, and never vote against a Go nara.
  *
  * A Go nara does not identify itself, so there are three degrees of certainty:
  *
@@ -19,7 +19,7 @@
 import type { TierOf } from "../base/tiers.ts";
 import { voterTolerance } from "../events/checkpoint.ts";
 import { isHeartbeat } from "../events/social.ts";
-import { type SyncEvent, targetOf } from "../events/sync-event.ts";
+import { isSigned, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 import { browserBadge } from "../identity/flair.ts";
 
@@ -31,6 +31,12 @@ interface HasOnlineState {
 interface PeerLookup {
   mayBeGoNara(name: string): boolean;
   lifeOf(name: string): HasOnlineState;
+}
+
+/** The part of `Lives` that `reportsAmongGoNaras` reads. */
+export interface ReportLookup extends Pick<PeerLookup, "mayBeGoNara"> {
+  names(): readonly string[];
+  trustedEventsAbout(name: string): readonly SyncEvent[];
 }
 
 // ── Who is a Go nara ──────────────────────────────────────────────────────────────────────────
@@ -96,6 +102,11 @@ export const goMaintenanceMs = 1200;
  */
 export const goReconnectMs = 35_000;
 /**
+ * Go naras reply to a hey_there within this time, unless ten naras have replied already (§2). Our
+ * naras wait that long before they greet a returning Go nara.
+ */
+export const goHowdyMs = 3000;
+/**
  * Limits for sending new reports about our naras directly to Go naras. Not all of them need a
  * report, because our proposers wait for five votes that agree.
  */
@@ -146,13 +157,25 @@ export function selectZineEventsForGo(
 }
 
 /**
- * Returns what a howdy may say about a neighbour's life. A Go nara copies start times and restart
- * counts from howdys, and later repeats them in its own reports.
+ * Returns the reports that Go naras have made about each other, unchanged, for the sample of a
+ * booting Go nara. It asks as few as four neighbours, and never asks again, so a sample without them
+ * could cost it that history for good.
  */
-export const lifeForHowdy = <Life extends HasOnlineState>(
-  { name, life }: { readonly name: string; readonly life: Life },
-  { mayBeGoNara }: Pick<PeerLookup, "mayBeGoNara">,
-): Life | HasOnlineState => (mayBeGoNara(name) ? { online: life.online } : life);
+export const reportsAmongGoNaras = (lives: ReportLookup): readonly SyncEvent[] =>
+  lives
+    .names()
+    .filter(lives.mayBeGoNara)
+    .flatMap(lives.trustedEventsAbout)
+    .filter((event) => event.kind === "observation" && !isSigned(event));
+
+/**
+ * Selects the neighbours that a howdy may introduce. Go naras must introduce each other, because
+ * they copy start times and restarts from howdys, and skip a nara that another howdy has listed.
+ */
+export const introducibleAmong = <Peer extends PeerWithStatus>(
+  neighbours: readonly Peer[],
+  evidence: GoNaraEvidence,
+): readonly Peer[] => neighbours.filter((neighbour) => !looksLikeGoNara(evidence, neighbour));
 
 // ── Checkpoints about a Go nara ───────────────────────────────────────────────────────────────
 

@@ -183,9 +183,9 @@ export function createEventVerifier(deps: EventVerifierDeps): EventVerifier {
    */
   const prepareUnsigned = (event: SyncEvent, source: EventOrigin): PreparedEvent => {
     if (event.kind !== "observation" || !("from" in source)) return { reason: "unsigned" };
-    // This nara and its bootstrap peers (the residents of its server) send only signed events. If
-    // their list contains an unsigned event, a third party must have stripped the event's
-    // signature, which is possible because the list's signature covers only the event ids.
+    // This nara and its bootstrap peers (the residents of its server) send each other only signed
+    // events. If their list contains an unsigned event, a third party must have replayed a sample
+    // for a Go nara, or stripped a signature: the list's signature covers only the event ids.
     if (source.path !== "import" && (source.from === me || tierOf(source.from) === "bootstrap"))
       return { reason: "unsigned" };
     // This nara signs all its observations, so an unsigned observation in its name is forged.

@@ -17,7 +17,7 @@ import type { Result } from "../../base/result.ts";
 import { waitAtMost } from "../../base/retry.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
 import type { Ledger } from "../../ledger/ledger.ts";
-import type { Lives } from "../../life/lives.ts";
+import type { ReportLookup } from "../../life/go-naras.ts";
 import type { Clout } from "../../projections/clout.ts";
 import type { PrintedEvent } from "../../sync/zine.ts";
 import type { Acquaintance } from "../../trust/acquaintances.ts";
@@ -118,7 +118,7 @@ export interface EndpointDeps extends Pick<Ports, "sharing"> {
   readonly crypto: Pick<Crypto, "verify">;
   readonly keyring: Pick<Keyring, "confirm" | "idOf" | "keyOf">;
   readonly ledger: Ledger;
-  readonly lives: Pick<Lives, "mayBeGoNara">;
+  readonly lives: ReportLookup;
   readonly clout: Pick<Clout, "scores">;
   /** Additional endpoints, such as those that only residents serve. */
   readonly extraEndpoints?: readonly CreateEndpoint[] | undefined;

@@ -7,7 +7,7 @@ import type { Clock, MeshResponse } from "../../base/ports.ts";
 import { bool, encodeGo, int64, list, raw, struct, text } from "../../codec/go-types.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import type { Ledger } from "../../ledger/ledger.ts";
-import { maySendToGo } from "../../life/go-naras.ts";
+import { maySendToGo, reportsAmongGoNaras } from "../../life/go-naras.ts";
 import {
   eventsForRequest,
   readSyncRequest,
@@ -41,10 +41,15 @@ export function eventsSyncEndpoint(deps: EndpointDeps): Endpoint {
   const printEvent = createEventPrinter(maxPrintedUnits, deps.keyring.idOf, sharing);
   const cache = createResponseCache(clock, ledger);
 
+  const eventsForGo = (request: SyncRequest): Iterable<SyncEvent> => {
+    const events = eventsForRequest(request, ledger, (event) => maySendToGo(event, deps.lives));
+    const reports = request.mode === "sample" ? reportsAmongGoNaras(deps.lives) : [];
+    return reports.length === 0 ? events : [...events, ...reports];
+  };
+
   const write = (request: SyncRequest): MeshResponse => {
     const responder = { name: me.name, keyPair, nowNs: clock.nowNs(), random, printEvent };
-    const maySend = (event: SyncEvent) => request.unfiltered || maySendToGo(event, deps.lives);
-    const events = eventsForRequest(request, ledger, maySend);
+    const events = request.unfiltered ? eventsForRequest(request, ledger) : eventsForGo(request);
     return rawJsonResponse(respondToSync(request, events, responder));
   };
 

@@ -12,7 +12,7 @@ import type { Random } from "../../base/ports.ts";
 import { pick } from "../../base/random.ts";
 import { perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { copyText } from "../../codec/json-reader.ts";
-import { lifeForHowdy } from "../../life/go-naras.ts";
+import { goHowdyMs, introducibleAmong, looksLikeGoNara } from "../../life/go-naras.ts";
 import { lifeRecordOf } from "../../neighbours/life-record.ts";
 import { hasSentStatus, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -116,7 +116,7 @@ export function createHowdyResponder(
       publicKey: status.publicKey,
       meshIp: status.meshIp,
       id: status.id,
-      life: lifeRecordOf(lifeForHowdy({ name, life }, nara.lives)),
+      life: lifeRecordOf(life),
     }));
     const sent = nara.emit(
       howdy,
@@ -140,7 +140,7 @@ export function createHowdyResponder(
     const met = neighbourhood.all().filter(({ life }) => life.online !== undefined);
     const shortMemory = nara.settings.memory.mode === "short";
     const choice = { myName: me.name, target, mentioned, shortMemory };
-    sendHowdy(target, seq, chooseNeighbours(met, choice));
+    sendHowdy(target, seq, chooseNeighbours(introducibleAmong(met, nara), choice));
   };
 
   const replyUnlessSuppressed = (greeting: Greeting): void => {
@@ -162,6 +162,12 @@ export function createHowdyResponder(
       if (clock.monotonicMs() > deadlineMs) scheduleReply(greeting, delayMs, 2 * maxLateMs);
       else replyUnlessSuppressed(greeting);
     });
+  };
+
+  const yieldsToGoNaras = (target: string): boolean => {
+    const known = neighbourhood.get(target);
+    if (known === undefined || !hasSentStatus(known) || !looksLikeGoNara(nara, known)) return false;
+    return nara.lives.runningGoNaras().some((name) => name !== target);
   };
 
   const replyToEarlierGreetings = async (): Promise<void> => {
@@ -243,7 +249,8 @@ export function createHowdyResponder(
         { onlineCount: onlineCount(), heyTheresBetween, ageMs },
         random,
       );
-      scheduleReply(coordinator.startGreeting(target, nowMs, suppressAfter, ageMs), delayMs);
+      const greeting = coordinator.startGreeting(target, nowMs, suppressAfter, ageMs);
+      scheduleReply(greeting, delayMs + (yieldsToGoNaras(target) ? goHowdyMs : 0));
     },
     introduceMyself(to: string): void {
       // Go naras learn a nara's id from its howdy, but never from its hey_there
