@@ -29,7 +29,7 @@ export interface ScriptedNara {
   /** Base64. */
   readonly publicKey: string;
   /** Returns the encoded hey_there, as it is published on the plaza. */
-  heyThere(nowNs: bigint): Uint8Array;
+  heyThere(nowNs: bigint, meshIp?: string): Uint8Array;
   chau(nowNs: bigint): Uint8Array;
   heartbeat(nowNs: bigint): Uint8Array;
   /** Returns a signed observation about another nara. */
@@ -60,7 +60,8 @@ export function createScriptedNara(
   const signedText = (event: SyncEvent): Uint8Array => utf8(encodeSyncEvent(sign(event)));
   return {
     publicKey,
-    heyThere: (nowNs) => signedText(newSyncEvent("hey-there", nowNs, payload)),
+    heyThere: (nowNs, meshIp = "") =>
+      signedText(newSyncEvent("hey-there", nowNs, { ...payload, MeshIP: meshIp })),
     chau: (nowNs) => signedText(newSyncEvent("chau", nowNs, payload)),
     heartbeat: (nowNs) => signedText(newSyncEvent("social", nowNs, heartbeatPayload(name))),
     observation: (fields, nowNs) =>

@@ -255,7 +255,7 @@ export const friendship = {
     unreachable: (name: string) =>
       `Can't reach the server. Your mail to ${name} will be sent when you're back online.`,
     "no-mailbox": (name: string) =>
-      `${name} has no mailbox on this server, so your mail will only arrive while you're both online.`,
+      `This site can't hold mail for ${name}, so yours will only arrive while you're both online.`,
     full: (name: string) => `${name}'s mailbox is full. Your mail will be sent when there's room.`,
     erased: (name: string) =>
       `${name} has been deleted and can't receive mail any more. You can still read your letters.`,

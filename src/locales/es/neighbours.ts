@@ -223,7 +223,7 @@ export const friendship: typeof english.friendship = {
     unreachable: (name) =>
       `No hay conexión con el servidor. Tu correo para ${name} se enviará cuando vuelva la conexión.`,
     "no-mailbox": (name) =>
-      `${name} no tiene buzón en este servidor, así que tu correo solo le llegará si ambos están en línea.`,
+      `Este sitio no puede guardar correo para ${name}, así que el tuyo solo le llegará si ambos están en línea.`,
     full: (name) => `El buzón de ${name} está lleno. Tu correo se enviará cuando haya sitio.`,
     erased: (name) =>
       `Se ha eliminado a ${name} y ya no puede recibir correo. Puedes seguir leyendo las cartas.`,

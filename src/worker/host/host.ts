@@ -27,7 +27,6 @@ import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { wholeNumber } from "../../nara/base/schemas.ts";
 import { shortText } from "../../nara/runtime/service-api.ts";
-import type { CapabilityTracker } from "../base/capability-tracker.ts";
 import { eventFileSchema } from "../hosted-nara/event-files.ts";
 import {
   buildId,
@@ -37,6 +36,7 @@ import {
   type PagePort,
   type ToHost,
 } from "../messaging/messages.ts";
+import type { CapabilityTracker } from "../storage/capability-tracker.ts";
 import { createDispatcher } from "./commands.ts";
 import { createNaraRunner, type NaraRunner } from "./nara-runner.ts";
 import type { NaraRunnerDeps } from "./runner-startup.ts";

@@ -11,13 +11,13 @@ import type { Log } from "../../nara/base/ports.ts";
 import { recoveryCookiePath } from "../../shared/addresses.ts";
 import { capabilitiesHeader } from "../../shared/capabilities.ts";
 import { strangerPolicyHeader } from "../../shared/server-contract.ts";
-import { trackCapabilities } from "../base/capability-tracker.ts";
 import { chooseLocks, createNoopLocks, type Locks } from "../base/locks.ts";
 import { fetchText, hasServer } from "../base/own-server.ts";
 import { mainWorkerName } from "../base/worker-names.ts";
 import { createNaraFactory } from "../hosted-nara/browser-nara.ts";
 import { trackStrangerPolicy } from "../hosted-nara/strangers.ts";
 import { acceptOtherTabs, openBroadcastChannel } from "../messaging/leading-tab.ts";
+import { trackCapabilities } from "../storage/capability-tracker.ts";
 import { createIndexedDbStore } from "../storage/database.ts";
 import { createRecoveryCookie, noRecoveryCookie } from "../storage/recovery-cookie.ts";
 import { createSoulStore } from "../storage/soul-store.ts";
@@ -82,7 +82,7 @@ function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
   );
   const storage = createHostStorage(createIndexedDbStore(scope.name, () => void storage.check()));
   const policy = trackStrangerPolicy(storage);
-  const capabilities = trackCapabilities(hasServer ? undefined : new Set());
+  const capabilities = trackCapabilities(storage, hasServer ? undefined : new Set());
   const fetchServerTime = () =>
     fetchTime("/healthz", (headers) => {
       policy.update(headers.get(strangerPolicyHeader));

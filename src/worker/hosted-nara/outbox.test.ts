@@ -10,13 +10,18 @@ import { outboxService } from "./outbox.ts";
 /** Starts the outbox on a fake nara, whose connectivity and postcard outcomes the test controls. */
 function openPage(clock = createVirtualClock(), values = createMemoryValues(), id = "id") {
   const sent: string[] = [];
-  const world = { isConnected: false, outcome: "home" as "home" | "lost" | "rejected" };
+  const world = {
+    isConnected: false,
+    isAlone: false,
+    outcome: "home" as "home" | "lost" | "rejected",
+  };
   const changes = createListeners<void>();
   const postcards = {
     onChange: changes.add,
+    hasCarrier: () => !world.isAlone,
     progressOf: () => (world.outcome === "lost" ? "lost" : "home"),
     async send(message: string) {
-      if (world.outcome === "rejected") return err("nobody is here");
+      if (world.isAlone || world.outcome === "rejected") return err("nobody is here");
       sent.push(message);
       return ok({ id: message });
     },
@@ -51,6 +56,17 @@ test("postcards wait for a connection and for neighbours, and are sent once each
   world.outcome = "home";
   await clock.advance(60_000);
   expect([first.sent, sent, outbox.postcards()]).toEqual([[], ["one", "two"], []]);
+});
+
+test("the postcard of a lone visitor waits for the first neighbour, however long that takes", async () => {
+  const { outbox, sent, world, clock } = openPage();
+  Object.assign(world, { isConnected: true, isAlone: true });
+  await outbox.send("one");
+  await clock.advance(3_600_000);
+  expect(outbox.postcards()).toMatchObject([{ state: "waiting" }]);
+  world.isAlone = false;
+  await clock.advance(5000);
+  expect(sent).toEqual(["one"]);
 });
 
 test("a postcard that may have been delivered is not resent, and is stored until it returns", async () => {

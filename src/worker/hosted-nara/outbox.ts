@@ -4,7 +4,7 @@
  *
  * | state | meaning | next |
  * |---|---|---|
- * | waiting | no nara has accepted it yet | `travelling`, once other naras are reachable |
+ * | waiting | no nara has accepted it yet | `travelling`, once a nara that can carry it is reachable |
  * | travelling | it is being sent, or has been sent | deleted when it returns; `waiting` after a rejection, for a limited number of retries; otherwise `failed` |
  * | failed | it was rejected too often, or is lost | the user resends or deletes it; also deleted if it returns late |
  *
@@ -118,10 +118,10 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
         isSending = true;
         let retries = 0;
         while (firstWaiting() !== undefined) {
-          const isConnected = isIntroduced() && (await canReachPeers());
+          const canSend = isIntroduced() && postcards.hasCarrier() && (await canReachPeers());
           if (isStopped) return;
           const message = firstWaiting()?.message;
-          if (!isConnected || message === undefined) {
+          if (!canSend || message === undefined) {
             retries = 0;
             await sleep(nara, offlineDelayMs);
             continue;

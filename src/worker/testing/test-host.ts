@@ -6,12 +6,12 @@ import { randomInt } from "node:crypto";
 import { vi } from "vitest";
 import type { Result } from "../../nara/base/result.ts";
 import { createVirtualClock, type VirtualClock } from "../../nara/testing/virtual-clock.ts";
-import { type CapabilityTracker, trackCapabilities } from "../base/capability-tracker.ts";
 import type { Locks } from "../base/locks.ts";
 import { mainWorkerName } from "../base/worker-names.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../host/commands.ts";
 import { createHost, createHostLanguage, type Host } from "../host/host.ts";
 import { buildId, type HostState, type ToLink, type ToPage } from "../messaging/messages.ts";
+import { type CapabilityTracker, trackCapabilities } from "../storage/capability-tracker.ts";
 import { noRecoveryCookie, type RecoveryCookie } from "../storage/recovery-cookie.ts";
 import { createSoulStore } from "../storage/soul-store.ts";
 import { createHostStorage } from "../storage/storage.ts";
@@ -60,7 +60,7 @@ export function createProfile(
     values: createMemoryValues(entries),
     locks: createMemoryLocks(),
     cookie: noRecoveryCookie,
-    capabilities: trackCapabilities(),
+    capabilities: trackCapabilities(createMemoryValues()),
     deviceGib,
   };
 }

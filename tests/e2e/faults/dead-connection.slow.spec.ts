@@ -3,12 +3,18 @@
  * later or reported as failed.
  */
 import { expect, type Page, test } from "@playwright/test";
+import { connectAsync } from "mqtt";
+import { createNobleCrypto } from "../../../src/adapters/crypto/noble-crypto.ts";
+import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
+import { heyThereTopic } from "../../../src/nara/events/presence.ts";
+import { createScriptedNara } from "../../support/scripted-nara.ts";
 import {
   firstNeighbourName,
   navigateTo,
   neighbourLink,
   visitAfterBirth,
 } from "../support/nara-page.ts";
+import { listenToPlaza } from "../support/plaza-listener.ts";
 import { startServer, type TestServer } from "../support/server.ts";
 import { type SilentProxy, startSilentProxy } from "../support/silent-proxy.ts";
 
@@ -66,10 +72,20 @@ test("an undeliverable postcard stays in the outbox, and can be resent or delete
   page,
 }) => {
   await open("0");
+  const plaza = await listenToPlaza(server.mqttUrl);
   await visitAfterBirth(page, proxy.url);
+  await plaza.waitFor(({ topic }) => topic === heyThereTopic).finally(plaza.close);
+  // The only neighbour announces an address at which nobody responds.
+  const ghost = await connectAsync(server.mqttUrl);
+  const heyThere = createScriptedNara("ghost", createNobleCrypto()).heyThere(
+    nsOfMs(Date.now()),
+    "100.64.0.9",
+  );
+  await ghost.publishAsync(heyThereTopic, Buffer.from(heyThere), { qos: 1 });
+  await ghost.endAsync();
   await navigateTo(page, "Post");
   await send(page, "anybody?");
-  await expect(outbox(page)).toContainText("No one can carry", { timeout: 90_000 });
+  await expect(outbox(page)).toContainText("No one took", { timeout: 90_000 });
   await page.goto(proxy.url);
   await page.getByRole("link", { name: "One of your postcards hasn't come back." }).click();
   await outbox(page).getByRole("button", { name: "Send again" }).click();

@@ -30,7 +30,12 @@ import { social } from "../../events/social.ts";
 import { looksLikeGoNara } from "../../life/go-naras.ts";
 import type { PeerRequestError } from "../../mesh/client.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
-import { canReach, hasSentStatus, isExpectedToStayOnline } from "../../neighbours/neighbour.ts";
+import {
+  canReach,
+  hasSentStatus,
+  isExpectedToStayOnline,
+  type Neighbour,
+} from "../../neighbours/neighbour.ts";
 import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
 import { coordinatesService } from "../coordinates/coordinates.ts";
@@ -99,7 +104,7 @@ export const postcardsService = builtInService({
       const nowS = secondsOf(nara.clock.nowNs());
       const carriers = nara
         .neighbours()
-        .filter(({ name, life }) => life.online === "ONLINE" && canReach(nara, name))
+        .filter(canCarry)
         .map(
           ({ name, status }): CarrierCandidate => ({
             name,
@@ -109,6 +114,9 @@ export const postcardsService = builtInService({
         );
       return rankNextCarriers({ name: me, place: coordinates.place() }, card, carriers);
     };
+
+    const canCarry = ({ name, life }: Neighbour): boolean =>
+      life.online === "ONLINE" && canReach(nara, name);
 
     const sendTo =
       (card: Postcard) =>
@@ -268,6 +276,8 @@ export const postcardsService = builtInService({
       /** Returns this nara's postcards that have returned, newest first. */
       home: journeys.gallery,
       progressOf: journeys.progressOf,
+      /** Returns whether any neighbour could take a postcard now. */
+      hasCarrier: (): boolean => nara.neighbours().some(canCarry),
       /** Subscribes to changes of the view, which include changes in a postcard's progress. */
       onChange: changes.add,
       views: {

@@ -81,7 +81,7 @@ export const isOnLoopback = (): boolean => loopbackHost.test(location.hostname);
 export const LoopbackNotice = () => {
   const { lacks } = usePage().client;
   const command = (): string =>
-    lacks("mailboxes") ? "nara-tab relay --lan" : "npm start -- --lan";
+    lacks("mailboxes") ? "npm start -- relay --lan" : "npm start -- --lan";
   const texts = useTexts("devices").add;
   return (
     <p class="notice">
