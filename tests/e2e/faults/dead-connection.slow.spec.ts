@@ -72,11 +72,12 @@ test("an undeliverable postcard stays in the outbox, and can be resent or delete
   page,
 }) => {
   await open("0");
-  const plaza = await listenToPlaza(server.mqttUrl);
+  const plazaUrl = `${server.url.replace("http", "ws")}/mqtt`;
+  const plaza = await listenToPlaza(plazaUrl);
   await visitAfterBirth(page, proxy.url);
   await plaza.waitFor(({ topic }) => topic === heyThereTopic).finally(plaza.close);
   // The only neighbour announces an address at which nobody responds.
-  const ghost = await connectAsync(server.mqttUrl);
+  const ghost = await connectAsync(plazaUrl);
   const heyThere = createScriptedNara("ghost", createNobleCrypto()).heyThere(
     nsOfMs(Date.now()),
     "100.64.0.9",
