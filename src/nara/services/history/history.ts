@@ -92,6 +92,8 @@ const background = {
 };
 /** A neighbour may still be fetching its own history for this long after its hey_there. */
 const newcomerSpanNs = 120_000_000_000n;
+/** Naras that were offline together have all sent a new hey_there after this time. */
+const rejoinedAfterMs = 45_000;
 /**
  * How many neighbours are queried over the plaza: at startup, by memory mode (§3, MQTT), and for
  * this nara's clout.
@@ -246,12 +248,22 @@ export const historyService = builtInService({
       void retry(fetchGoReports, { ...backoffs.goReports, clock: nara });
       const ownTeases = jobs.teases([me.name], sinceNs);
       const queriedPeers = rankPeers().slice(0, ownTeases.budget.peers);
-      const aboutOthers = [jobs.teases(queriedPeers, sinceNs), jobs.missed(sizes(), sinceNs)];
-      const all = [ownTeases, ...aboutOthers.map(forOthers)];
-      await Promise.all(
-        all.map((job) => fetch(job, { isEnough: () => activeCatchUp !== thisCatchUp })),
+      const missed = jobs.missed(sizes(), sinceNs);
+      const hooks = { isEnough: () => activeCatchUp !== thisCatchUp };
+      const [, , queried] = await Promise.all([
+        fetch(ownTeases, hooks),
+        fetch(forOthers(jobs.teases(queriedPeers, sinceNs)), hooks),
+        fetch(forOthers(missed), hooks),
+      ]);
+      if (activeCatchUp !== thisCatchUp) return;
+      activeCatchUp = undefined;
+      if (!needsWholeHistory()) return;
+      // The first peers may have been offline together with this nara, so ask others too.
+      await sleep(nara, rejoinedAfterMs);
+      await run(
+        missed,
+        rankPeers().filter((name) => !queried.has(name)),
       );
-      if (activeCatchUp === thisCatchUp) activeCatchUp = undefined;
     };
 
     /**
