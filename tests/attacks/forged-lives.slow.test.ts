@@ -135,6 +135,12 @@ test("residents do not approve a checkpoint in which a new key started in 1970",
   await clock.pass({ seconds: 2 });
   mallory.propose(bornIn1970);
   await clock.pass({ seconds: 5 });
+  // Without a heartbeat, the key may be a Go nara, against which nobody votes.
+  expect(votesOn(network)).toEqual([]);
+
+  await stayOnline(network, [mallory], 2);
+  mallory.propose(bornIn1970);
+  await clock.pass({ seconds: 5 });
   const observation = { start_time: arrivedS };
   expect(votesOn(network)).toMatchObject(
     residentNames.map(() => ({ approved: false, observation })),
