@@ -13,9 +13,7 @@ async function visit(nara: AppNara, day: number, met: readonly CharacterId[] = c
   await nara.meetResidents(day, met);
   const givers = nara
     .view()
-    .presents.characters.filter(({ presents }) =>
-      presents.some(({ state }) => state === "waiting"),
-    )
+    .presents.characters.filter(({ presents }) => presents.some(({ state }) => state === "waiting"))
     .map(({ id }) => id);
   for (const id of givers) await nara.openPresent(id);
   return givers;
