@@ -135,7 +135,8 @@ test("the keyboard reaches every control, and closing a dialog restores the focu
   expect(unreached).toEqual([]);
 
   // Use the list, because a nara can leave the hill at any moment.
-  await openView(page, "/neighbours");
+  await navigateTo(page, "Neighbours");
+  await expect(page.locator(".hill")).toHaveCount(0);
   const link = neighbourLink(page, await firstNeighbourName(page));
   await link.focus();
   await page.keyboard.press("Enter");

@@ -152,11 +152,11 @@ export const ReportSheet = (props: { readonly name: string }) => {
   const isOnlyForwarded = client.view.postcards.carriedCards.some(
     ({ id, from }) => id === query.get("postcard") && from.role === "forwarder",
   );
-  // The title is not reactive, because blocking the nara hides its nickname and would change the
-  // title.
+  // The name is not reactive, because blocking the nara hides its nickname.
+  const shownName = names.shownName(props.name);
   const titles = useTexts("titles");
   const title = (): string =>
-    (client.lacks("reports") ? titles.block : titles.views.report)(names.shownName(props.name));
+    (client.lacks("reports") ? titles.block : titles.views.report)(shownName);
 
   return (
     <Dialog id="report" title={title()}>
