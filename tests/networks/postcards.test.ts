@@ -19,8 +19,9 @@ import {
 } from "../../src/nara/services/postcards/chain.ts";
 import { noticeTopic, parseNotice } from "../../src/nara/services/postcards/notice.ts";
 import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
+import { startGoNara } from "../support/go-nara/go-nara.ts";
 import { browserHost } from "../support/lively-village.ts";
-import { onlineStates, realCrypto } from "../support/network.ts";
+import { onlineStates, realCrypto, seedOf } from "../support/network.ts";
 
 const names = ["alice", "bob", "carol", "dave", "erin"];
 
@@ -74,10 +75,9 @@ async function deliverPostcard(
   carrier: string,
   to: string,
   card: Postcard,
-  { waitMs = 20_000, signedAtNs = network.clock.nowNs() } = {},
+  { waitMs = 20_000, signedAtNs = network.clock.nowNs(), keyPair = keyPairOf(carrier) } = {},
 ) {
   const request = { method: "POST", path: "/world/relay" };
-  const keyPair = keyPairOf(carrier);
   const headers = signRequest({ name: carrier, keyPair }, signedAtNs, request);
   const transport = network.mesh.join("100.64.9.9");
   const pending = transport.send(
@@ -226,8 +226,11 @@ test.each([
 });
 
 test("a Go nara's own request authenticates its unsigned card, but only to the first carrier", async () => {
-  const scene = await startNaras("alice", "bob", "carol");
-  await deliverPostcard(scene, "alice", "bob", newPostcard("alice", "hello", 1n));
+  const scene = await startNaras("bob", "carol");
+  startGoNara(scene.network, { name: "alice", meshIp: "100.64.0.9", tailnet: new Map(), seed: "" });
+  await scene.network.clock.advance(30_000);
+  const keyPair = realCrypto.keyPair(seedOf("alice"));
+  await deliverPostcard(scene, "alice", "bob", newPostcard("alice", "hello", 1n), { keyPair });
   const from = (name: string) => scene.of(name).view().postcards.carriedCards[0]?.from;
   expect(from("bob")).toMatchObject({ name: "alice", role: "author" });
   expect(from("carol")).toMatchObject({ name: "bob", role: "forwarder" });
@@ -386,7 +389,7 @@ test("a completion notice is accepted only with a valid last hop by the originat
   const scene = await startNaras("alice", "dave", "carol");
   const { network, of } = scene;
   for (const name of ["alice", "carol"]) network.mesh.cut(scene.addressOf(name));
-  const card = newPostcard("alice", "hello", 1n);
+  const card = signedCard("alice", "hello");
   await deliverPostcard(scene, "alice", "dave", card);
   const cardWithDave = withHop(card, "dave", keyPairOf("dave"), 1n);
   const publishNotice = async (signer: string) => {
