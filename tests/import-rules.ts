@@ -54,7 +54,8 @@ const naraFilesForPages = [
 ];
 
 /**
- * Matches the general helpers that every layer may import: retry, token bucket, cache and mutex.
+ * Matches the general helpers that every layer may import: retry, token bucket, cache, listeners
+ * and mutex.
  */
 const isGeneralHelper = (target: string): boolean =>
   isOneOf(
@@ -62,6 +63,7 @@ const isGeneralHelper = (target: string): boolean =>
     "src/nara/base/retry.ts",
     "src/nara/base/token-bucket.ts",
     "src/nara/base/bounded-map.ts",
+    "src/nara/base/listeners.ts",
     "p-limit",
   );
 
@@ -168,6 +170,7 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "features/neighbours",
     "features/me",
     "features/under-the-hood",
+    "features/network",
     "embed",
     "app",
   ],
@@ -211,6 +214,24 @@ const layers: readonly Layer[] = [
         "hpke",
         "valibot",
       ),
+  },
+  {
+    folder: "src/ui/features/network/network-page.tsx",
+    rule: "the Network page's adapter imports what the page may import",
+    mayImport: mayPageImport,
+  },
+  {
+    folder: "src/ui/features/network/",
+    rule: "the panels of the Network page know neither the worker's client nor the router",
+    mayImport: (target, typeOnly) =>
+      isOneOf(target, "d3-force", "d3-scale", "@tanstack/solid-virtual") ||
+      (mayPageImport(target, typeOnly) &&
+        !isOneOf(
+          target,
+          "src/ui/base/page-context.ts",
+          "src/ui/base/navigation.tsx",
+          "@solidjs/router",
+        )),
   },
   {
     folder: "src/ui/",

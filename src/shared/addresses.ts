@@ -22,6 +22,7 @@ export const addresses = {
   postcard: "/post/:subject",
   letters: "/letters/:subject",
   album: "/album",
+  network: "/network",
   me: "/me",
   notebook: "/notebook",
   signIn: "/sign-in",
@@ -36,7 +37,13 @@ export const addresses = {
 export type ViewName = keyof typeof addresses;
 
 /** The full-screen views. All other views are sheets, which overlay a full-screen view. */
-const pages = ["home", "neighbours", "post", "me"] as const satisfies readonly ViewName[];
+const pages = [
+  "home",
+  "neighbours",
+  "post",
+  "network",
+  "me",
+] as const satisfies readonly ViewName[];
 export type PageName = (typeof pages)[number];
 
 export const isPage = (name: ViewName): name is PageName =>

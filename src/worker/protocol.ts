@@ -4,6 +4,11 @@
  */
 import type { CommandName } from "./host/commands.ts";
 
+export {
+  categoryOfKind,
+  type EventCategory,
+  eventCategories,
+} from "../app/base/event-categories.ts";
 export { compareHands, handIcons, hands } from "../app/base/hands.ts";
 export { viewPartOf, withDelta } from "../app/view/view-parts.ts";
 export {

@@ -93,6 +93,7 @@ export const titles = {
     keep: () => "Keep this nara",
     readers: (website) => `Readers of ${website}`,
     settings: () => "Settings",
+    network: () => "Network",
     hood: () => "Under the hood",
     about: () => "What is this?",
   } satisfies Readonly<Record<ViewName, (subject: string) => string>>,
@@ -105,7 +106,7 @@ export const firstScreen = {
   isStarting: "is waking up…",
   skipToContent: "Skip to content",
   navigation: "Main",
-  pages: { home: "Home", neighbours: "Neighbours", post: "Post", me: "Me" },
+  pages: { home: "Home", neighbours: "Neighbours", post: "Post", network: "Network", me: "Me" },
   yourNara: "Your nara",
   pat: (name: string) => `Pat ${name}`,
 };

@@ -91,6 +91,7 @@ export const titles: typeof english.titles = {
     keep: () => "Quédate con este nara",
     readers: (website) => `Lectores de ${website}`,
     settings: () => "Ajustes",
+    network: () => "Red",
     hood: () => "Entre bastidores",
     about: () => "¿Qué es esto?",
   },
@@ -101,7 +102,7 @@ export const firstScreen: typeof english.firstScreen = {
   isStarting: "se está despertando…",
   skipToContent: "Ir al contenido",
   navigation: "Principal",
-  pages: { home: "Inicio", neighbours: "Vecinos", post: "Correo", me: "Yo" },
+  pages: { home: "Inicio", neighbours: "Vecinos", post: "Correo", network: "Red", me: "Yo" },
   yourNara: "Tu nara",
   pat: (name) => `Acariciar a ${name}`,
 };

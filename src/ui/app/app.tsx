@@ -11,17 +11,13 @@ import { shortName } from "../../shared/short-name.ts";
 import { collectLedger, followUpdates, onBeforeUpdate } from "../../worker/page/app-updates.ts";
 import { writeLastAppearance } from "../base/appearance-cache.ts";
 import { applyAura, setThemeColour } from "../base/apply-aura.ts";
+import { useTexts } from "../base/display-context.ts";
 import type { Installer } from "../base/installer.ts";
 import type { NaraConnection } from "../base/nara-client.ts";
 import { linkTo } from "../base/navigation.tsx";
 import { unsubscribeBrowser } from "../base/notifications.ts";
-import {
-  createPageContext,
-  type PageContext,
-  PageContextProvider,
-  usePage,
-  useTexts,
-} from "../base/page-context.ts";
+import { createPageContext, type PageContext, usePage } from "../base/page-context.ts";
+import { PageProvider } from "../base/page-provider.tsx";
 import { createSessionStorage } from "../base/page-storage.ts";
 import { createTakeOver } from "../base/page-visibility.ts";
 import { Boundary, Deferred } from "../components/boundary.tsx";
@@ -41,11 +37,11 @@ export const App = (props: AppProps) => {
   setUpUpdates(context);
   createEffect(createTakeOver(context.client, document));
   return (
-    <PageContextProvider.Provider value={context}>
+    <PageProvider value={context}>
       <Boundary>
         <Screen />
       </Boundary>
-    </PageContextProvider.Provider>
+    </PageProvider>
   );
 };
 

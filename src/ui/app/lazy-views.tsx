@@ -30,7 +30,7 @@ export { AmongGuests, WithoutNara };
  * parameter.
  */
 export const views: Readonly<
-  Record<Exclude<ViewName, "home" | "aura">, Component<{ readonly subject: string }>>
+  Record<Exclude<ViewName, "home" | "aura" | "network">, Component<{ readonly subject: string }>>
 > = {
   neighbours: Neighbours,
   post: Post,

@@ -22,6 +22,7 @@ import {
   type PageName,
   type ViewName,
 } from "../../shared/addresses.ts";
+import { useTexts } from "../base/display-context.ts";
 import { useSubject } from "../base/friend-names.ts";
 import {
   basePath,
@@ -31,13 +32,14 @@ import {
   useView,
 } from "../base/navigation.tsx";
 import { followNotifications } from "../base/notifications.ts";
-import { usePage, useTexts } from "../base/page-context.ts";
+import { usePage } from "../base/page-context.ts";
 import { watchHiddenTime, waveOnReturn } from "../base/page-visibility.ts";
 import { dayOf } from "../base/time.ts";
 import { Boundary, createLazyComponent, Deferred } from "../components/boundary.tsx";
 import { Dialog } from "../components/layout.tsx";
 import { reportVisits } from "../features/dreams/load-dreams.tsx";
 import { AuraSheet, Home } from "../features/home/home.tsx";
+import { WithNetworkPage } from "../features/network/load-network.ts";
 import { collectAlbumItems } from "../features/post/album-items.ts";
 import { showOnAppIcon, UnreadCount } from "../features/post/letters/unread-letters.tsx";
 import { recordMeetings } from "../features/residents/residents.tsx";
@@ -64,6 +66,10 @@ const View = (props: ViewProps) => {
   const wrapper = isPage(name) ? undefined : BrokenSheet;
   if (name === "home" || name === "aura")
     return <Boundary wrapper={wrapper}>{name === "home" ? <Home /> : <AuraSheet />}</Boundary>;
+  if (name === "network")
+    return (
+      <WithNetworkPage>{({ NetworkPage, texts }) => <NetworkPage texts={texts} />}</WithNetworkPage>
+    );
   return (
     <WithLazyViews wrapper={wrapper}>
       {({ views }) => <Dynamic component={views[name]} subject={props.subject} />}
@@ -185,13 +191,17 @@ const destinations: readonly {
     icon: "M3 6h18v12H3zM15.5 9h2.5v3h-2.5zM6 10h5M6 13.5h5",
   },
   {
+    page: "network",
+    icon: "M9.5 5.5a2.5 2.5 0 1 0 5 0a2.5 2.5 0 1 0-5 0M2.5 18a2.5 2.5 0 1 0 5 0a2.5 2.5 0 1 0-5 0M16.5 18a2.5 2.5 0 1 0 5 0a2.5 2.5 0 1 0-5 0M10.7 7.8l-4.4 7.9M13.3 7.8l4.4 7.9M7.5 18h9",
+  },
+  {
     page: "me",
     icon: "M12 4c6 0 8 4.5 7.5 8.5S17 20 12 20s-8-3.5-7.5-8S7 4 12 4ZM9.5 10v1.5M14.5 10v1.5",
   },
 ];
 
 /**
- * The links to the four pages. The bar is at the bottom on a phone, and at the top on a wide
+ * The links to the pages. The bar is at the bottom on a phone, and at the top on a wide
  * screen.
  */
 const NavigationBar = (props: { readonly page: PageName }) => {

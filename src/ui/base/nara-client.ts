@@ -9,9 +9,12 @@
 import { type Accessor, batch, createComputed, createSignal, untrack } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import type { SyncState } from "../../app/services/user-data/device-sync.ts";
+import type { TraceBatch } from "../../app/view/trace-view.ts";
 import type { CarriedPostcard } from "../../app/view/view.ts";
 import type { NaraView, ViewPartName } from "../../app/view/view-parts.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
+import { createListeners } from "../../nara/base/listeners.ts";
+import type { Cancel } from "../../nara/base/ports.ts";
 import type { Result } from "../../nara/base/result.ts";
 import type { Capabilities, Capability } from "../../shared/capabilities.ts";
 import type { HostError } from "../../worker/page/connect.ts";
@@ -104,6 +107,8 @@ export interface NaraClient {
     name: Name,
     input: CommandInputs[Name],
   ): Promise<Result<CommandResults[Name]>>;
+  /** Subscribes to the nara's trace. The host records it only while a page is subscribed. */
+  onTrace(listener: (batch: TraceBatch) => void): Cancel;
 }
 
 type HostStatus =
@@ -125,6 +130,7 @@ export const createNaraClient = (
   const notRunningYet = (): Error => new Error("no nara has run here yet");
   const [hostError, setHostError] = createSignal<string | undefined>();
   const pendingCommands = new Map<number, (result: Result<unknown>) => void>();
+  const traceListeners = createListeners<TraceBatch>();
   let replica: HostReplica = emptyReplica;
   let shownNeighbours: NaraView["neighbours"] = [];
   let lastId = 0;
@@ -221,6 +227,7 @@ export const createNaraClient = (
   return {
     host,
     hostError,
+    onTrace: traceListeners.add,
     offers: (capability: Capability): boolean => capabilities()?.has(capability) === true,
     lacks: (capability: Capability): boolean => capabilities()?.has(capability) === false,
     clockOffsetMs,

@@ -7,7 +7,7 @@
 import { useHref, useLocation, useNavigate } from "@solidjs/router";
 import type { Accessor, JSX, ParentProps } from "solid-js";
 import { addressOf, isPage, type View, type ViewName, viewAt } from "../../shared/addresses.ts";
-import { useTexts } from "./page-context.ts";
+import { useTexts } from "./display-context.ts";
 
 /**
  * Whether the app uses hash routing. Builds for static file hosting do, and are recognised by their
@@ -88,6 +88,17 @@ export const LinkButton = (props: ParentProps<{ readonly onClick: () => unknown 
   <button type="button" class="link" onClick={() => props.onClick()}>
     {props.children}
   </button>
+);
+
+interface NetworkLinkProps extends ParentProps {
+  /** The name of the nara, or the id of the event, to select. */
+  readonly select: { readonly nara: string } | { readonly event: string };
+  readonly class?: string;
+}
+
+/** A link to a nara or an event on the Network page. */
+export const NetworkLink = (props: NetworkLinkProps) => (
+  <Link {...props} view="network" search={`?${new URLSearchParams(props.select)}`} />
 );
 
 /** The tabs of the inspector, which users know as "Under the hood". */

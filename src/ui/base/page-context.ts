@@ -23,9 +23,10 @@ import {
   readLastAppearance,
   rememberedNaras,
 } from "./appearance-cache.ts";
-import { type Creatures, createCreatures, createLandscapeMotion } from "./creatures.ts";
+import { createCreatures, createLandscapeMotion } from "./creatures.ts";
+import type { DisplayContext } from "./display-context.ts";
 import { createInstaller, type Installer } from "./installer.ts";
-import { createNames, type NaraNames } from "./names.ts";
+import { createNames } from "./names.ts";
 import {
   createNaraClient,
   type NaraClient,
@@ -39,15 +40,12 @@ import { createRecentLines, loadResidentLines, type RecentLines } from "./spoken
 import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.ts";
 
 /** What {@link usePage} gives a component. */
-export interface PageContext {
+export interface PageContext extends DisplayContext {
   readonly client: NaraClient;
-  readonly names: NaraNames;
   /** The naras that earlier visits have cached. */
   readonly rememberedNaras: readonly RememberedNara[];
-  readonly catalogue: Catalogue;
   /** Returns a stable id for the template of a character's postcard, if it has one. */
   identifyPostcard(card: WrittenPostcard): string | undefined;
-  readonly creatures: Creatures;
   /**
    * The lines that naras have said recently. Held here because the home page's components are
    * rebuilt on each navigation to Home.
@@ -56,10 +54,6 @@ export interface PageContext {
   readonly startQueue: StartQueue;
   /** The nara's name and aura as stored by the previous visit. Undefined on the first visit. */
   readonly lastAppearance: LastAppearance | undefined;
-  /** A reactive `client.nowMs()`, updated every second while the page is visible. */
-  now(): number;
-  /** Whether the user prefers reduced motion. */
-  readonly reducedMotion: boolean;
   /** Boolean flags that persist between visits. */
   readonly flags: PageFlags;
   readonly pageStorage: PageStorage;
@@ -150,6 +144,8 @@ export const createPageContext = (
     catalogue: { ...catalogue, jokes },
     identifyPostcard,
     creatures: createCreatures(window, createLandscapeMotion(document)),
+    appearanceOf: (name) =>
+      [client.view.me, ...client.view.neighbours, ...remembered].find((nara) => nara.name === name),
     recentLines: createRecentLines(client.nowMs),
     startQueue: createStartQueue(betweenFrames(window, lastAppearance === undefined)),
     lastAppearance,
@@ -169,10 +165,6 @@ export const usePage = (): PageContext => {
   if (page === undefined) throw new Error("This component is not inside PageContextProvider.");
   return page;
 };
-
-/** Returns the texts of one topic, in the language of the page. */
-export const useTexts = <Topic extends keyof Catalogue>(topic: Topic): Catalogue[Topic] =>
-  usePage().catalogue[topic];
 
 const createClock = (page: Window): Accessor<number> => {
   const [now, setNow] = createSignal(Date.now());

@@ -2,9 +2,11 @@
 import { createEffect, createMemo, createSignal, on, untrack } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
+import { useDisplay } from "./display-context.ts";
+import type { NaraClient } from "./nara-client.ts";
 import { usePage } from "./page-context.ts";
 
-interface QueryOptions {
+export interface QueryOptions {
   /** A reactive dependency. The query is refetched when the returned value changes. */
   readonly refetchOn?: () => unknown;
   /** Also refetches at this interval while the page is visible. By default, there is no polling. */
@@ -13,16 +15,24 @@ interface QueryOptions {
   readonly key?: string;
 }
 
+/** Queries the page's nara. See {@link createQueryWith}. */
+export const createQuery = <Name extends CommandName>(
+  name: Name,
+  input: () => CommandInputs[Name],
+  options?: QueryOptions,
+) => createQueryWith(usePage().client, name, input, options);
+
 /**
  * Sends the command now, and again whenever its input changes. Only the response to the latest
  * request is applied.
  */
-export const createQuery = <Name extends CommandName>(
+export const createQueryWith = <Name extends CommandName>(
+  client: Pick<NaraClient, "request">,
   name: Name,
   input: () => CommandInputs[Name],
   { refetchOn, pollIntervalMs, key = "id" }: QueryOptions = {},
 ) => {
-  const { client, now } = usePage();
+  const { now } = useDisplay();
   const [response, setResponse] = createStore<{ value?: CommandResults[Name] }>({});
   const [error, setError] = createSignal<string>();
   const queryKey = createMemo(() =>

@@ -19,7 +19,8 @@ import {
 import { Dynamic } from "solid-js/web";
 import type { Language } from "../../locales/languages.ts";
 import { retryDownload } from "../../shared/retry-download.ts";
-import { usePage, useTexts } from "../base/page-context.ts";
+import { useDisplay, useTexts } from "../base/display-context.ts";
+import { usePage } from "../base/page-context.ts";
 
 /**
  * Thrown when a lazy chunk fails to load. The enclosing boundary retries `load` until it succeeds.
@@ -141,7 +142,7 @@ export function createLazyComponent<Views extends object>(
     return cached;
   };
   const Loader = (props: LazyComponentProps<Views>) => {
-    const { language } = usePage().catalogue;
+    const { language } = useDisplay().catalogue;
     const [views] = createResource(() => cached ?? loadOrReport(() => load(language)));
     return (
       <Show when={views()} keyed>

@@ -5,7 +5,7 @@
 import { createEffect, onCleanup } from "solid-js";
 import { type CreatureAppearance, unknownAppearance } from "../../shared/creature/drawing.ts";
 import type { Mood } from "../../shared/creature/face.ts";
-import { usePage } from "../base/page-context.ts";
+import { useDisplay } from "../base/display-context.ts";
 
 interface CreatureProps {
   readonly appearance: CreatureAppearance;
@@ -16,10 +16,10 @@ interface CreatureProps {
 
 /**
  * Renders a creature as wide as its container. The creature reacts to taps. Use
- * `usePage().creatures.in(element)` to change its mood temporarily.
+ * `useDisplay().creatures.in(element)` to change its mood temporarily.
  */
 export const Creature = (props: CreatureProps) => {
-  const { creatures } = usePage();
+  const { creatures } = useDisplay();
   const element = (<span class="creature" aria-hidden="true" />) as HTMLElement;
   const creature = creatures.add(element);
   element.addEventListener("pointerdown", creature.pat);
@@ -37,12 +37,9 @@ export const Face = (props: {
   /** Used instead of the lookup by name, which is ambiguous if two friends share a name. */
   readonly appearance?: CreatureAppearance | undefined;
 }) => {
-  const { client, rememberedNaras } = usePage();
+  const { appearanceOf } = useDisplay();
   const appearance = (): CreatureAppearance | undefined =>
-    props.appearance ??
-    [client.view.me, ...client.view.neighbours, ...rememberedNaras].find(
-      ({ name }) => name === props.name,
-    );
+    props.appearance ?? appearanceOf(props.name);
   return (
     <span class="face" style={{ width: `${props.size}px`, height: `${props.size}px` }}>
       <Creature appearance={appearance() ?? unknownAppearance} />

@@ -4,8 +4,9 @@
  */
 import { type Accessor, createEffect, createMemo, on, Show } from "solid-js";
 import type { FriendView } from "../../app/view/view.ts";
+import { useTexts } from "../base/display-context.ts";
 import { useFriendName } from "../base/friend-names.ts";
-import { usePage, useTexts } from "../base/page-context.ts";
+import { usePage } from "../base/page-context.ts";
 
 /**
  * Explains why mail for this friend cannot be stored in the server's mailbox. Renders nothing if

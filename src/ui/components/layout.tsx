@@ -3,8 +3,8 @@
  * card.
  */
 import { type JSX, onCleanup, onMount, type ParentProps, Show } from "solid-js";
+import { useTexts } from "../base/display-context.ts";
 import { useViews } from "../base/navigation.tsx";
-import { useTexts } from "../base/page-context.ts";
 import { RefusalNotice } from "./refusal-notice.tsx";
 
 interface DialogProps extends ParentProps {

@@ -6,6 +6,7 @@
 import { Index, Show } from "solid-js";
 import type { NaraCard } from "../../app/view/view.ts";
 import { shortName } from "../../shared/short-name.ts";
+import { useDisplay } from "../base/display-context.ts";
 import { hasNamesake, useFriendName } from "../base/friend-names.ts";
 import { usePage } from "../base/page-context.ts";
 
@@ -15,7 +16,7 @@ import { usePage } from "../base/page-context.ts";
  * user's own nara) exist for tests.
  */
 export const NaraName = (props: { readonly name: string; readonly withRealName?: boolean }) => {
-  const { shownName, nicknameOf, kindOf } = usePage().names;
+  const { shownName, nicknameOf, kindOf } = useDisplay().names;
   const label = (): string =>
     props.withRealName ? (nicknameOf(props.name) ?? shortName(props.name)) : shownName(props.name);
   return (
@@ -53,7 +54,7 @@ export const NamesIn = (props: {
   readonly text: string;
   readonly among?: readonly (string | undefined)[];
 }) => {
-  const { shownName, isKnown } = usePage().names;
+  const { shownName, isKnown } = useDisplay().names;
   const isName = (part: string) => part !== "" && (props.among?.includes(part) ?? isKnown(part));
   return (
     <bdi>
@@ -75,7 +76,7 @@ export const NamesIn = (props: {
  * that the browser does not translate them.
  */
 export const PlainNamesIn = (props: { readonly text: string }) => {
-  const { splitAtNames } = usePage().names;
+  const { splitAtNames } = useDisplay().names;
   // `Index` reuses the DOM nodes, so a screen reader does not repeat the sentence when the set of
   // known names changes.
   return (

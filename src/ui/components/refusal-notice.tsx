@@ -2,8 +2,9 @@
 
 import { Show } from "solid-js";
 import { refusalOf } from "../base/connection-status.ts";
+import { useTexts } from "../base/display-context.ts";
 import { LinkButton } from "../base/navigation.tsx";
-import { usePage, useTexts } from "../base/page-context.ts";
+import { usePage } from "../base/page-context.ts";
 import { createFeedback, ErrorFeedback } from "./feedback.tsx";
 
 /**

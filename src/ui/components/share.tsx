@@ -7,9 +7,10 @@
 import { createSignal, type JSX, type ParentProps, Show } from "solid-js";
 import { addressOf } from "../../shared/addresses.ts";
 import { shortName } from "../../shared/short-name.ts";
+import { useTexts } from "../base/display-context.ts";
 import { iframePathOf, naraSnippet, villageLine, withLanguage } from "../base/embedding.ts";
 import { LinkButton, linkTo } from "../base/navigation.tsx";
-import { usePage, useTexts } from "../base/page-context.ts";
+import { usePage } from "../base/page-context.ts";
 import { createFeedback, Feedback } from "./feedback.tsx";
 
 export const ShareNara = (props: { readonly name: string }) => (

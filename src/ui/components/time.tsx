@@ -1,6 +1,6 @@
 /** A component that displays a timestamp. */
 import { type ParentProps, Show } from "solid-js";
-import { usePage, useTexts } from "../base/page-context.ts";
+import { useDisplay, useTexts } from "../base/display-context.ts";
 
 interface TimeProps extends ParentProps {
   readonly atMs: number;
@@ -11,7 +11,7 @@ interface TimeProps extends ParentProps {
  * timestamp, which may come from another nara, is outside the range of `Date`.
  */
 export const Time = (props: TimeProps) => {
-  const { language } = usePage().catalogue;
+  const { language } = useDisplay().catalogue;
   const common = useTexts("common");
   const isDate = (): boolean => !Number.isNaN(new Date(props.atMs).getTime());
   return (

@@ -4,8 +4,9 @@
  * nara, called a guest (docs/explanation/embedding.md).
  */
 import { onMount, Show } from "solid-js";
+import { useTexts } from "../../base/display-context.ts";
 import { homeHref } from "../../base/navigation.tsx";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { GuardedButton } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";

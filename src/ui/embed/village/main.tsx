@@ -16,16 +16,16 @@ import { shortName } from "../../../shared/short-name.ts";
 import { guestWorkerName } from "../../../worker/base/worker-names.ts";
 import { connectToHost } from "../../../worker/page/connect.ts";
 import { applyAura } from "../../base/apply-aura.ts";
+import { useTexts } from "../../base/display-context.ts";
 import { iframePathOf, subscribeToNara } from "../../base/embedding.ts";
 import { linkWithSecret } from "../../base/navigation.tsx";
 import {
   createPageContext,
   type PageContext,
-  PageContextProvider,
   translateDocument,
   usePage,
-  useTexts,
 } from "../../base/page-context.ts";
+import { PageProvider } from "../../base/page-provider.tsx";
 import { listen } from "../../base/scoped.ts";
 import { Boundary } from "../../components/boundary.tsx";
 import { type CommandFeedback, createFeedback } from "../../components/feedback.tsx";
@@ -195,11 +195,11 @@ void translateDocument(window, languageOfFrame(window)).then((catalogue) => {
   document.title = catalogue.embed.villageTitle;
   render(
     () => (
-      <PageContextProvider.Provider value={createPageContext(host, catalogue)}>
+      <PageProvider value={createPageContext(host, catalogue)}>
         <Boundary>
           <Village name={village} />
         </Boundary>
-      </PageContextProvider.Provider>
+      </PageProvider>
     ),
     document.body,
   );

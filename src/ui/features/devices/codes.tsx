@@ -6,8 +6,9 @@
 import encodeQR from "qr";
 import { BarcodeDetector } from "qr/decode.js";
 import { createSignal, type JSX, onCleanup, onMount, Show } from "solid-js";
+import { useTexts } from "../../base/display-context.ts";
 import { LinkButton } from "../../base/navigation.tsx";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { TextField } from "../../components/controls.tsx";
 import { type CommandFeedback, Feedback } from "../../components/feedback.tsx";
 import { CopyButton } from "../../components/share.tsx";

@@ -9,6 +9,7 @@ import { bytesToHex } from "@noble/hashes/utils.js";
 import { createEffect, createResource, createSignal, onMount, Show } from "solid-js";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Result } from "../../../nara/base/result.ts";
+import { useTexts } from "../../base/display-context.ts";
 import {
   canSync,
   countPasskeysHere,
@@ -17,7 +18,7 @@ import {
 } from "../../base/nara-client.ts";
 import { linkWithSecret } from "../../base/navigation.tsx";
 import { fetchOperatorInfo, findMainOrigin } from "../../base/operator-info.ts";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { runAfter } from "../../base/scoped.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";

@@ -2,9 +2,9 @@
 import { For, Show } from "solid-js";
 import type { InvitationView, NaraCard } from "../../../app/view/view.ts";
 import { shortName } from "../../../shared/short-name.ts";
+import { useTexts } from "../../base/display-context.ts";
 import { subjectOf } from "../../base/friend-names.ts";
 import { Link, useViews } from "../../base/navigation.tsx";
-import { useTexts } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
 

@@ -5,7 +5,8 @@
 
 import { type Accessor, createEffect, createSignal, For, Show } from "solid-js";
 import type { Mood } from "../../../shared/creature/face.ts";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { useTexts } from "../../base/display-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { listen, runAfter } from "../../base/scoped.ts";
 import { Deferred } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";

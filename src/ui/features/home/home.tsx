@@ -8,8 +8,9 @@ import {
   listConnectionWarnings,
   offlineText,
 } from "../../base/connection-status.ts";
+import { useTexts } from "../../base/display-context.ts";
 import { HoodLink, Link, useViews } from "../../base/navigation.tsx";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { fetchReplacedNaras } from "../../base/replaced-nara-list.ts";
 import { dayOf } from "../../base/time.ts";
 import { Deferred } from "../../components/boundary.tsx";

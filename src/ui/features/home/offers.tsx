@@ -17,10 +17,11 @@ import {
   Show,
   Switch,
 } from "solid-js";
+import { useTexts } from "../../base/display-context.ts";
 import { canSync, countPasskeysHere } from "../../base/nara-client.ts";
 import { Link, LinkButton, useViews } from "../../base/navigation.tsx";
 import { useNotifications } from "../../base/notifications.ts";
-import { type PageContext, usePage, useTexts } from "../../base/page-context.ts";
+import { type PageContext, usePage } from "../../base/page-context.ts";
 import { runAfter, runEvery } from "../../base/scoped.ts";
 import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
 import { WithDreamViews } from "../dreams/load-dreams.tsx";

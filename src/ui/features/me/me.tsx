@@ -6,9 +6,10 @@
 import { createResource, For, Show } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
 import type { OperatorInfo } from "../../../shared/server-contract.ts";
+import { useTexts } from "../../base/display-context.ts";
 import { Link } from "../../base/navigation.tsx";
 import { fetchOperatorInfo } from "../../base/operator-info.ts";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { NaraName } from "../../components/nara-name.tsx";

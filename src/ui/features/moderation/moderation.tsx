@@ -5,9 +5,10 @@
 import { useLocation } from "@solidjs/router";
 import { createResource, createSignal, Match, type ParentProps, Show, Switch } from "solid-js";
 import type { ReportSelection } from "../../../app/services/abuse-reports.ts";
+import { useTexts } from "../../base/display-context.ts";
 import { findBlocked, relationTo } from "../../base/friend-names.ts";
 import { Link, LinkButton } from "../../base/navigation.tsx";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import "./moderation.css";

@@ -9,6 +9,7 @@ import { buzzLevel } from "../../../locales/formats.ts";
 import { isValidPeerName } from "../../../nara/identity/names.ts";
 import { isPersonalityKnown } from "../../base/appearance-cache.ts";
 import { shownOnline } from "../../base/connection-status.ts";
+import { useTexts } from "../../base/display-context.ts";
 import { iframePathOf } from "../../base/embedding.ts";
 import {
   blockedName,
@@ -20,7 +21,7 @@ import {
 import { browserBadge } from "../../base/names.ts";
 import { HoodLink, Link } from "../../base/navigation.tsx";
 import { asNeighbour } from "../../base/neighbour-list.ts";
-import { type PageContext, usePage, useTexts } from "../../base/page-context.ts";
+import { type PageContext, usePage } from "../../base/page-context.ts";
 import { createQuery } from "../../base/query.ts";
 import { Creature } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";

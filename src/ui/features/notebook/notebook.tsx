@@ -6,7 +6,8 @@
 import { createEffect, createSignal, For, on, Show, untrack } from "solid-js";
 import { maxNoteBytes } from "../../../worker/protocol.ts";
 import { isCutOff } from "../../base/connection-status.ts";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { useTexts } from "../../base/display-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { Face } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";

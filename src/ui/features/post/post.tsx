@@ -7,9 +7,10 @@ import { createEffect, createMemo, type JSX, on, onMount, type ParentProps, Show
 import type { FriendView, PendingPostcard } from "../../../app/view/view.ts";
 import { cutText, type TextLimit } from "../../../nara/codec/written-text.ts";
 import type { QueuedPostcard } from "../../../worker/protocol.ts";
+import { useTexts } from "../../base/display-context.ts";
 import { isBlockedName, relationTo, subjectOf, useFriendName } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";

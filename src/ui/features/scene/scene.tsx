@@ -9,8 +9,9 @@ import { createEffect, createMemo, createSignal, For, Match, Show, Switch } from
 import { type Mood, temperOf } from "../../../shared/creature/face.ts";
 import { listActivities } from "../../base/activity.ts";
 import { shownOnline } from "../../base/connection-status.ts";
+import { useTexts } from "../../base/display-context.ts";
 import { Link } from "../../base/navigation.tsx";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { runAfter } from "../../base/scoped.ts";
 import { Creature } from "../../components/creature.tsx";
 import { NaraName } from "../../components/nara-name.tsx";

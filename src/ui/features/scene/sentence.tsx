@@ -8,10 +8,11 @@
  */
 
 import { createEffect, createMemo, createSignal, on, Show } from "solid-js";
+import { useTexts } from "../../base/display-context.ts";
 import { subjectOf } from "../../base/friend-names.ts";
 import { isNotableOwnIdea } from "../../base/names.ts";
 import { Link } from "../../base/navigation.tsx";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { runAfter } from "../../base/scoped.ts";
 import { minutesUntil } from "../../base/time.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";

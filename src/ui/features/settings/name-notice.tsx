@@ -1,8 +1,9 @@
 /** A notice that says why the server refuses the nara's name, or that the nara has a new one. */
 
 import { createSignal, Match, Switch } from "solid-js";
+import { useTexts } from "../../base/display-context.ts";
 import { LinkButton } from "../../base/navigation.tsx";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
 import { RefusalNotice } from "../../components/refusal-notice.tsx";
 

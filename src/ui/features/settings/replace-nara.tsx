@@ -5,8 +5,9 @@
 
 import { createSignal, onMount, Show } from "solid-js";
 import type { CommandResults } from "../../../worker/protocol.ts";
+import { useTexts } from "../../base/display-context.ts";
 import { useViews } from "../../base/navigation.tsx";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { TextField } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";

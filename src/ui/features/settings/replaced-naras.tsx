@@ -2,7 +2,8 @@
 
 import { createSignal, For, Show } from "solid-js";
 import type { ReplacedNara } from "../../../worker/protocol.ts";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { useTexts } from "../../base/display-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { fetchReplacedNaras, type ReplacedNaraList } from "../../base/replaced-nara-list.ts";
 import { Confirmation, Fold } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";

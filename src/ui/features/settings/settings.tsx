@@ -9,12 +9,13 @@ import type { Language } from "../../../locales/languages.ts";
 import { cleanText, excessCharacters } from "../../../nara/codec/written-text.ts";
 import { addressOf } from "../../../shared/addresses.ts";
 import { nicknameLimit } from "../../../worker/protocol.ts";
+import { useTexts } from "../../base/display-context.ts";
 import { blockedName } from "../../base/friend-names.ts";
 import { canSync, syncStateOf } from "../../base/nara-client.ts";
 import { useViews } from "../../base/navigation.tsx";
 import { useNotifications } from "../../base/notifications.ts";
 import { fetchOperatorInfo, findMainOrigin } from "../../base/operator-info.ts";
-import { storeLanguage, usePage, useTexts } from "../../base/page-context.ts";
+import { storeLanguage, usePage } from "../../base/page-context.ts";
 import { fetchReplacedNaras } from "../../base/replaced-nara-list.ts";
 import {
   Confirmation,

@@ -7,9 +7,10 @@
 import { createResource, createSignal, Match, onCleanup, onMount, Show, Switch } from "solid-js";
 import type { Result } from "../../../nara/base/result.ts";
 import { isEmptyNewborn } from "../../../worker/protocol.ts";
+import { useTexts } from "../../base/display-context.ts";
 import { iframePathOf, subscribeToNara } from "../../base/embedding.ts";
 import { hasSecretInAddress, isKeepAddress, useViews } from "../../base/navigation.tsx";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { listen } from "../../base/scoped.ts";
 import { Fold, GuardedButton, TextField } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";

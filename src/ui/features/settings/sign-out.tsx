@@ -5,9 +5,10 @@
 import { createResource, createSignal, Show } from "solid-js";
 import type { Result } from "../../../nara/base/result.ts";
 import { shortName } from "../../../shared/short-name.ts";
+import { useTexts } from "../../base/display-context.ts";
 import { canSync, countPasskeysHere } from "../../base/nara-client.ts";
 import { fetchOperatorInfo } from "../../base/operator-info.ts";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { Toggle } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { ShownCode } from "../devices/codes.tsx";

@@ -4,8 +4,9 @@
  */
 
 import { createSignal, Show } from "solid-js";
+import { useTexts } from "../../base/display-context.ts";
 import { LinkButton } from "../../base/navigation.tsx";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { saveBackup } from "./backups.ts";
 

@@ -12,8 +12,9 @@ import type {
   NeighbourView,
   VoterView,
 } from "../../../app/view/view.ts";
+import { useTexts } from "../../base/display-context.ts";
 import { shortened } from "../../base/names.ts";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { createQuery } from "../../base/query.ts";
 import { minutesUntil } from "../../base/time.ts";
 import { Fold, Select } from "../../components/controls.tsx";

@@ -2,8 +2,9 @@
 
 import { createUniqueId, For, type JSX, type ParentProps, Show } from "solid-js";
 import type { DropCount, TimelineEntry } from "../../../app/view/view.ts";
+import { useTexts } from "../../base/display-context.ts";
 import { Link } from "../../base/navigation.tsx";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { withJoke } from "../../base/spoken-lines.ts";
 import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";

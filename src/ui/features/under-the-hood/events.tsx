@@ -15,9 +15,10 @@ import {
   untrack,
 } from "solid-js";
 import type { EventView } from "../../../app/view/view.ts";
+import { useTexts } from "../../base/display-context.ts";
 import { isNotableOwnIdea } from "../../base/names.ts";
 import { Link, LinkButton } from "../../base/navigation.tsx";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { createQuery } from "../../base/query.ts";
 import { withJoke } from "../../base/spoken-lines.ts";
 import { Boundary } from "../../components/boundary.tsx";

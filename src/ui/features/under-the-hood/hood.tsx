@@ -7,8 +7,9 @@ import { type Component, createSignal, For, Show } from "solid-js";
 import { Dynamic } from "solid-js/web";
 import { transportChoices } from "../../../worker/protocol.ts";
 import { offlineText } from "../../base/connection-status.ts";
+import { useTexts } from "../../base/display-context.ts";
 import { type HoodTab, nameSearch, useViews } from "../../base/navigation.tsx";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import {
   createSettingChanges,
   Segments,

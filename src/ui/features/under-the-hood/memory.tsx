@@ -11,9 +11,10 @@ import {
   maxMemoryEvents,
   minMemoryEvents,
 } from "../../../worker/protocol.ts";
+import { useTexts } from "../../base/display-context.ts";
 import { downloadFile } from "../../base/downloads.ts";
 import { Link } from "../../base/navigation.tsx";
-import { usePage, useTexts } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { Bar, createSettingChanges, Select } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { DropTable, Section, Table } from "./components.tsx";

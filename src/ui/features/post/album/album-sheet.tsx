@@ -15,9 +15,10 @@ import {
   Show,
 } from "solid-js";
 import { isPlace, places } from "../../../../app/services/dreams/places.ts";
+import { useTexts } from "../../../base/display-context.ts";
 import { shareImage } from "../../../base/downloads.ts";
 import { Link } from "../../../base/navigation.tsx";
-import { usePage, useTexts } from "../../../base/page-context.ts";
+import { usePage } from "../../../base/page-context.ts";
 import { createQuery } from "../../../base/query.ts";
 import { Rows } from "../../../components/boundary.tsx";
 import { Dialog } from "../../../components/layout.tsx";

@@ -13,9 +13,10 @@ import type {
 } from "../../../../app/view/view.ts";
 import { describeHands } from "../../../base/action-results.ts";
 import { isFriendAwake } from "../../../base/connection-status.ts";
+import { useTexts } from "../../../base/display-context.ts";
 import { subjectOf, useFriendName } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
-import { usePage, useTexts } from "../../../base/page-context.ts";
+import { usePage } from "../../../base/page-context.ts";
 import { createQuery } from "../../../base/query.ts";
 import { daysBetween } from "../../../base/time.ts";
 import { Rows } from "../../../components/boundary.tsx";

@@ -1,9 +1,10 @@
 /** Indicators for unread letters: a count, a badge on the app icon, and a card on the Home page. */
 import { createEffect, onCleanup, Show } from "solid-js";
 import type { FriendsView, FriendView } from "../../../../app/view/view.ts";
+import { useTexts } from "../../../base/display-context.ts";
 import { hasNamesake, subjectOf, useFriendName } from "../../../base/friend-names.ts";
 import { Link } from "../../../base/navigation.tsx";
-import { usePage, useTexts } from "../../../base/page-context.ts";
+import { usePage } from "../../../base/page-context.ts";
 import { NamesIn } from "../../../components/nara-name.tsx";
 
 export const UnreadCount = (props: { readonly count: number }) => {

@@ -1,0 +1,7 @@
+/** The texts of the Network page, which are loaded with it. */
+export * from "./life.ts";
+export * from "./log.ts";
+export * from "./map.ts";
+export * from "./memory.ts";
+export * from "./opinions.ts";
+export * from "./page.ts";

@@ -1,0 +1,3 @@
+export const opinions = {
+  title: "Who thinks what of whom",
+};

@@ -1,0 +1,21 @@
+/** Texts for the frame of the Network page, and words that its panels share. */
+
+export const page = {
+  title: <Part>(name: Part) => ["The network, as ", name, " sees it"],
+  panels: "Panels",
+  tabs: { log: "Events", opinions: "Opinions", memory: "Memory" },
+  categories: {
+    social: "social",
+    presence: "presence",
+    observation: "observation",
+    checkpoint: "checkpoint",
+    ping: "ping",
+  },
+  /** The specification's four principles, each of which one panel demonstrates. */
+  principles: {
+    social: "Memory is social.",
+    derived: "State is derived.",
+    subjective: "Truth is subjective.",
+    hazy: "Memory is hazy.",
+  },
+};

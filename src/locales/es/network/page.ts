@@ -1,0 +1,20 @@
+import type * as english from "../../en/network/page.ts";
+
+export const page: typeof english.page = {
+  title: (name) => ["La red, según ", name],
+  panels: "Paneles",
+  tabs: { log: "Eventos", opinions: "Opiniones", memory: "Memoria" },
+  categories: {
+    social: "social",
+    presence: "presencia",
+    observation: "observación",
+    checkpoint: "checkpoint",
+    ping: "ping",
+  },
+  principles: {
+    social: "La memoria es social.",
+    derived: "El estado se deduce.",
+    subjective: "La verdad es subjetiva.",
+    hazy: "La memoria es borrosa.",
+  },
+};

@@ -1,0 +1,35 @@
+/**
+ * The context that components need to display naras: texts, names, creatures and the time. Unlike
+ * the page context, it has no connection to a worker, so it can describe any naras.
+ */
+import { createContext, useContext } from "solid-js";
+import type { Catalogue } from "../../locales/catalogue.ts";
+import type { CreatureAppearance } from "../../shared/creature/drawing.ts";
+import type { Creatures } from "./creatures.ts";
+import type { NaraNames } from "./names.ts";
+
+/** What {@link useDisplay} gives a component. */
+export interface DisplayContext {
+  readonly catalogue: Catalogue;
+  readonly names: NaraNames;
+  readonly creatures: Creatures;
+  /** Returns the look of a nara, or undefined if the nara is unknown. Reactive. */
+  appearanceOf(name: string | undefined): CreatureAppearance | undefined;
+  /** The nara's time in Unix milliseconds, updated every second while the page is visible. */
+  now(): number;
+  /** Whether the user prefers reduced motion. */
+  readonly reducedMotion: boolean;
+}
+
+export const DisplayContextProvider = createContext<DisplayContext>();
+
+export const useDisplay = (): DisplayContext => {
+  const display = useContext(DisplayContextProvider);
+  if (display === undefined)
+    throw new Error("This component is not inside DisplayContextProvider.");
+  return display;
+};
+
+/** Returns the texts of one topic, in the language of the page. */
+export const useTexts = <Topic extends keyof Catalogue>(topic: Topic): Catalogue[Topic] =>
+  useDisplay().catalogue[topic];

@@ -1,0 +1,43 @@
+/**
+ * The inputs of the Network page's panels. A panel knows neither the worker nor the router: it reads
+ * plain data from a source, which may be any nara, and passes it to components that only draw.
+ */
+import type { TraceBatch } from "../../../../app/view/trace-view.ts";
+import type { NaraView } from "../../../../app/view/view-parts.ts";
+import type { Cancel } from "../../../../nara/base/ports.ts";
+import type { NaraClient } from "../../../base/nara-client.ts";
+
+/** The nara that is being watched. */
+export interface NetworkSource extends Pick<NaraClient, "request"> {
+  /** A Solid store. */
+  readonly view: Pick<
+    NaraView,
+    | "me"
+    | "neighbours"
+    | "plaza"
+    | "mesh"
+    | "memory"
+    | "drops"
+    | "checkpoints"
+    | "postcards"
+    | "stash"
+  >;
+  /** Subscribes to the trace. No batches arrive while the page is hidden. */
+  onTrace(listener: (batch: TraceBatch) => void): Cancel;
+}
+
+/** What the user has selected. The values come from the URL, so they can be any text. */
+export interface NetworkSelection {
+  /** The name of the nara by which all panels are filtered. */
+  readonly nara?: string | undefined;
+  /** The id of the event that is unfolded in the log. */
+  readonly event?: string | undefined;
+}
+
+export interface PanelProps {
+  /** Not reactive: the panels are rebuilt for another source. */
+  readonly source: NetworkSource;
+  readonly selection: NetworkSelection;
+  /** Changes the given parts of the selection. `undefined` clears a part. */
+  readonly onSelect: (change: NetworkSelection) => void;
+}

@@ -1,0 +1,5 @@
+import { useNetworkTexts } from "../base/network-texts.ts";
+import { Panel } from "../base/panel.tsx";
+import type { PanelProps } from "../base/source.ts";
+
+export const LogPanel = (_props: PanelProps) => <Panel title={useNetworkTexts("log").title} />;

@@ -1,0 +1,46 @@
+/**
+ * The Network page. This is the only file of the feature that knows the worker and the router: it
+ * shows the user's nara in the dashboard, and keeps the selection in the URL.
+ */
+import { useSearchParams } from "@solidjs/router";
+import { createEffect, createRoot, onCleanup } from "solid-js";
+import { usePage } from "../../base/page-context.ts";
+import { createPageVisibility } from "../../base/page-visibility.ts";
+import { type NetworkTexts, NetworkTextsProvider } from "./base/network-texts.ts";
+import type { NetworkSelection, NetworkSource } from "./base/source.ts";
+import { Dashboard } from "./dashboard.tsx";
+
+export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
+  const { client } = usePage();
+  const [search, setSearch] = useSearchParams();
+  const isVisible = createPageVisibility(document);
+  const source: NetworkSource = {
+    view: client.view,
+    request: client.request,
+    onTrace: (listener) =>
+      createRoot((dispose) => {
+        createEffect(() => isVisible() && onCleanup(client.onTrace(listener)));
+        return dispose;
+      }),
+  };
+  const selection: NetworkSelection = {
+    get nara() {
+      return search.nara?.toString() || undefined;
+    },
+    get event() {
+      return search.event?.toString() || undefined;
+    },
+  };
+  return (
+    <div class="network-page">
+      <NetworkTextsProvider.Provider value={props.texts}>
+        <Dashboard
+          source={source}
+          selection={selection}
+          // Unfolding an event is too small a step for the browser's history.
+          onSelect={(change) => setSearch({ ...change }, { replace: !("nara" in change) })}
+        />
+      </NetworkTextsProvider.Provider>
+    </div>
+  );
+};
