@@ -48,6 +48,11 @@ export interface NaraNames {
   isPerson(name: string): boolean;
   /** Returns whether the name belongs to the user's nara, a neighbour or a cached nara. */
   isKnown(name: string): boolean;
+  /**
+   * Returns the real names of the known naras that have `text` in any of their names: real, short,
+   * numbered, nickname or character. Ignores case, accents and punctuation. Blank text matches all.
+   */
+  namesMatching(text: string): readonly string[];
   /** Splits a sentence so that the parts at odd indices are names or nicknames. */
   splitAtNames(text: string): string[];
   /** Moves the naras of users before all others. The sort is stable. */
@@ -167,6 +172,12 @@ export const createNames = (
     kindOf,
     isPerson: (name: string) => kindOf(name) === "person",
     isKnown: (name: string) => byName().has(name),
+    namesMatching: (text: string) =>
+      [...byName().values()]
+        .filter(({ name, nickname, shown }) =>
+          [name, nickname, shown].some((word) => normalise(word).includes(normalise(text.trim()))),
+        )
+        .map(({ name }) => name),
     splitAtNames: (text: string) => text.split(anyName()),
     peopleFirst: <Item extends string | { readonly name: string }>(items: readonly Item[]) =>
       items.toSorted((a, b) => rank(a) - rank(b)),
