@@ -117,7 +117,7 @@ async function openPage({ pageUrl, presences }: Network, profile: BrowserContext
 
 /** Enables the web API of a page's nara through the UI, and returns the API's origin. */
 async function openWebApi(page: Page): Promise<string> {
-  await openView(page, "/under-the-hood/connection");
+  await openView(page, "/settings?network");
   await page.getByLabel("Public web API").check();
   return new URL((await page.locator(".web-api code").textContent()) ?? "").origin;
 }

@@ -169,7 +169,6 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "features/home",
     "features/neighbours",
     "features/me",
-    "features/under-the-hood",
     "features/network",
     "embed",
     "app",

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { loadCatalogue } from "./catalogue.ts";
-import { drops as dropTexts } from "./en/under-the-hood.ts";
+import { drops as dropTexts } from "./en/connection.ts";
 
 test("every drop reason has a distinct description in each language", async () => {
   const { meanings } = (await loadCatalogue("es")).drops;

@@ -15,7 +15,6 @@ export const addresses = {
   report: "/nara/:subject/report",
   invite: "/invite",
   accept: "/accept",
-  event: "/event/:subject",
   aura: "/aura",
   clout: "/clout",
   post: "/post",
@@ -30,7 +29,6 @@ export const addresses = {
   keep: "/keep",
   readers: "/readers/:subject",
   settings: "/settings",
-  hood: "/under-the-hood/:subject",
   about: "/about",
 } satisfies { readonly [name: string]: string };
 
@@ -51,7 +49,7 @@ export const isPage = (name: ViewName): name is PageName =>
 
 export interface View {
   readonly name: ViewName;
-  /** The value of the `:subject` parameter, if the route has one: a name, an id or a tab. */
+  /** The value of the `:subject` parameter, if the route has one: a name or an id. */
   readonly subject?: string | undefined;
 }
 

@@ -3,7 +3,7 @@
  * as a dialog.
  */
 import { expect, type Page, test } from "@playwright/test";
-import { firstNeighbourName, neighbours, visitAfterBirth } from "./support/nara-page.ts";
+import { firstNeighbourName, neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
 const server = serverForAllTests("--residents", "1");
@@ -31,9 +31,8 @@ test("Back closes a sheet, Forward opens it again, and Escape closes all sheets"
   await page.goForward();
   await expect(sheet(page)).toHaveAccessibleName(new RegExp(`${name}$`));
 
-  await sheet(page).getByRole("link", { name: "Under the hood" }).click();
-  await expect(sheet(page)).toHaveAccessibleName("Under the hood");
-  await expect(sheet(page).getByLabel("Inspect")).toHaveValue(name);
+  await openView(page, "/about");
+  await expect(sheet(page)).not.toHaveAccessibleName(new RegExp(`${name}$`));
   await page.keyboard.press("Escape");
   await expect(sheet(page)).toHaveCount(0);
   await expect.poll(() => pathOf(page)).toBe("/neighbours");

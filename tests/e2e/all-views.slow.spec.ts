@@ -37,24 +37,6 @@ async function openWithNeighbour(page: Page): Promise<string> {
   return firstNeighbourName(page);
 }
 
-test("selecting the map shows all of it, on a laptop and on a phone", async ({ page }) => {
-  await openWithNeighbour(page);
-  await openView(page, addressOf("hood", "table"));
-  for (const size of [
-    { width: 1280, height: 720 },
-    { width: 360, height: 640 },
-  ]) {
-    await page.setViewportSize(size);
-    await page.getByRole("button", { name: "Table" }).click();
-    await page.getByRole("button", { name: "Map" }).click();
-    await expect(page.locator(".neighbour-map > svg")).toBeInViewport({
-      ratio: 1,
-      timeout: 120_000,
-    });
-    await expect(page.getByRole("button", { name: "Map" })).toBeInViewport();
-  }
-});
-
 test("axe finds no violation in the settings and in the sheets of the user's own nara", async ({
   page,
 }) => {
@@ -65,10 +47,6 @@ test("axe finds no violation in the settings and in the sheets of the user's own
   for (const summary of await sheet(page).locator("summary").all()) await summary.click();
   await expectNoAxeViolations(page, "settings with all sections expanded");
   await closeSheet(page);
-  for (const tab of ["nara", "table", "map", "connection"]) {
-    await checkSheet(page, addressOf("hood", tab));
-    await closeSheet(page);
-  }
   const views: readonly ViewName[] = [
     "album",
     "notebook",
@@ -84,43 +62,26 @@ test("axe finds no violation in the settings and in the sheets of the user's own
   }
 });
 
-test("axe finds no violation in the sheets that show events", async ({ page }) => {
+test("axe finds no violation in the views that show events", async ({ page }) => {
   const neighbour = await openWithNeighbour(page);
   // The dump contains teases, which fill the clout ranking.
   const { dump, events } = createMemoryDump(200, neighbour, Date.now());
-  await openView(page, addressOf("hood", "memory"));
+  await openView(page, "/settings?network");
   await sheet(page).getByLabel("Size").selectOption("Custom");
   await importDump(page, dump);
   await expect(sheet(page)).toContainText("200 imported");
   await expectNoAxeViolations(page, "memory settings");
   await closeSheet(page);
 
-  await openView(page, addressOf("hood", "events"));
-  const search = sheet(page).getByRole("combobox", { name: "Search" });
-  // Search for the imported events, because they are the oldest and the list renders only its first
-  // rows.
-  await search.fill("citizen-");
-  await expect(sheet(page).getByRole("listitem").first()).toContainText("citizen-");
-  await expectNoAxeViolations(page, "event list");
-  await search.fill("nobody-at-all");
-  await expect(sheet(page)).toContainText("No events found.");
-  await expectNoAxeViolations(page, "empty event list");
-  await closeSheet(page);
-
   await checkSheet(page, addressOf("nara", neighbour), "You two");
-  await sheet(page).getByRole("link", { name: "Under the hood" }).click();
-  const online = page.getByRole("group").filter({ hasText: /^Online status/ });
-  await online.getByText("Online status").click();
-  await expect(online).toHaveAttribute("open", "");
-  await expectNoAxeViolations(page, "details of a neighbour");
-  await closeSheet(page);
+  await sheet(page).getByRole("link", { name: "Show in the network" }).click();
+  await expect(page).toHaveURL(`${server.url}/network?nara=${neighbour}`);
+  await expect(page.getByRole("log")).toBeVisible();
+  await expectNoAxeViolations(page, "the network, with a neighbour selected");
 
-  await checkSheet(page, addressOf("event", events[0]?.id), "says hey there");
-  await expect(sheet(page)).not.toContainText("Raw event");
-  await sheet(page).getByText("Under the hood").click();
-  await expect(sheet(page)).toContainText("Raw event");
-  await expectNoAxeViolations(page, "an event under the hood");
-  await closeSheet(page);
+  await openView(page, `/network?event=${events[0]?.id}`);
+  await page.getByText("Raw event").click();
+  await expectNoAxeViolations(page, "the network, with an event unfolded");
 
   for (const [address, text] of [
     [addressOf("clout"), "(you)"],

@@ -45,7 +45,7 @@ async function invitationOf(page: Page): Promise<string> {
 }
 
 async function expectVillage(page: Page, village: number): Promise<void> {
-  await openView(page, "/under-the-hood/connection");
+  await openView(page, "/settings?network");
   await expect(page.getByText(`Your nara is in village ${village} on`)).toBeVisible();
 }
 

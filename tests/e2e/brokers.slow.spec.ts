@@ -66,7 +66,7 @@ test("a page with a wrong password shows the authentication error", async ({ pag
 
 /** Sets a custom plaza URL in the connection settings. */
 async function changePlaza(page: Page, address: string): Promise<void> {
-  await openView(page, "/under-the-hood/connection");
+  await openView(page, "/settings?network");
   await page.getByLabel("Custom plaza").fill(address);
   await page.getByRole("button", { name: "Connect", exact: true }).click();
   await page.keyboard.press("Escape");

@@ -54,7 +54,7 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
       });
 
       await test.step("the nara is the same after a reload", async () => {
-        await tab.evaluate(`history.replaceState(null, "", "/under-the-hood/connection")`);
+        await tab.evaluate(`history.replaceState(null, "", "/settings?network")`);
         await tab.reload();
         expect(await nameOfNara(tab)).toBe(me);
       });

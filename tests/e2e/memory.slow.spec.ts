@@ -37,7 +37,7 @@ const list = (page: Page): Locator =>
 const rows = (page: Page): Locator => list(page).getByRole("listitem");
 
 async function openMemorySettings(page: Page): Promise<Locator> {
-  await openView(page, "/under-the-hood/memory");
+  await openView(page, "/settings?network");
   return hoodSheet(page);
 }
 

@@ -92,7 +92,7 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
 
   await test.step("both pages send and receive zines", async () => {
     for (const page of [here, there]) {
-      await openView(page, "/under-the-hood/connection");
+      await openView(page, "/settings?network");
       for (const direction of ["sent", "received"] as const) {
         await expect
           .poll(() => zines(page, direction), { timeout: zineRoundMs })

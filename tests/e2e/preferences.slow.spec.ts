@@ -51,7 +51,7 @@ test("preferences apply without a restart, and persist across a reload", async (
   await expect(panel.getByLabel("To", { exact: true })).toHaveValue("21:30");
   await expect(panel.getByText("Choose different start and end times.")).toBeVisible();
   await panel.getByLabel("To", { exact: true }).fill("06:00");
-  await openView(page, "/under-the-hood/connection");
+  await page.getByText("Network and memory").click();
   await panel.getByRole("checkbox", { name: /^Read-only mode/ }).check();
   await expect(seen).toContainText("asleep");
 
@@ -59,7 +59,7 @@ test("preferences apply without a restart, and persist across a reload", async (
   const reloadedPanel = await openSheet(page, "/settings");
   await expect(reloadedPanel.getByLabel("From")).toHaveValue("21:30");
   await expect(reloadedPanel.getByLabel("To", { exact: true })).toHaveValue("06:00");
-  await openView(page, "/under-the-hood/connection");
+  await page.getByText("Network and memory").click();
   await expect(reloadedPanel.getByRole("checkbox", { name: /^Read-only mode/ })).toBeChecked();
   await reloadedPanel.getByRole("checkbox", { name: /^Read-only mode/ }).uncheck();
   await expect(seen).not.toContainText("asleep");
@@ -77,7 +77,7 @@ test("every emoji of the flair is explained", async ({ page }) => {
 
 test("a nara's web API responds only while it is enabled", async ({ page, request }) => {
   const name = await visitAfterBirth(page, server.url);
-  const panel = await openSheet(page, "/under-the-hood/connection");
+  const panel = await openSheet(page, "/settings?network");
   const address = panel.getByRole("region", { name: "Mesh" }).locator("code").first();
   await expect(address).toHaveText(/^127\.0\.0\.1:\d+$/);
   const narae = `http://${await address.textContent()}/narae.json`;

@@ -1,15 +1,8 @@
 /** The layout on phones, and with large text. */
 
-import { expect, test } from "@playwright/test";
+import { expect, type Locator, test } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
-import { createMemoryDump } from "./support/memory-dump.ts";
-import {
-  importDump,
-  navigateTo,
-  openView,
-  skipNamePrompt,
-  visitAfterBirth,
-} from "./support/nara-page.ts";
+import { navigateTo, openView, skipNamePrompt, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 import { doubleTextSize } from "./support/text-size.ts";
 
@@ -17,22 +10,23 @@ const server = serverForAllTests("--residents", "1");
 
 test.use({ reducedMotion: "no-preference" });
 
-test("the settings and the inspector fit a narrow phone, even at 200 % text size", async ({
+const overflowPxOf = (box: Locator): Promise<number> =>
+  box.evaluate((element) => element.scrollWidth - element.clientWidth);
+
+test("the settings and the Network page fit a narrow phone, even at 200 % text size", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await doubleTextSize(page);
   await visitAfterBirth(page, server.url);
-  const tabs = ["nara", "events", "table", "map", "connection", "memory"];
-  for (const address of ["/settings", ...tabs.map((tab) => `/under-the-hood/${tab}`)]) {
-    await openView(page, address);
-    const sheet = page.getByRole("dialog");
-    await expect(sheet.getByRole("heading", { level: 2 })).toBeInViewport({ ratio: 1 });
-    expect(
-      await sheet.evaluate((element) => element.scrollWidth - element.clientWidth),
-      address,
-    ).toBe(0);
+  await openView(page, "/network");
+  for (const name of ["Events", "Opinions", "Memory"]) {
+    await page.getByRole("tab", { name }).click();
+    expect(await overflowPxOf(page.locator(".dashboard")), name).toBe(0);
   }
+  await openView(page, "/settings?network");
+  await expect(page.getByRole("heading", { name: "Event ledger" })).toBeInViewport();
+  expect(await overflowPxOf(page.getByRole("dialog"))).toBe(0);
 });
 
 test("at 200 % text size, a phone shows the name, the navigation and unbroken titles", async ({
@@ -55,17 +49,6 @@ test("at 200 % text size, a phone shows the name, the navigation and unbroken ti
     return text.getClientRects().length;
   });
   expect(titleLines).toBe(1);
-
-  // Import events to get several kinds, because the kinds that a new nara stores depend on its
-  // personality.
-  const { dump } = createMemoryDump(100, "citizen-0", Date.now());
-  await openView(page, "/under-the-hood/memory");
-  await importDump(page, dump);
-  await expect(page.getByRole("dialog")).toContainText("100 imported");
-  await openView(page, "/under-the-hood/events");
-  const kinds = page.locator(".kind-filter");
-  await expect(kinds.getByRole("button").nth(2)).toBeVisible();
-  expect(await kinds.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0);
 });
 
 test("the user's nara can be dragged", async ({ page }) => {

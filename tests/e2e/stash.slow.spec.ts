@@ -41,8 +41,7 @@ async function profileIn(browser: Browser) {
 }
 
 async function openNotebook(page: Page): Promise<Locator> {
-  await openView(page, "/under-the-hood/memory");
-  await page.getByRole("link", { name: "Open notebook" }).click();
+  await openView(page, "/notebook");
   return page.getByRole("dialog", { name: "Notebook" });
 }
 
@@ -79,7 +78,7 @@ test("a soul that is imported in another browser recovers its note", async ({ br
   expect(await axeViolationsOf(first.page)).toEqual([]);
   await first.page.keyboard.press("Escape");
 
-  await openView(first.page, "/under-the-hood/nara");
+  await openView(first.page, "/settings?network");
   await first.page.getByRole("button", { name: "Show" }).click();
   const soul = await first.page.locator("code.soul").textContent();
   await first.context.close();

@@ -13,7 +13,7 @@ import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { withJokeSearch } from "../../src/ui/features/under-the-hood/event-list-state.ts";
+import { withJokeSearch } from "../../src/ui/features/network/log/event-list-state.ts";
 import { openLivelyVillage } from "../support/lively-village.ts";
 import { seedOf } from "../support/network.ts";
 

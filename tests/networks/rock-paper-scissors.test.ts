@@ -72,7 +72,7 @@ test("a departed nara cannot be challenged, and a read-only nara cannot challeng
   await alice.setPreferences({ ...defaultPreferences, readOnly: true });
   expect(await play(alice, "bob", "rock")).toEqual({
     ok: false,
-    error: "Your nara is in read-only mode. Turn it off in Me › Under the hood › Connection.",
+    error: "Your nara is in read-only mode. Turn it off in Me › Settings › Network and memory.",
   });
   expect(alice.view().games).toEqual({ won: 0, lost: 0, drawn: 0 });
 });

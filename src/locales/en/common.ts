@@ -79,7 +79,6 @@ export const titles = {
     report: (name) => `Block or report ${name}`,
     invite: () => "Invite a friend",
     accept: () => "Friend invitation",
-    event: () => "Event",
     aura: () => "Aura",
     clout: () => "Clout",
     post: () => "Post",
@@ -94,7 +93,6 @@ export const titles = {
     readers: (website) => `Readers of ${website}`,
     settings: () => "Settings",
     network: () => "Network",
-    hood: () => "Under the hood",
     about: () => "What is this?",
   } satisfies Readonly<Record<ViewName, (subject: string) => string>>,
 };

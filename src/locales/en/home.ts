@@ -141,7 +141,7 @@ export const notices = {
   blocked: (contact: string | undefined) =>
     `You've been blocked from this site.${contact ? ` If you think this is a mistake, contact ${contact}` : ""}`,
   failedPostcard: "One of your postcards hasn't come back.",
-  offlineOnPurpose: "You can reconnect it in Under the hood.",
+  offlineOnPurpose: "You can reconnect it in Settings.",
   nextTryIn: (offlineMs: number, waitMs: number) =>
     `Offline for ${duration(offlineMs)}. Retrying in ${duration(waitMs)}.`,
   nextTryNow: (offlineMs: number) => `Offline for ${duration(offlineMs)}. Retrying now…`,

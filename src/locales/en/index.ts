@@ -1,5 +1,6 @@
 /** The English catalogue. Modules that are loaded on demand are not exported here. */
 export * from "./common.ts";
+export * from "./connection.ts";
 export * from "./devices.ts";
 export * from "./embed.ts";
 export * from "./home.ts";
@@ -9,4 +10,3 @@ export * from "./notifications.ts";
 export * from "./post.ts";
 export * from "./scene.ts";
 export * from "./settings.ts";
-export * from "./under-the-hood.ts";

@@ -44,6 +44,7 @@ const oneOrNumber = (count: number): string => (count === 1 ? "one" : String(cou
 
 /** The profile of one nara. */
 export const profile = {
+  inNetwork: "Show in the network",
   whatIsThis: <Part>(homeLink: (words: string) => Part) => [
     "A nara is a little creature that lives in a web page and makes friends. Now you've got one too. ",
     homeLink("Meet your nara"),

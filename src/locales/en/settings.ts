@@ -6,16 +6,15 @@ export const me = {
   links: {
     nara: { label: "Profile", meaning: "How the neighbours see you" },
     album: { label: "Album", meaning: "Dreams and keepsakes" },
+    notebook: { label: "Notebook", meaning: "A private note" },
     settings: { label: "Settings", meaning: "Name, language, backup" },
     about: { label: "Help", meaning: "What's a nara?" },
-    hood: { label: "Under the hood", meaning: "Events, connection, notebook" },
   },
 };
 
 /** The notebook: the user's private note, and the confidants that store encrypted copies of it. */
 export const notebook = {
   title: "Notebook",
-  open: "Open notebook",
   introduction: "A private note. Your neighbours store encrypted copies that only you can read.",
   introductionWithoutMesh: "A private note that stays on this device.",
   note: "Your note",
@@ -113,6 +112,13 @@ export const settings = {
   "without-eyes": { label: "No eyes", meaning: "Like the very first naras" },
   sound: { label: "Sounds" },
   vibration: { label: "Vibration" },
+  network: "Network and memory",
+  soul: {
+    title: "Soul (private key)",
+    show: "Show",
+    hide: "Hide",
+    warning: "Anyone who has it can impersonate your nara.",
+  },
   backupAndDevices: "Backup and devices",
   backupWarning: "Keep your backup private. Anyone who has it can use your nara.",
   saveBackup: "Save a backup",

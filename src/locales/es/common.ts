@@ -77,7 +77,6 @@ export const titles: typeof english.titles = {
     report: (name) => `Bloquear o denunciar a ${name}`,
     invite: () => "Invitar a alguien",
     accept: () => "Invitación de amistad",
-    event: () => "Evento",
     aura: () => "Aura",
     clout: () => "Fama",
     post: () => "Correo",
@@ -92,7 +91,6 @@ export const titles: typeof english.titles = {
     readers: (website) => `Lectores de ${website}`,
     settings: () => "Ajustes",
     network: () => "Red",
-    hood: () => "Entre bastidores",
     about: () => "¿Qué es esto?",
   },
 };

@@ -127,7 +127,7 @@ export const notices: typeof english.notices = {
   blocked: (contact) =>
     `Se te ha bloqueado el acceso a este sitio.${contact ? ` Si crees que es un error, contacta con ${contact}` : ""}`,
   failedPostcard: "Una de tus postales no ha vuelto.",
-  offlineOnPurpose: "Puedes volver a conectarlo en «Entre bastidores».",
+  offlineOnPurpose: "Puedes volver a conectarlo en Ajustes.",
   nextTryIn: (offlineMs, waitMs) =>
     `Sin conexión desde hace ${duration(offlineMs)}. Se reintentará en ${duration(waitMs)}.`,
   nextTryNow: (offlineMs) => `Sin conexión desde hace ${duration(offlineMs)}. Reintentando…`,

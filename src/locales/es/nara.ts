@@ -138,8 +138,7 @@ export const timeline: typeof english.timeline = {
 };
 
 export const commandErrors: typeof english.commandErrors = {
-  readOnly:
-    "Tu nara está en modo de solo lectura. Desactívalo en Yo › Entre bastidores › Conexión.",
+  readOnly: "Tu nara está en modo de solo lectura. Desactívalo en Yo › Ajustes › Red y memoria.",
   notConnected: "Tu nara no tiene conexión. Inténtalo en un minuto.",
   saidSame: "Acabas de decir eso. Inténtalo más tarde.",
   notSent: "No se pudo enviar. Inténtalo más tarde.",

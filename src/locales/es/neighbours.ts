@@ -35,6 +35,7 @@ const teases = (count: number): string => (count === 1 ? "una broma" : `${count}
 const oneOrNumber = (count: number): string => (count === 1 ? "una" : String(count));
 
 export const profile: typeof english.profile = {
+  inNetwork: "Ver en la red",
   whatIsThis: (homeLink) => [
     "Un nara es una criaturita que vive en una página web y hace amigos. Ahora tú también tienes uno. ",
     homeLink("Conoce a tu nara"),

@@ -5,15 +5,14 @@ export const me: typeof english.me = {
   links: {
     nara: { label: "Perfil", meaning: "Cómo te ven los vecinos" },
     album: { label: "Álbum", meaning: "Sueños y recuerdos" },
+    notebook: { label: "Cuaderno", meaning: "Una nota privada" },
     settings: { label: "Ajustes", meaning: "Nombre, idioma, copia de seguridad" },
     about: { label: "Ayuda", meaning: "¿Qué es un nara?" },
-    hood: { label: "Entre bastidores", meaning: "Eventos, conexión, cuaderno" },
   },
 };
 
 export const notebook: typeof english.notebook = {
   title: "Cuaderno",
-  open: "Abrir el cuaderno",
   introduction: "Una nota privada. Tus vecinos guardan copias cifradas que solo tú puedes leer.",
   introductionWithoutMesh: "Una nota privada que se queda en este dispositivo.",
   note: "Tu nota",
@@ -109,6 +108,13 @@ export const settings: typeof english.settings = {
   "without-eyes": { label: "Sin ojos", meaning: "Como los primeros naras" },
   sound: { label: "Sonidos" },
   vibration: { label: "Vibración" },
+  network: "Red y memoria",
+  soul: {
+    title: "Alma (clave privada)",
+    show: "Mostrar",
+    hide: "Ocultar",
+    warning: "Quien la tenga puede hacerse pasar por tu nara.",
+  },
   backupAndDevices: "Copia de seguridad y dispositivos",
   backupWarning: "No compartas tu copia: quien la tenga podrá usar tu nara.",
   saveBackup: "Guardar una copia",

@@ -154,7 +154,7 @@ export const timeline = {
 
 /** Errors that a nara returns when it rejects a user's command. */
 export const commandErrors = {
-  readOnly: "Your nara is in read-only mode. Turn it off in Me › Under the hood › Connection.",
+  readOnly: "Your nara is in read-only mode. Turn it off in Me › Settings › Network and memory.",
   notConnected: "Your nara is offline. Try again in a minute.",
   saidSame: "You've just said that. Try again later.",
   notSent: "Couldn't send that. Try again later.",
@@ -210,7 +210,7 @@ export const identityErrors = {
 
 /**
  * Reasons why a nara is not connected to the plaza or the mesh. They may be technical, because they
- * appear only in the inspector ("Under the hood") and in logs.
+ * appear only on the Network page, in Settings and in logs.
  */
 export const unreachable = {
   offPlaza: "the plaza is turned off",

@@ -19,8 +19,6 @@ import { Conversation } from "../features/post/letters/conversation.tsx";
 import { Post, Postcard } from "../features/post/post.tsx";
 import { Settings } from "../features/settings/settings.tsx";
 import { SignInSheet } from "../features/settings/sign-in.tsx";
-import { Event } from "../features/under-the-hood/events.tsx";
-import { Hood } from "../features/under-the-hood/hood.tsx";
 import { WithoutNara } from "./without-nara.tsx";
 
 export { AmongGuests, WithoutNara };
@@ -41,7 +39,6 @@ export const views: Readonly<
   invite: Invite,
   accept: Accept,
   clout: Clout,
-  event: (props) => <Event id={props.subject} />,
   postcard: (props) => <Postcard id={props.subject} />,
   letters: Conversation,
   album: AlbumSheet,
@@ -51,6 +48,5 @@ export const views: Readonly<
   keep: SignInSheet,
   readers: (props) => <MeetGuests website={props.subject} />,
   settings: Settings,
-  hood: (props) => <Hood tab={props.subject} />,
   about: About,
 };

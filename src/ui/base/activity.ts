@@ -144,7 +144,7 @@ const fromCarriedCard = (card: CarriedPostcard): Activity => ({
 
 /**
  * Converts a timeline entry to an activity. Returns undefined for routine protocol events, which
- * only the inspector shows.
+ * only the Network page shows.
  */
 function fromEntry(entry: TimelineEntry, myName: string): Activity | undefined {
   const { id, atMs, isMine, about, action } = entry;

@@ -21,7 +21,7 @@ test("the offline notice shows the duration of the outage and the time until the
   expect(offlineText(texts, 1_090_000, plaza)).toBe("Offline for 1 min. Retrying in 10 s.");
   expect(offlineText(texts, 1_100_000, plaza)).toBe("Offline for 1 min. Retrying now…");
   expect(offlineText(texts, 1_100_000, { ...plaza, nextTryAtMs: undefined })).toBe(
-    "You can reconnect it in Under the hood.",
+    "You can reconnect it in Settings.",
   );
 });
 

@@ -5,9 +5,8 @@
  */
 
 import { useHref, useLocation, useNavigate } from "@solidjs/router";
-import type { Accessor, JSX, ParentProps } from "solid-js";
+import type { Accessor, ParentProps } from "solid-js";
 import { addressOf, isPage, type View, type ViewName, viewAt } from "../../shared/addresses.ts";
-import { useTexts } from "./display-context.ts";
 
 /**
  * Whether the app uses hash routing. Builds for static file hosting do, and are recognised by their
@@ -48,7 +47,7 @@ export const hasSecretInAddress = (): boolean =>
 
 interface LinkProps extends ParentProps {
   readonly view: ViewName;
-  /** The route parameter: a name, an id or a tab. */
+  /** The route parameter: a name or an id. */
   readonly subject?: string | undefined;
   /** The query string, including its "?". */
   readonly search?: string;
@@ -101,38 +100,6 @@ export const NetworkLink = (props: NetworkLinkProps) => (
   <Link {...props} view="network" search={`?${new URLSearchParams(props.select)}`} />
 );
 
-/** The tabs of the inspector, which users know as "Under the hood". */
-export type HoodTab = "nara" | "events" | "table" | "map" | "connection" | "memory";
-
-/** Returns the query string that selects a nara in the inspector. It is empty without a name. */
-export const nameSearch = (name: string | undefined): string =>
-  name ? `?name=${encodeURIComponent(name)}` : "";
-
-interface HoodLinkProps {
-  /** Default: `"nara"`, the tab about a single nara. */
-  readonly tab?: HoodTab;
-  /**
-   * The nara to inspect, or whose events to list. Without it, the inspector shows the user's nara,
-   * or all events.
-   */
-  readonly name?: string;
-  readonly class?: string;
-  /** The link's text. Default: "Under the hood". */
-  readonly children?: JSX.Element;
-}
-
-/** A link into the inspector. */
-export const HoodLink = (props: HoodLinkProps) => (
-  <Link
-    view="hood"
-    subject={props.tab ?? "nara"}
-    search={nameSearch(props.name)}
-    class={props.class ?? "hood-link"}
-  >
-    {props.children ?? useTexts("titles").views.hood()}
-  </Link>
-);
-
 /** Returns an accessor for the view at the current URL. An unknown URL maps to the home page. */
 export const useView = (): Accessor<View> => {
   const location = useLocation();
@@ -148,7 +115,7 @@ export const useViews = () => {
         scroll: isPage(view),
         state: { sheets: isPage(view) ? 0 : sheetsOpen() + 1 },
       }),
-    /** Replaces the current sheet, or its tab, without adding a history entry. */
+    /** Replaces the current sheet without adding a history entry. */
     replace: (view: ViewName, subject?: string, search = "") =>
       navigate(addressOf(view, subject) + search, {
         replace: true,

@@ -94,12 +94,10 @@ test("no view throws when translated, and names, keys and URLs are excluded from
         "recovery",
       ] as const
     ).map((view) => addressOf(view, neighbour)),
-    ...["nara", "table", "map", "events", "memory", "connection"].map((tab) =>
-      addressOf("hood", tab),
-    ),
+    `/network?nara=${neighbour}`,
   ]) {
     await openView(page, address);
-    const isSheet = !/^\/(neighbours|post|me)?$/.test(address);
+    const isSheet = !/^\/(neighbours|post|me|network.*)?$/.test(address);
     await expect(page.locator(isSheet ? "dialog font" : "main font").first()).toBeAttached();
     await page.evaluate(async () => {
       for (const details of document.querySelectorAll("details")) details.open = true;

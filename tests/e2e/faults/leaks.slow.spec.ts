@@ -9,7 +9,6 @@ import { serverForAllTests } from "../support/shared-server.ts";
 
 const server = serverForAllTests("--residents", "2", "--passive-residents");
 
-const hoodTabs = ["nara", "table", "events", "memory", "connection"];
 /**
  * These rounds are not measured, because the views are still loading and the diary is still
  * filling.
@@ -58,15 +57,17 @@ async function countResources(cdp: CDPSession) {
  * nodes alive.
  */
 async function visitAllViews(page: Page, neighbour: string): Promise<void> {
+  const searches: Partial<Record<ViewName, string>> = {
+    network: `?nara=${neighbour}`,
+    settings: "?network",
+  };
   for (const name of (Object.keys(addresses) as ViewName[]).reverse()) {
-    for (const subject of name === "hood" ? hoodTabs : [neighbour]) {
-      await openView(page, addressOf(name, subject));
-      const shown = isPage(name) ? `html[data-page=${name}] h1` : "dialog[open]";
-      await page.waitForFunction((selector) => document.querySelector(selector) !== null, shown);
-      if (isPage(name)) continue;
-      await page.keyboard.press("Escape");
-      await page.waitForFunction(() => document.querySelector("dialog") === null);
-    }
+    await openView(page, addressOf(name, neighbour) + (searches[name] ?? ""));
+    const shown = isPage(name) ? `html[data-page=${name}] h1` : "dialog[open]";
+    await page.waitForFunction((selector) => document.querySelector(selector) !== null, shown);
+    if (isPage(name)) continue;
+    await page.keyboard.press("Escape");
+    await page.waitForFunction(() => document.querySelector("dialog") === null);
   }
 }
 

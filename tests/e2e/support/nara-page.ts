@@ -3,6 +3,7 @@
  * The page displays `shortName(name)` or a nickname instead, which `shownNameOn` returns.
  */
 import { expect, type Locator, type Page } from "@playwright/test";
+import { isPage, viewAt } from "../../../src/shared/addresses.ts";
 
 export { shortName } from "../../../src/shared/short-name.ts";
 
@@ -32,10 +33,15 @@ export async function openView(page: Page, address: string): Promise<void> {
   // Wait for a pending history navigation: a closed sheet leaves the DOM only once the browser has
   // gone back.
   await expect(page.locator("dialog:not([open])")).toHaveCount(0);
-  await page.evaluate((to) => {
-    history.pushState({ sheets: (history.state?.sheets ?? 0) + 1 }, "", to);
-    dispatchEvent(new PopStateEvent("popstate"));
-  }, address);
+  const isSheet = !isPage(viewAt(address.replace(/[?#].*/, ""))?.name ?? "home");
+  await page.evaluate(
+    (view) => {
+      const sheets = view.isSheet ? (history.state?.sheets ?? 0) + 1 : 0;
+      history.pushState({ sheets }, "", view.address);
+      dispatchEvent(new PopStateEvent("popstate"));
+    },
+    { address, isSheet },
+  );
 }
 
 /** Clicks a navigation link, and waits until its page is shown. */
@@ -56,7 +62,7 @@ export const importDump = (page: Page, dump: string): Promise<void> =>
 
 /** Waits until the nara has fetched missed events, which it begins to do 30 s after it starts. */
 export async function missedEventsAreFetched(page: Page): Promise<void> {
-  await openView(page, "/under-the-hood/connection");
+  await openView(page, "/settings?network");
   await expect(page.getByText(/Fetched .* missed events?/)).toBeVisible({ timeout: 120_000 });
   await page.keyboard.press("Escape");
 }

@@ -146,7 +146,7 @@ export const Invite = () => {
           </Fold>
         </div>
       </Show>
-      <Link view="accept" class="hood-link">
+      <Link view="accept" class="aside-link">
         {texts.haveOne}
       </Link>
     </Dialog>

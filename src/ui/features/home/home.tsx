@@ -9,7 +9,7 @@ import {
   offlineText,
 } from "../../base/connection-status.ts";
 import { useTexts } from "../../base/display-context.ts";
-import { HoodLink, Link, useViews } from "../../base/navigation.tsx";
+import { Link, useViews } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { fetchReplacedNaras } from "../../base/replaced-nara-list.ts";
 import { dayOf } from "../../base/time.ts";
@@ -122,9 +122,9 @@ const PlazaNotice = () => {
           <p class="notice-more">
             {offlineText(texts, now(), plaza())}{" "}
             <Show when={isOfflineByChoice(offline()) || client.settings().plazaUrl !== ""}>
-              <HoodLink tab="connection" class="link">
+              <Link view="settings" search="?network" class="link">
                 {texts.checkConnection}
-              </HoodLink>
+              </Link>
             </Show>
           </p>
         )}

@@ -21,10 +21,10 @@ import "./me.css";
 const icons = {
   nara: "M12 20C2 13 3 5.500 8 5.500c2 0 3.300 1 4 2.500.7-1.500 2-2.500 4-2.500 5 0 6 7.500-4 14.500Z",
   album: "M4 5h16v14H4zM4 16l5-5 4 4 2.500-2.500L20 17M15.500 9h.01",
+  notebook: "M6 4h13v16H6zM4 8h4M4 12h4M4 16h4M11 9h5",
   settings:
     "M4 8h9M17 8h3M4 16h3M11 16h9M13 8a2 2 0 1 0 4 0 2 2 0 1 0-4 0M7 16a2 2 0 1 0 4 0 2 2 0 1 0-4 0",
   about: "M8.500 9a3.500 3.500 0 1 1 5.500 2.900c-1.200.8-2 1.400-2 2.800M12 18.500h.01",
-  hood: "M4.500 10.500a6 6 0 1 0 12 0 6 6 0 1 0-12 0M15 15l5 5",
 };
 
 export const Me = () => {
@@ -56,7 +56,7 @@ export const Me = () => {
           <For each={Object.keys(icons) as (keyof typeof icons)[]}>
             {(view) => (
               <li>
-                <Link view={view} subject={view === "hood" ? "nara" : me.name}>
+                <Link view={view} subject={me.name}>
                   <svg viewBox="0 0 24 24" aria-hidden="true">
                     <path d={icons[view]} />
                   </svg>

@@ -7,7 +7,7 @@ import type { CloutOpinion, CloutStep } from "../../../app/view/view.ts";
 import { withSign } from "../../../locales/formats.ts";
 import { storesPostcards, storesSocial } from "../../../worker/protocol.ts";
 import { useTexts } from "../../base/display-context.ts";
-import { Link } from "../../base/navigation.tsx";
+import { Link, NetworkLink } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { createQuery } from "../../base/query.ts";
 import { Rows } from "../../components/boundary.tsx";
@@ -102,13 +102,13 @@ const Step = (props: { readonly step: CloutStep; readonly highest: number }) => 
             {(change) => (
               <li>
                 <strong>{withSign(change.points)}</strong>
-                <Link view="event" subject={change.id}>
+                <NetworkLink select={{ event: change.id }}>
                   {" "}
                   <NamesIn text={change.text} among={change.names} />{" "}
                   <Show when={change.isMatterOfTaste}>
                     <span class="soft">{change.points > 0 ? texts.liked : texts.disliked}</span>
                   </Show>
-                </Link>
+                </NetworkLink>
               </li>
             )}
           </For>

@@ -19,7 +19,7 @@ import {
   useSubject,
 } from "../../base/friend-names.ts";
 import { browserBadge } from "../../base/names.ts";
-import { HoodLink, Link } from "../../base/navigation.tsx";
+import { Link, NetworkLink } from "../../base/navigation.tsx";
 import { asNeighbour } from "../../base/neighbour-list.ts";
 import { type PageContext, usePage } from "../../base/page-context.ts";
 import { createQuery } from "../../base/query.ts";
@@ -264,7 +264,9 @@ export const Profile = (props: { readonly subject: string }) => {
         </div>
       </Show>
       <Show when={withKey()}>{(nara) => <BlockAndRemove nara={nara()} friend={friend()} />}</Show>
-      <HoodLink name={name()} />
+      <NetworkLink select={{ nara: name() }} class="aside-link">
+        {useTexts("profile").inNetwork}
+      </NetworkLink>
     </Dialog>
   );
 };

@@ -3,7 +3,8 @@
  * shows the user's nara in the dashboard, and keeps the selection in the URL.
  */
 import { useSearchParams } from "@solidjs/router";
-import { createEffect, createRoot, onCleanup } from "solid-js";
+import { createEffect, createMemo, createRoot, onCleanup } from "solid-js";
+import { useViews } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { createPageVisibility } from "../../base/page-visibility.ts";
 import { type NetworkTexts, NetworkTextsProvider } from "./base/network-texts.ts";
@@ -13,6 +14,7 @@ import { Dashboard } from "./dashboard.tsx";
 export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
   const { client } = usePage();
   const [search, setSearch] = useSearchParams();
+  const { isSheetOpen } = useViews();
   const isVisible = createPageVisibility(document);
   const source: NetworkSource = {
     view: client.view,
@@ -23,12 +25,19 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
         return dispose;
       }),
   };
+  /** A sheet over the page has its own URL, so the page keeps its last selection meanwhile. */
+  const createParameter = (name: keyof NetworkSelection) =>
+    createMemo<string | undefined>((before) =>
+      isSheetOpen() ? before : search[name]?.toString() || undefined,
+    );
+  const nara = createParameter("nara");
+  const event = createParameter("event");
   const selection: NetworkSelection = {
     get nara() {
-      return search.nara?.toString() || undefined;
+      return nara();
     },
     get event() {
-      return search.event?.toString() || undefined;
+      return event();
     },
   };
   return (

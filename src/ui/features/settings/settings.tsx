@@ -1,7 +1,4 @@
-/**
- * The Settings dialog. Rarely used actions are in collapsed sections. Technical settings are not
- * here, but in the inspector (features/under-the-hood).
- */
+/** The Settings dialog. Rarely used actions and technical settings are in collapsed sections. */
 import { useSearchParams } from "@solidjs/router";
 import { createEffect, createMemo, createResource, createSignal, For, on, Show } from "solid-js";
 import { languages } from "../../../locales/catalogue.ts";
@@ -31,6 +28,7 @@ import { Dialog } from "../../components/layout.tsx";
 import { hiddenWords } from "../../components/nara-name.tsx";
 import { AddDevice, RecoveryOptions } from "../devices/recovery-options.tsx";
 import { saveBackup } from "./backups.ts";
+import { NetworkSettings } from "./network-settings.tsx";
 import { StartOver } from "./replace-nara.tsx";
 import { ReplacedNaras } from "./replaced-naras.tsx";
 import { formatMinute, parseMinute } from "./settings-input.ts";
@@ -41,7 +39,7 @@ import "../moderation/moderation.css";
 
 /**
  * Renders the dialog. If the URL has the query parameter `backup`, the backup button gets the
- * focus.
+ * focus. With `network`, the technical section is open.
  */
 export const Settings = () => {
   const page = usePage();
@@ -101,6 +99,7 @@ export const Settings = () => {
           <DeleteNara />
         </Fold>
       </section>
+      <NetworkSettings isRequested={search.network !== undefined} />
     </Dialog>
   );
 };

@@ -3,11 +3,11 @@
  * persisted in the browser history, and the row calculations of the virtualised list.
  */
 import { batch, createSignal, type Signal } from "solid-js";
-import type { MemoryPage, MemoryQuery, TimelineEntry } from "../../../app/view/view.ts";
-import type { Catalogue } from "../../../locales/catalogue.ts";
-import type { Result } from "../../../nara/base/result.ts";
-import { hasWords } from "../../../nara/codec/written-text.ts";
-import { keyedJokes } from "../../base/spoken-lines.ts";
+import type { MemoryPage, MemoryQuery, TimelineEntry } from "../../../../app/view/view.ts";
+import type { Catalogue } from "../../../../locales/catalogue.ts";
+import type { Result } from "../../../../nara/base/result.ts";
+import { hasWords } from "../../../../nara/codec/written-text.ts";
+import { keyedJokes } from "../../../base/spoken-lines.ts";
 
 export type EventListFilter = Pick<MemoryQuery, "kinds" | "name" | "words">;
 

@@ -1,13 +1,13 @@
 import { expect, test, vi } from "vitest";
-import { memoryPage } from "../../../app/services/recall/recall.ts";
-import type { MemoryPage, MemoryQuery, TimelineEntry } from "../../../app/view/view.ts";
-import { jokes as jokeTexts } from "../../../locales/en/scene.ts";
-import { ok, type Result } from "../../../nara/base/result.ts";
-import { alwaysEnglish } from "../../../nara/base/texts.ts";
-import { newSyncEvent } from "../../../nara/events/sync-event.ts";
-import { createLedger } from "../../../nara/ledger/ledger.ts";
-import { addEvent } from "../../../nara/testing/add-event.ts";
-import { withJoke } from "../../base/spoken-lines.ts";
+import { memoryPage } from "../../../../app/services/recall/recall.ts";
+import type { MemoryPage, MemoryQuery, TimelineEntry } from "../../../../app/view/view.ts";
+import { jokes as jokeTexts } from "../../../../locales/en/scene.ts";
+import { ok, type Result } from "../../../../nara/base/result.ts";
+import { alwaysEnglish } from "../../../../nara/base/texts.ts";
+import { newSyncEvent } from "../../../../nara/events/sync-event.ts";
+import { createLedger } from "../../../../nara/ledger/ledger.ts";
+import { addEvent } from "../../../../nara/testing/add-event.ts";
+import { withJoke } from "../../../base/spoken-lines.ts";
 import {
   createEventSearch,
   createHistorySignal,
