@@ -204,7 +204,7 @@ function pagesOf({ naras: [author], events: all }: EventMix): readonly string[] 
   const pages: string[] = [];
   for (let start = 0; start < all.length; start += maxSyncEvents) {
     const page = { events: all.slice(start, start + maxSyncEvents), nextCursor: undefined };
-    pages.push(writeSyncResponse(page, signer, untilNs));
+    pages.push(writeSyncResponse(page, signer, untilNs).json);
   }
   return pages;
 }

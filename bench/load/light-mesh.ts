@@ -173,7 +173,7 @@ export function startLightMesh(nara: LightNara): void {
         if (!request.ok) return notFound();
         const events = eventsForRequest(request.value, ledger);
         const responder = { ...me, nowNs: clock.nowNs(), random, printEvent };
-        return rawJsonResponse(respondToSync(request.value, events, responder));
+        return rawJsonResponse(respondToSync(request.value, events, responder).json);
       }
       case "/dm":
       case "/mesh/message":

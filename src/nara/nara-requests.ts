@@ -83,6 +83,8 @@ export function createNaraRequests(
     zineContents: gossip.zineContents,
     resolveKey: mesh.resolveKey,
     countDrop: runtime.drops.count,
+    dropEvent: runtime.dropEvent,
+    tracer: runtime.tracer,
     receiveMessage: runtime.receiveFromPeer,
     // Forward no postcards in read-only mode. The reference does not forward postcards either while
     // its mesh is disabled (`network.go`).

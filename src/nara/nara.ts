@@ -28,6 +28,7 @@ import type { Service } from "./runtime/service.ts";
 import { asMethods, type CommandsOf, joinTables, type ViewsOf } from "./runtime/service-api.ts";
 import { createSettings, type EarlierLife, type SettingsOptions } from "./runtime/settings.ts";
 import { scopeClock } from "./runtime/timers.ts";
+import type { TraceEntry } from "./runtime/trace.ts";
 import { createViewFeed, type ViewDelta } from "./runtime/view-feed.ts";
 import { historyService } from "./services/history/history.ts";
 import { presenceService } from "./services/presence/presence.ts";
@@ -114,6 +115,11 @@ export interface NaraCore<View, Delta = ViewDelta<View>> extends EventArchive {
   watch(listener: (delta: Delta) => void): Cancel;
   /** Sends pending view changes to the listeners immediately, bypassing the throttle. */
   flushView(): void;
+  /**
+   * Calls `listener` for everything that the nara sends, receives, drops, stores and forgets from
+   * now on. It is called in the middle of that work, so it must not run commands.
+   */
+  trace(listener: (entry: TraceEntry) => void): Cancel;
 }
 
 /** @throws if a service uses a name that is taken, or if its `setup` throws */
@@ -202,6 +208,7 @@ function assembleNara(
     status: () => presence.own.status(),
     watch: feed.watch,
     flushView: feed.flush,
+    trace: runtime.tracer.listen,
     dumpEvents: () =>
       exportableEvents(runtime.ledger).map((event) => withKnownId(event, runtime.keyring.idOf)),
     restoreEvents: (events) =>

@@ -136,7 +136,11 @@ const sync: DeliveryPath = {
   nowNs: meshNowNs,
   async deliver(event) {
     const { nara, resultOf } = createScene();
-    const text = writeSyncResponse({ events: [event], nextCursor: undefined }, mallory, meshNowNs);
+    const text = writeSyncResponse(
+      { events: [event], nextCursor: undefined },
+      mallory,
+      meshNowNs,
+    ).json;
     const parsed = runAtOnce(readSyncResponse(text));
     if (!parsed.ok) throw new Error(parsed.error);
     await nara.ingestion.ingest(parsed.value.events, { path: "sync", from: mallory.name });

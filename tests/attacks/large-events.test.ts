@@ -100,7 +100,7 @@ function requestSync(events: readonly SyncEvent[], query: object) {
       printed++;
       return encodeSyncEvent(event);
     },
-  });
+  }).json;
   const sent: { events: { id: string }[] | null; next_cursor?: string } = JSON.parse(text);
   const ids = (sent.events ?? []).map(({ id }) => id);
   return { units: text.length, printed, ids, cursor: sent.next_cursor ?? "" };

@@ -98,7 +98,7 @@ test("endless pagination is followed up to a limit, and other naras are still qu
       { events: [event], nextCursor: String(tsNs) },
       eve,
       scene.network.clock.nowNs(),
-    );
+    ).json;
     return signedByEve(scene.network, body);
   });
   const { network, carol, requestsToEve } = scene;
@@ -151,7 +151,7 @@ test("a valid response proxied from another nara is rejected and counted", async
 test("a response in another nara's name, signed with the attacker's key, is rejected and counted", async () => {
   const scene = await createScene(async () => {
     const { clock } = scene.network;
-    const body = utf8(writeSyncResponse(noEvents, { ...eve, name: "bob" }, clock.nowNs()));
+    const body = utf8(writeSyncResponse(noEvents, { ...eve, name: "bob" }, clock.nowNs()).json);
     const headers = new Map(signResponse({ ...eve, name: "bob" }, clock.nowNs(), body));
     return { status: 200, headers, body };
   });
@@ -166,7 +166,7 @@ test("another nara's event list in a response signed by the attacker is rejected
   const scene = await createScene(async () =>
     signedByEve(
       scene.network,
-      writeSyncResponse(noEvents, authorNamed("bob"), scene.network.clock.nowNs()),
+      writeSyncResponse(noEvents, authorNamed("bob"), scene.network.clock.nowNs()).json,
     ),
   );
   const { network, carol } = scene;
@@ -181,7 +181,7 @@ test("a stale response is rejected and counted", async () => {
   const scene = await createScene(async () => {
     staleResponse ??= signedByEve(
       scene.network,
-      writeSyncResponse(noEvents, eve, scene.network.clock.nowNs()),
+      writeSyncResponse(noEvents, eve, scene.network.clock.nowNs()).json,
     );
     return staleResponse;
   });
@@ -208,7 +208,7 @@ test("an address that belongs to another nara is discarded after the first reque
   network.mesh
     .join(addresses.eve)
     .serve(async () =>
-      signedByEve(network, writeSyncResponse(noEvents, eve, network.clock.nowNs())),
+      signedByEve(network, writeSyncResponse(noEvents, eve, network.clock.nowNs()).json),
     );
   const pending = client.fetchEvents("bob", { mode: "recent", limit: 1 });
   await network.clock.settle();

@@ -152,7 +152,7 @@ test("events survive an encoding round trip, alone and in every list format", ()
       );
       const page = { events: batch, nextCursor: undefined };
       const author = { name: "alice", keyPair: alice.keyPair };
-      const response = runAtOnce(readSyncResponse(writeSyncResponse(page, author, nowNs)));
+      const response = runAtOnce(readSyncResponse(writeSyncResponse(page, author, nowNs).json));
       const imported = runAtOnce(
         readImportRequest(writeImportRequest(batch, alice.keyPair, nowNs)),
       );

@@ -170,7 +170,7 @@ function checkSyncResponse(row: SyncResponseCase): void {
   }
   const page = { events: response.events, nextCursor: response.nextCursor };
   const author = { name: row.signer, keyPair: keyPairOf(signer) };
-  expect(writeSyncResponse(page, author, BigInt(row.now))).toBe(row.json);
+  expect(writeSyncResponse(page, author, BigInt(row.now)).json).toBe(row.json);
 }
 
 /** Expects the signature to be valid for the same lists and alterations as in the reference. */

@@ -157,7 +157,7 @@ function checkSync(row: SyncCase): void {
     nowNs,
     random,
     printEvent: encodeSyncEvent,
-  });
+  }).json;
   const read = runAtOnce(readSyncResponse(encoded));
   if (!read.ok) throw new Error(read.error);
   const response = read.value;

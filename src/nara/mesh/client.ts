@@ -22,12 +22,13 @@ import type {
   MeshTransport,
 } from "../base/ports.ts";
 import { err, ok, type Result } from "../base/result.ts";
+import type { MessageEntry, Tracer } from "../base/tracer.ts";
 import { bool, decodeGoStream, encodeGo, type GoType, struct, text } from "../codec/go-types.ts";
 import type { JsonError } from "../codec/json-reader.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import { encodeSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import type { Coordinate } from "../identity/barrio.ts";
-import { type Author, type Coroutine, runCoroutine } from "../sync/event-list.ts";
+import { type Author, type Coroutine, type EventList, runCoroutine } from "../sync/event-list.ts";
 import { syncRequest } from "../sync/sync-request.ts";
 import { readSyncResponse, type SyncResponse, syncResponseClaim } from "../sync/sync-response.ts";
 import {
@@ -48,6 +49,7 @@ import {
 import type { PeerRegistry } from "./peers.ts";
 import { dropReasons, isFresh, signatureHeader, signRequest, verifyResponse } from "./wire/auth.ts";
 import { type MeshPath, meshUrl, type PathOf, type Postcard, postcard } from "./wire/protocol.ts";
+import { type TracedContent, tracedRequest } from "./wire/traced-requests.ts";
 
 export interface PingResult {
   /** The round-trip time. */
@@ -112,6 +114,7 @@ interface PeerRequest extends MeshRequestLimits, ListRequestHooks {
   readonly query?: string | undefined;
   /** JSON. */
   readonly body?: string;
+  readonly content?: TracedContent | undefined;
   readonly headers?: readonly (readonly [string, string])[];
   /** Whether the request is signed, and the response must be signed too. */
   readonly isAuthenticated: boolean;
@@ -164,8 +167,10 @@ export interface MeshClient {
   /**
    * Sends an encoded message from a service of this nara to `/mesh/message`. Resolves with an
    * error message, or with undefined on success.
+   *
+   * @param kind the kind of the message, for the trace
    */
-  sendMessage(name: string, message: string): Promise<string | undefined>;
+  sendMessage(name: string, message: string, kind?: string): Promise<string | undefined>;
   /**
    * Queries a resident of this nara's own server for the naras that the resident knows
    * (`/acquaintances`), or for the resident's clout scores (`/clout`). The reference has neither
@@ -205,6 +210,7 @@ export interface MeshClientDeps {
   isReadOnly?(): boolean;
   /** Counts a response that was dropped. */
   countDrop?(reason: DropReason): void;
+  readonly tracer?: Tracer<MessageEntry>;
   /**
    * Records the clock skew that a signed response shows.
    * @param aheadMs how far the local clock is ahead of the peer's clock
@@ -213,29 +219,45 @@ export interface MeshClientDeps {
 }
 
 export function createMeshClient(deps: MeshClientDeps): MeshClient {
-  const { transport, me, keyring, clock, crypto, peers } = deps;
+  const { transport, me, keyring, clock, crypto, peers, tracer } = deps;
   let openRequests = 0;
   const withListRequest = transport.withListRequest ?? ((requestNow) => requestNow({}));
 
-  const untrusted = (reason: DropReason, message: string) => {
+  const dropResponse = ({ path }: PeerRequest, reason: DropReason): void => {
     deps.countDrop?.(reason);
+    tracer?.record?.({
+      type: "dropped",
+      reason,
+      message: tracedRequest(path, undefined, { isResponse: true }),
+    });
+  };
+  const untrusted = (request: PeerRequest, reason: DropReason, message: string) => {
+    dropResponse(request, reason);
     return err<PeerRequestError>({ type: "untrusted", message });
   };
-  const unreadable = (what: string, reason: JsonError) =>
-    untrusted(reason, `invalid ${what}: ${reason}`);
+  const unreadable = (request: PeerRequest, what: string, reason: JsonError) =>
+    untrusted(request, reason, `invalid ${what}: ${reason}`);
 
   /** Verifies that the named peer has signed the response, and that the signature is fresh. */
-  const authenticate = async (name: string, response: MeshResponse): PeerResult<MeshResponse> => {
+  const authenticate = async (
+    name: string,
+    request: PeerRequest,
+    response: MeshResponse,
+  ): PeerResult<MeshResponse> => {
     const signed = await verifyResponse(response, { keyOf: keyring.keyOf, crypto });
-    if (!signed.ok) return untrusted(dropReasons[signed.error.type], signed.error.text);
+    if (!signed.ok) return untrusted(request, dropReasons[signed.error.type], signed.error.text);
     if (signed.value.name !== name)
-      return untrusted("not_its_author", `${signed.value.name} responded instead of ${name}`);
+      return untrusted(
+        request,
+        "not_its_author",
+        `${signed.value.name} responded instead of ${name}`,
+      );
     const nowNs = clock.nowNs();
     const aheadMs = Number(nowNs / 1_000_000n - signed.value.atMs);
     deps.noteSkew?.(name, aheadMs);
     if (isFresh(signed.value, nowNs)) return ok(response);
     const message = `clock skew with ${name} is too large`;
-    return untrusted(aheadMs > 0 ? "stale" : "future", message);
+    return untrusted(request, aheadMs > 0 ? "stale" : "future", message);
   };
 
   const sendTo = async (
@@ -247,12 +269,14 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
     const sending = send(meshUrl(address), toMeshRequest(request, me, clock.nowNs()), request);
     const sent = await withDeadline(clock, request, sending);
     if (!sent.ok) {
-      if (sent.error.type === "too_large") deps.countDrop?.("too_large");
+      if (sent.error.type === "too_large") dropResponse(request, "too_large");
       return sent;
     }
+    // Only a response shows that the request has really gone out.
+    tracer?.record?.({ type: "sent", message: tracedRequest(request.path, name, request.content) });
     // Errors such as 429 are not signed, so only a successful response must have a signature.
     const needsProof = sent.value.status === 200 || sent.value.headers.has(signatureHeader);
-    return request.isAuthenticated && needsProof ? authenticate(name, sent.value) : sent;
+    return request.isAuthenticated && needsProof ? authenticate(name, request, sent.value) : sent;
   };
 
   /**
@@ -315,7 +339,7 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
     const response = await requestText(name, request);
     if (!response.ok) return response;
     const read = decodeGoStream(type, response.value.text);
-    return read.ok ? read : unreadable("response", read.error);
+    return read.ok ? read : unreadable(request, "response", read.error);
   };
 
   /**
@@ -331,20 +355,32 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
     const response = await requestText(name, { ...request, ...eventListLimits });
     if (!response.ok) return response;
     const list = await runCoroutine(read(response.value.text), clock);
-    return list.ok ? list : unreadable(what, list.error);
+    return list.ok ? list : unreadable(request, what, list.error);
+  };
+
+  /** Traces a verified list, and those of its events that could not be read. */
+  const traceList = (name: string, { path }: PeerRequest, { ids, drops }: EventList): void => {
+    if (tracer?.record === undefined) return;
+    const listOf = (eventCount: number) =>
+      tracedRequest(path, name, { isResponse: true, eventCount });
+    tracer.record({ type: "received", message: listOf(ids.length) });
+    for (const [reason, count] of drops)
+      tracer.record?.({ type: "dropped", reason, message: listOf(count) });
   };
 
   const ping = async (name: string, addresses: readonly string[]): PeerResult<PingResult> => {
     const sentMs = clock.monotonicMs();
     const headers = [["x-nara-from", me.name]] as const;
-    const response = await requestJson(name, pingResponse, { ...get("/ping"), headers, addresses });
+    const request = { ...get("/ping"), headers, addresses };
+    const response = await requestJson(name, pingResponse, request);
     if (!response.ok) return response;
     const rttMs = clock.monotonicMs() - sentMs;
     const { from, public_key: publicKey, mesh_ip: meshIp } = response.value;
     const pinned = keyring.keyOf(name);
-    if (from !== name) return untrusted("not_its_author", `${from} responded instead of ${name}`);
+    if (from !== name)
+      return untrusted(request, "not_its_author", `${from} responded instead of ${name}`);
     if (pinned !== undefined && pinned !== publicKey) {
-      return untrusted("key_conflict", `${name} responded with another key`);
+      return untrusted(request, "key_conflict", `${name} responded with another key`);
     }
     return ok({ rttMs, publicKey, meshIp });
   };
@@ -362,11 +398,8 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
     async queryPeer(name: string, target: string, asked: readonly string[]): PeerResult<PeerHint> {
       const names = asked.map(encodeURIComponent).join(",");
       const query = `target=${encodeURIComponent(target)}&asked=${names}`;
-      const response = await requestText(name, {
-        ...get("/peer/query"),
-        query,
-        expectedStatuses: [200, 307, 404],
-      });
+      const request = { ...get("/peer/query"), query, expectedStatuses: [200, 307, 404] };
+      const response = await requestText(name, request);
       if (!response.ok) return response;
       if (response.value.status === 307) {
         const next = response.value.headers.get(redirectHeader);
@@ -374,7 +407,7 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
       }
       if (response.value.status !== 200) return ok({ type: "unknown" });
       const read = decodeGoStream(peerQueryResponse, response.value.text);
-      if (!read.ok) return unreadable("response", read.error);
+      if (!read.ok) return unreadable(request, "response", read.error);
       const { target: about, public_key: publicKey, mesh_ip: meshIp } = read.value;
       if (about !== target || publicKey === "") return ok({ type: "unknown" });
       return ok({ type: "known", publicKey, meshIp: meshIp || undefined });
@@ -387,31 +420,48 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
         const read = await requestList(name, request, readSyncResponse);
         if (!read.ok) return read;
         if (read.value.from !== name) {
-          return untrusted("not_its_author", `the list of events is from ${read.value.from}`);
+          return untrusted(
+            request,
+            "not_its_author",
+            `the list of events is from ${read.value.from}`,
+          );
         }
         if (
           !(await verifyListAndConfirmName(deps, name, (key) => syncResponseClaim(read.value, key)))
         ) {
-          return untrusted("invalid_signature", "the signature of the list of events is invalid");
+          return untrusted(
+            request,
+            "invalid_signature",
+            "the signature of the list of events is invalid",
+          );
         }
+        traceList(name, request, read.value);
         return read;
       }),
 
     exchangeZine: (name: string, mine: readonly PrintedEvent[]): PeerResult<Zine> =>
       withListRequest(async (hostHooks) => {
-        const request = { ...post("/gossip/zine", zineOf(mine)), ...hostHooks };
+        const request = {
+          ...post("/gossip/zine", zineOf(mine), tracer?.record && { eventCount: mine.length }),
+          ...hostHooks,
+        };
         const read = await requestList(name, request, readZine, "zine");
         if (!read.ok) return read;
         const checked = checkZine(read.value, name, clock.nowNs());
-        if (!checked.ok) return untrusted(checked.error, `the zine is ${checked.error}`);
+        if (!checked.ok) return untrusted(request, checked.error, `the zine is ${checked.error}`);
         if (!(await verifyListAndConfirmName(deps, name, (key) => zineClaim(read.value, key)))) {
-          return untrusted("invalid_signature", "the signature of the zine is invalid");
+          return untrusted(request, "invalid_signature", "the signature of the zine is invalid");
         }
+        traceList(name, request, read.value);
         return read;
       }),
 
     async sendEvent(name: string, event: SyncEvent): PeerResult<boolean> {
-      const request = post("/dm", encodeSyncEvent(event));
+      const request = post(
+        "/dm",
+        encodeSyncEvent(event),
+        tracer?.record && { kind: event.kind, eventId: event.id },
+      );
       const response = await requestJson(name, successBody, request);
       return response.ok ? ok(response.value.success) : response;
     },
@@ -420,18 +470,23 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
       // Send an empty list of hops instead of null, which the reference cannot read
       // (docs/reference/differences.md, Postcards and places).
       const body = encodeGo(postcard, { ...card, hops: card.hops ?? [] });
-      const response = await requestJson(name, successBody, post("/world/relay", body));
+      const request = post("/world/relay", body);
+      const response = await requestJson(name, successBody, request);
       if (!response.ok) return response;
       return response.value.success
         ? ok(undefined)
-        : untrusted("invalid", "the response does not report success");
+        : untrusted(request, "invalid", "the response does not report success");
     },
 
-    async sendMessage(name: string, message: string): Promise<string | undefined> {
+    async sendMessage(
+      name: string,
+      message: string,
+      kind = "unknown",
+    ): Promise<string | undefined> {
       // runtime/emitter.ts has already checked for read-only mode. It lets replies to peers
       // through, so they must not be blocked here.
       const response = await requestText(name, {
-        ...post("/mesh/message", message),
+        ...post("/mesh/message", message, tracer?.record && { kind }),
         ignoresReadOnly: true,
       });
       return response.ok ? undefined : response.error.message;
@@ -454,11 +509,12 @@ const get = (path: PathOf<"GET">): PeerRequest => ({
   isAuthenticated: false,
 });
 
-const post = (path: PathOf<"POST">, body: string): PeerRequest => ({
+const post = (path: PathOf<"POST">, body: string, content?: TracedContent): PeerRequest => ({
   ...deliveryLimits,
   method: "POST",
   path,
   body,
+  content,
   isAuthenticated: true,
 });
 

@@ -6,6 +6,7 @@
 
 import { sha256 } from "#sha256";
 import { BoundedMap } from "../base/bounded-map.ts";
+import type { DropReason } from "../base/drops.ts";
 import { maxFrameBytes } from "../base/limits.ts";
 import type { Clock, MeshHandler, MeshRequest, MeshResponse } from "../base/ports.ts";
 import { encodeBase64 } from "../codec/base64.ts";
@@ -46,6 +47,8 @@ import {
   textResponse,
   tooManyRequests,
 } from "./wire/http.ts";
+import type { MeshPath } from "./wire/protocol.ts";
+import { tracedRequest } from "./wire/traced-requests.ts";
 
 /** Returns the handler for all requests of the mesh protocol. */
 export function createMeshRouter(deps: EndpointDeps): MeshHandler {
@@ -53,11 +56,20 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
     endpointsOf(deps).map((endpoint) => [endpoint.path, endpoint]),
   );
   const replays = createReplayGuard(deps.clock);
-  const { me, keyPair, clock, crypto, keyring, workBudget, countDrop } = deps;
+  const { me, keyPair, clock, crypto, keyring, workBudget, tracer } = deps;
   const auth = { keyOf: keyring.keyOf, crypto };
 
+  const dropRequest = (path: MeshPath, reason: DropReason, peer?: string, eventCount?: number) => {
+    deps.countDrop(reason, eventCount);
+    tracer?.record?.({
+      type: "dropped",
+      reason,
+      message: tracedRequest(path, peer, { eventCount }),
+    });
+  };
+
   const runEndpoint = async (
-    { cost, maxBodyBytes }: Endpoint,
+    { path, cost, maxBodyBytes, tracesBody }: Endpoint,
     request: MeshRequest,
     { rawQuery }: Target,
     payer: Caller,
@@ -72,11 +84,22 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
     // charged too.
     const measure: EndpointRequest["measure"] = (work) =>
       cost === "free" ? work() : workBudget.measure(payer, work, credit);
+    const drop: EndpointRequest["drop"] = (reason, eventCount) =>
+      dropRequest(path, reason, payer.name, eventCount);
+    if (!tracesBody)
+      tracer?.record?.({ type: "received", message: tracedRequest(path, payer.name) });
     try {
-      return await measure(() => {
+      const { eventCount, ...response } = await measure(() => {
         const body = maxBodyBytes > 0 ? fromUtf8(request.body) : "";
-        return handle({ ...request, rawQuery, body, payer, measure });
+        return handle({ ...request, rawQuery, body, payer, measure, drop });
       });
+      if (eventCount !== undefined) {
+        tracer?.record?.({
+          type: "sent",
+          message: tracedRequest(path, payer.name, { isResponse: true, eventCount }),
+        });
+      }
+      return response;
     } catch {
       return textResponse(500, "Internal Server Error");
     }
@@ -88,14 +111,14 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
    */
   const checkRateLimit = (
     caller: Caller,
-    { cost }: Endpoint,
+    { path, cost }: Endpoint,
     body: Uint8Array,
   ): MeshResponse | undefined => {
     if (cost === "free") return undefined;
     const expectedMs = typeof cost === "function" ? cost(body.length) : 0;
     const retryAfterS = workBudget.retryAfterS(caller, expectedMs);
     if (retryAfterS === undefined) return undefined;
-    countDrop("rate_limited");
+    dropRequest(path, "rate_limited");
     return tooManyRequests(retryAfterS);
   };
 
@@ -130,14 +153,14 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
     if (earlyRejection !== undefined) return earlyRejection;
     const proof = await verifyCaller(request, target);
     if (!proof.ok) {
-      countDrop(dropReasons[proof.error.type]);
+      dropRequest(endpoint.path, dropReasons[proof.error.type]);
       return unauthorised(proof.error.text);
     }
     const sender = proof.value.name;
     const bodyWithEffects = endpoint.onlyReads ? undefined : body;
     const use = replays.recordUse(proof.value, `${method} ${target.path}`, bodyWithEffects);
     if (use === "rejected") {
-      countDrop("duplicate");
+      dropRequest(endpoint.path, "duplicate");
       return unauthorised("request was used before");
     }
     // A third party may have replayed the headers, so only the first use is charged to the sender.

@@ -277,7 +277,7 @@ export interface EmitStageDeps {
    * Publishes on the plaza. Returns false if the nara is not connected. The message is then lost,
    * as in the reference.
    */
-  publish(topic: string, text: string, qos: PlazaQos): boolean;
+  publish(topic: string, text: string, qos: PlazaQos, message: Message): boolean;
   /**
    * Sends a runtime message to a peer over the mesh. If the peer has no address and the behaviour
    * has `alsoOverPlaza`, uses the plaza instead. If the message is a request and cannot be sent,

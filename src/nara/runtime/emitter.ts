@@ -73,9 +73,11 @@ export type Emitter = Pick<ServiceContext, "emit" | "sign" | "publish" | "reques
  */
 const sendBackoff = { firstMs: 2500, maxRetries: 4 };
 
+const own = { path: "own" } as const;
+
 export function createEmitter(deps: EmitterDeps): Emitter {
   const { me, keyPair, clock, registry, requests, connection, mesh, log, isReadOnly } = deps;
-  const { keyring, ledger, lives, ignoredTeases, drops } = deps.networkState;
+  const { keyring, ledger, lives, ignoredTeases, tracer, dropEvent } = deps.networkState;
 
   const hasMeshRoute = (to: string): boolean =>
     mesh.unreachableReason() === undefined && mesh.peers.addressesOf(to).length > 0;
@@ -83,13 +85,18 @@ export function createEmitter(deps: EmitterDeps): Emitter {
   const tools: EmitStageDeps = {
     keyPair,
     dispatch: deps.dispatch,
-    publish: (topic, text, qos) => connection.publish(topic, utf8(text), qos),
+    publish(topic, text, qos, { kind, to }) {
+      if (!connection.publish(topic, utf8(text), qos)) return false;
+      tracer.record?.({ type: "sent", message: { kind, transport: "plaza", peer: to } });
+      return true;
+    },
     sendToPeer(to, message, { envelope, isRetried, alsoOverPlaza }) {
       const text = envelope.encode(message);
-      if (alsoOverPlaza && !hasMeshRoute(to) && tools.publish(peerTopic(to), text, 0)) return;
+      if (alsoOverPlaza && !hasMeshRoute(to) && tools.publish(peerTopic(to), text, 0, message))
+        return;
       let sendError: string | undefined;
       const send = async (): Promise<boolean> => {
-        sendError = await mesh.client.sendMessage(to, text);
+        sendError = await mesh.client.sendMessage(to, text, message.kind);
         return sendError === undefined;
       };
       void (isRetried ? retry(send, { ...sendBackoff, clock }) : send()).then(() => {
@@ -124,9 +131,10 @@ export function createEmitter(deps: EmitterDeps): Emitter {
       : `${to} has not announced support for ${behaviour.kind}`;
   };
 
-  const publish: Emitter["publish"] = ({ plaza }, event) => {
+  const publish: Emitter["publish"] = ({ kind, plaza }, event) => {
     if (plaza === undefined || isReadOnly()) return;
-    tools.publish(plaza.filter, encodeSyncEvent(event as SyncEvent), plaza.qos);
+    if (connection.publish(plaza.filter, utf8(encodeSyncEvent(event as SyncEvent)), plaza.qos))
+      tracer.record?.({ type: "sent", message: { kind, transport: "plaza", eventId: event.id } });
   };
 
   const sign: Emitter["sign"] = (behaviour, payload, { atNs = clock.nowNs() } = {}) => {
@@ -149,12 +157,14 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     if (storesEvent(deps.personality, event)) {
       const added = ledger.add(alreadyChecked(event));
       if (!added.ok) {
-        drops.count(added.error);
+        dropEvent(added.error, event, own);
         return added;
       }
+      tracer.record?.({ type: "stored", event, origin: own, isProven: true });
       deps.networkState.eventListeners.notify(event);
-    } else if (ignoredTeases.isWanted(event)) {
-      ignoredTeases.add(event);
+    } else {
+      tracer.record?.({ type: "dropped", reason: "filtered", event, origin: own, isProven: true });
+      if (ignoredTeases.isWanted(event)) ignoredTeases.add(event);
     }
     if (behaviour.plaza?.isPublished?.(signed.value.payload) !== false) {
       publish(behaviour, signed.value);

@@ -13,13 +13,14 @@ import { maxFrameBytes, maxPostponed, maxPostponedUnits, newspaperWaitMs } from 
 import type { Clock } from "../base/ports.ts";
 import { errorMessage } from "../base/result.ts";
 import type { TierOf } from "../base/tiers.ts";
+import type { SyncEvent } from "../events/sync-event.ts";
 import type { Keyring } from "../trust/keyring.ts";
 import type { AnyBehaviour, Arrival } from "./behaviour.ts";
 
 /** The result of processing a received message. */
 export type ReceiveResult = { readonly type: "accepted" } | Rejection;
 export type Rejection =
-  | ({ readonly type: "dropped" } & DropError)
+  | ({ readonly type: "dropped"; readonly event?: SyncEvent } & DropError)
   | { readonly type: "failed"; readonly error: string };
 
 export const dropped = (reason: DropReason, missingId?: string): Rejection => ({
@@ -53,7 +54,7 @@ export interface InboxOptions {
   /** Decodes a text and starts its verification. */
   open(received: ReceivedText): OpenedText | Rejection;
   /** Called for each message that is dropped or fails. Must not throw. */
-  onRejected(result: Rejection, kind: string): void;
+  onRejected(result: Rejection, received: ReceivedText): void;
 }
 
 /**
@@ -140,7 +141,7 @@ export function createInbox(deps: InboxOptions) {
   };
 
   const settle = (entry: Waiting, result: ReceiveResult): void => {
-    if (result.type !== "accepted") deps.onRejected(result, entry.behaviour.kind);
+    if (result.type !== "accepted") deps.onRejected(result, entry);
     entry.settle(result);
   };
 

@@ -5,7 +5,7 @@
  * views read it.
  */
 import { BoundedMap } from "../base/bounded-map.ts";
-import { createDropCounters, type DropCounters } from "../base/drops.ts";
+import { createDropCounters, type DropCounters, type DropReason } from "../base/drops.ts";
 import { createListeners, type ErrorLog, type Listeners } from "../base/listeners.ts";
 import type { Cancel, Ports } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
@@ -23,6 +23,7 @@ import { createKeyring, type Keyring } from "../trust/keyring.ts";
 import { createTrust, type Trust } from "../trust/trust.ts";
 import type { Self } from "./behaviour.ts";
 import type { NaraSettings } from "./settings.ts";
+import { createTrace, type Trace, type TracedOrigin } from "./trace.ts";
 
 export interface NetworkStateDeps {
   readonly me: Self;
@@ -64,7 +65,10 @@ export interface NetworkState {
   readonly eventListeners: Listeners<SyncEvent>;
   readonly projections: Projections;
   readonly drops: DropCounters;
+  readonly tracer: Trace;
   readonly clockSkew: ClockSkew;
+  /** Counts and traces a dropped event. */
+  dropEvent(reason: DropReason, event: SyncEvent, origin: TracedOrigin): void;
   /**
    * Sets whether this nara can currently receive messages. While it cannot, the silence of a peer
    * does not count towards a timeout.
@@ -133,6 +137,12 @@ export function createNetworkState(
   keyring.onKeyForgotten(peers.forget);
   keyring.onKeyPinned(({ name, publicKey }) => ledger.purgeOnNewKey(name, publicKey));
 
+  const drops = createDropCounters(log);
+  const tracer = createTrace(clock, log);
+  ledger.onRemove(({ event, reason, proof }) =>
+    tracer.record?.({ type: "forgotten", reason, event, isProven: proof === "proven" }),
+  );
+
   const forgetErased = (): void => {
     const known = new Set([...keyring.names(), ...ledger.events().flatMap(namesIn)]);
     const names = [...known].filter((name) => erasures?.has(name, keyring.keyOf(name)));
@@ -155,7 +165,15 @@ export function createNetworkState(
     ignoredTeases,
     eventListeners,
     projections: createProjections(ledger, identity),
-    drops: createDropCounters(log),
+    drops,
+    tracer,
+    dropEvent(reason, event, origin) {
+      drops.count(reason);
+      // Most events are dropped before they are verified, but an ignored tease has been verified.
+      const tease = reason === "filtered" ? ignoredTeases.get(event.id) : undefined;
+      const isProven = origin.path === "own" || tease !== undefined;
+      tracer.record?.({ type: "dropped", reason, event: tease ?? event, origin, isProven });
+    },
     clockSkew: createClockSkew(),
     setConnected(canReceive) {
       isConnected = canReceive;

@@ -30,7 +30,13 @@ import {
 import { err, ok, type Result } from "../base/result.ts";
 import { createRateLimit } from "../base/token-bucket.ts";
 import { fromUtf8 } from "../codec/utf8.ts";
-import { actorOf, decodeSyncEvent, type SyncEvent, targetOf } from "../events/sync-event.ts";
+import {
+  actorOf,
+  decodeSyncEvent,
+  kindOf,
+  type SyncEvent,
+  targetOf,
+} from "../events/sync-event.ts";
 import type { Personality } from "../identity/appearance.ts";
 import { readWireMessage } from "../mesh/wire/protocol.ts";
 import { createEventVerifier } from "../trust/event-verifier.ts";
@@ -61,6 +67,7 @@ import { payloadVersionOf } from "./message-patterns.ts";
 import type { NetworkState } from "./network-state.ts";
 import { createEchoes, peerTopic } from "./plaza-connection.ts";
 import type { EventArrival, Preview } from "./service.ts";
+import type { TracedMessage } from "./trace.ts";
 
 export interface ReceiverDeps {
   readonly me: Self;
@@ -89,7 +96,7 @@ const previewBytes = 1024;
 export function createReceiver(deps: ReceiverDeps) {
   const { me, networkState, registry, requests, log } = deps;
   const { clock, crypto, erasures, sharing = noSharing } = deps.ports;
-  const { keyring, drops } = networkState;
+  const { keyring, drops, tracer, dropEvent } = networkState;
   const { tierOf } = networkState.trust;
   const noteSkew = networkState.clockSkew.note;
   /** The handlers of each behaviour, by `behaviourKey`. */
@@ -108,6 +115,12 @@ export function createReceiver(deps: ReceiverDeps) {
     return countMessage(isOld ? `old ${key}` : key, perMinute);
   };
 
+  const dropMessage = (reason: DropReason, { path }: Arrival, kind = "unknown"): Rejection => {
+    drops.count(reason);
+    tracer.record?.({ type: "dropped", reason, message: { kind, transport: path } });
+    return dropped(reason);
+  };
+
   // ── Route ───────────────────────────────────────────────────────────────────────────────────
 
   const receiveFrame = ({ topic, payload, retained }: PlazaFrame): void => {
@@ -119,10 +132,11 @@ export function createReceiver(deps: ReceiverDeps) {
       retained,
     }));
     const behaviour = registry.ofTopic(topic);
-    if (payload.length > maxFrameBytes) drops.count("too_large");
+    if (payload.length > maxFrameBytes) dropMessage("too_large", arrival, behaviour?.kind);
     else if (topic === peerTopic(me.name)) receiveOnPeerTopic(fromUtf8(payload), arrival);
-    else if (behaviour === undefined) drops.count("wrong_topic");
-    else if (isRedundantByPrefix(behaviour, payload)) drops.count("redundant");
+    else if (behaviour === undefined) dropMessage("wrong_topic", arrival);
+    else if (isRedundantByPrefix(behaviour, payload))
+      dropMessage("redundant", arrival, behaviour.kind);
     else void inbox.add(behaviour, fromUtf8(payload), arrival);
   };
 
@@ -135,14 +149,11 @@ export function createReceiver(deps: ReceiverDeps) {
    * topic of its own.
    */
   const receiveRuntimeMessage = async (text: string, arrival: Arrival): Promise<ReceiveResult> => {
-    const drop = (reason: DropReason): ReceiveResult => {
-      drops.count(reason);
-      return dropped(reason);
-    };
     const found = findBehaviour(text);
-    if (!found.ok) return drop(found.error);
+    if (!found.ok) return dropMessage(found.error, arrival);
     const behaviour = found.value;
-    if (arrival.path === "plaza" && !behaviour.alsoOverPlaza) return drop("wrong_topic");
+    if (arrival.path === "plaza" && !behaviour.alsoOverPlaza)
+      return dropMessage("wrong_topic", arrival, behaviour.kind);
     return inbox.add(behaviour, text, arrival);
   };
 
@@ -185,10 +196,11 @@ export function createReceiver(deps: ReceiverDeps) {
       behaviour.type === "event"
         ? openEvent(behaviour, text, arrival)
         : openMessage(behaviour, text, arrival),
-    onRejected(result, kind) {
+    onRejected(result, { behaviour: { kind }, arrival }) {
       if (result.type === "failed") return log.error(`${kind}: ${result.error}`);
       if (result.reason === "inbox_full") recordLoss();
-      drops.count(result.reason);
+      if (result.event === undefined) dropMessage(result.reason, arrival, kind);
+      else dropEvent(result.reason, result.event, fromPlaza);
     },
   });
   const echoes = createEchoes(clock, inbox.handled, recordLoss);
@@ -203,8 +215,10 @@ export function createReceiver(deps: ReceiverDeps) {
     const decoded = sharing.once("event", arrival, () => decodeSyncEvent(text));
     if (!decoded.ok) return dropped(decoded.error);
     const event = decoded.value;
-    if (event.kind !== kind || plaza === undefined) return dropped("wrong_topic");
-    if (arrival.path === "plaza" && arrival.retained) return dropped("retained");
+    if (event.kind !== kind || plaza === undefined)
+      return { type: "dropped", reason: "wrong_topic", event };
+    if (arrival.path === "plaza" && arrival.retained)
+      return { type: "dropped", reason: "retained", event };
     const author = authorOf(event);
     // Run the checks that are cheaper than signature verification first. The event is still
     // unverified, so they must not change any state.
@@ -214,24 +228,37 @@ export function createReceiver(deps: ReceiverDeps) {
       // The cast is safe, because the event's kind was checked above.
       plaza.dropReason?.(event.payload as never) ??
       ingestion.unwantedReason(event);
-    if (reason !== undefined) return dropped(reason);
+    if (reason !== undefined) return { type: "dropped", reason, event };
 
     const admitVerified = (): DropReason | undefined => {
       if (!isWithinRate(`${kind} ${author}`, plaza.perMinute, event.tsNs)) return "rate_limited";
       if (verifiedIds.has(event.id)) return "duplicate";
       verifiedIds.set(event.id, true);
+      tracer.record?.({
+        type: "received",
+        message: { kind, transport: "plaza", peer: signerOf(event), eventId: event.id },
+      });
       return undefined;
     };
     // Verification starts now. The remaining steps run in order of arrival, when the inbox calls `finish`.
-    const storeAndDispatch = ingestion.begin(event, { path: "plaza" }, admitVerified);
+    const storeAndDispatch = ingestion.begin(event, fromPlaza, admitVerified);
     return {
       type: "opened",
       from: author,
       async finish() {
         const error = await storeAndDispatch();
-        return error === undefined ? accepted : dropped(error.reason, error.missingId);
+        return error === undefined
+          ? accepted
+          : { type: "dropped", reason: error.reason, missingId: error.missingId, event };
       },
     };
+  };
+
+  /** Returns the author of a verified event, unless that name is pinned to another key by now. */
+  const signerOf = (event: SyncEvent): string | undefined => {
+    if (event.kind === "checkpoint") return undefined;
+    const key = kindOf(event).embeddedKey?.(event.payload);
+    return key && (keyring.keyOf(event.emitter) ?? key) !== key ? undefined : event.emitter;
   };
 
   /**
@@ -260,7 +287,9 @@ export function createReceiver(deps: ReceiverDeps) {
     sharing,
     erasures,
     tierOf,
-    countDrop: drops.count,
+    countDrop: dropEvent,
+    onStored: (event, origin, isProven) =>
+      tracer.record?.({ type: "stored", event, origin, isProven }),
     onIngested: (ingested) => dispatchEvent(ingested),
   });
 
@@ -307,12 +336,21 @@ export function createReceiver(deps: ReceiverDeps) {
         type: "opened",
         from: message.from,
         finish: async () =>
-          (await runStages(stages, context)) ?? dispatchMessage(message, behaviour),
+          (await runStages(stages, context)) ?? dispatchMessage(context, behaviour),
       }
     );
   };
 
-  const dispatchMessage = (message: Message, behaviour: Behaviour): ReceiveResult => {
+  /** Describes a message that has passed its stages. Some kinds, such as ledger requests, are unsigned. */
+  const describeReceived = ({ message, arrival, verification }: ReceiveContext): TracedMessage => {
+    const { kind, from } = message;
+    const isProven = verification !== undefined && verification.publicKey === keyring.keyOf(from);
+    return { kind, transport: arrival.path, peer: isProven ? from : undefined };
+  };
+
+  const dispatchMessage = (context: ReceiveContext, behaviour: Behaviour): ReceiveResult => {
+    const { message } = context;
+    tracer.record?.({ type: "received", message: describeReceived(context) });
     const isResponse = message.inReplyTo !== undefined;
     if (isResponse && requests.resolve(message, behaviour)) return accepted;
     const listeners = handlers.get(behaviourKey(behaviour));
@@ -345,6 +383,7 @@ export function createReceiver(deps: ReceiverDeps) {
   };
 }
 
+const fromPlaza = { path: "plaza" } as const;
 const accepted: ReceiveResult = { type: "accepted" };
 
 /**

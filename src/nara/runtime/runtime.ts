@@ -57,6 +57,8 @@ type ExposedNetworkState = Pick<
   | "projections"
   | "ignoredTeases"
   | "drops"
+  | "tracer"
+  | "dropEvent"
 >;
 
 /** The services of one nara, their connections, and what the nara knows about the network. */
@@ -110,7 +112,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
   const isReadOnly = (): boolean => settings.preferences.readOnly;
   const log = createLogger(ports.log, "runtime");
   const networkState = createNetworkState(deps, log);
-  const { keyring, neighbourStore, drops, clockSkew } = networkState;
+  const { keyring, neighbourStore, drops, tracer, clockSkew } = networkState;
   const mesh = createMesh({
     transport: ports.mesh,
     peers: networkState.peers,
@@ -122,6 +124,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
     log,
     isReadOnly,
     countDrop: drops.count,
+    tracer,
     noteSkew: clockSkew.note,
   });
   const registry = createRegistry(Object.values(eventKinds));
@@ -258,6 +261,8 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
 
   return {
     ...state,
+    tracer,
+    dropEvent: networkState.dropEvent,
     ingestion,
     plazaFilters: plazaFilters(),
     apis: services.apis,

@@ -41,7 +41,7 @@ export const toPlaza: EmitStage = {
   run({ message, behaviour, tools }) {
     const { plaza, envelope } = behaviour;
     if (plaza === undefined) throw new Error(`${behaviour.kind} has no topic`);
-    tools.publish(plaza.topic(message), envelope.encode(message), plaza.qos);
+    tools.publish(plaza.topic(message), envelope.encode(message), plaza.qos, message);
     return message;
   },
 };

@@ -161,8 +161,8 @@ test("a response from the preselected events equals one from the whole ledger", 
         slice_total: BigInt(randomBelow(4)),
         max_events: BigInt(randomBelow(100)),
       };
-      const response = respondToSync(request, eventsForRequest(request, ledger), responder);
-      expect(response).toBe(respondToSync(request, proven, responder));
+      const response = respondToSync(request, eventsForRequest(request, ledger), responder).json;
+      expect(response).toBe(respondToSync(request, proven, responder).json);
     }
   }
 });

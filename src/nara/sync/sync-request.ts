@@ -34,7 +34,12 @@ import {
 import type { Ledger } from "../ledger/ledger.ts";
 import type { Author } from "./event-list.ts";
 import { filterPool, sampleEvents } from "./sample.ts";
-import { type EventPage, type PrintEvent, writeSyncResponse } from "./sync-response.ts";
+import {
+  type EventPage,
+  type PrintEvent,
+  type WrittenResponse,
+  writeSyncResponse,
+} from "./sync-response.ts";
 
 /** The wire format. */
 export const syncRequest = struct({
@@ -152,7 +157,7 @@ export function respondToSync(
   request: SyncRequest,
   events: Iterable<SyncEvent>,
   responder: SyncResponder,
-): string {
+): WrittenResponse {
   const page = selectEvents(request, events, responder);
   return writeSyncResponse(page, responder, responder.nowNs, responder.printEvent);
 }

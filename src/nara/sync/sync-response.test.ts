@@ -27,7 +27,7 @@ function responseTo(body: string): SyncResponse {
     nowNs,
     random: createSeededRandom("a"),
     printEvent: encodeSyncEvent,
-  });
+  }).json;
   const response = runAtOnce(readSyncResponse(json));
   if (!response.ok) throw new Error(response.error);
   return response.value;

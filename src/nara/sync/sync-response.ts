@@ -48,6 +48,11 @@ export interface SyncResponse extends EventList {
   readonly signature: string;
 }
 
+export interface WrittenResponse {
+  readonly json: string;
+  readonly eventCount: number;
+}
+
 /**
  * Encodes and signs a response. If the events exceed the size limit, the response contains the
  * first events and a cursor for the rest.
@@ -59,7 +64,7 @@ export function writeSyncResponse(
   author: Author,
   nowNs: bigint,
   printEvent?: PrintEvent,
-): string {
+): WrittenResponse {
   const atS = nowNs / nsPerS;
   const texts = printFirstThatFit(events, printEvent);
   const leftOutNs = events[texts.length]?.tsNs;
@@ -67,13 +72,14 @@ export function writeSyncResponse(
   // only if they alone exceed the size limit.
   const end = events.findIndex(({ tsNs }) => tsNs === leftOutNs);
   const sent = events.slice(0, end > 0 ? end : texts.length);
-  return encodeGo(syncResponse, {
+  const json = encodeGo(syncResponse, {
     from: author.name,
     events: sent.length === 0 ? null : texts.slice(0, sent.length),
     next_cursor: leftOutNs === undefined ? (nextCursor ?? "") : String(sent.at(-1)?.tsNs),
     ts: atS,
     sig: signList(headOf(author.name, atS), idsOf(sent), author.keyPair),
   });
+  return { json, eventCount: sent.length };
 }
 
 /**

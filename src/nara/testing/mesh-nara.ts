@@ -88,7 +88,7 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
     tierOf,
     personality,
     clock,
-    countDrop,
+    countDrop: (reason) => countDrop(reason),
   });
   const zineContentsAt = createZineContents(ledger, {
     me: me.name,
@@ -118,6 +118,7 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
     resolveKey: async () => {},
     onLivenessEvidence: (name, atS) => void heardFrom.push(`${name} ${atS}`),
     countDrop,
+    dropEvent: (reason) => countDrop(reason),
     ...settings.more,
   });
   return { ledger, keyring, drops, heardFrom, handle, ingestion };

@@ -31,6 +31,7 @@ import {
   type SyncEventOf,
 } from "../events/sync-event.ts";
 import type { Personality } from "../identity/appearance.ts";
+import type { CheckedEvent } from "../ledger/event-trust.ts";
 import type { AddError, AddOptions, Ledger } from "../ledger/ledger.ts";
 import { latestCheckpointOf, provenOnly } from "../ledger/queries.ts";
 import type { Lives } from "../life/lives.ts";
@@ -57,9 +58,11 @@ export interface IngestionDeps {
   readonly clock?: Pick<Clock, "nowNs" | "yieldToEventLoop">;
   /** Receives each event that its author has signed, even if the ledger does not store it. */
   readonly lives?: Pick<Lives, "recordEvent">;
-  /** Called for each dropped event. */
-  countDrop(reason: DropReason): void;
-  /** Called for each event that was added to the ledger. */
+  /** Called for each dropped event of a list. */
+  countDrop(reason: DropReason, event: SyncEvent, source: EventOrigin): void;
+  /** Called for each event that was added to the ledger, even for an unproven checkpoint. */
+  onStored?(event: SyncEvent, source: EventOrigin, isProven: boolean): void;
+  /** Called for each event that was accepted and added to the ledger. */
   onIngested?(ingested: IngestedEvent): void;
 }
 
@@ -251,6 +254,12 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
           payload.as_of_time === event.payload.as_of_time,
       );
 
+  const store = (event: CheckedEvent, source: EventOrigin, options: AddOptions) => {
+    const added = ledger.add(event, options);
+    if (added.ok) deps.onStored?.(event, source, added.value.proof === "proven");
+    return added;
+  };
+
   /**
    * Stores a rejected checkpoint as unproven if the reference would accept it. The nara needs such
    * checkpoints to predict what the reference concludes from the ledger (life/reports.ts). The
@@ -265,7 +274,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
     // (life/reports.ts).
     const nowS = secondsOf(clock?.nowNs() ?? hearsay.tsNs);
     if (isLive(source) && !checkpointLimiter.allow(subject, nowS)) return;
-    ledger.add(sharing.internEvent(hearsay), { proof: "vouched" });
+    store(sharing.internEvent(hearsay), source, { proof: "vouched" });
   };
 
   /**
@@ -310,7 +319,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
     const options: AddOptions =
       verified.proof === "vouched" ? { proof: "vouched", voucher: verified.voucher } : proven;
     const event = sharing.internEvent(verified.event);
-    const added = ledger.add(event, options);
+    const added = store(event, source, options);
     if (!added.ok) return added.error satisfies AddError;
     arrivals.set(event.id, source);
     if ("from" in source && source.from !== event.emitter) secondHand.set(event.id, true);
@@ -355,9 +364,9 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
       const dropped = new Map<DropReason, number>();
       const senderKey = "from" in source ? keyring.keyOf(source.from) : undefined;
       let added = 0;
-      const drop = (reason: DropReason): void => {
+      const drop = (reason: DropReason, event: SyncEvent): void => {
         dropped.set(reason, (dropped.get(reason) ?? 0) + 1);
-        countDrop(reason);
+        countDrop(reason, event, source);
       };
       /**
        * Drops unwanted events just before their slice is verified, so that events that have been
@@ -366,27 +375,29 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
       const withoutUnwanted = (list: readonly SyncEvent[]): readonly SyncEvent[] =>
         list.filter((event) => {
           const reason = unwantedReason(event);
-          if (reason !== undefined) drop(reason);
+          if (reason !== undefined) drop(reason, event);
           if (reason === "duplicate") noteClaimedId(event);
           return reason === undefined;
         });
       const ingestInSlices = async (wanted: readonly SyncEvent[]): Promise<void> => {
+        let slice: readonly SyncEvent[] = [];
         let pending: Promise<readonly VerificationResult[]> | undefined;
         const finish = async (): Promise<void> => {
-          for (const [index, verified] of ((await pending) ?? []).entries()) {
+          const results = await pending;
+          for (const [index, event] of slice.entries()) {
+            const verified = results?.[index] ?? { reason: "invalid" };
             if ((index + 1) % addedAtOnce === 0) await clock?.yieldToEventLoop();
             const reason = measure(() => addToLedger(verified, source, senderKey));
             if (reason === undefined) added++;
-            else drop(reason);
+            else drop(reason, event);
           }
         };
         for (let start = 0; start < wanted.length; start += sliceLength) {
           await clock?.yieldToEventLoop();
-          const next = verifier.verify(
-            withoutUnwanted(wanted.slice(start, start + sliceLength)),
-            source,
-          );
+          const nextSlice = withoutUnwanted(wanted.slice(start, start + sliceLength));
+          const next = verifier.verify(nextSlice, source);
           await finish();
+          slice = nextSlice;
           pending = next;
         }
         await finish();
@@ -396,7 +407,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
       const others: SyncEvent[] = [];
       let count = 0;
       for (const event of events) {
-        if (count++ >= maxBatchEvents) drop("too_many_entries");
+        if (count++ >= maxBatchEvents) drop("too_many_entries", event);
         else (embedsKey(event) ? keyEvents : others).push(event);
       }
       // Ingest hey_theres and chaus first, because they contain the keys that are needed to verify

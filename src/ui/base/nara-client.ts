@@ -198,7 +198,13 @@ export const createNaraClient = (
     pendingCommands.clear();
   };
 
+  const sendTraceSubscription = (): void =>
+    connection.post({ type: "trace", isSubscribed: traceListeners.size > 0 });
+
   connection.onMessage((message) => {
+    if (message.type === "trace") return traceListeners.notify(message.batch);
+    // The welcome may come from a new host, which does not know the subscription.
+    if (message.type === "welcome" && traceListeners.size > 0) sendTraceSubscription();
     if (message.type === "result") {
       pendingCommands.get(message.id)?.(message.result);
       pendingCommands.delete(message.id);
@@ -227,7 +233,14 @@ export const createNaraClient = (
   return {
     host,
     hostError,
-    onTrace: traceListeners.add,
+    onTrace(listener) {
+      const remove = traceListeners.add(listener);
+      if (traceListeners.size === 1) sendTraceSubscription();
+      return () => {
+        remove();
+        if (traceListeners.size === 0) sendTraceSubscription();
+      };
+    },
     offers: (capability: Capability): boolean => capabilities()?.has(capability) === true,
     lacks: (capability: Capability): boolean => capabilities()?.has(capability) === false,
     clockOffsetMs,
@@ -319,6 +332,7 @@ export const applyMessage = (replica: HostReplica, message: ToPage): ApplyResult
       return { kind: "changed", replica: { ...replica, seq: message.seq, host } };
     }
     case "result":
+    case "trace":
       return { kind: "same" };
   }
 };

@@ -28,6 +28,7 @@ import { err, ok } from "../../nara/base/result.ts";
 import { wholeNumber } from "../../nara/base/schemas.ts";
 import { shortText } from "../../nara/runtime/service-api.ts";
 import { eventFileSchema } from "../hosted-nara/event-files.ts";
+import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
 import {
   buildId,
   type HostState,
@@ -40,7 +41,7 @@ import type { CapabilityTracker } from "../storage/capability-tracker.ts";
 import { createDispatcher } from "./commands.ts";
 import { createNaraRunner, type NaraRunner } from "./nara-runner.ts";
 import type { NaraRunnerDeps } from "./runner-startup.ts";
-import { filterDelta, filterResult, filterView } from "./stranger-filter.ts";
+import { filterDelta, filterResult, filterTrace, filterView } from "./stranger-filter.ts";
 
 interface HostDeps extends NaraRunnerDeps, Pick<HostLanguage, "chooseLanguage"> {
   /**
@@ -104,6 +105,7 @@ const messageSchema = v.union([
     ),
   }),
   v.object({ type: v.literal("leaving") }),
+  v.object({ type: v.literal("trace"), isSubscribed: v.boolean() }),
   // Each command validates its own `input`.
   v.object({ type: v.literal("command"), id: wholeNumber(), name: shortText, input: v.unknown() }),
 ]);
@@ -176,8 +178,12 @@ export function createHost(deps: HostDeps): Host {
       pendingDeltas.push(filterDelta(delta, strangers));
       cancelFrame ??= clock.after(frameMs, sendFrame);
     },
-    onState: sendStateToAll,
+    onState() {
+      sendStateToAll();
+      traceFeed.followNara();
+    },
   });
+  const traceFeed = createTraceFeed(runner);
 
   deps.time?.onChange(({ isFirstResponse }) => {
     sendStateToAll();
@@ -202,6 +208,7 @@ export function createHost(deps: HostDeps): Host {
   const removePage = (page: ConnectedPage): void => {
     page.stopWatching();
     page.updates = "nothing";
+    traceFeed.setSubscribed(page.port, false);
     if (!pages.delete(page)) return;
     // A crashed page cannot report that it has lost the focus, so clear it here.
     if (page.hasFocus) void setFocus(page, false);
@@ -299,6 +306,8 @@ export function createHost(deps: HostDeps): Host {
     const message = parsed.output;
     if (message.type === "command") void runCommand(page, message.id, message.name, message.input);
     else if (message.type === "leaving") removePage(page);
+    else if (message.type === "trace")
+      traceFeed.setSubscribed(page.port, message.isSubscribed && pages.has(page));
     else if ("origin" in message) receiveHello(page, message);
     // The page and the host have different builds. Whichever was loaded later has the server's
     // current build.
@@ -316,6 +325,34 @@ export function createHost(deps: HostDeps): Host {
       addPage(page);
       port.onMessage((message) => receive(page, message));
       port.post({ type: "started" });
+    },
+  };
+}
+
+/** Sends the trace of whichever nara is running to the pages that have subscribed to it. */
+function createTraceFeed(runner: Pick<NaraRunner, "nara">) {
+  const subscribers = new Set<PagePort>();
+  let traced: HostedNara | undefined;
+  let stopTracing: Cancel | undefined;
+
+  const followNara = (): void => {
+    const running = runner.nara();
+    const nara = running.ok && subscribers.size > 0 ? running.value : undefined;
+    if (nara === traced) return;
+    stopTracing?.();
+    traced = nara;
+    stopTracing = nara?.watchTrace((unfiltered) => {
+      const batch = filterTrace(unfiltered, nara.strangers);
+      for (const page of subscribers) page.post({ type: "trace", batch });
+    });
+  };
+
+  return {
+    followNara,
+    setSubscribed(page: PagePort, isSubscribed: boolean): void {
+      if (isSubscribed) subscribers.add(page);
+      else subscribers.delete(page);
+      followNara();
     },
   };
 }

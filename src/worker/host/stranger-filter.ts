@@ -1,7 +1,7 @@
 /**
  * Applies the server's stranger policy to everything that the worker sends to its pages: the view
- * (all that a page may know about the nara), its deltas, and command results. A stranger is any
- * nara other than the user's own, its friends and the server's residents.
+ * (all that a page may know about the nara), its deltas, the trace, and command results. A
+ * stranger is any nara other than the user's own, its friends and the server's residents.
  *
  * The types are exhaustive: each new view part or command result must either get a filter or be
  * listed as unfiltered. Nicknames that the page has cached are hidden by the page itself
@@ -13,6 +13,7 @@
  * | postcard stamp (an emoji) that the protocol does not define | replaced | replaced |
  * | nickname, version, text in the flair (a nara's string of emoji) | shown | removed |
  * | reason for a tease | shown | replaced with a stock joke |
+ * | unverified dropped event in the trace | shown | only its kind and the reason remain |
  * | custom (not generated) name | shown | the nara, its trend and its events are dropped; other mentions are masked |
  *
  * A postcard whose author cannot be verified counts as a stranger's, regardless of who forwarded
@@ -20,6 +21,7 @@
  */
 
 import type { AlbumItem } from "../../app/services/user-data/album.ts";
+import type { TraceBatch } from "../../app/view/trace-view.ts";
 import type {
   CarriedPostcard,
   NaraAppearance,
@@ -61,6 +63,28 @@ export function filterResult(command: string, result: unknown, strangers: Rules)
   if (strangers.policy() !== "hidden") return result;
   const filter = (resultFilters as Partial<Record<string, Filter<unknown>>>)[command];
   return filter === undefined ? result : filter(result, strangers);
+}
+
+export function filterTrace(batch: TraceBatch, strangers: Rules): TraceBatch {
+  if (strangers.policy() !== "hidden") return batch;
+  const entries = batch.entries.flatMap((entry): TraceBatch["entries"] => {
+    if ("message" in entry) {
+      if (isHidden(entry.message.peer ?? "", strangers)) return [];
+      // The sender chooses the id of an event that is not verified yet.
+      const eventId = entry.message.eventId?.match(/^[\da-f]+$/)?.[0];
+      return [{ ...entry, message: { ...entry.message, eventId } }];
+    }
+    if (entry.type === "dropped" && !entry.event.signed) {
+      // Anybody may have written any field of this event, even in the name of a friend.
+      const { type, atMs, reason, event, origin } = entry;
+      const transport = ["plaza", "ledger-response"].includes(origin.path) ? "plaza" : "mesh";
+      return [{ type, atMs, reason, message: { kind: event.kind, transport } }];
+    }
+    return filterEntries([entry.event], strangers).map(({ source, ...event }) =>
+      maskNames({ ...entry, event }, strangers),
+    );
+  });
+  return { ...batch, entries };
 }
 
 /**

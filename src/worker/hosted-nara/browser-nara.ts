@@ -15,6 +15,7 @@ import { type AppNara, createAppNara } from "../../app/app-nara.ts";
 import type { AppTexts } from "../../app/base/app-ports.ts";
 import { noServer } from "../../app/base/server-api.ts";
 import { userDataService } from "../../app/user-data/user-data.ts";
+import { watchTrace } from "../../app/view/trace-view.ts";
 import type { Clock, Log, Plaza, PlazaLink, Ports } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
@@ -142,6 +143,7 @@ export async function createNaraFactory(
         commands: nara.runtime.commands,
         userData: nara.runtime.apiOf(userDataService),
         strangers: identifyStrangers(nara, policy),
+        watchTrace: (listener) => watchTrace(nara, { clock: shared.clock, texts }, listener),
         setPublicWebApi,
         canReachPeers,
         serverState: server.state,

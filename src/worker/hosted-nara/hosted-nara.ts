@@ -11,7 +11,9 @@ import type { AppNara, AppNaraDeps } from "../../app/app-nara.ts";
 import type { AppTexts } from "../../app/base/app-ports.ts";
 import type { ApiError, ServerApi } from "../../app/base/server-api.ts";
 import type { UserData } from "../../app/user-data/user-data.ts";
+import type { TraceBatch } from "../../app/view/trace-view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
+import type { Cancel } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { withDetail } from "../../nara/base/texts.ts";
 import type { MemoryProfile } from "../../nara/identity/host.ts";
@@ -45,6 +47,7 @@ export interface HostedNara extends Pick<DeviceNara, MethodsUsedByHost> {
   readonly commands: AppNara["runtime"]["commands"];
   readonly userData: Pick<UserData, "load">;
   readonly strangers: Strangers;
+  watchTrace(listener: (batch: TraceBatch) => void): Cancel;
   /** Enables or disables the public web API. */
   setPublicWebApi(isPublic: boolean): void;
   /**

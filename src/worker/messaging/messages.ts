@@ -10,6 +10,7 @@
  * | `hello` from another build, loaded before the host | only `welcome`. The page is outdated, and reloads |
  * | `hello` from another build, loaded after the host | the host is outdated, and terminates. Its pages get a `welcome` with the new build id, and reload. Pages without an accepted `hello` get `hostIsEnding`, and open a new worker |
  * | `command` | `result` with the same `id` |
+ * | `trace` | `trace` batches, until the page unsubscribes or leaves. A page subscribes again after each `welcome` |
  * | `leaving` | nothing |
  *
  * After the snapshot, the host sends at most one `delta` per display frame, with consecutive `seq`
@@ -23,6 +24,7 @@
  * and `loadedAtMs` must keep their meaning in all builds (docs/explanation/updates.md).
  */
 
+import type { TraceBatch } from "../../app/view/trace-view.ts";
 import type { NaraAppearance } from "../../app/view/view.ts";
 import type { NaraView, NaraViewDelta } from "../../app/view/view-parts.ts";
 import type { Language } from "../../locales/languages.ts";
@@ -84,6 +86,7 @@ export type ToHost =
       readonly copy?: NaraCopy | undefined;
     }
   | { readonly type: "leaving" }
+  | { readonly type: "trace"; readonly isSubscribed: boolean }
   /** `input` is the array of the command's arguments. */
   | {
       readonly type: "command";
@@ -119,6 +122,7 @@ export type ToPage =
       readonly seq: number;
       readonly delta: NaraViewDelta;
     }
+  | { readonly type: "trace"; readonly batch: TraceBatch }
   /** The type of `result` is the return type of the command. */
   | { readonly type: "result"; readonly id: number; readonly result: Result<unknown> };
 

@@ -132,6 +132,7 @@ function createFakeNara(
     life: () => earlierLife ?? { startTimeS: 1, restarts: 0, lastRestartS: 1, totalUptimeS: 0 },
     view: () => view,
     flushView() {},
+    watchTrace: () => () => {},
     watch: (listener) => {
       listeners.add(listener);
       return () => listeners.delete(listener);

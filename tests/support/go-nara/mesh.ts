@@ -82,7 +82,7 @@ export function createGoMesh(go: GoProcess, neighbourhood: GoNeighbourhood) {
       const request = readSyncRequest(body);
       if (!request.ok) return badRequest();
       const responder = { ...me, nowNs: go.nowNs(), random, printEvent };
-      return rawJsonResponse(respondToSync(request.value, ledger.events(), responder));
+      return rawJsonResponse(respondToSync(request.value, ledger.events(), responder).json);
     },
     "/dm"(body) {
       const event = decodeSyncEvent(body);

@@ -24,7 +24,8 @@ import {
   tooManyRequests,
 } from "../wire/http.ts";
 import { postcard, readWireMessage } from "../wire/protocol.ts";
-import { awaitKeys, type Endpoint, type EndpointDeps } from "./endpoint.ts";
+import { tracedRequest } from "../wire/traced-requests.ts";
+import { awaitKeys, type Endpoint, type EndpointDeps, type EndpointRequest } from "./endpoint.ts";
 import {
   costOfAdding,
   costOfEvents,
@@ -32,8 +33,8 @@ import {
   costOfReadingAndSending,
 } from "./work-budget.ts";
 
-function forbidden(deps: EndpointDeps, reason: DropReason, text: string) {
-  deps.countDrop(reason);
+function forbidden(drop: EndpointRequest["drop"], reason: DropReason, text: string) {
+  drop(reason);
   return textResponse(403, text);
 }
 
@@ -43,7 +44,7 @@ function forbidden(deps: EndpointDeps, reason: DropReason, text: string) {
  * (docs/reference/protocol/events-and-ledger.md §7).
  */
 export function gossipZineEndpoint(deps: EndpointDeps): Endpoint {
-  const { me, keyPair, clock, ingestion, workBudget } = deps;
+  const { me, keyPair, clock, ingestion, workBudget, tracer } = deps;
 
   return {
     path: "/gossip/zine",
@@ -53,23 +54,24 @@ export function gossipZineEndpoint(deps: EndpointDeps): Endpoint {
     // The request signature does not cover the body, so the zine may be forged. Charge the sender
     // only for parsing at first, and for ingestion once the zine's own signature has been verified.
     cost: costOfReading,
-    async handle({ method, body, sender, payer, measure }) {
+    tracesBody: true,
+    async handle({ method, body, sender, payer, measure, drop }) {
       if (method !== "POST") return methodNotAllowed();
       const read = await runCoroutine(readZine(body), clock, measure);
       if (!read.ok) {
-        deps.countDrop(read.error);
+        drop(read.error);
         return textResponse(400, "Invalid JSON");
       }
       const zine = read.value;
       if (zine.from === "") return textResponse(400, "from is required");
       const checked = checkZine(zine, sender, clock.nowNs());
       if (!checked.ok && checked.error === "not_its_author") {
-        deps.countDrop("not_its_author");
+        drop("not_its_author");
         return notTheSender();
       }
       if (!(await verifyListAndConfirmName(deps, zine.from, (key) => zineClaim(zine, key))))
-        return forbidden(deps, "invalid_signature", "Invalid signature");
-      if (!checked.ok) return forbidden(deps, checked.error, "Zine is not of now");
+        return forbidden(drop, "invalid_signature", "Invalid signature");
+      if (!checked.ok) return forbidden(drop, checked.error, "Zine is not of now");
       const keyEvents = zine.events.filter(
         (event) => embedsKey(event) && ingestion.unwantedReason(event) === undefined,
       );
@@ -80,22 +82,27 @@ export function gossipZineEndpoint(deps: EndpointDeps): Endpoint {
       const addingMs = costOfAdding(signatures, keyEvents.length);
       const retryAfterS = workBudget.retryAfterS(payer, addingMs);
       if (retryAfterS !== undefined) {
-        deps.countDrop("rate_limited");
+        drop("rate_limited");
         return tooManyRequests(retryAfterS);
       }
       workBudget.spend(payer, addingMs);
+      tracer?.record?.({
+        type: "received",
+        message: tracedRequest("/gossip/zine", sender, { eventCount: zine.ids.length }),
+      });
 
       const credit = { workMs: addingMs };
       await ingestZine(zine, {
         ingest: (events, source) =>
           ingestion.ingest(events, source, (work) => workBudget.measure(payer, work, credit)),
-        countDrop: deps.countDrop,
+        countDrop: drop,
         onLivenessEvidence: (name, atS) => measure(() => deps.onLivenessEvidence(name, atS)),
       });
       return measure(() => {
         const contents = deps.zineContents(sender);
         deps.onZine?.({ received: zine.ids.length, sent: contents.length });
-        return rawJsonResponse(writeZine(contents, { name: me.name, keyPair }, clock.nowNs()));
+        const text = writeZine(contents, { name: me.name, keyPair }, clock.nowNs());
+        return { ...rawJsonResponse(text), eventCount: contents.length };
       });
     },
   };
@@ -114,7 +121,7 @@ const wrongSignatureReasons: ReadonlySet<DropReason> = new Set([
  * (docs/reference/protocol/events-and-ledger.md §7).
  */
 export function dmEndpoint(deps: EndpointDeps): Endpoint {
-  const { me, keyring, ingestion, countDrop } = deps;
+  const { me, keyring, ingestion, tracer } = deps;
 
   return {
     path: "/dm",
@@ -122,31 +129,37 @@ export function dmEndpoint(deps: EndpointDeps): Endpoint {
     onlyReads: false,
     maxBodyBytes: maxFrameBytes,
     cost: costOfEvents,
-    async handle({ method, body, sender }) {
+    tracesBody: true,
+    async handle({ method, body, sender, payer, drop }) {
       if (method !== "POST") return methodNotAllowed();
       const wire = decodeGoStream(wireEvent, body);
       if (!wire.ok) return textResponse(400, "Invalid JSON");
       const { emitter, sig } = wire.value;
       if (emitter === "" || sig === "") {
-        countDrop("unsigned");
+        drop("unsigned");
         return textResponse(400, "Unsigned event rejected");
       }
       if (keyring.keyOf(emitter) === undefined)
-        return forbidden(deps, "unknown_sender", "Unknown emitter");
+        return forbidden(drop, "unknown_sender", "Unknown emitter");
       const event = fromWire(wire.value);
-      if (!event.ok) return forbidden(deps, event.error, "Invalid signature");
+      if (!event.ok) return forbidden(drop, event.error, "Invalid signature");
+      const { kind, id: eventId, tsNs } = event.value;
+      tracer?.record?.({
+        type: "received",
+        message: tracedRequest("/dm", payer.name, { kind, eventId }),
+      });
+      const origin = { path: "direct" } as const;
       let isProven = false;
-      const addToLedger = ingestion.begin(event.value, { path: "direct" }, () => {
+      const addToLedger = ingestion.begin(event.value, origin, () => {
         isProven = true;
         return emitter === sender ? undefined : "not_its_author";
       });
       const error = (await addToLedger())?.reason;
-      if (error !== undefined && wrongSignatureReasons.has(error)) {
-        return forbidden(deps, error, "Invalid signature");
+      if (error !== undefined) {
+        deps.dropEvent(error, event.value, origin);
+        if (wrongSignatureReasons.has(error)) return textResponse(403, "Invalid signature");
       }
-      if (error !== undefined) countDrop(error);
       if (isProven && emitter !== sender) return notTheSender();
-      const { kind, tsNs } = event.value;
       // No signature covers the emitter or the time of a checkpoint, so a checkpoint does not show
       // that the sender is online.
       if (isProven && kind !== "chau" && kind !== "checkpoint")
@@ -166,12 +179,13 @@ export const meshMessageEndpoint = (deps: EndpointDeps): Endpoint => ({
   onlyReads: false,
   maxBodyBytes: maxFrameBytes,
   cost: costOfReadingAndSending,
-  async handle({ method, body, sender }) {
+  tracesBody: true,
+  async handle({ method, body, sender, drop }) {
     if (method !== "POST") return methodNotAllowed();
     if (deps.receiveMessage === undefined) return textResponse(503, "Runtime not ready");
     const read = readWireMessage(body);
     // Pass a malformed message on too, so that `receiveMessage` counts it as dropped.
-    if (read.ok && read.value.from !== sender) deps.countDrop("not_its_author");
+    if (read.ok && read.value.from !== sender) drop("not_its_author");
     else await deps.receiveMessage(body);
     return emptyResponse(200);
   },

@@ -15,12 +15,15 @@ import type {
 } from "../../base/ports.ts";
 import type { Result } from "../../base/result.ts";
 import { waitAtMost } from "../../base/retry.ts";
+import type { MessageEntry, Tracer } from "../../base/tracer.ts";
+import type { SyncEvent } from "../../events/sync-event.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
 import type { Ledger } from "../../ledger/ledger.ts";
 import type { ReportLookup } from "../../life/go-naras.ts";
 import type { Clout } from "../../projections/clout.ts";
 import type { PrintedEvent } from "../../sync/zine.ts";
 import type { Acquaintance } from "../../trust/acquaintances.ts";
+import type { EventOrigin } from "../../trust/event-verifier.ts";
 import type { Ingestion } from "../../trust/ingestion.ts";
 import type { Keyring } from "../../trust/keyring.ts";
 import type { Caller } from "../wire/http.ts";
@@ -34,13 +37,18 @@ export type Endpoint = PublicEndpoint | AuthenticatedEndpoint;
 /** An endpoint that accepts unsigned requests. */
 export interface PublicEndpoint extends EndpointOptions {
   readonly isAuthenticated: false;
-  handle(request: EndpointRequest): MeshResponse | Promise<MeshResponse>;
+  handle(request: EndpointRequest): EndpointResponse | Promise<EndpointResponse>;
 }
 
 /** An endpoint whose requests must be signed. Its responses are signed too. */
 export interface AuthenticatedEndpoint extends EndpointOptions {
   readonly isAuthenticated: true;
-  handle(request: AuthenticatedRequest): MeshResponse | Promise<MeshResponse>;
+  handle(request: AuthenticatedRequest): EndpointResponse | Promise<EndpointResponse>;
+}
+
+export interface EndpointResponse extends MeshResponse {
+  /** The number of events, if the body is a list of events. Only such responses are traced. */
+  readonly eventCount?: number;
 }
 
 interface EndpointOptions {
@@ -53,6 +61,8 @@ interface EndpointOptions {
   /** The maximum size of the request body; 0 if the body is ignored. */
   readonly maxBodyBytes: number;
   readonly cost: RequestCost;
+  /** True if the request is traced once its body has been read, and not by the router. */
+  readonly tracesBody?: true;
 }
 
 /**
@@ -77,6 +87,8 @@ export interface EndpointRequest extends Pick<MeshRequest, "method" | "headers">
    * measures only the synchronous start of a handler.
    */
   measure<Output>(work: () => Output): Output;
+  /** Counts and traces that the request is dropped, or else `eventCount` of its events. */
+  drop(reason: DropReason, eventCount?: number): void;
 }
 
 export interface AuthenticatedRequest extends EndpointRequest {
@@ -145,10 +157,13 @@ export interface EndpointDeps extends Pick<Ports, "sharing"> {
   /** Returns the events for this nara's zine to `receiver`. */
   zineContents(receiver: string): readonly PrintedEvent[];
   /**
-   * Counts dropped requests or events.
+   * Counts dropped requests or events. Endpoints call `EndpointRequest.drop` instead.
    * @param count defaults to 1
    */
   countDrop(reason: DropReason, count?: number): void;
+  /** Counts and traces a dropped event. */
+  dropEvent(reason: DropReason, event: SyncEvent, origin: EventOrigin): void;
+  readonly tracer?: Tracer<MessageEntry>;
   /** Looks up the public key of a nara, unless the key is already known. */
   resolveKey(name: string): Promise<unknown>;
   /**

@@ -3,7 +3,7 @@
  */
 
 import { maxFrameBytes } from "../../base/limits.ts";
-import type { Clock, MeshResponse } from "../../base/ports.ts";
+import type { Clock } from "../../base/ports.ts";
 import { bool, encodeGo, int64, list, raw, struct, text } from "../../codec/go-types.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import type { Ledger } from "../../ledger/ledger.ts";
@@ -24,7 +24,7 @@ import {
   rawJsonResponse,
   textResponse,
 } from "../wire/http.ts";
-import type { Endpoint, EndpointDeps } from "./endpoint.ts";
+import type { Endpoint, EndpointDeps, EndpointResponse } from "./endpoint.ts";
 
 /**
  * The capacity of the cache of serialised events, in UTF-16 code units. It fits a page of 5000
@@ -47,10 +47,11 @@ export function eventsSyncEndpoint(deps: EndpointDeps): Endpoint {
     return reports.length === 0 ? events : [...events, ...reports];
   };
 
-  const write = (request: SyncRequest): MeshResponse => {
+  const write = (request: SyncRequest): EndpointResponse => {
     const responder = { name: me.name, keyPair, nowNs: clock.nowNs(), random, printEvent };
     const events = request.unfiltered ? eventsForRequest(request, ledger) : eventsForGo(request);
-    return rawJsonResponse(respondToSync(request, events, responder));
+    const { json, eventCount } = respondToSync(request, events, responder);
+    return { ...rawJsonResponse(json), eventCount };
   };
 
   return {
@@ -59,12 +60,12 @@ export function eventsSyncEndpoint(deps: EndpointDeps): Endpoint {
     onlyReads: true,
     maxBodyBytes: maxFrameBytes,
     cost: "measured",
-    handle({ method, body, sender }) {
+    handle({ method, body, sender, drop }) {
       if (method !== "POST") return methodNotAllowed();
       const request = readSyncRequest(body);
       if (!request.ok) return textResponse(400, request.error);
       if (request.value.from !== sender) {
-        deps.countDrop("not_its_author");
+        drop("not_its_author");
         return notTheSender();
       }
       // Samples are never cached, because a peer that requests several samples wants different
@@ -99,7 +100,7 @@ export function checkpointsAllEndpoint(deps: EndpointDeps): Endpoint {
   const { me, ledger, clock } = deps;
   const cache = createResponseCache(clock, ledger);
 
-  const write = (limit: bigint, offset: bigint): MeshResponse => {
+  const write = (limit: bigint, offset: bigint): EndpointResponse => {
     const all = provenCheckpoints(ledger);
     const first = Math.min(Number(offset), all.length);
     const page = printFirstThatFit(all.slice(first, first + Number(limit)));
@@ -166,7 +167,7 @@ export function createResponseCache(
   ledger: Pick<Ledger, "count" | "version">,
 ) {
   /** The cached responses by request key, oldest first. */
-  const entries = new Map<string, { readonly response: MeshResponse; readonly atMs: number }>();
+  const entries = new Map<string, { readonly response: EndpointResponse; readonly atMs: number }>();
   let bytes = 0;
   let ledgerState: string | undefined;
 
@@ -186,7 +187,7 @@ export function createResponseCache(
 
   return {
     /** Returns the cached response, or calls `write` and caches the result. */
-    getOrWrite(key: string, write: () => MeshResponse): MeshResponse {
+    getOrWrite(key: string, write: () => EndpointResponse): EndpointResponse {
       const nowMs = clock.monotonicMs();
       evictStale(nowMs);
       const cached = entries.get(key);
@@ -201,5 +202,5 @@ export function createResponseCache(
   };
 }
 
-const sizeOf = (key: string, response: MeshResponse | undefined): number =>
+const sizeOf = (key: string, response: EndpointResponse | undefined): number =>
   response === undefined ? 0 : 2 * key.length + response.body.length;
