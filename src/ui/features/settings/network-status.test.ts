@@ -38,5 +38,3 @@ test("counts invalid lines and rejected events together, the most frequent reaso
     ["unknown_kind", 2],
   ]);
 });
-
-const _nowMs = Date.UTC(2026, 2, 4, 12);
