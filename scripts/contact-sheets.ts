@@ -1,7 +1,7 @@
 /**
  * Renders contact sheets (grids of images) of the creature that represents a nara: random souls in
- * the light and the dark theme, every combination of mood and temper, and every trend. Review them
- * after changing src/shared/creature:
+ * the light and the dark theme, every combination of mood and temper, every trend and every prop.
+ * Review them after changing src/shared/creature:
  *
  *     node scripts/run.mjs scripts/contact-sheets.ts FOLDER
  */
@@ -9,6 +9,7 @@ import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createCanvas, loadImage } from "@napi-rs/canvas";
+import { characters } from "../src/app/base/characters.ts";
 import { auraOf } from "../src/nara/identity/aura.ts";
 import { personalityOf } from "../src/nara/identity/identity.ts";
 import { bindSoul, formatSoul } from "../src/nara/identity/soul.ts";
@@ -38,6 +39,13 @@ await drawSheet("trends", day, 10, 190, (pixels) =>
     creatureSvg({ ...randomAppearance(), trendEmoji }, {}, pixels),
   ),
 );
+for (const [theme, background] of Object.entries({ day, night }))
+  await drawSheet(`props-${theme}`, background, characters.length, 190, (pixels) =>
+    // With its margin, a picture of 33 pixels has the scale of a 24-pixel avatar.
+    [pixels, 33].flatMap((size) =>
+      characters.map((character) => creatureSvg({ ...randomAppearance(), character }, {}, size)),
+    ),
+  );
 
 function randomAppearance(): CreatureAppearance {
   const name = randomBytes(8).toString("hex");

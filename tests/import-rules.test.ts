@@ -61,6 +61,11 @@ test.for(["server/store/store.ts", "app/base/server-api.ts", "nara/nara.ts"])(
   },
 );
 
+test("a feature may not compute display names itself", () => {
+  const source = `import { displayName } from "../../../shared/display-name.ts";`;
+  expect(violations("src/ui/features/scene/stage.ts", source)).toHaveLength(1);
+});
+
 test("there are no import cycles between files", () => {
   expect(findCycle(importGraph(texts))).toBeUndefined();
 });

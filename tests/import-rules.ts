@@ -175,7 +175,27 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
+/**
+ * The files of the page that may call `displayName` directly. The others would not know a nara's
+ * character, nickname and namesakes, so they must use `NaraNames`.
+ */
+const namingFiles = [
+  "src/ui/base/names.ts",
+  "src/ui/embed/frame.ts",
+  "src/ui/embed/frame-actions.ts",
+];
+
+const bypassesNames = (file: string, target: string): boolean =>
+  target === "src/shared/display-name.ts" &&
+  startsWithAny(file, "src/ui/", "src/locales/") &&
+  !namingFiles.includes(file);
+
 const layers: readonly Layer[] = [
+  {
+    folder: "src/shared/display-name.ts",
+    rule: "display names import only the nara files that a page may import",
+    mayImport: isNaraForPages,
+  },
   {
     folder: "src/shared/",
     rule: "shared code imports only itself and the nara's types",
@@ -328,6 +348,9 @@ export function violations(file: string, source: string): readonly Violation[] {
     const target = targetOf(file, specifier);
     if (isForTests(target)) {
       return [{ file, imported: target, rule: "only tests import test support code" }];
+    }
+    if (!typeOnly && bypassesNames(file, target)) {
+      return [{ file, imported: target, rule: "the page gets display names from `NaraNames`" }];
     }
     const folderRule = brokenFolderRule(file, target);
     if (folderRule !== undefined) {

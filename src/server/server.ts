@@ -102,7 +102,7 @@ async function startComponents(
   const clock = createClosableClock();
   atStop(clock.close);
   const context = createContext(log, clock);
-  const pages = createServerPages(unwrapOrThrow(loadBuiltPage(pageFolder)), publicUrl[0], embedOn);
+  const builtPage = unwrapOrThrow(loadBuiltPage(pageFolder));
   const certificate = certificateFiles && unwrapOrThrow(readCertificate(certificateFiles));
 
   // Storage and clustering.
@@ -242,7 +242,12 @@ async function startComponents(
       findNara: async (name) => (blocklist.hasNara(name) ? undefined : embeddedNaras.find(name)),
       metricsText: options.metrics ? async () => context.metrics.text(await sample()) : undefined,
     }),
-    pages,
+    pages: createServerPages(builtPage, {
+      clock,
+      publicUrl: publicUrl[0],
+      embedOn,
+      findNara: async (name) => (blocklist.hasNara(name) ? undefined : embeddedNaras.lookUp(name)),
+    }),
     certificate,
     capabilities,
     strangers: options.strangers,

@@ -5,7 +5,6 @@ import type { EmbeddedNara } from "../../src/app/view/view.ts";
 import { creatureColours } from "../../src/shared/creature/drawing.ts";
 import { naraSnippet } from "../../src/ui/base/embedding.ts";
 import { axeViolationsOf } from "./support/axe.ts";
-import { shortName } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { startWebsite, type Website } from "./support/website.ts";
 
@@ -52,7 +51,7 @@ test("the embed snippet shows a nara on another website, with a link to its page
   tag: "@smoke",
 }, async ({ page }) => {
   await page.goto(website.url);
-  await expect(iframeOn(page).getByText(shortName(name))).toBeVisible();
+  await expect(iframeOn(page).getByRole("heading", { name: "Pim" })).toBeVisible();
   await expect(page.getByRole("img", { name })).toBeHidden();
   await expect(page.locator("nara-embed")).toHaveCSS("height", "240px");
   const opened = page.context().waitForEvent("page");
@@ -79,11 +78,11 @@ test("the iframe returns when the `nara` attribute is emptied and then restored"
   const setNara = (value: string) =>
     page.locator("nara-embed").evaluate((embed, nara) => embed.setAttribute("nara", nara), value);
   await page.goto(website.url);
-  await expect(iframeOn(page).getByText(shortName(name))).toBeVisible();
+  await expect(iframeOn(page).getByRole("heading", { name: "Pim" })).toBeVisible();
   await setNara("");
   await expect(page.locator("nara-embed iframe")).toHaveCount(0);
   await setNara(name);
-  await expect(iframeOn(page).getByText(shortName(name))).toBeVisible();
+  await expect(iframeOn(page).getByRole("heading", { name: "Pim" })).toBeVisible();
 });
 
 test("the nara animates a new tease, and shows it in the website's language", async ({ page }) => {
@@ -139,7 +138,7 @@ test("a sleeping nara keeps its colours, and stirs on hover or key press", async
   await expect(iframe.locator("main")).toHaveCSS("color-scheme", "dark");
   expect(await creature.evaluate(() => document.getAnimations().length)).toBe(0);
 
-  const button = iframe.getByRole("button", { name: `Pat ${shortName(name)}` });
+  const button = iframe.getByRole("button", { name: "Pat Pim" });
   await button.hover();
   await expect(creature).toHaveAttribute("data-mood", "stirring");
   await expect(iframe.getByText("…is someone there?")).toBeVisible();
@@ -186,7 +185,7 @@ test("the embed works under a strict CSP with Trusted Types", async ({ page }) =
     `default-src 'none'; script-src ${server.url}; frame-src ${server.url}; ` +
     "require-trusted-types-for 'script'; trusted-types 'none'";
   await page.goto(website.url);
-  await expect(iframeOn(page).getByText(shortName(name))).toBeVisible();
+  await expect(iframeOn(page).getByRole("heading", { name: "Pim" })).toBeVisible();
 });
 
 test("the iframe retries after a proxy responds with 502", async ({ page }) => {
@@ -194,7 +193,9 @@ test("the iframe retries after a proxy responds with 502", async ({ page }) => {
   const failedRequest = page.waitForEvent("request", (request) => request.url().endsWith("/news"));
   await page.goto(website.url);
   await failedRequest;
-  await expect(iframeOn(page).getByText(shortName(name))).toBeVisible({ timeout: 40_000 });
+  await expect(iframeOn(page).getByRole("heading", { name: "Pim" })).toBeVisible({
+    timeout: 40_000,
+  });
 });
 
 test("the fallback link and image remain if the iframe is blocked", async ({ page }) => {
@@ -206,7 +207,7 @@ test("the fallback link and image remain if the iframe is blocked", async ({ pag
 
 test("the website and the iframe cannot access each other's DOM", async ({ page }) => {
   await page.goto(website.url);
-  await expect(iframeOn(page).getByText(shortName(name))).toBeVisible();
+  await expect(iframeOn(page).getByRole("heading", { name: "Pim" })).toBeVisible();
   const iframe = page.frames().find((frame) => frame !== page.mainFrame());
   const attempt = `(() => { try { return String(parent.document) } catch { return "denied" } })()`;
   expect(await iframe?.evaluate(attempt)).toBe("denied");

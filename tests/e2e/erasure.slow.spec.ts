@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { expect, type Page, test } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { continueAs, openSetting, shownCode, useHereButton } from "./support/devices.ts";
-import { expectOwnName, openView, visit, visitAfterBirth } from "./support/nara-page.ts";
+import { expectOwnName, openView, shortName, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 test.use({ viewport: { width: 390, height: 800 } });
@@ -84,7 +84,7 @@ test("deleting a nara clears all its tabs, and its other devices, links and frie
     await friend.locator(".found button.danger").click();
     await expect(friend.getByRole("heading", { name: /has been deleted/ })).toBeVisible();
     await inspect(friend, "backup");
-    await button(friend, `Bring back ${ben}`).click();
+    await button(friend, `Bring back ${shortName(ben)}`).click();
     await expectOwnName(friend, ben);
   });
 

@@ -3,11 +3,10 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Browser, expect, type Page, test } from "@playwright/test";
-import { shortName } from "../../src/shared/short-name.ts";
 import { runServer } from "../server/support/server.ts";
 import { axeViolationsOf } from "./support/axe.ts";
 import { exposeWorkerPort, sendCommand } from "./support/commands.ts";
-import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { navigateTo, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;

@@ -37,7 +37,7 @@ test("a backup restores a nara after its user has started over", async ({ page }
   await page.getByRole("button", { name: "Preview" }).click();
   await page.getByRole("button", { name: "Start over as quiet-fern" }).click();
   await page.getByRole("link", { name: `Bring back ${shortName(name)}` }).click();
-  await expect(page.getByRole("button", { name: `Bring back ${name}` })).toBeVisible();
+  await expect(page.getByRole("button", { name: `Bring back ${shortName(name)}` })).toBeVisible();
 
   await expect(page.getByText("Restore a backup")).toHaveCount(0);
   await page.locator("summary").getByText("I already have a nara").click();

@@ -54,7 +54,7 @@ test("after erasure of an active nara, neither the store nor the residents retai
   const residentState = openResidentState({ store, clock, log, residents: bootstrapPeers });
   const assignments = { assignedVillageOf: async () => undefined };
   const embedded = createEmbeddedNaras({ store, bus, assignments });
-  const appearances = embedded.serveVillage(1);
+  const appearances = embedded.serveVillage(1, []);
   const residents = bootstrapPeers.map(({ name }, index) =>
     network.join(name, { meshIp: `100.64.9.${index + 1}`, erasures }),
   );
@@ -133,7 +133,7 @@ test("a newspaper that is replayed under another name does not tie its key to th
     bus,
     assignments: { assignedVillageOf: async () => undefined },
   });
-  const appearances = embedded.serveVillage(1);
+  const appearances = embedded.serveVillage(1, []);
   appearances.add(resident);
   const newspaper = home.broker.traffic.findLast(({ topic }) =>
     topic.endsWith(`newspaper/${alice.name}`),

@@ -8,7 +8,6 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { shortName } from "../../src/shared/short-name.ts";
 import { nowNs, residentsOf, serverForFile, signerNamed } from "./support/fixtures.ts";
 import { joinPlaza } from "./support/plaza-client.ts";
 import { buildFolder } from "./support/server.ts";
@@ -215,7 +214,15 @@ test("a known nara has a card, and an unknown one gets a generic image", async (
   const svg = await fetchPath(server, `/card/${resident}.svg`);
   expect(svg.headers["content-type"]).toBe("image/svg+xml");
   expect(svg.headers["content-security-policy"]).toContain("default-src 'none'");
-  expect(svg.text).toContain(`<title>${shortName(resident)}`);
+  expect(svg.text).toContain("<title>Pim:");
+});
+
+test("link previews call a resident by its character's name", async () => {
+  const news = await watch(server, `/embed/${resident}/news`);
+  await news.waitFor('"character":"pim"').finally(news.close);
+  expect((await fetchPath(server, `/nara/${resident}`)).text).toContain("<title>Pim</title>");
+  const oembed = await fetchPath(server, `/oembed?url=${server.url}/nara/${resident}`);
+  expect(JSON.parse(oembed.text).title).toBe("Pim");
 });
 
 test("a sandboxed iframe can pat a nara, but only one that the residents know", async () => {

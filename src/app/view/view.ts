@@ -167,6 +167,8 @@ export interface NeighbourView extends NaraAppearance {
 export interface EmbeddedNara extends Omit<NaraAppearance, "barrio" | "chattiness"> {
   /** The public key in base64. Unlike the name and the id, it cannot be claimed by an impostor. */
   readonly publicKey: string;
+  /** The story character, if the nara is a resident of this server. */
+  readonly character?: CharacterId | undefined;
   readonly isOnline: boolean;
   /** Null if unknown. */
   readonly lastAction: LastAction | null;
@@ -184,6 +186,7 @@ export type LastAction = { readonly atMs: number } & (
       readonly action: "tease";
       readonly reason: TeaseReason;
       readonly target: string;
+      readonly targetCharacter?: CharacterId | undefined;
       /** Selects the text of the tease (see `chosenQuip`). */
       readonly quipIndex: number;
     }

@@ -27,7 +27,7 @@ export interface BuiltPage {
 /** Lets a server add link previews and embeddable pages. */
 export interface StaticPageHooks {
   /** Returns the variant of `index.html` for a view. */
-  pageOf(view: View, request: HonoRequest): StaticFile;
+  pageOf(view: View, request: HonoRequest): Promise<StaticFile>;
   /** Returns the security headers for a path, or undefined for those of the app. */
   headersAt(path: string): MiddlewareHandler | undefined;
   readonly filesByRoute: Readonly<Record<string, string>>;
@@ -69,10 +69,11 @@ export function createStaticPages(built: BuiltPage, hooks?: StaticPageHooks): Ho
   const app = new Hono();
   app.use((context, next) => (hooks?.headersAt(rawPathOf(context)) ?? headers)(context, next));
   app.use(etag({ retainedHeaders: [...RETAINED_304_HEADERS, embedderPolicy] }));
-  app.get("*", (context, next) => {
+  app.get("*", async (context, next) => {
     const view = viewAt(rawPathOf(context));
     if (view === undefined) return next();
-    const find = (name: string) => hooks?.pageOf(view, context.req) ?? built.fileNamed(name);
+    const page = await hooks?.pageOf(view, context.req);
+    const find = (name: string) => page ?? built.fileNamed(name);
     return serve(find, "index.html")(context, next);
   });
   for (const [route, file] of Object.entries(hooks?.filesByRoute ?? {}))

@@ -20,7 +20,7 @@ const depsWith = (store: Store) => ({
 
 async function knownTo(residents: readonly QueriedResident[], store = newStore()) {
   const known = createEmbeddedNaras(depsWith(store));
-  const { add, write } = known.serveVillage(1);
+  const { add, write } = known.serveVillage(1, []);
   for (const resident of residents) add(resident);
   return { ...known, write };
 }
@@ -167,4 +167,29 @@ test("a nara of another village does not get the state or appearance of an impos
   await network.clock.advance(60_000);
   await known.write();
   expect(await known.find("dora")).toBeUndefined();
+});
+
+test("a resident of any village has its character, even while the village is not running", async () => {
+  const network = createNetwork();
+  const [alice, dora] = [network.join("alice"), network.join("dora")];
+  const roster = [alice, dora].map(({ name, status }) => ({ name, publicKey: status().publicKey }));
+  const known = createEmbeddedNaras(depsWith(newStore()));
+  const village = known.serveVillage(2, roster);
+  village.add(alice);
+  await network.clock.advance(600_000);
+  await dora.tease("alice");
+  await network.clock.advance(10_000);
+  expect(await known.find("dora")).toMatchObject({
+    character: "oda",
+    lastAction: { targetCharacter: "pim" },
+  });
+  await village.write();
+  village.stop();
+  expect(await known.find("dora")).toMatchObject({ character: "oda", isOnline: false });
+});
+
+test("a nara with a resident's name but another key has no character", async () => {
+  const known = createEmbeddedNaras(depsWith(newStore()));
+  known.serveVillage(1, [{ name: "alice", publicKey: "other" }]).add(createNetwork().join("alice"));
+  expect(await known.find("alice")).not.toHaveProperty("character");
 });

@@ -5,8 +5,10 @@
  */
 
 import { LRUCache } from "lru-cache";
+import { findCharacter } from "../../app/base/characters.ts";
 import type { EmbeddedNara, LastAction } from "../../app/view/view.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
+import type { BootstrapPeer } from "../../nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { chosenQuip, hasQuips } from "../../nara/events/quips.ts";
 import { socialAction } from "../../nara/events/social.ts";
@@ -72,21 +74,31 @@ export function createEmbeddedNaras({ store, bus, assignments }: EmbeddedNarasDe
     return nara && village !== firstVillage ? { ...nara, village } : nara;
   };
 
-  /** Serves the lookups for a village whose residents run on this server. */
-  const serveVillage = (village: number) => {
+  /**
+   * Serves the lookups for a village whose residents run on this server.
+   * @param roster the village's residents, in the order that determines their characters
+   */
+  const serveVillage = (village: number, roster: readonly BootstrapPeer[]) => {
     const residents = new Map<QueriedResident, LastActionOf>();
+    const query = (name: string): EmbeddedNara | undefined => {
+      const nara = queryResidents(residents, name);
+      const isResident = roster.some(
+        (peer) => peer.name === name && peer.publicKey === nara?.publicKey,
+      );
+      return nara && { ...nara, character: isResident ? findCharacter(roster, name) : undefined };
+    };
     const subscription = bus.subscribe(subjectOf(village), async (name) =>
-      encodeJson(queryResidents(residents, fromUtf8(name)) ?? null),
+      encodeJson(query(fromUtf8(name)) ?? null),
     );
     return {
       /** Adds a resident as a source for lookups. */
       add: (resident: QueriedResident) =>
-        void residents.set(resident, followLastActions(resident.runtime.ledger)),
+        void residents.set(resident, followLastActions(resident.runtime.ledger, roster)),
       /** Stores the appearance of each known nara, if it has changed or could not be stored. */
       async write() {
         const neighbours = [...residents.keys()].flatMap((resident) => resident.neighbours());
         for (const name of new Set(neighbours.map(({ name }) => name))) {
-          const nara = queryResidents(residents, name);
+          const nara = query(name);
           if (!nara?.aura.primary || met.has(nara)) continue;
           // Skip a nara that is assigned to another village: whoever uses its name here is an
           // impostor.
@@ -155,7 +167,7 @@ function openAppearanceTable(table: Table) {
   });
   /** Encodes an appearance. The buzz is zeroed, because it changes constantly. */
   const textOf = (nara: EmbeddedNara): string =>
-    JSON.stringify({ ...pickAppearance(nara), buzz: 0 });
+    JSON.stringify({ ...pickAppearance(nara), character: nara.character, buzz: 0 });
   return {
     has: (nara: EmbeddedNara): boolean => written.get(nara.name) === textOf(nara),
     async put(nara: EmbeddedNara): Promise<void> {
@@ -207,10 +219,10 @@ type LastActionOf = (name: string) => LastAction | null;
 /**
  * Maintains an index of each nara's last action, because scanning a large ledger takes up to 20 ms.
  */
-function followLastActions(ledger: Ledger): LastActionOf {
+function followLastActions(ledger: Ledger, roster: readonly BootstrapPeer[]): LastActionOf {
   const latest = new Map<string, SyncEvent>();
   const add = (event: SyncEvent): void => {
-    if (actionIn(event) === null) return;
+    if (actionIn(event, roster) === null) return;
     const before = latest.get(event.emitter);
     if (before === undefined || before.tsNs <= event.tsNs) latest.set(event.emitter, event);
   };
@@ -221,7 +233,7 @@ function followLastActions(ledger: Ledger): LastActionOf {
   });
   return (name) => {
     const event = latest.get(name);
-    return event === undefined ? null : actionIn(event);
+    return event === undefined ? null : actionIn(event, roster);
   };
 }
 
@@ -229,7 +241,7 @@ function followLastActions(ledger: Ledger): LastActionOf {
  * Converts an event to the action that an embed animates, or returns null if embeds do not show the
  * event.
  */
-function actionIn(event: SyncEvent): LastAction | null {
+function actionIn(event: SyncEvent, roster: readonly BootstrapPeer[]): LastAction | null {
   const atMs = msOf(event.tsNs);
   if (event.kind === "hey-there" || event.kind === "chau") return { action: event.kind, atMs };
   if (event.kind !== "social") return null;
@@ -241,5 +253,12 @@ function actionIn(event: SyncEvent): LastAction | null {
   const quipIndex = chosenQuip(reason, target, actor);
   // Hide a user-chosen target name, because it is unmoderated text that would appear on other
   // people's websites.
-  return { action, atMs, reason, quipIndex, target: isGeneratedName(target) ? target : "" };
+  return {
+    action,
+    atMs,
+    reason,
+    quipIndex,
+    target: isGeneratedName(target) ? target : "",
+    targetCharacter: findCharacter(roster, target),
+  };
 }

@@ -234,7 +234,7 @@ function runVillage(
     hasTunnel: relay.hasVisitor,
   });
   const welcome = createWelcome(entertainers);
-  const lookUps = deps.embeddedNaras.serveVillage(village);
+  const lookUps = deps.embeddedNaras.serveVillage(village, keys);
   const storedState = options.persistResidents
     ? openResidentState({ ...deps, village, residents: keys, isInCluster })
     : undefined;

@@ -7,6 +7,7 @@
 import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import * as v from "valibot";
+import { characters } from "../../app/base/characters.ts";
 import type { EmbeddedNara } from "../../app/view/view.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { keySchema } from "../../nara/base/schemas.ts";
@@ -60,6 +61,7 @@ const appearanceSchema = v.object({
   trend: v.string(),
   trendEmoji: v.string(),
   buzz: v.number(),
+  character: v.optional(v.picklist(characters)),
 });
 
 /** Reads the stored appearance of a nara. The store has no live state, so it is offline. */

@@ -31,8 +31,8 @@ import {
   unknownAppearance,
 } from "../../shared/creature/drawing.ts";
 import { scenerySvg } from "../../shared/creature/scenery.ts";
+import { publicName } from "../../shared/display-name.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
-import { shortName } from "../../shared/short-name.ts";
 import { defaultAura, type Tokens, tokensFromAura } from "../../shared/tokens.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
@@ -143,7 +143,7 @@ const tooManyPictures = (): Response =>
 const cardOf = (nara: EmbeddedNara): Card => ({
   appearance: nara,
   isAsleep: !nara.isOnline,
-  title: shortName(nara.name),
+  title: publicName(nara),
   caption: nara.isOnline ? commonTexts.buzz[buzzLevel(nara.buzz)] : frameTexts.asleep,
 });
 

@@ -1,11 +1,12 @@
 import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { viewAt } from "../../shared/addresses.ts";
+import { publicName } from "../../shared/display-name.ts";
 import { handleOembed, withLinkPreview } from "./link-preview.ts";
 
 const index = readFileSync("index.html", "utf8");
 const previewOf = (path: string, origin = "https://nara.example"): string =>
-  withLinkPreview(index, viewAt(path)!, origin);
+  withLinkPreview(index, viewAt(path)!, origin, publicName({ name: viewAt(path)?.subject ?? "" }));
 
 /** Returns the Open Graph properties of a page. */
 const propertiesIn = (page: string): Readonly<Record<string, string>> =>
@@ -52,11 +53,11 @@ test("the origin is escaped in attributes", () => {
   expect(previewOf("/", 'http://a"><b>')).toContain('content="http://a&#34;&#62;&#60;b&#62;/');
 });
 
-const requestOembed = (query: Readonly<Record<string, string>>): Response =>
-  handleOembed(new URLSearchParams(query), "https://nara.example");
+const requestOembed = (query: Readonly<Record<string, string>>): Promise<Response> =>
+  handleOembed(new URLSearchParams(query), "https://nara.example", async (name) => name);
 
 test("oEmbed returns an iframe for the link to a nara", async () => {
-  const response = requestOembed({ url: "https://nara.example/nara/r%C3%ADo-7?from=chat" });
+  const response = await requestOembed({ url: "https://nara.example/nara/r%C3%ADo-7?from=chat" });
   expect(response.headers.get("content-type")).toBe("application/json");
   expect(await response.json()).toMatchObject({
     version: "1.0",
@@ -73,25 +74,29 @@ test("oEmbed returns an iframe for the link to a nara", async () => {
 
 test("the iframe respects maxwidth and maxheight", async () => {
   const url = "https://nara.example/nara/alice";
-  const small = await requestOembed({ url, maxwidth: "280", maxheight: "200" }).json();
+  const small = await (await requestOembed({ url, maxwidth: "280", maxheight: "200" })).json();
   expect(small).toMatchObject({ width: 280, height: 200 });
   expect(small.html).toContain('width="280" height="200"');
-  const any = await requestOembed({ url, maxwidth: '9" onload="x', maxheight: "-1" }).json();
+  const any = await (
+    await requestOembed({ url, maxwidth: '9" onload="x', maxheight: "-1" })
+  ).json();
   expect(any).toMatchObject({ width: 320, height: 240 });
   expect(any.html).not.toContain("onload");
 });
 
-test("a URL on another host is not parsed, because parsing a long host name takes 150 ms", () => {
+test("a URL on another host is not parsed, because parsing a long host name takes 150 ms", async () => {
   const canParse = vi.spyOn(URL, "canParse");
   onTestFinished(() => canParse.mockRestore());
   for (const start of ["http://", "https://nara.example.", "https://nara.example@"]) {
-    expect(requestOembed({ url: `${start}xn--${"a".repeat(10_000)}/nara/alice` }).status).toBe(404);
+    expect(
+      (await requestOembed({ url: `${start}xn--${"a".repeat(10_000)}/nara/alice` })).status,
+    ).toBe(404);
   }
   expect(canParse).not.toHaveBeenCalled();
-  expect(requestOembed({ url: "HTTP://Nara.Example/nara/alice" }).status).toBe(200);
+  expect((await requestOembed({ url: "HTTP://Nara.Example/nara/alice" })).status).toBe(200);
 });
 
-test("only pages of naras on this server can be embedded", () => {
+test("only pages of naras on this server can be embedded", async () => {
   for (const url of [
     "",
     "nonsense",
@@ -101,7 +106,9 @@ test("only pages of naras on this server can be embedded", () => {
     "https://nara.example/nara/alice/game",
     "https://nara.example/nara/%22%3E%3Cscript%3E",
   ]) {
-    expect([url, requestOembed({ url }).status]).toEqual([url, 404]);
+    expect([url, (await requestOembed({ url })).status]).toEqual([url, 404]);
   }
-  expect(requestOembed({ url: "https://nara.example/nara/alice", format: "xml" }).status).toBe(501);
+  expect(
+    (await requestOembed({ url: "https://nara.example/nara/alice", format: "xml" })).status,
+  ).toBe(501);
 });

@@ -7,7 +7,6 @@ import { titles as titlesTexts } from "../../locales/en/common.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { addressOf, type View, viewAt } from "../../shared/addresses.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
-import { shortName } from "../../shared/short-name.ts";
 import { cardPixels, defaultPicture } from "./cards.ts";
 
 interface PreviewPicture {
@@ -31,10 +30,16 @@ export const viewInPreview = ({ name, subject }: View): View => ({
  *
  * @param page the text of `index.html`
  * @param origin the server's public origin, because the tags need absolute URLs
+ * @param shownName the display name of the view's subject
  */
-export function withLinkPreview(page: string, view: View, origin: string): string {
+export function withLinkPreview(
+  page: string,
+  view: View,
+  origin: string,
+  shownName: string,
+): string {
   const { name, subject } = viewInPreview(view);
-  const title = titlesTexts.views[name](shortName(subject ?? "nara"));
+  const title = titlesTexts.views[name](subject === undefined ? "nara" : shownName);
   const path = addressOf(name, subject);
   const address = origin + path;
   const isNara = name === "nara" && subject !== undefined;
@@ -82,12 +87,17 @@ const iframeSize = { width: 320, height: 240 };
  * @param query `url`, `format`, `maxwidth` and `maxheight` (§2.2)
  * @param origin the server's public origin
  */
-export function handleOembed(query: URLSearchParams, origin: string): Response {
+export async function handleOembed(
+  query: URLSearchParams,
+  origin: string,
+  findShownName: (name: string) => Promise<string>,
+): Promise<Response> {
   const name = nameAt(query.get("url") ?? "", origin);
   if (name === undefined) return new Response("No nara has this address.\n", { status: 404 });
   if ((query.get("format") ?? "json") !== "json") {
     return new Response("Only the JSON format is supported.\n", { status: 501 });
   }
+  const title = await findShownName(name);
   const path = encodeURIComponent(name);
   const width = atMost(query.get("maxwidth"), iframeSize.width);
   const height = atMost(query.get("maxheight"), iframeSize.height);
@@ -95,14 +105,14 @@ export function handleOembed(query: URLSearchParams, origin: string): Response {
     {
       version: "1.0",
       type: "rich",
-      title: shortName(name),
+      title,
       provider_name: "nara",
       provider_url: origin,
       width,
       height,
       // WordPress strips all other attributes, and hides an iframe that comes with a blockquote.
       html:
-        `<iframe src="${escapeHtml(`${origin}/embed/${path}`)}" title="${escapeHtml(shortName(name))}" ` +
+        `<iframe src="${escapeHtml(`${origin}/embed/${path}`)}" title="${escapeHtml(title)}" ` +
         `width="${width}" height="${height}" frameborder="0" ` +
         `sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"></iframe>`,
       thumbnail_url: `${origin}/card/${path}.png`,

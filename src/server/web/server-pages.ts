@@ -3,6 +3,7 @@
 import { Hono, type HonoRequest, type MiddlewareHandler } from "hono";
 import { secureHeaders } from "hono/secure-headers";
 import { LRUCache } from "lru-cache";
+import type { Clock } from "../../nara/base/ports.ts";
 import {
   type BuiltPage,
   commonHeaders,
@@ -14,6 +15,8 @@ import {
   toStaticFile,
 } from "../../relay/web/static-pages.ts";
 import type { View } from "../../shared/addresses.ts";
+import { type NamedNara, publicName } from "../../shared/display-name.ts";
+import { ignoreStoreError } from "../store/failures.ts";
 import { handleOembed, viewInPreview, withLinkPreview } from "./link-preview.ts";
 
 /** Returns whether a path belongs to embedded naras, which any website may load. */
@@ -21,24 +24,42 @@ export const isForEmbeds = (path: string): boolean =>
   // The second check resolves `..`, so that a path such as `/embed/../settings` does not match.
   path.startsWith("/embed") && new URL(path, "http://localhost").pathname.startsWith("/embed");
 
-/**
- * @param publicUrl the server's public origin. The default is the origin of each request
- * @param embedOn the origins that may embed a nara. An empty list allows all
- */
+interface ServerPagesDeps {
+  readonly clock: Pick<Clock, "after">;
+  /** The server's public origin. The default is the origin of each request. */
+  readonly publicUrl: string | undefined;
+  /** The origins that may embed a nara. An empty list allows all. */
+  readonly embedOn: readonly string[];
+  findNara(name: string): Promise<NamedNara | undefined>;
+}
+
+/** The page must load during an outage, so its preview waits only this long for a lookup. */
+const lookUpTimeoutMs = 300;
+
 export function createServerPages(
   built: BuiltPage,
-  publicUrl: string | undefined,
-  embedOn: readonly string[],
+  { clock, publicUrl, embedOn, findNara }: ServerPagesDeps,
 ): Hono {
   const headers = iframeHeaders(built, embedOn);
   const originOf = (request: HonoRequest): string => publicUrl ?? requestedOrigin(request);
 
+  const findShownName = async (name: string): Promise<string> => {
+    const nara = await new Promise<NamedNara | undefined>((resolve, reject) => {
+      const cancel = clock.after(lookUpTimeoutMs, () => resolve(undefined));
+      findNara(name).catch(ignoreStoreError).then(resolve, reject).finally(cancel);
+    });
+    return publicName(nara ?? { name });
+  };
+
   /** Caches the page of each view, because compressing it takes 0.2 ms. */
   const views = new LRUCache<string, StaticFile>({ max: 200 });
-  const pageOf = (view: View, origin: string): StaticFile => {
-    const key = JSON.stringify([viewInPreview(view), origin]);
+  const pageOf = async (view: View, origin: string): Promise<StaticFile> => {
+    const { name, subject } = viewInPreview(view);
+    const shownName = subject === undefined ? "" : await findShownName(subject);
+    const key = JSON.stringify([name, subject, shownName, origin]);
     const page =
-      views.get(key) ?? toStaticFile(Buffer.from(withLinkPreview(built.indexHtml, view, origin)));
+      views.get(key) ??
+      toStaticFile(Buffer.from(withLinkPreview(built.indexHtml, view, origin, shownName)));
     views.set(key, page);
     return page;
   };
@@ -52,7 +73,9 @@ export function createServerPages(
     filesByRoute: { "/embed/:name": "embed.html", "/village/:name": "village.html" },
   });
   return new Hono()
-    .get("/oembed", ({ req }) => handleOembed(new URL(req.url).searchParams, originOf(req)))
+    .get("/oembed", ({ req }) =>
+      handleOembed(new URL(req.url).searchParams, originOf(req), findShownName),
+    )
     .route("/", pages);
 }
 

@@ -5,7 +5,7 @@
  * 0).
  */
 
-/** The palette of the accessories. The plant in the home scene uses it too. */
+/** The palette of the accessories. Props and the plant in the home scene use it too. */
 const paints = {
   red: "#f0605d",
   orange: "#ff9f4a",
@@ -16,6 +16,10 @@ const paints = {
   pink: "#ff9ec4",
   cream: "#fff6e4",
   brown: "#c98f5e",
+  grey: "#b4b7c6",
+  navy: "#2f6fdb",
+  forest: "#2fa565",
+  magenta: "#d63fa6",
   night: "#565078",
   line: "#4a3558",
 };
@@ -30,7 +34,7 @@ export const disc = (paint: keyof typeof paints, x: number, y: number, radius: n
 export const outlined = (shapes: readonly string[]): string =>
   `<g stroke="${paints.line}" stroke-width="1.3" stroke-linejoin="round" stroke-linecap="round">${shapes.join("")}</g>`;
 
-const stroke = (path: string): string => `<path d="${path}" fill="none"/>`;
+export const stroke = (path: string): string => `<path d="${path}" fill="none"/>`;
 const star = "l2.4 5.2 5.6.7-4.1 3.9 1.1 5.6-5-2.8-5 2.8 1.1-5.6-4.1-3.9 5.6-.7z";
 
 const sunglasses = [

@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { sha256 } from "#sha256";
+import { characters } from "../../app/base/characters.ts";
 import { auraOf } from "../../nara/identity/aura.ts";
 import { personalityOf } from "../../nara/identity/identity.ts";
 import { bindSoul, formatSoul } from "../../nara/identity/soul.ts";
@@ -26,9 +27,10 @@ test("all five shapes of the reference implementation occur, and each fits its b
   expect(Math.max(...numbers)).toBeLessThan(52);
 });
 
-test("each mood and each trend looks different", () => {
+test("each mood, trend and character looks different", () => {
   const pictures = [
     ...moods.map((mood) => creatureSvg(alice, { mood })),
+    ...characters.map((character) => creatureSvg({ ...alice, character })),
     ...[...trendEmojis, "🕶️"].map((trendEmoji) => creatureSvg({ ...alice, trendEmoji })),
   ];
   expect(new Set(pictures).size).toBe(pictures.length);

@@ -4,19 +4,20 @@
  *
  * Invariants:
  * - All creatures hover over the same baseline.
- * - The body stays inside {@link bodyBox}. The fog around it and its hat may extend further.
+ * - The body stays inside {@link bodyBox}. Its fog, hat and prop may extend further.
  * - The markup uses no styles, filters or text, so all SVG renderers draw it identically.
  * - The markup contains no untrusted strings.
  */
-import type { Aura, NaraAppearance } from "../../app/view/view.ts";
+import type { Aura, NaraAppearance, NeighbourView } from "../../app/view/view.ts";
 import { clamp } from "../clamp.ts";
 import { hexToOklch, type Oklch, oklchToHex, parseHex } from "../oklch.ts";
 import { drawAccessory } from "./accessories.ts";
 import { drawFace, expressionOf, type Mood } from "./face.ts";
+import { drawProp } from "./props.ts";
 import { type Silhouette, silhouetteOf } from "./silhouette.ts";
 
 export type CreatureAppearance = Pick<NaraAppearance, "name" | "id" | "aura" | "personality"> &
-  Partial<Pick<NaraAppearance, "trendEmoji">>;
+  Partial<Pick<NeighbourView, "trendEmoji" | "character">>;
 
 export interface DrawingOptions {
   /** Defaults to `awake`. */
@@ -72,6 +73,11 @@ export function drawCreature(
   const turnScale = hole > 0 ? 0.5 : halfWidth / 42;
   const face = `<g transform="translate(${round2(turnX * turnScale)} ${round2(eyeY + turnY * turnScale)}) scale(1.12)">${drawFace(expression, eyeX, colours.ink)}</g>`;
   const accessory = `<g transform="translate(0 ${round2(-top)}) rotate(-7)">${drawAccessory(appearance.trendEmoji ?? "")}</g>`;
+  // The prop stands on the right, so a character snores to the left.
+  const { character } = appearance;
+  const prop = character
+    ? `<g transform="translate(${Math.max(35, halfWidth - 3)} ${footY + 8})">${drawProp(character)}</g>`
+    : "";
   const { head, foot } = extentOf(silhouette, mood, stretch);
   const posture = `translate(0 ${foot}) scale(${round2(stretch ** -0.6)} ${stretch}) translate(0 ${round2(-bottom)}) rotate(${tilt})`;
 
@@ -79,8 +85,8 @@ export function drawCreature(
     ground: drawGround(silhouette, colours, isLying(mood), idPrefix),
     body:
       `<g transform="${posture}" stroke-linecap="round" stroke-linejoin="round">` +
-      `${drawSkin(silhouette, colours, idPrefix)}${withoutEyes ? "" : face}${accessory}</g>` +
-      (mood === "asleep" ? drawSnore(halfWidth * 0.8, head, colours) : ""),
+      `${drawSkin(silhouette, colours, idPrefix)}${withoutEyes ? "" : face}${accessory}</g>${prop}` +
+      (mood === "asleep" ? drawSnore(halfWidth * (character ? -0.9 : 0.8), head, colours) : ""),
   };
 }
 

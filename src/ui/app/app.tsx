@@ -7,7 +7,6 @@
 import { createEffect, createMemo, Match, Show, Switch } from "solid-js";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import { addressOf } from "../../shared/addresses.ts";
-import { shortName } from "../../shared/short-name.ts";
 import { collectLedger, followUpdates, onBeforeUpdate } from "../../worker/page/app-updates.ts";
 import { writeLastAppearance } from "../base/appearance-cache.ts";
 import { applyAura, setThemeColour } from "../base/apply-aura.ts";
@@ -46,7 +45,7 @@ export const App = (props: AppProps) => {
 };
 
 const Screen = () => {
-  const { client, lastAppearance, startQueue, pageStorage } = usePage();
+  const { client, lastAppearance, names, startQueue, pageStorage } = usePage();
   createEffect(() => {
     const isRunning = client.host().status === "running";
     const { name, aura } = isRunning ? client.view.me : (lastAppearance ?? {});
@@ -55,11 +54,13 @@ const Screen = () => {
     startQueue.add("first", () =>
       setThemeColour(document, applyAura(document.documentElement.style, { primary, secondary })),
     );
-    if (isRunning) writeLastAppearance(pageStorage, { name, aura: { primary, secondary } });
+    if (!isRunning) return;
+    const { nickname } = client.view.preferences;
+    writeLastAppearance(pageStorage, { name, nickname, aura: { primary, secondary } });
   });
   const startingScreen = (
     <StartingScreen
-      name={lastAppearance && shortName(lastAppearance.name)}
+      name={lastAppearance && names.shownName(lastAppearance.name)}
       error={client.hostError()}
     />
   );

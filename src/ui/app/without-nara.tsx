@@ -4,7 +4,6 @@
  */
 
 import { Match, onCleanup, type ParentProps, Show, Switch } from "solid-js";
-import { shortName } from "../../shared/short-name.ts";
 import type { HostState } from "../../worker/protocol.ts";
 import { useTexts } from "../base/display-context.ts";
 import { isIosApp } from "../base/installer.ts";
@@ -100,7 +99,7 @@ const Erased = (props: { readonly name: string }) => {
   const feedback = createFeedback();
   const replaced = fetchReplacedNaras(page.client);
   return (
-    <CardScreen title={texts.title(shortName(props.name))} footer={<UnsavedText />}>
+    <CardScreen title={texts.title(page.names.shownName(props.name))} footer={<UnsavedText />}>
       <p role="status">{texts.explanation}</p>
       <p>{texts.stillHere}</p>
       <button type="button" class="primary" onClick={() => void saveBackup(page, feedback)}>

@@ -144,11 +144,12 @@ const parseAppearanceCache = (text: string | undefined): Map<string, string> => 
   return known;
 };
 
-// The name and the aura of the user's own nara are stored too, so that the next visit can show them
+// The names and aura of the user's own nara are stored too, so that the next visit can show them
 // before the nara has started.
 
 export interface LastAppearance {
   readonly name: string;
+  readonly nickname?: string | undefined;
   readonly aura: Aura;
 }
 
@@ -156,6 +157,7 @@ const lastAppearanceKey = "looks";
 
 const lastAppearanceSchema = v.object({
   name: v.string(),
+  nickname: v.optional(v.string()),
   aura: v.object({ primary: v.string(), secondary: v.string() }),
 });
 

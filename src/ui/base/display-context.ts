@@ -33,3 +33,15 @@ export const useDisplay = (): DisplayContext => {
 /** Returns the texts of one topic, in the language of the page. */
 export const useTexts = <Topic extends keyof Catalogue>(topic: Topic): Catalogue[Topic] =>
   useDisplay().catalogue[topic];
+
+/**
+ * Adds the character to a stored portrait of a resident. Portraits have no character of their own,
+ * because they also arrive in letters, where a sender could claim one.
+ */
+export function withCharacter<Stored extends CreatureAppearance>(
+  portrait: Stored,
+  appearanceOf: DisplayContext["appearanceOf"],
+): Stored {
+  const known = appearanceOf(portrait.name);
+  return { ...portrait, character: known?.id === portrait.id ? known.character : undefined };
+}

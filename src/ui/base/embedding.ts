@@ -24,13 +24,13 @@ export const withLanguage = (address: string, language: Language): string =>
  *
  * @param name untrusted, because it may come from the URL. It is escaped here
  * @param origin the origin of the server
+ * @param label the text alternative of the picture
  */
-export const naraSnippet = (name: string, origin: string): string => {
+export const naraSnippet = (name: string, origin: string, label = name): string => {
   const subject = encodeURIComponent(name);
-  const text = escapeHtml(name);
   return [
-    `<nara-embed nara="${text}"><a href="${origin}${addressOf("nara", name)}">`,
-    `<img src="${origin}/card/${subject}.png" width="320" height="240" style="max-width:100%;height:auto;vertical-align:bottom" alt="${text}"></a></nara-embed>`,
+    `<nara-embed nara="${escapeHtml(name)}"><a href="${origin}${addressOf("nara", name)}">`,
+    `<img src="${origin}/card/${subject}.png" width="320" height="240" style="max-width:100%;height:auto;vertical-align:bottom" alt="${escapeHtml(label)}"></a></nara-embed>`,
     scriptOf(origin),
   ].join("");
 };

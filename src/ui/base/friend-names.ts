@@ -9,8 +9,7 @@ import { type Accessor, createMemo } from "solid-js";
 import type { BlockedView } from "../../app/services/friends/friends-view.ts";
 import type { FriendView, NaraCard } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
-import { shortName } from "../../shared/short-name.ts";
-import { isolated } from "./names.ts";
+import type { NaraNames } from "./names.ts";
 import { usePage } from "./page-context.ts";
 
 type FriendsAndNeighbours = Pick<NaraView, "friends" | "neighbours">;
@@ -52,8 +51,10 @@ export const findBlocked = ({ friends }: Pick<NaraView, "friends">, key: string 
  * Returns the label of a blocked nara: the nickname that was stored with the block, and its name.
  * The nara's current nickname is never shown (neighbour-list.ts).
  */
-export const blockedName = ({ name, card }: BlockedView): string =>
-  card?.nickname ? `${isolated(card.nickname)} (${shortName(name)})` : shortName(name);
+export function blockedName(names: NaraNames, { name, card }: BlockedView): string {
+  const shown = names.withoutNicknames().shownName(name);
+  return card?.nickname ? `${names.bareName(card)} (${shown})` : shown;
+}
 
 /** A route parameter, with the name and, for a friend, the key that it stands for. */
 interface ResolvedSubject {
@@ -96,9 +97,9 @@ export function useFriendName(): (friend: NaraCard) => string {
   return (friend) => {
     const blocked = findBlocked(client.view, friend.key);
     if (!hasNamesake(client.view, friend))
-      return blocked ? blockedName(blocked) : names.shownName(friend.name);
+      return blocked ? blockedName(names, blocked) : names.shownName(friend.name);
     const tagged = `${friend.name} #${subjectOf(friend).slice(0, 4)}`;
-    return friend.nickname ? `${isolated(friend.nickname)} (${tagged})` : tagged;
+    return friend.nickname ? `${names.bareName(friend)} (${tagged})` : tagged;
   };
 }
 

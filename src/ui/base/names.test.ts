@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { kindOfNeighbour, shortened, withShownNames } from "./names.ts";
+import { kindOfNeighbour, namesOf, shortened } from "./names.ts";
 
 /** Returns the display names for these naras. The first nara is the user's own. */
 const shown = (nicknames: Record<string, string>): string[] => {
   const naras = Object.entries(nicknames).map(
     ([name, nickname], at) => ({ name, nickname, kind: at === 0 ? "me" : "person" }) as const,
   );
-  return [...withShownNames(naras).values()].map((nara) => nara.shown);
+  return Object.keys(nicknames).map(namesOf(naras).shownName);
 };
 
 test("a nara is shown by its nickname, or by its name if it has none", () => {
@@ -76,28 +76,77 @@ test("only a nara that runs in a browser belongs to a user", () => {
 test("a zero-width non-joiner is allowed in a Persian nickname, but does not make it distinct", () => {
   const ali = { name: "a-b-1", nickname: "علی\u200cرضا", kind: "person" } as const;
   const twin = { ...ali, name: "a-b-2", nickname: "علیرضا" };
-  expect(withShownNames([ali]).get(ali.name)?.shown).not.toContain(ali.name);
-  expect(withShownNames([ali, twin]).get(ali.name)?.shown).toContain(ali.name);
+  expect(namesOf([ali]).shownName(ali.name)).not.toContain(ali.name);
+  expect(namesOf([ali, twin]).shownName(ali.name)).toContain(ali.name);
 });
 
 test("a character keeps its name, and a user with the same nickname is shown with the real name", () => {
-  const names = withShownNames([
+  const names = namesOf([
     { name: "calm-owl-001", nickname: "Pim", kind: "resident", character: "pim" },
     { name: "eve", nickname: "pim", kind: "person" },
   ]);
-  expect([...names.values()].map(({ shown }) => shown)).toEqual(["Pim", "pim (eve)"]);
+  expect(["calm-owl-001", "eve"].map(names.shownName)).toEqual(["Pim", "pim (eve)"]);
 });
 
 test("a stranger cannot impersonate a character by real name or by nickname", () => {
-  const naras = withShownNames([
+  const naras = namesOf([
     { name: "nara-fox-121", nickname: "Pim", kind: "resident", character: "pim" },
     { name: "Pim", nickname: "", kind: "resident", publicKey: "q3Zx9" },
     { name: "eve", nickname: "Pim", kind: "person" },
   ]);
-  expect([...naras.values()].map((nara) => nara.shown)).toEqual(["Pim", "Pim #q3Zx", "Pim (eve)"]);
+  expect(["nara-fox-121", "Pim", "eve"].map(naras.shownName)).toEqual([
+    "Pim",
+    "Pim #q3Zx",
+    "Pim (eve)",
+  ]);
 });
 
 test("a shortened key keeps both ends", () => {
   expect(shortened("r8uXyMiSrvEVD/ZQYBG8lbNOzwk9FQ+5X9emkjTVRCQ=")).toBe("r8uXyMiS…kjTVRCQ=");
   expect(shortened("short")).toBe("short");
+});
+
+const village = namesOf([
+  { name: "nara-star-123", kind: "resident", character: "lumi" },
+  { name: "calm-owl-001", kind: "resident", character: "oda" },
+  { name: "noisy-bear-189", kind: "person", nickname: "José" },
+  { name: "moon", kind: "person", nickname: "Lumi" },
+]);
+
+test.each([
+  ["Oda", ["calm-owl-001"]],
+  ["calm-owl-001", ["calm-owl-001"]],
+  ["Calm Owl 001", ["calm-owl-001"]],
+  ["JOSE", ["noisy-bear-189"]],
+  ["lumi", ["nara-star-123", "moon"]],
+  ["Lumi (moon)", ["moon"]],
+  ["Bram", []],
+])("a search for %s finds %j", (text, found) => {
+  expect(village.namesMatching(text)).toEqual(found);
+});
+
+test("a sentence calls each nara by its display name", () => {
+  expect(village.showNamesIn("noisy-bear-189 teases nara-star-123.", [])).toEqual([
+    "",
+    "José",
+    " teases ",
+    "Lumi",
+    ".",
+  ]);
+  expect(village.showNamesIn("salty-donut-996's style", []).join("")).toBe("Salty Donut's style");
+  expect(village.showNamesIn("hello, moon", ["moon"]).join("")).toBe("hello, Lumi (moon)");
+});
+
+test.each([
+  "the moon is up",
+  "https://nara.example/nara/nara-star-123",
+  "Sent to Ben (noisy-bear-189).",
+  "nara-star-123.soul.txt",
+])("no name is replaced in %j", (text) => {
+  expect(village.showNamesIn(text, [])).toEqual([text]);
+});
+
+test("the lookup for websites knows characters, but no nicknames", () => {
+  const { shownName } = village.withoutNicknames();
+  expect(["nara-star-123", "noisy-bear-189"].map(shownName)).toEqual(["Lumi", "Noisy Bear"]);
 });

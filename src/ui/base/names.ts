@@ -1,17 +1,13 @@
 /**
- * Computes the display name of each nara, and whether the nara belongs to a user.
- *
- * The nickname is preferred, but anybody can choose any nickname. To prevent impersonation, a
- * nickname is shown alone only if it is plain (see `isPlain`) and no other nara has a similar name.
- * Otherwise the real name is appended. Without a nickname, `salty-donut-996` is shown as "Salty
- * Donut", or as "Salty Donut 996" if the short form is ambiguous.
+ * Looks up the display name of a nara (shared/display-name.ts) among the naras that the page knows,
+ * and whether the nara belongs to a user.
  */
 
 import { createMemo } from "solid-js";
 import type { NeighbourView } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
-import { rightToLeft } from "../../nara/codec/written-text.ts";
-import { generatedNamePattern, numberedName, shortName } from "../../shared/short-name.ts";
+import { hasWords } from "../../nara/codec/written-text.ts";
+import { allNamesOf, displayName, indexNames, type NamedNara } from "../../shared/display-name.ts";
 
 /**
  * Who operates a nara. A nara's flair is the string of emoji that it publishes about itself.
@@ -29,20 +25,25 @@ export type NaraKind = "me" | "person" | "resident" | "program" | "unknown";
 /** Looks up how the page names and classifies naras. */
 export interface NaraNames {
   /**
-   * Returns the nickname, or else `plainName`. An ambiguous nickname is followed by the real
-   * name: "Ben (noisy-bear-189)".
+   * Returns the display name, such as "Lumi", "Salty Donut" or "Ben (noisy-bear-189)".
+   * @param nara a real name, or a stored description of a nara
    */
-  shownName(name: string): string;
+  shownName(nara: string | NamedNara): string;
   /**
-   * Returns the name without regard to the nickname: "Salty Donut", or "Salty Donut 996" if that
-   * is ambiguous.
+   * Returns the display name without the additions that prevent impersonation. Always show the real
+   * name beside it.
    */
-  plainName(name: string): string;
+  bareName(nara: string | NamedNara): string;
   /**
-   * Returns the nickname, if any. Nicknames can be spoofed, so always show the real name beside
-   * it.
+   * Replaces the real names in a sentence that the app has generated. Returns the parts of the
+   * sentence, with the display names at odd indices.
+   *
+   * @param among the custom names to replace, by default all known ones. Pass them if possible,
+   *   because a nara can be named like an ordinary word. Generated names are always replaced
    */
-  nicknameOf(name: string): string | undefined;
+  showNamesIn(text: string, among?: readonly (string | undefined)[]): string[];
+  /** Returns the lookup for whatever other websites show, which ignores all nicknames. */
+  withoutNicknames(): NaraNames;
   kindOf(name: string): NaraKind;
   /** Returns whether the nara belongs to another user. */
   isPerson(name: string): boolean;
@@ -50,7 +51,7 @@ export interface NaraNames {
   isKnown(name: string): boolean;
   /**
    * Returns the real names of the known naras that have `text` in any of their names: real, short,
-   * numbered, nickname or character. Ignores case, accents and punctuation. Blank text matches all.
+   * numbered, nickname or character. Ignores case, accents and word order. Blank text matches all.
    */
   namesMatching(text: string): readonly string[];
   /** Splits a sentence so that the parts at odd indices are names or nicknames. */
@@ -59,18 +60,8 @@ export interface NaraNames {
   peopleFirst<Item extends string | { readonly name: string }>(items: readonly Item[]): Item[];
 }
 
-interface Named {
-  readonly name: string;
-  readonly nickname: string;
+export interface KnownNara extends NamedNara {
   readonly kind: NaraKind;
-  /**
-   * Set for a resident that plays a character: a named persona that the server assigns. The
-   * character's name is the resident's nickname. It is always shown unchanged, even if another nara
-   * copies it.
-   */
-  readonly character?: NeighbourView["character"];
-  /** In base64. Tells a nara apart from a character that has the same name. */
-  readonly publicKey?: string;
 }
 
 /**
@@ -100,155 +91,128 @@ export const kindOfNeighbour = (
   return nara.flair.includes(browserBadge) ? "person" : "program";
 };
 
-/**
- * Creates the reactive lookup of display names.
- *
- * @param remembered naras cached from earlier visits. Used only for names that are not among the
- *   current neighbours
- */
-export const createNames = (
-  client: {
-    readonly view: NaraView;
-    host(): { readonly status: string };
-  },
-  remembered: readonly Omit<Named, "kind">[],
-): NaraNames => {
-  const naras = createMemo<readonly Named[]>(
-    (before) => {
-      if (client.host().status !== "running") return before;
-      const { me, neighbours, friends } = client.view;
-      return [
-        { name: me.name, nickname: client.view.preferences.nickname, kind: "me" },
-        ...neighbours.map((nara) => ({
-          name: nara.name,
-          nickname: nara.nickname,
-          kind: kindOfNeighbour(nara),
-          character: nara.character,
-          publicKey: nara.publicKey,
-        })),
-        ...remembered
-          .filter(({ name }) => ![me, ...neighbours].some((nara) => nara.name === name))
-          .map(
-            ({ name, nickname, character }): Named => ({
-              name,
-              nickname: friends.hidesStrangers && !character ? "" : nickname,
-              character,
-              kind: character ? "resident" : "person",
-            }),
-          ),
-      ];
-    },
-    [],
-    // Compare by value. Neighbours change often, for example in their flair, and that should not
-    // re-render every name.
-    { equals: (a, b) => JSON.stringify(a) === JSON.stringify(b) },
+/** Creates the lookup for a fixed list of naras. */
+export function namesOf(naras: readonly KnownNara[]): NaraNames {
+  const index = indexNames(naras);
+  const byName = new Map(naras.map((nara) => [nara.name, nara]));
+  const shownByName = new Map(
+    naras.map((nara) => [nara.name, displayName(nara, nara.kind === "me" ? "nobody" : index)]),
   );
-  const byName = createMemo(() => withShownNames(naras()));
-  const anyName = createMemo(() => {
-    const words = [...byName().values()]
-      .flatMap(({ name, plain, nickname }) => [name, plain, nickname])
-      .filter((word) => word !== "");
-    const choices = words.map((word) => word.replace(/[$()*+./?[\\\]^{|}]/g, "\\$&"));
-    return new RegExp(
-      `(?<![\\p{L}\\d-])(${[generatedNamePattern, ...choices].join("|")})(?![\\p{L}\\d-])`,
-      "u",
-    );
-  });
-  const kindOf = (name: string): NaraKind => byName().get(name)?.kind ?? "unknown";
+  const resolve = (nara: string | NamedNara): NamedNara =>
+    typeof nara === "string" ? (byName.get(nara) ?? { name: nara }) : nara;
+  const shownName = (nara: string | NamedNara): string =>
+    (typeof nara === "string" && shownByName.get(nara)) || displayName(resolve(nara), index);
+  const kindOf = (name: string): NaraKind => byName.get(name)?.kind ?? "unknown";
   const rank = (item: string | { readonly name: string }): number =>
     ["me", "person"].includes(kindOf(typeof item === "string" ? item : item.name)) ? 0 : 1;
-  /**
-   * The normalised names and nicknames of all known naras. An unknown nara whose short name
-   * collides with one of them is shown with its number.
-   */
-  const usedWords = createMemo(() => new Set(naras().flatMap(wordsFor)));
-  const plainName = (name: string): string =>
-    byName().get(name)?.plain ??
-    (usedWords().has(normalise(shortName(name))) ? numberedName(name) : shortName(name));
+  let anyName: RegExp | undefined;
+  let forWebsites: NaraNames | undefined;
   return {
-    shownName: (name: string) => byName().get(name)?.shown ?? plainName(name),
-    plainName,
-    nicknameOf: (name: string) => byName().get(name)?.nickname || undefined,
+    shownName,
+    bareName: (nara) => displayName(resolve(nara), "nobody"),
+    showNamesIn(text, among) {
+      const parts: string[] = [];
+      let end = 0;
+      for (const { 0: word, index: start } of text.matchAll(possibleName)) {
+        if (!generatedName.test(word) && !(among?.includes(word) ?? byName.has(word))) continue;
+        parts.push(text.slice(end, start), shownName(word));
+        end = start + word.length;
+      }
+      return [...parts, text.slice(end)];
+    },
+    withoutNicknames() {
+      forWebsites ??= namesOf(naras.map((nara) => ({ ...nara, nickname: undefined })));
+      return forWebsites;
+    },
     kindOf,
-    isPerson: (name: string) => kindOf(name) === "person",
-    isKnown: (name: string) => byName().has(name),
-    namesMatching: (text: string) =>
-      [...byName().values()]
-        .filter(({ name, nickname, shown }) =>
-          [name, nickname, shown].some((word) => normalise(word).includes(normalise(text.trim()))),
-        )
+    isPerson: (name) => kindOf(name) === "person",
+    isKnown: (name) => byName.has(name),
+    namesMatching: (text) =>
+      naras
+        .filter((nara) => matchesSearch(nara, text, shownName(nara.name)))
         .map(({ name }) => name),
-    splitAtNames: (text: string) => text.split(anyName()),
-    peopleFirst: <Item extends string | { readonly name: string }>(items: readonly Item[]) =>
-      items.toSorted((a, b) => rank(a) - rank(b)),
+    splitAtNames(text) {
+      anyName ??= matchAnyName([...shownByName.values(), ...naras.flatMap(allNamesOf)]);
+      return text.split(anyName);
+    },
+    peopleFirst: (items) => items.toSorted((a, b) => rank(a) - rank(b)),
   };
-};
-
-/**
- * Maps each real name to the nara with its display names: `shown` uses the nickname, and `plain`
- * does not.
- */
-export function withShownNames(
-  naras: readonly Named[],
-): Map<string, Named & { shown: string; plain: string }> {
-  const useCounts = new Map<string, number>();
-  for (const word of naras.flatMap(wordsFor)) useCounts.set(word, (useCounts.get(word) ?? 0) + 1);
-  const characterNames = naras.flatMap(({ character, nickname }) =>
-    character === undefined ? [] : normalise(nickname),
-  );
-  const plain = ({ name, kind, publicKey = "" }: Named): string => {
-    if (kind === "me" || useCounts.get(normalise(shortName(name))) === 1) return shortName(name);
-    return characterNames.includes(normalise(name))
-      ? `${name} #${publicKey.slice(0, 4)}`
-      : numberedName(name);
-  };
-  const shown = (nara: Named): string => {
-    const { name, nickname, kind } = nara;
-    if (nickname === "" || nickname === name) return plain(nara);
-    if (nara.character !== undefined) return nickname;
-    const isAmbiguous = useCounts.get(normalise(nickname)) !== 1 || !isPlain(nickname);
-    return isAmbiguous && kind !== "me" ? `${isolated(nickname)} (${name})` : isolated(nickname);
-  };
-  return new Map(
-    naras.map((nara) => [nara.name, { ...nara, shown: shown(nara), plain: plain(nara) }]),
-  );
 }
 
-/** Returns all names under which the nara may appear, normalised. */
-const wordsFor = ({ name, nickname }: Named): string[] => [
-  ...new Set([name, shortName(name), nickname].map(normalise)),
+/** Creates a reactive lookup for a list of naras that changes. */
+export function createNames(list: () => readonly KnownNara[]): NaraNames {
+  // Compare by value. Neighbours change often, for example in their flair, and that should not
+  // re-render every name.
+  const naras = createMemo(list, [], { equals: (a, b) => JSON.stringify(a) === JSON.stringify(b) });
+  return delegateTo(createMemo(() => namesOf(naras())));
+}
+
+const delegateTo = (current: () => NaraNames): NaraNames => ({
+  shownName: (nara) => current().shownName(nara),
+  bareName: (nara) => current().bareName(nara),
+  showNamesIn: (text, among) => current().showNamesIn(text, among),
+  withoutNicknames: () => delegateTo(() => current().withoutNicknames()),
+  kindOf: (name) => current().kindOf(name),
+  isPerson: (name) => current().isPerson(name),
+  isKnown: (name) => current().isKnown(name),
+  namesMatching: (text) => current().namesMatching(text),
+  splitAtNames: (text) => current().splitAtNames(text),
+  peopleFirst: (items) => current().peopleFirst(items),
+});
+
+/**
+ * Lists the naras that a page knows.
+ *
+ * @param absent users and residents that are known from elsewhere, such as an earlier visit. Used
+ *   only for names that are not among the neighbours
+ */
+export const listKnownNaras = (
+  { me, neighbours, friends, preferences }: NaraView,
+  absent: readonly NamedNara[],
+): readonly KnownNara[] => [
+  { name: me.name, nickname: preferences.nickname, kind: "me" },
+  ...neighbours.map((nara) => ({
+    name: nara.name,
+    nickname: nara.nickname,
+    kind: kindOfNeighbour(nara),
+    character: nara.character,
+    publicKey: nara.publicKey,
+  })),
+  ...absent
+    .filter(({ name }) => ![me, ...neighbours].some((nara) => nara.name === name))
+    .map(
+      ({ name, nickname, character }): KnownNara => ({
+        name,
+        nickname: friends.hidesStrangers ? undefined : nickname,
+        character,
+        kind: character ? "resident" : "person",
+      }),
+    ),
 ];
 
-/**
- * Returns whether a nickname consists only of letters, spaces and emoji, and does not mix Latin
- * with other scripts. Such a nickname can neither imitate a generated name nor hide a homoglyph
- * among Latin letters.
- */
-const isPlain = (nickname: string): boolean => {
-  const letters = nickname.normalize("NFC").replace(spacesAndEmoji, "").replace(spellingAids, "");
-  return /^(\p{Script=Latin}+|((?!\p{Script=Latin}|\p{DI})[\p{L}\p{M}])+)$/u.test(letters);
-};
-const spacesAndEmoji =
-  / |\p{Extended_Pictographic}|\p{Emoji_Modifier}|\p{RI}|\p{VS}|[\u{e0020}-\u{e007f}]|\u200d/gu;
-/**
- * Invisible characters, such as the zero-width non-joiner, that are legitimate spelling after a
- * non-Latin letter.
- */
-const spellingAids = /(?<!\p{Script=Latin})[\u180e\u200b\u200c\u202f]/gu;
+/** Returns whether each word of `text` occurs in one of a nara's names, or in `shown`. */
+export const matchesSearch = (nara: NamedNara, text: string, shown: string): boolean =>
+  hasWords([shown, ...allNamesOf(nara)].join(" "), text);
 
-/** Normalises a name for comparison, so that "Ben", "ben!" and "Bén" are equal. */
-const normalise = (text: string): string =>
-  text
-    .normalize("NFKD")
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N}]/gu, "") || text;
+const generatedNamePattern = "[a-z]+-[a-z]+-\\d{3}";
+const generatedName = new RegExp(`^${generatedNamePattern}$`);
 
 /**
- * Wraps right-to-left text in Unicode bidi isolates, so that it does not reorder the surrounding
- * words. This is the equivalent of `<bdi>` for plain text, such as a title.
+ * Matches a word that could be a real name (`isValidPeerName`), without a trailing full stop. Skips
+ * a word after "/" or "(", because the real name must remain in a URL and in "Ben (noisy-bear-189)".
  */
-export const isolated = (text: string): string =>
-  rightToLeft.test(text) ? `\u2068${text}\u2069` : text;
+const possibleName = /(?<![\p{L}\p{Nd}._/(-])[\p{L}\p{Nd}._-]*[\p{L}\p{Nd}_-]/gu;
+
+/** Returns a pattern that captures any of these names, and any generated name. */
+function matchAnyName(names: readonly string[]): RegExp {
+  const choices = [...new Set(names)]
+    .filter((name) => name !== "")
+    .map((name) => name.replace(/[$()*+./?[\\\]^{|}]/g, "\\$&"));
+  return new RegExp(
+    `(?<![\\p{L}\\d-])(${[generatedNamePattern, ...choices].join("|")})(?![\\p{L}\\d-])`,
+    "u",
+  );
+}
 
 /**
  * Abbreviates a long key or id to its first and last characters, which suffice for a visual

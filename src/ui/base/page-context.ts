@@ -7,6 +7,7 @@ import {
   type Accessor,
   createContext,
   createEffect,
+  createMemo,
   createSignal,
   onCleanup,
   type Signal,
@@ -16,6 +17,7 @@ import { createStore } from "solid-js/store";
 import { type Catalogue, languages, loadCatalogue } from "../../locales/catalogue.ts";
 import { firstLanguageIn } from "../../locales/language-tags.ts";
 import type { Language } from "../../locales/languages.ts";
+import type { CreatureAppearance } from "../../shared/creature/drawing.ts";
 import {
   createAppearanceCache,
   type LastAppearance,
@@ -26,7 +28,7 @@ import {
 import { createCreatures, createLandscapeMotion } from "./creatures.ts";
 import type { DisplayContext } from "./display-context.ts";
 import { createInstaller, type Installer } from "./installer.ts";
-import { createNames } from "./names.ts";
+import { createNames, type KnownNara, listKnownNaras } from "./names.ts";
 import {
   createNaraClient,
   type NaraClient,
@@ -54,6 +56,11 @@ export interface PageContext extends DisplayContext {
   readonly startQueue: StartQueue;
   /** The nara's name and aura as stored by the previous visit. Undefined on the first visit. */
   readonly lastAppearance: LastAppearance | undefined;
+  /**
+   * Makes a resident of another village known to `names` and `appearanceOf`, in place of the
+   * previous one. The description must come from the server.
+   */
+  introduceResident(resident: CreatureAppearance): void;
   /** Boolean flags that persist between visits. */
   readonly flags: PageFlags;
   readonly pageStorage: PageStorage;
@@ -130,7 +137,15 @@ export const createPageContext = (
   const deviceNow = createClock(window);
   const remembered = rememberedNaras(pageStorage);
   const client = createNaraClient(host, catalogue.client, createAppearanceCache(pageStorage));
-  const names = createNames(client, remembered);
+  const [distantResident, introduceResident] = createSignal<CreatureAppearance>();
+  const absent = createMemo(() => [distantResident() ?? [], remembered].flat());
+  const names = createNames(
+    createMemo<readonly KnownNara[]>(
+      (before) =>
+        client.host().status === "running" ? listKnownNaras(client.view, absent()) : before,
+      lastAppearance ? [{ ...lastAppearance, kind: "me" }] : [],
+    ),
+  );
   const { jokes, identifyPostcard } = loadResidentLines(
     client,
     catalogue,
@@ -143,9 +158,10 @@ export const createPageContext = (
     rememberedNaras: remembered,
     catalogue: { ...catalogue, jokes },
     identifyPostcard,
+    introduceResident,
     creatures: createCreatures(window, createLandscapeMotion(document)),
     appearanceOf: (name) =>
-      [client.view.me, ...client.view.neighbours, ...remembered].find((nara) => nara.name === name),
+      [client.view.me, ...client.view.neighbours, ...absent()].find((nara) => nara.name === name),
     recentLines: createRecentLines(client.nowMs),
     startQueue: createStartQueue(betweenFrames(window, lastAppearance === undefined)),
     lastAppearance,

@@ -2,6 +2,7 @@
 
 import { createResource } from "solid-js";
 import type { ReplacedNara } from "../../worker/protocol.ts";
+import type { NaraNames } from "./names.ts";
 import type { NaraClient } from "./nara-client.ts";
 
 export interface ReplacedNaraList {
@@ -25,3 +26,7 @@ export function fetchReplacedNaras(client: NaraClient): ReplacedNaraList {
     refresh: () => void refetch(),
   };
 }
+
+/** Returns the display name of a replaced nara. */
+export const replacedName = (names: NaraNames, { name, summary }: ReplacedNara): string =>
+  names.shownName({ name, nickname: summary.ok ? summary.value.nickname : undefined });

@@ -98,9 +98,8 @@ export const createFeedback = (): CommandFeedback => {
 };
 
 /**
- * Shows the feedback text in a live region.
- * @param props.about the name of a nara that the text may mention. Mentions are replaced by its
- *   display name
+ * Shows the feedback text in a live region, with display names in place of real names.
+ * @param props.about a nara that the text may mention. Needed to recognise a custom name
  */
 export const Feedback = (props: {
   readonly feedback: CommandFeedback;
@@ -112,7 +111,7 @@ export const Feedback = (props: {
   });
   return (
     <p class="feedback" classList={{ error: props.feedback.hasFailed() }} role="status" ref={line}>
-      <Show when={props.about && props.feedback.text()} fallback={props.feedback.text()}>
+      <Show when={props.feedback.text()}>
         <NamesIn text={props.feedback.text()} among={[props.about]} />
       </Show>
     </p>

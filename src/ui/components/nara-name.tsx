@@ -3,9 +3,8 @@
  * the naras of other users are styled differently from residents.
  */
 
-import { Index, Show } from "solid-js";
+import { createMemo, Index, Show } from "solid-js";
 import type { NaraCard } from "../../app/view/view.ts";
-import { shortName } from "../../shared/short-name.ts";
 import { useDisplay } from "../base/display-context.ts";
 import { hasNamesake, useFriendName } from "../base/friend-names.ts";
 import { usePage } from "../base/page-context.ts";
@@ -16,9 +15,8 @@ import { usePage } from "../base/page-context.ts";
  * user's own nara) exist for tests.
  */
 export const NaraName = (props: { readonly name: string; readonly withRealName?: boolean }) => {
-  const { shownName, nicknameOf, kindOf } = useDisplay().names;
-  const label = (): string =>
-    props.withRealName ? (nicknameOf(props.name) ?? shortName(props.name)) : shownName(props.name);
+  const { shownName, bareName, kindOf } = useDisplay().names;
+  const label = (): string => (props.withRealName ? bareName(props.name) : shownName(props.name));
   return (
     <>
       <bdi
@@ -40,28 +38,27 @@ export const NaraName = (props: { readonly name: string; readonly withRealName?:
   );
 };
 
-/** Matches a word that could be a name (`isValidPeerName`), excluding a trailing full stop. */
-const word = /([\p{L}\p{Nd}._-]*[\p{L}\p{Nd}_-])/u;
-
 /**
  * Renders a sentence with each nara's name replaced by its display name in bold. Use it only for
  * text that the app generates, never for text that a user wrote.
  *
- * @param props.among the names to replace. Pass them whenever they are known, because a nara can be
- *   named like an ordinary word. By default, all known names are replaced
+ * @param props.among see `NaraNames.showNamesIn`
  */
 export const NamesIn = (props: {
   readonly text: string;
   readonly among?: readonly (string | undefined)[];
 }) => {
-  const { shownName, isKnown } = useDisplay().names;
-  const isName = (part: string) => part !== "" && (props.among?.includes(part) ?? isKnown(part));
+  const { showNamesIn } = useDisplay().names;
+  const parts = createMemo(() => showNamesIn(props.text, props.among), [], {
+    // Keep the DOM nodes, so that a screen reader does not repeat an unchanged sentence.
+    equals: (a, b) => a.join("\n") === b.join("\n"),
+  });
   return (
     <bdi>
-      {props.text.split(word).map((part) =>
-        isName(part) ? (
+      {parts().map((part, at) =>
+        at % 2 === 1 ? (
           <b class="nara-name" translate="no">
-            {shownName(part)}
+            {part}
           </b>
         ) : (
           part

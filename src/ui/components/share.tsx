@@ -6,18 +6,20 @@
 
 import { createSignal, type JSX, type ParentProps, Show } from "solid-js";
 import { addressOf } from "../../shared/addresses.ts";
-import { shortName } from "../../shared/short-name.ts";
 import { useTexts } from "../base/display-context.ts";
 import { iframePathOf, naraSnippet, villageLine, withLanguage } from "../base/embedding.ts";
 import { LinkButton, linkTo } from "../base/navigation.tsx";
 import { usePage } from "../base/page-context.ts";
 import { createFeedback, Feedback } from "./feedback.tsx";
 
-export const ShareNara = (props: { readonly name: string }) => (
-  <ShareLink title={shortName(props.name)} url={linkTo(addressOf("nara", props.name))}>
-    {useTexts("sharing").share}
-  </ShareLink>
-);
+export const ShareNara = (props: { readonly name: string }) => {
+  const { shownName } = usePage().names.withoutNicknames();
+  return (
+    <ShareLink title={shownName(props.name)} url={linkTo(addressOf("nara", props.name))}>
+      {useTexts("sharing").share}
+    </ShareLink>
+  );
+};
 
 interface ShareLinkProps extends Pick<ShareData, "title" | "text"> {
   readonly url: string;
@@ -82,6 +84,8 @@ export const EmbedOffer = (props: ParentProps<{ readonly name: string }>) => {
   const { client, catalogue, names } = usePage();
   const { language } = catalogue;
   const texts = useTexts("sharing");
+  const snippet = (): string =>
+    naraSnippet(props.name, location.origin, names.withoutNicknames().shownName(props.name));
   const villageHtml = villageLine(location.origin, texts.villageLink);
   return (
     <Show when={!client.lacks("embeds")}>
@@ -89,7 +93,7 @@ export const EmbedOffer = (props: ParentProps<{ readonly name: string }>) => {
         <summary class="button">{texts.embed}</summary>
         <iframe
           src={withLanguage(iframePathOf(props.name), language)}
-          title={texts.preview(props.name)}
+          title={texts.preview(names.shownName(props.name))}
           loading="lazy"
           width="320"
           height="240"
@@ -103,10 +107,10 @@ export const EmbedOffer = (props: ParentProps<{ readonly name: string }>) => {
             rows="5"
             onFocus={(event) => event.currentTarget.select()}
           >
-            {naraSnippet(props.name, location.origin)}
+            {snippet()}
           </textarea>
         </label>
-        <CopyButton text={naraSnippet(props.name, location.origin)} />
+        <CopyButton text={snippet()} />
         <Show when={["me", "person"].includes(names.kindOf(props.name))}>
           <p>{texts.sleepsWhileClosed}</p>
         </Show>

@@ -9,11 +9,23 @@ test("the last action of an embedded nara is described in each language", () => 
     quipIndex: 3,
     atMs: 0,
   } as const;
-  expect(wordsOf(tease, "en", "my friend")).toBe("the snail beat you. it was asleep");
-  expect(wordsOf(tease, "es", "my friend")).toBe("el caracol te ganó. iba dormido");
-  expect(wordsOf({ ...tease, reason: "comeback", target: "" }, "en", "my friend")).toContain(
-    "my friend",
-  );
-  expect(wordsOf({ action: "hey-there", atMs: 0 }, "en", "my friend")).toBe("hey there");
-  expect(wordsOf({ action: "chau", atMs: 0 }, "es", "my friend")).toBe("chau");
+  expect(wordsOf(tease, "en", "my friend").join("")).toBe("the snail beat you. it was asleep");
+  expect(wordsOf(tease, "es", "my friend").join("")).toBe("el caracol te ganó. iba dormido");
+  expect(
+    wordsOf({ ...tease, reason: "comeback", target: "" }, "en", "my friend").join(""),
+  ).toContain("my friend");
+  expect(wordsOf({ action: "hey-there", atMs: 0 }, "en", "my friend").join("")).toBe("hey there");
+  expect(wordsOf({ action: "chau", atMs: 0 }, "es", "my friend").join("")).toBe("chau");
+});
+
+test("an embed's speech bubble calls a resident by its character's name", () => {
+  const tease = {
+    action: "tease",
+    reason: "comeback",
+    target: "nara-star-123",
+    quipIndex: 3,
+    atMs: 0,
+  } as const;
+  expect(wordsOf(tease, "en", "")[1]).toBe("Nara Star");
+  expect(wordsOf({ ...tease, targetCharacter: "lumi" }, "en", "")[1]).toBe("Lumi");
 });

@@ -12,6 +12,7 @@ import type { Language } from "../../locales/languages.ts";
 import type { Texts } from "../../nara/base/texts.ts";
 import { withTarget } from "../../nara/events/quips.ts";
 import type { Temper } from "../../shared/creature/face.ts";
+import { publicName } from "../../shared/display-name.ts";
 import { arc, bows, moveTo, wave, windUp } from "../features/scene/movements.ts";
 import type { Stage } from "../features/scene/stage.ts";
 
@@ -61,12 +62,15 @@ const textsIn: Readonly<Record<Language, Pick<Texts, "events" | "quips">>> = {
 };
 
 /**
- * Returns the text of the speech bubble for an action.
+ * Returns the text of the speech bubble for an action, in parts with the names at odd indices.
  * @param unnamedTarget replaces the name of a teased nara if the server withholds that name
  */
-export function wordsOf(last: LastAction, language: Language, unnamedTarget: string): string {
+export function wordsOf(last: LastAction, language: Language, unnamedTarget: string): string[] {
   const texts = textsIn[language];
-  if (last.action === "tease")
-    return withTarget(texts.quips[last.reason][last.quipIndex], last.target || unnamedTarget);
-  return last.action === "wave" ? "👋" : texts.events.said[last.action];
+  if (last.action === "wave") return ["👋"];
+  if (last.action !== "tease") return [texts.events.said[last.action]];
+  const quip = texts.quips[last.reason][last.quipIndex] ?? "";
+  const target = publicName({ name: last.target, character: last.targetCharacter });
+  if (target === "") return [withTarget(quip, unnamedTarget)];
+  return quip.split(/(\{\})/).map((part) => withTarget(part, target));
 }

@@ -18,7 +18,7 @@ import { addressOf, decodeSubject } from "../../shared/addresses.ts";
 import { unknownAppearance } from "../../shared/creature/drawing.ts";
 import { temperOf } from "../../shared/creature/face.ts";
 import { scenerySvg } from "../../shared/creature/scenery.ts";
-import { shortName } from "../../shared/short-name.ts";
+import { publicName } from "../../shared/display-name.ts";
 import { defaultAura } from "../../shared/tokens.ts";
 import { applyAura } from "../base/apply-aura.ts";
 import { createCreatures } from "../base/creatures.ts";
@@ -56,13 +56,17 @@ const [main, button, body, bubble] = [
 const creatures = createCreatures(window);
 const creature = creatures.add(body);
 document.documentElement.lang = language;
-document.title = shortName(name);
-button.ariaLabel = texts.touch(shortName(name));
 find<HTMLAnchorElement>("a").href = addressOf("nara", name);
-find("h1").textContent = shortName(name);
+showName(publicName({ name }));
 const styles = new CSSStyleSheet();
 styles.replaceSync(creatureStyles + thingStyles);
 document.adoptedStyleSheets = [styles];
+
+function showName(shown: string): void {
+  document.title = shown;
+  button.ariaLabel = texts.touch(shown);
+  find("h1").textContent = shown;
+}
 
 function createPlayer() {
   /**
@@ -74,7 +78,7 @@ function createPlayer() {
   let isConnected = true;
   let shownActionAtMs: number | undefined;
   let isPlaying = false;
-  let words = "";
+  let words: readonly string[] = [""];
   /** Defined while the speech bubble shows a reaction to the visitor instead of `words`. */
   let reactionTimer: number | undefined;
   let touches = 0;
@@ -101,17 +105,18 @@ function createPlayer() {
     shownActionAtMs = last?.atMs;
     // A nara that has just gone offline is shown asleep only after its goodbye animation.
     const isAsleep = isOnline === false && !isNew;
-    words = last === null || isAsleep ? "" : wordsOf(last, language, texts.unnamedTarget);
+    words = last === null || isAsleep ? [""] : wordsOf(last, language, texts.unnamedTarget);
     const mood = latest === null ? texts.notMet : isOnline ? moods[buzzLevel(buzz)] : texts.asleep;
     applyAura(document.documentElement.style, aura);
     main.className = isAsleep ? "asleep" : "";
     main.hidden = false;
+    showName(publicName(latest ?? { name }));
     creature.show(latest ?? unknownAppearance, isAsleep ? "asleep" : "awake");
     if (reactionTimer === undefined) writeWords(bubble, words);
     find("#scenery").innerHTML = scenerySvg(aura, "auto");
     find("#mood").textContent = isConnected ? mood : texts.noConnection;
     find("#visit").textContent = latest === null ? "" : texts.visit;
-    postedNews = words || mood;
+    postedNews = words.join("") || mood;
     postToHostPage(postedNews, minHeight);
     if (isNew) play(last.action);
   }
@@ -120,7 +125,14 @@ function createPlayer() {
     if (isPlaying || latest === null) return;
     isPlaying = true;
     const [area, things] = [find("#stage"), find(".things")];
-    const stage = createStage({ area, things, isReducedMotion, creatures, body: () => body });
+    const stage = createStage({
+      area,
+      things,
+      isReducedMotion,
+      creatures,
+      body: () => body,
+      showNamesIn: (text) => [text],
+    });
     playAction(stage, body, action, temperOf(latest.personality));
     setTimeout(() => {
       stage.end();

@@ -13,8 +13,8 @@ import { notifications as es } from "../../locales/es/notifications.ts";
 import { firstLanguageIn } from "../../locales/language-tags.ts";
 import type { Language } from "../../locales/languages.ts";
 import { addressOf } from "../../shared/addresses.ts";
+import { displayName, indexNames } from "../../shared/display-name.ts";
 import type { PushPayload } from "../../shared/server-contract.ts";
-import { numberedName, shortName } from "../../shared/short-name.ts";
 import { mainWorkerName } from "../base/worker-names.ts";
 import { createIndexedDbStore, type Database } from "../storage/database.ts";
 
@@ -108,8 +108,7 @@ async function readFriends(database: Database, publicKey: string) {
  */
 function nameOf({ key, name }: PushPayload["from"], friends: readonly NaraCard[]): string {
   const friend = friends.find((card) => card.key === key);
-  const namesakes = friends.filter((card) => shortName(card.name) === shortName(name));
-  return friend?.nickname || (friend && namesakes.length === 1 ? shortName : numberedName)(name);
+  return friend ? displayName(friend, indexNames(friends)) : displayName({ name }, "everybody");
 }
 
 const pathOf = ({ notice, from }: PushPayload): string =>

@@ -4,8 +4,10 @@
  */
 import { expect, type Locator, type Page } from "@playwright/test";
 import { isPage, viewAt } from "../../../src/shared/addresses.ts";
+import { publicName } from "../../../src/shared/display-name.ts";
 
-export { shortName } from "../../../src/shared/short-name.ts";
+/** Returns the display name of a nara that has neither a nickname nor a character. */
+export const shortName = (name: string): string => publicName({ name });
 
 /** Opens a page, waits until its nara has a name, and returns that name. */
 export async function visit(page: Page, url: string): Promise<string> {

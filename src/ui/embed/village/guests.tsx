@@ -45,7 +45,8 @@ interface GuestsProps {
 }
 
 export const Guests = (props: GuestsProps) => {
-  const { client, catalogue, creatures, names, now } = usePage();
+  const { client, catalogue, creatures, now } = usePage();
+  const names = usePage().names.withoutNicknames();
   const { village: texts, scene, touch, games } = catalogue;
   const { feedback } = props;
   const { me } = client.view;
@@ -74,6 +75,7 @@ export const Guests = (props: GuestsProps) => {
   };
   const startPlayer = () =>
     createScenePlayer({
+      names,
       // Animate only the avatar and its name, so that the buttons do not move away from the
       // pointer.
       stage: () => ({ area, things, body: (name) => partOf(name, ".figure") }),
@@ -148,14 +150,8 @@ export const Guests = (props: GuestsProps) => {
     if (feedback.text() !== "") runAfter(feedbackMs, () => feedback.show(""));
   });
 
-  /**
-   * Replaces generated names in a text with their short forms. Nicknames are not used, because an
-   * embed shows no user-written text.
-   */
-  const withPlainNames = (text: string): string =>
-    text.replace(/[a-z]+-[a-z]+(-\d{3})?/g, (word) =>
-      shown.isShownName(word) ? names.plainName(word) : word,
-    );
+  const withShownNames = (text: string): string =>
+    names.showNamesIn(text, text.match(/[a-z]+-[a-z]+/g)?.filter(shown.isShownName) ?? []).join("");
 
   const Nara = (naraProps: { readonly appearance: NeighbourView | typeof me }) => {
     const name = (): string => naraProps.appearance.name;
@@ -185,11 +181,11 @@ export const Guests = (props: GuestsProps) => {
               translate={isMe ? "yes" : "no"}
               classList={{ person: shown.isGuest(name()) }}
             >
-              {isMe ? `${texts.you}${props.isWaving ? " 👋" : ""}` : names.plainName(name())}
+              {isMe ? `${texts.you}${props.isWaving ? " 👋" : ""}` : names.shownName(name())}
             </span>
           </span>
           <span class="hidden">
-            <PlainNamesIn text={withPlainNames(isMe ? texts.yourNaraNamed(name()) : name())} />
+            <PlainNamesIn text={withShownNames(isMe ? texts.yourNaraNamed(name()) : name())} />
           </span>
         </button>
       </li>
@@ -232,7 +228,7 @@ export const Guests = (props: GuestsProps) => {
         <PlainNamesIn
           text={
             listConnectionWarnings(catalogue.notices, client)[0] ??
-            withPlainNames(
+            withShownNames(
               shown.newsIn(
                 texts,
                 scene,

@@ -12,7 +12,6 @@ import { render } from "solid-js/web";
 import type { Cancel } from "../../../nara/base/ports.ts";
 import { addressOf, decodeSubject } from "../../../shared/addresses.ts";
 import { scenerySvg } from "../../../shared/creature/scenery.ts";
-import { shortName } from "../../../shared/short-name.ts";
 import { guestWorkerName } from "../../../worker/base/worker-names.ts";
 import { connectToHost } from "../../../worker/page/connect.ts";
 import { applyAura } from "../../base/apply-aura.ts";
@@ -41,6 +40,7 @@ const waveMs = 4000;
 const Village = (props: { readonly name: string }) => {
   const page = usePage();
   const { client, flags } = page;
+  const { shownName } = page.names.withoutNicknames();
   const texts = useTexts("village");
   const common = useTexts("common");
   const feedback = createFeedback();
@@ -109,7 +109,7 @@ const Village = (props: { readonly name: string }) => {
         </Guests>
         <dialog ref={dialog} aria-label={texts.whatIsThis} onClose={() => setDialogHeight(0)}>
           <p>
-            {texts.explanation(<strong translate="no">{shortName(client.view.me.name)}</strong>)}
+            {texts.explanation(<strong translate="no">{shownName(client.view.me.name)}</strong>)}
           </p>
           <p>{texts.keepExplanation}</p>
           <form method="dialog">
@@ -160,7 +160,7 @@ function createGuestAdoption(
     stopFollowing();
     if (!(await feedback.request("startAnew", [])).ok) return;
     flags.set("guest-kept", false);
-    feedback.show(texts.guestMoved(shortName(name)));
+    feedback.show(texts.guestMoved(name));
   };
   const stopFollowing = (): void => stopNews?.();
   const follow = (): void => {
@@ -183,7 +183,7 @@ function createGuestAdoption(
       flags.set("guest-kept", true);
       const sending = sendSoul(page, code);
       if (!(await feedback.waitFor(sending)).ok) return;
-      feedback.show(texts.continueInWindow(shortName(client.view.me.name)));
+      feedback.show(texts.continueInWindow(client.view.me.name));
       follow();
     },
   };

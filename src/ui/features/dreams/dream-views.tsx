@@ -10,7 +10,7 @@ import type { Dream } from "../../../app/services/dreams/dreams.ts";
 import { captionsPerKind, isPlace, type Place } from "../../../app/services/dreams/places.ts";
 import type { DreamPicture } from "../../../app/user-data/dream-picture.ts";
 import type { FriendView } from "../../../app/view/view.ts";
-import { shortName } from "../../../shared/short-name.ts";
+import { withCharacter } from "../../base/display-context.ts";
 import { shareImage, wrapLines } from "../../base/downloads.ts";
 import { useFriendName } from "../../base/friend-names.ts";
 import { LinkButton } from "../../base/navigation.tsx";
@@ -52,7 +52,11 @@ export function createDreamViews(texts: DreamTexts): DreamViews {
   const { labels } = texts;
 
   const DreamImage = (props: { readonly picture: DreamPicture }) => {
-    const { flags } = usePage();
+    const { appearanceOf, flags } = usePage();
+    const picture = (): DreamPicture => ({
+      ...props.picture,
+      companions: props.picture.companions.map((nara) => withCharacter(nara, appearanceOf)),
+    });
     const place = (): Place | undefined =>
       isPlace(props.picture.place) ? props.picture.place : undefined;
     return (
@@ -60,7 +64,7 @@ export function createDreamViews(texts: DreamTexts): DreamViews {
         {(known) => (
           <img
             class="dream-image"
-            src={imageUrl(known(), props.picture, flags.has("without-eyes"))}
+            src={imageUrl(known(), picture(), flags.has("without-eyes"))}
             alt={texts.places[known()].title}
             width="320"
             height="240"
@@ -71,6 +75,7 @@ export function createDreamViews(texts: DreamTexts): DreamViews {
   };
 
   function useCaption(dream: () => Dream): () => string {
+    const { appearanceOf, client, names } = usePage();
     return createMemo(() => {
       const { place, caption, companions } = dream();
       if (!isPlace(place)) return "";
@@ -78,7 +83,11 @@ export function createDreamViews(texts: DreamTexts): DreamViews {
       const [companion] = companions;
       const withName = together[caption - captionsPerKind];
       if (companion === undefined || withName === undefined) return alone[caption] ?? alone[0];
-      return withName(companion.nickname ?? shortName(companion.name));
+      // The user can send the caption, so it must not use a stranger's current nickname.
+      const friend = client.view.friends.all.find(
+        ({ id, name }) => id === companion.id && name === companion.name,
+      );
+      return withName(names.shownName(friend?.name ?? withCharacter(companion, appearanceOf)));
     });
   }
 

@@ -1,8 +1,7 @@
 /** The list of incoming friend requests, each with buttons to accept and decline. */
 import { For, Show } from "solid-js";
 import type { InvitationView, NaraCard } from "../../../app/view/view.ts";
-import { shortName } from "../../../shared/short-name.ts";
-import { useTexts } from "../../base/display-context.ts";
+import { useDisplay, useTexts } from "../../base/display-context.ts";
 import { subjectOf } from "../../base/friend-names.ts";
 import { Link, useViews } from "../../base/navigation.tsx";
 import { Creature } from "../../components/creature.tsx";
@@ -52,7 +51,8 @@ export const Requests = (props: { readonly requests: readonly InvitationView[] }
  * nicknames and short names are not unique.
  */
 export const CardName = (props: { readonly card: NaraCard }) => {
-  const label = (): string => props.card.nickname || shortName(props.card.name);
+  const { bareName } = useDisplay().names;
+  const label = (): string => bareName(props.card);
   return (
     <span class="card-name">
       <bdi translate="no" class="nara-name person">

@@ -11,7 +11,7 @@ import {
 import { useTexts } from "../../base/display-context.ts";
 import { Link, useViews } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
-import { fetchReplacedNaras } from "../../base/replaced-nara-list.ts";
+import { fetchReplacedNaras, replacedName } from "../../base/replaced-nara-list.ts";
 import { dayOf } from "../../base/time.ts";
 import { Deferred } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
@@ -159,11 +159,11 @@ const UndoNotice = () => {
       {(nara) => (
         <p class="notice">
           {texts.replaced(
-            <bdi translate="no">{names.plainName(client.view.me.name)}</bdi>,
-            <bdi translate="no">{names.plainName(nara().name)}</bdi>,
+            <bdi translate="no">{names.shownName(client.view.me.name)}</bdi>,
+            <bdi translate="no">{replacedName(names, nara())}</bdi>,
           )}{" "}
           <Link view="settings" class="link">
-            {texts.bringBack(<bdi translate="no">{names.plainName(nara().name)}</bdi>)}
+            {texts.bringBack(<bdi translate="no">{replacedName(names, nara())}</bdi>)}
           </Link>{" "}
           <button type="button" onClick={() => close(nara().replacedAtMs)}>
             {texts.dismiss}

@@ -13,11 +13,11 @@ import {
   Show,
 } from "solid-js";
 import type { FriendView, NeighbourView } from "../../../app/view/view.ts";
-import { hasWords } from "../../../nara/codec/written-text.ts";
 import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
 import { isCutOff, type ShownOnline, shownOnline } from "../../base/connection-status.ts";
 import { useTexts } from "../../base/display-context.ts";
 import { findFriend, relationTo, subjectOf } from "../../base/friend-names.ts";
+import { matchesSearch } from "../../base/names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { asNeighbour, sortNeighbours } from "../../base/neighbour-list.ts";
 import { usePage } from "../../base/page-context.ts";
@@ -48,8 +48,8 @@ export const Neighbours = () => {
       .map((friend) => asNeighbour(friend)),
   );
   const found = createMemo(() =>
-    sortNeighbours([...view.neighbours, ...namesakes()]).filter(({ name, nickname }) =>
-      hasWords(`${name} ${nickname}`, words()),
+    sortNeighbours([...view.neighbours, ...namesakes()]).filter((nara) =>
+      matchesSearch(nara, words(), names.shownName(nara)),
     ),
   );
   const count = (): string => {

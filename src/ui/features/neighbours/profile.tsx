@@ -3,13 +3,13 @@
  * nara.
  */
 
-import { createResource, For, Match, type ParentProps, Show, Switch } from "solid-js";
+import { createEffect, createResource, For, Match, type ParentProps, Show, Switch } from "solid-js";
 import type { EmbeddedNara, FriendView } from "../../../app/view/view.ts";
 import { buzzLevel } from "../../../locales/formats.ts";
 import { isValidPeerName } from "../../../nara/identity/names.ts";
 import { isPersonalityKnown } from "../../base/appearance-cache.ts";
 import { shownOnline } from "../../base/connection-status.ts";
-import { useTexts } from "../../base/display-context.ts";
+import { useTexts, withCharacter } from "../../base/display-context.ts";
 import { iframePathOf } from "../../base/embedding.ts";
 import {
   blockedName,
@@ -49,7 +49,7 @@ import "./neighbours.css";
  * @param props.subject the route parameter: a name, a friend's key, or arbitrary text
  */
 export const Profile = (props: { readonly subject: string }) => {
-  const { client, creatures, flags, names, now } = usePage();
+  const { appearanceOf, client, creatures, flags, introduceResident, names, now } = usePage();
   const { view } = client;
   const texts = useTexts("profile");
   const common = useTexts("common");
@@ -94,9 +94,15 @@ export const Profile = (props: { readonly subject: string }) => {
     const result = lookup();
     return result === "failed" ? undefined : result;
   };
+  createEffect(() => {
+    const remote = found();
+    if (remote?.character !== undefined) introduceResident(remote);
+  });
   const appearance = () => {
     const remote = found();
-    return remote && ["", remote.id].includes(known()?.id ?? "") ? remote : known();
+    return remote && ["", remote.id].includes(known()?.id ?? "")
+      ? withCharacter(remote, appearanceOf)
+      : known();
   };
   const isAwake = (): boolean => {
     const listed = neighbour();
@@ -153,7 +159,7 @@ export const Profile = (props: { readonly subject: string }) => {
           when={blocked()?.card?.nickname ? blocked() : undefined}
           fallback={<FriendOrNaraName friend={friend()} name={name()} withRealName />}
         >
-          {(nara) => <bdi translate="no">{blockedName(nara())}</bdi>}
+          {(nara) => <bdi translate="no">{blockedName(names, nara())}</bdi>}
         </Show>
       }
     >
@@ -387,7 +393,7 @@ const LifeFacts = (props: { readonly name: string }) => {
 
 interface FoundNara
   extends Pick<EmbeddedNara, "name" | "id" | "aura" | "personality" | "isOnline" | "village">,
-    Partial<Pick<EmbeddedNara, "publicKey" | "flair">> {
+    Partial<Pick<EmbeddedNara, "publicKey" | "flair" | "character">> {
   /**
    * Set only if the data comes from the user's previous visit: the time at which that visit ended.
    */

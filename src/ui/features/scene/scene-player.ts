@@ -12,6 +12,7 @@ import { type Activity, listActivities } from "../../base/activity.ts";
 import { shownOnline } from "../../base/connection-status.ts";
 import { useTexts } from "../../base/display-context.ts";
 import { isBlockedName } from "../../base/friend-names.ts";
+import type { NaraNames } from "../../base/names.ts";
 import { usePage } from "../../base/page-context.ts";
 import { listen } from "../../base/scoped.ts";
 import { withJoke } from "../../base/spoken-lines.ts";
@@ -35,7 +36,8 @@ import "./things.css";
 
 export interface ScenePlayerOptions {
   /** Returns the options of the stage. Called before each scene. */
-  stage(): Omit<StageOptions, "creatures" | "isReducedMotion">;
+  stage(): Omit<StageOptions, "creatures" | "isReducedMotion" | "showNamesIn">;
+  readonly names: NaraNames;
   /** Returns the number of slots, which is how many neighbours fit on the stage. */
   slotCount(): number;
   /**
@@ -87,12 +89,12 @@ export interface ScenePlayerOptions {
 
 /** Creates a scene player, which runs until its Solid owner is disposed. */
 export const createScenePlayer = (options: ScenePlayerOptions) => {
-  const { absence, client, creatures, names, recentLines, reducedMotion } = usePage();
+  const { absence, client, creatures, recentLines, reducedMotion } = usePage();
   const { spoken } = useTexts("scene");
   const jokes = useTexts("jokes");
   const jokeOf = (detail: string): string => withJoke(jokes, { action: "tease", detail });
   const { view } = client;
-  const { slotCount, idleAnimation, shownPartOf = (news) => news } = options;
+  const { names, slotCount, idleAnimation, shownPartOf = (news) => news } = options;
   const me = view.me.name;
   const queue = createSceneQueue({
     myName: me,
@@ -148,13 +150,18 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     stage = undefined;
     setActing([]);
   };
-  const openStage = (durationMs: number): Stage => {
+  const openStage = (durationMs: number, crowd: readonly News[] = []): Stage => {
     end();
     timer = window.setTimeout(() => {
       end();
       continueQueue();
     }, durationMs);
-    stage = createStage({ ...options.stage(), creatures, isReducedMotion: reducedMotion });
+    stage = createStage({
+      ...options.stage(),
+      creatures,
+      isReducedMotion: reducedMotion,
+      showNamesIn: (text) => names.showNamesIn(text, spokenOf(crowd)),
+    });
     return stage;
   };
 
@@ -171,7 +178,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     // the size of the stage.
     options.onScene(crowd);
     const personalityOf = (name: string) => (name === me ? view.me : neighbour(name))?.personality;
-    const opened = openStage(durationMs);
+    const opened = openStage(durationMs, near);
     setActing(naras);
     play(opened, near, {
       me,
@@ -338,3 +345,9 @@ export function latestNews(activities: readonly Activity[]): readonly News[] {
     mine.filter(({ type, atMs }) => type === latest.type && latest.atMs - atMs < sameCrowdMs),
   );
 }
+
+/** Returns the naras that a scene's speech bubbles may name. A zine's rumour may name any nara. */
+const spokenOf = (crowd: readonly News[]): readonly string[] | undefined =>
+  crowd.some(({ type }) => type === "zine")
+    ? undefined
+    : crowd.filter(({ type }) => type === "tease").flatMap(narasIn);

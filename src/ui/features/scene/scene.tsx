@@ -51,7 +51,8 @@ interface SceneProps {
 
 export const Scene = (props: SceneProps) => {
   const { absence, client, flags, now, recentLines } = usePage();
-  const { isPerson, peopleFirst, shownName } = usePage().names;
+  const { names } = usePage();
+  const { isPerson, peopleFirst, shownName } = names;
   const texts = useTexts("scene");
   const { spoken } = texts;
   const { view } = client;
@@ -120,6 +121,7 @@ export const Scene = (props: SceneProps) => {
     ...new Set(byLatestLetter(view.friends.all).map(({ name }) => name)),
   ]);
   const { cast, neighbour, isActing } = createScenePlayer({
+    names,
     stage: () => ({
       area: props.area,
       things,

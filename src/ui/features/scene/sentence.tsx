@@ -182,7 +182,7 @@ const ReplyButton = (props: ReplyButtonProps) => {
           <small>{texts.nextTease(minutesLeft())}</small>
         </Show>
       </button>
-      <Feedback feedback={feedback} />
+      <Feedback feedback={feedback} about={name} />
     </>
   );
 };

@@ -9,7 +9,6 @@
  */
 
 import type { Mood } from "../../../shared/creature/face.ts";
-import { generatedNamePattern, shortName } from "../../../shared/short-name.ts";
 import type { Creatures } from "../../base/creatures.ts";
 
 /** A position in pixels from the top left corner of the stage. */
@@ -100,6 +99,8 @@ export interface StageOptions {
   body(name: string): HTMLElement | undefined;
   /** The body of the user's nara, which speech bubbles must not cover. */
   readonly neverCovered?: HTMLElement | undefined;
+  /** Replaces the real names in a text, like `NaraNames.showNamesIn`. */
+  showNamesIn(text: string): readonly string[];
 }
 
 /**
@@ -123,6 +124,7 @@ export const createStage = ({
   isReducedMotion,
   body,
   neverCovered,
+  showNamesIn,
 }: StageOptions): Stage => {
   const scaled = (pixels: number): number => pixels * Math.min(1, area.clientHeight / fullHeight);
   const animations: Animation[] = [];
@@ -172,7 +174,7 @@ export const createStage = ({
     thing.className = "thing";
     thing.dataset.kind = kind;
     thing.dir = "auto";
-    if (text !== undefined) writeWords(thing, text);
+    if (text !== undefined) writeWords(thing, showNamesIn(text));
     things.append(thing);
     return thing;
   };
@@ -371,20 +373,17 @@ export function placeBubble(
 export const bottomOf = ({ top, height, tail }: Bubble): number => top + height + tail;
 
 /**
- * Sets the text of an element that Solid does not render. Generated nara names in the text are
- * shortened and excluded from the browser's translation.
+ * Sets the text of an element that Solid does not render. The parts at odd indices are names, which
+ * are excluded from the browser's translation.
  */
-export function writeWords(element: HTMLElement, text: string): void {
-  const parts = text.split(new RegExp(`\\b(${generatedNamePattern})\\b`));
-  element.textContent = parts.length === 1 ? text : "";
+export function writeWords(element: HTMLElement, parts: readonly string[]): void {
+  element.textContent = parts.length === 1 ? parts.join("") : "";
   if (parts.length === 1) return;
   // Wrap all parts in one span, because the element may be a grid, in which each part would get its
   // own cell.
   element
     .appendChild(document.createElement("span"))
-    .append(
-      ...parts.map((part, index) => (index % 2 === 1 ? untranslated(shortName(part)) : part)),
-    );
+    .append(...parts.map((part, index) => (index % 2 === 1 ? untranslated(part) : part)));
 }
 
 const untranslated = (textContent: string): HTMLElement =>

@@ -4,7 +4,11 @@ import { createSignal, For, Show } from "solid-js";
 import type { ReplacedNara } from "../../../worker/protocol.ts";
 import { useTexts } from "../../base/display-context.ts";
 import { usePage } from "../../base/page-context.ts";
-import { fetchReplacedNaras, type ReplacedNaraList } from "../../base/replaced-nara-list.ts";
+import {
+  fetchReplacedNaras,
+  type ReplacedNaraList,
+  replacedName,
+} from "../../base/replaced-nara-list.ts";
 import { Confirmation, Fold } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
@@ -13,10 +17,6 @@ import { saveBackup } from "./backups.ts";
 
 /** How long after a replacement the list starts expanded. */
 const expandedForMs = 86_400_000;
-
-/** Returns the nara's nickname, or else its name. */
-const replacedName = ({ name, summary }: ReplacedNara): string =>
-  (summary.ok && summary.value.nickname) || name;
 
 interface ReplacedNarasProps {
   readonly list: ReplacedNaraList;
@@ -59,7 +59,7 @@ const Entry = ({
   const feedback = createFeedback();
   const [isConfirming, setConfirming] = createSignal(false);
   const { id, summary } = nara;
-  const name = replacedName(nara);
+  const name = replacedName(page.names, nara);
   const bringBack = async (): Promise<void> => {
     if ((await feedback.request("bringBackReplaced", [id])).ok) onRestored?.();
   };
@@ -108,9 +108,17 @@ const Entry = ({
 /** Names the replaced naras, beside an action that clears the device. */
 export const ReplacedNarasWarning = () => {
   const { signOut } = useTexts("devices");
-  const { naras, error } = fetchReplacedNaras(usePage().client);
+  const page = usePage();
+  const { naras, error } = fetchReplacedNaras(page.client);
   return (
-    <Show when={error() ?? naras()?.map(replacedName).join(", ")}>
+    <Show
+      when={
+        error() ??
+        naras()
+          ?.map((nara) => replacedName(page.names, nara))
+          .join(", ")
+      }
+    >
       {(detail) => (
         <p class="notice">
           {signOut.alsoReplaced} {detail()}

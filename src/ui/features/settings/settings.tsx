@@ -368,7 +368,7 @@ const SyncSettings = () => {
 
 /** Lists all blocked naras, including those that are no longer neighbours. */
 const BlockedNaras = () => {
-  const { client } = usePage();
+  const { client, names } = usePage();
   const texts = useTexts("friendship");
   const feedback = createFeedback();
   return (
@@ -379,13 +379,13 @@ const BlockedNaras = () => {
           {(nara) => (
             <div class="setting blocked-nara">
               <Face name={nara.name} appearance={nara.card} size={36} />
-              <span translate="no">{blockedName(nara)}</span>
+              <span translate="no">{blockedName(names, nara)}</span>
               <button
                 type="button"
                 onClick={() => void feedback.request("block", [nara.key, nara.name, false])}
               >
                 {texts.unblock}
-                {hiddenWords(` ${blockedName(nara)}`)}
+                {hiddenWords(` ${blockedName(names, nara)}`)}
               </button>
             </div>
           )}

@@ -4,7 +4,6 @@
  */
 import { createResource, createSignal, Show } from "solid-js";
 import type { Result } from "../../../nara/base/result.ts";
-import { shortName } from "../../../shared/short-name.ts";
 import { useTexts } from "../../base/display-context.ts";
 import { canSync, countPasskeysHere } from "../../base/nara-client.ts";
 import { fetchOperatorInfo } from "../../base/operator-info.ts";
@@ -102,11 +101,11 @@ export const SignOut = () => {
 
 /** Explains what deleting the nara destroys, and erases the nara once the user has confirmed. */
 export const DeleteNara = () => {
-  const { client } = usePage();
+  const { client, names } = usePage();
   const { erase: texts } = useTexts("devices");
   const feedback = createFeedback();
   const [isConfirmed, setConfirmed] = createSignal(false);
-  const name = (): string => client.view.preferences.nickname || shortName(client.view.me.name);
+  const name = (): string => names.shownName(client.view.me.name);
   const scope = () => {
     if (client.offers("erasure")) return "everywhere";
     if (!client.lacks("erasure")) return "unknownScope";

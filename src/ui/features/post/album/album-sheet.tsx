@@ -15,7 +15,7 @@ import {
   Show,
 } from "solid-js";
 import { isPlace, places } from "../../../../app/services/dreams/places.ts";
-import { useTexts } from "../../../base/display-context.ts";
+import { useTexts, withCharacter } from "../../../base/display-context.ts";
 import { shareImage } from "../../../base/downloads.ts";
 import { Link } from "../../../base/navigation.tsx";
 import { usePage } from "../../../base/page-context.ts";
@@ -131,11 +131,12 @@ const ItemSlot = (props: { readonly item: AlbumItem }) => {
 };
 
 const Card = (props: { readonly item: AlbumItem; readonly words: CardTexts }) => {
-  const { names } = usePage();
+  const { appearanceOf, names } = usePage();
   const texts = useTexts("album");
+  const item = () => ({ ...props.item, nara: withCharacter(props.item.nara, appearanceOf) });
   const marks = () => props.item.marks.map(({ nara }) => names.shownName(nara));
   const draw = (target: HTMLCanvasElement) =>
-    drawAlbumItem(target, props.item, props.words, currentStyle(), 2);
+    drawAlbumItem(target, item(), props.words, currentStyle(), 2);
   let canvas!: HTMLCanvasElement;
   // List the dependencies explicitly. `drawAlbumItem` reads the names only after an `await`, where
   // Solid no longer tracks them.
