@@ -217,8 +217,8 @@ test("a smaller capacity evicts events immediately, and is reported in the next 
   });
   alice.setMemory({ ...memoryProfile("custom"), maxEvents: 2 });
   expect(alice.view().memory).toMatchObject({ mode: "custom", capacity: 2, held: 2 });
-  const evicted = alice.view().memory.kinds.flatMap(({ forgotten }) => forgotten.capacity ?? 0);
-  expect(evicted.reduce((sum, count) => sum + count, 0)).toBeGreaterThan(0);
+  const { series } = await unwrap(alice.describeMemory(null));
+  expect(series.map(({ fate }) => fate)).toContain("capacity");
   await clock.pass({ minutes: 10 });
   expect(published("nara/newspaper", "alice").at(-1)).toMatchObject({
     Status: { memory_mode: "custom", memory_max_events: 2 },

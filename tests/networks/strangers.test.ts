@@ -103,6 +103,8 @@ test("no free text of a hidden stranger reaches a page", async () => {
       ),
     )),
     ["explainBeliefs", await unwrap(ana.explainBeliefs("ana", 0))],
+    ["describeUptime", await unwrap(ana.describeUptime("ana"))],
+    ["describeMemory", await unwrap(ana.describeMemory(null))],
     ["describeLife", await unwrap(ana.describeLife("ana"))],
     ["listDistances", await unwrap(ana.listDistances())],
     ["describeClout", await during(unwrap(ana.describeClout()))],

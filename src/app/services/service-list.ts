@@ -8,6 +8,7 @@ import { connectivityService } from "./connectivity.ts";
 import { dreamsService } from "./dreams/dreams.ts";
 import { presentsService } from "./dreams/presents.ts";
 import { friendsService } from "./friends/friends.ts";
+import { memoryService } from "./memory/memory.ts";
 import { notificationsService } from "./notifications.ts";
 import { oneDeviceService } from "./one-device.ts";
 import { ownCloutService } from "./own-clout/own-clout.ts";
@@ -25,6 +26,7 @@ export const appServices = [
   oneDeviceService,
   ownCloutService,
   connectivityService,
+  memoryService,
   recallService,
   deviceSyncService,
   storedNoteService,

@@ -48,12 +48,12 @@ export type {
   MailState,
   NaraCard,
 } from "../services/friends/friends-view.ts";
+export type { MemoryView } from "../services/memory/memory.ts";
 export type { CloutOpinion, CloutStep, CloutView } from "../services/own-clout/clout-ladder.ts";
 export type { OwnCloutView } from "../services/own-clout/own-clout.ts";
 export type {
   DistanceView,
   LifeView,
-  OnlinePeriod,
   RelationshipView,
 } from "../services/recall/details.ts";
 export type { TimelineEntry } from "../services/recall/event-entries.ts";
@@ -65,11 +65,8 @@ export type {
   ShownArrival,
 } from "../services/recall/explanations.ts";
 export type {
-  LossReason,
-  MemoryOfKind,
   MemoryPage,
   MemoryQuery,
-  MemoryView,
 } from "../services/recall/recall.ts";
 export type { Score } from "../services/rock-paper-scissors/rock-paper-scissors.ts";
 export type { SyncState, SyncView } from "../services/user-data/device-sync.ts";

@@ -56,7 +56,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
       listCheckpoints: (name) =>
         ok(sampleChain([name, ...view.neighbours.map((nara) => nara.name)], Date.now())),
       describeRelationship: (name) => ok(sampleRelationship(name, view, Date.now())),
-      describeLife: (name) => ok(sampleLife(name, view, Date.now())),
+      describeLife: (name) => ok(sampleLife(name, view)),
       wave: () => ok({ route: "direct", isStored: true }),
       tease: () =>
         ok({ route: "direct", isStored: true, words: "a small pebble, thrown with affection" }),

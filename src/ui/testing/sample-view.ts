@@ -151,15 +151,6 @@ const sampleMemory = (count: number): MemoryView => ({
   capacity: 20_000,
   held: count * 1550,
   hearsay: count * 20,
-  kinds: [
-    { kind: "chau", held: count * 50, forgotten: {} },
-    { kind: "checkpoint", held: count * 10, forgotten: {} },
-    { kind: "hey-there", held: count * 90, forgotten: { capacity: 12 } },
-    { kind: "observation", held: count * 500, forgotten: { compaction: 731 } },
-    { kind: "ping", held: count * 300, forgotten: { capacity: 3310 } },
-    { kind: "seen", held: count * 200, forgotten: { capacity: 890 } },
-    { kind: "social", held: count * 400, forgotten: { removed: 3 } },
-  ],
 });
 
 const greetings: readonly string[] = [
@@ -292,9 +283,7 @@ export const sampleRelationship = (
 export const sampleLife = (
   name: string,
   { neighbours }: Pick<NaraView, "neighbours">,
-  nowMs: number,
 ): LifeView => {
-  const hour = 3_600_000;
   const at = neighbours.findIndex((neighbour) => neighbour.name === name);
   return {
     bestFriends: {
@@ -302,10 +291,6 @@ export const sampleLife = (
       to: { name: neighbours[(at + 5) % neighbours.length]?.name ?? "", count: 3 },
     },
     place: at + 1,
-    online: [100, 82, 61, 40, 30, 9].map((hoursAgo, period) => ({
-      fromMs: nowMs - hoursAgo * hour,
-      toMs: period === 5 ? undefined : nowMs - (hoursAgo - 8 - (period % 3) * 3) * hour,
-    })),
   };
 };
 

@@ -144,6 +144,7 @@ const partFilters: {
  */
 type UnfilteredCommand =
   | "acceptInvitation"
+  | "describeMemory"
   | "describeRelationship"
   | "addCookieKey"
   | "addLinkKey"
@@ -184,6 +185,10 @@ type CommandWithResult = {
 const resultFilters: {
   readonly [Name in Exclude<CommandWithResult, UnfilteredCommand>]: Filter<CommandResults[Name]>;
 } = {
+  describeUptime: (uptime, strangers) => ({
+    ...uptime,
+    changes: filterEntries(uptime.changes, strangers),
+  }),
   listCheckpoints: maskNames,
   describeLife: maskNames,
   listDistances: dropHidden,

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { msOf, secondsOf } from "../../../nara/base/nanoseconds.ts";
-import { naraObservation } from "../../../nara/events/checkpoint.ts";
+import { secondsOf } from "../../../nara/base/nanoseconds.ts";
 import { newSyncEvent } from "../../../nara/events/sync-event.ts";
 import type { Coordinate } from "../../../nara/identity/barrio.ts";
 import { createLedger } from "../../../nara/ledger/ledger.ts";
@@ -10,7 +9,6 @@ import { zeroStatus } from "../../../nara/neighbours/status.ts";
 import { createProjections } from "../../../nara/projections/projections.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
 import { createVirtualClock } from "../../../nara/testing/virtual-clock.ts";
-import { createWatchedLives } from "../../../nara/testing/watched-lives.ts";
 import { cloutOrder } from "../own-clout/clout-ladder.ts";
 import { describeRelationship, distances, lifeViewOf } from "./details.ts";
 
@@ -26,11 +24,7 @@ type EventSpecs = readonly Parameters<typeof newSyncEvent>[];
 function meetingOf(events: EventSpecs, ignored: EventSpecs = []) {
   const clock = createVirtualClock();
   const nowNs = clock.nowNs();
-  const ledger = createLedger({
-    capacity: 1000,
-    tierOf: (name) => (name === "mallory" ? "new" : "trusted"),
-  });
-  const { lives } = createWatchedLives(msOf(nowNs), { ledger });
+  const ledger = createLedger({ capacity: 1000 });
   const projections = createProjections(ledger, giver);
   for (const [svc, minutesAgo, payload] of events) {
     const event = newSyncEvent(svc, nowNs - minutesAgo * minute, payload);
@@ -47,7 +41,7 @@ function meetingOf(events: EventSpecs, ignored: EventSpecs = []) {
   const view = describeRelationship("bob", 0, { me: { name: "ann" }, ledger, ignoredTeases });
   const scores = projections.clout.scores(secondsOf(nowNs));
   const order = cloutOrder({ name: "ann", points: scores.get("ann") ?? 0 }, [], scores);
-  const lifeOfNara = (name: string) => lifeViewOf(name, order, { lives, projections });
+  const lifeOfNara = (name: string) => lifeViewOf(name, order, { projections });
   return {
     view,
     life: lifeOfNara("bob"),
@@ -106,26 +100,6 @@ test("only a nara with clout has a rank", () => {
   expect(ownLife.place).toBe(0);
 });
 
-test("online periods follow from the nara's own events and from trusted observers", () => {
-  const change = (observer: string, online_state: string) => ({
-    type: "status-change",
-    observer,
-    subject: "bob",
-    online_state,
-    importance: 2n,
-  });
-  const meeting = meetingOf([
-    ["hey-there", 60n, { From: "bob", PublicKey: "k" }],
-    ["observation", 50n, change("mallory", "OFFLINE")],
-    ["observation", 40n, change("carol", "MISSING")],
-    ["observation", 10n, change("carol", "ONLINE")],
-  ]);
-  expect(periodsIn(meeting)).toEqual([
-    [60, 40],
-    [10, undefined],
-  ]);
-});
-
 test("naras whose points are equal after rounding share a rank", () => {
   const returned = (target: string) => ({
     type: "observation",
@@ -138,33 +112,6 @@ test("naras whose points are equal after rounding share a rank", () => {
     ["social", 5n, returned("ann")],
   ]);
   expect([life.place, ownLife.place]).toEqual([1, 1]);
-});
-
-const checkpointOfBob = (bornAgo: bigint, awake: bigint): Parameters<typeof newSyncEvent> => {
-  const secondsAt = (minutesAgo: bigint) =>
-    createVirtualClock().nowNs() / 1_000_000_000n - minutesAgo * 60n;
-  const observation = {
-    ...naraObservation.zero(),
-    start_time: secondsAt(bornAgo),
-    total_uptime: awake * 60n,
-  };
-  return ["checkpoint", 1n, { subject: "bob", as_of_time: secondsAt(1n), observation }];
-};
-
-const periodsIn = ({ life, minutesAgo }: ReturnType<typeof meetingOf>) =>
-  life.online.map(({ fromMs, toMs }) => [minutesAgo(fromMs), toMs && minutesAgo(toMs)]);
-
-test("offline periods before a checkpoint are derived from the events", () => {
-  const meeting = meetingOf([
-    ["hey-there", 60n, { From: "bob", PublicKey: "k" }],
-    ["chau", 50n, { From: "bob", PublicKey: "k" }],
-    ["hey-there", 10n, { From: "bob", PublicKey: "k" }],
-    checkpointOfBob(60n, 19n),
-  ]);
-  expect(periodsIn(meeting)).toEqual([
-    [60, 50],
-    [10, undefined],
-  ]);
 });
 
 test("a single tease or a tie makes no best friend", () => {

@@ -6,7 +6,6 @@ import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { mentionsOf, type SyncEvent } from "../../../nara/events/sync-event.ts";
 import { type Coordinate, distanceMs, isFiniteCoordinate } from "../../../nara/identity/barrio.ts";
 import { provenOnly } from "../../../nara/ledger/queries.ts";
-import { uptimePeriods } from "../../../nara/life/reports.ts";
 import { isOnline, type Neighbour } from "../../../nara/neighbours/neighbour.ts";
 import type { ReaderDeps, ServiceContext } from "../../../nara/runtime/service.ts";
 import type { CloutPlace } from "../own-clout/clout-ladder.ts";
@@ -57,17 +56,13 @@ const isPassedOn = (event: SyncEvent, carrier: string, writer: string): boolean 
   event.payload.actor === carrier &&
   event.payload.target === writer;
 
-/** The maximum number of online periods in the view. The newest are shown. */
-const maxPeriods = 200;
-
 export type LifeView = ReturnType<typeof lifeViewOf>;
-export type OnlinePeriod = LifeView["online"][number];
 
 /** Builds the activity summary of any nara, including this one. */
 export const lifeViewOf = (
   name: string,
   cloutOrder: readonly CloutPlace[],
-  { lives, projections }: Pick<ServiceContext, "lives" | "projections">,
+  { projections }: Pick<ServiceContext, "projections">,
 ) => ({
   /**
    * The nara that teases `name` most, and the nara that `name` teases most. A tie or a single tease
@@ -76,13 +71,6 @@ export const lifeViewOf = (
   bestFriends: projections.teases.clearTopPartnersOf(name),
   /** The rank by clout, or 0 without clout. */
   place: cloutOrder.find((step) => step.name === name)?.place ?? 0,
-  /**
-   * The recent online periods, oldest first. `toMs` is undefined for a period that has not ended.
-   */
-  online: uptimePeriods(name, lives.trustedEventsAbout(name))
-    .filter(({ isOnline }) => isOnline)
-    .slice(-maxPeriods)
-    .map(({ startS, endS }) => ({ fromMs: startS * 1000, toMs: endS && endS * 1000 })),
 });
 
 /** The network distance to a neighbour. */

@@ -2,7 +2,6 @@ import { expect, test } from "vitest";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { alwaysEnglish } from "../../../nara/base/texts.ts";
 import { newSyncEvent, type SyncEvent } from "../../../nara/events/sync-event.ts";
-import type { MemoryMode } from "../../../nara/identity/host.ts";
 import { createLedger } from "../../../nara/ledger/ledger.ts";
 import { createProjections } from "../../../nara/projections/projections.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
@@ -11,7 +10,7 @@ import { createWatchedLives } from "../../../nara/testing/watched-lives.ts";
 import { createIgnoredTeases } from "../../../nara/trust/ingestion.ts";
 import type { TimelineEntry } from "./event-entries.ts";
 import { explainBeliefs, explainEvent, maxReasonsShown } from "./explanations.ts";
-import { type MemoryQuery, memoryPage, memoryView } from "./recall.ts";
+import { type MemoryQuery, memoryPage } from "./recall.ts";
 
 const s = 1_000_000_000n;
 const everything: MemoryQuery = { kinds: [], name: "", words: "", limit: 10 };
@@ -47,7 +46,6 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
       event: (id: string) => explainEvent(id, nara),
       beliefs: (name: string, agoMs: number) => explainBeliefs(name, agoMs, nara),
       page: (query: MemoryQuery) => memoryPage(query, nara),
-      memory: (mode: MemoryMode) => memoryView(ledger, mode),
     },
   };
 }
@@ -169,7 +167,6 @@ test("hearsay is marked as unsigned", () => {
   const { recall, ledger } = memoryOf([]);
   addEvent(ledger, tease(1, "ann", "bob"), { proof: "vouched", voucher: "carla" });
   expect(recall.page(everything).entries[0]?.signed).toBe(false);
-  expect(recall.memory("short").hearsay).toBe(1);
 });
 
 test("each belief comes with its summary, and with the later events that changed it", async () => {
@@ -220,34 +217,6 @@ test("clout is explained by the newest teases, whose points add up to it", () =>
   expect(few?.reasons.reduce((sum, { value = 0 }) => sum + value, 0)).toBe(few?.value);
   const many = cloutAfter(teases);
   expect([many?.reasons.length, many?.total]).toEqual([maxReasonsShown, 100]);
-});
-
-test("superseded pings do not count as forgotten", () => {
-  const pings = Array.from({ length: 12 }, (_, index) =>
-    newSyncEvent("ping", BigInt(index + 1) * s, { observer: "ann", target: "bob", rtt: index + 1 }),
-  );
-  expect(memoryOf(pings).recall.memory("medium").kinds).toEqual([
-    { kind: "ping", held: 5, forgotten: {} },
-  ]);
-});
-
-test("stored and evicted events are counted by kind, with the eviction reasons", () => {
-  const { recall, ledger } = memoryOf(
-    Array.from({ length: 12 }, (_, index) => tease(index + 1, "ann", "bob")),
-    10,
-  );
-  addEvent(ledger, chau(50, "ann"));
-  ledger.removeNaras(["ann"]);
-  expect(recall.memory("medium")).toEqual({
-    mode: "medium",
-    capacity: 10,
-    held: 0,
-    hearsay: 0,
-    kinds: [
-      { kind: "chau", held: 0, forgotten: { removed: 1 } },
-      { kind: "social", held: 0, forgotten: { capacity: 3, removed: 9 } },
-    ],
-  });
 });
 
 test("text search is case-insensitive", () => {

@@ -1,7 +1,7 @@
 /**
- * Lets pages inspect the ledger: its size, a paginated search, single events, and the events behind
- * each belief (a value that the nara derives from events). Only the size is part of the view. The
- * rest is too large, and is fetched with commands.
+ * Lets pages inspect the ledger: a paginated search, single events, and the events behind
+ * each belief (a value that the nara derives from events). All of this is too large for the view,
+ * and is fetched with commands.
  */
 
 import * as v from "valibot";
@@ -9,9 +9,8 @@ import { ok } from "../../../nara/base/result.ts";
 import { wholeNumber } from "../../../nara/base/schemas.ts";
 import type { Texts } from "../../../nara/base/texts.ts";
 import { hasWords } from "../../../nara/codec/written-text.ts";
-import type { EventKindName, SyncEvent } from "../../../nara/events/sync-event.ts";
-import type { MemoryMode } from "../../../nara/identity/host.ts";
-import type { Ledger, RemovalReason } from "../../../nara/ledger/ledger.ts";
+import type { SyncEvent } from "../../../nara/events/sync-event.ts";
+import type { Ledger } from "../../../nara/ledger/ledger.ts";
 import { builtInService, type ReaderDeps } from "../../../nara/runtime/service.ts";
 import { command, query, shortText } from "../../../nara/runtime/service-api.ts";
 import { coordinatesService } from "../../../nara/services/coordinates/coordinates.ts";
@@ -19,6 +18,7 @@ import { ownCloutService } from "../own-clout/own-clout.ts";
 import { describeRelationship, distances, lifeViewOf } from "./details.ts";
 import { descriptionOf, entryOf, jokeKeyOfEvent } from "./event-entries.ts";
 import { explainBeliefs, explainEvent } from "./explanations.ts";
+import { describeUptime } from "./uptime-evidence.ts";
 
 const textList = (maxLength: number): v.GenericSchema<readonly string[]> =>
   v.pipe(v.array(shortText), v.maxLength(maxLength));
@@ -47,13 +47,8 @@ const memoryQuery = v.object({
 export const recallService = builtInService({
   name: "recall",
   needs: { coordinates: coordinatesService, ownClout: ownCloutService },
-  viewIntervalMs: 500,
   setup(nara, { coordinates, ownClout }) {
-    nara.ledger.onAdd(nara.viewChanged);
-    nara.ledger.onRemove(nara.viewChanged);
-    nara.settings.onMemoryChange(nara.viewChanged);
     return {
-      views: { memory: () => memoryView(nara.ledger, nara.settings.memory.mode) },
       commands: {
         recallEvents: query([memoryQuery], (wanted: MemoryQuery) => memoryPage(wanted, nara)),
         /** Returns null if the event is unknown. */
@@ -68,6 +63,7 @@ export const recallService = builtInService({
           run: async (name: string) =>
             ok(describeRelationship(name, await ownClout.opinionOf(name), nara)),
         }),
+        describeUptime: query([shortText], (name: string) => describeUptime(name, nara)),
         describeLife: query([shortText], (name: string) =>
           lifeViewOf(name, ownClout.order(), nara),
         ),
@@ -75,47 +71,6 @@ export const recallService = builtInService({
     };
   },
 });
-
-export type MemoryView = ReturnType<typeof memoryView>;
-export type MemoryOfKind = MemoryView["kinds"][number];
-
-/** Counts the events in the ledger, and those evicted since startup. */
-export const memoryView = (ledger: Ledger, mode: MemoryMode) => ({
-  mode,
-  /** The maximum number of events. */
-  capacity: ledger.capacity,
-  held: ledger.count(),
-  /**
-   * The number of events that lack their author's signature, and are known only from peers'
-   * reports.
-   */
-  hearsay: ledger.vouchedCount(),
-  /** The counts for each kind with stored or evicted events, in alphabetical order. */
-  kinds: kindsIn(ledger),
-});
-
-/**
- * The reasons for evicting an event that lose information. The excluded reasons mean that a newer
- * or better verified event has replaced it.
- */
-export type LossReason = Exclude<RemovalReason, "ping_retention" | "replaced">;
-
-const isLoss = (reason: string): boolean => reason !== "ping_retention" && reason !== "replaced";
-
-function kindsIn(ledger: Ledger) {
-  const held = ledger.countsByKind();
-  return Object.entries(ledger.removalCounts())
-    .map(([kind, reasons]) => ({
-      kind: kind as EventKindName,
-      held: held.get(kind as EventKindName) ?? 0,
-      /** The number of evicted events by reason. Reasons with a count of 0 are omitted. */
-      forgotten: Object.fromEntries(
-        Object.entries(reasons).filter(([reason, count]) => count > 0 && isLoss(reason)),
-      ) as { readonly [Reason in LossReason]?: number },
-    }))
-    .filter((counts) => counts.held > 0 || Object.keys(counts.forgotten).length > 0)
-    .sort((a, b) => (a.kind < b.kind ? -1 : 1));
-}
 
 export type MemoryPage = ReturnType<typeof memoryPage>;
 

@@ -1,3 +1,54 @@
+/** Texts for the panel that shows what a nara remembers and has forgotten. */
+
+import type { MemoryView } from "../../../app/view/view.ts";
+import { common } from "../common.ts";
+
+const events = (count: number): string =>
+  count === 1 ? "1 event" : `${common.count(count)} events`;
+
 export const memory = {
   title: "Memory",
+  chart: "Chart",
+  table: "Table",
+  resize: "Change size",
+  about: <Part>(name: Part) => ["About ", name, ": "],
+  totals: (remembered: number, forgotten: number, isPartial: boolean) =>
+    `${events(remembered)} remembered, ${isPartial ? "at least " : ""}${common.count(forgotten)} forgotten.`,
+  nothingForgotten: "Small talk goes first.",
+  mainReason: (reason: string) => `Main reason: ${reason}.`,
+  reasons: {
+    capacity: "memory full",
+    ping_retention: "replaced by newer pings",
+    compaction: "too many similar reports",
+    removed: "nara removed or its key changed",
+    replaced: "replaced by a newer checkpoint",
+  },
+  chartLabel: "Chart of remembered and forgotten events by age. The table has the same data.",
+  tick: (ageMs: number) => (ageMs === 0 ? "now" : `${common.duration(ageMs)} ago`),
+  remembered: "Remembered",
+  forgotten: "Forgotten",
+  eventsPerDot: (count: number) =>
+    count === 1 ? "One dot per event" : `×${common.count(count)}: up to ${events(count)} per dot`,
+  tableLabel: "Events by type",
+  kind: "Type",
+  /** Formats one age, or a range of two. */
+  ages: (ages: readonly string[]) => `${ages.join(" to ")} old`,
+  fullness: ({ held, capacity, hearsay }: MemoryView) =>
+    `Ages are approximate. In all, the memory holds ${common.count(held)} of ${events(capacity)}, ${common.count(hearsay)} unsigned.`,
+  recovery: {
+    waiting: "Memory starts empty, and fills from the neighbours.",
+    running: (count: number) => `Asking the neighbours: ${events(count)} recovered so far…`,
+    finished: (count: number, sources: number) =>
+      `Started empty, and recovered ${events(count)} from ${sources} ${sources === 1 ? "neighbour" : "neighbours"}.`,
+    unanswered: "Started empty. No neighbour sent its memories.",
+  },
+  kinds: {
+    chau: "Goodbyes",
+    checkpoint: "Checkpoints",
+    "hey-there": "Arrivals",
+    observation: "Observations",
+    ping: "Pings",
+    seen: "Sightings",
+    social: "Social",
+  },
 };

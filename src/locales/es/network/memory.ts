@@ -1,5 +1,54 @@
 import type * as english from "../../en/network/memory.ts";
+import { common } from "../common.ts";
+
+const events = (count: number): string =>
+  count === 1 ? "1 evento" : `${common.count(count)} eventos`;
 
 export const memory: typeof english.memory = {
   title: "Memoria",
+  chart: "Gráfico",
+  table: "Tabla",
+  resize: "Cambiar tamaño",
+  about: (name) => ["Sobre ", name, ": "],
+  totals: (remembered, forgotten, isPartial) =>
+    `${events(remembered)} en la memoria, ${isPartial ? "al menos " : ""}${common.count(forgotten)} en el olvido.`,
+  nothingForgotten: "Lo trivial se olvida primero.",
+  mainReason: (reason) => `Motivo principal: ${reason}.`,
+  reasons: {
+    capacity: "memoria llena",
+    ping_retention: "hay pings más recientes",
+    compaction: "demasiados informes parecidos",
+    removed: "nara eliminado o con otra clave",
+    replaced: "hay un checkpoint más reciente",
+  },
+  chartLabel:
+    "Gráfico de eventos recordados y olvidados por antigüedad. La tabla tiene los mismos datos.",
+  tick: (ageMs) => (ageMs === 0 ? "ahora" : `hace ${common.duration(ageMs)}`),
+  remembered: "Recordados",
+  forgotten: "Olvidados",
+  eventsPerDot: (count) =>
+    count === 1
+      ? "Un punto por evento"
+      : `×${common.count(count)}: hasta ${events(count)} por punto`,
+  tableLabel: "Eventos por tipo",
+  kind: "Tipo",
+  ages: (ages) => `de hace ${ages.join(" a ")}`,
+  fullness: ({ held, capacity, hearsay }) =>
+    `La antigüedad es aproximada. En total, la memoria guarda ${common.count(held)} de ${events(capacity)}, ${common.count(hearsay)} sin firmar.`,
+  recovery: {
+    waiting: "La memoria empieza vacía y se llena gracias a los vecinos.",
+    running: (count) => `Preguntando a los vecinos: ${events(count)} por ahora…`,
+    finished: (count, sources) =>
+      `Empezó vacía y recuperó ${events(count)} de ${sources} ${sources === 1 ? "vecino" : "vecinos"}.`,
+    unanswered: "Empezó vacía. Ningún vecino envió sus recuerdos.",
+  },
+  kinds: {
+    chau: "Despedidas",
+    checkpoint: "Checkpoints",
+    "hey-there": "Llegadas",
+    observation: "Observaciones",
+    ping: "Pings",
+    seen: "Encuentros",
+    social: "Sociales",
+  },
 };

@@ -1,7 +1,133 @@
+/** The panel about the selected nara: its life as a timeline, and all else that is known about it. */
+import { createMemo, createSignal, Show } from "solid-js";
+import { shownOnline } from "../../../base/connection-status.ts";
+import { useDisplay } from "../../../base/display-context.ts";
+import { createQueryWith } from "../../../base/query.ts";
+import { Fold, Select } from "../../../components/controls.tsx";
+import { Face } from "../../../components/creature.tsx";
 import { useNetworkTexts } from "../base/network-texts.ts";
-import { Panel } from "../base/panel.tsx";
+import { Panel, QueryError } from "../base/panel.tsx";
 import type { PanelProps } from "../base/source.ts";
+import { BeliefList, CheckpointChain } from "./beliefs.tsx";
+import type { OpensEvents } from "./evidence-row.tsx";
+import { milestonesOf, periodsOf } from "./life-model.ts";
+import { DailyUptime, LifeTimeline } from "./life-timeline.tsx";
+import { LifeFigures, NaraFacts } from "./nara-facts.tsx";
+import "./life.css";
 
-export const LifePanel = (_props: PanelProps & { readonly name: string }) => (
-  <Panel title={useNetworkTexts("life").title} />
-);
+interface LifePanelProps extends PanelProps {
+  /** Any text, not necessarily the name of a known nara. */
+  readonly name: string;
+}
+
+const pollIntervalMs = 5000;
+
+export const LifePanel = (props: LifePanelProps) => {
+  const texts = useNetworkTexts("life");
+  const { shownName } = useDisplay().names;
+  const { view } = props.source;
+  const neighbour = createMemo(() => view.neighbours.find(({ name }) => name === props.name));
+  const nara = () => (props.name === view.me.name ? view.me : neighbour());
+  const uptime = createQueryWith(props.source, "describeUptime", () => [props.name], {
+    pollIntervalMs,
+    refetchOn: () => [neighbour()?.online, nara()?.restarts],
+  });
+  const chain = createQueryWith(props.source, "listCheckpoints", () => [props.name], {
+    pollIntervalMs,
+    refetchOn: () => view.checkpoints.ballot?.outcome,
+  });
+  const periods = createMemo(() => {
+    const evidence = uptime.value();
+    return evidence ? periodsOf(evidence) : [];
+  });
+  const openEvent = (event: string): void => props.onSelect({ event });
+  return (
+    <Panel
+      class="life-panel"
+      title={
+        <>
+          <Face name={props.name} size={36} />
+          <bdi translate="no">{shownName(props.name)}</bdi>
+        </>
+      }
+      controls={
+        <button type="button" onClick={() => props.onSelect({ nara: undefined })}>
+          <span aria-hidden="true">✕</span> {texts.deselect}
+        </button>
+      }
+    >
+      <div class="life-body">
+        <QueryError error={uptime.error() ?? chain.error()} />
+        <Show when={uptime.value()}>
+          {(evidence) => (
+            <Show when={periods().length > 0} fallback={<p class="soft">{texts.noEvidence}</p>}>
+              <LifeFigures
+                life={evidence().life}
+                status={shownOnline(evidence().life, view)}
+                checkpoints={chain.value()?.length}
+              />
+              <LifeTimeline
+                periods={periods()}
+                milestones={milestonesOf(evidence(), chain.value() ?? [])}
+                nowMs={evidence().nowMs}
+                onOpenEvent={openEvent}
+              />
+            </Show>
+          )}
+        </Show>
+        <div class="life-folds">
+          <Fold title={texts.beliefs.title}>
+            <Beliefs {...props} onOpenEvent={openEvent} />
+          </Fold>
+          <Show when={periods().length > 0}>
+            <Fold title={texts.byDay}>
+              <DailyUptime periods={periods()} />
+            </Fold>
+          </Show>
+          <Show when={chain.value()}>
+            {(checkpoints) => (
+              <Fold title={texts.checkpoints.title}>
+                <CheckpointChain
+                  chain={checkpoints()}
+                  castVotes={view.checkpoints.castVotes.filter(
+                    ({ subject }) => subject === props.name,
+                  )}
+                  onOpenEvent={openEvent}
+                />
+              </Fold>
+            )}
+          </Show>
+          <Show when={nara()}>{(known) => <NaraFacts nara={known()} />}</Show>
+        </div>
+      </div>
+    </Panel>
+  );
+};
+
+const hoursAgo = { now: 0, hour: 1, sixHours: 6, day: 24, week: 7 * 24 };
+type Moment = keyof typeof hoursAgo;
+
+/** A separate component, so that the beliefs are queried only while they are unfolded. */
+const Beliefs = (props: LifePanelProps & OpensEvents) => {
+  const texts = useNetworkTexts("life").beliefs;
+  const [moment, setMoment] = createSignal<Moment>("now");
+  const query = createQueryWith(
+    props.source,
+    "explainBeliefs",
+    () => [props.name, hoursAgo[moment()] * 3_600_000],
+    { pollIntervalMs },
+  );
+  return (
+    <>
+      <Select
+        label={texts.moment}
+        values={Object.keys(hoursAgo) as Moment[]}
+        labelOf={(option) => texts.moments[option]}
+        chosen={moment()}
+        onChoose={setMoment}
+      />
+      <QueryError error={query.error()} />
+      <BeliefList beliefs={query.value() ?? []} onOpenEvent={props.onOpenEvent} />
+    </>
+  );
+};

@@ -1,0 +1,41 @@
+/** Collects the evidence from which a page draws the timeline of a nara's life. */
+import { msOf } from "../../../nara/base/nanoseconds.ts";
+import { embedsKey, oldestFirst } from "../../../nara/events/sync-event.ts";
+import { foldInput } from "../../../nara/life/lives.ts";
+import type { ReaderDeps } from "../../../nara/runtime/service.ts";
+import { entryOf } from "./event-entries.ts";
+
+const maxChanges = 200;
+const maxActivities = 1000;
+
+export type UptimeEvidence = ReturnType<typeof describeUptime>;
+
+/** Returns what this nara believes about the life of any nara, and the newest trusted evidence. */
+export function describeUptime(name: string, nara: ReaderDeps<"ledger" | "lives" | "texts">) {
+  const input = nara.lives.inputOf(name);
+  const { summary, uptimeMs } = foldInput(input);
+  const { nowMs, timeoutMs, offlineIntervals } = input.context;
+  const outage = offlineIntervals.find(({ toMs }) => toMs === undefined);
+  const events = oldestFirst(nara.lives.trustedEventsAbout(name));
+  return {
+    nowMs,
+    /** The present, or the time at which this nara lost its connection. 0 if it never had one. */
+    watchedUntilMs: outage === undefined ? nowMs : (outage.fromMs ?? 0),
+    /** The longest silence that still counts as uptime. */
+    timeoutMs,
+    /** The uptime is counted until `nowMs`. */
+    life: { ...summary, uptimeMs },
+    /** The nara's hey_theres and chaus, and the observations about it, oldest first. */
+    changes: events
+      .filter((event) => embedsKey(event) || event.kind === "observation")
+      .slice(-maxChanges)
+      .map((event) => entryOf(event, nara)),
+    /** The times of the other events that the nara signed, such as heartbeats. */
+    activeAtMs: events
+      .filter(
+        (event) => event.emitter === name && !embedsKey(event) && event.kind !== "observation",
+      )
+      .slice(-maxActivities)
+      .map(({ tsNs }) => msOf(tsNs)),
+  };
+}

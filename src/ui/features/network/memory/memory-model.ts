@@ -1,0 +1,141 @@
+/** Turns the ledger's histograms into the dots of the memory chart, and the rows of its table. */
+import { scaleSymlog } from "d3-scale";
+import type { MemorySeries, MemoryStats } from "../../../../app/services/memory/memory.ts";
+import type { RemovalReason } from "../../../../nara/ledger/ledger.ts";
+import { categoryOfKind, type EventCategory } from "../../../../worker/protocol.ts";
+
+export interface Dot {
+  /** From 0 for the start of the axis to 1 for the present. */
+  readonly x: number;
+  /** From 0 to 1. It has no meaning, and only keeps dots apart. */
+  readonly y: number;
+  readonly isForgotten: boolean;
+}
+
+export interface ChartRow {
+  readonly category: EventCategory;
+  /** The last filled and the last hollow dot may stand for fewer events. */
+  readonly eventsPerDot: number;
+  readonly dots: readonly Dot[];
+}
+
+export interface ChartLayout {
+  readonly rows: readonly ChartRow[];
+  readonly ticks: readonly { readonly ageMs: number; readonly x: number }[];
+}
+
+export interface MemoryTotals {
+  readonly remembered: number;
+  readonly forgotten: number;
+  /** The most frequent reason first. */
+  readonly reasons: readonly { readonly reason: RemovalReason; readonly count: number }[];
+}
+
+/** Roughly from what a full ledger retains longest to what it evicts first. */
+const rowOrder: readonly EventCategory[] = [
+  "checkpoint",
+  "presence",
+  "observation",
+  "social",
+  "ping",
+];
+export const maxDotsPerRow = 100;
+const minuteMs = 60_000;
+const dayMs = 1440 * minuteMs;
+const maxAgeMs = 3650 * dayMs;
+const roundAgesMs = [
+  ...[1, 2, 5, 15, 30, 60, 180, 360, 720].map((minutes) => minutes * minuteMs),
+  ...[1, 3, 7, 30, 90, 365].map((days) => days * dayMs),
+  maxAgeMs,
+];
+/** Multiples of the golden ratio, modulo 1, are spread evenly however many there are. */
+const goldenRatio = (1 + Math.sqrt(5)) / 2;
+
+/** The axis is logarithmic, because pings last for minutes and checkpoints for months. */
+export function layOutChart({ series, atMs }: MemoryStats): ChartLayout {
+  const { oldestMs } = ageRangeOf(series, atMs);
+  const spanMs = roundAgesMs.find((ageMs) => ageMs >= oldestMs) ?? maxAgeMs;
+  const scale = scaleSymlog([spanMs, 0], [0, 1])
+    .constant(Math.min(spanMs / 4, 60 * minuteMs))
+    .clamp(true);
+  const middle = roundAgesMs.filter((ageMs) => Math.abs(scale(ageMs) - 0.55) < 0.13).slice(0, 1);
+  const rows = rowOrder.map((category): ChartRow => {
+    const inRow = series.filter(({ kind }) => categoryOfKind[kind] === category);
+    const eventsPerDot = roundUp(countOf(inRow) / maxDotsPerRow);
+    // The oldest events are usually forgotten first. In this order, their dots keep their index.
+    const dots = [true, false].flatMap((isForgotten) =>
+      sampleTimes(
+        inRow.filter((one) => isRemembered(one) !== isForgotten),
+        eventsPerDot,
+      ).map((timeMs) => ({ x: scale(atMs - timeMs), isForgotten })),
+    );
+    return {
+      category,
+      eventsPerDot,
+      dots: dots.map((dot, index) => ({ ...dot, y: (0.5 + index * goldenRatio) % 1 })),
+    };
+  });
+  return { rows, ticks: [spanMs, ...middle, 0].map((ageMs) => ({ ageMs, x: scale(ageMs) })) };
+}
+
+export function totalsOf(series: readonly MemorySeries[]): MemoryTotals {
+  const remembered = countOf(series.filter(isRemembered));
+  const reasons = [...new Set(series.map(({ fate }) => fate))]
+    .filter((fate) => fate !== "remembered")
+    .map((reason) => ({ reason, count: countOf(series.filter(({ fate }) => fate === reason)) }))
+    .sort((a, b) => b.count - a.count);
+  return { remembered, forgotten: countOf(series) - remembered, reasons };
+}
+
+export type TableRow = ReturnType<typeof tableRowsOf>[number];
+
+/** Returns one row for each kind of event, in the order of the chart. */
+export const tableRowsOf = ({ series, atMs }: MemoryStats) =>
+  rowOrder.flatMap((category) =>
+    [...new Set(series.map(({ kind }) => kind))]
+      .filter((kind) => categoryOfKind[kind] === category)
+      .sort()
+      .map((kind) => {
+        const ofKind = series.filter((one) => one.kind === kind);
+        return {
+          kind,
+          category,
+          ...totalsOf(ofKind),
+          rememberedAges: ageRangeOf(ofKind.filter(isRemembered), atMs),
+          forgottenAges: ageRangeOf(
+            ofKind.filter((one) => !isRemembered(one)),
+            atMs,
+          ),
+        };
+      }),
+  );
+
+const isRemembered = ({ fate }: MemorySeries): boolean => fate === "remembered";
+const bucketsOf = (series: readonly MemorySeries[]) => series.flatMap(({ buckets }) => buckets);
+const countOf = (series: readonly MemorySeries[]): number =>
+  bucketsOf(series).reduce((sum, { count }) => sum + count, 0);
+
+/** Estimates the ages from the middle of each bucket. Both are 0 if there are no events. */
+function ageRangeOf(series: readonly MemorySeries[], nowMs: number) {
+  const ages = bucketsOf(series).map(({ fromMs, toMs }) =>
+    Math.max(0, nowMs - (fromMs + toMs) / 2),
+  );
+  const oldestMs = Math.max(0, ...ages);
+  return { newestMs: Math.min(oldestMs, ...ages), oldestMs };
+}
+
+/** Rounds up to 1, 2, 5, 10, 20, 50 and so on. */
+const roundUp = (value: number): number =>
+  [1, 2, 5].find((step) => step >= value) ?? 10 * roundUp(value / 10);
+
+/** Returns the time of every `step`th event, oldest first. A bucket's events are spread evenly. */
+function sampleTimes(series: readonly MemorySeries[], step: number): readonly number[] {
+  const times: number[] = [];
+  let next = 0;
+  for (const { fromMs, toMs, count } of bucketsOf(series).sort((a, b) => a.fromMs - b.fromMs)) {
+    for (; next < count; next += step)
+      times.push(fromMs + ((next + 0.5) / count) * (toMs - fromMs));
+    next -= count;
+  }
+  return times;
+}
