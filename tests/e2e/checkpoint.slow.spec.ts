@@ -1,7 +1,7 @@
 import { createPublicKey, verify } from "node:crypto";
 import { expect, type Locator, type Page, test } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
-import { neighbourNamed, neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza, type PlazaListener } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
@@ -27,15 +27,16 @@ test.afterEach(async () => {
 
 const dialog = (page: Page): Locator => page.getByRole("region", { name: "Checkpoints" });
 const chain = (page: Page): Locator =>
-  dialog(page).getByRole("list", { name: "Checkpoints, newest first" });
+  page.getByRole("list", { name: "Checkpoints, newest first" });
 
 test("seven residents and a page agree on a checkpoint about the page's nara", async ({ page }) => {
   const name = await visitAfterBirth(page, server.url);
   await page.getByRole("link", { name: "Neighbours", exact: true }).click();
   await expect(neighbours(page)).toHaveCount(7, { timeout: 60_000 });
 
-  await openView(page, "/under-the-hood/nara");
-  await expect(dialog(page).getByText("No checkpoints yet.")).toBeVisible();
+  await openView(page, `/network?nara=${name}`);
+  await page.locator("summary", { hasText: "Checkpoints" }).click();
+  await expect(page.getByText("No checkpoints yet.")).toBeVisible();
   const requestButton = dialog(page).getByRole("button", { name: "Request a checkpoint" });
   await requestButton.click();
   await expect(dialog(page).getByText("Try again in a few minutes.")).toBeVisible();
@@ -52,7 +53,9 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
   const signers = chain(page).getByRole("list", { name: "Signers" }).getByRole("listitem");
   const others = signers.filter({ hasText: "verified" });
   await expect(others.nth(4)).toBeVisible();
-  const names = await others.locator("bdi").allTextContents();
+  const names = await others
+    .locator("bdi")
+    .evaluateAll((all) => all.map((bdi) => bdi.dataset.name));
   expect(names).not.toContain(name);
   expect(new Set(names).size).toBe(await others.count());
   await expect(dialog(page).getByText(/^\d+ naras agreed/)).toBeVisible();
@@ -68,13 +71,9 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
     expect(verify(null, attestationOf(checkpoint, id), keyOf(keys, id), signature), id).toBe(true);
   }
   expect(await axeViolationsOf(page)).toEqual([]);
-
-  await page.keyboard.press("Escape");
-  const [voter = ""] = names;
-  await neighbourNamed(page, voter).getByRole("link").first().click();
-  await page.getByRole("dialog").getByRole("link", { name: "Under the hood" }).click();
-  await expect(page.getByLabel("Inspect")).toHaveValue(voter);
-  await expect(dialog(page)).toBeVisible();
+  await expect(page.getByRole("list", { name: "Timeline, newest first" })).toContainText(
+    /Checkpoint.*\d+ signatures/,
+  );
 });
 
 interface FinalCheckpoint {

@@ -1,17 +1,13 @@
 import { expect, type Locator, type Page, test } from "@playwright/test";
-import { axeViolationsOf } from "./support/axe.ts";
 import { startBroker } from "./support/broker.ts";
 import { recordLongTasks, scrollToEnd } from "./support/long-tasks.ts";
 import { createMemoryDump, type MemoryDump } from "./support/memory-dump.ts";
 import {
   firstNeighbourName,
   importDump,
-  missedEventsAreFetched,
-  neighbourNamed,
   neighbours,
   openView,
   shortName,
-  shownNameOn,
   visitAfterBirth,
 } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
@@ -151,47 +147,6 @@ test("an empty list shows the first event that arrives", async ({ page, context 
   await expect(rows(page).first()).toBeVisible();
   await expect(hoodSheet(page).getByText("No events found.")).toBeHidden();
   await alone.stop();
-});
-
-test("a neighbour's restart count names its source, and ignores the reports of untrusted naras", async ({
-  page,
-}) => {
-  const { neighbour } = await openWithEvents(page, smallCount);
-  // Wait for boot recovery. Until then, the page knows only from a howdy that the neighbour is
-  // online.
-  await missedEventsAreFetched(page);
-  const shownNeighbour = await shownNameOn(page, neighbour);
-  await neighbourNamed(page, neighbour).getByRole("link").press("Enter");
-  await page.getByRole("dialog").getByRole("link", { name: "Under the hood" }).click();
-  const profile = hoodSheet(page);
-  await expect(profile.getByLabel("As of")).toBeVisible();
-  const restarts = profile.getByRole("group").filter({ hasText: /^Restarts/ });
-  await restarts.locator("summary").click();
-  await expect(restarts.locator(".belief")).toHaveText("0");
-  await expect(restarts).toContainText(/summary up to .*: 0\./);
-  expect.soft(await axeViolationsOf(page), "why").toEqual([]);
-
-  await profile.getByRole("button", { name: "Events" }).click();
-  await expect(hoodSheet(page).getByRole("combobox", { name: "Search" })).toHaveValue(neighbour);
-  await expect(rows(page).first()).toContainText(shownNeighbour);
-});
-
-test("a smaller capacity evicts events immediately, and counts evictions by kind and reason", async ({
-  page,
-}) => {
-  await openWithEvents(page, smallCount);
-  const panel = await openMemorySettings(page);
-  await panel.getByLabel("Size").selectOption("Custom");
-  const number = panel.getByLabel("Number of events");
-  await number.fill("999");
-  await expect(panel.locator("input:invalid")).toBeVisible();
-  await number.fill("1000");
-  await number.press("Enter");
-  await expect(panel.getByText("1 000 of 1 000 events")).toBeVisible();
-  const seen = panel.getByRole("row", { name: /^Sightings/ });
-  await expect(seen).toContainText("ledger full");
-  await page.reload();
-  await expect(number).toHaveValue("1000");
 });
 
 test("another nara imports exported events, and a second import adds nothing", async ({

@@ -1,5 +1,7 @@
 /** Fake handlers for the commands that inspect the ledger, for the development gallery. */
 
+import type { MemorySeries, MemoryStats } from "../../app/services/memory/memory.ts";
+import type { UptimeEvidence } from "../../app/services/recall/uptime-evidence.ts";
 import type {
   Belief,
   BeliefView,
@@ -27,6 +29,8 @@ export const memoryHandlers = (view: NaraView) =>
       return ok(entry === undefined ? null : sampleEvent(entry));
     },
     explainBeliefs: (name) => ok(sampleBeliefs(name)),
+    describeMemory: () => ok(sampleStats(view.memory.held, Date.now())),
+    describeUptime: (name) => ok(sampleUptime(name, Date.now())),
     exportEvents: () => ok({ dump: new Blob(["{}\n"]), events: 1 }),
     importEvents: () =>
       ok({
@@ -127,4 +131,67 @@ const sampleBeliefs = (name: string): readonly BeliefView[] => {
     sampleBelief("uptime", [93_000, undefined]),
     sampleBelief("clout", []),
   ];
+};
+
+const hourMs = 3_600_000;
+
+const sampleStats = (held: number, atMs: number): MemoryStats => {
+  const series = (
+    kind: MemorySeries["kind"],
+    fate: MemorySeries["fate"],
+    share: number,
+    [from, to]: readonly [hoursAgo: number, hoursAgo: number],
+  ): MemorySeries => ({
+    kind,
+    fate,
+    buckets: [
+      { fromMs: atMs - from * hourMs, toMs: atMs - to * hourMs, count: Math.ceil(held * share) },
+    ],
+  });
+  return {
+    atMs,
+    isPartial: false,
+    series: [
+      series("checkpoint", "remembered", 0.001, [40, 0]),
+      series("hey-there", "remembered", 0.049, [24, 0]),
+      series("observation", "remembered", 0.3, [12, 0]),
+      series("observation", "compaction", 0.1, [40, 8]),
+      series("social", "remembered", 0.6, [4, 0]),
+      series("social", "capacity", 0.5, [24, 4]),
+      series("ping", "remembered", 0.05, [0.3, 0]),
+      series("ping", "ping_retention", 0.4, [12, 0.3]),
+    ],
+  };
+};
+
+const sampleUptime = (name: string, nowMs: number): UptimeEvidence => {
+  const ago = (hours: number): number => (Math.floor(nowMs / hourMs) - hours) * hourMs;
+  const change = (kind: "hey-there" | "chau", hours: number): TimelineEntry => ({
+    id: `${kind}${hours}`,
+    kind,
+    atMs: ago(hours),
+    icon: "👋",
+    text: `${name} says ${kind}`,
+    detail: "",
+    about: name,
+    actor: name,
+    signed: true,
+    isEvent: true,
+    isMine: false,
+  });
+  return {
+    nowMs,
+    watchedUntilMs: nowMs,
+    timeoutMs: 330_000,
+    life: {
+      online: "ONLINE",
+      startMs: ago(100),
+      restarts: 3,
+      lastRestartMs: ago(20),
+      uptimeMs: 70 * hourMs,
+      lastSeenMs: nowMs,
+    },
+    changes: [80, 62, 55, 30, 20].map((hours, at) => change(at % 2 ? "chau" : "hey-there", hours)),
+    activeAtMs: Array.from({ length: 200 }, (_, at) => nowMs - at * 250_000),
+  };
 };

@@ -76,6 +76,7 @@ export function trackMemory(
 ): (name: string | null) => MemoryStats {
   const all = createTally(ledger.events(), nowMs);
   const removalsByNara = new BoundedMap<string, ReturnType<typeof createTally>>(maxCountedNaras);
+  let hasReachedLimit = false;
   let lastRemoval: RemovedEvent | undefined;
 
   const countRemoval = ({ event, reason }: RemovedEvent, change: 1 | -1): void => {
@@ -84,6 +85,7 @@ export function trackMemory(
       const removals = removalsByNara.get(name) ?? createTally([], nowMs);
       removals.count(event, reason, change);
       removalsByNara.set(name, removals);
+      hasReachedLimit ||= removalsByNara.size === maxCountedNaras;
     }
   };
   ledger.onRemove((removal) => {
@@ -104,7 +106,7 @@ export function trackMemory(
     return {
       atMs: nowMs(),
       series: tallies.flatMap((tally) => tally?.series() ?? []),
-      isPartial: name !== null && removalsByNara.size >= maxCountedNaras,
+      isPartial: name !== null && hasReachedLimit,
     };
   };
 }

@@ -7,17 +7,16 @@ import { useDisplay } from "../../base/display-context.ts";
 import { listen } from "../../base/scoped.ts";
 import { Boundary } from "../../components/boundary.tsx";
 import { useNetworkTexts } from "./base/network-texts.ts";
-import type { PanelProps } from "./base/source.ts";
 import { LifePanel } from "./life/life-panel.tsx";
 import { LogPanel } from "./log/log-panel.tsx";
 import { MapPanel } from "./map/map-panel.tsx";
-import { MemoryPanel } from "./memory/memory-panel.tsx";
+import { MemoryPanel, type MemoryPanelProps } from "./memory/memory-panel.tsx";
 import { OpinionsPanel } from "./opinions/opinions-panel.tsx";
 import "./dashboard.css";
 
 type Tab = "life" | "log" | "opinions" | "memory";
 
-export const Dashboard = (props: PanelProps) => {
+export const Dashboard = (props: MemoryPanelProps) => {
   const id = createUniqueId();
   const texts = useNetworkTexts("page");
   const { names } = useDisplay();

@@ -4,7 +4,7 @@
  */
 import { useSearchParams } from "@solidjs/router";
 import { createEffect, createMemo, createRoot, onCleanup } from "solid-js";
-import { useViews } from "../../base/navigation.tsx";
+import { Link, useViews } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { createPageVisibility } from "../../base/page-visibility.ts";
 import { type NetworkTexts, NetworkTextsProvider } from "./base/network-texts.ts";
@@ -46,6 +46,11 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
         <Dashboard
           source={source}
           selection={selection}
+          resizeLink={
+            <Link view="settings" search="?network">
+              {props.texts.memory.resize}
+            </Link>
+          }
           // Unfolding an event is too small a step for the browser's history.
           onSelect={(change) => setSearch({ ...change }, { replace: !("nara" in change) })}
         />

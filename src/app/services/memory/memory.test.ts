@@ -1,0 +1,74 @@
+import { expect, test } from "vitest";
+import { newSyncEvent } from "../../../nara/events/sync-event.ts";
+import { createLedger } from "../../../nara/ledger/ledger.ts";
+import { addEvent } from "../../../nara/testing/add-event.ts";
+import { maxCountedNaras, trackMemory } from "./memory.ts";
+
+const ns = (seconds: number): bigint => BigInt(seconds) * 1_000_000_000n;
+const tease = (atS: number, target: string) =>
+  newSyncEvent("social", ns(atS), { type: "tease", actor: "ann", target, reason: "random" });
+const report = (atS: number) =>
+  newSyncEvent("observation", ns(atS), {
+    type: "status-change",
+    observer: "ann",
+    subject: "bob",
+    online_state: "ONLINE",
+    importance: 2n,
+  });
+
+function createMemory(capacity = 100) {
+  const ledger = createLedger({ capacity });
+  const statsAbout = trackMemory(ledger, () => 1_000_000);
+  const counts = (name: string | null = null) =>
+    Object.fromEntries(
+      statsAbout(name).series.map(({ kind, fate, buckets }) => [
+        `${kind} ${fate}`,
+        buckets.reduce((sum, { count }) => sum + count, 0),
+      ]),
+    );
+  return { ledger, statsAbout, counts };
+}
+
+test("ping retention and compaction count as forgetting", () => {
+  const { ledger, counts } = createMemory();
+  for (let atS = 1; atS <= 22; atS++) {
+    addEvent(ledger, newSyncEvent("ping", ns(atS), { observer: "ann", target: "bob", rtt: atS }));
+    addEvent(ledger, report(atS));
+  }
+  expect(counts()).toEqual({
+    "ping remembered": 5,
+    "ping ping_retention": 17,
+    "observation remembered": 20,
+    "observation compaction": 2,
+  });
+});
+
+test("evictions and removed naras are counted in total and for each nara", () => {
+  const { ledger, counts } = createMemory();
+  for (const [index, name] of ["bob", "eve", "bob", "eve"].entries())
+    addEvent(ledger, tease(index + 1, name));
+  ledger.setCapacity(3);
+  ledger.removeNaras(["eve"]);
+  expect(counts()).toEqual({ "social remembered": 1, "social capacity": 1, "social removed": 2 });
+  expect(counts("ann")).toEqual(counts());
+  expect(counts("bob")).toEqual({ "social remembered": 1, "social capacity": 1 });
+  expect(counts("nobody")).toEqual({});
+});
+
+test("an event that loses a voucher, or gets a better copy, is not forgotten", () => {
+  const { ledger, counts } = createMemory();
+  for (const voucher of ["eve", "zoe"]) addEvent(ledger, report(1), { proof: "vouched", voucher });
+  ledger.purgeOnNewKey("eve", "key");
+  addEvent(ledger, report(1));
+  expect(counts()).toEqual({ "observation remembered": 1 });
+  expect(counts("bob")).toEqual(counts());
+});
+
+test("with too many names, the total stays exact, and a nara's counts are marked as partial", () => {
+  const { ledger, counts, statsAbout } = createMemory(1);
+  for (let index = 0; index <= maxCountedNaras; index++)
+    addEvent(ledger, tease(index + 1, `sybil-${index}`));
+  expect(counts()["social capacity"]).toBe(maxCountedNaras);
+  expect(statsAbout(null).isPartial).toBe(false);
+  expect(statsAbout("sybil-0")).toMatchObject({ series: [], isPartial: true });
+});
