@@ -41,7 +41,7 @@ test("shrinking the ledger shows what was forgotten", async ({ page }) => {
   await expect(memory).toContainText("up to 10 events per dot");
   await memory.getByRole("button", { name: "Table" }).click();
   await expect(memory.getByRole("row", { name: /^Sightings/ })).toContainText("memory full");
-  expect(await axeViolationsOf(page)).toEqual([]);
+  expect.soft(await axeViolationsOf(page)).toEqual([]);
 
   await page.goto(new URL("/settings?network", server.url).href);
   await expect(number).toHaveValue("1000");
@@ -67,7 +67,7 @@ test("a selected nara's life shows its evidence, and ignores untrusted reports",
   const timeline = life.getByRole("list", { name: "Timeline, newest first" });
   await timeline.getByText("First seen").click();
   await expect(timeline).not.toContainText("Restarted");
-  expect(await axeViolationsOf(page)).toEqual([]);
+  expect.soft(await axeViolationsOf(page)).toEqual([]);
   await timeline
     .getByRole("button", { name: /says hey there/ })
     .first()

@@ -6,20 +6,6 @@ import type { Hand } from "../../app/base/hands.ts";
 
 export * from "../../nara/base/english.ts";
 
-/**
- * The display name of each event kind. Only the page uses these names, so the worker's bundle omits
- * them.
- */
-export const kindNames = {
-  chau: "Goodbyes",
-  checkpoint: "Checkpoints",
-  "hey-there": "Arrivals",
-  observation: "Observations",
-  ping: "Pings",
-  seen: "Sightings",
-  social: "Social",
-};
-
 /** Rock-paper-scissors with a neighbour. */
 export const rockPaperScissors = {
   /** Describes a game. `theirs` is undefined if the opponent never revealed its hand. */

@@ -1,15 +1,5 @@
 import type * as english from "../en/nara.ts";
 
-export const kindNames: typeof english.kindNames = {
-  chau: "Despedidas",
-  checkpoint: "Checkpoints",
-  "hey-there": "Llegadas",
-  observation: "Observaciones",
-  ping: "Pings",
-  seen: "Encuentros",
-  social: "Sociales",
-};
-
 export const events: typeof english.events = {
   said: { "hey-there": "buenas", chau: "chau" },
   heyThere: (name) => ({ text: `${name} anuncia su llegada`, detail: "una silla más" }),

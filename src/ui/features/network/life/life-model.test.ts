@@ -91,6 +91,12 @@ test("reports of one change are one milestone, and an unsigned report makes no r
   ]);
 });
 
+test("an earlier restart is found even if a report of it arrived first", () => {
+  const earlier = [event(11, "chau"), event(12, "observation", "ONLINE"), event(12, "hey-there")];
+  const life = evidence({ ...restarted, restarts: 2 }, { changes: [...earlier, ...changes] });
+  expect(milestonesOf(life, []).filter(({ type }) => type === "restart")).toHaveLength(2);
+});
+
 test("periods are split at local midnight, for at most a week", () => {
   const at = (day: number, hours: number): number => new Date(2026, 5, day, hours).getTime();
   const night = { state: "online", fromMs: at(9, 18), toMs: at(10, 6) } as const;

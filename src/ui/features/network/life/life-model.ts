@@ -160,7 +160,8 @@ function signalsOf({
       // A nara can backdate its own events, so those from before its witnessed start are ignored.
       .filter(({ atMs }) => atMs > 0 && atMs >= life.startMs - timeoutMs)
       .map((signal) => ({ ...signal, atMs: Math.min(signal.atMs, nowMs) }))
-      .sort((a, b) => a.atMs - b.atMs)
+      // A report has the same time as the hey_there that caused it, and must follow it.
+      .sort((a, b) => a.atMs - b.atMs || Number(isReport(a)) - Number(isReport(b)))
       .map((signal, index, all) => {
         const previous = all[index - 1];
         const isReturn = signal.event?.kind === "hey-there" && previous && isAbsence(previous);
@@ -177,6 +178,8 @@ function signalTypeOf({ kind, action, signed }: TimelineEntry): Signal["type"] |
   // Unsigned reports come from Go naras, which also report restarts that did not happen.
   return action === "restart" && signed ? "restart" : undefined;
 }
+
+const isReport = ({ event }: Signal): boolean => event?.kind === "observation";
 
 const isAbsence = ({ type }: Pick<Signal | Milestone, "type">): boolean =>
   type === "departure" || type === "absent";

@@ -44,8 +44,10 @@ const minuteMs = 60_000;
 const dayMs = 1440 * minuteMs;
 const maxAgeMs = 3650 * dayMs;
 const roundAgesMs = [
-  ...[1, 2, 5, 15, 30, 60, 180, 360, 720].map((minutes) => minutes * minuteMs),
-  ...[1, 3, 7, 30, 90, 365].map((days) => days * dayMs),
+  ...[0.25, 0.5, 1, 2, 3, 5, 10, 15, 30, 60, 120, 180, 360, 720].map(
+    (minutes) => minutes * minuteMs,
+  ),
+  ...[1, 2, 3, 7, 14, 30, 90, 365].map((days) => days * dayMs),
   maxAgeMs,
 ];
 /** Multiples of the golden ratio, modulo 1, are spread evenly however many there are. */
@@ -53,7 +55,7 @@ const goldenRatio = (1 + Math.sqrt(5)) / 2;
 
 /** The axis is logarithmic, because pings last for minutes and checkpoints for months. */
 export function layOutChart({ series, atMs }: MemoryStats): ChartLayout {
-  const { oldestMs } = ageRangeOf(series, atMs);
+  const oldestMs = Math.max(minuteMs, ...bucketsOf(series).map(({ fromMs }) => atMs - fromMs));
   const spanMs = roundAgesMs.find((ageMs) => ageMs >= oldestMs) ?? maxAgeMs;
   const scale = scaleSymlog([spanMs, 0], [0, 1])
     .constant(Math.min(spanMs / 4, 60 * minuteMs))
