@@ -44,6 +44,9 @@ export const withSign = (points: number): string => {
   return `${points > 0 ? "+" : "−"}${rounded}`;
 };
 
+/** Formats points like {@link withSign}, but without a plus sign. */
+export const formatPoints = (points: number): string => withSign(points).replace("+", "");
+
 export const buzzLevel = (buzz: number) =>
   buzz < 15 ? "quiet" : buzz < 60 ? "humming" : buzz < 120 ? "buzzing" : "allAbuzz";
 

@@ -387,7 +387,7 @@ test("a page fetches the actual opinions of its bootstrap peers, and queries no 
   // Add an event that only ana has, so that the page cannot estimate her opinion correctly.
   const timeout = { type: "observation", actor: "ana", target: "page", reason: "journey-timeout" };
   addEvent(ana.runtime.ledger, newSyncEvent("social", clock.nowNs(), timeout));
-  const { opinionsOfMe } = await waitFor(clock, unwrap(page.describeClout()));
+  const opinionsOfMe = await waitFor(clock, unwrap(page.listOpinionsOfMe()));
   const points = ana.runtime.projections.clout.scoreOf("page", secondsOf(clock.nowNs()));
   expect(points).not.toBe(0);
   expect(opinionsOfMe.filter(({ isGuess }) => !isGuess)).toMatchObject([{ name: "ana" }]);

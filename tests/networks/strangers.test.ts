@@ -107,7 +107,9 @@ test("no free text of a hidden stranger reaches a page", async () => {
     ["describeMemory", await unwrap(ana.describeMemory(null))],
     ["describeLife", await unwrap(ana.describeLife("ana"))],
     ["listDistances", await unwrap(ana.listDistances())],
-    ["describeClout", await during(unwrap(ana.describeClout()))],
+    ["describeClout", await unwrap(ana.describeClout())],
+    ["listOpinionsOfMe", await during(unwrap(ana.listOpinionsOfMe()))],
+    ["explainOpinion", await unwrap(ana.explainOpinion("ana", "spam-name"))],
   ];
   const sentToPage = (policy: StrangerPolicy): string => {
     const strangers = strangersOf(ana, policy);

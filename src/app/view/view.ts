@@ -49,7 +49,11 @@ export type {
   NaraCard,
 } from "../services/friends/friends-view.ts";
 export type { MemoryView } from "../services/memory/memory.ts";
-export type { CloutOpinion, CloutStep, CloutView } from "../services/own-clout/clout-ladder.ts";
+export type { CloutStep, CloutView } from "../services/own-clout/clout-ladder.ts";
+export type {
+  CloutOpinion,
+  OpinionExplanation,
+} from "../services/own-clout/opinions.ts";
 export type { OwnCloutView } from "../services/own-clout/own-clout.ts";
 export type {
   DistanceView,

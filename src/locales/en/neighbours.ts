@@ -186,7 +186,31 @@ export const clout = {
   disliked: "Your nara wasn't impressed.",
   visit: (name: string) => `Visit ${name}`,
   fans: "Your biggest fans",
-  guess: "(a guess)",
+  guess: "a guess",
+  seeOpinions: "See who thinks what of you",
+  most: "Thinks most of you:",
+  least: "Thinks least of you:",
+  tied: "tied",
+  sameOpinion: <Part>(name: Part, others: number, points: string) => [
+    name,
+    others === 0 ? ` gives you ${points}.` : ` and ${others} more give you ${points}.`,
+  ],
+  /** Why a neighbour thinks most or least of you, as in "Lumi (6.7) likes your postcards". */
+  reasons: {
+    postcard: "likes your postcards",
+    tease: "likes your teases",
+    "kept-note": "values your favours",
+    news: "heard good things",
+    lenient: "minds the least",
+    "ignores-postcard": "ignores postcards",
+    "ignores-tease": "ignores teases",
+    "ignores-kept-note": "ignores favours",
+    "ignores-news": "ignores small talk",
+    unamused: "seems less amused",
+    displeased: "heard bad news",
+    strict: "is harder to impress",
+    uninformed: "may have heard less",
+  },
 };
 
 /** Creating, sharing and accepting friend invitations. */

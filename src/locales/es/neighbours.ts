@@ -155,7 +155,30 @@ export const clout: typeof english.clout = {
   disliked: "A tu nara no le hizo gracia.",
   visit: (name) => `Visitar a ${name}`,
   fans: "Tus mayores fans",
-  guess: "(estimado)",
+  guess: "estimado",
+  seeOpinions: "Mira qué piensan de ti",
+  most: "Quien más te valora:",
+  least: "Quien menos te valora:",
+  tied: "empate",
+  sameOpinion: (name, others, points) => [
+    name,
+    others === 0 ? ` te da ${points}.` : ` y ${others} más te dan ${points}.`,
+  ],
+  reasons: {
+    postcard: "valora tus postales",
+    tease: "ríe tus bromas",
+    "kept-note": "valora tus favores",
+    news: "oyó cosas buenas",
+    lenient: "perdona más",
+    "ignores-postcard": "ignora las postales",
+    "ignores-tease": "ignora las bromas",
+    "ignores-kept-note": "ignora los favores",
+    "ignores-news": "ignora los chismes",
+    unamused: "parece reírse menos",
+    displeased: "oyó malas noticias",
+    strict: "es más exigente",
+    uninformed: "quizá oyó menos",
+  },
 };
 
 export const inviting: typeof english.inviting = {

@@ -2,10 +2,10 @@
  * The clout projection: how highly one nara, the "giver", regards each other nara
  * (docs/reference/protocol/events-and-ledger.md §8, Clout).
  *
- * An event's contribution is its weight, decayed by its age, times a factor. For one giver there
- * are only a few dozen distinct pairs of weight and factor ("weight classes"). So the projection
- * stores just a sorted list of timestamps per nara and weight class. A score is summed on demand,
- * and cached until the lists or the current second change.
+ * An event's contribution is its weight, decayed by its age, times a factor. Weight and factor
+ * depend only on the event's type, its reason and whether the giver likes it (its "weight class").
+ * So the projection stores just a sorted list of timestamps per nara and weight class. A score is
+ * summed on demand, and cached until the lists or the current second change.
  */
 
 import { createTextHasher } from "#sha256";
@@ -32,10 +32,21 @@ export interface Clout {
     event: SyncEvent,
     nowS: number,
   ): { readonly name: string; readonly points: number } | undefined;
+  /** Returns the events behind a nara's score in groups, without reading the ledger. */
+  groupsOf(name: string): readonly CloutGroup[];
 }
 
-/** A combination of weight and factor that many events share. */
-interface WeightClass {
+/** The fields of a social event that determine its weight. */
+export type TypeAndReason = Pick<SocialPayload, "type" | "reason">;
+
+/** Events that differ only in their time. `reason` is empty if it has no weight of its own. */
+export interface CloutGroup extends TypeAndReason {
+  /** In Unix seconds. */
+  readonly timesS: readonly number[];
+}
+
+/** What the events with the same weight and factor have in common. */
+interface WeightClass extends TypeAndReason {
   readonly weight: number;
   readonly factor: number;
 }
@@ -58,7 +69,7 @@ export function createClout(giver: CloutGiver): Clout {
   const resonates = createResonance(giver);
   const halfLife = halfLifeS(personality);
   const tallies = new Map<string, NaraTally>();
-  const weightClasses = createWeightClasses();
+  const weightClasses = createWeightClasses(personality);
 
   const changeBy = (event: SyncEvent): CountedCloutChange | undefined => {
     if (event.kind !== "social") return undefined;
@@ -66,10 +77,7 @@ export function createClout(giver: CloutGiver): Clout {
     const effect = effectOf(payload, dependsOnResonance(payload.type) && resonates(event.id));
     if (effect === undefined) return undefined;
     const name = effect.recipient === "actor" ? payload.actor : payload.target;
-    return {
-      name,
-      weightClass: weightClasses.of(freshWeight(payload, personality), effect.factor),
-    };
+    return { name, weightClass: weightClasses.of(payload, effect.factor) };
   };
 
   const pointsOf = ({ weight, factor }: WeightClass, atS: number, nowS: number): number =>
@@ -134,27 +142,33 @@ export function createClout(giver: CloutGiver): Clout {
         points: pointsOf(change.weightClass, secondsOf(event.tsNs), nowS),
       };
     },
+    groupsOf: (name) =>
+      [...(tallies.get(name)?.secondsByClass ?? [])].map(([{ type, reason }, seconds]) => ({
+        type,
+        reason,
+        timesS: [...seconds.items()],
+      })),
   };
 }
 
 /**
- * Interns weight classes, so that they can be used as map keys. There are few classes, because most
- * reasons have the same weight.
+ * Interns weight classes, so that they can be used as map keys. A reason can be any text, so all
+ * unknown reasons count as one, which bounds the number of classes.
  */
-function createWeightClasses() {
-  const known = new Map<number, Map<number, WeightClass>>();
+function createWeightClasses(personality: Personality) {
+  const known = new Map<string, WeightClass>();
   let sorted: readonly WeightClass[] = [];
   return {
-    of(weight: number, factor: number): WeightClass {
-      const ofWeight = known.get(weight) ?? new Map<number, WeightClass>();
-      const weightClass = ofWeight.get(factor) ?? { weight, factor };
-      if (!ofWeight.has(factor)) {
-        known.set(weight, ofWeight.set(factor, weightClass));
-        sorted = [...sorted, weightClass].sort(
-          (a, b) => a.weight - b.weight || a.factor - b.factor,
-        );
-      }
-      return weightClass;
+    of(payload: TypeAndReason, factor: number): WeightClass {
+      const { type } = payload;
+      const reason = reasonFactor(payload.reason, personality) === undefined ? "" : payload.reason;
+      const key = `${type} ${reason} ${factor}`;
+      const found = known.get(key);
+      if (found !== undefined) return found;
+      const created = { type, reason, factor, weight: freshWeight(payload, personality) };
+      known.set(key, created);
+      sorted = [...known].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, value]) => value);
+      return created;
     },
     /**
      * Returns the classes in a fixed order, so that floating-point sums do not depend on the order
@@ -165,35 +179,27 @@ function createWeightClasses() {
 }
 
 /**
- * Estimates the clout that another nara gives to its peers. Whether a nara likes a tease depends on
- * its secret soul, so each tease contributes its expected value.
+ * Estimates the points that another nara gives for a group of events. Whether a nara likes a tease
+ * depends on its secret soul, so each tease contributes its expected value.
  *
- * @param events events of any kind, in any order
  * @param giver the personality of the nara whose opinion is estimated
  * @param nowS the current time, in Unix seconds
- * @returns the expected clout by name
  */
-export function expectedClout(
-  events: readonly SyncEvent[],
-  giver: Personality,
-  nowS: number,
-): ReadonlyMap<string, number> {
+export function expectedPoints(group: CloutGroup, giver: Personality, nowS: number): number {
   const liked = chanceOf(giver) / 100;
-  const halfLife = halfLifeS(giver);
-  const scores = new Map<string, number>();
-  for (const event of events) {
-    if (event.kind !== "social") continue;
-    const { payload, tsNs } = event;
-    const effect = effectOf(payload, true);
-    if (effect === undefined) continue;
-    const otherFactor = effectOf(payload, false)?.factor ?? 0;
-    const factor = liked * effect.factor + (1 - liked) * otherFactor;
-    const weight = agedWeight(freshWeight(payload, giver), nowS - secondsOf(tsNs), halfLife);
-    const name = payload[effect.recipient];
-    scores.set(name, (scores.get(name) ?? 0) + factor * weight);
-  }
-  return scores;
+  const factor = liked * factorOf(group, true) + (1 - liked) * factorOf(group, false);
+  const [fresh, halfLife] = [freshWeight(group, giver), halfLifeS(giver)];
+  return (
+    factor * group.timesS.reduce((sum, atS) => sum + agedWeight(fresh, nowS - atS, halfLife), 0)
+  );
 }
+
+/** Returns the points of a new, liked event before any trait of the giver changes its weight. */
+export const basePoints = (event: TypeAndReason): number =>
+  factorOf(event, true) * freshWeight(event, { agreeableness: 0, sociability: 0, chill: 0 });
+
+const factorOf = (event: TypeAndReason, resonates: boolean): number =>
+  effectOf(event, resonates)?.factor ?? 0;
 
 /**
  * The nara from whose point of view clout is computed. Its soul and personality determine the
@@ -233,12 +239,9 @@ function modulo100(digest: Uint8Array): number {
 }
 
 /** Returns the weight of an event before decay. */
-export function freshWeight(
-  { type, reason }: Pick<SocialPayload, "type" | "reason">,
-  personality: Personality,
-): number {
+export function freshWeight({ type, reason }: TypeAndReason, personality: Personality): number {
   const character = 1 + personality.sociability / 200 - personality.chill / 400;
-  return character * reasonFactor(reason, personality) * (typeFactors.get(type) ?? 1);
+  return character * (reasonFactor(reason, personality) ?? 1) * (typeFactors.get(type) ?? 1);
 }
 
 const typeFactors: ReadonlyMap<string, number> = new Map([
@@ -246,7 +249,11 @@ const typeFactors: ReadonlyMap<string, number> = new Map([
   ["gossip", 0.4],
 ]);
 
-function reasonFactor(reason: string, { agreeableness, sociability, chill }: Personality): number {
+/** Returns undefined for an unknown reason. */
+function reasonFactor(
+  reason: string,
+  { agreeableness, sociability, chill }: Personality,
+): number | undefined {
   switch (reason) {
     case "high-restarts":
       return sociability > 70 ? 0.7 : 1;
@@ -270,7 +277,7 @@ function reasonFactor(reason: string, { agreeableness, sociability, chill }: Per
     case "stash-stored":
       return 1.5;
     default:
-      return 1;
+      return undefined;
   }
 }
 
@@ -301,10 +308,7 @@ export interface CloutEffect {
  * Returns the effect of a social event on clout, if any. `resonates` matters only if {@link
  * dependsOnResonance} is true for the type.
  */
-function effectOf(
-  { type, reason }: Pick<SocialPayload, "type" | "reason">,
-  resonates: boolean,
-): CloutEffect | undefined {
+function effectOf({ type, reason }: TypeAndReason, resonates: boolean): CloutEffect | undefined {
   switch (type) {
     case "tease":
       return { recipient: "actor", factor: resonates ? 1 : -0.3 };

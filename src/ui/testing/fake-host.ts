@@ -23,6 +23,7 @@ import {
   sampleEntry,
   sampleLife,
   sampleNeighbour,
+  sampleOpinions,
   sampleRelationship,
   sampleSettings,
   sampleView,
@@ -72,6 +73,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
             })),
         ),
       describeClout: () => ok(sampleClout(view)),
+      listOpinionsOfMe: () => ok(sampleOpinions(view)),
       readLastVisit: () => ok(null),
       readNote: () => {
         const note = { text: "the key is under the third stone", savedAtMs: Date.now() - 90_000 };

@@ -4,6 +4,7 @@ import { createIdleNara } from "../../app/testing/idle-nara.ts";
 import type {
   CheckpointsView,
   CheckpointView,
+  CloutOpinion,
   CloutView,
   LifeView,
   MemoryView,
@@ -307,13 +308,18 @@ export const sampleClout = ({ me, neighbours }: Pick<NaraView, "me" | "neighbour
         { text: `${name} teases ${names[(at + 1) % names.length]}`, points: -0.3 },
       ].map((change, which) => ({ ...change, names, isMatterOfTaste: which > 0, id: `c${which}` })),
     })),
-    opinionsOfMe: neighbours.map(({ name }, at) => ({
-      name,
-      points: 13.4 - at * 1.4,
-      isGuess: at >= 2,
-    })),
   };
 };
+
+export const sampleOpinions = ({ neighbours }: Pick<NaraView, "neighbours">): CloutOpinion[] =>
+  neighbours.map(({ name }, at) => ({
+    name,
+    points: 13.4 - at * 1.4,
+    isGuess: at >= 2,
+    expected: 13.4 - at * 1.4,
+    values: "postcard",
+    ignores: undefined,
+  }));
 
 /** The view of a new nara, which supplies the defaults for all parts that have no sample. */
 const firstView = createIdleNara().view();

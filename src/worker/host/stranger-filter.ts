@@ -150,6 +150,7 @@ type UnfilteredCommand =
   | "addLinkKey"
   | "addPasskey"
   | "answerPostcard"
+  | "compareOpinions"
   | "conversationWith"
   | "exportBackup"
   | "exportEvents"
@@ -203,12 +204,15 @@ const resultFilters: {
   explainBeliefs: (beliefs, strangers) =>
     beliefs.map((belief) => ({ ...belief, reasons: filterEntries(belief.reasons, strangers) })),
   describeClout: (clout, strangers) => ({
-    ...clout,
-    opinionsOfMe: dropHidden(clout.opinionsOfMe, strangers),
     steps: dropHidden(clout.steps, strangers).map((step) => ({
       ...step,
       changes: step.changes.filter(({ names }) => !names.some((name) => isHidden(name, strangers))),
     })),
+  }),
+  listOpinionsOfMe: dropHidden,
+  explainOpinion: (opinion, strangers) => ({
+    ...opinion,
+    events: opinion.events.filter(({ names }) => !names.some((name) => isHidden(name, strangers))),
   }),
   readLastVisit: (visit, strangers) =>
     visit && {

@@ -9,29 +9,19 @@ import { zeroStatus } from "../../../nara/neighbours/status.ts";
 import { createProjections } from "../../../nara/projections/projections.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
 import { createVirtualClock } from "../../../nara/testing/virtual-clock.ts";
-import { cloutLadder, cloutOrder, type PeerOpinions } from "./clout-ladder.ts";
+import { cloutLadder, cloutOrder } from "./clout-ladder.ts";
 
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 const minute = 60_000_000_000n;
 
 const online = (name: string): Neighbour => ({
   name,
-  status: {
-    ...zeroStatus,
-    personality: { ...giver.personality, sociability: name === "reserved" ? 29 : 50 },
-  },
+  status: zeroStatus,
   life: { ...noLife, online: "ONLINE" },
   greetedMe: false,
 });
 
-function ladderAfter(
-  eventsAt: (nowNs: bigint) => readonly SyncEvent[],
-  names: readonly string[],
-  {
-    opinions = new Map(),
-    sociability = 50,
-  }: { opinions?: PeerOpinions; sociability?: number } = {},
-) {
+function ladderAfter(eventsAt: (nowNs: bigint) => readonly SyncEvent[], names: readonly string[]) {
   const clock = createVirtualClock();
   const ledger = createLedger({ capacity: 1000 });
   const projections = createProjections(ledger, giver);
@@ -39,14 +29,12 @@ function ladderAfter(
   const neighbours = () => names.map(online);
   const scores = projections.clout.scores(secondsOf(clock.nowNs()));
   const order = cloutOrder({ name: "ann", points: scores.get("ann") ?? 0 }, neighbours(), scores);
-  return cloutLadder(order, opinions, {
+  return cloutLadder(order, {
     me: { name: "ann" },
-    personality: { ...giver.personality, sociability },
     texts: alwaysEnglish,
     clock,
     ledger,
     projections,
-    neighbours,
   });
 }
 
@@ -73,42 +61,4 @@ test("the ladder includes this nara, and lists what changed each nara's clout", 
   expect(bob?.changes).toMatchObject([{ text: "a postcard came home to bob" }]);
   expect(bob?.changes[0]?.points).toBeCloseTo(bob?.points ?? 0, 9);
   expect(steps.map(({ place }) => place)).toEqual([1, 0, 0, 4]);
-});
-
-test("the ladder includes the neighbours' opinions of this nara", () => {
-  const { opinionsOfMe } = ladderAfter(
-    (nowNs) => [postcard(nowNs, "ann", "complete"), postcard(nowNs, "bob", "complete")],
-    ["bob"],
-  );
-  expect(opinionsOfMe).toMatchObject([{ name: "bob" }]);
-  expect(opinionsOfMe[0]?.points).toBeGreaterThan(0);
-});
-
-test("a bootstrap peer's reported opinion replaces the estimate", () => {
-  const opinions = new Map([["bob", -2]]);
-  const ladder = ladderAfter((nowNs) => [postcard(nowNs, "ann", "complete")], ["bob", "dave"], {
-    opinions,
-  });
-  expect(ladder.opinionsOfMe).toMatchObject([
-    { name: "dave", isGuess: true },
-    { name: "bob", points: -2, isGuess: false },
-  ]);
-});
-
-test("an unsociable nara does not estimate its neighbours' opinions", () => {
-  const opinions = new Map([["bob", 3]]);
-  const ladderWith = (names: readonly string[]) =>
-    ladderAfter(() => [], names, { opinions, sociability: 29 });
-  expect(ladderWith(["bob", "dave"])).toMatchObject({
-    opinionsOfMe: [{ name: "bob", points: 3 }],
-  });
-  expect(ladderWith(["dave"])).toMatchObject({ opinionsOfMe: [] });
-});
-
-test("an unsociable neighbour gives no clout for postcards", () => {
-  const { opinionsOfMe } = ladderAfter(
-    (nowNs) => [postcard(nowNs, "ann", "complete")],
-    ["reserved"],
-  );
-  expect(opinionsOfMe).toEqual([{ name: "reserved", points: 0, isGuess: true }]);
 });

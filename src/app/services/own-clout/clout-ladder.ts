@@ -1,22 +1,10 @@
-/**
- * Builds the clout ladder: the ranking of all naras by clout, the events behind each score, and the
- * clout that each neighbour gives this nara (its opinion). Opinions are requested from bootstrap
- * peers (the residents of this nara's own server), and estimated for all other neighbours.
- */
+/** Builds the clout ladder: the ranking of all naras by clout, and the events behind each score. */
 import { secondsOf } from "../../../nara/base/nanoseconds.ts";
-import { waitAtMost } from "../../../nara/base/retry.ts";
 import { describeEvent, mentionsOf } from "../../../nara/events/sync-event.ts";
-import type { Personality } from "../../../nara/identity/appearance.ts";
 import { provenOnly } from "../../../nara/ledger/queries.ts";
-import { cloutResponse } from "../../../nara/mesh/endpoints/resident-endpoints.ts";
 import { isOnline, type Neighbour } from "../../../nara/neighbours/neighbour.ts";
-import { dependsOnResonance, expectedClout } from "../../../nara/projections/clout.ts";
-import type { ReaderDeps, ServiceContext } from "../../../nara/runtime/service.ts";
-import {
-  storesEvent,
-  storesPostcards,
-  storesSocial,
-} from "../../../nara/trust/personality-filter.ts";
+import { dependsOnResonance } from "../../../nara/projections/clout.ts";
+import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 
 export interface CloutPlace {
   readonly name: string;
@@ -53,9 +41,7 @@ export function cloutOrder(
   });
 }
 
-type LadderDeps = ReaderDeps<
-  "clock" | "ledger" | "neighbours" | "personality" | "projections" | "texts"
->;
+type LadderDeps = ReaderDeps<"clock" | "ledger" | "projections" | "texts">;
 
 /** The maximum number of ladder entries. This nara is listed even if it ranks lower. */
 const maxSteps = 50;
@@ -63,35 +49,17 @@ const maxSteps = 50;
 const maxChanges = 4;
 /** The maximum number of recent events that are scanned for changes. */
 const maxEvents = 5000;
-/** The maximum number of neighbours whose opinion is estimated. */
-const maxGuesses = 30;
 
 export type CloutView = ReturnType<typeof cloutLadder>;
 export type CloutStep = CloutView["steps"][number];
-export type CloutOpinion = CloutView["opinionsOfMe"][number];
 
-/** Builds the ladder view from the ranking and the opinions that bootstrap peers have reported. */
-export function cloutLadder(
-  order: readonly CloutPlace[],
-  opinions: PeerOpinions,
-  nara: LadderDeps,
-) {
+export function cloutLadder(order: readonly CloutPlace[], nara: LadderDeps) {
   const changes = changesByName(nara);
-  const online = nara.neighbours().filter(isOnline);
-  const reported = online.filter(({ name }) => opinions.has(name));
-  const guessed = online.filter(({ name }) => !opinions.has(name)).slice(0, maxGuesses);
   return {
     /** The top of the ranking plus this nara, each with its largest changes. */
     steps: order
       .filter(({ name }, index) => index < maxSteps || name === nara.me.name)
       .map((step) => ({ ...step, changes: strongest(changes.get(step.name)) })),
-    /** The clout that each online neighbour gives this nara, highest first. */
-    opinionsOfMe: [...reported, ...guessed]
-      .flatMap(({ name, status }) => {
-        const points = opinions.get(name) ?? estimateOpinion(status.personality, nara);
-        return points === undefined ? [] : { name, points, isGuess: !opinions.has(name) };
-      })
-      .sort((a, b) => b.points - a.points),
   };
 }
 
@@ -137,44 +105,3 @@ const strongest = (changes = new Map<string, CloutChange>()): readonly CloutChan
   [...changes.values()]
     .sort((a, b) => Math.abs(b.points) - Math.abs(a.points))
     .slice(0, maxChanges);
-
-/** The clout that each bootstrap peer gives this nara, by the peer's name. */
-export type PeerOpinions = ReadonlyMap<string, number>;
-
-/** A short timeout, because the user is waiting. Late responses are cached for the next call. */
-const maxWaitMs = 1500;
-
-/**
- * Creates a function that requests the opinions of the bootstrap peers among the given names. It
- * resolves to the latest known opinion of every bootstrap peer.
- */
-export function createOpinionFetcher(nara: ServiceContext) {
-  const opinions = new Map<string, number>();
-  const requestOpinion = async ({ name }: { name: string }): Promise<void> => {
-    const response = await nara.mesh.client.queryBootstrapPeer(name, "/clout", cloutResponse);
-    if (!response.ok) return void opinions.delete(name);
-    const mine = response.value.naras?.find((rated) => rated.name === nara.me.name);
-    opinions.set(name, mine?.points ?? 0);
-  };
-  return async (names: readonly string[]): Promise<PeerOpinions> => {
-    const peers = nara.mesh.bootstrapPeers().filter(({ name }) => names.includes(name));
-    await waitAtMost(nara, maxWaitMs, Promise.all(peers.map(requestOpinion)));
-    return opinions;
-  };
-}
-
-/**
- * Estimates the clout that a neighbour with the given personality gives this nara. The estimate
- * uses the events in this nara's own ledger.
- * Depending on its personality, this nara may discard postcard events or ordinary teases (reason
- * "random"). The estimate would then be far too low, so undefined is returned.
- */
-export function estimateOpinion(neighbour: Personality, nara: LadderDeps): number | undefined {
-  const { me, clock, ledger, personality } = nara;
-  if (!storesPostcards(personality) || !storesSocial(personality, "tease", "random"))
-    return undefined;
-  const remembered = provenOnly(ledger)
-    .about(me.name)
-    .filter((event) => storesEvent(neighbour, event));
-  return expectedClout(remembered, neighbour, secondsOf(clock.nowNs())).get(me.name) ?? 0;
-}

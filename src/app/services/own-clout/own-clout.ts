@@ -19,17 +19,20 @@ import { waitAtMost } from "../../../nara/base/retry.ts";
 import type { SyncEvent } from "../../../nara/events/sync-event.ts";
 import { isOnline } from "../../../nara/neighbours/neighbour.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
-import { command } from "../../../nara/runtime/service-api.ts";
+import { command, query, shortText } from "../../../nara/runtime/service-api.ts";
 import { historyService } from "../../../nara/services/history/history.ts";
 import { maxReplyDelayMs } from "../../../nara/services/presence/howdy-responder.ts";
 import { presenceService } from "../../../nara/services/presence/presence.ts";
+import { cloutLadder, cloutOrder, tenthsOf } from "./clout-ladder.ts";
+import { createCloutReports } from "./clout-reports.ts";
 import {
-  cloutLadder,
-  cloutOrder,
-  createOpinionFetcher,
-  estimateOpinion,
-  tenthsOf,
-} from "./clout-ladder.ts";
+  type CloutTopic,
+  explainOpinion,
+  giverOf,
+  opinionsOfMe,
+  pointsFrom,
+  topicOf,
+} from "./opinions.ts";
 
 /**
  * After emitting an event that affects its clout, this nara sends the event to one neighbour after
@@ -57,6 +60,8 @@ const maxPendingEvents = 1000;
  * many points.
  */
 const minVisibleDecay = 0.5;
+/** The rows or the columns of one grid of opinions. */
+const gridNames = v.pipe(v.array(shortText), v.maxLength(32));
 
 export const ownCloutService = builtInService({
   name: "own-clout",
@@ -83,7 +88,13 @@ export const ownCloutService = builtInService({
       );
 
     const order = () => orderWith(view?.points ?? pointsNow());
-    const fetchOpinions = createOpinionFetcher(nara);
+    const reports = createCloutReports(nara);
+    const giverNamed = (name: string) => giverOf(name, reports.of(name), nara);
+    const onlineNames = () =>
+      presence
+        .neighbours()
+        .filter(isOnline)
+        .map(({ name }) => name);
 
     const applyPendingEvents = (): Pick<OwnCloutView, "points" | "countedAtMs" | "gain"> => {
       const [points, countedAtMs] = [pointsNow(), msOf(clock.nowNs())];
@@ -187,15 +198,34 @@ export const ownCloutService = builtInService({
       /** The clout that this nara gives itself, or null while it is unknown. */
       views: { clout: () => view },
       commands: {
-        describeClout: command({
+        describeClout: query([], () => cloutLadder(order(), nara)),
+        /** Returns the clout that the online neighbours give this nara, highest first. */
+        listOpinionsOfMe: command({
           takes: [],
           sends: false,
           async run() {
-            const online = presence.neighbours().filter(isOnline);
-            const opinions = await fetchOpinions(online.map(({ name }) => name));
-            return ok(cloutLadder(order(), opinions, nara));
+            await reports.refresh(onlineNames());
+            return ok(opinionsOfMe(onlineNames().map(giverNamed), nara));
           },
         }),
+        /** Returns a row for each giver, with the clout that it gives each subject. */
+        compareOpinions: command({
+          takes: [gridNames, gridNames],
+          sends: false,
+          async run(givers: string[], subjects: string[]) {
+            await reports.refresh(givers);
+            const rows = givers.map(giverNamed).map((giver) => ({
+              name: giver.name,
+              basis: giver.basis,
+              points: subjects.map((subject) => pointsFrom(giver, subject, nara)),
+            }));
+            return ok({ subjects, rows });
+          },
+        }),
+        /** Explains one cell of the latest `compareOpinions`. */
+        explainOpinion: query([shortText, shortText], (giver: string, subject: string) =>
+          explainOpinion(giverNamed(giver), subject, nara),
+        ),
       },
       /** Returns the clout ranking of all naras, using the view's points for this nara. */
       order,
@@ -204,9 +234,8 @@ export const ownCloutService = builtInService({
        * if there is one, and otherwise an estimate, or 0.
        */
       async opinionOf(name: string): Promise<number> {
-        const opinions = await fetchOpinions([name]);
-        const personality = presence.neighbour(name)?.status.personality;
-        return opinions.get(name) ?? (personality && estimateOpinion(personality, nara)) ?? 0;
+        await reports.refresh([name]);
+        return pointsFrom(giverNamed(name), me.name, nara) ?? 0;
       },
       stop() {
         state = "off";
@@ -221,7 +250,6 @@ export const ownCloutService = builtInService({
  * events, and old events that have only just arrived.
  */
 const cloutCauses = ["postcard", "tease", "kept-note", "news"] as const;
-type CloutCause = (typeof cloutCauses)[number];
 
 const cloutGain = v.object({
   /** Always positive. */
@@ -249,16 +277,8 @@ export const ownCloutView = v.object({
 });
 export type OwnCloutView = Readonly<v.InferOutput<typeof ownCloutView>>;
 
-const causesByReason: ReadonlyMap<string, CloutCause> = new Map([
-  ["journey-pass", "postcard"],
-  ["journey-complete", "postcard"],
-  ["stash-stored", "kept-note"],
-]);
-
-const causeOf = ({ kind, payload }: SyncEvent): CloutCause => {
-  if (kind !== "social") return "news";
-  return payload.type === "tease" ? "tease" : (causesByReason.get(payload.reason) ?? "news");
-};
+const causeOf = ({ kind, payload }: SyncEvent): CloutTopic =>
+  kind === "social" ? topicOf(payload) : "news";
 
 /** Gains with the same cause within this window are summed. */
 const sameGainMs = 60_000;
@@ -277,7 +297,7 @@ function latestGain(
   if (points <= 0) return before;
   const unexplained = events.reduce((rest, event) => rest - event.points, points);
   const isRounding = events.length > 0 && Math.abs(unexplained) <= 0.1;
-  const sums = new Map<CloutCause, number>([["news", isRounding ? 0 : unexplained]]);
+  const sums = new Map<CloutTopic, number>([["news", isRounding ? 0 : unexplained]]);
   for (const event of events) sums.set(event.cause, (sums.get(event.cause) ?? 0) + event.points);
   const [cause] = [...sums].reduce((largest, sum) => (sum[1] > largest[1] ? sum : largest));
   const isContinued = before?.cause === cause && atMs - before.atMs < sameGainMs;

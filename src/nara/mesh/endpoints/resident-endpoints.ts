@@ -66,11 +66,11 @@ export const cloutResponse = struct({ naras: list(struct({ name: text, points: f
  * The number of scores in a response. The scores with the largest absolute values are sent, and the
  * requester's own score is always included.
  */
-const maxScores = 200;
+export const maxScores = 200;
 
 /**
  * Creates `/clout`, which returns the clout that this resident assigns to other naras. The web app
- * uses it to show what the residents think of the user's nara (docs/explanation/layout.md, Clout).
+ * uses it to show what the residents think of each nara (docs/explanation/layout.md, Clout).
  * The reference has no such endpoint.
  */
 const cloutEndpoint = ({ clock, clout }: EndpointDeps): Endpoint => ({

@@ -1,6 +1,5 @@
 /** The Home page: the user's nara in its landscape, its aura and clout, notices, and the diary. */
 import { createEffect, createMemo, createSignal, For, onCleanup, Show } from "solid-js";
-import { withSign } from "../../../locales/formats.ts";
 import { fogOf, hueNameOf } from "../../../shared/creature/drawing.ts";
 import { parseBlockedReason } from "../../../shared/server-contract.ts";
 import {
@@ -12,13 +11,13 @@ import { useTexts } from "../../base/display-context.ts";
 import { Link, useViews } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { fetchReplacedNaras, replacedName } from "../../base/replaced-nara-list.ts";
-import { dayOf } from "../../base/time.ts";
 import { Deferred } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { Requests } from "../friends/requests.tsx";
 import { LetterCard } from "../post/letters/unread-letters.tsx";
 import { PresentAtDoor } from "../residents/residents.tsx";
+import { CloutCard } from "./clout-card.tsx";
 import { Diary } from "./diary.tsx";
 import { createBirthSteps, Hero } from "./hero.tsx";
 import {
@@ -228,31 +227,3 @@ const Swatch = (props: { readonly from: string; readonly to?: string }) => (
     }}
   />
 );
-
-/**
- * Shows the clout of the user's nara and its latest gain today. Links to a dialog that explains
- * the nara's rank and how clout decays.
- */
-const CloutCard = () => {
-  const { client, now } = usePage();
-  const { view } = client;
-  const texts = useTexts("clout");
-  const value = (): string => (view.clout ? withSign(view.clout.points).replace("+", "") : "…");
-  const gain = (): string | undefined => {
-    const { gain: latest, points = 0 } = view.clout ?? {};
-    if (latest === undefined || dayOf(latest.atMs) < dayOf(now())) return undefined;
-    // Clout decays, so the latest gain can exceed the total. Hide such a gain, because it would
-    // look like a bug.
-    const isShown = Math.round(10 * latest.points) <= Math.round(10 * points);
-    return isShown ? `${withSign(latest.points)} ${texts.causes[latest.cause]}` : undefined;
-  };
-  return (
-    <Link view="clout" class="fact clout-card">
-      <span class="fact-label">{texts.title}</span>{" "}
-      <span class="fact-value" data-clout aria-busy={!view.clout?.isCurrent}>
-        {value()}
-      </span>{" "}
-      <span class="clout-gain">{gain()}</span>
-    </Link>
-  );
-};

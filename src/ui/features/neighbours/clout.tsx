@@ -4,7 +4,7 @@
  */
 import { For, Show } from "solid-js";
 import type { CloutOpinion, CloutStep } from "../../../app/view/view.ts";
-import { withSign } from "../../../locales/formats.ts";
+import { formatPoints, withSign } from "../../../locales/formats.ts";
 import { storesPostcards, storesSocial } from "../../../worker/protocol.ts";
 import { useTexts } from "../../base/display-context.ts";
 import { Link, NetworkLink } from "../../base/navigation.tsx";
@@ -22,17 +22,15 @@ const maxFans = 3;
 export const Clout = () => {
   const { client } = usePage();
   const texts = useTexts("clout");
-  const ladder = createQuery("describeClout", () => [], {
-    refetchOn: () => client.view.clout,
-    pollIntervalMs: 10_000,
-    key: "name",
-  });
+  const options = { refetchOn: () => client.view.clout, pollIntervalMs: 10_000, key: "name" };
+  const ladder = createQuery("describeClout", () => [], options);
+  const opinions = createQuery("listOpinionsOfMe", () => [], options);
   // Hide the leaderboard until the nara has fetched missed events from its neighbours, because it
   // would be based on incomplete data.
   const shown = () => (client.view.clout?.isCurrent ? ladder.value() : undefined);
   const hasClout = () => shown()?.steps.some(({ place }) => place > 0);
   const fans = () =>
-    (shown()?.opinionsOfMe ?? []).filter(({ points }) => points >= 0.1).slice(0, maxFans);
+    ((shown() && opinions.value()) ?? []).filter(({ points }) => points >= 0.1).slice(0, maxFans);
   const taste = (): string => {
     const { personality } = client.view.me;
     const postcards =
@@ -43,7 +41,9 @@ export const Clout = () => {
     const { clout } = client.view;
     if (!clout?.isCurrent) return texts.catchingUp;
     const rank = clout.place > 0 ? texts.rank(clout.place, clout.naras) : texts.unranked;
-    return ladder.error() ?? (hasClout() === false ? texts.nobodyHasClout : rank);
+    return (
+      ladder.error() ?? opinions.error() ?? (hasClout() === false ? texts.nobodyHasClout : rank)
+    );
   };
   return (
     <Dialog id="clout" class="clout" title={texts.title}>
@@ -95,7 +95,7 @@ const Step = (props: { readonly step: CloutStep; readonly highest: number }) => 
               <Bar percent={(100 * props.step.points) / props.highest} />
             </Show>
           </span>
-          <strong>{withSign(props.step.points).replace("+", "")}</strong>
+          <strong>{formatPoints(props.step.points)}</strong>
         </summary>
         <ul class="changes">
           <For each={props.step.changes} fallback={<li class="soft">{texts.noChanges}</li>}>
@@ -140,7 +140,7 @@ const Fan = (props: { readonly fan: CloutOpinion }) => {
         <NaraName name={props.fan.name} />
       </Link>
       <span class="soft">
-        {withSign(props.fan.points)} {props.fan.isGuess && texts.guess}
+        {withSign(props.fan.points)} {props.fan.isGuess && `(${texts.guess})`}
       </span>
     </li>
   );

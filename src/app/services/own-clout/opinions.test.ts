@@ -1,0 +1,117 @@
+import { expect, test } from "vitest";
+import { alwaysEnglish } from "../../../nara/base/texts.ts";
+import { newSyncEvent } from "../../../nara/events/sync-event.ts";
+import { createLedger } from "../../../nara/ledger/ledger.ts";
+import { maxScores } from "../../../nara/mesh/endpoints/resident-endpoints.ts";
+import { noLife } from "../../../nara/neighbours/life-record.ts";
+import type { Neighbour } from "../../../nara/neighbours/neighbour.ts";
+import { zeroStatus } from "../../../nara/neighbours/status.ts";
+import { halfLifeS } from "../../../nara/projections/clout.ts";
+import { createProjections } from "../../../nara/projections/projections.ts";
+import { addEvent } from "../../../nara/testing/add-event.ts";
+import { createVirtualClock } from "../../../nara/testing/virtual-clock.ts";
+import type { CloutReport } from "./clout-reports.ts";
+import { explainOpinion, giverOf, opinionsOfMe, pointsFrom } from "./opinions.ts";
+
+const personalityWith = (sociability: number) => ({ agreeableness: 50, sociability, chill: 50 });
+const online = (name: string, sociability = 50): Neighbour => ({
+  name,
+  status: { ...zeroStatus, version: "1", personality: personalityWith(sociability) },
+  life: { ...noLife, online: "ONLINE" },
+  greetedMe: false,
+});
+const neighbours = [
+  online("twin"),
+  online("reserved", 29),
+  { ...online("new"), status: zeroStatus },
+  { ...online("gone"), life: noLife },
+];
+const postcard = { type: "observation", actor: "twin", target: "ann", reason: "journey-complete" };
+const tease = { type: "tease", actor: "ann", target: "twin", reason: "comeback" };
+
+function createAnn(sociability = 50) {
+  const [clock, ledger] = [createVirtualClock(), createLedger({ capacity: 1000 })];
+  const personality = personalityWith(sociability);
+  const nara = {
+    me: { name: "ann" },
+    personality,
+    clock,
+    ledger,
+    projections: createProjections(ledger, { soulText: "s", personality }),
+    texts: alwaysEnglish,
+    neighbours: () => neighbours,
+  };
+  return {
+    nara,
+    giver: (name: string, report?: CloutReport) => giverOf(name, report, nara),
+    add: (payload: typeof tease, ageS = 0) =>
+      addEvent(ledger, newSyncEvent("social", clock.nowNs() - BigInt(ageS) * 10n ** 9n, payload)),
+  };
+}
+
+test("a report replaces the estimate, and a reserved neighbour ignores postcards", () => {
+  const { nara, giver, add } = createAnn();
+  add(postcard);
+  const own = pointsFrom(giver("ann"), "ann", nara)!;
+  const givers = [giver("twin", new Map([["ann", -2]])), giver("reserved"), giver("twin")];
+  expect(opinionsOfMe(givers, nara)).toMatchObject([
+    { points: expect.closeTo(own, 9), isGuess: true, values: "postcard", ignores: undefined },
+    { points: 0, isGuess: true, ignores: "postcard" },
+    { points: -2, isGuess: false },
+  ]);
+});
+
+test("an opinion has no value unless it is reported or can be estimated", () => {
+  const { nara, giver } = createAnn();
+  const givers = [
+    giver("twin", "silent"),
+    giver("gone", new Map()),
+    giver("new"),
+    createAnn(29).giver("twin"),
+  ];
+  expect(givers.map(({ basis }) => basis)).toEqual(["silent", "away", "unknown", "unknown"]);
+  expect(opinionsOfMe(givers, nara)).toEqual([]);
+});
+
+test("a nara that is missing from a report has no clout, unless the report may be truncated", () => {
+  const { nara, giver } = createAnn();
+  const full = new Map(Array.from({ length: maxScores }, (_, index) => [`nara-${index}`, 1]));
+  expect(pointsFrom(giver("twin", new Map()), "new", nara)).toBe(0);
+  expect(pointsFrom(giver("twin", full), "new", nara)).toBeUndefined();
+  expect(pointsFrom(giver("twin", full), "ann", nara)).toBe(0);
+});
+
+test.each(["ann", "twin", "reserved"])("the events in %s's opinion add up to it", (name) => {
+  const { nara, giver, add } = createAnn();
+  for (let hour = 0; hour < 30; hour++) add(hour % 3 === 0 ? postcard : tease, hour * 3600);
+  add({ ...postcard, actor: "ann", target: "twin" });
+  const { events, points } = explainOpinion(giver(name), "ann", nara);
+  expect(events).toHaveLength(30);
+  expect(events.reduce((sum, event) => sum + event.points, 0)).toBeCloseTo(points!, 9);
+});
+
+test("an explanation separates an event's base points from personality and age", () => {
+  const { nara, giver, add } = createAnn();
+  add(postcard, Math.round(halfLifeS(nara.personality)));
+  expect(explainOpinion(giver("ann"), "ann", nara).events).toMatchObject([
+    { base: 0.65, decay: expect.closeTo(0.5, 4), points: expect.closeTo(0.65 * 1.125 * 0.5, 4) },
+  ]);
+});
+
+test("an event without proof counts, but names nobody", () => {
+  const { nara, giver, add } = createAnn();
+  add(postcard);
+  const ledger = { ...nara.ledger, trustOf: () => undefined };
+  const { events, points } = explainOpinion(giver("ann"), "ann", { ...nara, ledger });
+  expect(events).toMatchObject([{ text: undefined, names: [], points }]);
+});
+
+test("many events with invented reasons give few groups and a short explanation", () => {
+  const { nara, giver, add } = createAnn();
+  for (let index = 0; index < 100; index++) add({ ...tease, reason: `joke ${index}` }, index);
+  expect(nara.projections.clout.groupsOf("ann")).toHaveLength(2);
+  expect(explainOpinion(giver("ann"), "ann", nara)).toMatchObject({
+    eventCount: 100,
+    events: { length: 40 },
+  });
+});

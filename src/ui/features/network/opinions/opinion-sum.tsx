@@ -1,0 +1,106 @@
+/** Draws one opinion as a sum of events, each weighed by the giver's personality and by its age. */
+import { createMemo, For, Show } from "solid-js";
+import type { OpinionExplanation } from "../../../../app/view/view.ts";
+import { useDisplay, useTexts } from "../../../base/display-context.ts";
+import { NamesIn, PlainNamesIn } from "../../../components/nara-name.tsx";
+import { useNetworkTexts } from "../base/network-texts.ts";
+import { breakDown, formatDecimal, personalityFactor, type WeighedEvent } from "./breakdown.ts";
+
+interface OpinionSumProps {
+  readonly opinion: OpinionExplanation;
+  readonly onSelectEvent: (id: string) => void;
+}
+
+export const OpinionSum = (props: OpinionSumProps) => {
+  const texts = useNetworkTexts("opinions");
+  const common = useTexts("common");
+  const { names, now } = useDisplay();
+  const sum = createMemo(() => breakDown(props.opinion));
+  const isExact = (): boolean => props.opinion.basis === "own";
+  const ifWeighed = (value: number): string => (props.opinion.traits ? formatDecimal(value) : "?");
+  const remarkOn = ({ points, isMatterOfTaste }: WeighedEvent) => {
+    if (props.opinion.traits === undefined) return undefined;
+    if (points === 0) return texts.ignored;
+    if (!isMatterOfTaste) return undefined;
+    if (!isExact()) return texts.averaged;
+    return points > 0 ? texts.liked : texts.disliked;
+  };
+  const detailsOf = (event: WeighedEvent): string =>
+    [
+      event.witness && texts.witness(names.shownName(event.witness)),
+      common.timeAgo(now(), event.atMs),
+      remarkOn(event),
+    ]
+      .filter(Boolean)
+      .join(" · ");
+  return (
+    <>
+      <p>
+        <strong class="exactness">{isExact() ? texts.exact : texts.partial}</strong>{" "}
+        {texts.bases[props.opinion.basis]} {props.opinion.eventCount === 0 && texts.noEvents}
+      </p>
+      <Show when={props.opinion.eventCount > 0 || sum().total !== 0}>
+        <table class="opinion-sum">
+          <thead>
+            <tr>
+              <For each={texts.columns}>{(column) => <th scope="col">{column}</th>}</For>
+            </tr>
+          </thead>
+          <tbody>
+            <For each={props.opinion.events}>
+              {(event, index) => (
+                <tr>
+                  <th scope="row">
+                    <button
+                      type="button"
+                      class="link"
+                      onClick={() => props.onSelectEvent(event.id)}
+                    >
+                      <NamesIn text={event.text ?? texts.hearsay} among={event.names} />
+                      <small>
+                        <PlainNamesIn text={detailsOf(event)} />
+                      </small>
+                    </button>
+                  </th>
+                  <td>{formatDecimal(event.base)}</td>
+                  <td>×{ifWeighed(personalityFactor(event))}</td>
+                  <td>×{ifWeighed(event.decay)}</td>
+                  <td>{ifWeighed((sum().amounts[index()] ?? 0) / 100)}</td>
+                </tr>
+              )}
+            </For>
+            <Show when={sum().unlisted.count > 0}>
+              <Term
+                label={texts.unlisted(sum().unlisted.count)}
+                value={ifWeighed(sum().unlisted.amount / 100)}
+              />
+            </Show>
+            <Show when={sum().unexplained !== 0}>
+              <Term label={texts.unexplained} value={ifWeighed(sum().unexplained / 100)} />
+            </Show>
+          </tbody>
+          <Show when={props.opinion.points !== undefined}>
+            <tfoot>
+              <Term
+                label={`${texts.total} (${texts.marks[props.opinion.basis]})`}
+                value={formatDecimal(sum().total / 100)}
+              />
+            </tfoot>
+          </Show>
+        </table>
+      </Show>
+      <Show when={props.opinion.traits}>
+        {(traits) => <p>{texts.traits(traits(), Math.round(traits().halfLifeS / 3600))}</p>}
+      </Show>
+    </>
+  );
+};
+
+const Term = (props: { readonly label: string; readonly value: string }) => (
+  <tr>
+    <th scope="row" colSpan={4}>
+      {props.label}
+    </th>
+    <td>{props.value}</td>
+  </tr>
+);
