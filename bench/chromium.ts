@@ -13,3 +13,32 @@ export async function withChromium<Output>(
   const browser = await chromium.launch({ executablePath: ensureChromium(), args });
   return work(browser).finally(() => browser.close());
 }
+
+/** Returns the JavaScript heap of the only page or shared worker, after a garbage collection. */
+export async function heapMegabytes(
+  browser: Browser,
+  type: "page" | "shared_worker",
+): Promise<number> {
+  const session = await browser.newBrowserCDPSession();
+  const { targetInfos } = await session.send("Target.getTargets");
+  const target = targetInfos.find((info) => info.type === type && info.url.startsWith("http"));
+  if (target === undefined) throw new Error(`there is no ${type}`);
+  // Playwright has no sessions for shared workers, so the commands pass through the browser's.
+  const { sessionId } = await session.send("Target.attachToTarget", { targetId: target.targetId });
+  const send = (id: number, method: string) =>
+    new Promise<{ usedSize: number }>((resolve, reject) => {
+      session.on("Target.receivedMessageFromTarget", ({ message }) => {
+        const response = JSON.parse(message);
+        if (response.id !== id) return;
+        if (response.error) reject(new Error(response.error.message));
+        else resolve(response.result);
+      });
+      session
+        .send("Target.sendMessageToTarget", { sessionId, message: JSON.stringify({ id, method }) })
+        .catch(reject);
+    });
+  await send(1, "HeapProfiler.collectGarbage");
+  const { usedSize } = await send(2, "Runtime.getHeapUsage");
+  await session.detach();
+  return usedSize / 2 ** 20;
+}

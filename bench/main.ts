@@ -51,6 +51,7 @@ function parseCommandLine() {
       allowPositionals: true,
       options: {
         small: { type: "boolean" },
+        part: { type: "string" },
         minutes: { type: "string" },
         plaza: { type: "string" },
         "reference-api": { type: "string", multiple: true },
@@ -68,6 +69,7 @@ function parseCommandLine() {
     }
     const options: BenchOptions = {
       isSmall: values.small ?? false,
+      part: values.part,
       minutes,
       plaza: values.plaza,
       referenceApis: values["reference-api"] ?? [],

@@ -4,6 +4,8 @@
 export interface BenchOptions {
   /** Smoke-test mode: runs all code, but with few events and short durations. */
   readonly isSmall: boolean;
+  /** For `page`: the only part to run. */
+  readonly part: string | undefined;
   /** The duration of the groups `attacks` and `beliefs`. */
   readonly minutes: number | undefined;
   /** For `beliefs`: the URL of an external broker to use instead of the built-in broker. */

@@ -1,14 +1,28 @@
 /**
- * Measures the page's performance as users perceive it: the first visit, idle CPU usage, and
- * Lighthouse scores.
+ * Measures the page's performance as users perceive it: the first visit, Lighthouse scores, idle
+ * CPU usage, and the Network page under load.
  */
 import { startBuiltServer } from "./built-server.ts";
 import type { BenchOptions } from "./options.ts";
 import { reportFirstVisit } from "./page-first-visit.ts";
 import { reportIdle } from "./page-idle.ts";
 import { reportLighthouse } from "./page-lighthouse.ts";
+import { reportNetwork } from "./page-network.ts";
 
-export async function run({ isSmall }: BenchOptions): Promise<void> {
+const parts = new Map<string, (isSmall: boolean) => Promise<void>>([
+  ["visit", reportVisit],
+  // After a minute of warm-up, the naras have greeted each other and the JIT compiler has settled.
+  ["idle", (isSmall) => reportIdle(isSmall ? 2_000 : 60_000)],
+  ["network", reportNetwork],
+]);
+
+export async function run({ isSmall, part }: BenchOptions): Promise<void> {
+  if (part !== undefined && !parts.has(part))
+    throw new Error(`There is no part "${part}". Parts: ${[...parts.keys()].join(", ")}.`);
+  for (const [name, report] of parts) if ((part ?? name) === name) await report(isSmall);
+}
+
+async function reportVisit(isSmall: boolean): Promise<void> {
   const server = await startBuiltServer();
   try {
     await reportFirstVisit(server, isSmall ? 1 : 5);
@@ -18,6 +32,4 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
   } finally {
     await server.stop();
   }
-  // After a minute of warm-up, the naras have greeted each other and the JIT compiler has settled.
-  await reportIdle(isSmall ? 2_000 : 60_000);
 }

@@ -51,7 +51,13 @@ export type { SyncState, SyncView } from "../app/services/user-data/device-sync.
 export type { DreamPicture, Portrait } from "../app/user-data/dream-picture.ts";
 export type { Collection } from "../app/user-data/records.ts";
 export { type Transaction, type UserData, userDataService } from "../app/user-data/user-data.ts";
+export type {
+  DescribedEntry as TraceEntry,
+  TraceBatch,
+  TracedEvent,
+} from "../app/view/trace-view.ts";
 export type { MeView, NaraAppearance, NeighbourView } from "../app/view/view.ts";
+export type { DropReason } from "../nara/base/drops.ts";
 export type {
   Cancel,
   Clock,
@@ -63,6 +69,7 @@ export type {
   Random,
 } from "../nara/base/ports.ts";
 export { err, ok, type Result } from "../nara/base/result.ts";
+export type { MessageEntry, TracedMessage } from "../nara/base/tracer.ts";
 export {
   bool,
   float64,
@@ -78,6 +85,7 @@ export {
 export type { Aura, Barrio, OnlineState, Personality } from "../nara/identity/appearance.ts";
 export type { NaraPreferences, QuietHours } from "../nara/identity/preferences.ts";
 export type { Sealed, UnsealError } from "../nara/identity/seal.ts";
+export type { RemovalReason } from "../nara/ledger/ledger.ts";
 export type { Life } from "../nara/life/lives.ts";
 export type { Support } from "../nara/neighbours/extensions.ts";
 export type { RoundTrip } from "../nara/neighbours/life-record.ts";
@@ -124,6 +132,7 @@ export {
   shortText,
   type ViewsOf,
 } from "../nara/runtime/service-api.ts";
+export type { EventEntry, TracedOrigin } from "../nara/runtime/trace.ts";
 export type { Delivery, DeliveryRoute, TeaseDelivery } from "../nara/services/gossip/direct.ts";
 export type { PostcardSigner } from "../nara/services/postcards/chain.ts";
 export type {
@@ -135,6 +144,7 @@ export type {
 } from "../nara/services/postcards/postcards-view.ts";
 export { stashRecovered } from "../nara/services/stash/messages.ts";
 export type { Note } from "../nara/services/stash/note.ts";
+export type { EventOrigin } from "../nara/trust/event-verifier.ts";
 export type { EmbedNews, NaraEmbedElement, NaraEmbedEvents } from "../ui/embed/embed-element.ts";
 export { collection } from "./collection.ts";
 export type { InvitationLink, NaraCommands } from "./commands.ts";

@@ -18,11 +18,14 @@ import { storedNoteService } from "../app/services/user-data/stored-note.ts";
 import { type UserData, userDataService } from "../app/user-data/user-data.ts";
 import { liveViewsService } from "../app/view/live-views.ts";
 import { timelineService } from "../app/view/timeline.ts";
+import { type TraceBatch, watchTrace } from "../app/view/trace-view.ts";
 import type { PlazaView } from "../app/view/view.ts";
+import { isolated } from "../nara/base/listeners.ts";
 import { msOf } from "../nara/base/nanoseconds.ts";
 import { type Cancel, createLogger, type Ports } from "../nara/base/ports.ts";
 import { ok } from "../nara/base/result.ts";
 import { waitAtMost } from "../nara/base/retry.ts";
+import { alwaysEnglish } from "../nara/base/texts.ts";
 import { cleanNickname } from "../nara/codec/written-text.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import { defaultPreferences } from "../nara/identity/preferences.ts";
@@ -45,7 +48,7 @@ import { codeIn, type StartOptions, validateStartOptions } from "./options.ts";
 /**
  * A nara, as returned by {@link createNara}. It has the members of:
  *
- * - {@link NaraControls}: `start`, `stop`, `on`, `view` and `watch`
+ * - {@link NaraControls}: `start`, `stop`, `on`, `view`, `watch` and `trace`
  * - {@link NaraCommands}: `invite`, `writeLetter`, `sendPostcard` and the other commands
  * - its custom services: each command is a method, and each view is a part of `view()`
  *
@@ -103,6 +106,14 @@ export interface NaraControls<View = LibraryView> {
    * @returns a function that removes the listener
    */
   watch<Part extends keyof View>(part: Part, listener: (value: View[Part]) => unknown): Cancel;
+  /**
+   * Calls `listener`, at most ten times a second, with what the nara has sent, received, dropped,
+   * stored and forgotten. The trace contains public events, but never letters, notes or secrets. It
+   * is meant for observation: in a flood, the most frequent entries are omitted.
+   *
+   * @returns a function that removes the listener
+   */
+  trace(listener: (batch: TraceBatch) => unknown): Cancel;
 }
 
 export interface LibraryNaraDeps {
@@ -277,6 +288,8 @@ export function createLibraryNara<Custom extends Service>(
       // Return the listener's result, so that the nara can log the rejection of an async listener.
       return nara.watch((changes) => changes[part] !== undefined && listener(nara.view()[part]));
     },
+    trace: (listener) =>
+      watchTrace(nara, { clock: ports.clock, texts: alwaysEnglish }, isolated(listener, log)),
   };
   // Hide the secret from `console.log(nara)` and `JSON.stringify(nara)`.
   Object.defineProperty(controls, "soul", { enumerable: false });

@@ -52,6 +52,14 @@ export function createReplaceableNara<Custom extends Service>(
     return facade;
   };
 
+  const recordUntilCancelled = (subscribe: () => Cancel): Cancel => {
+    let cancel: Cancel;
+    record(() => {
+      cancel = subscribe();
+    });
+    return () => void record(() => cancel());
+  };
+
   const facade: NaraControls = {
     ...forwardMethods(() => current),
     name: first.name,
@@ -74,13 +82,8 @@ export function createReplaceableNara<Custom extends Service>(
     on: (name, listener) => record(() => current.on(name, listener)),
     once: (name, listener) => record(() => current.once(name, listener)),
     off: (name, listener) => record(() => current.off(name, listener)),
-    watch(part, listener) {
-      let cancel: Cancel;
-      record(() => {
-        cancel = current.watch(part, listener);
-      });
-      return () => void record(() => cancel());
-    },
+    watch: (part, listener) => recordUntilCancelled(() => current.watch(part, listener)),
+    trace: (listener) => recordUntilCancelled(() => current.trace(listener)),
   };
   // Hide the secret from `console.log(nara)` and `JSON.stringify(nara)`.
   return Object.defineProperty(facade, "soul", { enumerable: false }) as LibraryNara<Custom>;

@@ -35,7 +35,14 @@ export const createNaraWebApi: WebApiFactory = (nara, fallback) => {
     },
     isReadOnly: () => settings.preferences.readOnly,
     stash,
-    countDrop: runtime.drops.count,
+    countDrop(reason) {
+      runtime.drops.count(reason);
+      runtime.tracer.record?.({
+        type: "dropped",
+        reason,
+        message: { kind: "unknown", transport: "mesh" },
+      });
+    },
   };
   return createWebApi(deps, fallback);
 };

@@ -5,15 +5,24 @@
 
 import { beforeAll, expect, test } from "vitest";
 import type { AppNara } from "../../src/app/app-nara.ts";
+import { type TraceBatch, watchTrace } from "../../src/app/view/trace-view.ts";
 import { type NaraViewDelta, withDelta } from "../../src/app/view/view-parts.ts";
+import { alwaysEnglish } from "../../src/nara/base/texts.ts";
 import { social } from "../../src/nara/events/social.ts";
+import { newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { generateName } from "../../src/nara/identity/names.ts";
 import { builtInService } from "../../src/nara/runtime/service.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import type { StrangerPolicy } from "../../src/shared/server-contract.ts";
-import { filterDelta, filterResult, filterView } from "../../src/worker/host/stranger-filter.ts";
+import {
+  filterDelta,
+  filterResult,
+  filterTrace,
+  filterView,
+} from "../../src/worker/host/stranger-filter.ts";
 import { identifyStrangers } from "../../src/worker/hosted-nara/strangers.ts";
 import { browserHost as host } from "../support/lively-village.ts";
+import { realCrypto, seedOf } from "../support/network.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
 const stranger = generateName("stranger");
@@ -42,6 +51,8 @@ async function startVillage() {
   const ana = await open("ana", { host });
   const [firstView, deltas] = [ana.view(), [] as NaraViewDelta[]];
   ana.watch((delta) => deltas.push(delta));
+  const trace: TraceBatch[] = [];
+  watchTrace(ana, { clock, texts: alwaysEnglish }, (batch) => trace.push(batch));
   const [ben, ...strangers] = [
     await open("ben", { host }),
     await open(stranger, { host, services: [spammer()] }),
@@ -59,7 +70,14 @@ async function startVillage() {
   await done(ben.sendPostcard("from a friend"));
   await done(network.residents[0]!.sendPostcard("from a resident"));
   await done(ana.sendPostcard("my own"));
-  return { ...network, ana, firstView, deltas };
+  const payload = { type: "gossip", actor: "ben", target: "ana", reason: "spam forgery" };
+  const draft = newSyncEvent("social", clock.nowNs(), payload);
+  const forged = signSyncEvent(draft, "ben", realCrypto.keyPair(seedOf("forger")));
+  await network.during(
+    strangers[0].runtime.mesh.client.sendEvent("ana", { ...forged, id: "spam id" }),
+  );
+  await network.during(ana.restoreEvents([forged]));
+  return { ...network, ana, firstView, deltas, trace };
 }
 
 let village: Awaited<ReturnType<typeof startVillage>>;
@@ -131,6 +149,16 @@ test("no free text of a hidden stranger reaches a page", async () => {
   const nicknames = Object.fromEntries(neighbours.map(({ name, nickname }) => [name, nickname]));
   expect(nicknames).toMatchObject({ ben: "Benito", [stranger]: "" });
   expect(postcards.home[0]?.hops).toHaveLength(6);
+});
+
+test("the trace contains no free text of a hidden stranger, not even in a friend's name", () => {
+  const { ana, trace } = village;
+  const sentToPage = (policy: StrangerPolicy): string =>
+    JSON.stringify(trace.map((batch) => filterTrace(batch, strangersOf(ana, policy))));
+  for (const text of ["spam-name", "spam reason", "spam forgery"])
+    expect(sentToPage("shown")).toContain(text);
+  expect(sentToPage("hidden").match(/spam.{0,80}/g)).toBeNull();
+  expect(sentToPage("hidden")).toContain("invalid_signature");
 });
 
 test("friend requests are rejected on every path, and invitation links still work", async () => {

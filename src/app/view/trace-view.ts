@@ -7,17 +7,22 @@
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import type { CurrentTexts, Texts } from "../../nara/base/texts.ts";
+import type { MessageEntry } from "../../nara/base/tracer.ts";
 import { socialAction } from "../../nara/events/social.ts";
 import { encodeSyncEvent } from "../../nara/events/sync-event.ts";
 import type { NaraCore } from "../../nara/nara.ts";
-import type { TraceEntry } from "../../nara/runtime/trace.ts";
+import type { EventEntry, TraceEntry } from "../../nara/runtime/trace.ts";
 import {
   descriptionOf,
   entryFieldsOf,
   type TimelineEntry,
 } from "../services/recall/event-entries.ts";
 
-/** An event in the trace. `signed` is true only if its signature has been verified. */
+/**
+ * An event in the trace. `signed` is true only if its signature has been verified.
+ *
+ * @category Trace
+ */
 export interface TracedEvent extends TimelineEntry {
   /**
    * The JSON of a dropped event, which cannot be fetched later. Absent for duplicates, echoes and
@@ -26,9 +31,21 @@ export interface TracedEvent extends TimelineEntry {
   readonly source?: string | undefined;
 }
 
+/**
+ * One entry of a batch. `atMs` is the nara's time in Unix milliseconds.
+ *
+ * @category Trace
+ */
+export type DescribedEntry = { readonly atMs: number } & (MessageEntry | EventEntry<TracedEvent>);
+
+/**
+ * About a tenth of a second of the trace.
+ *
+ * @category Trace
+ */
 export interface TraceBatch {
   /** The entries, oldest first. */
-  readonly entries: readonly TraceEntry<TracedEvent>[];
+  readonly entries: readonly DescribedEntry[];
   /** The number of entries that did not fit into the batch. */
   readonly omitted: number;
 }
@@ -102,9 +119,9 @@ function sortOf(entry: TraceEntry): string {
 
 function fillBatch(
   waiting: readonly Queued[],
-  toShown: (entry: TraceEntry) => TraceEntry<TracedEvent>,
-): TraceEntry<TracedEvent>[] {
-  const chosen: Queued<TraceEntry<TracedEvent>>[] = [];
+  toShown: (entry: TraceEntry) => DescribedEntry,
+): DescribedEntry[] {
+  const chosen: Queued<DescribedEntry>[] = [];
   let characters = 0;
   for (const queued of waiting.toSorted((a, b) => a.turn - b.turn).slice(0, traceLimits.entries)) {
     const entry = toShown(queued.entry);
@@ -116,7 +133,7 @@ function fillBatch(
   return chosen.sort((a, b) => a.order - b.order).map(({ entry }) => entry);
 }
 
-function describeEntry(entry: TraceEntry, myName: string, texts: Texts): TraceEntry<TracedEvent> {
+function describeEntry(entry: TraceEntry, myName: string, texts: Texts): DescribedEntry {
   if ("message" in entry) return entry;
   const { event } = entry;
   const isLost =

@@ -57,7 +57,12 @@ type NormalDrop =
   | "set_aside"
   | "no_handler";
 
-/** Why a message or event was dropped. src/locales/en/connection.ts explains each reason. */
+/**
+ * Why a message or event was dropped. src/locales/en/connection.ts explains each reason.
+ *
+ * @category Trace
+ * @useDeclaredType
+ */
 export type DropReason = (typeof suspiciousDrops)[number] | NormalDrop;
 
 /** The error returned when an event or a message from another nara fails validation. */

@@ -9,7 +9,11 @@ export interface Tracer<Entry> {
   readonly record: ((entry: Entry) => void) | undefined;
 }
 
-/** One message on the wire, without its payload. */
+/**
+ * One message on the wire, without its payload.
+ *
+ * @category Trace
+ */
 export interface TracedMessage {
   /**
    * The kind of an event or a behaviour, such as "social", "howdy" or "stash:store", or of a mesh
@@ -35,7 +39,11 @@ export interface TracedMessage {
   readonly eventId?: string | undefined;
 }
 
-/** What happened to a message. A message that was `received` may still be `dropped` afterwards. */
+/**
+ * What happened to a message. A message that was `received` may still be `dropped` afterwards.
+ *
+ * @category Trace
+ */
 export type MessageEntry =
   | { readonly type: "sent" | "received"; readonly message: TracedMessage }
   | { readonly type: "dropped"; readonly reason: DropReason; readonly message: TracedMessage };

@@ -81,6 +81,8 @@ export interface AddedEvent extends EventTrust {
  * | compaction | its observer had too many observations about the same subject |
  * | removed | a nara that it mentions was removed, or a new key was pinned for its signer or voucher |
  * | replaced | a better-attested copy with the same id arrived, or a newer checkpoint superseded this unproven checkpoint |
+ *
+ * @category Trace
  */
 export type RemovalReason = "capacity" | "ping_retention" | "compaction" | "removed" | "replaced";
 

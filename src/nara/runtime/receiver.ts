@@ -103,6 +103,8 @@ export function createReceiver(deps: ReceiverDeps) {
   const handlers = new Map<string, Listeners<HandlerArguments>>();
   const previews = new Map<string, Preview>();
   const verifiedIds = new BoundedMap<string, true>(maxVerifiedIds);
+  /** The traced messages that handlers still hold, and may yet drop. */
+  const dispatched = new WeakMap<Message, TracedMessage>();
   const countMessage = createRateLimit(clock, maxRateKeys);
   const verifier = createBatchVerifier(crypto);
 
@@ -341,7 +343,7 @@ export function createReceiver(deps: ReceiverDeps) {
     );
   };
 
-  /** Describes a message that has passed its stages. Some kinds, such as ledger requests, are unsigned. */
+  /** Describes a message that has passed its stages. Some, such as ledger requests, are unsigned. */
   const describeReceived = ({ message, arrival, verification }: ReceiveContext): TracedMessage => {
     const { kind, from } = message;
     const isProven = verification !== undefined && verification.publicKey === keyring.keyOf(from);
@@ -350,7 +352,11 @@ export function createReceiver(deps: ReceiverDeps) {
 
   const dispatchMessage = (context: ReceiveContext, behaviour: Behaviour): ReceiveResult => {
     const { message } = context;
-    tracer.record?.({ type: "received", message: describeReceived(context) });
+    if (tracer.record !== undefined) {
+      const traced = describeReceived(context);
+      dispatched.set(message, traced);
+      tracer.record({ type: "received", message: traced });
+    }
     const isResponse = message.inReplyTo !== undefined;
     if (isResponse && requests.resolve(message, behaviour)) return accepted;
     const listeners = handlers.get(behaviourKey(behaviour));
@@ -370,6 +376,11 @@ export function createReceiver(deps: ReceiverDeps) {
       const listeners = handlers.get(key) ?? createListeners(log);
       listeners.add((args) => handler(...args));
       handlers.set(key, listeners);
+    },
+    dropDispatched(message: Message, reason: DropReason, eventCount?: number): void {
+      drops.count(reason, eventCount);
+      const traced = dispatched.get(message);
+      if (traced) tracer.record?.({ type: "dropped", reason, message: { ...traced, eventCount } });
     },
     /** Calls the handlers of a local message, which bypasses the inbox and the stages. */
     dispatchLocal: (message: Message, behaviour: Behaviour): void =>

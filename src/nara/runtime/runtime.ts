@@ -237,6 +237,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
         },
       },
       plaza: connection,
+      drop: receiver.dropDispatched,
       preview: receiver.preview,
       register(behaviour) {
         registry.add(behaviour);

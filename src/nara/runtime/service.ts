@@ -16,6 +16,7 @@
  * `presence.onNeighbourChange`, and any other service through local messages.
  */
 
+import type { DropReason } from "../base/drops.ts";
 import type { Listeners } from "../base/listeners.ts";
 import type { Cancel, Clock, Crypto, KeyPair, Logger, Random } from "../base/ports.ts";
 import type { Result } from "../base/result.ts";
@@ -268,6 +269,11 @@ export interface ServiceContext extends PublicContext, SharedNetworkState {
   readonly ingestion: Pick<Ingestion, "ingest" | "isSecondHand" | "arrivalOf" | "setValidator">;
   readonly ignoredTeases: Pick<NetworkState["ignoredTeases"], "get" | "all">;
   readonly plaza: Pick<PlazaConnection, "state" | "isOpen" | "onOpen" | "onChange">;
+  /**
+   * Counts and traces that a handler has dropped a received message, or else `eventCount` of its
+   * events. `drops.count` only counts.
+   */
+  drop(message: Message, reason: DropReason, eventCount?: number): void;
   /** Registers a preview for one kind of message on the plaza. */
   preview(behaviour: Pick<AnyBehaviour, "kind">, preview: Preview): void;
   /** Resolves when all messages that have arrived so far have been handled. */

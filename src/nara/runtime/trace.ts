@@ -15,11 +15,19 @@ import type { EventOrigin } from "../trust/event-verifier.ts";
 
 export type { TracedMessage };
 
-/** How an event reached a nara. `own` means that the nara emitted it. */
+/**
+ * How an event reached a nara. `own` means that the nara emitted it.
+ *
+ * @category Trace
+ */
 export type TracedOrigin = EventOrigin | { readonly path: "own" };
 
-/** What happened to an event. */
-export type EventEntry<Event = SyncEvent> = {
+/**
+ * What happened to an event.
+ *
+ * @category Trace
+ */
+export type EventEntry<Event> = {
   readonly event: Event;
   /** True if the event's signature is known to be valid. Otherwise, its content is only a claim. */
   readonly isProven?: boolean;
@@ -36,7 +44,7 @@ export type TraceEntry<Event = SyncEvent> = { readonly atMs: number } & (
 );
 
 /** Passes each entry to the current listeners, and keeps nothing. */
-export interface Trace extends Tracer<MessageEntry | EventEntry> {
+export interface Trace extends Tracer<MessageEntry | EventEntry<SyncEvent>> {
   listen(listener: (entry: TraceEntry) => void): Cancel;
 }
 

@@ -39,6 +39,8 @@ import type { Keyring } from "./keyring.ts";
 /**
  * How an event arrived. Zines, sync responses and imports are signed lists. For these, `from` is
  * the name of the signer, and the caller has verified the list's signature.
+ *
+ * @category Trace
  */
 export type EventOrigin =
   | { readonly path: "plaza" | "direct" | "ledger-response" }

@@ -49,6 +49,23 @@ const alive = (epoch: string, seq = 0): ToPage => ({
   state: runningState(3, now),
 });
 
+test("the listeners of the trace share one subscription, which a new host also gets", () => {
+  const host = createQuietHost();
+  const client = createNaraClient(host, clientTexts);
+  const listener = vi.fn();
+  const batch = { entries: [], omitted: 1 };
+  host.say({ type: "welcome", protocol: buildId, epoch: "a" });
+  const [stopFirst, stopSecond] = [client.onTrace(listener), client.onTrace(listener)];
+  stopFirst();
+  host.say({ type: "welcome", protocol: buildId, epoch: "b" });
+  host.say({ type: "trace", batch });
+  stopSecond();
+  expect(listener.mock.calls).toEqual([[batch]]);
+  expect(host.posted).toEqual(
+    [true, true, false].map((isSubscribed) => ({ type: "trace", isSubscribed })),
+  );
+});
+
 test("a page sends one hello, and exposes the state that the host sends", () => {
   const host = createQuietHost();
   const client = createNaraClient(host, clientTexts);

@@ -6,8 +6,10 @@
 import * as v from "valibot";
 import { type Hand, hands } from "../../app/base/hands.ts";
 import type { ApiError, ServerApi } from "../../app/base/server-api.ts";
+import type { TraceBatch } from "../../app/view/trace-view.ts";
 import { type NaraViewDelta, withDelta } from "../../app/view/view-parts.ts";
 import * as english from "../../locales/en/nara.ts";
+import { createListeners, type Listeners } from "../../nara/base/listeners.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
@@ -44,6 +46,7 @@ export interface FakeNara {
   loseConnectionAfter(checks: number): void;
   /** Applies a delta to the view, and notifies the watchers. */
   change(delta: NaraViewDelta): void;
+  readonly traceListeners: Listeners<TraceBatch>;
   /** The fake ledger, to which tests may add events. Imports skip duplicates. */
   readonly memories: SyncEvent[];
   /** Waits for all imports that have begun, which run outside virtual time, and returns the ledger. */
@@ -104,6 +107,7 @@ function createFakeNara(
   { earlierLife, onReplaced, onErased }: Parameters<NaraFactory["create"]>[2],
 ): FakeNara {
   const calls: string[] = [];
+  const traceListeners = createListeners<TraceBatch>();
   const listeners = new Set<(delta: NaraViewDelta) => void>();
   const memories: SyncEvent[] = [];
   const imports: unknown[] = [];
@@ -132,7 +136,7 @@ function createFakeNara(
     life: () => earlierLife ?? { startTimeS: 1, restarts: 0, lastRestartS: 1, totalUptimeS: 0 },
     view: () => view,
     flushView() {},
-    watchTrace: () => () => {},
+    watchTrace: traceListeners.add,
     watch: (listener) => {
       listeners.add(listener);
       return () => listeners.delete(listener);
@@ -189,6 +193,7 @@ function createFakeNara(
     loseConnectionAfter: (checks) => {
       checksLeft = checks;
     },
+    traceListeners,
     change: (delta) => {
       view = withDelta(view, delta);
       for (const listener of listeners) listener(delta);

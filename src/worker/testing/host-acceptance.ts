@@ -81,6 +81,45 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
       expect(host.naras.all).toHaveLength(1);
     });
 
+    test("the trace follows the running nara, only while a page is subscribed", async () => {
+      const host = createTestHost();
+      const page = await connectPage(host);
+      const listenersAfter = async (message: object) => {
+        page.send(message);
+        await host.pass(20);
+        return host.naras.all.map(({ traceListeners }) => traceListeners.size);
+      };
+      const subscribe = { type: "trace", isSubscribed: true };
+      const restart = { type: "command", id: 1, name: "rename", input: ["another-name"] };
+      expect(await listenersAfter(hello)).toEqual([0]);
+      expect(await listenersAfter(subscribe)).toEqual([1]);
+      expect(await listenersAfter(subscribe)).toEqual([1]);
+      expect(await listenersAfter(restart)).toEqual([0, 1]);
+      expect(await listenersAfter({ ...subscribe, isSubscribed: false })).toEqual([0, 0]);
+      expect(await listenersAfter(subscribe)).toEqual([0, 1]);
+      expect(await listenersAfter({ type: "leaving" })).toEqual([0, 0]);
+    });
+
+    if (kind !== "single-page") {
+      test("only the subscribed page receives the trace, until it crashes", async () => {
+        const host = createTestHost();
+        const other = await connectPage(host);
+        const crash = await host.locks.tryAcquire("page 2");
+        const page = await connectPage(host, { ...hello, pageLock: "page 2" });
+        page.send({ type: "trace", isSubscribed: true });
+        await host.pass(20);
+        const { traceListeners } = host.naras.first();
+        const batch = { entries: [], omitted: 7 };
+        traceListeners.notify(batch);
+        await host.pass(20);
+        expect(page.received.at(-1)).toEqual({ type: "trace", batch });
+        expect(other.received.map(({ type }) => type)).not.toContain("trace");
+        crash?.();
+        await host.pass(20);
+        expect(traceListeners.size).toBe(0);
+      });
+    }
+
     test("invalid messages are ignored, and unknown commands are rejected", async () => {
       const host = createTestHost();
       const page = await connectPage(host);

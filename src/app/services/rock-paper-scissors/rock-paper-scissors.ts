@@ -148,9 +148,11 @@ export const rockPaperScissorsService = builtInService({
       return playWith(to, hand).finally(() => challenged.delete(name));
     };
 
-    nara.onRequest(challenge, ({ from, fromId, payload: { game, seal } }) => {
+    nara.onRequest(challenge, (message) => {
+      const { from, fromId } = message;
+      const { game, seal } = message.payload;
       const isBusy = isPlaying(from) || openGames.size >= maxOpenGames;
-      if (isBusy) nara.drops.count("rate_limited");
+      if (isBusy) nara.drop(message, "rate_limited");
       if (isBusy || nara.isQuiet()) return { game, seal: "" };
       const hand = chooseHand(nara.personality, random.fraction());
       const state = { mine: { game, hand, nonce: randomText() }, theirId: fromId, theirSeal: seal };
@@ -162,9 +164,10 @@ export const rockPaperScissorsService = builtInService({
       return { game, seal: commitmentOf(me.id, state.mine) };
     });
 
-    nara.onRequest(reveal, ({ from, payload }) => {
+    nara.onRequest(reveal, (message) => {
+      const { from, payload } = message;
       const state = openGames.get(from);
-      if (state?.mine.game !== payload.game) return void nara.drops.count("stale");
+      if (state?.mine.game !== payload.game) return void nara.drop(message, "stale");
       openGames.delete(from);
       finish(from, state, payload);
       return state.mine;

@@ -52,7 +52,7 @@ export const eventsImportEndpoint = (deps: EndpointDeps): Endpoint => ({
 });
 
 function createImportHandler(deps: EndpointDeps): PublicEndpoint["handle"] {
-  const { me, keyPair, clock, crypto, ingestion, countDrop } = deps;
+  const { me, keyPair, clock, crypto, ingestion } = deps;
   /**
    * One token bucket for all unauthenticated requests, because their senders cannot be told apart.
    */
@@ -105,28 +105,28 @@ function createImportHandler(deps: EndpointDeps): PublicEndpoint["handle"] {
     return true;
   };
 
-  return async ({ method, body }) => {
+  return async ({ method, body, drop }) => {
     if (method !== "POST") return methodNotAllowed();
     const mayRead = (await isNewFromOwner(body)) || mayReadUnverified(body);
     if (!mayRead) {
-      countDrop("rate_limited");
+      drop("rate_limited");
       return errorResponse(403, "Authentication failed: too many failed attempts");
     }
     const read = await runCoroutine(readImportRequest(body), clock);
     if (!read.ok) {
-      countDrop(read.error);
+      drop(read.error);
       return errorResponse(400, "Invalid JSON");
     }
     const request = read.value;
     const authError = await validateOwner(request);
     if (authError !== undefined) {
-      countDrop("invalid_signature");
+      drop("invalid_signature");
       return errorResponse(403, `Authentication failed: ${authError}`);
     }
     let warnings = 0;
     for (const [reason, count] of request.drops) {
       warnings += count;
-      countDrop(reason, count);
+      drop(reason, count);
     }
     const { added, dropped } = await ingestion.ingest(request.events, {
       path: "import",

@@ -23,6 +23,7 @@ import { livenessTtlMs } from "../../life/fold.ts";
 import { approveOrAbstain } from "../../life/go-naras.ts";
 import { reportsInLedger, uptimeAmongGoNarasS } from "../../life/reports.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
+import type { Message } from "../../runtime/behaviour.ts";
 import { type ApiOf, builtInService } from "../../runtime/service.ts";
 import { command, query, shortText } from "../../runtime/service-api.ts";
 import { presenceService } from "../presence/presence.ts";
@@ -124,12 +125,13 @@ export const checkpointsService = builtInService({
       });
     };
 
-    const handleProposal = (proposed: Proposal): void => {
+    const handleProposal = (message: Message<Proposal>): void => {
+      const proposed = message.payload;
       const stats = statsOf(proposed.subject);
       if (stats === undefined || staleReason() !== undefined) return;
       const reason = proposalDropReason(proposed);
       if (reason !== undefined) {
-        nara.drops.count(reason);
+        nara.drop(message, reason);
         return;
       }
       const myVote = decideVote(proposed, stats);
@@ -153,7 +155,7 @@ export const checkpointsService = builtInService({
         listCheckpoints: query([shortText], (name: string) => listCheckpointsAbout(nara, name)),
       },
       start() {
-        nara.on(proposal, ({ payload }) => handleProposal(payload));
+        nara.on(proposal, handleProposal);
         proposer.start();
       },
     };

@@ -27,6 +27,7 @@ import { type CheckpointPayload, checkpoint } from "../../events/checkpoint.ts";
 import { newSyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import { latestCheckpointOf } from "../../ledger/queries.ts";
 import type { Neighbour } from "../../neighbours/neighbour.ts";
+import type { Message } from "../../runtime/behaviour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import {
   type BallotOutcome,
@@ -172,13 +173,14 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
   const trustedVotesOf = (round: Round) =>
     round.votes().filter(({ attester }) => isTrusted(attester));
 
-  const countVote = (received: CheckpointVote, publicKey: string): void => {
+  const countVote = (message: Message<CheckpointVote>): void => {
+    const { payload: received, fromId } = message;
     const round = openRound();
     // A round ends at the first agreement, so late votes are expected and not counted as drops.
     if (round === undefined && received.proposal_ts === state.round?.proposal.as_of_time) return;
-    const reason = round?.count(received, publicKey);
+    const reason = round?.count(received, nara.keyring.keyOfId(fromId) ?? "");
     if (round === undefined || reason !== undefined) {
-      nara.drops.count(reason ?? "stale");
+      nara.drop(message, reason ?? "stale");
       return;
     }
     nara.viewChanged();
@@ -239,9 +241,7 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
 
   return {
     start(): void {
-      nara.on(vote, ({ payload, fromId }) =>
-        countVote(payload, nara.keyring.keyOfId(fromId) ?? ""),
-      );
+      nara.on(vote, countVote);
       nara.plaza.onOpen(() => {
         const round = openRound();
         if (round !== undefined) fail(round, (texts) => texts.voteCutOff);

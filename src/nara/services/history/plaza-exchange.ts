@@ -90,7 +90,8 @@ export function createPlazaExchange(nara: ServiceContext) {
     const text = writeLedgerResponse(payload, provenOnly(ledger).ofKind("social"), me);
     nara.emit(response, { text }, { to: { name: payload.from } });
   });
-  nara.on(response, async ({ payload }) => {
+  nara.on(response, async (message) => {
+    const { payload } = message;
     if ("text" in payload) return;
     const pendingRequest = pending.get(payload.from);
     pending.delete(payload.from);
@@ -98,10 +99,10 @@ export function createPlazaExchange(nara: ServiceContext) {
       pendingRequest === undefined ||
       clock.monotonicMs() - pendingRequest.atMs > responseTimeoutMs
     ) {
-      nara.drops.count("stale");
+      nara.drop(message, "stale");
       return;
     }
-    for (const [reason, count] of payload.drops) nara.drops.count(reason, count);
+    for (const [reason, count] of payload.drops) nara.drop(message, reason, count);
     await nara.ingestion.ingest(payload.events, { path: "ledger-response" });
     pendingRequest.onResponse();
   });

@@ -160,13 +160,14 @@ export function handleMessages(
   const sendsHeartbeats = (name: string): boolean =>
     lives.lifeOf(name).online !== undefined && !lives.mayBeGoNara(name);
 
-  const onNewspaper = ({ payload: { from, status } }: Message<Newspaper>): void => {
+  const onNewspaper = (message: Message<Newspaper>): void => {
+    const { from, status } = message.payload;
     const { uptimeS } = status.hostStats;
     const isLatest = replayDetector.isLatest(from, uptimeS, clock.monotonicMs() / 1000);
     if (isLatest && !sendsHeartbeats(from)) lives.recordContact(from, nowMs());
     if (lives.lifeOf(from).online !== "ONLINE") {
       if (neighbourhood.get(from) === undefined) replayDetector.forget(from);
-      nara.drops.count("stale");
+      nara.drop(message, "stale");
       return;
     }
     // A newspaper's signature covers the whole Status, so it is the only message that may set the
@@ -195,7 +196,7 @@ export function handleMessages(
   nara.on(heyThere, onHeyThere);
   nara.on(howdy, (message) => {
     const reason = onHowdy(message);
-    if (reason !== undefined) nara.drops.count(reason);
+    if (reason !== undefined) nara.drop(message, reason);
   });
   nara.on(newspaper, onNewspaper);
   nara.on(chau, onChau);

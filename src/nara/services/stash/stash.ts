@@ -103,7 +103,7 @@ export const stashService = builtInService({
       const result = noteStore.store(owner, message.payload, nowS());
       const ack = { owner_id, stored_at: nowS(), success: result.ok };
       if (!result.ok) {
-        nara.drops.count(result.error.reason);
+        nara.drop(message, result.error.reason);
         nara.log.info(`rejected the note of ${owner.name}: ${result.error.message}`);
         return { ...ack, reason: result.error.message };
       }
@@ -117,13 +117,14 @@ export const stashService = builtInService({
       const { owner_id, request_id } = message.payload;
       const isOwn =
         validateRequestPayload(message.payload) === undefined && owner_id === message.fromId;
-      if (!isOwn) nara.drops.count(owner_id === "" ? "invalid" : "not_its_author");
+      if (!isOwn) nara.drop(message, owner_id === "" ? "invalid" : "not_its_author");
       const note = isOwn ? noteStore.of(message.from) : undefined;
       return responseOf(owner_id, request_id, note);
     });
 
-    nara.on(stashRefresh, ({ payload, from, fromId }) => {
-      if (payload.owner_id !== fromId) nara.drops.count("not_its_author");
+    nara.on(stashRefresh, (message) => {
+      const { payload, from, fromId } = message;
+      if (payload.owner_id !== fromId) nara.drop(message, "not_its_author");
       else returns.push(from);
     });
 
@@ -142,7 +143,7 @@ export const stashService = builtInService({
 
     nara.on(stashResponse, (message) => {
       const note = readReturnedNote(message.payload);
-      if (message.payload.owner_id !== me.id) nara.drops.count("not_for_me");
+      if (message.payload.owner_id !== me.id) nara.drop(message, "not_for_me");
       else if (note !== undefined) own.receiveCopy(note, message.from);
     });
 
