@@ -51,6 +51,7 @@ const naraFilesForPages = [
   "src/app/base/characters.ts",
   "src/app/services/dreams/places.ts",
   "src/app/services/friends/letter-limit.ts",
+  "src/app/services/recall/event-filter.ts",
 ];
 
 /**

@@ -156,7 +156,7 @@ test("old imported events are stored, but do not appear in the timeline", async 
   await receive(alice, [old, fresh]);
   const ids = alice.view().timeline.map(({ id }) => id);
   expect([ids.includes(old.id), ids.includes(fresh.id)]).toEqual([false, true]);
-  const query = { kinds: ["chau"], name: "ann", words: "", limit: 9 };
+  const query = { kinds: ["chau"], nara: "ann", limit: 9 };
   expect((await unwrap(alice.recallEvents(query))).entries.map(({ id }) => id)).toEqual([
     fresh.id,
     old.id,
@@ -234,8 +234,9 @@ test("after a change of language, the existing timeline, the search and errors u
   await clock.pass({ seconds: 20 });
   alice.setTransport("gossip");
   const before = alice.view().timeline;
-  const found = async (words: string) =>
-    (await unwrap(alice.recallEvents({ kinds: [], name: "", words, limit: 9 }))).total;
+  const found = async (word: string) =>
+    (await unwrap(alice.recallEvents({ terms: [{ word, names: [], keys: [] }], limit: 9 }))).entries
+      .length;
 
   texts = spanish;
   const { timeline, plaza, mesh } = alice.view();

@@ -11,6 +11,7 @@ export {
 } from "../app/base/event-categories.ts";
 export { compareHands, handIcons, hands } from "../app/base/hands.ts";
 export { viewPartOf, withDelta } from "../app/view/view-parts.ts";
+export { isSuspicious } from "../nara/base/drops.ts";
 export {
   maxNoteBytes,
   maxWaitForFirstReportMs,

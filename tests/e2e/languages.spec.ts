@@ -29,7 +29,7 @@ test.describe("in a Spanish browser", () => {
     const name = await visit(page, server.url);
     await expect(page.locator("html")).toHaveAttribute("lang", "es");
     await expect(page.getByText("Este es tu nara. Acarícialo.")).toBeVisible();
-    await page.goto(`${server.url}/under-the-hood/events`);
+    await page.goto(`${server.url}/network`);
     await expect(page.getByText(`${shortName(name)} anuncia su llegada`).first()).toBeVisible();
     await visit(page, server.url);
     await page.getByRole("link", { name: "Yo", exact: true }).click();
@@ -43,7 +43,7 @@ test.describe("in a Spanish browser", () => {
     expect(await visit(page, server.url)).toBe(name);
     await expect(page.locator("html")).toHaveAttribute("lang", "en");
     await expect(page.getByRole("button", { name: `Pat ${shortName(name)}` })).toBeVisible();
-    await page.goto(`${server.url}/under-the-hood/events`);
+    await page.goto(`${server.url}/network`);
     await expect(page.getByText(`${shortName(name)} says hey there`).first()).toBeVisible();
   });
 

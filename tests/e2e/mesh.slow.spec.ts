@@ -80,13 +80,12 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
   const late = await test.step("a third page fetches missed events", async () => {
     const page = await openNara(browser, "guest-3");
     await missedEventsAreFetched(page);
-    await openView(page, "/under-the-hood/events");
-    const eventList = page.getByRole("dialog");
+    await openView(page, "/network");
     // Look for a hey_there, because the page fetches from one resident, which has every hey_there
     // but may lack a direct tease. Search for it, because the list renders only its first rows.
     const text = `${me} says hey there`;
-    await eventList.getByLabel("Search").fill(text);
-    await expect(eventList.getByRole("listitem").first()).toContainText(text);
+    await page.getByLabel("Search events").fill(text);
+    await expect(page.getByRole("log").getByRole("listitem").first()).toContainText(text);
     return page;
   });
 

@@ -10,10 +10,13 @@ test("opening a link updates all tabs, which keep their URLs, drafts and events"
   next,
 }) => {
   const name = await visitAfterBirth(page, gateway.url);
-  await openView(page, "/under-the-hood/events");
-  const eventList = page.getByRole("region", { name: "Events, newest first" });
-  const firstEvent = await eventList.getByRole("link").last().getAttribute("href");
-  await page.keyboard.press("Escape");
+  await openView(page, "/network");
+  await page.getByLabel("Search events").fill(`${name} says hey there`);
+  await expect(page.getByRole("log").getByRole("button")).toHaveText([/says hey there/]);
+  await page.getByRole("log").getByRole("button").click();
+  await expect(page).toHaveURL(/event=/);
+  const firstEvent = new URL(page.url()).search;
+  await openView(page, "/");
   await appIsCached(page);
   await openView(page, "/post");
   await page.getByLabel("Message").fill("hello");
@@ -33,7 +36,9 @@ test("opening a link updates all tabs, which keep their URLs, drafts and events"
   await expect(page.getByLabel("Message")).toHaveValue("hello");
   // The new server has no residents, so the event can only have survived the update in the nara's
   // own ledger.
-  await openView(page, "/under-the-hood/events");
-  await expect(eventList.locator(`a[href="${firstEvent}"]`)).toBeVisible();
+  await openView(page, `/network${firstEvent}`);
+  await expect(page.getByRole("log").getByRole("button", { expanded: true })).toContainText(
+    "says hey there",
+  );
   await expect(other).toHaveURL(`${gateway.url}/about#fragment`);
 });

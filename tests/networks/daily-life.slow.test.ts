@@ -5,6 +5,7 @@
 
 import { expect, test } from "vitest";
 import { characters, topicsByCharacter } from "../../src/app/base/characters.ts";
+import { log } from "../../src/locales/en/network/log.ts";
 import * as englishLines from "../../src/locales/en/resident-lines.ts";
 import * as spanishLines from "../../src/locales/es/resident-lines.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
@@ -13,7 +14,7 @@ import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { withJokeSearch } from "../../src/ui/features/network/log/event-list-state.ts";
+import { parseSearch } from "../../src/ui/features/network/log/log-search.ts";
 import { openLivelyVillage } from "../support/lively-village.ts";
 import { seedOf } from "../support/network.ts";
 
@@ -157,11 +158,12 @@ test("a teased visitor can find the tease by searching its events for the words 
   void residents[0]?.tease(visitor.name, "soup");
   await clock.advance(1000);
   for (const { jokes: about } of [englishLines, spanishLines]) {
-    const search = withJokeSearch({ about, plain: [] }, async (query) =>
-      visitor.recallEvents(query),
-    );
-    const words = about.soup.slice(-20);
-    expect(await search({ kinds: [], name: "", words, limit: 10 })).toMatchObject({
+    const terms = parseSearch(about.soup, {
+      texts: log,
+      catalogue: { jokes: { about, plain: [] } },
+      names: { namesMatching: () => [] },
+    });
+    expect(await visitor.recallEvents({ terms, limit: 10 })).toMatchObject({
       value: { entries: [{ action: "tease", target: visitor.name }] },
     });
   }

@@ -112,7 +112,7 @@ test("only the postcards of friends and residents are exempt from folding and hi
 
 test("no free text of a hidden stranger reaches a page", async () => {
   const { ana, firstView, deltas, during } = village;
-  const page = await unwrap(ana.recallEvents({ kinds: [], name: "", words: "", limit: 500 }));
+  const page = await unwrap(ana.recallEvents({ limit: 500 }));
   const results: readonly (readonly [command: string, result: unknown])[] = [
     ["recallEvents", page],
     ...(await Promise.all(

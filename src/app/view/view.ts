@@ -61,17 +61,13 @@ export type {
   RelationshipView,
 } from "../services/recall/details.ts";
 export type { TimelineEntry } from "../services/recall/event-entries.ts";
+export type { MemoryPage, MemoryQuery } from "../services/recall/event-pages.ts";
 export type {
   Belief,
   BeliefView,
   EventView,
   ReasonView,
-  ShownArrival,
 } from "../services/recall/explanations.ts";
-export type {
-  MemoryPage,
-  MemoryQuery,
-} from "../services/recall/recall.ts";
 export type { Score } from "../services/rock-paper-scissors/rock-paper-scissors.ts";
 export type { SyncState, SyncView } from "../services/user-data/device-sync.ts";
 

@@ -73,7 +73,6 @@ export interface EventStore {
   events(): readonly SyncEvent[];
   /** Returns the events that may be forwarded to peers, as a pool to sample from. */
   sharedSamplePool(): SamplePool;
-  countNaming(named: (name: string) => boolean, wanted: (event: SyncEvent) => boolean): number;
   ofKind(kind: EventKindName): Iterable<number>;
   about(name: string): Iterable<number>;
   byActor(name: string): Iterable<number>;
@@ -222,14 +221,6 @@ export function createEventStore(naras: KnownNaras): EventStore {
         },
         [Symbol.iterator]: () => Array.from(slots.filter(mayShareAt), eventAt).values(),
       };
-    },
-    countNaming(named, wanted) {
-      const isNamed = names.matchNames(named);
-      let count = 0;
-      for (let slot = allSlots.first; slot !== noSlot; slot = arrivalOrder.next(slot)) {
-        if (isNamed(slot) && wanted(eventAt(slot))) count++;
-      }
-      return count;
     },
     ofKind: (kind) => kindOrder.walk(listOf(kind)),
     about(name) {

@@ -197,10 +197,6 @@ export interface Ledger {
    * timestamps are in reverse order of arrival.
    */
   newest(limit: number, wanted?: EventPredicate, filter?: NewestFilter): readonly SyncEvent[];
-  /**
-   * Counts the events that satisfy `wanted` and whose actor, target or emitter satisfies `named`.
-   */
-  countNaming(named: (name: string) => boolean, wanted: (event: SyncEvent) => boolean): number;
   count(): number;
   /** Returns the number of hearsay events. */
   vouchedCount(): number;
@@ -456,7 +452,6 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
       return takeFirst(limit, store.newestFirst(upToNs), store.eventAt, wanted, isNamed);
     },
 
-    countNaming: store.countNaming,
     count: store.size,
     vouchedCount: store.vouchedSize,
     countsByKind: store.sizesByKind,

@@ -17,6 +17,8 @@ import { createSortedList, type SortedList } from "./sorted-list.ts";
 
 /** This nara's subjective score for each nara, derived from the events in its ledger. */
 export interface Clout {
+  /** The age at which an event's weight has halved. */
+  readonly halfLifeS: number;
   add(event: SyncEvent): void;
   /** Removes the contribution of an event that has left the ledger. */
   remove(event: SyncEvent): void;
@@ -104,6 +106,7 @@ export function createClout(giver: CloutGiver): Clout {
   };
 
   return {
+    halfLifeS: halfLife,
     add(event) {
       const change = changeBy(event);
       if (change === undefined) return;

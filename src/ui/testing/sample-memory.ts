@@ -1,6 +1,7 @@
 /** Fake handlers for the commands that inspect the ledger, for the development gallery. */
 
 import type { MemorySeries, MemoryStats } from "../../app/services/memory/memory.ts";
+import { matchesFilter, type RecalledEvent } from "../../app/services/recall/event-filter.ts";
 import type { UptimeEvidence } from "../../app/services/recall/uptime-evidence.ts";
 import type {
   Belief,
@@ -45,6 +46,8 @@ export const memoryHandlers = (view: NaraView) =>
 
 const sampleEvent = (entry: TimelineEntry): EventView => ({
   ...entry,
+  isStored: true,
+  cloutHalfLifeS: 86_400,
   author: entry.signed ? entry.about : undefined,
   vouchers: entry.signed ? [] : ["velvet-fern-386", "brave-panda-238"],
   arrival: { path: "zine", from: "velvet-fern-386" },
@@ -60,24 +63,20 @@ const sampleEvent = (entry: TimelineEntry): EventView => ({
 });
 
 const samplePage = (query: MemoryQuery, view: NaraView): MemoryPage => {
-  const { kinds, cursor, limit } = query;
-  const name = query.name || query.words;
   const names = view.neighbours.map((nara) => nara.name);
-  const isAll = kinds.length === 0 && name === "";
-  const everything = Array.from({ length: view.memory.held }, (_, at) => at);
-  const all = everything.filter((at) => {
-    const [kind, actor] = isAll ? ["", ""] : sampleAt(at, names);
-    return isAll || ((kinds.length === 0 || kinds.includes(kind)) && actor.includes(name));
-  });
-  const from = Number(cursor ?? 0);
-  const entries = all.slice(from, from + limit).map((at) => {
+  const from = Number(query.cursor ?? 0);
+  const to = Math.min(from + query.limit, view.memory.held);
+  const entries = Array.from({ length: to - from }, (_, offset): RecalledEvent => {
+    const at = from + offset;
     const [kind, about, icon, text, detail] = sampleAt(at, names);
     const atMs = newestAtMs - at * 31_000;
-    const line = { id: `m${at}`, kind, icon, text, detail, about, atMs };
-    return { ...line, signed: at % 9 !== 4, isEvent: true, isMine: false };
+    const line = { id: `m${at}`, kind, icon, text, detail, about, actor: about, atMs };
+    return { ...line, signed: at % 9 !== 4, isEvent: true, isMine: false, arrival: undefined };
   });
-  const next = from + limit;
-  return { entries, cursor: next < all.length ? String(next) : undefined, total: all.length };
+  return {
+    entries: entries.filter((entry) => matchesFilter(entry, query)),
+    cursor: to < view.memory.held ? String(to) : undefined,
+  };
 };
 
 const sampleAt = (at: number, names: readonly string[]) => {

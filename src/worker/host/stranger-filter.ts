@@ -193,7 +193,10 @@ const resultFilters: {
   listCheckpoints: maskNames,
   describeLife: maskNames,
   listDistances: dropHidden,
-  recallEvents: (page, strangers) => ({ ...page, entries: filterEntries(page.entries, strangers) }),
+  recallEvents: (page, strangers) => ({
+    ...page,
+    entries: maskNames(filterEntries(page.entries, strangers), strangers),
+  }),
   explainEvent(event, strangers) {
     const [shown] = event ? filterEntries([event], strangers) : [];
     if (shown === undefined) return null;

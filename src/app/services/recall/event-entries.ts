@@ -55,6 +55,8 @@ export interface TimelineEntry {
   readonly target?: string;
   /** Whether the actor teased automatically, and not at its user's request. Only for teases. */
   readonly isOwnIdea?: boolean;
+  /** Set only for heartbeats. */
+  readonly isHeartbeat?: true;
   /**
    * Whether this nara started the game, in which case the user chose the hand. Only for games of
    * rock-paper-scissors.
@@ -88,7 +90,7 @@ export function descriptionOf(event: SyncEvent, texts: Texts): EventDescription 
   return { ...description, detail: jokeKeyOfEvent(event) ?? description.detail };
 }
 
-export const jokeKeyOfEvent = ({ kind, payload, id }: SyncEvent): string | undefined =>
+const jokeKeyOfEvent = ({ kind, payload, id }: SyncEvent): string | undefined =>
   kind === "social" && payload.type === "tease" ? jokeKeyOfReason(payload.reason, id) : undefined;
 
 /** Returns the fields of an event's entry that do not depend on the language or the ledger. */
@@ -107,6 +109,7 @@ export function entryFieldsOf(
     ...(event.kind === "checkpoint" && { uptimeS: Number(event.payload.observation.total_uptime) }),
     ...(event.kind === "social" &&
       event.payload.type === "tease" && { isOwnIdea: isOwnIdea(event.payload) }),
+    ...(event.kind === "social" && isHeartbeat(event.payload) && { isHeartbeat: true }),
     isEvent: true,
     // An observation is about its target, so `isMine` is false if this nara is only the observer.
     isMine: about === myName || target === myName,

@@ -28,6 +28,7 @@ import { reportedUptime, reportsAbout } from "../../../nara/life/reports.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import type { Ingestion } from "../../../nara/trust/ingestion.ts";
 import { entryOf } from "./event-entries.ts";
+import { recallEvent } from "./event-pages.ts";
 
 type ExplanationDeps = ReaderDeps<
   "clock" | "ignoredTeases" | "ledger" | "lives" | "projections" | "texts"
@@ -92,7 +93,6 @@ export const explainBeliefs = (name: string, agoMs: number, nara: ExplanationDep
   }));
 
 export type EventView = NonNullable<ReturnType<typeof explainEvent>>;
-export type ShownArrival = NonNullable<EventView["arrival"]>;
 
 /**
  * Returns an event with its provenance and its effects on beliefs, or undefined if this nara does
@@ -102,14 +102,13 @@ export function explainEvent(id: string, nara: ExplanationDeps) {
   const event = nara.ledger.get(id) ?? nara.ignoredTeases.get(id);
   if (event === undefined) return undefined;
   return {
-    ...entryOf(event, nara),
+    ...recallEvent(event, nara),
+    /** False for a tease that the personality has filtered out. */
+    isStored: nara.ledger.has(id),
     /** The nara that signed the event. Undefined for an unsigned event or a checkpoint. */
     author: isSigned(event) ? event.emitter : undefined,
     /** For an unsigned event, the naras that relayed it and vouch for it. */
     vouchers: nara.ledger.trustOf(id)?.vouchers ?? [],
-    /** How the event arrived. Undefined if that is no longer recorded. */
-    arrival:
-      event.emitter === nara.me.name ? ({ path: "own" } as const) : nara.ingestion.arrivalOf(id),
     /** The beliefs about the event's actor and target that depend on the event. */
     effects: [...new Set([actorOf(event), targetOf(event)])].flatMap((about) =>
       explain(about, 0, nara).flatMap(({ belief, reasons }) => {
@@ -117,6 +116,7 @@ export function explainEvent(id: string, nara: ExplanationDeps) {
         return reason === undefined ? [] : { about, belief, value: reason.value };
       }),
     ),
+    cloutHalfLifeS: nara.projections.clout.halfLifeS,
     /** The event's JSON in wire format. */
     source: encodeSyncEvent(event),
   };

@@ -9,11 +9,11 @@ import { createVirtualClock } from "../../../nara/testing/virtual-clock.ts";
 import { createWatchedLives } from "../../../nara/testing/watched-lives.ts";
 import { createIgnoredTeases } from "../../../nara/trust/ingestion.ts";
 import type { TimelineEntry } from "./event-entries.ts";
+import { type MemoryQuery, memoryPage } from "./event-pages.ts";
 import { explainBeliefs, explainEvent, maxReasonsShown } from "./explanations.ts";
-import { type MemoryQuery, memoryPage } from "./recall.ts";
 
 const s = 1_000_000_000n;
-const everything: MemoryQuery = { kinds: [], name: "", words: "", limit: 10 };
+const everything: MemoryQuery = { limit: 10 };
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 
 /**
@@ -75,7 +75,6 @@ test("pagination returns every event once, newest first", () => {
   const { recall } = memoryOf(events);
   const entries = readAllPages(recall, everything);
   expect(entries.map(({ id }) => id)).toEqual(events.map(({ id }) => id).toReversed());
-  expect(recall.page(everything)).toMatchObject({ total: 95 });
 });
 
 test("an event is found by its id, and an unknown id returns undefined", () => {
@@ -103,8 +102,12 @@ test("a tease that the personality discarded can be looked up, but is not listed
   const { recall, ignoredTeases } = memoryOf([]);
   const event = tease(1000, "ann", "me");
   ignoredTeases.add(event);
-  expect(recall.event(event.id)).toMatchObject({ text: "ann teases me", signed: true });
-  expect(recall.page(everything).total).toBe(0);
+  expect(recall.event(event.id)).toMatchObject({
+    text: "ann teases me",
+    signed: true,
+    isStored: false,
+  });
+  expect(recall.page(everything).entries).toEqual([]);
 });
 
 test("events with equal timestamps appear exactly once across pages", () => {
@@ -124,23 +127,27 @@ test("new events between two requests neither repeat nor hide older ones", () =>
   expect(second.cursor).toBeUndefined();
 });
 
-test("only events of the requested kinds and naras are returned and counted", () => {
+test("only events of the requested kinds and naras are returned", () => {
   const { recall } = memoryOf([
     tease(1, "ann", "bob"),
     tease(2, "carla", "annabel"),
     tease(3, "carla", "bob"),
     chau(4, "ann"),
   ]);
-  const search = (query: Partial<MemoryQuery>) => {
-    const { entries, total } = recall.page({ ...everything, ...query });
-    return [entries.map(({ atMs }) => atMs / 1000), total];
-  };
-  expect(search({ kinds: ["chau"] })).toEqual([[4], 1]);
-  expect(search({ kinds: ["chau", "social"] })).toEqual([[4, 3, 2, 1], 4]);
-  expect(search({ name: "ann" })).toEqual([[4, 2, 1], 3]);
-  expect(search({ name: "ann", kinds: ["social"] })).toEqual([[2, 1], 2]);
-  expect(search({ name: "nobody" })).toEqual([[], 0]);
-  expect(search({ kinds: ["no such kind"] })).toEqual([[], 0]);
+  const search = (query: Partial<MemoryQuery>) =>
+    recall.page({ ...everything, ...query }).entries.map(({ atMs }) => atMs / 1000);
+  expect(search({ kinds: ["chau"] })).toEqual([4]);
+  expect(search({ kinds: ["chau", "social"] })).toEqual([4, 3, 2, 1]);
+  expect(search({ nara: "ann" })).toEqual([4, 1]);
+  expect(search({ nara: "bob", kinds: ["social"] })).toEqual([3, 1]);
+  expect(search({ nara: "nobody" })).toEqual([]);
+});
+
+test("evicting the event at the cursor hides no older event", () => {
+  const { recall, ledger } = memoryOf([chau(1, "ann"), chau(2, "bob")]);
+  const { cursor } = recall.page({ limit: 1 });
+  ledger.removeNaras(["bob"]);
+  expect(recall.page({ limit: 1, cursor }).entries).toMatchObject([{ actor: "ann" }]);
 });
 
 test("an invalid cursor starts at the first page, and the page size is limited", () => {
@@ -219,19 +226,12 @@ test("clout is explained by the newest teases, whose points add up to it", () =>
   expect([many?.reasons.length, many?.total]).toEqual([maxReasonsShown, 100]);
 });
 
-test("text search is case-insensitive", () => {
-  const { recall } = memoryOf([
-    tease(1000, "ann", "bob"),
-    chau(1001, "bob"),
-    tease(1002, "eve", "x"),
-  ]);
-  const texts = readAllPages(recall, { ...everything, words: "TEASES" }).map(({ text }) => text);
-  expect(texts).toEqual(["eve teases x", "ann teases bob"]);
-  expect(recall.page({ ...everything, words: "teases", name: "bob" }).total).toBe(1);
-  expect(recall.page({ ...everything, words: "umbrella" })).toMatchObject({
-    total: 0,
-    cursor: undefined,
-  });
+test("a search covers the whole ledger, a part of it in each request", () => {
+  const newer = Array.from({ length: 4500 }, (_, index) => chau(index + 2, "bob"));
+  const { recall } = memoryOf([tease(1, "ann", "bob"), ...newer], 5000);
+  const query = { ...everything, terms: [{ word: "TEASES", names: [], keys: [] }] };
+  expect(recall.page(query)).toEqual({ entries: [], cursor: expect.any(String) });
+  expect(readAllPages(recall, query)).toMatchObject([{ text: "ann teases bob" }]);
 });
 
 test("an event's explanation includes its arrival path and its effects on beliefs", () => {

@@ -1,5 +1,110 @@
 import type * as english from "../../en/network/log.ts";
+import { withThinSpaces } from "../../formats.ts";
+import { common } from "../common.ts";
+
+const cameOnline = (observer: string, subject: string) => `${observer} vio conectarse a ${subject}`;
+const wentOffline = (observer: string, subject: string) =>
+  `${observer} vio desconectarse a ${subject}`;
+const traitNames = { chill: "calma", agreeableness: "amabilidad", sociability: "sociabilidad" };
 
 export const log: typeof english.log = {
   title: "Eventos",
+  principle: (name, count) =>
+    `${name} calcula lo que cree a partir de ${count === 1 ? "1 evento" : `${withThinSpaces(count)} eventos`}. Abre uno para ver su efecto.`,
+  modes: { live: "en vivo", held: "en espera", paused: "en pausa" },
+  pause: "Pausar",
+  resume: "Seguir",
+  newItems: (count) => (count === 1 ? "1 nuevo" : `${withThinSpaces(count)} nuevos`),
+  search: "Buscar",
+  searchLabel: "Buscar eventos",
+  categories: "Categorías de eventos",
+  list: "Eventos, de más reciente a más antiguo",
+  loading: "Cargando…",
+  empty: "Todavía no hay eventos.",
+  nothingFound: "No hay resultados.",
+  found: (count, hasMore) =>
+    count === 1 ? "1 resultado" : `${withThinSpaces(count)} resultados${hasMore ? " o más" : ""}`,
+  notFound: (name) =>
+    `${name} no recuerda este evento. Aparecerá aquí si algún vecino se lo cuenta.`,
+  dismiss: "Cerrar",
+
+  reports: {
+    ONLINE: cameOnline,
+    online: cameOnline,
+    OFFLINE: wentOffline,
+    offline: wentOffline,
+    MISSING: (observer, subject) => `${observer} perdió de vista a ${subject}`,
+    restart: (observer, subject) => `${observer} vio reiniciarse a ${subject}`,
+    "first-seen": (observer, subject) => `${observer} conoció a ${subject}`,
+    backfill: (observer, subject) => `${observer} recuerda a ${subject}`,
+    "journey-complete": (observer, subject) =>
+      `${observer} vio llegar una postal a casa de ${subject}`,
+  },
+  hearsay: (sentence) => `Rumor: ${sentence}`,
+  claim: (sentence) => `Supuestamente, ${sentence}`,
+  message: (kind, sender) =>
+    `Mensaje${kind === "unknown" ? "" : ` «${kind}»`} de ${sender ?? "un remitente sin verificar"}`,
+  run: (pings, heartbeats) => {
+    if (heartbeats === 0) return `${pings} pings`;
+    return pings === 0 ? `${heartbeats} latidos` : `${pings + heartbeats} pings y latidos`;
+  },
+  ignored: (reason) => `ignorado: ${reason}`,
+  rejected: (reason) => `rechazado: ${reason}`,
+  traits: {
+    chill: "demasiada calma",
+    agreeableness: "demasiado amable",
+    sociability: "poco sociable",
+  },
+
+  paths: {
+    own: () => "creado aquí",
+    plaza: () => "plaza",
+    direct: () => "directo",
+    "ledger-response": () => "registro de un vecino",
+    zine: (from) => `fanzine de ${from}`,
+    sync: (from) => `sincronizado de ${from}`,
+    import: () => "importado",
+  },
+  laterPaths: {
+    plaza: () => "en la plaza",
+    direct: () => "en un mensaje directo",
+    "ledger-response": () => "en el registro de un vecino",
+    zine: (from) => `en el fanzine de ${from}`,
+    sync: (from) => `al sincronizar con ${from}`,
+    import: () => "en una importación",
+  },
+  thenAgain: (first, later) => `${first}, y de nuevo ${new Intl.ListFormat("es").format(later)}`,
+  unknownPath: "ya no se sabe",
+  transports: { plaza: "plaza", mesh: "malla" },
+
+  quote: (joke) => `«${joke}»`,
+  facts: { signature: "Firma", route: "Ruta", effect: "Efecto", fades: "Se atenúa", date: "Fecha" },
+  signatures: {
+    valid: (author) => `válida, de ${author}`,
+    voted: "válida, de varios naras",
+    vouched: (vouchers) => `ninguna; recibido a través de ${common.listNames(vouchers)}`,
+    unproven: "sin verificar, así que cualquiera pudo escribirlo",
+  },
+  effects: {
+    clout: (name, points, me) => `${points} de fama para ${name}, en opinión de ${me}`,
+    beliefs: {
+      online: (name) => `estado de ${name}`,
+      "start-time": (name) => `primer inicio de ${name}`,
+      restarts: (name) => `reinicios de ${name}`,
+      "last-restart": (name) => `último reinicio de ${name}`,
+      uptime: (name) => `tiempo en línea de ${name}`,
+    },
+    inSummary: "ya se tuvo en cuenta",
+    online: "en línea",
+    offline: "sin conexión",
+    unknown: "sin datos",
+    none: "no cambia la fama, el estado ni el tiempo en línea",
+    forgotten: "este evento ya se olvidó",
+    dropped: (reason) => `no se guardó: ${reason}`,
+    filtered: (me, trait, value) =>
+      `ninguno: con ${value} sobre 100 de ${traitNames[trait]}, ${me} no guarda eventos como este`,
+  },
+  halfLife: (duration) => `a la mitad tras ${duration}`,
+  select: (name) => `Seleccionar a ${name}`,
+  source: "Evento sin procesar",
 };

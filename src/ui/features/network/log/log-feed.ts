@@ -1,0 +1,217 @@
+/**
+ * The contents of the event log: a window onto the newest part of the ledger, merged by time with
+ * the latest drops.
+ *
+ * The trace never changes the list directly. Its changes are buffered, and applied on a tick at
+ * which the user is not reading. Whenever the changes are incomplete (after a gap in the trace, or
+ * an overflow of the buffer) or the window has grown too large, the window is reloaded instead.
+ */
+import type { LogFilter } from "../../../../app/services/recall/event-filter.ts";
+import type { TraceBatch } from "../../../../app/view/trace-view.ts";
+import type { MemoryPage, MemoryQuery } from "../../../../app/view/view.ts";
+import { BoundedMap } from "../../../../nara/base/bounded-map.ts";
+import type { Result } from "../../../../nara/base/result.ts";
+import type { TracedOrigin } from "../../../../nara/runtime/trace.ts";
+import { type LogItem, type TracedDrop, toDroppedItem, toStoredItem } from "./log-items.ts";
+
+export interface LogState {
+  /** Newest first. */
+  readonly items: readonly LogItem[];
+  /** The number of items that are events in the ledger. */
+  readonly storedCount: number;
+  /** How much of the ledger has been searched. */
+  readonly loaded: "nothing" | "part" | "all";
+  /** The number of matching items that have arrived, but are not listed yet. */
+  readonly newCount: number;
+  /** The paths by which further copies of an item have arrived, by its key. */
+  readonly copies: ReadonlyMap<string, readonly TracedOrigin[]>;
+  /** The error of the last request, if it failed. */
+  readonly error: string | undefined;
+}
+
+export interface LogFeedDeps {
+  fetchPage(query: MemoryQuery): Promise<Result<MemoryPage>>;
+  matches(item: LogItem, filter: LogFilter): boolean;
+  /** Returns whether the list must hold still. */
+  isHeld(): boolean;
+  onChange(state: LogState): void;
+}
+
+export interface LogFeed {
+  /** Loads the newest matching events, even if the list is held. */
+  search(filter: LogFilter): Promise<void>;
+  /** Appends older events. Does nothing during another request. */
+  loadMore(): Promise<void>;
+  record(batch: TraceBatch): void;
+  /** Reports that entries of the trace were missed. */
+  invalidate(): void;
+  /** Updates the list or, if it is held, only the number of new items. Call it periodically. */
+  tick(): Promise<void>;
+  /** Returns a recent drop, whether or not it matches the filter. */
+  findDrop(key: string): LogItem | undefined;
+}
+
+export const emptyLog: LogState = {
+  items: [],
+  storedCount: 0,
+  loaded: "nothing",
+  newCount: 0,
+  copies: new Map(),
+  error: undefined,
+};
+
+const pageSize = 500;
+/** The capacity of the buffer, and of the window unless the user scrolls further. */
+export const maxLiveEvents = 5000;
+const maxDrops = 500;
+const maxCopies = 3;
+/** Spaces out automatic reloads in proportion to their cost. */
+const cooldownTicksPerRequest = 3;
+
+export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedDeps): LogFeed {
+  let state = emptyLog;
+  let filter: LogFilter = {};
+  const stored = new Map<string, LogItem>();
+  /** Where the window ends. Undefined if it reaches the oldest event. */
+  let end: { readonly cursor: string; readonly atMs: number } | undefined;
+  /** The buffered changes to `stored`. Undefined stands for a removal. */
+  const changes = new Map<string, LogItem | undefined>();
+  // The capacities are separate, so that everyday drops cannot displace a forgery.
+  const drops = {
+    ignored: new BoundedMap<string, LogItem>(maxDrops),
+    rejected: new BoundedMap<string, LogItem>(maxDrops),
+  };
+  let listedDrops: readonly LogItem[] = [];
+  const copies = new BoundedMap<string, readonly TracedOrigin[]>(maxLiveEvents);
+  let newCount = 0;
+  let isStale = false;
+  let cooldownTicks = 0;
+  let activeRead: symbol | undefined;
+
+  const publish = (change: Partial<LogState>): void => {
+    state = { ...state, ...change, newCount, copies };
+    onChange(state);
+  };
+
+  const publishItems = (): void =>
+    publish({
+      items: [...stored.values(), ...listedDrops]
+        .filter(({ atMs }) => end === undefined || atMs >= end.atMs)
+        .sort((a, b) => b.atMs - a.atMs),
+      storedCount: stored.size,
+      loaded: end === undefined ? "all" : "part",
+    });
+
+  const applyChanges = (): void => {
+    for (const [id, item] of changes) {
+      if (item === undefined) stored.delete(id);
+      else stored.set(id, item);
+    }
+    changes.clear();
+    listedDrops = [...drops.rejected.values(), ...drops.ignored.values()].filter((item) =>
+      matches(item, filter),
+    );
+    newCount = 0;
+    publishItems();
+  };
+
+  /** Reads a full page. Returns undefined if that fails, or if a later read has started. */
+  const read = async (start: string | undefined): Promise<MemoryPage | undefined> => {
+    const thisRead = Symbol();
+    activeRead = thisRead;
+    cooldownTicks = 0;
+    let page: MemoryPage = { entries: [], cursor: start };
+    let result: Result<MemoryPage>;
+    do {
+      result = await fetchPage({ ...filter, cursor: page.cursor, limit: pageSize });
+      if (activeRead !== thisRead) return undefined;
+      cooldownTicks += cooldownTicksPerRequest;
+      if (!result.ok) break;
+      page = { ...result.value, entries: [...page.entries, ...result.value.entries] };
+    } while (page.cursor !== undefined && page.entries.length < pageSize);
+    publish({ error: result.ok ? undefined : result.error });
+    activeRead = undefined;
+    isStale ||= !result.ok;
+    return result.ok ? page : undefined;
+  };
+
+  const append = ({ entries, cursor }: MemoryPage): void => {
+    for (const event of entries) stored.set(event.id, toStoredItem(event));
+    end = cursor === undefined ? undefined : { cursor, atMs: entries.at(-1)?.atMs ?? 0 };
+  };
+
+  const mustHold = (): boolean => state.loaded !== "nothing" && isHeld();
+
+  const reload = async (): Promise<void> => {
+    isStale = false;
+    changes.clear();
+    const page = await read(undefined);
+    if (page === undefined) return;
+    if (mustHold()) {
+      isStale = true;
+      return;
+    }
+    stored.clear();
+    append(page);
+    applyChanges();
+  };
+
+  const recordCopy = (key: string, origin: TracedOrigin): void => {
+    const known = copies.get(key) ?? [];
+    const isSame = (other: TracedOrigin) => JSON.stringify(other) === JSON.stringify(origin);
+    if (known.length < maxCopies && !known.some(isSame)) copies.set(key, [...known, origin]);
+  };
+
+  const recordDrop = (drop: TracedDrop): void => {
+    const item = toDroppedItem(drop);
+    if (item !== undefined && !drops[item.outcome].has(item.key)) {
+      drops[item.outcome].set(item.key, item);
+      if (matches(item, filter)) newCount += 1;
+    } else if ("event" in drop && drop.reason !== "own_echo") {
+      recordCopy(item?.key ?? drop.event.id, drop.origin);
+    }
+  };
+
+  const recordStored = (item: LogItem): void => {
+    if (!matches(item, filter)) return;
+    changes.set(item.key, item);
+    if (!stored.has(item.key)) newCount += 1;
+  };
+
+  return {
+    search(newFilter) {
+      filter = newFilter;
+      newCount = 0;
+      publish(emptyLog);
+      return reload();
+    },
+    async loadMore() {
+      if (activeRead !== undefined || state.loaded !== "part") return;
+      const page = await read(end?.cursor);
+      if (page === undefined) return;
+      append(page);
+      publishItems();
+    },
+    record({ entries, omitted }) {
+      for (const entry of entries) {
+        if (entry.type === "dropped") recordDrop(entry);
+        if (entry.type === "forgotten") changes.set(entry.event.id, undefined);
+        if (entry.type === "stored")
+          recordStored(toStoredItem({ ...entry.event, arrival: entry.origin }));
+      }
+      const hasOverflowed = changes.size > maxLiveEvents;
+      if (hasOverflowed) changes.clear();
+      isStale ||= hasOverflowed || omitted > 0;
+    },
+    invalidate() {
+      isStale = true;
+    },
+    async tick() {
+      cooldownTicks -= 1;
+      if (mustHold() || activeRead !== undefined) publish({});
+      else if ((isStale || stored.size > maxLiveEvents) && cooldownTicks <= 0) await reload();
+      else if (state.loaded !== "nothing" && changes.size + newCount > 0) applyChanges();
+    },
+    findDrop: (key) => drops.rejected.get(key) ?? drops.ignored.get(key),
+  };
+}

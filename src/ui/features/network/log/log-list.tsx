@@ -1,0 +1,175 @@
+/** A virtualised log and the layout of its lines. Neither knows what the rows describe. */
+import { createVirtualizer, defaultRangeExtractor, type Range } from "@tanstack/solid-virtual";
+import {
+  createEffect,
+  createMemo,
+  createSignal,
+  For,
+  type JSX,
+  onCleanup,
+  onMount,
+  type ParentProps,
+  Show,
+} from "solid-js";
+import type { EventCategory } from "../../../../worker/protocol.ts";
+import { Boundary } from "../../../components/boundary.tsx";
+import { useNetworkTexts } from "../base/network-texts.ts";
+import { CategoryDot } from "../base/panel.tsx";
+import "./log-list.css";
+
+interface LogListProps<Row> {
+  readonly label: string;
+  /** Newest first. A row keeps its DOM nodes as long as it keeps its key. */
+  readonly rows: readonly Row[];
+  /** An estimate of the older rows that are not loaded yet, for which space is reserved. */
+  readonly unloadedCount?: number;
+  readonly onNearEnd?: () => void;
+  /** Reports whether the list is scrolled, under the mouse, or has the keyboard focus. */
+  readonly onReading?: (isReading: boolean) => void;
+  /** Receives the element that scrolls. */
+  readonly ref?: (scroller: HTMLElement) => void;
+  readonly children: (row: () => Row) => JSX.Element;
+}
+
+const estimatedRowPx = 42;
+/** Firefox cannot lay out elements that are taller than 17 895 697 px. */
+const maxReservedPx = 4_000_000;
+const prefetchedRows = 10;
+
+export const LogList = <Row extends { readonly key: string }>(props: LogListProps<Row>) => {
+  const [scroller, setScroller] = createSignal<HTMLElement | null>(null);
+  const [isScrolled, setScrolled] = createSignal(false);
+  const [isHovered, setHovered] = createSignal(false);
+  const [keyboardFocus, setKeyboardFocus] = createSignal<Element>();
+  createEffect(() =>
+    props.onReading?.(isScrolled() || isHovered() || keyboardFocus() !== undefined),
+  );
+
+  // The virtualiser recomputes its layout only when it gets new functions.
+  const keyAt = createMemo(() => {
+    const { rows } = props;
+    return (index: number) => rows[index]?.key ?? index;
+  });
+  const rangeWithFocus = createMemo(() => {
+    const focused = Number(keyboardFocus()?.closest<HTMLElement>("[data-index]")?.dataset.index);
+    return (range: Range) =>
+      [...new Set([...defaultRangeExtractor(range), focused])]
+        .filter((index) => index < range.count)
+        .sort((a, b) => a - b);
+  });
+  const virtualizer = createVirtualizer({
+    getScrollElement: scroller,
+    estimateSize: () => estimatedRowPx,
+    overscan: 2,
+    get count() {
+      return props.rows.length;
+    },
+    get getItemKey() {
+      return keyAt();
+    },
+    get rangeExtractor() {
+      return rangeWithFocus();
+    },
+    get paddingEnd() {
+      return Math.min((props.unloadedCount ?? 0) * estimatedRowPx, maxReservedPx);
+    },
+  });
+  const slots = createMemo(
+    () =>
+      new Map(
+        virtualizer.getVirtualItems().flatMap(({ index, start }) => {
+          const row = props.rows[index];
+          return row ? [[row.key, { row, index, start }] as const] : [];
+        }),
+      ),
+  );
+  createEffect(() => {
+    const last = virtualizer.getVirtualItems().at(-1);
+    if (last && last.index + prefetchedRows >= props.rows.length) props.onNearEnd?.();
+  });
+
+  const renderSlot = (key: string) => (
+    <Show when={slots().get(key)}>
+      {(slot) => {
+        let element!: HTMLLIElement;
+        const row = createMemo(() => slot().row);
+        onMount(() => virtualizer.measureElement(element));
+        onCleanup(() => {
+          virtualizer.measureElement(null);
+          // The virtualiser would otherwise keep the height of every row that has streamed past.
+          if (!isScrolled()) virtualizer.itemSizeCache.delete(key);
+          // Not every browser fires `focusout` for a removed element.
+          if (element.contains(keyboardFocus() ?? null)) setKeyboardFocus(undefined);
+        });
+        return (
+          <li
+            ref={element}
+            data-index={slot().index}
+            aria-posinset={slot().index + 1}
+            aria-setsize={props.unloadedCount ? -1 : props.rows.length}
+            style={{ top: `${slot().start}px` }}
+          >
+            <Boundary>{props.children(row)}</Boundary>
+          </li>
+        );
+      }}
+    </Show>
+  );
+
+  return (
+    <div
+      class="log-list"
+      role="log"
+      // A busy log would flood a screen reader, and so would the rows that scrolling renders.
+      aria-live="off"
+      aria-label={props.label}
+      tabindex="0"
+      ref={(element) => {
+        props.ref?.(element);
+        onMount(() => setScroller(element));
+      }}
+      onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop >= 1)}
+      onPointerMove={() => setHovered(true)}
+      onPointerLeave={() => setHovered(false)}
+      onFocusIn={({ target }) =>
+        setKeyboardFocus(target.matches(":focus-visible") ? target : undefined)
+      }
+      onFocusOut={() => setKeyboardFocus(undefined)}
+    >
+      <ul style={{ height: `${virtualizer.getTotalSize()}px` }}>
+        <For each={[...slots().keys()]}>{renderSlot}</For>
+      </ul>
+    </div>
+  );
+};
+
+interface LogLineProps extends ParentProps {
+  readonly time: JSX.Element;
+  readonly category: EventCategory | undefined;
+  /** A face or an icon. */
+  readonly picture: JSX.Element;
+  readonly note?: JSX.Element;
+}
+
+/** One line of a log. Its children are the sentence. */
+export const LogLine = (props: LogLineProps) => {
+  const { categories } = useNetworkTexts("page");
+  return (
+    <span class="log-line">
+      <span class="log-time">{props.time}</span>
+      <Show when={props.category} fallback={<span class="category-dot" />}>
+        {(category) => (
+          <>
+            <CategoryDot category={category()} />
+            <span class="hidden">{categories[category()]}</span>
+          </>
+        )}
+      </Show>
+      {props.picture}
+      <span class="log-words">
+        <span class="log-sentence">{props.children}</span>{" "}
+        <span class="log-note">{props.note}</span>
+      </span>
+    </span>
+  );
+};

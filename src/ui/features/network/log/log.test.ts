@@ -1,0 +1,274 @@
+import { describe, expect, test } from "vitest";
+import { entryOf } from "../../../../app/services/recall/event-entries.ts";
+import { memoryPage } from "../../../../app/services/recall/event-pages.ts";
+import type { TraceBatch } from "../../../../app/view/trace-view.ts";
+import { loadCatalogue } from "../../../../locales/catalogue.ts";
+import { log as texts } from "../../../../locales/en/network/log.ts";
+import type { DropReason } from "../../../../nara/base/drops.ts";
+import { nsOfMs } from "../../../../nara/base/nanoseconds.ts";
+import { err, ok } from "../../../../nara/base/result.ts";
+import { alwaysEnglish } from "../../../../nara/base/texts.ts";
+import { hasWords } from "../../../../nara/codec/written-text.ts";
+import { heartbeatPayload } from "../../../../nara/events/social.ts";
+import {
+  encodeSyncEvent,
+  newSyncEvent,
+  type SyncEvent,
+} from "../../../../nara/events/sync-event.ts";
+import { createLedger } from "../../../../nara/ledger/ledger.ts";
+import { addEvent } from "../../../../nara/testing/add-event.ts";
+import { withJoke } from "../../../base/spoken-lines.ts";
+import { createLogFeed, emptyLog, maxLiveEvents } from "./log-feed.ts";
+import { collapseRuns } from "./log-items.ts";
+import { matchesItem, parseSearch } from "./log-search.ts";
+import {
+  describeEffect,
+  describeItem,
+  describeOutcome,
+  describeRoute,
+  describeSignature,
+  type LogWording,
+} from "./log-wording.ts";
+
+const wording: LogWording = {
+  texts,
+  catalogue: await loadCatalogue("en"),
+  names: {
+    shownName: (name) => (name === "ann" ? "Lumi" : String(name)),
+    namesMatching: (text) => (hasWords("Lumi", text) ? ["ann"] : []),
+  },
+  me: { name: "me", personality: { chill: 75, agreeableness: 90, sociability: 10 } },
+};
+const zine = { path: "zine", from: "pim" } as const;
+const nowMs = 1_000_000;
+
+const social = (atMs: number, actor = "ann", reason = "random", type = "tease"): SyncEvent =>
+  newSyncEvent("social", nsOfMs(atMs), { type, actor, target: "bob", reason });
+const teases = (count: number, fromMs = 1) =>
+  Array.from({ length: count }, (_, index) => social(fromMs + index));
+
+/** Opens a log on a real ledger. */
+async function openLog(history: readonly SyncEvent[] = []) {
+  const ledger = createLedger({ capacity: 20_000 });
+  const nara = {
+    ledger,
+    me: wording.me,
+    texts: alwaysEnglish,
+    ingestion: { arrivalOf: () => zine },
+  };
+  for (const event of history) addEvent(ledger, event);
+  const feed = createLogFeed({
+    fetchPage: async (query) => (log.isBroken ? err("no response") : ok(memoryPage(query, nara))),
+    matches: (item, filter) => matchesItem(item, filter, wording),
+    isHeld: (): boolean => log.isHeld,
+    onChange: (state) => {
+      log.state = state;
+    },
+  });
+  const trace = (entry: TraceBatch["entries"][number]): void =>
+    feed.record({ entries: [entry], omitted: 0 });
+  ledger.onRemove(({ event, reason }) =>
+    trace({ type: "forgotten", atMs: nowMs, reason, event: entryOf(event, nara) }),
+  );
+  const log = {
+    feed,
+    ledger,
+    trace,
+    state: emptyLog,
+    isHeld: false,
+    isBroken: false,
+    search: (text: string) => feed.search({ terms: parseSearch(text, wording) }),
+    store(event: SyncEvent) {
+      addEvent(ledger, event);
+      trace({ type: "stored", atMs: nowMs, origin: zine, event: entryOf(event, nara) });
+    },
+    drop(dropped: SyncEvent, reason: DropReason) {
+      const event = { ...entryOf(dropped, nara), signed: false, source: encodeSyncEvent(dropped) };
+      trace({ type: "dropped", atMs: nowMs, origin: zine, reason, event });
+    },
+    async settle() {
+      for (let tick = 0; tick < 10; tick++) await feed.tick();
+    },
+    times: (): number[] => log.state.items.map(({ atMs }) => atMs),
+    lines: (): string[] =>
+      log.state.items.map(
+        (item) => `${describeItem(item, wording)} | ${describeOutcome(item, wording)}`,
+      ),
+  };
+  await log.search("");
+  return log;
+}
+
+describe("the feed", () => {
+  test("merges the trace into the history by time, and removes what is forgotten", async () => {
+    const log = await openLog([social(1, "eve"), social(3)]);
+    log.store(social(4));
+    log.store(social(2));
+    log.ledger.removeNaras(["eve"]);
+    await log.feed.tick();
+    expect(log.times()).toEqual([4, 3, 2]);
+  });
+
+  test("pages through every event once, including an old one that arrives late", async () => {
+    const log = await openLog(teases(1200, 2));
+    log.store(social(1));
+    await log.feed.tick();
+    expect(log.times()).not.toContain(1);
+    while (log.state.loaded === "part") await log.feed.loadMore();
+    expect(log.times()).toEqual(Array.from({ length: 1201 }, (_, index) => 1201 - index));
+  });
+
+  test.each([3, maxLiveEvents + 10])(
+    "holds still, counts %i new events, and catches up",
+    async (count) => {
+      const log = await openLog([social(1)]);
+      log.isHeld = true;
+      teases(count, 2).forEach(log.store);
+      await log.settle();
+      expect([log.times(), log.state.newCount]).toEqual([[1], count]);
+      log.isHeld = false;
+      await log.settle();
+      expect([log.times()[0], log.state.newCount]).toEqual([count + 1, 0]);
+      expect(log.times().length).toBeGreaterThanOrEqual(Math.min(count, 500));
+    },
+  );
+
+  test("stays bounded while it streams", async () => {
+    const log = await openLog();
+    for (let round = 0; round < 7; round++) {
+      teases(1000, 1 + round * 1000).forEach(log.store);
+      await log.settle();
+      expect(log.state.storedCount).toBeLessThanOrEqual(maxLiveEvents);
+    }
+  });
+
+  test("fetches what the trace omitted, but not under the eyes of a reader", async () => {
+    const log = await openLog([social(1)]);
+    await log.settle();
+    addEvent(log.ledger, social(2));
+    log.feed.record({ entries: [], omitted: 1 });
+    const reloading = log.feed.tick();
+    log.isHeld = true;
+    await reloading;
+    expect(log.times()).toEqual([1]);
+    log.isHeld = false;
+    await log.settle();
+    expect(log.times()).toEqual([2, 1]);
+  });
+
+  test("reports a failed request, and retries it", async () => {
+    const log = await openLog([social(1)]);
+    log.isBroken = true;
+    await log.search("");
+    expect(log.state).toMatchObject({ error: "no response", loaded: "nothing" });
+    log.isBroken = false;
+    await log.settle();
+    expect(log.state).toMatchObject({ error: undefined, storedCount: 1 });
+  });
+});
+
+describe("the rows", () => {
+  test("a duplicate extends the route", async () => {
+    const log = await openLog([social(1)]);
+    log.drop(social(1), "duplicate");
+    log.drop(social(1), "duplicate");
+    await log.settle();
+    expect(log.times()).toEqual([1]);
+    const copies = log.state.copies.get(social(1).id)!;
+    expect(describeRoute({ path: "plaza" }, copies, wording)).toBe(
+      "plaza, then again in pim's zine",
+    );
+  });
+
+  test("a forgery is only a claim, and does not replace the event whose id it has", async () => {
+    const log = await openLog([social(1)]);
+    log.drop(social(1), "invalid_signature");
+    await log.settle();
+    expect(log.lines()).toEqual([
+      "Claim: ann teases bob | rejected: invalid signature",
+      "ann teases bob | zine from pim",
+    ]);
+    expect(log.state.items.map(({ event }) => describeSignature(event!, [], wording))).toEqual([
+      "not verified, so anyone could have written this",
+      "valid, by Lumi",
+    ]);
+  });
+
+  test.each([
+    ["tease", "random", "too chill"],
+    ["tease", "trend-abandon", "too agreeable"],
+    ["observation", "journey-pass", "too shy"],
+  ])("an ignored %s (%s) appears once, with the trait", async (type, reason, trait) => {
+    const log = await openLog();
+    for (let copy = 0; copy < 2; copy++) log.drop(social(1, "ann", reason, type), "filtered");
+    await log.settle();
+    expect(log.lines()).toEqual([expect.stringContaining(`ignored: ${trait}`)]);
+  });
+
+  test("a dropped message appears only if it is suspicious", async () => {
+    const log = await openLog();
+    for (const reason of ["not_for_me", "malformed"] as const)
+      log.trace({
+        type: "dropped",
+        atMs: 1,
+        reason,
+        message: { kind: "howdy", transport: "plaza" },
+      });
+    await log.settle();
+    expect(log.lines()).toEqual([
+      "“howdy” message from an unverified sender | rejected: malformed message",
+    ]);
+  });
+
+  test("pings and heartbeats collapse, unless they are rejected", async () => {
+    const ping = newSyncEvent("ping", nsOfMs(3), { observer: "ann", target: "bob", rtt: 1 });
+    const log = await openLog([
+      social(1),
+      newSyncEvent("social", nsOfMs(2), heartbeatPayload("ann")),
+      ping,
+    ]);
+    log.drop(ping, "invalid_signature");
+    await log.settle();
+    const rows = collapseRuns(log.state.items);
+    expect(rows).toMatchObject([{ outcome: "rejected" }, { items: { length: 2 } }, { atMs: 1 }]);
+    expect(collapseRuns(log.state.items, rows[1]?.key)).toHaveLength(5);
+  });
+
+  test.each([
+    ["clout", 0.84, "Lumi's clout +0.8, in me's opinion"],
+    ["online", 0, "Lumi's status: offline"],
+    ["restarts", 0, "Lumi's restarts: 0"],
+    ["uptime", 0, "Lumi's uptime: unknown"],
+    ["start-time", undefined, "Lumi's first start: already counted"],
+  ] as const)("an effect on %s is described", (belief, value, text) => {
+    expect(describeEffect({ about: "ann", belief, value }, wording)).toBe(text);
+  });
+});
+
+describe("a search", () => {
+  const events = [social(1), social(2, "eve", "offline", "observation")];
+
+  test.each([
+    ["lumi", [1]],
+    ["Lumi teases bob", [1]],
+    ["eve saw bob go offline", [2]],
+    ["zine from pim", [2, 1]],
+    ["pim", []],
+    ["joke-", []],
+  ])("for %j finds the same in the ledger and in the trace", async (text, times) => {
+    const [past, live] = [await openLog(events), await openLog()];
+    await Promise.all([past.search(text), live.search(text)]);
+    events.forEach(live.store);
+    await live.feed.tick();
+    expect([past.times(), live.times()]).toEqual([times, times]);
+  });
+
+  test("finds jokes, and the reasons of drops", async () => {
+    const log = await openLog(events);
+    await log.search(withJoke(wording.catalogue.jokes, log.state.items[1]!.event!));
+    expect(log.times()).toEqual([1]);
+    log.drop(social(3), "invalid_signature");
+    await log.search("rejected Lumi");
+    expect(log.times()).toEqual([nowMs]);
+  });
+});
