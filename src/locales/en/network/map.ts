@@ -1,3 +1,131 @@
+/** Texts for the map, its table and its actions. */
+import type { CheckpointStatsView, ZineCounts } from "../../../app/view/view.ts";
+import { common, dates } from "../common.ts";
+
+const counted = (count: number, noun: string): string =>
+  `${common.count(count)} ${noun}${count === 1 ? "" : "s"}`;
+
 export const map = {
   title: "Map",
+  modes: { map: "Map", table: "Table" },
+  plaza: { open: "plaza", connecting: "plaza · connecting", offline: "plaza · offline" },
+  mesh: (peers: number) => `mesh · ${counted(peers, "peer")}`,
+  noMesh: "no mesh",
+  principle: {
+    general: "There is no central history: naras know only what they tell each other.",
+    zines: ({ sent, received }: ZineCounts) =>
+      `Naras swap bundles of events, called zines. Yours has sent ${common.count(sent)} and received ${common.count(received)}.`,
+  },
+  naras: "Naras on the map",
+  you: (name: string) => `${name} (you)`,
+  milliseconds: (ms: number) => `${Number(ms.toFixed(ms < 10 ? 1 : 0))} ms`,
+  notMeasured: "not measured",
+  statuses: {
+    ONLINE: "online",
+    OFFLINE: "offline",
+    MISSING: "missing",
+    UNKNOWN: "was online",
+    NOT_SEEN: "not seen yet",
+  },
+  legend: {
+    traffic: "ripple: plaza broadcast · comet: direct mesh message",
+    toScale: "rings: round-trip time from you (≈ estimated)",
+    notToScale: "spread out to fit, not to scale",
+    noDistances: "no latency measured, so positions are arbitrary",
+    dashed: "dashed: not measured",
+    alone: "No neighbours yet.",
+    omitted: (count: number) => `${common.count(count)} more in the table`,
+  },
+  /** By the kind of a message, or its first word. Other kinds keep their protocol name. */
+  messages: {
+    "hey-there": "hey there",
+    newspaper: "status",
+    social: "social event",
+    observation: "observation",
+    zine: "zine",
+    sync: "sync",
+    ledger: "sync",
+    postcard: "postcard",
+    journey: "postcard is home",
+    stash: "stash",
+    "checkpoint:propose": "proposal",
+    "checkpoint:vote": "vote",
+    unknown: "message",
+  },
+  withEvents: (message: string, count: number) => `${message} · ${counted(count, "event")}`,
+  remarks: {
+    tease: (name: string) => `teases ${name}`,
+    wave: (name: string) => `waves at ${name}`,
+  },
+  table: {
+    title: "Table of neighbours",
+    empty: "No neighbours to show.",
+    name: "Name",
+    status: "Status",
+    roundTrip: "Round trip",
+    lastMessage: "Last message",
+    lastSeen: "Last seen",
+    firstSeen: "First seen",
+    restarts: "Restarts",
+    buzz: "Buzz",
+    barrio: "Barrio",
+    unknown: "unknown",
+    sent: (message: string) => `sent: ${message}`,
+    received: (message: string) => `received: ${message}`,
+  },
+  invitation: "Try one, and watch the messages travel.",
+  starting: "Sending…",
+  details: "Details",
+  unavailable: {
+    offline: "Your nara is offline.",
+    alone: "This needs neighbours, and none is online.",
+    noMesh: "This needs direct connections (the mesh), and your nara has none.",
+    noPlaza: "Votes are held on the plaza, and your nara isn't connected to it.",
+    searching: "Your nara is still asking its neighbours for an earlier stash.",
+    voting: (seconds: number) => `The vote ends within ${seconds} s.`,
+    nextVoteIn: (minutes: number) => `Available again in ${minutes} min.`,
+    firstVoteWithin: (minutes: number) => `Warm-up ends within ${minutes} min.`,
+  },
+  postcard: {
+    start: "Send a postcard",
+    explanation: "A postcard travels from nara to nara and back home. Each one signs it.",
+    message: "Hello from the map!",
+    underWay: "Your postcard is on its way. Its route appears when it's home.",
+    lost: "Your postcard hasn't come back, and may be lost.",
+    home: (carriers: number) => `Your postcard came home, signed by ${counted(carriers, "nara")}.`,
+    carrier: "carried it",
+    stop: (number: number) => `stop ${number}`,
+  },
+  checkpoint: {
+    start: "Propose a checkpoint",
+    explanation:
+      "A checkpoint records a nara's restarts and uptime, signed by at least five others.",
+    stats: ({ restarts, uptimeS, firstSeenAtMs }: CheckpointStatsView) =>
+      [
+        counted(restarts, "restart"),
+        uptimeS === 0 ? "uptime unknown" : `${common.duration(uptimeS * 1000)} of uptime`,
+        firstSeenAtMs === 0
+          ? "first-seen date unknown"
+          : `first seen on ${dates.date(firstSeenAtMs)}`,
+      ].join(", "),
+    proposed: (stats: string) => `Your nara proposed: ${stats}.`,
+    firstRound: (votes: number, expected: number) => `Votes: ${votes} of ${expected}.`,
+    secondRound: (votes: number, expected: number) =>
+      `Round 2, on the average of round 1. Votes: ${votes} of ${expected}.`,
+    agreed: (count: number) => `${counted(count, "nara")} agreed on your nara's uptime.`,
+    agreedOtherwise: (count: number) =>
+      `${counted(count, "nara")} agreed on different figures from your nara's.`,
+    failed: (reason: string) => `Checkpoint failed: ${reason}.`,
+    verdicts: { agrees: "agrees", disagrees: "disagrees", notCounted: "not counted" },
+  },
+  stash: {
+    start: "Store a stash",
+    check: "Check the stash",
+    explanation:
+      "The stash is your private note, encrypted and held by three neighbours, its confidants. It is empty until you write one.",
+    held: (count: number, wanted: number) =>
+      `${count} of ${wanted} confidants ${count === 1 ? "holds" : "hold"} an encrypted copy of your note.`,
+    unconfirmed: "No neighbour has confirmed a copy yet.",
+    confidant: "confidant",
+  },
 };

@@ -289,8 +289,8 @@ export const postcardsService = builtInService({
       },
       commands: {
         /**
-         * Sends a postcard, and returns its id. Pages do not call this command directly. They queue
-         * postcards in an outbox, which calls it.
+         * Sends a postcard, and returns its id. Pages queue the postcards that the user writes in an
+         * outbox instead, so that no text is lost.
          */
         sendPostcard: command({ takes: [v.string()], sends: true, run: sendForUser }),
         /** Sends a stamp to the author of a postcard that this nara has carried. */

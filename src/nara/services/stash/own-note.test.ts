@@ -130,6 +130,26 @@ test("a new nara reads from Go naras before writing, once another device has wri
   expect(asked.toSorted()).toEqual(reliable);
 });
 
+test("a refresh restores a copy that a confidant has lost, and leaves the note unchanged", async () => {
+  const { own, clock, copies, sent, confidants } = await writeAmong(...reliable);
+  const note = own.note();
+  for (const { to, sealed } of sent.splice(0)) copies.set(to, { ...sealed, storedAtS: 1 });
+  copies.delete("bob");
+  own.refresh();
+  await clock.advance(1000);
+  expect([own.note(), sent.map(({ to }) => to), confidants()]).toEqual([note, ["bob"], reliable]);
+});
+
+test("a refresh stores an empty note only after the search has found none", async () => {
+  const { own, clock, confidants } = startAmong(...reliable);
+  own.refresh();
+  await clock.advance(60_000);
+  expect(own.note()).toBeUndefined();
+  own.refresh();
+  await clock.advance(1000);
+  expect([own.note()?.text, confidants()]).toEqual(["", reliable]);
+});
+
 test("a nara that has not reported its version is never sent the note", async () => {
   const { own, clock, unreachable, sent } = startAmong(...reliable);
   unreachable.add("bob");

@@ -74,6 +74,11 @@ export interface OwnNote {
    *   are localised. A device without storage still waits for a confidant.
    */
   write(text: string, durability?: "device"): Promise<Result<void>>;
+  /**
+   * Verifies the confidants' copies. Without a note, stores an empty one, unless a note from an
+   * earlier run may still be found.
+   */
+  refresh(): void;
   /** Handles an unsolicited copy. It makes its sender a confidant only during recovery. */
   receiveCopy(returned: ReturnedNote, from: string): void;
   /**
@@ -349,6 +354,15 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
       if (durability !== "device") return isWithConfidant;
       if (storage.isPersistent() || (await isWithConfidant).ok) return stored;
       return err(nara.texts().commandErrors.noteNotReplicated);
+    },
+
+    refresh(): void {
+      if (versions.length === 0 && phase === "settled") {
+        versions = [createVersion([], "", msOf(clock.nowNs()))];
+        void storage.store(versions);
+      }
+      for (const peer of upToDateConfidants(situation())) invalidate(peer);
+      step();
     },
 
     receiveCopy(returned: ReturnedNote, from: string): void {

@@ -19,7 +19,7 @@
 
 import * as v from "valibot";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
-import { err } from "../../base/result.ts";
+import { err, ok } from "../../base/result.ts";
 import { chau, heyThere } from "../../events/presence.ts";
 import { social } from "../../events/social.ts";
 import { reachableNeighbours } from "../../neighbours/neighbour.ts";
@@ -198,6 +198,8 @@ export const stashService = builtInService({
               ? err(nara.texts().commandErrors.readOnly)
               : own.write(text, "device"),
         }),
+        /** Starts to verify or create the stash, but never changes a note. The view has the result. */
+        refreshStash: command({ takes: [], sends: true, run: () => ok(own.refresh()) }),
         /**
          * Returns the note, and as `earlier` a concurrent older version that the user has not
          * overwritten.

@@ -1,5 +1,167 @@
+/** The live map: the neighbours of the watched nara, and the messages that it sends and receives. */
+import { createMemo, createSignal, onCleanup, Show } from "solid-js";
+import type { NeighbourView } from "../../../../app/view/view.ts";
+import { shownOnline } from "../../../base/connection-status.ts";
+import { useDisplay } from "../../../base/display-context.ts";
+import { createQueryWith } from "../../../base/query.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
-import { Panel } from "../base/panel.tsx";
-import type { PanelProps } from "../base/source.ts";
+import { Principle, QueryError } from "../base/panel.tsx";
+import type { NetworkSource, PanelProps } from "../base/source.ts";
+import { ActionBar, createActions } from "./actions.tsx";
+import { MapHeader, type MapMode } from "./map-header.tsx";
+import { NeighbourTable } from "./neighbour-table.tsx";
+import { narasIn, type SignalDeps, signalsOf } from "./signals.ts";
+import type { SkyLayout } from "./sky/layout.ts";
+import type { SkyNode } from "./sky/model.ts";
+import { Sky } from "./sky/sky.tsx";
+import type { SignalFeed } from "./sky/traffic-layer.tsx";
+import "./map.css";
 
-export const MapPanel = (_props: PanelProps) => <Panel title={useNetworkTexts("map").title} />;
+/** Coordinates start at the origin, so a smaller estimate only means that nobody has measured yet. */
+const minRttMs = 0.1;
+
+export const MapPanel = (props: PanelProps) => {
+  const { source } = props;
+  const { view } = source;
+  const { names } = useDisplay();
+  const texts = useNetworkTexts("map");
+  const deps: SignalDeps = {
+    texts,
+    shownName: names.shownName,
+    get me() {
+      return view.me.name;
+    },
+  };
+  const [mode, setMode] = createSignal<MapMode>("map");
+  const actions = createActions(source, deps);
+  const lastMessageOf = trackLastMessages(source, deps);
+  const select = (nara: string | undefined) => props.onSelect({ nara });
+  const matchesSelection = (name: string | undefined): boolean =>
+    [undefined, name].includes(props.selection.nara);
+
+  const query = createQueryWith(source, "listDistances", () => [], {
+    pollIntervalMs: 5000,
+    key: "name",
+  });
+  const distances = createMemo(() => {
+    const known = query.value()?.filter(({ rttMs }) => rttMs >= minRttMs);
+    return new Map(known?.map((distance) => [distance.name, { ...distance }]));
+  });
+  const roundTripOf = (name: string): string | undefined => {
+    const distance = distances().get(name);
+    return distance && `${distance.isEstimated ? "≈ " : ""}${texts.milliseconds(distance.rttMs)}`;
+  };
+  const statusOf = (nara: NeighbourView): string => texts.statuses[shownOnline(nara, view)];
+
+  const neighbours = createMemo(() =>
+    names.peopleFirst(view.neighbours.toSorted((a, b) => (a.name < b.name ? -1 : 1))),
+  );
+  const nodeOf = (nara: NeighbourView): SkyNode => {
+    const { name } = nara;
+    const isOnline = shownOnline(nara, view) === "ONLINE";
+    const badge = actions.overlay().badges.get(name);
+    return {
+      name,
+      label: names.shownName(name),
+      note: isOnline ? (roundTripOf(name) ?? texts.notMeasured) : statusOf(nara),
+      bearing: isOnline ? distances().get(name) : undefined,
+      isAsleep: nara.online !== "ONLINE",
+      badge,
+      ring: badge?.tone,
+    };
+  };
+  const nodes = createMemo((): readonly SkyNode[] => [
+    { name: deps.me, label: texts.you(names.shownName(deps.me)) },
+    ...neighbours()
+      .map(nodeOf)
+      .sort((a, b) => Number(a.isAsleep) - Number(b.isAsleep)),
+  ]);
+  const feed: SignalFeed = (listener) =>
+    source.onTrace(({ entries }) =>
+      listener(signalsOf(entries, deps).filter((signal) => narasIn(signal).some(matchesSelection))),
+    );
+
+  return (
+    <section class="map-panel" aria-label={texts.title}>
+      <MapHeader view={view} mode={mode()} onMode={setMode} />
+      <div class="night">
+        <Principle name="social">
+          {view.mesh.zines.sent + view.mesh.zines.received > 0
+            ? texts.principle.zines(view.mesh.zines)
+            : texts.principle.general}
+        </Principle>
+        <QueryError error={query.error()} />
+        <Show when={mode() === "map"}>
+          <Sky
+            label={texts.naras}
+            nodes={nodes()}
+            centre={deps.me}
+            links={actions.overlay().links}
+            feed={feed}
+            selected={props.selection.nara}
+            onSelect={select}
+            formatRtt={texts.milliseconds}
+            legend={(layout) => <Legend layout={layout()} nodes={nodes()} />}
+          />
+        </Show>
+        <Show when={mode() === "table"}>
+          <NeighbourTable
+            neighbours={neighbours().filter(({ name }) => [name, deps.me].some(matchesSelection))}
+            badges={actions.overlay().badges}
+            statusOf={statusOf}
+            roundTripOf={roundTripOf}
+            lastMessageOf={lastMessageOf}
+            selected={props.selection.nara}
+            onSelect={select}
+          />
+        </Show>
+        <ActionBar actions={actions} />
+      </div>
+    </section>
+  );
+};
+
+const Legend = (props: { readonly layout: SkyLayout; readonly nodes: readonly SkyNode[] }) => {
+  const { legend: texts } = useNetworkTexts("map");
+  const scale = (): string => {
+    const [, ...others] = props.nodes;
+    if (others.length === 0) return texts.alone;
+    if (!others.some(({ bearing }) => bearing)) return texts.noDistances;
+    const isDashed = ({ name, bearing, isAsleep }: SkyNode) =>
+      !bearing && !isAsleep && props.layout.slots.get(name)?.lines !== 2;
+    const meaning = props.layout.rings.length > 0 ? texts.toScale : texts.notToScale;
+    return others.some(isDashed) ? `${meaning} · ${texts.dashed}` : meaning;
+  };
+  const omitted = (): number => props.nodes.length - props.layout.slots.size;
+  return (
+    <>
+      <span>
+        {scale()} {omitted() > 0 && `· ${texts.omitted(omitted())}`}
+      </span>
+      <span>{texts.traffic}</span>
+    </>
+  );
+};
+
+/** Returns a lookup of the latest message to or from a neighbour, which updates once a second. */
+function trackLastMessages(source: NetworkSource, deps: SignalDeps) {
+  const { now } = useDisplay();
+  const { sent, received } = deps.texts.table;
+  const latest = createMemo<Map<string, string | undefined>>(
+    (before) => new Map(source.view.neighbours.map(({ name }) => [name, before?.get(name)])),
+  );
+  onCleanup(
+    source.onTrace(({ entries }) => {
+      for (const signal of signalsOf(entries, deps)) {
+        const isOutgoing = signal.type === "flight" && signal.from === deps.me;
+        const name = isOutgoing ? signal.to : signal.from;
+        if (signal.label !== undefined && latest().has(name))
+          latest().set(name, (isOutgoing ? sent : received)(signal.label));
+      }
+    }),
+  );
+  return (name: string): string | undefined => {
+    now();
+    return latest().get(name);
+  };
+}

@@ -1,0 +1,173 @@
+/** The map's actions: their state, and the bar with their buttons and status. */
+import { createEffect, createMemo, createSignal, For, Index, on, Show } from "solid-js";
+import { useDisplay, useTexts } from "../../../base/display-context.ts";
+import { createQueryWith } from "../../../base/query.ts";
+import { useNetworkTexts } from "../base/network-texts.ts";
+import type { NetworkSource } from "../base/source.ts";
+import {
+  type ActionName,
+  actionNames,
+  describeFirstVoteWait,
+  findObstacle,
+} from "./availability.ts";
+import {
+  ballotOverlay,
+  emptyOverlay,
+  type Overlay,
+  postcardOverlay,
+  stashOverlay,
+} from "./overlays.ts";
+import type { SignalDeps } from "./signals.ts";
+
+export interface MapActions {
+  /** The action whose overlay is shown. */
+  shown(): ActionName | undefined;
+  overlay(): Overlay;
+  /** The progress of the shown action, or why it did not start. */
+  status(): string;
+  /** When the shown action is available again. It may count down, so it is not announced. */
+  hint(): string | undefined;
+  labelOf(action: ActionName): string;
+  obstacleTo(action: ActionName): string | undefined;
+  /** Shows the action's overlay, and starts the action if it is available. */
+  start(action: ActionName): Promise<void>;
+  close(): void;
+}
+
+type Attempt = { readonly action: ActionName } & (
+  | { readonly state: "starting" | "watching" }
+  | { readonly state: "failed"; readonly error: string }
+);
+
+export function createActions(source: NetworkSource, deps: SignalDeps): MapActions {
+  const { view } = source;
+  const { texts } = deps;
+  const { now } = useDisplay();
+  const [attempt, setAttempt] = createSignal<Attempt>();
+  const shown = createMemo(() => attempt()?.action);
+
+  // A postcard or a vote that was started elsewhere is shown too.
+  const follow = (action: ActionName, latest: () => unknown): void =>
+    createEffect(
+      on(createMemo(latest), (value) => value && setAttempt({ action, state: "watching" })),
+    );
+  follow("postcard", () => view.postcards.home[0]?.id);
+  follow("checkpoint", () => view.checkpoints.ballot?.endsAtMs);
+
+  // If this query fails, the button stays available, and the nara rejects a premature proposal.
+  const chain = createQueryWith(source, "listCheckpoints", () => [view.me.name], {
+    refetchOn: () => [view.checkpoints.ballot?.outcome, shown()],
+  });
+  const situation = () => ({ view, checkpointAtMs: chain.value()?.[0]?.asOfMs, nowMs: now() });
+  const obstacleTo = (action: ActionName) => findObstacle(action, situation(), texts.unavailable);
+
+  const definitions = {
+    postcard: {
+      request: () => source.request("sendPostcard", [texts.postcard.message]),
+      overlay: () => postcardOverlay(view.postcards, deps),
+    },
+    checkpoint: {
+      request: () => source.request("proposeCheckpoint", []),
+      overlay: () => ballotOverlay(view.checkpoints.ballot, deps),
+    },
+    stash: {
+      request: () => source.request("refreshStash", []),
+      overlay: () => stashOverlay(view.stash, deps),
+    },
+  };
+  const overlay = createMemo((): Overlay => {
+    const current = attempt();
+    if (current === undefined) return emptyOverlay;
+    if (current.state === "watching") return definitions[current.action].overlay();
+    return { ...emptyOverlay, status: current.state === "failed" ? current.error : texts.starting };
+  });
+  const wait = (): string | undefined => {
+    const action = shown();
+    const obstacle = action && obstacleTo(action);
+    if (obstacle !== undefined || action !== "checkpoint") return obstacle;
+    return describeFirstVoteWait(situation(), texts.unavailable);
+  };
+
+  return {
+    shown,
+    overlay,
+    obstacleTo,
+    status: createMemo(() => overlay().status || (wait() ?? "")),
+    hint: () => (overlay().status ? wait() : undefined),
+    labelOf: (action) =>
+      action === "stash" && view.stash.savedAtMs > 0 ? texts.stash.check : texts[action].start,
+    async start(action) {
+      if (shown() === action && attempt()?.state === "starting") return;
+      const mine = setAttempt<Attempt>({
+        action,
+        state: obstacleTo(action) ? "watching" : "starting",
+      });
+      if (mine.state !== "starting") return;
+      const result = await definitions[action].request();
+      if (attempt() !== mine) return;
+      setAttempt(
+        result.ok
+          ? { action, state: "watching" }
+          : { action, state: "failed", error: result.error },
+      );
+    },
+    close: () => setAttempt(undefined),
+  };
+}
+
+/** An unavailable action stays operable, because pressing its button shows the reason. */
+export const ActionBar = (props: { readonly actions: MapActions }) => {
+  const { actions } = props;
+  const texts = useNetworkTexts("map");
+  const common = useTexts("common");
+  const buttons = new Map<ActionName, HTMLElement>();
+  return (
+    <div class="map-actions">
+      <For each={actionNames}>
+        {(action) => (
+          <button
+            type="button"
+            ref={(button) => buttons.set(action, button)}
+            classList={{
+              primary: actions.shown() === action,
+              "is-unavailable": actions.obstacleTo(action) !== undefined,
+            }}
+            title={actions.obstacleTo(action) ?? texts[action].explanation}
+            onClick={() => actions.start(action)}
+          >
+            {actions.labelOf(action)}
+          </button>
+        )}
+      </For>
+      <div class="map-status">
+        <p>
+          <span role="status">{actions.status()}</span>{" "}
+          <span class="soft">{actions.shown() ? actions.hint() : texts.invitation}</span>
+        </p>
+        <Show when={actions.shown()}>
+          {(action) => (
+            <>
+              <details>
+                <summary>{texts.details}</summary>
+                <ul aria-label={texts.details} tabindex="0">
+                  <li>{texts[action()].explanation}</li>
+                  <Index each={actions.overlay().details}>{(line) => <li>{line()}</li>}</Index>
+                </ul>
+              </details>
+              <button
+                type="button"
+                aria-label={common.close}
+                onClick={() => {
+                  buttons.get(action())?.focus();
+                  actions.close();
+                }}
+              >
+                ×
+              </button>
+            </>
+          )}
+        </Show>
+      </div>
+    </div>
+  );
+};

@@ -1,0 +1,53 @@
+/** The row above the map: the page's title, the state of the connections, and the Map/Table switch. */
+import { For } from "solid-js";
+import { useDisplay } from "../../../base/display-context.ts";
+import { useNetworkTexts } from "../base/network-texts.ts";
+import type { NetworkSource } from "../base/source.ts";
+
+const modes = ["map", "table"] as const;
+export type MapMode = (typeof modes)[number];
+
+interface HeaderProps {
+  readonly view: Pick<NetworkSource["view"], "me" | "plaza" | "mesh">;
+  readonly mode: MapMode;
+  readonly onMode: (mode: MapMode) => void;
+}
+
+export const MapHeader = (props: HeaderProps) => {
+  const { names, catalogue } = useDisplay();
+  const texts = useNetworkTexts("map");
+  const title = useNetworkTexts("page").title(
+    <bdi translate="no">{names.shownName(props.view.me.name)}</bdi>,
+  );
+  const hasMesh = (): boolean => props.view.mesh.address !== undefined;
+  return (
+    <header>
+      <h1 id="page-title">{title}</h1>
+      <ul class="map-connections">
+        <li data-state={props.view.plaza.state} title={catalogue.plaza.introduction}>
+          {texts.plaza[props.view.plaza.state]}
+        </li>
+        <li
+          data-state={hasMesh() ? "open" : "offline"}
+          title={props.view.mesh.error ?? catalogue.mesh.introduction}
+        >
+          {hasMesh() ? texts.mesh(props.view.mesh.peers) : texts.noMesh}
+        </li>
+      </ul>
+      <div class="map-modes">
+        <For each={modes}>
+          {(mode) => (
+            <button
+              type="button"
+              classList={{ primary: mode === props.mode }}
+              aria-pressed={mode === props.mode}
+              onClick={() => props.onMode(mode)}
+            >
+              {texts.modes[mode]}
+            </button>
+          )}
+        </For>
+      </div>
+    </header>
+  );
+};

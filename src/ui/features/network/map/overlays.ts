@@ -1,0 +1,109 @@
+/** Describes the three things that the user can start from the map, as marks and as text. */
+import type { BallotView, BallotVoteView } from "../../../../app/view/view.ts";
+import type { NetworkTexts } from "../base/network-texts.ts";
+import type { NetworkSource } from "../base/source.ts";
+import type { SignalDeps } from "./signals.ts";
+import type { Badge, SkyLink } from "./sky/model.ts";
+
+type View = NetworkSource["view"];
+type CheckpointTexts = NetworkTexts["map"]["checkpoint"];
+
+export interface Overlay {
+  readonly status: string;
+  /** Further sentences, which are shown on demand. */
+  readonly details: readonly string[];
+  /** By the name of the nara. */
+  readonly badges: ReadonlyMap<string, Badge>;
+  readonly links: readonly SkyLink[];
+}
+
+export const emptyOverlay: Overlay = { status: "", details: [], badges: new Map(), links: [] };
+
+/** Shows the latest postcard. Its full route is known only once it is home. */
+export function postcardOverlay(
+  { underWay: [pending], home: [returned] }: Pick<View["postcards"], "underWay" | "home">,
+  { me, texts: { postcard: texts }, shownName }: SignalDeps,
+): Overlay {
+  const tone = "social";
+  if (pending && pending.sentAtMs >= (returned?.sentAtMs ?? 0)) {
+    const first = pending.takenBy === undefined ? [] : [pending.takenBy];
+    return {
+      status: pending.isLost ? texts.lost : texts.underWay,
+      details: [],
+      badges: new Map(
+        [...first, ...pending.seenBy].map((name) => [name, { text: texts.carrier, tone }]),
+      ),
+      links: first.map((to) => ({ from: me, to, tone })),
+    };
+  }
+  if (returned === undefined) return emptyOverlay;
+  const route = returned.hops.map(({ nara }) => nara);
+  const carriers = route.filter((name) => name !== me);
+  return {
+    status: texts.home(carriers.length),
+    details: carriers.map((name, index) => `${texts.stop(index + 1)}: ${shownName(name)}`),
+    badges: new Map(carriers.map((name, index) => [name, { text: texts.stop(index + 1), tone }])),
+    links: [...carriers, me].map((to, index) => ({ from: carriers[index - 1] ?? me, to, tone })),
+  };
+}
+
+export function stashOverlay(
+  { confidants, wanted, savedAtMs }: Pick<View["stash"], "confidants" | "wanted" | "savedAtMs">,
+  { me, texts: { stash: texts }, shownName }: SignalDeps,
+): Overlay {
+  if (savedAtMs === 0) return emptyOverlay;
+  const tone = "checkpoint";
+  return {
+    status: confidants.length > 0 ? texts.held(confidants.length, wanted) : texts.unconfirmed,
+    details: confidants.map((name) => `${texts.confidant}: ${shownName(name)}`),
+    badges: new Map(confidants.map((name) => [name, { text: texts.confidant, tone }])),
+    links: confidants.map((to) => ({ from: me, to, tone })),
+  };
+}
+
+export function ballotOverlay(
+  ballot: BallotView | null,
+  { me, texts: { checkpoint: texts }, shownName }: SignalDeps,
+): Overlay {
+  if (ballot === null) return emptyOverlay;
+  const badgeOf = (vote: BallotVoteView): Badge => ({
+    text: texts.verdicts[verdictOf(vote)],
+    tone: verdictTones[verdictOf(vote)],
+  });
+  const describe = (vote: BallotVoteView): string => {
+    const figures = verdictOf(vote) === "agrees" ? "" : ` (${texts.stats(vote.signed)})`;
+    return `${shownName(vote.name)}: ${badgeOf(vote).text}${figures}`;
+  };
+  return {
+    status: ballotStatus(ballot, texts),
+    details: [texts.proposed(texts.stats(ballot.proposed)), ...ballot.votes.map(describe)],
+    badges: new Map(ballot.votes.map((vote) => [vote.name, badgeOf(vote)])),
+    links: ballot.votes.map((vote) => ({ from: vote.name, to: me, tone: badgeOf(vote).tone })),
+  };
+}
+
+const verdictTones = { agrees: "presence", disagrees: "social", notCounted: "ping" } as const;
+
+/** A vote without a start time is never counted, even if it agrees with the proposal. */
+function verdictOf({ agrees, signed }: BallotVoteView): keyof typeof verdictTones {
+  if (signed.firstSeenAtMs === 0) return "notCounted";
+  return agrees ? "agrees" : "disagrees";
+}
+
+function ballotStatus({ votes, expected, outcome, round }: BallotView, texts: CheckpointTexts) {
+  if (outcome === null)
+    return (round === 1 ? texts.firstRound : texts.secondRound)(votes.length, expected);
+  if (outcome.status === "failed") return texts.failed(outcome.reason);
+  const group = largestGroup(votes.filter((vote) => verdictOf(vote) !== "notCounted"));
+  return (group.every(({ agrees }) => agrees) ? texts.agreed : texts.agreedOtherwise)(group.length);
+}
+
+/** Returns the largest group of votes that signed identical values. */
+function largestGroup(votes: readonly BallotVoteView[]): readonly BallotVoteView[] {
+  const groups = new Map<string, BallotVoteView[]>();
+  for (const vote of votes) {
+    const key = JSON.stringify(vote.signed);
+    groups.set(key, [...(groups.get(key) ?? []), vote]);
+  }
+  return [...groups.values()].sort((a, b) => b.length - a.length)[0] ?? [];
+}

@@ -1,0 +1,95 @@
+/** Turns the trace into the map's signals. A message without a proven sender is not drawn. */
+import type { TraceBatch, TracedEvent } from "../../../../app/view/trace-view.ts";
+import type { TracedMessage } from "../../../../nara/runtime/trace.ts";
+import type { NetworkTexts } from "../base/network-texts.ts";
+import type { Signal, Tone } from "./sky/model.ts";
+
+type MapTexts = NetworkTexts["map"];
+type Entry = TraceBatch["entries"][number];
+
+export interface SignalDeps {
+  /** The name of the nara whose trace it is. */
+  readonly me: string;
+  readonly texts: MapTexts;
+  shownName(name: string): string;
+}
+
+/** By the first word of a message's kind. Other kinds are grey and routine, like pings. */
+const styles = new Map<string, readonly [Tone, Signal["importance"]]>([
+  ["social", ["social", "routine"]],
+  ["postcard", ["social", "notable"]],
+  ["journey", ["social", "notable"]],
+  ["hey", ["presence", "notable"]],
+  ["chau", ["presence", "notable"]],
+  ["howdy", ["presence", "routine"]],
+  ["newspaper", ["presence", "routine"]],
+  ["observation", ["observation", "routine"]],
+  ["zine", ["observation", "routine"]],
+  ["sync", ["observation", "routine"]],
+  ["ledger", ["observation", "routine"]],
+  ["checkpoint", ["checkpoint", "notable"]],
+  ["stash", ["checkpoint", "notable"]],
+]);
+
+/** An older event is history that the nara has fetched, and not something that happens now. */
+const maxRemarkAgeMs = 60_000;
+
+/** Remarks come first, so that they get the best places for their labels. */
+export function signalsOf(entries: readonly Entry[], deps: SignalDeps): readonly Signal[] {
+  const remarks = new Map<string | undefined, Signal>();
+  for (const entry of entries) {
+    const event = newEventOf(entry);
+    const remark = event && remarkOn(event, deps);
+    if (remark) remarks.set(event.id, remark);
+  }
+  const messages = entries.flatMap((entry): Signal | [] => {
+    if (entry.type !== "sent" && entry.type !== "received") return [];
+    const { peer, transport, eventId } = entry.message;
+    const [from, to] = entry.type === "sent" ? [deps.me, peer] : [peer, deps.me];
+    const look = remarks.has(eventId)
+      ? ({ tone: "social", importance: "notable" } as const)
+      : lookOf(entry.message, deps.texts);
+    if (from === undefined) return [];
+    if (transport === "plaza") return { type: "ripple", from, ...look };
+    return to === undefined ? [] : { type: "flight", from, to, ...look };
+  });
+  return [...remarks.values(), ...messages];
+}
+
+/** Returns the names of the naras that a signal concerns. */
+export const narasIn = (signal: Signal): readonly (string | undefined)[] => [
+  signal.from,
+  signal.type === "flight" ? signal.to : undefined,
+  signal.type === "remark" ? signal.about : undefined,
+];
+
+/** Returns the entry's event if it is authentic and recent, even if the nara ignores it. */
+function newEventOf(entry: Entry): TracedEvent | undefined {
+  if (!("event" in entry) || (entry.type !== "stored" && entry.reason !== "filtered")) return;
+  const { event, atMs } = entry;
+  return event.signed && atMs - event.atMs <= maxRemarkAgeMs ? event : undefined;
+}
+
+function remarkOn(
+  { action, actor, target }: TracedEvent,
+  { texts, shownName }: SignalDeps,
+): Signal | undefined {
+  if ((action !== "tease" && action !== "wave") || !actor || !target) return undefined;
+  const label = texts.remarks[action](shownName(target));
+  return {
+    type: "remark",
+    from: actor,
+    about: target,
+    label,
+    tone: "social",
+    importance: "notable",
+  };
+}
+
+function lookOf({ kind, eventCount }: TracedMessage, texts: MapTexts) {
+  const [family = kind] = kind.split(/[:-]/);
+  const [tone, importance] = styles.get(family) ?? (["ping", "routine"] as const);
+  const names: Readonly<Record<string, string>> = texts.messages;
+  const name = names[kind] ?? names[family] ?? kind;
+  return { tone, importance, label: eventCount ? texts.withEvents(name, eventCount) : name };
+}

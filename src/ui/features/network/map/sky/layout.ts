@@ -1,0 +1,255 @@
+/**
+ * Places naras in the sky, deterministically, in two steps:
+ *
+ * 1. A force simulation arranges them in the unit disc. The radius is the round-trip time. The
+ *    angle follows the Vivaldi direction, as far as the naras stay well spread.
+ * 2. The disc is stretched over the sky, and each nara takes the nearest free box. Boxes include
+ *    the labels, and never overlap. If they do not fit, smaller ones are tried.
+ *
+ * The layout has a scale only if every nara with a bearing has ended up where the scale says.
+ */
+import { forceCollide, forceRadial, forceSimulation, forceX, forceY } from "d3-force";
+import { scaleSqrt } from "d3-scale";
+import {
+  type Box,
+  distanceBetween,
+  moveInside,
+  overlaps,
+  type Point,
+  type Size,
+} from "./geometry.ts";
+import type { SkyNode } from "./model.ts";
+
+type LayoutNode = Pick<SkyNode, "name" | "bearing">;
+
+export interface LayoutInput extends Size {
+  /** The most important first, because the last ones are left out if the sky is full. */
+  readonly nodes: readonly LayoutNode[];
+  /** The name of the node from which the bearings were taken. */
+  readonly centre?: string | undefined;
+  readonly fontPx: number;
+}
+
+interface Footprint extends Size {
+  readonly creaturePx: number;
+  /** The number of text lines below the creature. */
+  readonly lines: number;
+}
+
+export type Slot = Footprint & Point;
+
+/** An ellipse through the creatures with this round-trip time. */
+export interface ScaleRing {
+  readonly rttMs: number;
+  readonly radii: Point;
+  readonly centreY: number;
+  /** A free place on the ring, if there is one. */
+  readonly label: Box | undefined;
+}
+
+export interface SkyLayout {
+  readonly slots: ReadonlyMap<string, Slot>;
+  /** Empty if the layout is not to scale. */
+  readonly rings: readonly ScaleRing[];
+  /** The positions in the unit disc, from which the next layout starts. */
+  readonly disc: ReadonlyMap<string, Point>;
+}
+
+/** From the largest to the smallest, which is the minimum size of a touch target. */
+const densities = [
+  { creaturePx: 56, widthEm: 7.5, lines: 2 },
+  { creaturePx: 42, widthEm: 5.6, lines: 2 },
+  { creaturePx: 32, widthEm: 4.8, lines: 1 },
+  { creaturePx: 32, widthEm: 0, lines: 0 },
+  { creaturePx: 24, widthEm: 0, lines: 0 },
+] as const;
+/** Matches sky.css. */
+const lineHeightEm = 1.2;
+/** The share of the sky that boxes may cover, so that traffic remains visible between them. */
+const maxCoverage = 0.46;
+/** The radius for 0 ms, which leaves space around the centre. */
+const innerRadius = 0.5;
+/** Naras without a bearing stay outside the scale, in the corners. */
+const outsideRadius = 1.35;
+/** More naras than this do not fit on one ring, so only the order of their distances is shown. */
+const maxToScale = 16;
+/** How far from its true radius a nara may be while the scale is shown. */
+const scaleTolerance = 0.1;
+/** Shorter moves are skipped, so that jitter in the measurements moves nothing. */
+const deadBand = { toScale: 0.05, crowd: 0.3 };
+const goldenAngle = Math.PI * (3 - Math.sqrt(5));
+const ticks = 60;
+const origin: Point = { x: 0, y: 0 };
+
+/** @param previous The layout on the screen, which the new one stays close to. */
+export function layOutSky(input: LayoutInput, previous?: SkyLayout): SkyLayout {
+  const capacity = Math.floor((input.width * input.height) / densities[4].creaturePx ** 2);
+  const others = input.nodes.filter(({ name }) => name !== input.centre).slice(0, capacity);
+  const rtts = others.flatMap(({ bearing }) => bearing?.rttMs ?? []);
+  const maxMs = roundUp(Math.max(1, ...rtts));
+  const scale =
+    rtts.length > 0 && others.length <= maxToScale
+      ? scaleSqrt([0, maxMs], [innerRadius, 1])
+      : undefined;
+  const disc = arrangeInDisc(others, scale, previous?.disc);
+  const { slots, radii, footprint } = packLargest(input, disc);
+
+  const isTrue = ({ name, bearing }: LayoutNode): boolean => {
+    const slot = slots.get(name);
+    if (scale === undefined || slot === undefined) return false;
+    const radius = Math.hypot(slot.x / radii.x, slot.y / radii.y);
+    return bearing === undefined || Math.abs(radius - scale(bearing.rttMs)) <= scaleTolerance;
+  };
+  if (!scale || !others.every(isTrue)) return { slots, rings: [], disc };
+
+  const centreY = creatureCentre({ ...footprint, ...origin }).y;
+  const labelSize = { width: 3.2 * input.fontPx, height: input.fontPx };
+  const rings = [maxMs / 10, maxMs].map((rttMs): ScaleRing => {
+    const ring = times(radii, scale(rttMs));
+    const label = Array.from({ length: 31 }, (_, step) => unitVector(2.4 - step / 5))
+      .map(({ x, y }) => ({ ...labelSize, x: x * ring.x, y: centreY + y * ring.y }))
+      .find((box) => ![...slots.values()].some((slot) => overlaps(slot, box)));
+    return { rttMs, radii: ring, centreY, label };
+  });
+  return { slots, rings, disc };
+}
+
+/** Returns the centre of the creature, which is at the top of its slot. */
+export const creatureCentre = ({ x, y, height, creaturePx }: Slot): Point => ({
+  x,
+  y: y - (height - creaturePx) / 2,
+});
+
+function arrangeInDisc(
+  nodes: readonly LayoutNode[],
+  scale: ((rttMs: number) => number) | undefined,
+  previous: ReadonlyMap<string, Point> | undefined,
+): ReadonlyMap<string, Point> {
+  const isCrowd = nodes.length > maxToScale;
+  const rttOf = ({ bearing }: LayoutNode) => bearing?.rttMs ?? Number.MAX_VALUE;
+  const nearestFirst = nodes.toSorted((a, b) => rttOf(a) - rttOf(b));
+  const radiusOf = (node: LayoutNode): number => {
+    if (scale) return node.bearing ? scale(node.bearing.rttMs) : outsideRadius;
+    const share = (nearestFirst.indexOf(node) + 1) / nodes.length;
+    return isCrowd ? 0.15 + 0.9 * Math.sqrt(share) : 0.65 + 0.25 * share;
+  };
+  const bodies = nodes.map((node, index) => {
+    const radius = radiusOf(node);
+    const target = times(unitVector(node.bearing?.direction ?? index * goldenAngle), radius);
+    const start = times(unitVector(index * goldenAngle), radius);
+    return { ...node, radius, target, ...(previous?.get(node.name) ?? start) };
+  });
+  type Body = (typeof bodies)[number];
+  // Seen from the edge of a network, all naras lie in one direction, which then says nothing.
+  const variance = circularVariance(nodes.flatMap(({ bearing }) => bearing?.direction ?? []));
+  const pull = ({ bearing }: Body): number => (bearing ? 0.4 * variance ** 2 : 0);
+  forceSimulation(bodies)
+    .stop()
+    .alphaDecay(0)
+    .force("x", forceX<Body>(({ target }) => target.x).strength(pull))
+    .force("y", forceY<Body>(({ target }) => target.y).strength(pull))
+    .force("radius", forceRadial<Body>(({ radius }) => radius).strength(isCrowd ? 0.1 : 0.3))
+    .force("spread", forceCollide(0.95 / Math.sqrt(nodes.length + 1)))
+    .tick(ticks);
+  return new Map(
+    bodies.map(({ name, x, y, radius }) => {
+      const next = isCrowd ? { x, y } : times(unitVector(Math.atan2(y, x)), radius);
+      const before = previous?.get(name) ?? next;
+      const isNear = distanceBetween(before, next) < deadBand[isCrowd ? "crowd" : "toScale"];
+      return [name, isNear ? before : next];
+    }),
+  );
+}
+
+type Density = (typeof densities)[number];
+
+/** Packs the naras at the largest size at which all fit, or as many as fit at the smallest. */
+function packLargest(input: LayoutInput, disc: ReadonlyMap<string, Point>) {
+  for (const density of densities.slice(0, -1)) {
+    const { width, height } = footprintOf(density, input.fontPx);
+    if (input.nodes.length * width * height > maxCoverage * input.width * input.height) continue;
+    const packed = pack(input, disc, density);
+    if (packed.slots.size === input.nodes.length) return packed;
+  }
+  return pack(input, disc, densities[4]);
+}
+
+function pack(input: LayoutInput, disc: ReadonlyMap<string, Point>, density: Density) {
+  const footprint = footprintOf(density, input.fontPx);
+  const radii = {
+    x: (input.width - footprint.width) / 2,
+    y: (input.height - footprint.height) / 2,
+  };
+  const slots = new Map<string, Slot>();
+  let free = latticeOf(footprint, radii);
+  const take = (name: string, slot: Slot): void => {
+    slots.set(name, slot);
+    free = free.filter((box) => !overlaps(box, slot));
+  };
+  if (input.centre !== undefined) {
+    const larger = {
+      creaturePx: 1.3 * density.creaturePx,
+      widthEm: Math.max(5.6, 1.3 * density.widthEm),
+      lines: 1,
+    };
+    take(input.centre, { ...footprintOf(larger, input.fontPx), ...origin });
+  }
+  for (const [name, { x, y }] of disc) {
+    const wanted = moveInside({ ...footprint, x: x * radii.x, y: y * radii.y }, input);
+    const isTaken = [...slots.values()].some((slot) => overlaps(slot, wanted));
+    // Prefer sliding along the ring to leaving it, because the radius is the measurement.
+    const costOf = (box: Point): number => {
+      const inDisc = { x: box.x / radii.x, y: box.y / radii.y };
+      const radialError = distanceBetween(inDisc, origin) - distanceBetween({ x, y }, origin);
+      return distanceBetween(inDisc, { x, y }) + 4 * Math.abs(radialError);
+    };
+    const box = isTaken ? cheapest(free, costOf) : wanted;
+    if (box !== undefined) take(name, { ...footprint, ...box });
+  }
+  return { slots, radii, footprint };
+}
+
+const footprintOf = (
+  { creaturePx, widthEm, lines }: Record<keyof Density, number>,
+  fontPx: number,
+): Footprint => ({
+  creaturePx,
+  lines,
+  width: Math.ceil(Math.max(creaturePx, widthEm * fontPx)),
+  height: Math.ceil(creaturePx + lines * lineHeightEm * fontPx),
+});
+
+const latticeStepPx = 8;
+
+/** Returns the boxes to which a nara can move if its own place is taken. */
+function latticeOf({ width, height }: Size, radii: Point): readonly Box[] {
+  const boxes: Box[] = [];
+  for (let x = -radii.x; x <= radii.x; x += latticeStepPx)
+    for (let y = -radii.y; y <= radii.y; y += latticeStepPx) boxes.push({ x, y, width, height });
+  return boxes;
+}
+
+function cheapest(boxes: readonly Box[], costOf: (box: Box) => number): Box | undefined {
+  let best: { box: Box; cost: number } | undefined;
+  for (const box of boxes) {
+    const cost = costOf(box);
+    if (best === undefined || cost < best.cost) best = { box, cost };
+  }
+  return best?.box;
+}
+
+/** Returns 0 if all angles are equal, and up to 1 if they are spread evenly. */
+function circularVariance(angles: readonly number[]): number {
+  const mean = (part: (angle: number) => number) =>
+    angles.reduce((sum, angle) => sum + part(angle) / angles.length, 0);
+  return 1 - Math.hypot(mean(Math.cos), mean(Math.sin));
+}
+
+/** Rounds up to 1, 2 or 5 times a power of ten, so that the scale rarely changes. */
+function roundUp(value: number): number {
+  const power = 10 ** Math.floor(Math.log10(value));
+  return power * ([1, 2, 5].find((step) => step * power >= value) ?? 10);
+}
+
+const unitVector = (angle: number): Point => ({ x: Math.cos(angle), y: Math.sin(angle) });
+const times = ({ x, y }: Point, factor: number): Point => ({ x: x * factor, y: y * factor });
