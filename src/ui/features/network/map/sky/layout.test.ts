@@ -1,0 +1,96 @@
+import { expect, test } from "vitest";
+import { distanceBetween, moveInside, overlaps } from "./geometry.ts";
+import { type LayoutInput, layOutSky, type SkyLayout } from "./layout.ts";
+import type { Bearing } from "./model.ts";
+
+const laptop = { width: 860, height: 360, fontPx: 14 };
+const phone = { width: 346, height: 354, fontPx: 14 };
+const largeText = { width: 270, height: 340, fontPx: 26 };
+
+const loopback = (): Bearing => ({ rttMs: 2, direction: 1 });
+const worldwide = (index: number): Bearing => ({
+  rttMs: 5 + ((37 * index) % 190),
+  direction: index,
+});
+const unmeasured = () => undefined;
+
+const skyOf = (
+  count: number,
+  bearingOf: (index: number) => Bearing | undefined,
+  screen = laptop,
+): LayoutInput => ({
+  ...screen,
+  centre: "me",
+  nodes: [
+    { name: "me" },
+    ...Array.from({ length: count }, (_, index) => ({
+      name: `n${index}`,
+      bearing: bearingOf(index),
+    })),
+  ],
+});
+
+/** Returns a nara's radius, where 1 is the outer ring. */
+function radiusOf({ slots, rings }: SkyLayout, name: string): number {
+  const [{ x, y }, { radii }] = [slots.get(name)!, rings.at(-1)!];
+  return Math.hypot(x / radii.x, y / radii.y);
+}
+
+test.each([0, 1, 7, 16, 30, 100])("%i neighbours fit on every screen without overlap", (count) => {
+  for (const screen of [laptop, phone, largeText]) {
+    for (const bearingOf of [loopback, worldwide, unmeasured]) {
+      const slots = [...layOutSky(skyOf(count, bearingOf, screen)).slots.values()];
+      expect(slots.filter((a) => slots.some((b) => a !== b && overlaps(a, b)))).toEqual([]);
+      expect(slots.map((slot) => moveInside(slot, screen))).toEqual(slots);
+      if (screen !== largeText) expect(slots).toHaveLength(count + 1);
+    }
+  }
+});
+
+test("a full sky leaves out the last naras", () => {
+  const { slots } = layOutSky(skyOf(1000, loopback, phone));
+  expect(["me", "n0", "n999"].map((name) => slots.has(name))).toEqual([true, true, false]);
+});
+
+test("naras at the same coordinates spread to all sides, and keep their names and the scale", () => {
+  for (const screen of [laptop, phone]) {
+    const { slots, rings } = layOutSky(skyOf(7, loopback, screen));
+    const [, ...others] = slots.values();
+    expect(new Set(others.map(({ x, y }) => `${x > 0} ${y > 0}`)).size).toBe(4);
+    expect([others[0]?.lines, rings.at(-1)?.rttMs]).toEqual([2, 2]);
+  }
+});
+
+test("positions follow the direction and the round-trip time", () => {
+  const bearings = [
+    { rttMs: 100, direction: 3 },
+    { rttMs: 10, direction: 0.2 },
+  ];
+  const layout = layOutSky(skyOf(3, (index) => bearings[index]));
+  const [inner, outer] = layout.rings;
+  expect([inner?.rttMs, outer?.rttMs]).toEqual([10, 100]);
+  expect(radiusOf(layout, "n0")).toBeCloseTo(1);
+  expect(radiusOf(layout, "n1")).toBeCloseTo(inner!.radii.x / outer!.radii.x);
+  expect(radiusOf(layout, "n2")).toBeGreaterThan(1);
+  expect(["n0", "n1"].map((name) => Math.sign(layout.slots.get(name)!.x))).toEqual([-1, 1]);
+});
+
+test("there is no scale without measurements, or if naras had to give way", () => {
+  const oneIsFar = (index: number) => ({ rttMs: index === 0 ? 1000 : 1, direction: 0 });
+  for (const sky of [skyOf(7, unmeasured), skyOf(100, worldwide), skyOf(15, oneIsFar, phone)])
+    expect(layOutSky(sky).rings).toEqual([]);
+});
+
+test.each([7, 100])("a layout of %i is deterministic, and jitter moves few naras", (count) => {
+  const sky = skyOf(count, worldwide);
+  expect(layOutSky(sky)).toEqual(layOutSky(sky));
+  const before = layOutSky(sky, layOutSky(sky));
+  const jitter = (index: number) => ({
+    rttMs: worldwide(index).rttMs + 0.3,
+    direction: index + 0.01,
+  });
+  const moved = [...layOutSky(skyOf(count, jitter), before).slots].filter(
+    ([name, slot]) => distanceBetween(slot, before.slots.get(name)!) > 1,
+  );
+  expect(moved.length).toBeLessThan(count / 10);
+});

@@ -1,0 +1,40 @@
+import { expect, test } from "vitest";
+import { overlaps } from "./geometry.ts";
+import { layOutSky } from "./layout.ts";
+import type { Signal } from "./model.ts";
+import { type ShownSignal, withSignal } from "./traffic.ts";
+
+const size = { width: 860, height: 360 };
+const names = Array.from({ length: 12 }, (_, index) => `n${index}`);
+const { slots } = layOutSky({ ...size, fontPx: 14, nodes: names.map((name) => ({ name })) });
+const stage = { ...size, slots, measure: () => ({ width: 60, height: 20 }) };
+
+const ping = (from: string, to: string): Signal => ({
+  type: "flight",
+  from,
+  to,
+  tone: "ping",
+  label: "ping",
+  importance: "routine",
+});
+const flood = names.flatMap((from) => names.map((to) => ping(from, to)));
+const show = (signals: readonly Signal[]) =>
+  signals.reduce<readonly ShownSignal[]>((all, signal) => withSignal(all, signal, stage, 0), []);
+
+test("a flood of routine signals is bounded, and does not displace a notable one", () => {
+  const notable: Signal = { ...ping("n3", "n4"), importance: "notable" };
+  const shown = show([...flood, notable]);
+  expect(shown.length).toBeLessThan(10);
+  expect(shown.at(-1)?.signal).toBe(notable);
+});
+
+test("the labels of traffic cover neither naras nor each other", () => {
+  const labels = show(flood).flatMap(({ labelBox }) => labelBox ?? []);
+  const boxes = [...labels, ...slots.values()];
+  expect(labels).not.toEqual([]);
+  expect(labels.filter((a) => boxes.some((b) => a !== b && overlaps(a, b)))).toEqual([]);
+});
+
+test("repeated signals, and those of naras that are not in the sky, are left out", () => {
+  expect(show([ping("n0", "n1"), ping("n0", "n1"), ping("n0", "nobody")])).toHaveLength(1);
+});
