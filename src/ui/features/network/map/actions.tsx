@@ -34,7 +34,7 @@ export interface MapActions {
   close(): void;
 }
 
-type Attempt = { readonly action: ActionName } & (
+type ActionAttempt = { readonly action: ActionName } & (
   | { readonly state: "starting" | "watching" }
   | { readonly state: "failed"; readonly error: string }
 );
@@ -43,7 +43,7 @@ export function createActions(source: NetworkSource, deps: SignalDeps): MapActio
   const { view } = source;
   const { texts } = deps;
   const { now } = useDisplay();
-  const [attempt, setAttempt] = createSignal<Attempt>();
+  const [attempt, setAttempt] = createSignal<ActionAttempt>();
   const shown = createMemo(() => attempt()?.action);
 
   // A postcard or a vote that was started elsewhere is shown too.
@@ -98,7 +98,7 @@ export function createActions(source: NetworkSource, deps: SignalDeps): MapActio
       action === "stash" && view.stash.savedAtMs > 0 ? texts.stash.check : texts[action].start,
     async start(action) {
       if (shown() === action && attempt()?.state === "starting") return;
-      const mine = setAttempt<Attempt>({
+      const mine = setAttempt<ActionAttempt>({
         action,
         state: obstacleTo(action) ? "watching" : "starting",
       });

@@ -17,12 +17,12 @@ export interface Situation {
   readonly nowMs: number;
 }
 
-type Reasons = NetworkTexts["map"]["unavailable"];
+type ObstacleTexts = NetworkTexts["map"]["unavailable"];
 
 export function findObstacle(
   action: ActionName,
   { view, checkpointAtMs, nowMs }: Situation,
-  texts: Reasons,
+  texts: ObstacleTexts,
 ): string | undefined {
   if (isCutOff(view)) return texts.offline;
   if (!view.neighbours.some(({ online }) => online === "ONLINE")) return texts.alone;
@@ -45,7 +45,7 @@ export function findObstacle(
  */
 export function describeFirstVoteWait(
   { view, checkpointAtMs, nowMs }: Situation,
-  texts: Reasons,
+  texts: ObstacleTexts,
 ): string | undefined {
   const minutes = minutesIn(view.me.lastStartAtMs + maxWaitForFirstReportMs - nowMs);
   const isFirst = checkpointAtMs === undefined && view.checkpoints.ballot === null;

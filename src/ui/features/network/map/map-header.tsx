@@ -7,13 +7,13 @@ import type { NetworkSource } from "../base/source.ts";
 const modes = ["map", "table"] as const;
 export type MapMode = (typeof modes)[number];
 
-interface HeaderProps {
+interface MapHeaderProps {
   readonly view: Pick<NetworkSource["view"], "me" | "plaza" | "mesh">;
   readonly mode: MapMode;
   readonly onMode: (mode: MapMode) => void;
 }
 
-export const MapHeader = (props: HeaderProps) => {
+export const MapHeader = (props: MapHeaderProps) => {
   const { names, catalogue } = useDisplay();
   const texts = useNetworkTexts("map");
   const title = useNetworkTexts("page").title(

@@ -54,7 +54,11 @@ export const MapPanel = (props: PanelProps) => {
   const statusOf = (nara: NeighbourView): string => texts.statuses[shownOnline(nara, view)];
 
   const neighbours = createMemo(() =>
-    names.peopleFirst(view.neighbours.toSorted((a, b) => (a.name < b.name ? -1 : 1))),
+    names.peopleFirst(
+      view.neighbours.toSorted((a, b) =>
+        names.shownName(a.name).localeCompare(names.shownName(b.name)),
+      ),
+    ),
   );
   const nodeOf = (nara: NeighbourView): SkyNode => {
     const { name } = nara;
@@ -71,7 +75,7 @@ export const MapPanel = (props: PanelProps) => {
     };
   };
   const nodes = createMemo((): readonly SkyNode[] => [
-    { name: deps.me, label: texts.you(names.shownName(deps.me)) },
+    { name: deps.me, label: names.shownName(deps.me), note: texts.you },
     ...neighbours()
       .map(nodeOf)
       .sort((a, b) => Number(a.isAsleep) - Number(b.isAsleep)),

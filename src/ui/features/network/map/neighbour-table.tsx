@@ -7,7 +7,7 @@ import { Face } from "../../../components/creature.tsx";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import type { Badge } from "./sky/model.ts";
 
-interface TableProps {
+interface NeighbourTableProps {
   readonly neighbours: readonly NeighbourView[];
   readonly badges: ReadonlyMap<string, Badge>;
   readonly statusOf: (nara: NeighbourView) => string;
@@ -17,7 +17,7 @@ interface TableProps {
   readonly onSelect: (name: string | undefined) => void;
 }
 
-export const NeighbourTable = (props: TableProps) => {
+export const NeighbourTable = (props: NeighbourTableProps) => {
   const { names, now } = useDisplay();
   const { table: texts } = useNetworkTexts("map");
   const common = useTexts("common");

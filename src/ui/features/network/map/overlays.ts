@@ -5,8 +5,8 @@ import type { NetworkSource } from "../base/source.ts";
 import type { SignalDeps } from "./signals.ts";
 import type { Badge, SkyLink } from "./sky/model.ts";
 
-type View = NetworkSource["view"];
-type CheckpointTexts = NetworkTexts["map"]["checkpoint"];
+type WatchedView = NetworkSource["view"];
+type BallotTexts = NetworkTexts["map"]["checkpoint"];
 
 export interface Overlay {
   readonly status: string;
@@ -21,7 +21,7 @@ export const emptyOverlay: Overlay = { status: "", details: [], badges: new Map(
 
 /** Shows the latest postcard. Its full route is known only once it is home. */
 export function postcardOverlay(
-  { underWay: [pending], home: [returned] }: Pick<View["postcards"], "underWay" | "home">,
+  { underWay: [pending], home: [returned] }: Pick<WatchedView["postcards"], "underWay" | "home">,
   { me, texts: { postcard: texts }, shownName }: SignalDeps,
 ): Overlay {
   const tone = "social";
@@ -48,7 +48,11 @@ export function postcardOverlay(
 }
 
 export function stashOverlay(
-  { confidants, wanted, savedAtMs }: Pick<View["stash"], "confidants" | "wanted" | "savedAtMs">,
+  {
+    confidants,
+    wanted,
+    savedAtMs,
+  }: Pick<WatchedView["stash"], "confidants" | "wanted" | "savedAtMs">,
   { me, texts: { stash: texts }, shownName }: SignalDeps,
 ): Overlay {
   if (savedAtMs === 0) return emptyOverlay;
@@ -90,7 +94,7 @@ function verdictOf({ agrees, signed }: BallotVoteView): keyof typeof verdictTone
   return agrees ? "agrees" : "disagrees";
 }
 
-function ballotStatus({ votes, expected, outcome, round }: BallotView, texts: CheckpointTexts) {
+function ballotStatus({ votes, expected, outcome, round }: BallotView, texts: BallotTexts) {
   if (outcome === null)
     return (round === 1 ? texts.firstRound : texts.secondRound)(votes.length, expected);
   if (outcome.status === "failed") return texts.failed(outcome.reason);

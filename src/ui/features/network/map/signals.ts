@@ -2,10 +2,10 @@
 import type { TraceBatch, TracedEvent } from "../../../../app/view/trace-view.ts";
 import type { TracedMessage } from "../../../../nara/runtime/trace.ts";
 import type { NetworkTexts } from "../base/network-texts.ts";
-import type { Signal, Tone } from "./sky/model.ts";
+import type { Signal, SkyTone } from "./sky/model.ts";
 
 type MapTexts = NetworkTexts["map"];
-type Entry = TraceBatch["entries"][number];
+type BatchEntry = TraceBatch["entries"][number];
 
 export interface SignalDeps {
   /** The name of the nara whose trace it is. */
@@ -15,7 +15,7 @@ export interface SignalDeps {
 }
 
 /** By the first word of a message's kind. Other kinds are grey and routine, like pings. */
-const styles = new Map<string, readonly [Tone, Signal["importance"]]>([
+const styles = new Map<string, readonly [SkyTone, Signal["importance"]]>([
   ["social", ["social", "routine"]],
   ["postcard", ["social", "notable"]],
   ["journey", ["social", "notable"]],
@@ -35,7 +35,7 @@ const styles = new Map<string, readonly [Tone, Signal["importance"]]>([
 const maxRemarkAgeMs = 60_000;
 
 /** Remarks come first, so that they get the best places for their labels. */
-export function signalsOf(entries: readonly Entry[], deps: SignalDeps): readonly Signal[] {
+export function signalsOf(entries: readonly BatchEntry[], deps: SignalDeps): readonly Signal[] {
   const remarks = new Map<string | undefined, Signal>();
   for (const entry of entries) {
     const event = newEventOf(entry);
@@ -64,7 +64,7 @@ export const narasIn = (signal: Signal): readonly (string | undefined)[] => [
 ];
 
 /** Returns the entry's event if it is authentic and recent, even if the nara ignores it. */
-function newEventOf(entry: Entry): TracedEvent | undefined {
+function newEventOf(entry: BatchEntry): TracedEvent | undefined {
   if (!("event" in entry) || (entry.type !== "stored" && entry.reason !== "filtered")) return;
   const { event, atMs } = entry;
   return event.signed && atMs - event.atMs <= maxRemarkAgeMs ? event : undefined;

@@ -1,6 +1,6 @@
 /** Boxes and curves in the sky. All lengths are CSS pixels, and the origin is the sky's centre. */
 
-export interface Point {
+export interface SkyPoint {
   readonly x: number;
   readonly y: number;
 }
@@ -11,12 +11,12 @@ export interface Size {
 }
 
 /** A rectangle, given by its centre. */
-export type Box = Point & Size;
+export type Box = SkyPoint & Size;
 
 export const overlaps = (a: Box, b: Box): boolean =>
   2 * Math.abs(a.x - b.x) < a.width + b.width && 2 * Math.abs(a.y - b.y) < a.height + b.height;
 
-export const distanceBetween = (a: Point, b: Point): number =>
+export const distanceBetween = (a: SkyPoint, b: SkyPoint): number =>
   Math.sqrt((a.x - b.x) ** 2 + (a.y - b.y) ** 2);
 
 /** Returns the nearest box that lies within the sky. */
@@ -34,13 +34,13 @@ export interface Curve {
   /** SVG path data. */
   readonly path: string;
   /** Returns the point at `share`, from 0 to 1, and the direction there in radians. */
-  at(share: number): Point & { readonly angle: number };
+  at(share: number): SkyPoint & { readonly angle: number };
 }
 
 const bend = 0.14;
 
 /** Returns a curve that bends to its left, so that a request and its response do not coincide. */
-export function curveBetween(from: Point, to: Point): Curve {
+export function curveBetween(from: SkyPoint, to: SkyPoint): Curve {
   const middle = mix(from, to, 0.5);
   const control = { x: middle.x + bend * (to.y - from.y), y: middle.y - bend * (to.x - from.x) };
   return {
@@ -52,7 +52,7 @@ export function curveBetween(from: Point, to: Point): Curve {
   };
 }
 
-const mix = (a: Point, b: Point, share: number): Point => ({
+const mix = (a: SkyPoint, b: SkyPoint, share: number): SkyPoint => ({
   x: a.x + (b.x - a.x) * share,
   y: a.y + (b.y - a.y) * share,
 });

@@ -15,8 +15,8 @@ import {
   distanceBetween,
   moveInside,
   overlaps,
-  type Point,
   type Size,
+  type SkyPoint,
 } from "./geometry.ts";
 import type { SkyNode } from "./model.ts";
 
@@ -36,12 +36,12 @@ interface Footprint extends Size {
   readonly lines: number;
 }
 
-export type Slot = Footprint & Point;
+export type Slot = Footprint & SkyPoint;
 
 /** An ellipse through the creatures with this round-trip time. */
 export interface ScaleRing {
   readonly rttMs: number;
-  readonly radii: Point;
+  readonly radii: SkyPoint;
   readonly centreY: number;
   /** A free place on the ring, if there is one. */
   readonly label: Box | undefined;
@@ -52,7 +52,7 @@ export interface SkyLayout {
   /** Empty if the layout is not to scale. */
   readonly rings: readonly ScaleRing[];
   /** The positions in the unit disc, from which the next layout starts. */
-  readonly disc: ReadonlyMap<string, Point>;
+  readonly disc: ReadonlyMap<string, SkyPoint>;
 }
 
 /** From the largest to the smallest, which is the minimum size of a touch target. */
@@ -68,7 +68,7 @@ const lineHeightEm = 1.2;
 /** The share of the sky that boxes may cover, so that traffic remains visible between them. */
 const maxCoverage = 0.46;
 /** The radius for 0 ms, which leaves space around the centre. */
-const innerRadius = 0.5;
+const innerRadius = 0.64;
 /** Naras without a bearing stay outside the scale, in the corners. */
 const outsideRadius = 1.35;
 /** More naras than this do not fit on one ring, so only the order of their distances is shown. */
@@ -78,8 +78,8 @@ const scaleTolerance = 0.1;
 /** Shorter moves are skipped, so that jitter in the measurements moves nothing. */
 const deadBand = { toScale: 0.05, crowd: 0.3 };
 const goldenAngle = Math.PI * (3 - Math.sqrt(5));
-const ticks = 60;
-const origin: Point = { x: 0, y: 0 };
+const ticks = { toScale: 60, crowd: 20 };
+const origin: SkyPoint = { x: 0, y: 0 };
 
 /** @param previous The layout on the screen, which the new one stays close to. */
 export function layOutSky(input: LayoutInput, previous?: SkyLayout): SkyLayout {
@@ -103,7 +103,8 @@ export function layOutSky(input: LayoutInput, previous?: SkyLayout): SkyLayout {
   if (!scale || !others.every(isTrue)) return { slots, rings: [], disc };
 
   const centreY = creatureCentre({ ...footprint, ...origin }).y;
-  const labelSize = { width: 3.2 * input.fontPx, height: input.fontPx };
+  // The margin keeps a label from looking like the note of a nara.
+  const labelSize = { width: 3.2 * input.fontPx, height: 3 * input.fontPx };
   const rings = [maxMs / 10, maxMs].map((rttMs): ScaleRing => {
     const ring = times(radii, scale(rttMs));
     const label = Array.from({ length: 31 }, (_, step) => unitVector(2.4 - step / 5))
@@ -115,7 +116,7 @@ export function layOutSky(input: LayoutInput, previous?: SkyLayout): SkyLayout {
 }
 
 /** Returns the centre of the creature, which is at the top of its slot. */
-export const creatureCentre = ({ x, y, height, creaturePx }: Slot): Point => ({
+export const creatureCentre = ({ x, y, height, creaturePx }: Slot): SkyPoint => ({
   x,
   y: y - (height - creaturePx) / 2,
 });
@@ -123,15 +124,15 @@ export const creatureCentre = ({ x, y, height, creaturePx }: Slot): Point => ({
 function arrangeInDisc(
   nodes: readonly LayoutNode[],
   scale: ((rttMs: number) => number) | undefined,
-  previous: ReadonlyMap<string, Point> | undefined,
-): ReadonlyMap<string, Point> {
+  previous: ReadonlyMap<string, SkyPoint> | undefined,
+): ReadonlyMap<string, SkyPoint> {
   const isCrowd = nodes.length > maxToScale;
   const rttOf = ({ bearing }: LayoutNode) => bearing?.rttMs ?? Number.MAX_VALUE;
   const nearestFirst = nodes.toSorted((a, b) => rttOf(a) - rttOf(b));
   const radiusOf = (node: LayoutNode): number => {
     if (scale) return node.bearing ? scale(node.bearing.rttMs) : outsideRadius;
     const share = (nearestFirst.indexOf(node) + 1) / nodes.length;
-    return isCrowd ? 0.15 + 0.9 * Math.sqrt(share) : 0.65 + 0.25 * share;
+    return isCrowd ? 0.15 + 0.9 * Math.sqrt(share) : 0.75 + 0.2 * share;
   };
   const bodies = nodes.map((node, index) => {
     const radius = radiusOf(node);
@@ -149,8 +150,8 @@ function arrangeInDisc(
     .force("x", forceX<Body>(({ target }) => target.x).strength(pull))
     .force("y", forceY<Body>(({ target }) => target.y).strength(pull))
     .force("radius", forceRadial<Body>(({ radius }) => radius).strength(isCrowd ? 0.1 : 0.3))
-    .force("spread", forceCollide(0.95 / Math.sqrt(nodes.length + 1)))
-    .tick(ticks);
+    .force("spread", forceCollide(1 / Math.sqrt(nodes.length + 1)).strength(0.7))
+    .tick(isCrowd ? ticks.crowd : ticks.toScale);
   return new Map(
     bodies.map(({ name, x, y, radius }) => {
       const next = isCrowd ? { x, y } : times(unitVector(Math.atan2(y, x)), radius);
@@ -164,7 +165,7 @@ function arrangeInDisc(
 type Density = (typeof densities)[number];
 
 /** Packs the naras at the largest size at which all fit, or as many as fit at the smallest. */
-function packLargest(input: LayoutInput, disc: ReadonlyMap<string, Point>) {
+function packLargest(input: LayoutInput, disc: ReadonlyMap<string, SkyPoint>) {
   for (const density of densities.slice(0, -1)) {
     const { width, height } = footprintOf(density, input.fontPx);
     if (input.nodes.length * width * height > maxCoverage * input.width * input.height) continue;
@@ -174,7 +175,7 @@ function packLargest(input: LayoutInput, disc: ReadonlyMap<string, Point>) {
   return pack(input, disc, densities[4]);
 }
 
-function pack(input: LayoutInput, disc: ReadonlyMap<string, Point>, density: Density) {
+function pack(input: LayoutInput, disc: ReadonlyMap<string, SkyPoint>, density: Density) {
   const footprint = footprintOf(density, input.fontPx);
   const radii = {
     x: (input.width - footprint.width) / 2,
@@ -188,9 +189,9 @@ function pack(input: LayoutInput, disc: ReadonlyMap<string, Point>, density: Den
   };
   if (input.centre !== undefined) {
     const larger = {
-      creaturePx: 1.3 * density.creaturePx,
-      widthEm: Math.max(5.6, 1.3 * density.widthEm),
-      lines: 1,
+      creaturePx: 1.25 * density.creaturePx,
+      widthEm: Math.max(7, density.widthEm),
+      lines: Math.max(1, density.lines),
     };
     take(input.centre, { ...footprintOf(larger, input.fontPx), ...origin });
   }
@@ -198,10 +199,12 @@ function pack(input: LayoutInput, disc: ReadonlyMap<string, Point>, density: Den
     const wanted = moveInside({ ...footprint, x: x * radii.x, y: y * radii.y }, input);
     const isTaken = [...slots.values()].some((slot) => overlaps(slot, wanted));
     // Prefer sliding along the ring to leaving it, because the radius is the measurement.
-    const costOf = (box: Point): number => {
+    const costOf = (box: SkyPoint): number => {
       const inDisc = { x: box.x / radii.x, y: box.y / radii.y };
       const radialError = distanceBetween(inDisc, origin) - distanceBetween({ x, y }, origin);
-      return distanceBetween(inDisc, { x, y }) + 4 * Math.abs(radialError);
+      return (
+        distanceBetween(inDisc, { x, y }) + (Math.abs(radialError) > scaleTolerance / 2 ? 0.6 : 0)
+      );
     };
     const box = isTaken ? cheapest(free, costOf) : wanted;
     if (box !== undefined) take(name, { ...footprint, ...box });
@@ -222,7 +225,7 @@ const footprintOf = (
 const latticeStepPx = 8;
 
 /** Returns the boxes to which a nara can move if its own place is taken. */
-function latticeOf({ width, height }: Size, radii: Point): readonly Box[] {
+function latticeOf({ width, height }: Size, radii: SkyPoint): readonly Box[] {
   const boxes: Box[] = [];
   for (let x = -radii.x; x <= radii.x; x += latticeStepPx)
     for (let y = -radii.y; y <= radii.y; y += latticeStepPx) boxes.push({ x, y, width, height });
@@ -251,5 +254,5 @@ function roundUp(value: number): number {
   return power * ([1, 2, 5].find((step) => step * power >= value) ?? 10);
 }
 
-const unitVector = (angle: number): Point => ({ x: Math.cos(angle), y: Math.sin(angle) });
-const times = ({ x, y }: Point, factor: number): Point => ({ x: x * factor, y: y * factor });
+const unitVector = (angle: number): SkyPoint => ({ x: Math.cos(angle), y: Math.sin(angle) });
+const times = ({ x, y }: SkyPoint, factor: number): SkyPoint => ({ x: x * factor, y: y * factor });

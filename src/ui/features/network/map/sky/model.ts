@@ -2,7 +2,7 @@
 import type { EventCategory } from "../../../../../worker/protocol.ts";
 
 /** A colour, named after the event category that has it. */
-export type Tone = EventCategory;
+export type SkyTone = EventCategory;
 
 /** Where a nara is, as seen from the centre. */
 export interface Bearing {
@@ -13,7 +13,7 @@ export interface Bearing {
 
 export interface Badge {
   readonly text: string;
-  readonly tone: Tone;
+  readonly tone: SkyTone;
 }
 
 export interface SkyNode {
@@ -26,20 +26,20 @@ export interface SkyNode {
   readonly bearing?: Bearing | undefined;
   readonly isAsleep?: boolean;
   readonly badge?: Badge | undefined;
-  readonly ring?: Tone | undefined;
+  readonly ring?: SkyTone | undefined;
 }
 
 /** An arrow that stays. */
 export interface SkyLink {
   readonly from: string;
   readonly to: string;
-  readonly tone: Tone;
+  readonly tone: SkyTone;
 }
 
 /** Something that happens, and is shown for a few seconds. */
 export type Signal = {
   readonly from: string;
-  readonly tone: Tone;
+  readonly tone: SkyTone;
   readonly label?: string | undefined;
   /** Routine signals are the first to be left out when the sky is busy. */
   readonly importance: "routine" | "notable";

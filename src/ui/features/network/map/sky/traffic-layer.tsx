@@ -8,7 +8,7 @@ import { useDisplay } from "../../../../base/display-context.ts";
 import { runAfter } from "../../../../base/scoped.ts";
 import { curveBetween, type Size } from "./geometry.ts";
 import { creatureCentre, type Slot } from "./layout.ts";
-import type { Signal, Tone } from "./model.ts";
+import type { Signal, SkyTone } from "./model.ts";
 import { destinationOf, type ShownSignal, withSignal } from "./traffic.ts";
 
 export type SignalFeed = (listener: (signals: readonly Signal[]) => void) => Cancel;
@@ -31,8 +31,9 @@ export const TrafficLayer = (props: TrafficProps) => {
   if (pen === null) return undefined;
   const [shown, setShown] = createSignal<readonly ShownSignal[]>([]);
   const style = getComputedStyle(document.documentElement);
-  const colours: Partial<Record<Tone, string>> = {};
-  const colourOf = (tone: Tone) => (colours[tone] ??= style.getPropertyValue(`--category-${tone}`));
+  const colours: Partial<Record<SkyTone, string>> = {};
+  const colourOf = (tone: SkyTone) =>
+    (colours[tone] ??= style.getPropertyValue(`--category-${tone}`));
 
   const measure = (label: string): Size => ({
     width: Math.min(props.width, pen.measureText(label).width + 1.2 * props.fontPx),
@@ -84,13 +85,17 @@ export const TrafficLayer = (props: TrafficProps) => {
     <div class="sky-traffic" aria-hidden="true">
       {canvas}
       <For each={shown()}>
-        {({ signal, labelBox }) =>
+        {({ signal, labelBox, startMs }) =>
           labelBox && (
             <span
               class="sky-signal"
               data-type={signal.type}
               data-category={signal.tone}
-              style={{ "--x": `${labelBox.x}px`, "--y": `${labelBox.y}px` }}
+              style={{
+                "--x": `${labelBox.x}px`,
+                "--y": `${labelBox.y}px`,
+                "--delay": `${startMs - performance.now()}ms`,
+              }}
             >
               {signal.label}
             </span>

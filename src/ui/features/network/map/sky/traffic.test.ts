@@ -35,6 +35,11 @@ test("the labels of traffic cover neither naras nor each other", () => {
   expect(labels.filter((a) => boxes.some((b) => a !== b && overlaps(a, b)))).toEqual([]);
 });
 
+test("a response leaves when its request has arrived", () => {
+  const [request, response] = show([ping("n0", "n1"), ping("n1", "n0")]);
+  expect(response?.startMs).toBe(request?.endMs);
+});
+
 test("repeated signals, and those of naras that are not in the sky, are left out", () => {
   expect(show([ping("n0", "n1"), ping("n0", "n1"), ping("n0", "nobody")])).toHaveLength(1);
 });

@@ -1,5 +1,12 @@
 /** Decides which signals the sky shows, and where their labels go. */
-import { type Box, curveBetween, moveInside, overlaps, type Point, type Size } from "./geometry.ts";
+import {
+  type Box,
+  curveBetween,
+  moveInside,
+  overlaps,
+  type Size,
+  type SkyPoint,
+} from "./geometry.ts";
 import { creatureCentre, type Slot } from "./layout.ts";
 import type { Signal } from "./model.ts";
 
@@ -11,12 +18,12 @@ export interface ShownSignal {
   readonly labelBox: Box | undefined;
 }
 
-export interface Stage extends Size {
+export interface TrafficStage extends Size {
   readonly slots: ReadonlyMap<string, Slot>;
   measure(label: string): Size;
 }
 
-const durationsMs = { ripple: 2800, flight: 2000, remark: 5000 };
+const durationsMs = { ripple: 2800, flight: 1700, remark: 5000 };
 /** The limits for each importance, which bound the cost of a frame whatever the traffic is. */
 const maxShown = { ripple: 3, flight: 7, remark: 4 };
 
@@ -24,7 +31,7 @@ const maxShown = { ripple: 3, flight: 7, remark: 4 };
 export function withSignal(
   shown: readonly ShownSignal[],
   signal: Signal,
-  stage: Stage,
+  stage: TrafficStage,
   nowMs: number,
 ): readonly ShownSignal[] {
   const [from, to] = [stage.slots.get(signal.from), stage.slots.get(destinationOf(signal))];
@@ -52,15 +59,23 @@ export function withSignal(
     labelBox && other.labelBox && overlaps(labelBox, other.labelBox)
       ? { ...other, labelBox: undefined }
       : other;
-  const endMs = nowMs + durationsMs[signal.type];
-  return [...shown.map(yieldSpace), { signal, startMs: nowMs, endMs, labelBox }];
+  // Flights are much slower than the network, so a response waits for its request to arrive.
+  const request = shown.find(
+    (other) =>
+      from !== to &&
+      other.signal.from === destinationOf(signal) &&
+      destinationOf(other.signal) === signal.from,
+  );
+  const startMs = request?.endMs ?? nowMs;
+  const endMs = startMs + durationsMs[signal.type];
+  return [...shown.map(yieldSpace), { signal, startMs, endMs, labelBox }];
 }
 
 export const destinationOf = (signal: Signal): string =>
   signal.type === "flight" ? signal.to : signal.from;
 
 /** Returns the possible centres of a label, the best first. */
-function labelSpots(from: Slot, to: Slot, { height }: Size): readonly Point[] {
+function labelSpots(from: Slot, to: Slot, { height }: Size): readonly SkyPoint[] {
   if (from === to) {
     const offset = (from.height + height) / 2 + 1;
     return [-offset, offset].map((dy) => ({ x: from.x, y: from.y + dy }));
@@ -68,5 +83,5 @@ function labelSpots(from: Slot, to: Slot, { height }: Size): readonly Point[] {
   const curve = curveBetween(creatureCentre(from), creatureCentre(to));
   return [0.5, 0.4, 0.6]
     .map(curve.at)
-    .flatMap(({ x, y }) => [-0.7, 0.7].map((side) => ({ x, y: y + side * height })));
+    .flatMap(({ x, y }) => [-0.9, 0.9].map((side) => ({ x, y: y + side * height })));
 }
