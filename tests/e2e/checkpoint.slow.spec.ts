@@ -25,7 +25,6 @@ test.afterEach(async () => {
   await server.stop();
 });
 
-const dialog = (page: Page): Locator => page.getByRole("region", { name: "Checkpoints" });
 const chain = (page: Page): Locator =>
   page.getByRole("list", { name: "Checkpoints, newest first" });
 
@@ -37,16 +36,17 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
   await openView(page, `/network?nara=${name}`);
   await page.locator("summary", { hasText: "Checkpoints" }).click();
   await expect(page.getByText("No checkpoints yet.")).toBeVisible();
-  const requestButton = dialog(page).getByRole("button", { name: "Request a checkpoint" });
+  const map = page.getByRole("region", { name: "Map", exact: true });
+  const requestButton = map.getByRole("button", { name: "Propose a checkpoint" });
   await requestButton.click();
-  await expect(dialog(page).getByText("Try again in a few minutes.")).toBeVisible();
-  await expect(dialog(page).getByText(/Available within \d min/)).toBeVisible();
+  await expect(map.getByText("Try again in a few minutes.")).toBeVisible();
+  await expect(map.getByText(/Warm-up ends within \d min/)).toBeVisible();
   await expect(async () => {
-    if (await requestButton.isEnabled()) await requestButton.click({ timeout: 6000 });
+    await requestButton.click({ timeout: 6000 });
     await expect(chain(page)).toBeVisible({ timeout: 6000 });
   }).toPass({ timeout: votingMs, intervals: [4000] });
-  await expect(dialog(page).getByText(/^Available again in \d+ min/)).toBeVisible();
-  await expect(requestButton).toBeDisabled();
+  await expect(map.getByText(/^Available again in \d+ min/)).toBeVisible();
+  await expect(requestButton).toHaveAccessibleDescription(/^Available again/);
 
   await chain(page).locator("summary").click();
   await expect(chain(page)).toContainText(/Verified signatures from trusted peers: \d+/);
@@ -58,8 +58,10 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
     .evaluateAll((all) => all.map((bdi) => bdi.dataset.name));
   expect(names).not.toContain(name);
   expect(new Set(names).size).toBe(await others.count());
-  await expect(dialog(page).getByText(/^\d+ naras agreed/)).toBeVisible();
-  await expect(dialog(page).getByRole("list", { name: "Votes on your nara" })).toBeVisible();
+  await expect(map.getByText(/^\d+ naras agreed/)).toBeVisible();
+  await expect(map.getByRole("button").filter({ hasText: "agrees" }).nth(4)).toBeVisible();
+  await map.getByText("Details").click();
+  await expect(map.getByRole("list", { name: "Details" })).toContainText("Your nara proposed");
 
   // The checkpoint that was published on the plaza has distinct voters, and all its signatures are
   // valid.

@@ -21,7 +21,7 @@ const situation = (change: Partial<Situation["view"]>, checkpointAtMs?: number):
 test("each action names what it lacks", () => {
   const obstacles = (change: Partial<Situation["view"]>) =>
     actionNames.map((action) => findObstacle(action, situation(change), texts));
-  const mesh = { ...view.mesh, address: undefined, error: "no relay" };
+  const mesh = { ...view.mesh, error: "no relay" };
   const plaza = offlinePlaza(nowMs);
   expect(obstacles({ neighbours: [] })).toEqual(actionNames.map(() => texts.alone));
   expect(obstacles({ mesh, plaza })).toEqual(actionNames.map(() => texts.offline));

@@ -27,7 +27,7 @@ export function findObstacle(
   if (isCutOff(view)) return texts.offline;
   if (!view.neighbours.some(({ online }) => online === "ONLINE")) return texts.alone;
   if (action !== "checkpoint") {
-    if (view.mesh.address === undefined) return texts.noMesh;
+    if (view.mesh.error !== undefined) return texts.noMesh;
     return action === "stash" && view.stash.isSearching ? texts.searching : undefined;
   }
   if (view.plaza.state !== "open") return texts.noPlaza;

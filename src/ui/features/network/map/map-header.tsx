@@ -19,7 +19,7 @@ export const MapHeader = (props: MapHeaderProps) => {
   const title = useNetworkTexts("page").title(
     <bdi translate="no">{names.shownName(props.view.me.name)}</bdi>,
   );
-  const hasMesh = (): boolean => props.view.mesh.address !== undefined;
+  const hasMesh = (): boolean => props.view.mesh.error === undefined;
   return (
     <header>
       <h1 id="page-title">{title}</h1>

@@ -190,7 +190,7 @@ function pack(input: LayoutInput, disc: ReadonlyMap<string, SkyPoint>, density: 
   if (input.centre !== undefined) {
     const larger = {
       creaturePx: 1.25 * density.creaturePx,
-      widthEm: Math.max(7, density.widthEm),
+      widthEm: Math.max(7, 1.25 * density.widthEm),
       lines: Math.max(1, density.lines),
     };
     take(input.centre, { ...footprintOf(larger, input.fontPx), ...origin });
