@@ -2,7 +2,7 @@
 import type { TraceBatch, TracedEvent } from "../../../../app/view/trace-view.ts";
 import type { TracedMessage } from "../../../../nara/runtime/trace.ts";
 import type { NetworkTexts } from "../base/network-texts.ts";
-import type { Signal, SkyTone } from "./sky/model.ts";
+import type { SkySignal, SkyTone } from "./sky/model.ts";
 
 type MapTexts = NetworkTexts["map"];
 type BatchEntry = TraceBatch["entries"][number];
@@ -15,7 +15,7 @@ export interface SignalDeps {
 }
 
 /** By the first word of a message's kind. Other kinds are grey and routine, like pings. */
-const styles = new Map<string, readonly [SkyTone, Signal["importance"]]>([
+const styles = new Map<string, readonly [SkyTone, SkySignal["importance"]]>([
   ["social", ["social", "routine"]],
   ["postcard", ["social", "notable"]],
   ["journey", ["social", "notable"]],
@@ -35,14 +35,14 @@ const styles = new Map<string, readonly [SkyTone, Signal["importance"]]>([
 const maxRemarkAgeMs = 60_000;
 
 /** Remarks come first, so that they get the best places for their labels. */
-export function signalsOf(entries: readonly BatchEntry[], deps: SignalDeps): readonly Signal[] {
-  const remarks = new Map<string | undefined, Signal>();
+export function signalsOf(entries: readonly BatchEntry[], deps: SignalDeps): readonly SkySignal[] {
+  const remarks = new Map<string | undefined, SkySignal>();
   for (const entry of entries) {
     const event = newEventOf(entry);
     const remark = event && remarkOn(event, deps);
     if (remark) remarks.set(event.id, remark);
   }
-  const messages = entries.flatMap((entry): Signal | [] => {
+  const messages = entries.flatMap((entry): SkySignal | [] => {
     if (entry.type !== "sent" && entry.type !== "received") return [];
     const { peer, transport, eventId } = entry.message;
     const [from, to] = entry.type === "sent" ? [deps.me, peer] : [peer, deps.me];
@@ -57,7 +57,7 @@ export function signalsOf(entries: readonly BatchEntry[], deps: SignalDeps): rea
 }
 
 /** Returns the names of the naras that a signal concerns. */
-export const narasIn = (signal: Signal): readonly (string | undefined)[] => [
+export const narasIn = (signal: SkySignal): readonly (string | undefined)[] => [
   signal.from,
   signal.type === "flight" ? signal.to : undefined,
   signal.type === "remark" ? signal.about : undefined,
@@ -73,7 +73,7 @@ function newEventOf(entry: BatchEntry): TracedEvent | undefined {
 function remarkOn(
   { action, actor, target }: TracedEvent,
   { texts, shownName }: SignalDeps,
-): Signal | undefined {
+): SkySignal | undefined {
   if ((action !== "tease" && action !== "wave") || !actor || !target) return undefined;
   const label = texts.remarks[action](shownName(target));
   return {

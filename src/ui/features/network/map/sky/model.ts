@@ -37,7 +37,7 @@ export interface SkyLink {
 }
 
 /** Something that happens, and is shown for a few seconds. */
-export type Signal = {
+export type SkySignal = {
   readonly from: string;
   readonly tone: SkyTone;
   readonly label?: string | undefined;

@@ -8,10 +8,10 @@ import { useDisplay } from "../../../../base/display-context.ts";
 import { runAfter } from "../../../../base/scoped.ts";
 import { curveBetween, type Size } from "./geometry.ts";
 import { creatureCentre, type Slot } from "./layout.ts";
-import type { Signal, SkyTone } from "./model.ts";
+import type { SkySignal, SkyTone } from "./model.ts";
 import { destinationOf, type ShownSignal, withSignal } from "./traffic.ts";
 
-export type SignalFeed = (listener: (signals: readonly Signal[]) => void) => Cancel;
+export type SignalFeed = (listener: (signals: readonly SkySignal[]) => void) => Cancel;
 
 interface TrafficProps extends Size {
   readonly fontPx: number;

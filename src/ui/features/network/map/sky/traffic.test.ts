@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { overlaps } from "./geometry.ts";
 import { layOutSky } from "./layout.ts";
-import type { Signal } from "./model.ts";
+import type { SkySignal } from "./model.ts";
 import { type ShownSignal, withSignal } from "./traffic.ts";
 
 const size = { width: 860, height: 360 };
@@ -9,7 +9,7 @@ const names = Array.from({ length: 12 }, (_, index) => `n${index}`);
 const { slots } = layOutSky({ ...size, fontPx: 14, nodes: names.map((name) => ({ name })) });
 const stage = { ...size, slots, measure: () => ({ width: 60, height: 20 }) };
 
-const ping = (from: string, to: string): Signal => ({
+const ping = (from: string, to: string): SkySignal => ({
   type: "flight",
   from,
   to,
@@ -18,11 +18,11 @@ const ping = (from: string, to: string): Signal => ({
   importance: "routine",
 });
 const flood = names.flatMap((from) => names.map((to) => ping(from, to)));
-const show = (signals: readonly Signal[]) =>
+const show = (signals: readonly SkySignal[]) =>
   signals.reduce<readonly ShownSignal[]>((all, signal) => withSignal(all, signal, stage, 0), []);
 
 test("a flood of routine signals is bounded, and does not displace a notable one", () => {
-  const notable: Signal = { ...ping("n3", "n4"), importance: "notable" };
+  const notable: SkySignal = { ...ping("n3", "n4"), importance: "notable" };
   const shown = show([...flood, notable]);
   expect(shown.length).toBeLessThan(10);
   expect(shown.at(-1)?.signal).toBe(notable);

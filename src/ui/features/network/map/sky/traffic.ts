@@ -8,10 +8,10 @@ import {
   type SkyPoint,
 } from "./geometry.ts";
 import { creatureCentre, type Slot } from "./layout.ts";
-import type { Signal } from "./model.ts";
+import type { SkySignal } from "./model.ts";
 
 export interface ShownSignal {
-  readonly signal: Signal;
+  readonly signal: SkySignal;
   readonly startMs: number;
   readonly endMs: number;
   /** Undefined if the signal has no label, or there is no space for it. */
@@ -30,7 +30,7 @@ const maxShown = { ripple: 3, flight: 7, remark: 4 };
 /** Returns `shown` with the signal, or unchanged if the signal is redundant or cannot be shown. */
 export function withSignal(
   shown: readonly ShownSignal[],
-  signal: Signal,
+  signal: SkySignal,
   stage: TrafficStage,
   nowMs: number,
 ): readonly ShownSignal[] {
@@ -71,7 +71,7 @@ export function withSignal(
   return [...shown.map(yieldSpace), { signal, startMs, endMs, labelBox }];
 }
 
-export const destinationOf = (signal: Signal): string =>
+export const destinationOf = (signal: SkySignal): string =>
   signal.type === "flight" ? signal.to : signal.from;
 
 /** Returns the possible centres of a label, the best first. */
