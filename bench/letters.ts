@@ -16,7 +16,7 @@ import {
 import { createRecord, recordKey } from "../src/app/user-data/records.ts";
 import { addressOf } from "../src/shared/addresses.ts";
 import { exposeWorkerPort, sendCommand } from "../tests/e2e/support/commands.ts";
-import { visitAfterBirth } from "../tests/e2e/support/nara-page.ts";
+import { conversation, visitAfterBirth } from "../tests/e2e/support/nara-page.ts";
 import { startBuiltServer } from "./built-server.ts";
 import { withChromium } from "./chromium.ts";
 import type { BenchOptions } from "./options.ts";
@@ -162,7 +162,7 @@ async function sendLetter({ writer, reader }: Friends, index: number) {
  * inflate it.
  */
 async function watchFor(page: Page, text: string): Promise<() => Promise<number>> {
-  const watcher = await page.getByRole("dialog").evaluateHandle(
+  const watcher = await conversation(page).evaluateHandle(
     (dialog, wanted) => ({
       appearedAtMs: new Promise<number>((resolve, reject) => {
         setTimeout(() => reject(new Error(`"${wanted}" has not appeared`)), 60_000);

@@ -13,7 +13,14 @@ import {
   shownCode,
   useHereButton,
 } from "./support/devices.ts";
-import { expectOwnName, openView, shortName, visit, visitAfterBirth } from "./support/nara-page.ts";
+import {
+  conversation,
+  expectOwnName,
+  openView,
+  shortName,
+  visit,
+  visitAfterBirth,
+} from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { type SilentProxy, startSilentProxy } from "./support/silent-proxy.ts";
 import { startWebsite } from "./support/website.ts";
@@ -57,7 +64,7 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
   };
   const expectAllLetters = async (page: Page, from = ben): Promise<void> => {
     await openView(page, `/letters/${from}`);
-    const dialog = page.getByRole("dialog");
+    const dialog = conversation(page);
     const envelope = dialog.getByRole("button", { name: "Tap to open" });
     // Letters may still be arriving, each in a new envelope.
     await expect(async () => {
@@ -108,7 +115,7 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
     await expect(useHereButton(laptop)).toBeVisible();
     await expectAllLetters(phone);
     await expectAllLetters(friend, ana);
-    await expect(phone.getByRole("dialog").getByText("Delivered").last()).toBeVisible();
+    await expect(conversation(phone).getByText("Delivered").last()).toBeVisible();
     await friend.context().close();
   });
 

@@ -139,7 +139,7 @@ for (const [engineName, startEngine] of Object.entries({
       const caption = await test.step("the next day brings a dream to send and share", async () => {
         // The user has seen only the conversation so far, which must count as the first visit.
         await returnTomorrow(laptop);
-        await click(laptop, "dialog [aria-label=Close]", "");
+        await click(laptop, "nav a", "Home");
         await expect.poll(() => textOf(laptop, ".skip")).toBe("");
         await expectDreamPicture(laptop, ".todays-dream");
         const text = await textOf(laptop, ".dream-caption");

@@ -2,7 +2,13 @@
 import { expect, test } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { newPhone, sendCommand } from "./support/commands.ts";
-import { navigateTo, shortName, visit, visitAfterBirth } from "./support/nara-page.ts";
+import {
+  conversation,
+  navigateTo,
+  shortName,
+  visit,
+  visitAfterBirth,
+} from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;
@@ -58,7 +64,7 @@ test("a letter to an offline friend is stored, and is shown first when the frien
   await back.getByRole("link", { name: `A letter from ${shortName(benName)}` }).click();
   const envelope = back.getByRole("button", { name: "Tap to open" });
   await expect(envelope).toBeVisible();
-  await expect(back.getByRole("dialog")).not.toContainText("rematch");
+  await expect(conversation(back)).not.toContainText("rematch");
   await expect(back.locator("html")).toHaveAttribute("data-badge", "1");
   expect(await axeViolationsOf(back)).toEqual([]);
   await envelope.press("Enter");
@@ -94,7 +100,7 @@ test("a letter that arrives in an open conversation is announced, has working li
 
   await sendCommand(ben, "writeLetter", [from.key, "Look: https://example.org/soup.\nשלום!"]);
   await sendCommand(ben, "writeLetter", [from.key, "Bring a spoon"]);
-  const log = ana.getByRole("dialog").getByRole("log");
+  const log = conversation(ana).getByRole("log");
   await log.getByRole("button", { name: "2 letters from" }).click();
   await expect(log.locator(".letter-text p:dir(ltr)")).toHaveText([/^Look/, "Bring a spoon"]);
   await expect(log.locator(".letter-text p:dir(rtl)")).toHaveText(["שלום!"]);

@@ -26,6 +26,7 @@ import { useTexts } from "../base/display-context.ts";
 import { useSubject } from "../base/friend-names.ts";
 import {
   basePath,
+  createIsPane,
   Link,
   putPageBelowSheet,
   usesHashRouting,
@@ -101,8 +102,10 @@ const PageWithSheet = (props: RouteSectionProps) => {
   const titles = useTexts("titles");
   const view = useView();
   const { name: subjectName } = useSubject(() => view().subject ?? "");
+  const isPane = createIsPane(() => view().name);
   const page = createMemo<PageName>((before) => {
     const { name } = view();
+    if (isPane()) return "post";
     return isPage(name) ? name : before;
   }, "home");
   createEffect(() => {

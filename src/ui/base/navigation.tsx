@@ -2,11 +2,15 @@
  * Links and navigation between views. A view is either a page or a sheet: a modal dialog over a
  * page. `history.state.sheets` counts the sheets that are open above the page, so that closing them
  * can go back to the page's history entry.
+ *
+ * On a wide screen, a conversation is a pane of the Post page instead of a sheet. In the history, a
+ * pane counts as a page.
  */
 
 import { useHref, useLocation, useNavigate } from "@solidjs/router";
 import type { Accessor, ParentProps } from "solid-js";
 import { addressOf, isPage, type View, type ViewName, viewAt } from "../../shared/addresses.ts";
+import { createMediaQuery } from "./scoped.ts";
 
 /**
  * Whether the app uses hash routing. Builds for static file hosting do, and are recognised by their
@@ -106,14 +110,29 @@ export const useView = (): Accessor<View> => {
   return () => viewAt(location.pathname.slice(basePath.length)) ?? { name: "home" };
 };
 
+/** Must match the breakpoint in post.css. */
+const wideScreen = "(width >= 68rem)";
+
+const isPane = (name: ViewName, isWide = matchMedia(wideScreen).matches): boolean =>
+  name === "letters" && isWide;
+
+const isSheet = (name: ViewName): boolean => !isPage(name) && !isPane(name);
+
+/** Tracks whether a view is a pane at the current width of the window. */
+export const createIsPane = (name: Accessor<ViewName>): Accessor<boolean> => {
+  const isWide = createMediaQuery(wideScreen);
+  return () => isPane(name(), isWide());
+};
+
 export const useViews = () => {
   const navigate = useNavigate();
   const view = useView();
+  const depth = (): number => (isPane(view().name) ? 0 : sheetsOpen());
   return {
     open: (view: ViewName, subject?: string, search = "") =>
       navigate(addressOf(view, subject) + search, {
         scroll: isPage(view),
-        state: { sheets: isPage(view) ? 0 : sheetsOpen() + 1 },
+        state: { sheets: isSheet(view) ? depth() + 1 : 0 },
       }),
     /** Replaces the current sheet without adding a history entry. */
     replace: (view: ViewName, subject?: string, search = "") =>
@@ -122,8 +141,11 @@ export const useViews = () => {
         scroll: false,
         state: { sheets: sheetsOpen() },
       }),
-    /** Closes all sheets. */
-    closeSheets: () => window.history.go(-sheetsOpen()),
+    /** Closes all sheets. A pane has no page's entry to go back to, and leads to the inbox. */
+    closeSheets: () =>
+      depth() === 0 && view().name === "letters"
+        ? navigate(addressOf("post"), { scroll: false, state: { sheets: 0 } })
+        : window.history.go(-depth()),
     isSheetOpen: () => !isPage(view().name),
   };
 };
@@ -134,7 +156,7 @@ export const useViews = () => {
  */
 export const putPageBelowSheet = (): void => {
   const view = viewAt(currentAddress().split(/[?#]/)[0] ?? "")?.name ?? "home";
-  if (isPage(view) || sheetsOpen() > 0) return;
+  if (!isSheet(view) || sheetsOpen() > 0) return;
   const sheet = location.href;
   history.replaceState({ sheets: 0 }, "", homeHref);
   history.pushState({ sheets: 1 }, "", sheet);

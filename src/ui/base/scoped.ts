@@ -2,7 +2,7 @@
  * Event listeners and timers that are disposed with their Solid owner: when the calling component
  * unmounts, or the calling effect runs again.
  */
-import { onCleanup } from "solid-js";
+import { type Accessor, createSignal, onCleanup } from "solid-js";
 
 export function listen<Received extends Event>(
   target: Pick<EventTarget, "addEventListener" | "removeEventListener">,
@@ -12,6 +12,14 @@ export function listen<Received extends Event>(
 ): void {
   target.addEventListener(type, listener as EventListener, options);
   onCleanup(() => target.removeEventListener(type, listener as EventListener, options));
+}
+
+/** Tracks whether a CSS media query matches. */
+export function createMediaQuery(query: string): Accessor<boolean> {
+  const list = matchMedia(query);
+  const [matches, setMatches] = createSignal(list.matches);
+  listen(list, "change", () => setMatches(list.matches));
+  return matches;
 }
 
 export function runAfter(delayMs: number, task: () => void): void {

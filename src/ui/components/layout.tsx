@@ -2,7 +2,7 @@
  * Layout containers: a modal dialog (also called a sheet), a page with sections, and a full-screen
  * card.
  */
-import { type JSX, onCleanup, onMount, type ParentProps, Show } from "solid-js";
+import { createEffect, type JSX, onCleanup, onMount, type ParentProps, Show } from "solid-js";
 import { useTexts } from "../base/display-context.ts";
 import { useViews } from "../base/navigation.tsx";
 import { RefusalNotice } from "./refusal-notice.tsx";
@@ -11,10 +11,12 @@ interface DialogProps extends ParentProps {
   readonly title: JSX.Element;
   readonly id: string;
   readonly class?: string;
+  /** A pane is not modal: the page beside it stays usable. May change while the dialog is open. */
+  readonly isPane?: boolean;
 }
 
 /**
- * A native modal dialog with a heading. The user closes it with Escape, the close button, a click
+ * A native dialog with a heading. The user closes it with Escape, the close button, a click
  * on the backdrop, a downward swipe or the browser's Back button.
  */
 export const Dialog = (props: DialogProps) => {
@@ -26,10 +28,10 @@ export const Dialog = (props: DialogProps) => {
   let opener: Element | null = null;
   onMount(() => {
     opener = document.activeElement;
-    dialog.showModal();
     closeWhenSwipedDown(dialog, head);
     keepFocusInside(dialog);
   });
+  createEffect(() => show(dialog, props.isPane ? "show" : "showModal"));
   onCleanup(() => {
     isMounted = false;
     // Closing the dialog returns the focus to the element that opened it.
@@ -43,12 +45,15 @@ export const Dialog = (props: DialogProps) => {
   // the release must be on the backdrop.
   let isOnBackdrop = false;
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: Esc closes a dialog natively
     <dialog
       ref={dialog}
       class={props.class}
       aria-labelledby={`${props.id}-title`}
-      onClose={() => isMounted && closeSheets()}
+      onClose={() => isMounted && !dialog.open && closeSheets()}
+      // The browser handles Escape only for a modal dialog.
+      onKeyDown={({ key, isComposing }) =>
+        props.isPane && key === "Escape" && !isComposing && dialog.close()
+      }
       onPointerDown={({ target }) => {
         isOnBackdrop = target === dialog;
       }}
@@ -71,13 +76,24 @@ export const Dialog = (props: DialogProps) => {
             </svg>
           </button>
         </div>
-        {/* The dialog covers the page's own notice. */}
-        <RefusalNotice />
+        {/* A modal dialog covers the page's own notice. */}
+        <Show when={!props.isPane}>
+          <RefusalNotice />
+        </Show>
         {props.children}
       </div>
     </dialog>
   );
 };
+
+/** Opens the dialog. An open dialog is reopened in the new mode, and retains the focus. */
+function show(dialog: HTMLDialogElement, method: "show" | "showModal"): void {
+  const focused = document.activeElement;
+  dialog.close();
+  dialog[method]();
+  if (focused instanceof HTMLElement && dialog.contains(focused))
+    focused.focus({ preventScroll: true });
+}
 
 /**
  * Returns whether the element has been removed from the DOM and no other element has taken the

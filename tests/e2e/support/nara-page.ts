@@ -113,6 +113,9 @@ export const neighbourLink = (page: Page, name: string): Locator =>
 export const timeline = (page: Page): Locator =>
   page.getByRole("region", { name: "Diary" }).getByRole("listitem");
 
+/** Locates the open conversation, whether it is a sheet or a pane beside the inbox. */
+export const conversation = (page: Page): Locator => page.locator(".conversation");
+
 /** Tries to close the page, expects a `beforeunload` prompt, and dismisses it. */
 export async function expectUnloadPrompt(page: Page): Promise<void> {
   const prompt = page.waitForEvent("dialog");

@@ -54,7 +54,7 @@ export const Home = () => {
   const hasDream = (): boolean => client.view.dreams.today.state === "dream";
 
   return (
-    <>
+    <div class="home">
       <Hero birth={birth} sleep={isNapping() ? "asleep" : hasDream() ? "stirring" : undefined} />
       <TodaysDreamSlot />
       <div class="below">
@@ -91,7 +91,7 @@ export const Home = () => {
           <Diary />
         </Deferred>
       </div>
-    </>
+    </div>
   );
 };
 

@@ -8,8 +8,14 @@ import type { FriendView, PendingPostcard } from "../../../app/view/view.ts";
 import { cutText, type TextLimit } from "../../../nara/codec/written-text.ts";
 import type { QueuedPostcard } from "../../../worker/protocol.ts";
 import { useTexts } from "../../base/display-context.ts";
-import { isBlockedName, relationTo, subjectOf, useFriendName } from "../../base/friend-names.ts";
-import { Link } from "../../base/navigation.tsx";
+import {
+  isBlockedName,
+  relationTo,
+  subjectOf,
+  useFriendName,
+  useSubject,
+} from "../../base/friend-names.ts";
+import { Link, useView } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
@@ -255,6 +261,8 @@ const previewLimit: TextLimit = { characters: 100, bytes: 800 };
 const LetterList = () => {
   const { view, offers, lacks } = usePage().client;
   const texts = useTexts("letters");
+  const route = useView();
+  const open = useSubject(() => (route().name === "letters" && route().subject) || "");
   return (
     <Show
       when={view.friends.all.length > 0}
@@ -272,14 +280,14 @@ const LetterList = () => {
     >
       <ul class="pen-friends">
         <Rows each={byLatestLetter(view.friends.all)}>
-          {(friend) => <InboxRow friend={friend} />}
+          {(friend) => <InboxRow friend={friend} isOpen={friend.key === open.friend()?.key} />}
         </Rows>
       </ul>
     </Show>
   );
 };
 
-const InboxRow = (props: { readonly friend: FriendView }) => {
+const InboxRow = (props: { readonly friend: FriendView; readonly isOpen: boolean }) => {
   const { client, now } = usePage();
   const friendName = useFriendName();
   const texts = useTexts("letters");
@@ -303,7 +311,12 @@ const InboxRow = (props: { readonly friend: FriendView }) => {
   };
   return (
     <li>
-      <Link view="letters" subject={subjectOf(props.friend)} class={unread() > 0 ? "airmail" : ""}>
+      <Link
+        view="letters"
+        subject={subjectOf(props.friend)}
+        class={unread() > 0 ? "airmail" : ""}
+        isCurrent={props.isOpen}
+      >
         <Face name={props.friend.name} appearance={props.friend} size={44} />
         <p>
           <b translate="no">{friendName(props.friend)}</b>{" "}

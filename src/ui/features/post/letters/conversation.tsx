@@ -1,8 +1,10 @@
 /**
  * The dialog for a conversation with one friend: a heading, the history of letters and games, and
- * the composer.
+ * the composer. It is a sheet on a narrow screen, and a pane beside the inbox on a wide one. Both are
+ * the same element, so resizing the window loses no state.
  */
 
+import { useLocation } from "@solidjs/router";
 import { createMemo, createSignal, Show } from "solid-js";
 import { letterLimit } from "../../../../app/services/friends/letter-limit.ts";
 import type { FriendView } from "../../../../app/view/view.ts";
@@ -10,7 +12,7 @@ import { charactersOf, cleanText, excessCharacters } from "../../../../nara/code
 import { isCutOff, isFriendAwake } from "../../../base/connection-status.ts";
 import { useTexts } from "../../../base/display-context.ts";
 import { relationTo, subjectOf, useFriendName, useSubject } from "../../../base/friend-names.ts";
-import { Link } from "../../../base/navigation.tsx";
+import { createIsPane, Link } from "../../../base/navigation.tsx";
 import { usePage } from "../../../base/page-context.ts";
 import { daysBetween } from "../../../base/time.ts";
 import { Creature } from "../../../components/creature.tsx";
@@ -26,7 +28,19 @@ import "./conversation.css";
  * @param props.subject a friend's key or name. It comes from the URL, so it can be any text.
  */
 export const Conversation = (props: { readonly subject: string }) => {
+  const address = useLocation();
+  // One conversation can follow another in the history. Each entry gets a new dialog, which opens
+  // and takes the focus.
+  return (
+    <Show when={{ subject: props.subject, state: address.state }} keyed>
+      {({ subject }) => <ConversationDialog subject={subject} />}
+    </Show>
+  );
+};
+
+const ConversationDialog = (props: { readonly subject: string }) => {
   const { names } = usePage();
+  const isPane = createIsPane(() => "letters");
   const texts = useTexts("letters");
   const { name, friend } = useSubject(() => props.subject);
   const profileSubject = (): string => {
@@ -41,7 +55,7 @@ export const Conversation = (props: { readonly subject: string }) => {
     </Link>
   );
   return (
-    <Dialog id="letters" class="conversation" title={title}>
+    <Dialog id="letters" class="conversation" title={title} isPane={isPane()}>
       <Show
         when={friend()?.key}
         keyed
