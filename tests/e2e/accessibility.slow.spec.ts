@@ -101,17 +101,20 @@ test("no page scrolls horizontally at any width, even at 200 % text size", async
 
 test("at 200 % text size, the details of a neighbour fit on a phone", async ({ page }) => {
   await openWithNeighbours(page);
-  await openView(page, `/under-the-hood/nara?name=${await firstNeighbourName(page)}`);
+  await openView(page, `/network?nara=${await firstNeighbourName(page)}`);
   await page.setViewportSize({ width: 390, height: 800 });
   const devTools = await page.context().newCDPSession(page);
   await devTools.send("Page.setFontSizes", { fontSizes: { standard: 32 } });
+  await page.getByText("What your nara believes").click();
   const values = page.locator(".belief");
   await expect(values).toHaveCount(6);
   for (const value of await values.all()) {
     expect(await value.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
   }
   expect(
-    await page.getByRole("dialog").evaluate((element) => element.scrollWidth - element.clientWidth),
+    await page
+      .getByRole("tabpanel")
+      .evaluate((element) => element.scrollWidth - element.clientWidth),
   ).toBe(0);
 });
 

@@ -46,12 +46,12 @@ test("a link to something unknown shows a message, even if the URL is malformed 
   for (const [path, text] of [
     ["/nara/<img src=x onerror=alert(1)>", "haven't met yet"],
     ["/nara/%E0%", "haven't met yet"],
-    ["/under-the-hood/unknown?name=<b>", "No checkpoints yet"],
-    ["/event/unknown", "doesn't remember this."],
+    ["/network?nara=<b>", "About <b>: 0 events"],
+    ["/network?event=unknown", "doesn't remember this event"],
     ["/post/unknown", "This postcard isn't in your album"],
   ] as const) {
     await page.goto(server.url + path);
-    await expect(sheet(page).getByText(text)).toBeVisible();
+    await expect(page.getByText(text)).toBeVisible();
   }
   expect(errors).toEqual([]);
 });

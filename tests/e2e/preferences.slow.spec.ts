@@ -67,9 +67,9 @@ test("preferences apply without a restart, and persist across a reload", async (
 });
 
 test("every emoji of the flair is explained", async ({ page }) => {
-  await visitAfterBirth(page, server.url);
-  const panel = await openSheet(page, "/under-the-hood/nara");
-  const legend = panel.getByRole("region", { name: "Badges" });
+  await openView(page, `/network?nara=${await visitAfterBirth(page, server.url)}`);
+  const legend = page.getByRole("group").filter({ hasText: /^Badges/ });
+  await legend.getByText("Badges").click();
   await expect(legend.getByText("lives in a browser")).toBeVisible();
   await expect(legend.getByText("its soul is bonded to its name")).toBeVisible();
   expect(await axeViolationsOf(page)).toEqual([]);

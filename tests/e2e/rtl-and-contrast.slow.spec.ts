@@ -44,9 +44,11 @@ for (const [mode, media] of [
     await expect(page.locator(".latest")).toBeVisible();
     await page.getByRole("button", { name: /^Pat / }).click();
     await expect(page.locator(".pat-feedback span")).toHaveCSS("border-top-style", "solid");
-    await openView(page, "/under-the-hood/nara");
-    const chosen = page.getByRole("button", { name: "Nara", pressed: true });
-    const other = page.getByRole("button", { name: "Events", pressed: false });
+    await openView(page, "/network");
+    const chosen = page.getByRole("button", { name: "Map", pressed: true });
+    const other = page
+      .locator("[data-panel=map]")
+      .getByRole("button", { name: "Table", pressed: false });
     await expect(chosen).toHaveCSS("background-color", /^rgba?\((?!0, 0, 0, 0\))/);
     await expect(chosen).not.toHaveCSS("color", await styleOf(other, "color"));
     await expect(other).toHaveCSS("border-top-color", await styleOf(other, "color"));

@@ -36,7 +36,7 @@ test("an observation describes what happened, and names the observer in its deta
   });
   const ownReport = { ...report, target: "alice", reason: "journey-complete" };
   expect(describeNew("social", ownReport)).toMatchObject({
-    text: "a postcard came home to alice",
+    text: "A postcard came home to alice",
     detail: "",
   });
 });

@@ -58,7 +58,7 @@ test("the ladder includes this nara, and lists what changed each nara's clout", 
   expect(steps.map(({ name }) => name)).toEqual(["bob", "ann", "dave", "carol"]);
   const [bob, ann] = steps;
   expect(ann).toMatchObject({ points: 0, changes: [] });
-  expect(bob?.changes).toMatchObject([{ text: "a postcard came home to bob" }]);
+  expect(bob?.changes).toMatchObject([{ text: "A postcard came home to bob" }]);
   expect(bob?.changes[0]?.points).toBeCloseTo(bob?.points ?? 0, 9);
   expect(steps.map(({ place }) => place)).toEqual([1, 0, 0, 4]);
 });

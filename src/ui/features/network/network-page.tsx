@@ -40,6 +40,9 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
       return event();
     },
   };
+  /** Only selecting a nara adds a history entry. It also folds the event, which may be unrelated. */
+  const select = (change: NetworkSelection): void =>
+    setSearch({ event: undefined, ...change }, { replace: !("nara" in change) });
   return (
     <div class="network-page">
       <NetworkTextsProvider.Provider value={props.texts}>
@@ -51,8 +54,7 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
               {props.texts.memory.resize}
             </Link>
           }
-          // Unfolding an event is too small a step for the browser's history.
-          onSelect={(change) => setSearch({ ...change }, { replace: !("nara" in change) })}
+          onSelect={select}
         />
       </NetworkTextsProvider.Provider>
     </div>
