@@ -150,6 +150,15 @@ test("a refresh stores an empty note only after the search has found none", asyn
   expect([own.note()?.text, confidants()]).toEqual(["", reliable]);
 });
 
+test("the empty note of a refresh does not hide an older note that turns up later", async () => {
+  const earlierRun = await writeAmong(...reliable);
+  const { own, clock } = startAmong(...reliable);
+  await clock.pass({ hours: 1 });
+  own.refresh();
+  for (const { to, sealed } of earlierRun.sent) own.receiveCopy({ ...sealed, storedAtS: 1 }, to);
+  expect([own.note()?.text, own.earlier()]).toEqual(["water the fern", undefined]);
+});
+
 test("a nara that has not reported its version is never sent the note", async () => {
   const { own, clock, unreachable, sent } = startAmong(...reliable);
   unreachable.add("bob");

@@ -26,6 +26,7 @@ import {
   type NoteStorage,
   notePlaintext,
   parseNote,
+  placeholderNote,
   selectCurrent,
 } from "./note.ts";
 import {
@@ -358,7 +359,7 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
 
     refresh(): void {
       if (versions.length === 0 && phase === "settled") {
-        versions = [createVersion([], "", msOf(clock.nowNs()))];
+        versions = [placeholderNote];
         void storage.store(versions);
       }
       for (const peer of upToDateConfidants(situation())) invalidate(peer);

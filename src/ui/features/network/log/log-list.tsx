@@ -93,7 +93,10 @@ export const LogList = <Row extends { readonly key: string }>(props: LogListProp
       {(slot) => {
         let element!: HTMLLIElement;
         const row = createMemo(() => slot().row);
-        onMount(() => virtualizer.measureElement(element));
+        // Measure once all new rows are complete. Otherwise each of them would force a layout.
+        onMount(() =>
+          queueMicrotask(() => element.isConnected && virtualizer.measureElement(element)),
+        );
         onCleanup(() => {
           virtualizer.measureElement(null);
           // The virtualiser would otherwise keep the height of every row that has streamed past.

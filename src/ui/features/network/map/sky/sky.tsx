@@ -101,6 +101,7 @@ export const Sky = (props: SkyProps) => {
                   slot={layout().slots.get(name)}
                   isUnplaced={(props.centre ?? name) !== name && !nodes().get(name)?.bearing}
                   isSelected={name === props.selected}
+                  isDimmed={name !== (props.selected ?? name)}
                   isTabStop={name === tabStop()}
                   onFocus={() => setFocused(name)}
                   onClick={() => props.onSelect(name === props.selected ? undefined : name)}
@@ -121,6 +122,7 @@ interface NaraProps {
   readonly slot: Slot | undefined;
   readonly isUnplaced: boolean;
   readonly isSelected: boolean;
+  readonly isDimmed: boolean;
   readonly isTabStop: boolean;
   readonly onFocus: () => void;
   readonly onClick: () => void;
@@ -135,7 +137,11 @@ const Nara = (props: NaraProps) => {
     <button
       type="button"
       class="sky-nara"
-      classList={{ "is-asleep": isAsleep(), "is-unplaced": props.isUnplaced }}
+      classList={{
+        "is-asleep": isAsleep(),
+        "is-unplaced": props.isUnplaced,
+        "is-dimmed": props.isDimmed,
+      }}
       data-lines={props.slot?.lines}
       aria-pressed={props.isSelected}
       tabindex={props.isTabStop ? 0 : -1}
