@@ -7,7 +7,7 @@
  * | a character | Lumi | Lumi |
  * | a nickname | Ben | Ben (noisy-bear-189) |
  * | a generated name | Salty Donut | Salty Donut 996 |
- * | a custom name | lumi | lumi #q3Zx, if a character has that name |
+ * | a custom name | lumi | lumi #q3Zx, if a character has that name or it mixes scripts |
  *
  * Anybody can choose any nickname or custom name, so the last column prevents impersonation.
  */
@@ -50,8 +50,11 @@ export function displayName(
     const isDistinct = distinctFrom === "nobody" || (isPlain(nickname) && !isTaken(nickname));
     return isDistinct ? isolated(nickname) : `${isolated(nickname)} (${name})`;
   }
-  if (publicKey && othersCalled(name).some((other) => other.character !== undefined))
-    return `${name} #${publicKey.slice(0, 4)}`;
+  const letters = name.replace(/\P{L}/gu, "");
+  const mayImitate =
+    (distinctFrom !== "nobody" && letters !== "" && !isPlain(letters)) ||
+    othersCalled(name).some((other) => other.character !== undefined);
+  if (mayImitate) return `${name} #${publicKey?.slice(0, 4) || "?"}`;
   return isTaken(shortName(name)) ? numberedName(name) : shortName(name);
 }
 

@@ -66,3 +66,11 @@ test("after cancelling, nothing is recorded or delivered", async () => {
   expect(trace.record).toBeUndefined();
   expect(await nextBatch()).toBeUndefined();
 });
+
+test("a dropped event with a sentence in place of a name is not quoted", async () => {
+  const { drop, nextBatch } = startWatching();
+  drop("filtered", 1, newSyncEvent("social", 1n, { ...tease.payload, actor: "see evil.example" }));
+  const batch = await nextBatch();
+  expect(batch?.entries).toMatchObject([{ reason: "filtered", message: { kind: "social" } }]);
+  expect(JSON.stringify(batch)).not.toContain("evil");
+});

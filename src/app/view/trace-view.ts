@@ -9,7 +9,8 @@ import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import type { CurrentTexts, Texts } from "../../nara/base/texts.ts";
 import type { MessageEntry } from "../../nara/base/tracer.ts";
 import { socialAction } from "../../nara/events/social.ts";
-import { encodeSyncEvent } from "../../nara/events/sync-event.ts";
+import { encodeSyncEvent, namesIn } from "../../nara/events/sync-event.ts";
+import { isValidPeerName } from "../../nara/identity/names.ts";
 import type { NaraCore } from "../../nara/nara.ts";
 import type { EventEntry, TraceEntry } from "../../nara/runtime/trace.ts";
 import {
@@ -100,6 +101,21 @@ export function watchTrace(
   };
 }
 
+/** Reduces the entry of a dropped event to its kind and the reason. */
+export function withoutContent({
+  type,
+  atMs,
+  reason,
+  event,
+  origin,
+}: Extract<
+  TraceEntry<{ readonly kind: string }>,
+  { type: "dropped"; origin: object }
+>): DescribedEntry {
+  const transport = ["plaza", "ledger-response"].includes(origin.path) ? "plaza" : "mesh";
+  return { type, atMs, reason, message: { kind: event.kind, transport } };
+}
+
 interface Queued<Entry = TraceEntry> {
   readonly entry: Entry;
   /** The entry's position in the trace. */
@@ -136,6 +152,12 @@ function fillBatch(
 function describeEntry(entry: TraceEntry, myName: string, texts: Texts): DescribedEntry {
   if ("message" in entry) return entry;
   const { event } = entry;
+  // The sentence would quote whatever the sender has put in place of a name.
+  if (
+    entry.type === "dropped" &&
+    !namesIn(event).every((name) => name === "" || isValidPeerName(name))
+  )
+    return withoutContent(entry);
   const isLost =
     entry.type === "dropped" && entry.reason !== "duplicate" && entry.reason !== "own_echo";
   const source = isLost ? encodeSyncEvent(event) : undefined;

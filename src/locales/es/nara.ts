@@ -42,7 +42,7 @@ export const events: typeof english.events = {
     offline: (_, target) => `${target} se fue`,
     "journey-pass": (actor, target) => `${actor} llevó una postal para ${target}`,
     "journey-complete": (_, target) => `Una postal llegó a casa de ${target}`,
-    "journey-timeout": (_, target) => `se perdió una postal para ${target}`,
+    "journey-timeout": (_, target) => `Se perdió una postal para ${target}`,
     "stash-stored": (actor, target) => `${actor} le guarda una nota a ${target}`,
     other: (actor, target) => `${actor} habla de ${target}`,
   },

@@ -52,7 +52,7 @@ export const events = {
     "journey-pass": (actor: string, target: string) =>
       `${actor} passed on a postcard for ${target}`,
     "journey-complete": (_: string, target: string) => `A postcard came home to ${target}`,
-    "journey-timeout": (_: string, target: string) => `a postcard for ${target} got lost`,
+    "journey-timeout": (_: string, target: string) => `A postcard for ${target} got lost`,
     "stash-stored": (actor: string, target: string) => `${actor} is looking after ${target}'s note`,
     other: (actor: string, target: string) => `${actor} talks about ${target}`,
   },

@@ -58,7 +58,6 @@ test("a signed copy replaces an unsigned one, but not the other way round", () =
   expect(addEvent(ledger, { ...signed(tease(1n)), sig: "b3RoZXI=" })).toMatchObject({
     error: "duplicate",
   });
-  expect(ledger.removalCounts().social.replaced).toBe(1);
 });
 
 test("a rejected observation displaces no other event", () => {
@@ -353,7 +352,7 @@ test("each voucher is listed once, and a proven copy has no vouchers", () => {
     removed.push([event, reason, proof, vouchers]),
   );
   expect(addEvent(ledger, signed(change(1n))).ok).toBe(true);
-  expect(removed).toEqual([[change(1n), "replaced", "vouched", ["carol", "dave"]]]);
+  expect(removed).toEqual([[change(1n), "exchanged", "vouched", ["carol", "dave"]]]);
   expect(ledger.trustOf(change(1n).id)).toEqual({ proof: "proven", vouchers: [] });
   expect(addEvent(ledger, change(1n), hearsay("erin"))).toMatchObject({ error: "duplicate" });
   expect(ledger.vouchedCount()).toBe(0);

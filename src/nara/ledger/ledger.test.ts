@@ -159,9 +159,7 @@ test("listeners are notified of every removed event, for any sequence of operati
       (steps) => {
         const ledger = createLedger({ capacity: 8 });
         const followed = new Map<string, SyncEvent>();
-        let losses = 0;
         ledger.onRemove(({ event }) => {
-          losses++;
           expect(followed.delete(event.id)).toBe(true);
         });
         ledger.onAdd(({ event }) => followed.set(event.id, event));
@@ -175,24 +173,19 @@ test("listeners are notified of every removed event, for any sequence of operati
           const vouched = stored.filter(({ id }) => ledger.trustOf(id)?.proof === "vouched");
           expect(ledger.vouchedCount()).toBe(vouched.length);
         }
-        const counted = Object.values(ledger.removalCounts()).flatMap((counts) =>
-          Object.values(counts),
-        );
-        expect(counted.reduce((sum, count) => sum + count, 0)).toBe(losses);
       },
     ),
   );
 });
 
-test("removed events are counted by kind and reason", () => {
+test("removed events are reported with their reason", () => {
   const ledger = ledgerOf(8, ping(1n), ping(2n), ping(3n), ping(4n), ping(5n), ping(6n), tease(1n));
   addEvent(ledger, heyThere(7n, "carol"));
+  const removals: string[] = [];
+  ledger.onRemove(({ event, reason }) => removals.push(`${event.kind} ${reason}`));
   ledger.removeNaras(["carol"]);
   ledger.setCapacity(2);
-  const { ping: pings, social, "hey-there": greetings } = ledger.removalCounts();
-  expect(pings).toMatchObject({ ping_retention: 1, capacity: 4 });
-  expect(social.capacity).toBe(0);
-  expect(greetings).toMatchObject({ removed: 1, capacity: 0 });
+  expect(removals).toEqual(["hey-there removed", ...Array(4).fill("ping capacity")]);
   expect(ledger.version()).toBe(3);
   expect(ledger.capacity).toBe(2);
 });

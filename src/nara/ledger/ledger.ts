@@ -23,7 +23,6 @@ import { err, ok, type Result } from "../base/result.ts";
 import { isTrustedTier } from "../base/tiers.ts";
 import {
   type EventKindName,
-  eventKinds,
   isSigned,
   kindOf,
   mentionsOf,
@@ -80,7 +79,7 @@ export interface AddedEvent extends EventTrust {
  * | ping_retention | a newer ping to the same target displaced it |
  * | compaction | its observer had too many observations about the same subject |
  * | removed | a nara that it mentions was removed, or a new key was pinned for its signer or voucher |
- * | replaced | a better-attested copy with the same id arrived, or a newer checkpoint superseded this unproven checkpoint |
+ * | replaced | a newer checkpoint superseded this unproven checkpoint |
  *
  * @category Trace
  */
@@ -88,7 +87,8 @@ export type RemovalReason = "capacity" | "ping_retention" | "compaction" | "remo
 
 export interface RemovedEvent extends EventTrust {
   readonly event: SyncEvent;
-  readonly reason: RemovalReason;
+  /** `exchanged` is no loss: a copy of the event with other attestations is added next. */
+  readonly reason: RemovalReason | "exchanged";
 }
 
 /**
@@ -208,8 +208,6 @@ export interface Ledger {
    * Returns a counter that increases whenever events are removed, but not when events are added.
    */
   version(): number;
-  /** Returns the number of events removed since the ledger was created, by kind and reason. */
-  removalCounts(): Record<EventKindName, Record<RemovalReason, number>>;
   /** Calls `listener` for each added event, until cancelled. */
   onAdd(listener: (added: AddedEvent) => void): Cancel;
   /**
@@ -225,7 +223,6 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
   let version = 0;
   /** The number of vouchers across all events, excluding each event's first voucher. */
   let extraVoucherCount = 0;
-  const removalCounts = perKind(zeroRemovalCounts);
   const addListeners = createListeners<AddedEvent>(log);
   const removeListeners = createListeners<RemovedEvent>(log);
   const { tierOf = trustAll } = naras;
@@ -238,12 +235,14 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
   const rankOfCopy = (event: SyncEvent, trust: EventTrust): number =>
     (isTrusted(event, trust, tierOf) ? trustBonus : 0) + proofRankOf(event, trust);
 
-  const removeAll = (slots: Iterable<number>, reason: RemovalReason): readonly RemovedEvent[] => {
+  const removeAll = (
+    slots: Iterable<number>,
+    reason: RemovedEvent["reason"],
+  ): readonly RemovedEvent[] => {
     const removed: RemovedEvent[] = [];
     for (const slot of slots) {
       const trust = store.trustAt(slot);
       const event = store.remove(slot);
-      removalCounts[event.kind][reason]++;
       extraVoucherCount -= Math.max(0, trust.vouchers.length - 1);
       removed.push({ event, reason, ...trust });
     }
@@ -257,7 +256,7 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     return removed.length;
   };
 
-  const removeSlot = (slot: number, reason: RemovalReason): RemovedEvent | undefined =>
+  const removeSlot = (slot: number, reason: RemovedEvent["reason"]): RemovedEvent | undefined =>
     removeAll([slot], reason)[0];
 
   const insert = (
@@ -306,7 +305,7 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
       storedRank < bestRankOfCopy &&
       rankOfCopy(event, trust) > storedRank
     ) {
-      return insert(event, trust, removeSlot(slot, "replaced"));
+      return insert(event, trust, removeSlot(slot, "exchanged"));
     }
     if (storedTrust.proof === "vouched") for (const voucher of trust.vouchers) vouch(slot, voucher);
     return err("duplicate");
@@ -395,10 +394,10 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
       return emitter === name && (hadOtherKey || kind === "observation");
     });
     for (const removed of removeAll([...outdated, ...store.vouchedBy(name)], "removed")) {
-      removeListeners.notify(removed);
+      const others = removed.vouchers.filter((voucher) => voucher !== name);
+      removeListeners.notify(others.length > 0 ? { ...removed, reason: "exchanged" } : removed);
       const event = alreadyChecked(removed.event);
-      for (const voucher of removed.vouchers)
-        if (voucher !== name) add(event, { proof: "vouched", voucher });
+      for (const voucher of others) add(event, { proof: "vouched", voucher });
     }
   };
 
@@ -457,7 +456,6 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     countsByKind: store.sizesByKind,
     criticalCount: store.criticalSize,
     version: () => version,
-    removalCounts: () => perKind((kind) => ({ ...removalCounts[kind] })),
     onAdd: addListeners.add,
     onRemove: removeListeners.add,
   };
@@ -543,16 +541,3 @@ function takeFirst(
 export function trimInSteps(ledger: Pick<Ledger, "trim">, clock: Pick<Clock, "after">): void {
   if (!ledger.trim()) clock.after(0, () => trimInSteps(ledger, clock));
 }
-
-const zeroRemovalCounts = (): Record<RemovalReason, number> => ({
-  capacity: 0,
-  ping_retention: 0,
-  compaction: 0,
-  removed: 0,
-  replaced: 0,
-});
-
-const perKind = <Value>(make: (kind: EventKindName) => Value) =>
-  Object.fromEntries(
-    (Object.keys(eventKinds) as EventKindName[]).map((kind) => [kind, make(kind)]),
-  ) as Record<EventKindName, Value>;

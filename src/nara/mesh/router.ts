@@ -69,7 +69,7 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
   };
 
   const runEndpoint = async (
-    { path, cost, maxBodyBytes, tracesBody }: Endpoint,
+    { path, cost, maxBodyBytes, tracesItself }: Endpoint,
     request: MeshRequest,
     { rawQuery }: Target,
     payer: Caller,
@@ -86,7 +86,7 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
       cost === "free" ? work() : workBudget.measure(payer, work, credit);
     const drop: EndpointRequest["drop"] = (reason, eventCount) =>
       dropRequest(path, reason, payer.name, eventCount);
-    if (!tracesBody)
+    if (!tracesItself)
       tracer?.record?.({ type: "received", message: tracedRequest(path, payer.name) });
     try {
       const { eventCount, ...response } = await measure(() => {

@@ -139,9 +139,10 @@ export function createNetworkState(
 
   const drops = createDropCounters(log);
   const tracer = createTrace(clock, log);
-  ledger.onRemove(({ event, reason, proof }) =>
-    tracer.record?.({ type: "forgotten", reason, event, isProven: proof === "proven" }),
-  );
+  ledger.onRemove(({ event, reason, proof }) => {
+    if (reason !== "exchanged")
+      tracer.record?.({ type: "forgotten", reason, event, isProven: proof === "proven" });
+  });
 
   const forgetErased = (): void => {
     const known = new Set([...keyring.names(), ...ledger.events().flatMap(namesIn)]);

@@ -113,8 +113,13 @@ export function namesOf(naras: readonly KnownNara[]): NaraNames {
     showNamesIn(text, among) {
       const parts: string[] = [];
       let end = 0;
-      for (const { 0: word, index: start } of text.matchAll(possibleName)) {
-        if (!generatedName.test(word) && !(among?.includes(word) ?? byName.has(word))) continue;
+      const isName = (word: string): boolean =>
+        generatedName.test(word) || (among?.includes(word) ?? byName.has(word));
+      for (const { 0: token, index: start } of text.matchAll(possibleName)) {
+        // A name may end with a dot, and is then another nara's than the same name without it.
+        const mayEndSentence = !isName(token) && sentenceEnd.test(text.slice(start + token.length));
+        const word = mayEndSentence ? token.replace(/\.$/, "") : token;
+        if (!isName(word)) continue;
         parts.push(text.slice(end, start), shownName(word));
         end = start + word.length;
       }
@@ -198,10 +203,12 @@ const generatedNamePattern = "[a-z]+-[a-z]+-\\d{3}";
 const generatedName = new RegExp(`^${generatedNamePattern}$`);
 
 /**
- * Matches a word that could be a real name (`isValidPeerName`), without a trailing full stop. Skips
- * a word after "/" or "(", because the real name must remain in a URL and in "Ben (noisy-bear-189)".
+ * Matches a word that could be a real name (`isValidPeerName`). Skips a word after "/" or "(",
+ * because the real name must remain in a URL and in "Ben (noisy-bear-189)".
  */
-const possibleName = /(?<![\p{L}\p{Nd}._/(-])[\p{L}\p{Nd}._-]*[\p{L}\p{Nd}_-]/gu;
+const possibleName = /(?<![\p{L}\p{Nd}._/(-])[\p{L}\p{Nd}._-]+/gu;
+/** Matches the text after a full stop, which does not continue in lower case. */
+const sentenceEnd = /^(?![ '’]\p{Ll})/u;
 
 /** Returns a pattern that captures any of these names, and any generated name. */
 function matchAnyName(names: readonly string[]): RegExp {

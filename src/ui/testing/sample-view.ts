@@ -317,7 +317,7 @@ export const sampleOpinions = ({ neighbours }: Pick<NaraView, "neighbours">): Cl
     points: 13.4 - at * 1.4,
     isGuess: at >= 2,
     expected: 13.4 - at * 1.4,
-    values: "postcard",
+    topTopic: "postcard",
     ignores: undefined,
   }));
 

@@ -22,6 +22,7 @@
 
 import type { AlbumItem } from "../../app/services/user-data/album.ts";
 import type { TraceBatch } from "../../app/view/trace-view.ts";
+import { withoutContent } from "../../app/view/trace-view.ts";
 import type {
   CarriedPostcard,
   NaraAppearance,
@@ -74,12 +75,8 @@ export function filterTrace(batch: TraceBatch, strangers: Rules): TraceBatch {
       const eventId = entry.message.eventId?.match(/^[\da-f]+$/)?.[0];
       return [{ ...entry, message: { ...entry.message, eventId } }];
     }
-    if (entry.type === "dropped" && !entry.event.signed) {
-      // Anybody may have written any field of this event, even in the name of a friend.
-      const { type, atMs, reason, event, origin } = entry;
-      const transport = ["plaza", "ledger-response"].includes(origin.path) ? "plaza" : "mesh";
-      return [{ type, atMs, reason, message: { kind: event.kind, transport } }];
-    }
+    // Anybody may have written any field of an unverified event, even in the name of a friend.
+    if (entry.type === "dropped" && !entry.event.signed) return [withoutContent(entry)];
     return filterEntries([entry.event], strangers).map(({ source, ...event }) =>
       maskNames({ ...entry, event }, strangers),
     );

@@ -94,6 +94,11 @@ const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): Scenari
     const checkpoint = checkpointIn(oldest);
     expect(checkpoint !== undefined, `${oldest.name} has a checkpoint`);
     await world.startNaras(otherResidents, { minutes: 1 });
+    const withFullLedger = new Set<SimulatedNara>();
+    for (const resident of residents)
+      resident.instance().runtime.ledger.onRemove(({ reason }) => {
+        if (reason === "capacity") withFullLedger.add(resident);
+      });
     await world.pass({ minutes: 2 });
     voters.forEach(leave);
 
@@ -120,12 +125,8 @@ const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): Scenari
     // evicts.
     const hasVoterKeys = (resident: SimulatedNara): boolean =>
       voters.every(({ name }) => resident.instance().runtime.ledger.about(name).some(embedsKey));
-    const hasFullLedger = (resident: SimulatedNara): boolean =>
-      Object.values(resident.instance().runtime.ledger.removalCounts()).some(
-        ({ capacity }) => capacity > 0,
-      );
     expect(
-      residents.every((resident) => hasVoterKeys(resident) || hasFullLedger(resident)),
+      residents.every((resident) => hasVoterKeys(resident) || withFullLedger.has(resident)),
       "only full ledgers evict the hey_theres of the voters",
     );
     const newcomers = [

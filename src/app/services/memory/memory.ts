@@ -12,7 +12,7 @@ import {
   targetOf,
 } from "../../../nara/events/sync-event.ts";
 import type { MemoryMode } from "../../../nara/identity/host.ts";
-import type { Ledger, RemovalReason, RemovedEvent } from "../../../nara/ledger/ledger.ts";
+import type { Ledger, RemovalReason } from "../../../nara/ledger/ledger.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { query, shortText } from "../../../nara/runtime/service-api.ts";
 import { type AgeBucket, type AgeHistogram, createAgeHistogram } from "./age-histogram.ts";
@@ -77,27 +77,18 @@ export function trackMemory(
   const all = createTally(ledger.events(), nowMs);
   const removalsByNara = new BoundedMap<string, ReturnType<typeof createTally>>(maxCountedNaras);
   let hasReachedLimit = false;
-  let lastRemoval: RemovedEvent | undefined;
 
-  const countRemoval = ({ event, reason }: RemovedEvent, change: 1 | -1): void => {
-    all.count(event, reason, change);
+  ledger.onAdd(({ event }) => all.count(event, "remembered", 1));
+  ledger.onRemove(({ event, reason }) => {
+    all.count(event, "remembered", -1);
+    if (reason === "exchanged") return;
+    all.count(event, reason, 1);
     for (const name of new Set([actorOf(event), targetOf(event)])) {
       const removals = removalsByNara.get(name) ?? createTally([], nowMs);
-      removals.count(event, reason, change);
+      removals.count(event, reason, 1);
       removalsByNara.set(name, removals);
       hasReachedLimit ||= removalsByNara.size === maxCountedNaras;
     }
-  };
-  ledger.onRemove((removal) => {
-    all.count(removal.event, "remembered", -1);
-    countRemoval(removal, 1);
-    lastRemoval = removal;
-  });
-  ledger.onAdd(({ event }) => {
-    all.count(event, "remembered", 1);
-    // The ledger exchanges copies of an event by removing one and adding the other. That is no loss.
-    if (lastRemoval?.event.id === event.id) countRemoval(lastRemoval, -1);
-    lastRemoval = undefined;
   });
 
   return (name) => {

@@ -55,7 +55,7 @@ test("a report replaces the estimate, and a reserved neighbour ignores postcards
   const own = pointsFrom(giver("ann"), "ann", nara)!;
   const givers = [giver("twin", new Map([["ann", -2]])), giver("reserved"), giver("twin")];
   expect(opinionsOfMe(givers, nara)).toMatchObject([
-    { points: expect.closeTo(own, 9), isGuess: true, values: "postcard", ignores: undefined },
+    { points: expect.closeTo(own, 9), isGuess: true, topTopic: "postcard", ignores: undefined },
     { points: 0, isGuess: true, ignores: "postcard" },
     { points: -2, isGuess: false },
   ]);
@@ -114,4 +114,14 @@ test("many events with invented reasons give few groups and a short explanation"
     eventCount: 100,
     events: { length: 40 },
   });
+});
+
+test("the reason for an opinion counts all sorts of teases together", () => {
+  const { nara, giver, add } = createAnn();
+  for (const ageS of [0, 1]) {
+    add(postcard, ageS);
+    for (const reason of ["comeback", "random", "nice-number", "high-restarts", "trend-abandon"])
+      add({ ...tease, reason }, ageS);
+  }
+  expect(opinionsOfMe([giver("twin")], nara)).toMatchObject([{ topTopic: "tease" }]);
 });

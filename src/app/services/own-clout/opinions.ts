@@ -42,7 +42,9 @@ type OpinionGiver = { readonly name: string; readonly personality: Personality |
   | { readonly basis: "own" | "estimated" | "silent" | "away" | "unknown" }
 );
 
-export type CloutTopic = "postcard" | "tease" | "kept-note" | "news";
+/** What earns clout. `kept-note` is a stored stash, and `news` covers all other events. */
+export const cloutTopics = ["postcard", "tease", "kept-note", "news"] as const;
+export type CloutTopic = (typeof cloutTopics)[number];
 
 /** A neighbour's opinion of this nara, and what this nara's events suggest about the reasons. */
 export interface CloutOpinion {
@@ -52,7 +54,7 @@ export interface CloutOpinion {
   /** The points that the neighbour's personality would give for this nara's events. */
   readonly expected: number;
   /** The topic that earns most of the expected points. */
-  readonly values: CloutTopic;
+  readonly topTopic: CloutTopic;
   /** The topic that earns the most with other naras, if the neighbour discards its events. */
   readonly ignores: CloutTopic | undefined;
 }
@@ -110,19 +112,19 @@ export function opinionsOfMe(
 ): readonly CloutOpinion[] {
   const nowS = secondsOf(nara.clock.nowNs());
   const groups = nara.projections.clout.groupsOf(nara.me.name);
-  const main = largestGroup(groups, (group) => expectedPoints(group, nara.personality, nowS));
+  const main = largestTopic(groups, (group) => expectedPoints(group, nara.personality, nowS));
   return givers
     .flatMap((giver) => {
       const points = pointsFrom(giver, nara.me.name, nara);
       if (points === undefined) return [];
-      const valued = largestGroup(groups, (group) => estimate([group], giver, nowS));
+      const valued = largestTopic(groups, (group) => estimate([group], giver, nowS));
       return {
         name: giver.name,
         points,
         isGuess: giver.basis === "estimated",
         expected: estimate(groups, giver, nowS),
-        values: valued ? topicOf(valued) : "news",
-        ignores: main && discards(giver, main) ? topicOf(main) : undefined,
+        topTopic: valued?.topic ?? "news",
+        ignores: main?.groups.every((group) => discards(giver, group)) ? main.topic : undefined,
       };
     })
     .sort((a, b) => b.points - a.points);
@@ -204,9 +206,12 @@ function estimate(groups: readonly CloutGroup[], giver: OpinionGiver, nowS: numb
     .reduce((sum, group) => sum + expectedPoints(group, personality, nowS), 0);
 }
 
-/** Returns the group with the most points, if any group has positive points. */
-const largestGroup = (groups: readonly CloutGroup[], pointsOf: (group: CloutGroup) => number) =>
-  groups
-    .map((group) => ({ group, points: pointsOf(group) }))
+/** Returns the topic whose groups have the most points together, if any has positive points. */
+const largestTopic = (all: readonly CloutGroup[], pointsOf: (group: CloutGroup) => number) =>
+  cloutTopics
+    .map((topic) => {
+      const groups = all.filter((group) => topicOf(group) === topic);
+      return { topic, groups, points: groups.reduce((sum, group) => sum + pointsOf(group), 0) };
+    })
     .filter(({ points }) => points > 0)
-    .sort((a, b) => b.points - a.points)[0]?.group;
+    .sort((a, b) => b.points - a.points)[0];

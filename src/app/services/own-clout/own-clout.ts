@@ -27,6 +27,7 @@ import { cloutLadder, cloutOrder, tenthsOf } from "./clout-ladder.ts";
 import { createCloutReports } from "./clout-reports.ts";
 import {
   type CloutTopic,
+  cloutTopics,
   explainOpinion,
   giverOf,
   opinionsOfMe,
@@ -245,16 +246,11 @@ export const ownCloutService = builtInService({
   },
 });
 
-/**
- * The causes of a gain in clout. `kept-note` is a stored stash. `news` covers all other kinds of
- * events, and old events that have only just arrived.
- */
-const cloutCauses = ["postcard", "tease", "kept-note", "news"] as const;
-
 const cloutGain = v.object({
   /** Always positive. */
   points: v.number(),
-  cause: v.picklist(cloutCauses),
+  /** `news` also covers old events that have only just arrived. */
+  cause: v.picklist(cloutTopics),
   atMs: v.number(),
 });
 type CloutGain = v.InferOutput<typeof cloutGain>;

@@ -8,14 +8,14 @@ import type { Ingestion } from "../../../nara/trust/ingestion.ts";
 import { entryOf } from "./event-entries.ts";
 import { type LogFilter, matchesFilter, type RecalledEvent } from "./event-filter.ts";
 
-export interface MemoryQuery extends LogFilter {
+export interface EventQuery extends LogFilter {
   /** The cursor returned with the previous page. Absent for the first page. */
   readonly cursor?: string | undefined;
   /** The maximum number of entries to return. */
   readonly limit: number;
 }
 
-export interface MemoryPage {
+export interface EventPage {
   /** The entries, newest first by event timestamp. Any page can be short, or even empty. */
   readonly entries: readonly RecalledEvent[];
   /** The cursor for the next page. Undefined on the last page. */
@@ -28,7 +28,7 @@ type RecallDeps = ReaderDeps<"ledger" | "texts"> & {
 
 const textList = v.array(shortText);
 
-export const memoryQuery: v.GenericSchema<MemoryQuery> = v.object({
+export const eventQuery: v.GenericSchema<EventQuery> = v.object({
   kinds: v.optional(textList),
   nara: v.optional(shortText),
   terms: v.optional(v.array(v.object({ word: shortText, names: textList, keys: textList }))),
@@ -42,7 +42,7 @@ const maxPageSize = 500;
 const maxExamined = 4000;
 
 /** Returns one page of the events that match a query. */
-export function memoryPage(query: MemoryQuery, deps: RecallDeps): MemoryPage {
+export function eventPage(query: EventQuery, deps: RecallDeps): EventPage {
   const { kinds, nara, cursor, limit } = query;
   const start = cursor === undefined ? undefined : parseCursor(cursor);
   const skipped = start?.examined ?? 0;

@@ -1,6 +1,6 @@
 /**
- * Explains which events a belief rests on, and which beliefs an event affects, for the page's
- * inspector. A belief is a value that this nara derives from events about any nara: that nara's
+ * Explains which events a belief rests on, and which beliefs an event affects, for the Network
+ * page. A belief is a value that this nara derives from events about any nara: that nara's
  * clout, or a part of its life (online state, start time, restarts and uptime). A life is computed
  * from a summary of older events, such as a checkpoint, plus all later events.
  */

@@ -9,11 +9,11 @@ import { createVirtualClock } from "../../../nara/testing/virtual-clock.ts";
 import { createWatchedLives } from "../../../nara/testing/watched-lives.ts";
 import { createIgnoredTeases } from "../../../nara/trust/ingestion.ts";
 import type { TimelineEntry } from "./event-entries.ts";
-import { type MemoryQuery, memoryPage } from "./event-pages.ts";
+import { type EventQuery, eventPage } from "./event-pages.ts";
 import { explainBeliefs, explainEvent, maxReasonsShown } from "./explanations.ts";
 
 const s = 1_000_000_000n;
-const everything: MemoryQuery = { limit: 10 };
+const everything: EventQuery = { limit: 10 };
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
 
 /**
@@ -45,7 +45,7 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
     recall: {
       event: (id: string) => explainEvent(id, nara),
       beliefs: (name: string, agoMs: number) => explainBeliefs(name, agoMs, nara),
-      page: (query: MemoryQuery) => memoryPage(query, nara),
+      page: (query: EventQuery) => eventPage(query, nara),
     },
   };
 }
@@ -56,7 +56,7 @@ const chau = (atS: number, name: string): SyncEvent =>
   newSyncEvent("chau", BigInt(atS) * s, { From: name, PublicKey: "k" });
 
 /** Reads all pages of a query. */
-function readAllPages(recall: ReturnType<typeof memoryOf>["recall"], query: MemoryQuery) {
+function readAllPages(recall: ReturnType<typeof memoryOf>["recall"], query: EventQuery) {
   const entries: TimelineEntry[] = [];
   let cursor: string | undefined;
   for (let pages = 0; pages < 100; pages++) {
@@ -134,7 +134,7 @@ test("only events of the requested kinds and naras are returned", () => {
     tease(3, "carla", "bob"),
     chau(4, "ann"),
   ]);
-  const search = (query: Partial<MemoryQuery>) =>
+  const search = (query: Partial<EventQuery>) =>
     recall.page({ ...everything, ...query }).entries.map(({ atMs }) => atMs / 1000);
   expect(search({ kinds: ["chau"] })).toEqual([4]);
   expect(search({ kinds: ["chau", "social"] })).toEqual([4, 3, 2, 1]);

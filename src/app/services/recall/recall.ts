@@ -11,7 +11,7 @@ import { command, query, shortText } from "../../../nara/runtime/service-api.ts"
 import { coordinatesService } from "../../../nara/services/coordinates/coordinates.ts";
 import { ownCloutService } from "../own-clout/own-clout.ts";
 import { describeRelationship, distances, lifeViewOf } from "./details.ts";
-import { type MemoryQuery, memoryPage, memoryQuery } from "./event-pages.ts";
+import { type EventQuery, eventPage, eventQuery } from "./event-pages.ts";
 import { explainBeliefs, explainEvent } from "./explanations.ts";
 import { describeUptime } from "./uptime-evidence.ts";
 
@@ -21,7 +21,7 @@ export const recallService = builtInService({
   setup(nara, { coordinates, ownClout }) {
     return {
       commands: {
-        recallEvents: query([memoryQuery], (wanted: MemoryQuery) => memoryPage(wanted, nara)),
+        recallEvents: query([eventQuery], (wanted: EventQuery) => eventPage(wanted, nara)),
         /** Returns null if the event is unknown. */
         explainEvent: query([shortText], (id: string) => explainEvent(id, nara) ?? null),
         explainBeliefs: query([shortText, wholeNumber(0)], (name: string, agoMs: number) =>

@@ -19,6 +19,7 @@ import { createRateLimit } from "../../../nara/base/token-bucket.ts";
 import { struct, text, type ValueOf } from "../../../nara/codec/go-types.ts";
 import type { Personality } from "../../../nara/identity/appearance.ts";
 import { findSupport } from "../../../nara/neighbours/extensions.ts";
+import type { Message } from "../../../nara/runtime/behaviour.ts";
 import { meshRequest } from "../../../nara/runtime/message-patterns.ts";
 import { type Addressee, builtInService } from "../../../nara/runtime/service.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
@@ -103,12 +104,13 @@ export const rockPaperScissorsService = builtInService({
     const mayChallenge = createRateLimit(clock, 100);
     const randomText = (): string => bytesToHex(random.bytes(16));
 
-    const finish = (name: string, state: OpenGame, shown?: ShownHand): GameResult => {
+    const finish = (name: string, state: OpenGame, shown?: Message<ShownHand>): GameResult => {
       const { game, hand: mine } = state.mine;
       // Verify with the stored game id, and not the id in the reveal. If the opponent could choose
       // the id now, one commitment could be opened to several hands.
-      const theirs = shown && openCommitment(state.theirId, state.theirSeal, { ...shown, game });
-      if (shown !== undefined && theirs === undefined) nara.drops.count("broken_seal");
+      const theirs =
+        shown && openCommitment(state.theirId, state.theirSeal, { ...shown.payload, game });
+      if (shown !== undefined && theirs === undefined) nara.drop(shown, "broken_seal");
       const outcome = theirs === undefined ? "forfeited" : compareHands(mine, theirs);
       // Only games that this nara started count for the score, because a challenged nara chooses
       // its hand automatically.
@@ -133,7 +135,7 @@ export const rockPaperScissorsService = builtInService({
       if (!shown.ok && shown.error.type === "stopped")
         return err(ports.texts().commandErrors.stopped);
       const state = { mine, theirId: to.id, theirSeal };
-      return ok(finish(to.name, state, shown.ok ? shown.value.payload : undefined));
+      return ok(finish(to.name, state, shown.ok ? shown.value : undefined));
     };
 
     const play = async (name: string, hand: Hand): Promise<Result<GameResult>> => {
@@ -169,7 +171,7 @@ export const rockPaperScissorsService = builtInService({
       const state = openGames.get(from);
       if (state?.mine.game !== payload.game) return void nara.drop(message, "stale");
       openGames.delete(from);
-      finish(from, state, payload);
+      finish(from, state, message);
       return state.mine;
     });
 

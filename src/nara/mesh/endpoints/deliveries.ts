@@ -54,7 +54,7 @@ export function gossipZineEndpoint(deps: EndpointDeps): Endpoint {
     // The request signature does not cover the body, so the zine may be forged. Charge the sender
     // only for parsing at first, and for ingestion once the zine's own signature has been verified.
     cost: costOfReading,
-    tracesBody: true,
+    tracesItself: true,
     async handle({ method, body, sender, payer, measure, drop }) {
       if (method !== "POST") return methodNotAllowed();
       const read = await runCoroutine(readZine(body), clock, measure);
@@ -129,7 +129,7 @@ export function dmEndpoint(deps: EndpointDeps): Endpoint {
     onlyReads: false,
     maxBodyBytes: maxFrameBytes,
     cost: costOfEvents,
-    tracesBody: true,
+    tracesItself: true,
     async handle({ method, body, sender, payer, drop }) {
       if (method !== "POST") return methodNotAllowed();
       const wire = decodeGoStream(wireEvent, body);
@@ -179,7 +179,7 @@ export const meshMessageEndpoint = (deps: EndpointDeps): Endpoint => ({
   onlyReads: false,
   maxBodyBytes: maxFrameBytes,
   cost: costOfReadingAndSending,
-  tracesBody: true,
+  tracesItself: true,
   async handle({ method, body, sender, drop }) {
     if (method !== "POST") return methodNotAllowed();
     if (deps.receiveMessage === undefined) return textResponse(503, "Runtime not ready");

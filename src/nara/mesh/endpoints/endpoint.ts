@@ -62,7 +62,7 @@ interface EndpointOptions {
   readonly maxBodyBytes: number;
   readonly cost: RequestCost;
   /** True if the request is traced once its body has been read, and not by the router. */
-  readonly tracesBody?: true;
+  readonly tracesItself?: true;
 }
 
 /**

@@ -7,7 +7,7 @@ const opinion = (name: string, points: number, more?: Partial<CloutOpinion>): Cl
   points,
   isGuess: false,
   expected: points,
-  values: "postcard",
+  topTopic: "postcard",
   ignores: undefined,
   ...more,
 });
@@ -33,7 +33,7 @@ test.each<[string, Partial<CloutOpinion>]>([
   ["ignores-postcard", { ignores: "postcard" }],
   ["strict", {}],
   ["uninformed", { expected: 6.5 }],
-  ["unamused", { expected: 6.5, values: "tease" }],
+  ["unamused", { expected: 6.5, topTopic: "tease" }],
   ["displeased", { expected: 6.5, points: -1 }],
 ])("the lowest opinion is explained as %s", (reason, more) => {
   expect(findExtremes([lumi, { ...fen, ...more }])?.least?.reason).toBe(reason);

@@ -33,7 +33,7 @@ export function findExtremes(
       isGuess: tied.some(({ isGuess }) => isGuess),
     };
   };
-  const most = withTies(first, first.points > 0 ? first.values : "lenient");
+  const most = withTies(first, first.points > 0 ? first.topTopic : "lenient");
   if (most.ties === compared.length - 1) return { most };
   return { most, least: withTies(last, reasonForLeast(last, first)) };
 }
@@ -42,6 +42,6 @@ function reasonForLeast(least: CloutOpinion, most: CloutOpinion): ExtremeOpinion
   if (least.ignores !== undefined && most.ignores === undefined) return `ignores-${least.ignores}`;
   // Name the personalities if they explain at least half of the difference.
   if (most.expected - least.expected >= (most.points - least.points) / 2) return "strict";
-  if (least.values === "tease" && least.points !== 0) return "unamused";
+  if (least.topTopic === "tease" && least.points !== 0) return "unamused";
   return least.points < 0 ? "displeased" : "uninformed";
 }

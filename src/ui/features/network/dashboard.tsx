@@ -4,7 +4,7 @@
  */
 import { createEffect, createSignal, createUniqueId, For, on, Show } from "solid-js";
 import { useDisplay } from "../../base/display-context.ts";
-import { listen } from "../../base/scoped.ts";
+import { createMediaQuery } from "../../base/scoped.ts";
 import { Boundary } from "../../components/boundary.tsx";
 import { useNetworkTexts } from "./base/network-texts.ts";
 import { LifePanel } from "./life/life-panel.tsx";
@@ -20,9 +20,7 @@ export const Dashboard = (props: MemoryPanelProps) => {
   const id = createUniqueId();
   const texts = useNetworkTexts("page");
   const { names } = useDisplay();
-  const wideScreen = matchMedia("(width >= 68rem)");
-  const [isWide, setWide] = createSignal(wideScreen.matches);
-  listen(wideScreen, "change", () => setWide(wideScreen.matches));
+  const isWide = createMediaQuery("(width >= 68rem)");
 
   const tabs = (): readonly Tab[] =>
     props.selection.nara ? ["life", "log", "opinions", "memory"] : ["log", "opinions", "memory"];

@@ -12,15 +12,7 @@ export interface NetworkSource extends Pick<NaraClient, "request"> {
   /** A Solid store. */
   readonly view: Pick<
     NaraView,
-    | "me"
-    | "neighbours"
-    | "plaza"
-    | "mesh"
-    | "memory"
-    | "drops"
-    | "checkpoints"
-    | "postcards"
-    | "stash"
+    "me" | "neighbours" | "plaza" | "mesh" | "memory" | "checkpoints" | "postcards" | "stash"
   >;
   /** Subscribes to the trace. No batches arrive while the page is hidden. */
   onTrace(listener: (batch: TraceBatch) => void): Cancel;

@@ -32,7 +32,7 @@ export function describeOutcome(item: LogItem, wording: LogWording): string {
   const { texts, names } = wording;
   if (item.outcome !== "stored") return texts[item.outcome](describeReason(item, wording));
   const { arrival } = item.event;
-  return arrival ? texts.paths[arrival.path](relayOf(arrival, names)) : "";
+  return arrival ? texts.paths[arrival.path](senderOf(arrival, names)) : "";
 }
 
 function describeReason(item: DroppedItem, { texts, catalogue, me }: LogWording): string {
@@ -81,14 +81,14 @@ export function describeRoute(
   copies: readonly TracedOrigin[],
   { texts, names }: LogWording,
 ): string {
-  const first = arrival ? texts.paths[arrival.path](relayOf(arrival, names)) : texts.unknownPath;
+  const first = arrival ? texts.paths[arrival.path](senderOf(arrival, names)) : texts.unknownPath;
   const later = copies.flatMap((copy) =>
-    copy.path === "own" ? [] : texts.laterPaths[copy.path](relayOf(copy, names)),
+    copy.path === "own" ? [] : texts.laterPaths[copy.path](senderOf(copy, names)),
   );
   return later.length === 0 ? first : texts.thenAgain(first, later);
 }
 
-const relayOf = (origin: TracedOrigin, names: LogWording["names"]): string =>
+const senderOf = (origin: TracedOrigin, names: LogWording["names"]): string =>
   "from" in origin ? names.shownName(origin.from) : "";
 
 /** Describes what proves an event's authorship. `vouchers` relayed an unsigned event. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { entryOf } from "../../../../app/services/recall/event-entries.ts";
-import { memoryPage } from "../../../../app/services/recall/event-pages.ts";
+import { eventPage } from "../../../../app/services/recall/event-pages.ts";
 import type { TraceBatch } from "../../../../app/view/trace-view.ts";
 import { loadCatalogue } from "../../../../locales/catalogue.ts";
 import { log as texts } from "../../../../locales/en/network/log.ts";
@@ -58,7 +58,7 @@ async function openLog(history: readonly SyncEvent[] = []) {
   };
   for (const event of history) addEvent(ledger, event);
   const feed = createLogFeed({
-    fetchPage: async (query) => (log.isBroken ? err("no response") : ok(memoryPage(query, nara))),
+    fetchPage: async (query) => (log.isBroken ? err("no response") : ok(eventPage(query, nara))),
     matches: (item, filter) => matchesItem(item, filter, wording),
     isHeld: (): boolean => log.isHeld,
     onChange: (state) => {

@@ -8,7 +8,7 @@ import {
   type ActionName,
   actionNames,
   describeFirstVoteWait,
-  findObstacle,
+  unavailableReason,
 } from "./availability.ts";
 import {
   ballotOverlay,
@@ -59,7 +59,8 @@ export function createActions(source: NetworkSource, deps: SignalDeps): MapActio
     refetchOn: () => [view.checkpoints.ballot?.outcome, shown()],
   });
   const situation = () => ({ view, checkpointAtMs: chain.value()?.[0]?.asOfMs, nowMs: now() });
-  const obstacleTo = (action: ActionName) => findObstacle(action, situation(), texts.unavailable);
+  const obstacleTo = (action: ActionName) =>
+    unavailableReason(action, situation(), texts.unavailable);
 
   const definitions = {
     postcard: {

@@ -5,8 +5,8 @@ import { sampleView } from "../../../testing/sample-view.ts";
 import {
   actionNames,
   describeFirstVoteWait,
-  findObstacle,
   type Situation,
+  unavailableReason,
 } from "./availability.ts";
 
 const texts = map.unavailable;
@@ -20,7 +20,7 @@ const situation = (change: Partial<Situation["view"]>, checkpointAtMs?: number):
 
 test("each action names what it lacks", () => {
   const obstacles = (change: Partial<Situation["view"]>) =>
-    actionNames.map((action) => findObstacle(action, situation(change), texts));
+    actionNames.map((action) => unavailableReason(action, situation(change), texts));
   const mesh = { ...view.mesh, error: "no relay" };
   const plaza = offlinePlaza(nowMs);
   expect(obstacles({ neighbours: [] })).toEqual(actionNames.map(() => texts.alone));
@@ -36,7 +36,7 @@ test("each action names what it lacks", () => {
 
 test("says how long the user must wait after a checkpoint and after a start", () => {
   const afterCheckpoint = (minutes: number) =>
-    findObstacle("checkpoint", situation({}, nowMs - minutes * minuteMs), texts);
+    unavailableReason("checkpoint", situation({}, nowMs - minutes * minuteMs), texts);
   expect([7, 10].map(afterCheckpoint)).toEqual(["Available again in 3 min.", undefined]);
   const afterStart = (minutes: number) => {
     const me = { ...view.me, lastStartAtMs: nowMs - minutes * minuteMs };

@@ -19,7 +19,7 @@ export interface Situation {
 
 type ObstacleTexts = NetworkTexts["map"]["unavailable"];
 
-export function findObstacle(
+export function unavailableReason(
   action: ActionName,
   { view, checkpointAtMs, nowMs }: Situation,
   texts: ObstacleTexts,

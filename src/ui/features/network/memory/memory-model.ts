@@ -3,6 +3,7 @@ import { scaleSymlog } from "d3-scale";
 import type { MemorySeries, MemoryStats } from "../../../../app/services/memory/memory.ts";
 import type { RemovalReason } from "../../../../nara/ledger/ledger.ts";
 import { categoryOfKind, type EventCategory } from "../../../../worker/protocol.ts";
+import { roundUp } from "../base/round-up.ts";
 
 export interface Dot {
   /** From 0 for the start of the axis to 1 for the present. */
@@ -125,10 +126,6 @@ function ageRangeOf(series: readonly MemorySeries[], nowMs: number) {
   const oldestMs = Math.max(0, ...ages);
   return { newestMs: Math.min(oldestMs, ...ages), oldestMs };
 }
-
-/** Rounds up to 1, 2, 5, 10, 20, 50 and so on. */
-const roundUp = (value: number): number =>
-  [1, 2, 5].find((step) => step >= value) ?? 10 * roundUp(value / 10);
 
 /** Returns the time of every `step`th event, oldest first. A bucket's events are spread evenly. */
 function sampleTimes(series: readonly MemorySeries[], step: number): readonly number[] {

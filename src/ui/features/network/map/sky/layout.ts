@@ -10,6 +10,7 @@
  */
 import { forceCollide, forceRadial, forceSimulation, forceX, forceY } from "d3-force";
 import { scaleSqrt } from "d3-scale";
+import { roundUp } from "../../base/round-up.ts";
 import {
   type Box,
   distanceBetween,
@@ -94,13 +95,13 @@ export function layOutSky(input: LayoutInput, previous?: SkyLayout): SkyLayout {
   const disc = arrangeInDisc(others, scale, previous?.disc);
   const { slots, radii, footprint } = packLargest(input, disc);
 
-  const isTrue = ({ name, bearing }: LayoutNode): boolean => {
+  const matchesScale = ({ name, bearing }: LayoutNode): boolean => {
     const slot = slots.get(name);
     if (scale === undefined || slot === undefined) return false;
     const radius = Math.hypot(slot.x / radii.x, slot.y / radii.y);
     return bearing === undefined || Math.abs(radius - scale(bearing.rttMs)) <= scaleTolerance;
   };
-  if (!scale || !others.every(isTrue)) return { slots, rings: [], disc };
+  if (!scale || !others.every(matchesScale)) return { slots, rings: [], disc };
 
   const centreY = creatureCentre({ ...footprint, ...origin }).y;
   // The margin keeps a label from looking like the note of a nara.
@@ -246,12 +247,6 @@ function circularVariance(angles: readonly number[]): number {
   const mean = (part: (angle: number) => number) =>
     angles.reduce((sum, angle) => sum + part(angle) / angles.length, 0);
   return 1 - Math.hypot(mean(Math.cos), mean(Math.sin));
-}
-
-/** Rounds up to 1, 2 or 5 times a power of ten, so that the scale rarely changes. */
-function roundUp(value: number): number {
-  const power = 10 ** Math.floor(Math.log10(value));
-  return power * ([1, 2, 5].find((step) => step * power >= value) ?? 10);
 }
 
 const unitVector = (angle: number): SkyPoint => ({ x: Math.cos(angle), y: Math.sin(angle) });
