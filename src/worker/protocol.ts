@@ -22,7 +22,7 @@ export { maxBootstrapPeers } from "../nara/base/ports.ts";
 export { nicknameLimit, postcardLimit } from "../nara/codec/written-text.ts";
 export { jokeKeyOfIndex, stamps } from "../nara/events/gestures.ts";
 export { founderOf, trendNameOf } from "../nara/identity/appearance.ts";
-export { maxMemoryEvents, minMemoryEvents } from "../nara/identity/host.ts";
+export { maxMemoryEvents, minPageMemoryEvents } from "../nara/identity/host.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";
 export { storesPostcards, storesSocial } from "../nara/trust/personality-filter.ts";
 export type { CommandInputs, CommandName, CommandResults, ReplacedNara } from "./host/commands.ts";

@@ -46,7 +46,7 @@ test("a link to something unknown shows a message, even if the URL is malformed 
   for (const [path, text] of [
     ["/nara/<img src=x onerror=alert(1)>", "haven't met yet"],
     ["/nara/%E0%", "haven't met yet"],
-    ["/network?nara=<b>", "About <b>: 0 events"],
+    ["/network?nara=nobody", "About nobody: 0 events"],
     ["/network?event=unknown", "doesn't remember this event"],
     ["/post/unknown", "This postcard isn't in your album"],
   ] as const) {

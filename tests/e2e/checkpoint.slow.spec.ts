@@ -58,7 +58,7 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
     .evaluateAll((all) => all.map((bdi) => bdi.dataset.name));
   expect(names).not.toContain(name);
   expect(new Set(names).size).toBe(await others.count());
-  await expect(map.getByText(/^\d+ naras agreed/)).toBeVisible();
+  await expect(map.getByText(/^Checkpoint recorded: \d+ naras agreed/)).toBeVisible();
   await expect(map.getByRole("button").filter({ hasText: "agrees" }).nth(4)).toBeVisible();
   await map.getByText("Details").click();
   await expect(map.getByRole("list", { name: "Details" })).toContainText("Your nara proposed");

@@ -65,6 +65,14 @@ test("the log streams, holds still, exposes forgeries and finds residents", asyn
       await page.getByLabel("Search events").focus();
     });
 
+    await test.step("the log is one tab stop, and the arrow keys move within it", async () => {
+      await page.getByRole("log").press("ArrowDown");
+      await page.keyboard.press("ArrowDown");
+      await expect(rows.nth(1).getByRole("button")).toBeFocused();
+      await page.keyboard.press("Tab");
+      await expect(page.locator("[role=log]:focus-within")).toHaveCount(0);
+    });
+
     await test.step("a forged event appears as rejected", async () => {
       await publish("social", tease(), forger);
       await expect(teases.first()).toContainText(/Claim: .*rejected: invalid signature/);

@@ -30,7 +30,7 @@ test("shrinking the ledger shows what was forgotten", async ({ page }) => {
   await memory.getByRole("link", { name: "Change size" }).click();
   await page.getByRole("dialog").getByLabel("Size").selectOption("Custom");
   const number = page.getByLabel("Number of events");
-  await number.fill("999");
+  await number.fill("99");
   await expect(page.locator("input:invalid")).toBeVisible();
   await number.fill("1000");
   await number.press("Enter");

@@ -4,9 +4,11 @@
  */
 
 import type { TransportChoice, TransportMode } from "../../nara/mesh/transport-mode.ts";
+import { reachableNeighbours } from "../../nara/neighbours/neighbour.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { gossipService, type ZineCounts } from "../../nara/services/gossip/gossip.ts";
 import { historyService, type RecoveryView } from "../../nara/services/history/history.ts";
+import { presenceService } from "../../nara/services/presence/presence.ts";
 
 /** The state of the mesh connection. */
 export interface MeshView {
@@ -25,7 +27,7 @@ export interface MeshView {
   readonly mode: TransportMode;
   /** The features that are unavailable because of the transport mode or a missing address. */
   readonly missing: readonly MeshAbility[];
-  /** The number of neighbours with a verified mesh address. */
+  /** The number of online neighbours that this nara can call. */
   readonly peers: number;
   readonly zines: ZineCounts;
   /** The progress of fetching missed events from neighbours, or null if no recovery is running. */
@@ -49,9 +51,9 @@ export type MeshAbility = "calls" | "zines" | "memories" | "messages" | "plaza";
 
 export const connectivityService = builtInService({
   name: "connectivity",
-  needs: { gossip: gossipService, history: historyService },
+  needs: { gossip: gossipService, history: historyService, presence: presenceService },
   viewIntervalMs: 500,
-  setup(nara, { gossip, history }) {
+  setup(nara, { gossip, history, presence }) {
     const { mesh } = nara;
     const { transport } = nara.settings;
 
@@ -60,6 +62,13 @@ export const connectivityService = builtInService({
     transport.onChoice(nara.viewChanged);
     gossip.onCountsChange(nara.viewChanged);
     history.onProgress(nara.viewChanged);
+    presence.onNeighbourChange(({ before, after }) => {
+      if (
+        before?.life.online !== after.life.online ||
+        before?.status.meshIp !== after.status.meshIp
+      )
+        nara.viewChanged();
+    });
 
     const errorText = (): string | undefined => {
       const reason = mesh.unreachableReason();
@@ -73,7 +82,7 @@ export const connectivityService = builtInService({
       chosen: transport.chosen(),
       mode: transport.mode(),
       missing: findMissingAbilities(mesh.address(), transport.mode()),
-      peers: mesh.peers.provenCount(),
+      peers: reachableNeighbours(nara, presence).length,
       zines: gossip.counts(),
       recoveryProgress: history.recoveryProgress(),
       lastRecovery: history.lastRecovery(),

@@ -61,7 +61,7 @@ export type {
   RelationshipView,
 } from "../services/recall/details.ts";
 export type { TimelineEntry } from "../services/recall/event-entries.ts";
-export type { EventPage, EventQuery } from "../services/recall/event-pages.ts";
+export type { EventQuery, RecalledPage } from "../services/recall/event-pages.ts";
 export type {
   Belief,
   BeliefView,

@@ -91,3 +91,5 @@ export function memoryModeForRam(ramMib: number): MemoryMode {
  */
 export const minMemoryEvents = 1000;
 export const maxMemoryEvents = 1_000_000;
+/** A page allows an even smaller ledger, so that its user can watch it forget within minutes. */
+export const minPageMemoryEvents = 100;

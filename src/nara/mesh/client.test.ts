@@ -390,11 +390,11 @@ test("the registry is bounded, and hints about new naras evict no established pe
   for (let count = 0; count < 2 * maxPeers; count++) peers.addHint(`hinted-${count}`, "100.64.0.9");
   expect(peers.size).toBeLessThanOrEqual(maxPeers);
   expect(peers.addressesOf("hinted-0")).toEqual([]);
-  expect(peers.provenCount()).toBe(2);
+  expect(["one", "two"].every(peers.isProven)).toBe(true);
   peers.setProven("one", undefined);
   expect(peers.addressesOf("one")).toEqual([]);
   peers.addHint("two", "x".repeat(257));
   expect(peers.addressesOf("two")).toEqual(["100.64.0.1"]);
   peers.forget("two");
-  expect(peers.provenCount()).toBe(0);
+  expect(peers.isProven("two")).toBe(false);
 });

@@ -32,8 +32,6 @@ export interface PeerRegistry {
   countMiss(name: string, meshIp: string): void;
   /** Returns the addresses to try, the proven address first. */
   addressesOf(name: string): readonly string[];
-  /** Returns the number of peers with a proven address. */
-  provenCount(): number;
   isProven(name: string): boolean;
   forget(name: string): void;
   readonly size: number;
@@ -99,11 +97,6 @@ export function createPeerRegistry(
       const { proven, hinted } = peerOf(name);
       const known = [proven, hinted].filter((address) => address !== undefined);
       return isPrivateAddress(ownAddress()) ? known.filter(isPrivateAddress) : known;
-    },
-    provenCount() {
-      let count = 0;
-      for (const [, { proven }] of peers.entries()) if (proven !== undefined) count++;
-      return count;
     },
     isProven: (name) => peerOf(name).proven !== undefined,
     forget: (name) => peers.delete(name),

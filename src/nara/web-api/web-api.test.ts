@@ -150,6 +150,7 @@ test("the owner reads and writes the stash", async () => {
   const written: string[] = [];
   const view: StashView = {
     isSearching: false,
+    exists: true,
     savedAtMs: 5000,
     hasEarlier: false,
     wanted: 3,

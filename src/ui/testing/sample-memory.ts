@@ -6,10 +6,10 @@ import type { UptimeEvidence } from "../../app/services/recall/uptime-evidence.t
 import type {
   Belief,
   BeliefView,
-  EventPage,
   EventQuery,
   EventView,
   ReasonView,
+  RecalledPage,
   TimelineEntry,
 } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
@@ -62,7 +62,7 @@ const sampleEvent = (entry: TimelineEntry): EventView => ({
     '{"id":"0f2ab94c1de83b6f5a7c9e2d4b6f8a01","ts":1795000000123456789,"svc":"social","emitter":"velvet-fern-386","sig":"r8uXyMiSrvEVD/ZQYBG8lbNOzwk9FQ+5X9emkjTVRCQ=","social":{"type":"tease","reason":"comeback"}}',
 });
 
-const samplePage = (query: EventQuery, view: NaraView): EventPage => {
+const samplePage = (query: EventQuery, view: NaraView): RecalledPage => {
   const names = view.neighbours.map((nara) => nara.name);
   const from = Number(query.cursor ?? 0);
   const to = Math.min(from + query.limit, view.memory.held);

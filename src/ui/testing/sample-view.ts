@@ -369,6 +369,7 @@ export const sampleView = (count: number, nowMs: number, mine = 5): PageView => 
     postcards: samplePostcards(neighbours, mine, nowMs),
     stash: {
       isSearching: false,
+      exists: true,
       savedAtMs: nowMs - 90_000,
       hasEarlier: false,
       confidants: neighbours.slice(0, 3).map(({ name }) => name),

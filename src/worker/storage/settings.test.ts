@@ -114,7 +114,7 @@ test("an invalid setting does not affect the others", async () => {
 test("a ledger size out of range is rejected", async () => {
   const host = createTestHost();
   const page = await openPage(host);
-  for (const maxEvents of [0, 999, 1_000_001, 1234.5, Number.NaN]) {
+  for (const maxEvents of [0, 99, 1_000_001, 1234.5, Number.NaN]) {
     const choice = { mode: "custom", maxEvents } as const;
     expect(
       (await runCommand(host, page, "changeSetting", [{ setting: "memory", value: choice }])).ok,

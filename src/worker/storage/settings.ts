@@ -13,7 +13,7 @@ import {
   maxMemoryEvents,
   memoryModeForRam,
   memoryProfile,
-  minMemoryEvents,
+  minPageMemoryEvents,
 } from "../../nara/identity/host.ts";
 import { type TransportChoice, transportChoices } from "../../nara/mesh/transport-mode.ts";
 
@@ -24,8 +24,8 @@ const memoryChoice = v.object({
   maxEvents: v.pipe(
     wholeNumber(),
     v.check(
-      (events) => events >= minMemoryEvents,
-      `a nara must remember at least ${minMemoryEvents} events`,
+      (events) => events >= minPageMemoryEvents,
+      `a nara must remember at least ${minPageMemoryEvents} events`,
     ),
     v.check(
       (events) => events <= maxMemoryEvents,

@@ -23,6 +23,7 @@ const online = (name: string, sociability = 50): Neighbour => ({
 const neighbours = [
   online("twin"),
   online("reserved", 29),
+  online("go", 29),
   { ...online("new"), status: zeroStatus },
   { ...online("gone"), life: noLife },
 ];
@@ -39,6 +40,8 @@ function createAnn(sociability = 50) {
     ledger,
     projections: createProjections(ledger, { soulText: "s", personality }),
     texts: alwaysEnglish,
+    lives: { mayBeGoNara: (name: string) => name === "go" },
+    trust: { tierOf: () => "new" as const },
     neighbours: () => neighbours,
   };
   return {
@@ -63,13 +66,8 @@ test("a report replaces the estimate, and a reserved neighbour ignores postcards
 
 test("an opinion has no value unless it is reported or can be estimated", () => {
   const { nara, giver } = createAnn();
-  const givers = [
-    giver("twin", "silent"),
-    giver("gone", new Map()),
-    giver("new"),
-    createAnn(29).giver("twin"),
-  ];
-  expect(givers.map(({ basis }) => basis)).toEqual(["silent", "away", "unknown", "unknown"]);
+  const givers = [giver("twin", "silent"), giver("gone", new Map()), giver("new")];
+  expect(givers.map(({ basis }) => basis)).toEqual(["silent", "away", "unknown"]);
   expect(opinionsOfMe(givers, nara)).toEqual([]);
 });
 
@@ -124,4 +122,17 @@ test("the reason for an opinion counts all sorts of teases together", () => {
       add({ ...tease, reason }, ageS);
   }
   expect(opinionsOfMe([giver("twin")], nara)).toMatchObject([{ topTopic: "tease" }]);
+});
+
+test("a reserved Go nara is expected to count postcards", () => {
+  const { nara, giver, add } = createAnn();
+  add(postcard);
+  expect(pointsFrom(giver("go"), "ann", nara)).toBeGreaterThan(0);
+});
+
+test("a nara that ignores postcards estimates opinions, but does not rank them", () => {
+  const { nara, giver, add } = createAnn(29);
+  add(tease);
+  expect(pointsFrom(giver("twin"), "ann", nara)).toBeGreaterThan(0);
+  expect(opinionsOfMe([giver("twin")], nara)).toEqual([]);
 });

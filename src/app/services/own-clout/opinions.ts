@@ -7,6 +7,7 @@ import { msOf, secondsOf } from "../../../nara/base/nanoseconds.ts";
 import { isSighting } from "../../../nara/events/social.ts";
 import { describeEvent, mentionsOf, type SyncEvent } from "../../../nara/events/sync-event.ts";
 import type { Personality } from "../../../nara/identity/appearance.ts";
+import { type GoNaraEvidence, looksLikeGoNara } from "../../../nara/life/go-naras.ts";
 import { maxScores } from "../../../nara/mesh/endpoints/resident-endpoints.ts";
 import { hasSentStatus, isOnline } from "../../../nara/neighbours/neighbour.ts";
 import {
@@ -25,7 +26,8 @@ import type { CloutReport } from "./clout-reports.ts";
 
 type OpinionDeps = ReaderDeps<
   "clock" | "ledger" | "neighbours" | "personality" | "projections" | "texts"
->;
+> &
+  GoNaraEvidence;
 
 /**
  * | basis | the giver | its values |
@@ -35,9 +37,14 @@ type OpinionDeps = ReaderDeps<
  * | `estimated` | is any other online neighbour | from its personality and this nara's events |
  * | `silent` | is a bootstrap peer that has not responded | none |
  * | `away` | is not online | none |
- * | `unknown` | has sent no personality, or this nara discards too many events to estimate | none |
+ * | `unknown` | has sent no personality | none |
  */
-type OpinionGiver = { readonly name: string; readonly personality: Personality | undefined } & (
+type OpinionGiver = {
+  readonly name: string;
+  readonly personality: Personality | undefined;
+  /** A Go nara stores the events of zines and syncs whatever its personality. */
+  readonly isGoNara?: boolean;
+} & (
   | { readonly basis: "reported"; readonly scores: ReadonlyMap<string, number> }
   | { readonly basis: "own" | "estimated" | "silent" | "away" | "unknown" }
 );
@@ -77,9 +84,8 @@ export function giverOf(
   if (!neighbour || !isOnline(neighbour)) return { name, personality, basis: "away" };
   if (report === "silent") return { name, personality, basis: "silent" };
   if (report) return { name, personality, basis: "reported", scores: report };
-  // Without postcards or ordinary teases, an estimate would be far too low.
-  const canEstimate = personality && storesPostcards(own) && storesSocial(own, "tease", "random");
-  return { name, personality, basis: canEstimate ? "estimated" : "unknown" };
+  if (personality === undefined) return { name, personality, basis: "unknown" };
+  return { name, personality, basis: "estimated", isGoNara: looksLikeGoNara(nara, neighbour) };
 }
 
 /** Returns the clout that the giver gives the subject, or undefined if it is not known. */
@@ -113,7 +119,11 @@ export function opinionsOfMe(
   const nowS = secondsOf(nara.clock.nowNs());
   const groups = nara.projections.clout.groupsOf(nara.me.name);
   const main = largestTopic(groups, (group) => expectedPoints(group, nara.personality, nowS));
+  // Without postcards or ordinary teases, estimates are far too low to be ranked among reports.
+  const own = nara.personality;
+  const ranksEstimates = storesPostcards(own) && storesSocial(own, "tease", "random");
   return givers
+    .filter(({ basis }) => basis !== "estimated" || ranksEstimates)
     .flatMap((giver) => {
       const points = pointsFrom(giver, nara.me.name, nara);
       if (points === undefined) return [];
@@ -195,8 +205,10 @@ const topicsByReason: ReadonlyMap<string, CloutTopic> = new Map([
 export const topicOf = ({ type, reason }: TypeAndReason): CloutTopic =>
   type === "tease" ? "tease" : (topicsByReason.get(reason) ?? "news");
 
-const discards = ({ personality }: OpinionGiver, { type, reason }: TypeAndReason): boolean =>
-  personality !== undefined && !storesSocial(personality, type, reason);
+const discards = (
+  { personality, isGoNara }: OpinionGiver,
+  { type, reason }: TypeAndReason,
+): boolean => personality !== undefined && !isGoNara && !storesSocial(personality, type, reason);
 
 function estimate(groups: readonly CloutGroup[], giver: OpinionGiver, nowS: number): number {
   const { personality } = giver;

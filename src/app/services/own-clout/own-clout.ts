@@ -236,7 +236,7 @@ export const ownCloutService = builtInService({
        */
       async opinionOf(name: string): Promise<number> {
         await reports.refresh([name]);
-        return pointsFrom(giverNamed(name), me.name, nara) ?? 0;
+        return opinionsOfMe([giverNamed(name)], nara)[0]?.points ?? 0;
       },
       stop() {
         state = "off";

@@ -43,12 +43,17 @@ function matchesTerms(event: RecalledEvent, terms: readonly SearchTerm[]): boole
   const { action, actor, target, detail, arrival } = event;
   // One peer may have relayed most of the ledger, so its name counts only together with the path,
   // as in "zine from Pim".
-  const relay =
+  const sender =
     arrival && "from" in arrival && terms.some(({ keys }) => keys.includes(arrival.path))
       ? arrival.from
       : undefined;
-  const names = [actor, target, relay];
-  const keys = [action, detail, arrival?.path, event.signed ? undefined : "hearsay"];
+  const names = [actor, target, sender];
+  const keys = [
+    event.isHeartbeat ? "heartbeat" : action,
+    detail,
+    arrival?.path,
+    event.signed ? undefined : "hearsay",
+  ];
   const text = [event.text, detail.replace(jokeKey, ""), ...names].join(" ");
   return terms.every(
     (term) =>

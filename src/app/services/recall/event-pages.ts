@@ -15,7 +15,7 @@ export interface EventQuery extends LogFilter {
   readonly limit: number;
 }
 
-export interface EventPage {
+export interface RecalledPage {
   /** The entries, newest first by event timestamp. Any page can be short, or even empty. */
   readonly entries: readonly RecalledEvent[];
   /** The cursor for the next page. Undefined on the last page. */
@@ -42,7 +42,7 @@ const maxPageSize = 500;
 const maxExamined = 4000;
 
 /** Returns one page of the events that match a query. */
-export function eventPage(query: EventQuery, deps: RecallDeps): EventPage {
+export function eventPage(query: EventQuery, deps: RecallDeps): RecalledPage {
   const { kinds, nara, cursor, limit } = query;
   const start = cursor === undefined ? undefined : parseCursor(cursor);
   const skipped = start?.examined ?? 0;

@@ -22,6 +22,7 @@ export const life = {
       online: "online",
       presumed: "presumed online",
       offline: "offline",
+      summarised: "covered by a checkpoint",
       unknown: "unknown",
     },
     list: "Timeline, newest first",

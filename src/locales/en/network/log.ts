@@ -10,7 +10,7 @@ export const log = {
   title: "Events",
   principle: (name: string, count: number) =>
     `${name} computes its beliefs from ${count === 1 ? "1 event" : `${withThinSpaces(count)} events`}. Open one to see its effect.`,
-  modes: { live: "live", held: "on hold", paused: "paused" },
+  modes: { live: "live", held: "on hold", paused: "paused", offline: "offline" },
   pause: "Pause",
   resume: "Resume",
   newItems: (count: number) => `${withThinSpaces(count)} new`,
@@ -40,9 +40,11 @@ export const log = {
       `${observer} saw a postcard come home to ${subject}`,
   },
   hearsay: (sentence: string) => `Hearsay: ${sentence}`,
+  unchecked: (sentence: string) => `${sentence} (unchecked)`,
   claim: (sentence: string) => `Claim: ${sentence}`,
   message: (kind: string, sender: string | undefined) =>
     `${kind === "unknown" ? "Message" : `“${kind}” message`} from ${sender ?? "an unverified sender"}`,
+  heartbeats: "heartbeats",
   run: (pings: number, heartbeats: number): string => {
     if (heartbeats === 0) return `${pings} pings`;
     return pings === 0 ? `${heartbeats} heartbeats` : `${pings + heartbeats} pings and heartbeats`;
@@ -88,6 +90,7 @@ export const log = {
     valid: (author: string) => `valid, by ${author}`,
     voted: "valid, by several naras",
     vouched: (vouchers: readonly string[]) => `none; relayed by ${common.listNames(vouchers)}`,
+    unchecked: "not checked, because the event was ignored first",
     unproven: "not verified, so anyone could have written this",
   },
   effects: {

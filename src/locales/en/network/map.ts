@@ -53,7 +53,7 @@ export const map = {
     coordinates: "coordinates",
     peer: "peer lookup",
     acquaintances: "known naras",
-    clout: "clout",
+    clout: "opinion poll",
     unknown: "message",
   },
   withEvents: (message: string, count: number) => `${message} · ${counted(count, "event")}`,
@@ -95,6 +95,7 @@ export const map = {
     explanation: "A postcard travels from nara to nara and back home. Each one signs it.",
     message: "Hello from the map!",
     underWay: "Your postcard is on its way. Its route appears when it's home.",
+    unconfirmed: "No neighbour has confirmed your postcard yet.",
     lost: "Your postcard hasn't come back, and may be lost.",
     home: (carriers: number) => `Your postcard came home, signed by ${counted(carriers, "nara")}.`,
     carrier: "carried it",
@@ -116,9 +117,10 @@ export const map = {
     firstRound: (votes: number, expected: number) => `Votes: ${votes} of ${expected}.`,
     secondRound: (votes: number, expected: number) =>
       `Round 2, on the average of round 1. Votes: ${votes} of ${expected}.`,
-    agreed: (count: number) => `${counted(count, "nara")} agreed on your nara's uptime.`,
+    agreed: (count: number) =>
+      `Checkpoint recorded: ${counted(count, "nara")} agreed on your nara's uptime.`,
     agreedOtherwise: (count: number) =>
-      `${counted(count, "nara")} agreed on different figures from your nara's.`,
+      `Checkpoint recorded: ${counted(count, "nara")} agreed on their own figures for your nara.`,
     failed: (reason: string) => `Checkpoint failed: ${reason}.`,
     verdicts: { agrees: "agrees", disagrees: "disagrees", notCounted: "not counted" },
   },
@@ -129,7 +131,7 @@ export const map = {
       "The stash is your private note, encrypted and held by three neighbours, its confidants. It is empty until you write one.",
     held: (count: number, wanted: number) =>
       `${count} of ${wanted} confidants ${count === 1 ? "holds" : "hold"} an encrypted copy of your note.`,
-    unconfirmed: "No neighbour has confirmed a copy yet.",
+    unconfirmed: "Waiting for a neighbour to confirm a copy…",
     confidant: "confidant",
   },
 };

@@ -14,7 +14,7 @@ export const memory = {
   about: <Part>(name: Part) => ["About ", name, ": "],
   totals: (remembered: number, forgotten: number, isPartial: boolean) =>
     `${events(remembered)} remembered, ${isPartial ? "at least " : ""}${common.count(forgotten)} forgotten.`,
-  nothingForgotten: "Small talk goes first.",
+  nothingForgotten: "Small talk is forgotten first.",
   mainReason: (reason: string) => `Main reason: ${reason}.`,
   reasons: {
     capacity: "memory full",
@@ -37,6 +37,7 @@ export const memory = {
     `Ages are approximate. In all, the memory holds ${common.count(held)} of ${events(capacity)}, ${common.count(hearsay)} unsigned.`,
   recovery: {
     waiting: "Memory starts empty, and fills from the neighbours.",
+    noMesh: "Without the mesh, neighbours can return few past events, if any.",
     running: (count: number) => `Asking the neighbours: ${events(count)} recovered so far…`,
     finished: (count: number, sources: number) =>
       `Started empty, and recovered ${events(count)} from ${sources} ${sources === 1 ? "neighbour" : "neighbours"}.`,

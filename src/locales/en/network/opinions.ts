@@ -9,8 +9,9 @@ export const opinions = {
   alone:
     "Each nara works out everyone's clout (reputation) for itself. There is nobody to compare with yet.",
   disagreement: (subject: string, [high, fan]: PointsAndGiver, [low, critic]: PointsAndGiver) =>
-    `${fan} gives ${fan === subject ? "itself" : subject} ${high} clout (reputation), but ${critic} gives ${low}. Select a cell to see why.`,
+    `${fan} gives ${fan === subject ? "itself" : subject} ${high} clout (reputation), but ${critic} gives ${critic === subject ? "itself" : "it"} ${low}. Select a cell to see why.`,
   grid: "The clout that the nara of each row gives the nara of each column",
+  you: "You",
   corner: "Opinion held by",
   previous: "Previous naras",
   next: "More naras",
@@ -27,7 +28,8 @@ export const opinions = {
   bases: {
     own: "This nara adds up the events that it remembers.",
     reported: "The resident reported the total itself. We can only list the events that we know.",
-    estimated: "An estimate from its personality and the events that we know. It may know others.",
+    estimated:
+      "An estimate from its personality and the events that we know. It may know others, including those that we ignore.",
     silent: "The resident has not answered, so its opinion is unknown.",
     away: "This nara is not online, so its opinion is unknown.",
     unknown: "Only residents report their opinions, and we know too little to estimate this one.",

@@ -20,6 +20,7 @@ export const life: typeof english.life = {
       online: "en línea",
       presumed: "probablemente en línea",
       offline: "desconectado",
+      summarised: "resumido en un checkpoint",
       unknown: "sin datos",
     },
     list: "Cronología, de más reciente a más antiguo",

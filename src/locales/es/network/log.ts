@@ -11,7 +11,7 @@ export const log: typeof english.log = {
   title: "Eventos",
   principle: (name, count) =>
     `${name} calcula lo que cree a partir de ${count === 1 ? "1 evento" : `${withThinSpaces(count)} eventos`}. Abre uno para ver su efecto.`,
-  modes: { live: "en vivo", held: "en espera", paused: "en pausa" },
+  modes: { live: "en vivo", held: "en espera", paused: "en pausa", offline: "sin conexión" },
   pause: "Pausar",
   resume: "Seguir",
   newItems: (count) => (count === 1 ? "1 nuevo" : `${withThinSpaces(count)} nuevos`),
@@ -41,9 +41,11 @@ export const log: typeof english.log = {
       `${observer} vio llegar una postal a casa de ${subject}`,
   },
   hearsay: (sentence) => `Rumor: ${sentence}`,
+  unchecked: (sentence) => `${sentence} (sin comprobar)`,
   claim: (sentence) => `Supuestamente, ${sentence}`,
   message: (kind, sender) =>
     `Mensaje${kind === "unknown" ? "" : ` «${kind}»`} de ${sender ?? "un remitente sin verificar"}`,
+  heartbeats: "latidos",
   run: (pings, heartbeats) => {
     if (heartbeats === 0) return `${pings} pings`;
     return pings === 0 ? `${heartbeats} latidos` : `${pings + heartbeats} pings y latidos`;
@@ -83,6 +85,7 @@ export const log: typeof english.log = {
     valid: (author) => `válida, de ${author}`,
     voted: "válida, de varios naras",
     vouched: (vouchers) => `ninguna; recibido a través de ${common.listNames(vouchers)}`,
+    unchecked: "sin comprobar, porque el evento se ignoró antes",
     unproven: "sin verificar, así que cualquiera pudo escribirlo",
   },
   effects: {

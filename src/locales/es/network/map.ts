@@ -17,7 +17,7 @@ export const map: typeof english.map = {
   },
   naras: "Naras en el mapa",
   you: "tú",
-  milliseconds: (ms) => `${Number(ms.toFixed(ms < 10 ? 1 : 0))} ms`.replace(".", ","),
+  milliseconds: (ms) => `${Number(ms.toFixed(ms < 10 ? 1 : 0))} ms`,
   notMeasured: "sin medir",
   statuses: {
     ONLINE: "en línea",
@@ -51,7 +51,7 @@ export const map: typeof english.map = {
     coordinates: "coordenadas",
     peer: "búsqueda",
     acquaintances: "conocidos",
-    clout: "fama",
+    clout: "encuesta",
     unknown: "mensaje",
   },
   withEvents: (message, count) => `${message} · ${counted(count, "evento")}`,
@@ -93,6 +93,7 @@ export const map: typeof english.map = {
     explanation: "Una postal viaja de nara en nara y vuelve a casa. Cada uno la firma.",
     message: "¡Hola desde el mapa!",
     underWay: "Tu postal está en camino. Verás su ruta cuando vuelva.",
+    unconfirmed: "Ningún vecino ha confirmado aún tu postal.",
     lost: "Tu postal no ha vuelto y puede haberse perdido.",
     home: (carriers) => `Tu postal volvió, firmada por ${counted(carriers, "nara")}.`,
     carrier: "la llevó",
@@ -116,9 +117,10 @@ export const map: typeof english.map = {
     firstRound: (votes, expected) => `Votos: ${votes} de ${expected}.`,
     secondRound: (votes, expected) =>
       `Segunda ronda, sobre la media de la primera. Votos: ${votes} de ${expected}.`,
-    agreed: (count) => `${counted(count, "nara")} confirmaron el tiempo en línea de tu nara.`,
+    agreed: (count) =>
+      `Checkpoint creado: ${counted(count, "nara")} confirmaron el tiempo en línea de tu nara.`,
     agreedOtherwise: (count) =>
-      `${counted(count, "nara")} acordaron cifras distintas de las de tu nara.`,
+      `Checkpoint creado: ${counted(count, "nara")} acordaron sus propias cifras para tu nara.`,
     failed: (reason) => `No se creó el checkpoint: ${reason}.`,
     verdicts: { agrees: "a favor", disagrees: "discrepa", notCounted: "no cuenta" },
   },
@@ -129,7 +131,7 @@ export const map: typeof english.map = {
       "Tres vecinos, los confidentes, guardan una copia cifrada de tu nota privada. Está vacía hasta que escribas una.",
     held: (count, wanted) =>
       `${count} de ${wanted} confidentes ${count === 1 ? "guarda" : "guardan"} una copia cifrada de tu nota.`,
-    unconfirmed: "Ningún vecino ha confirmado aún su copia.",
+    unconfirmed: "Esperando a que un vecino confirme una copia…",
     confidant: "confidente",
   },
 };

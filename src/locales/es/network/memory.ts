@@ -37,6 +37,7 @@ export const memory: typeof english.memory = {
     `La antigüedad es aproximada. En total, la memoria guarda ${common.count(held)} de ${events(capacity)}, ${common.count(hearsay)} sin firmar.`,
   recovery: {
     waiting: "La memoria empieza vacía y se llena gracias a los vecinos.",
+    noMesh: "Sin la malla, los vecinos apenas pueden devolver eventos pasados.",
     running: (count) => `Preguntando a los vecinos: ${events(count)} por ahora…`,
     finished: (count, sources) =>
       `Empezó vacía y recuperó ${events(count)} de ${sources} ${sources === 1 ? "vecino" : "vecinos"}.`,

@@ -7,6 +7,7 @@ export const opinions: typeof english.opinions = {
   disagreement: (subject, [high, fan], [low, critic]) =>
     `La fama de ${subject} es ${high} para ${fan}, pero ${low} para ${critic}. Elige una celda para ver por qué.`,
   grid: "La fama que el nara de cada fila da al nara de cada columna",
+  you: "Tú",
   corner: "Según",
   previous: "Naras anteriores",
   next: "Más naras",
@@ -23,7 +24,7 @@ export const opinions: typeof english.opinions = {
     own: "Este nara suma los eventos que recuerda.",
     reported: "El residente comunicó el total. Solo podemos mostrar los eventos que conocemos.",
     estimated:
-      "Una estimación a partir de su carácter y de los eventos que conocemos. Puede conocer otros.",
+      "Una estimación a partir de su carácter y de los eventos que conocemos. Puede conocer otros, incluidos los que descartamos.",
     silent: "El residente no ha respondido, así que se desconoce su opinión.",
     away: "Este nara no está en línea, así que se desconoce su opinión.",
     unknown: "Solo los residentes comunican su opinión, y sabemos muy poco para estimar esta.",

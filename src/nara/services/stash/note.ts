@@ -110,7 +110,7 @@ export const isReplaced = (older: Note, among: readonly Note[]): boolean =>
       (text === older.text || isPlaceholder(older) || replaces.includes(older.savedAtMs)),
   );
 
-const isPlaceholder = ({ text, savedAtMs }: Note): boolean =>
+export const isPlaceholder = ({ text, savedAtMs }: Note): boolean =>
   text === placeholderNote.text && savedAtMs === placeholderNote.savedAtMs;
 
 const wire = struct({

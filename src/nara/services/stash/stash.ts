@@ -43,6 +43,7 @@ import {
   stashStore,
   validateRequestPayload,
 } from "./messages.ts";
+import { isPlaceholder, type Note } from "./note.ts";
 import { type Candidate, upToDateConfidants, wantedConfidants } from "./note-plan.ts";
 import { createOwnNote } from "./own-note.ts";
 
@@ -174,7 +175,9 @@ export const stashService = builtInService({
           /** Whether the nara is still searching for a note from an earlier run. */
           isSearching: own.isSearching(),
           /** When the note was written, or 0 if there is no note. */
-          savedAtMs: own.note()?.savedAtMs ?? 0,
+          savedAtMs: writtenAtMs(own.note()),
+          /** Whether there is anything to stash: a note, or the placeholder of `refreshStash`. */
+          exists: own.note() !== undefined,
           /** Whether there is a concurrent older version that the user has not overwritten. */
           hasEarlier: own.earlier() !== undefined,
           /** The names of the confidants that hold the current version, sorted. */
@@ -236,3 +239,6 @@ function emitStashStored(nara: ServiceContext, owner: string): void {
     reason: "stash-stored",
   });
 }
+
+const writtenAtMs = (note: Note | undefined): number =>
+  note === undefined || isPlaceholder(note) ? 0 : note.savedAtMs;

@@ -7,6 +7,7 @@ import { useDisplay } from "../../base/display-context.ts";
 import { createMediaQuery } from "../../base/scoped.ts";
 import { Boundary } from "../../components/boundary.tsx";
 import { useNetworkTexts } from "./base/network-texts.ts";
+import type { PanelProps } from "./base/source.ts";
 import { LifePanel } from "./life/life-panel.tsx";
 import { LogPanel } from "./log/log-panel.tsx";
 import { MapPanel } from "./map/map-panel.tsx";
@@ -19,31 +20,46 @@ type Tab = "life" | "log" | "opinions" | "memory";
 export const Dashboard = (props: MemoryPanelProps) => {
   const id = createUniqueId();
   const texts = useNetworkTexts("page");
-  const { names } = useDisplay();
+  const { names, reducedMotion } = useDisplay();
   const isWide = createMediaQuery("(width >= 68rem)");
 
   const tabs = (): readonly Tab[] =>
     props.selection.nara ? ["life", "log", "opinions", "memory"] : ["log", "opinions", "memory"];
   const [chosen, choose] = createSignal<Tab>("log");
   const current = (): Tab => (tabs().includes(chosen()) ? chosen() : "log");
-  // Reveal a selection, wherever it was made.
+  let tabList: HTMLDivElement | undefined;
+  /** Shows a tab, and scrolls to it if most of its panel would be below the screen. */
+  const reveal = (tab: Tab): void => {
+    choose(tab);
+    requestAnimationFrame(() => {
+      if (tabList && tabList.getBoundingClientRect().top > innerHeight / 2)
+        tabList.scrollIntoView({ behavior: reducedMotion ? "instant" : "smooth" });
+    });
+  };
   createEffect(
     on(
       () => props.selection.nara,
-      (nara) => nara && choose("life"),
+      (nara) => nara && reveal("life"),
     ),
   );
   createEffect(
     on(
       () => props.selection.event,
-      (event) => event && choose("log"),
+      (event) => event && reveal("log"),
     ),
   );
+
+  let map!: HTMLDivElement;
+  /** Deselecting the nara removes its panel, which has the focus. */
+  const selectFromLife: PanelProps["onSelect"] = (change) => {
+    if ("nara" in change) map.focus();
+    props.onSelect(change);
+  };
 
   const panels = {
     life: () => (
       <Show when={props.selection.nara} keyed>
-        {(name) => <LifePanel {...props} name={name} />}
+        {(name) => <LifePanel {...props} name={name} onSelect={selectFromLife} />}
       </Show>
     ),
     log: () => <LogPanel {...props} />,
@@ -60,13 +76,13 @@ export const Dashboard = (props: MemoryPanelProps) => {
 
   return (
     <div class="dashboard" data-layout={isWide() ? "grid" : "tabs"}>
-      <div data-panel="map">
+      <div data-panel="map" tabindex="-1" ref={map}>
         <Boundary>
           <MapPanel {...props} />
         </Boundary>
       </div>
       <Show when={!isWide()}>
-        <div role="tablist" aria-label={texts.panels} onKeyDown={moveWithArrows}>
+        <div ref={tabList} role="tablist" aria-label={texts.panels} onKeyDown={moveWithArrows}>
           <For each={tabs()}>
             {(tab) => (
               <button
@@ -77,7 +93,7 @@ export const Dashboard = (props: MemoryPanelProps) => {
                 aria-selected={tab === current()}
                 tabindex={tab === current() ? 0 : -1}
                 translate={tab === "life" ? "no" : undefined}
-                onClick={() => choose(tab)}
+                onClick={() => reveal(tab)}
               >
                 {tab === "life" ? names.shownName(props.selection.nara ?? "") : texts.tabs[tab]}
               </button>

@@ -11,6 +11,9 @@ import { type NetworkTexts, NetworkTextsProvider } from "./base/network-texts.ts
 import type { NetworkSelection, NetworkSource } from "./base/source.ts";
 import { Dashboard } from "./dashboard.tsx";
 
+/** The page displays the selected name, so a link must not be able to put a sentence there. */
+const possibleName = /^[\p{L}\p{Nd}._-]{1,63}$/u;
+
 export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
   const { client } = usePage();
   const [search, setSearch] = useSearchParams();
@@ -34,7 +37,7 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
   const event = createParameter("event");
   const selection: NetworkSelection = {
     get nara() {
-      return nara();
+      return nara()?.match(possibleName)?.[0];
     },
     get event() {
       return event();

@@ -4,7 +4,7 @@ import {
   type CommandResults,
   type MemoryChoice,
   maxMemoryEvents,
-  minMemoryEvents,
+  minPageMemoryEvents,
   transportChoices,
 } from "../../../worker/protocol.ts";
 import { offlineText } from "../../base/connection-status.ts";
@@ -196,7 +196,7 @@ const Ledger = () => {
             <input
               type="number"
               required
-              min={minMemoryEvents}
+              min={minPageMemoryEvents}
               max={maxMemoryEvents}
               value={client.settings().memory.maxEvents}
               onChange={({ currentTarget: field }) =>

@@ -106,3 +106,11 @@ test("periods are split at local midnight, for at most a week", () => {
   ]);
   expect(lastDaysOf([{ ...night, fromMs: at(1, 0) }])).toHaveLength(7);
 });
+
+test("a checkpoint covers the unknown time before it", () => {
+  expect(periodsOf(evidence(restarted), 50 * min)).toMatchObject([
+    { state: "summarised", toMs: 50 * min },
+    { state: "unknown" },
+    { state: "online" },
+  ]);
+});

@@ -11,12 +11,13 @@
  * | absent | later activity | unknown, because the arrival is not remembered |
  *
  * Whole runs may have been forgotten between two signals. Presumed and offline periods therefore
- * become unknown if they contradict the total uptime, which does not depend on old events.
+ * become unknown if they contradict the total uptime, which does not depend on old events. Unknown
+ * time before the latest checkpoint is "summarised": its total is attested, but not its course.
  */
 import type { UptimeEvidence } from "../../../../app/services/recall/uptime-evidence.ts";
 import type { CheckpointView, TimelineEntry } from "../../../../app/view/view.ts";
 
-export const periodStates = ["online", "presumed", "offline", "unknown"] as const;
+export const periodStates = ["online", "presumed", "offline", "summarised", "unknown"] as const;
 export type PeriodState = (typeof periodStates)[number];
 
 /** Unix milliseconds. */
@@ -46,7 +47,7 @@ interface Signal {
 }
 
 /** Returns consecutive periods from the first evidence to the present, oldest first. */
-export function periodsOf(evidence: UptimeEvidence): readonly Period[] {
+export function periodsOf(evidence: UptimeEvidence, checkpointAtMs = 0): readonly Period[] {
   const { life, nowMs, timeoutMs } = evidence;
   const signals = signalsOf(evidence);
   const periods = signals.map((signal, index): Period => {
@@ -65,7 +66,14 @@ export function periodsOf(evidence: UptimeEvidence): readonly Period[] {
     const continued = merged.at(-1)?.state === state ? merged.pop() : undefined;
     merged.push({ state, fromMs: (continued ?? period).fromMs, toMs: period.toMs });
   }
-  return merged;
+  return merged.flatMap((period) =>
+    period.state === "unknown"
+      ? [
+          ...clipPeriods([{ ...period, state: "summarised" }], { fromMs: 0, toMs: checkpointAtMs }),
+          ...clipPeriods([period], { fromMs: checkpointAtMs, toMs: nowMs }),
+        ]
+      : period,
+  );
 }
 
 /** Returns the changes and checkpoints, newest first. Reports of the same change are grouped. */
@@ -100,7 +108,14 @@ export function milestonesOf(
       checkpoint,
     }),
   );
-  return [...changes, ...checkpoints].sort((a, b) => b.atMs - a.atMs);
+  const citeCheckpoint = (change: Milestone): Milestone => {
+    if (change.type !== "firstSeen" || change.events.length > 0) return change;
+    const checkpoint = chain.find(
+      ({ stats }) => Math.abs(stats.firstSeenAtMs - change.atMs) <= evidence.timeoutMs,
+    );
+    return checkpoint ? { ...change, checkpoint } : change;
+  };
+  return [...changes.map(citeCheckpoint), ...checkpoints].sort((a, b) => b.atMs - a.atMs);
 }
 
 /** Returns the parts of the periods that lie within a range. */

@@ -38,7 +38,7 @@ export const LifePanel = (props: LifePanelProps) => {
   });
   const periods = createMemo(() => {
     const evidence = uptime.value();
-    return evidence ? periodsOf(evidence) : [];
+    return evidence ? periodsOf(evidence, chain.value()?.[0]?.asOfMs) : [];
   });
   const openEvent = (event: string): void => props.onSelect({ event });
   return (

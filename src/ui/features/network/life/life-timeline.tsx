@@ -109,7 +109,7 @@ export const DailyUptime = (props: { readonly periods: readonly Period[] }) => {
               <span>{weekday(day().fromMs)}</span>
               <PeriodBar periods={periods()} range={day()} />
               <span>
-                {durationIn(periods(), "unknown") > 0 && "≥ "}
+                {durationIn(periods(), "unknown") + durationIn(periods(), "summarised") > 0 && "≥ "}
                 {duration(durationIn(periods(), "online") + durationIn(periods(), "presumed"))}
               </span>
             </li>

@@ -8,7 +8,7 @@
  */
 import type { LogFilter } from "../../../../app/services/recall/event-filter.ts";
 import type { TraceBatch } from "../../../../app/view/trace-view.ts";
-import type { EventPage, EventQuery } from "../../../../app/view/view.ts";
+import type { EventQuery, RecalledPage } from "../../../../app/view/view.ts";
 import { BoundedMap } from "../../../../nara/base/bounded-map.ts";
 import type { Result } from "../../../../nara/base/result.ts";
 import type { TracedOrigin } from "../../../../nara/runtime/trace.ts";
@@ -30,7 +30,7 @@ export interface LogState {
 }
 
 export interface LogFeedDeps {
-  fetchPage(query: EventQuery): Promise<Result<EventPage>>;
+  fetchPage(query: EventQuery): Promise<Result<RecalledPage>>;
   matches(item: LogItem, filter: LogFilter): boolean;
   /** Returns whether the list must hold still. */
   isHeld(): boolean;
@@ -116,12 +116,12 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
   };
 
   /** Reads a full page. Returns undefined if that fails, or if a later read has started. */
-  const read = async (start: string | undefined): Promise<EventPage | undefined> => {
+  const read = async (start: string | undefined): Promise<RecalledPage | undefined> => {
     const thisRead = Symbol();
     activeRead = thisRead;
     cooldownTicks = 0;
-    let page: EventPage = { entries: [], cursor: start };
-    let result: Result<EventPage>;
+    let page: RecalledPage = { entries: [], cursor: start };
+    let result: Result<RecalledPage>;
     do {
       result = await fetchPage({ ...filter, cursor: page.cursor, limit: pageSize });
       if (activeRead !== thisRead) return undefined;
@@ -135,7 +135,7 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
     return result.ok ? page : undefined;
   };
 
-  const append = ({ entries, cursor }: EventPage): void => {
+  const append = ({ entries, cursor }: RecalledPage): void => {
     for (const event of entries) stored.set(event.id, toStoredItem(event));
     end = cursor === undefined ? undefined : { cursor, atMs: entries.at(-1)?.atMs ?? 0 };
   };

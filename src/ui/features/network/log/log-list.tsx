@@ -88,6 +88,18 @@ export const LogList = <Row extends { readonly key: string }>(props: LogListProp
     if (last && last.index + prefetchedRows >= props.rows.length) props.onNearEnd?.();
   });
 
+  /** The log is a single tab stop. The arrow keys move between the first buttons of its rows. */
+  const moveFocus: JSX.EventHandler<HTMLElement, KeyboardEvent> = (event) => {
+    if (event.key !== "ArrowDown" && event.key !== "ArrowUp") return;
+    const current = event.target.closest<HTMLElement>("[data-index]")?.dataset.index;
+    const step = event.key === "ArrowDown" ? 1 : -1;
+    const next = current === undefined ? virtualizer.range?.startIndex : Number(current) + step;
+    const button = event.currentTarget.querySelector<HTMLElement>(`[data-index="${next}"] button`);
+    if (button === null) return;
+    event.preventDefault();
+    button.focus();
+  };
+
   const renderSlot = (key: string) => (
     <Show when={slots().get(key)}>
       {(slot) => {
@@ -132,6 +144,7 @@ export const LogList = <Row extends { readonly key: string }>(props: LogListProp
         onMount(() => setScroller(element));
       }}
       onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop >= 1)}
+      onKeyDown={moveFocus}
       onPointerMove={() => setHovered(true)}
       onPointerLeave={() => setHovered(false)}
       onFocusIn={({ target }) =>

@@ -2,6 +2,7 @@
 import { batch, createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
 import type { LogFilter } from "../../../../app/services/recall/event-filter.ts";
 import { categoryOfKind, type EventCategory } from "../../../../worker/protocol.ts";
+import { isCutOff } from "../../../base/connection-status.ts";
 import { useDisplay } from "../../../base/display-context.ts";
 import { createQueryWith } from "../../../base/query.ts";
 import { listen, runEvery } from "../../../base/scoped.ts";
@@ -118,6 +119,7 @@ export const LogPanel = (props: PanelProps) => {
     if (isPaused()) return "paused";
     return items().length > 0 && (isReading() || isUnfolded()) ? "held" : "live";
   };
+  const shownMode = () => (mode() === "live" && isCutOff(source.view) ? "offline" : mode());
   const unloadedCount = createMemo(
     on(items, () => {
       if (loaded() !== "part") return 0;
@@ -178,8 +180,8 @@ export const LogPanel = (props: PanelProps) => {
       class="log-panel"
       controls={
         <>
-          <span class="log-mode" data-mode={mode()}>
-            {texts.modes[mode()]}
+          <span class="log-mode" data-mode={shownMode()}>
+            {texts.modes[shownMode()]}
           </span>
           <SearchField onSearch={setSearchText} />
           <button type="button" onClick={() => (isPaused() ? resume() : setPaused(true))}>

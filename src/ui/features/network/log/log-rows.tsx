@@ -37,7 +37,12 @@ export const RunRow = (props: DisclosureProps & { readonly run: Run }) => {
   const pings = () => props.run.items.filter(({ event }) => event?.kind === "ping").length;
   return (
     <div class="log-row">
-      <button type="button" aria-expanded={props.isOpen} onClick={() => props.onToggle()}>
+      <button
+        type="button"
+        tabindex="-1"
+        aria-expanded={props.isOpen}
+        onClick={() => props.onToggle()}
+      >
         <LogLine
           time={<RowTime atMs={props.run.atMs} />}
           category={categoryOfKind[pings() > 0 ? "ping" : "social"]}
@@ -58,7 +63,12 @@ export const RunRow = (props: DisclosureProps & { readonly run: Run }) => {
 /** The row of one item. Its children are rendered only while it is unfolded. */
 export const ItemRow = (props: ParentProps<DisclosureProps & ItemProps>) => (
   <div class="log-row" classList={{ unfolded: props.isOpen }} data-outcome={props.item.outcome}>
-    <button type="button" aria-expanded={props.isOpen} onClick={() => props.onToggle()}>
+    <button
+      type="button"
+      tabindex="-1"
+      aria-expanded={props.isOpen}
+      onClick={() => props.onToggle()}
+    >
       <LogLine
         time={<RowTime atMs={props.item.atMs} />}
         category={
@@ -125,7 +135,9 @@ export const ItemDetails = (props: DetailsProps) => {
             <Fact
               name={texts.facts.signature}
               values={[
-                describeSignature(event(), props.explanation?.vouchers ?? [], props.wording),
+                props.item.outcome === "ignored" && !event().signed
+                  ? texts.signatures.unchecked
+                  : describeSignature(event(), props.explanation?.vouchers ?? [], props.wording),
               ]}
             />
           )}

@@ -22,6 +22,7 @@ export function parseSearch(
   const templates = Object.entries({ ...texts.reports, ...texts.paths, hearsay: texts.hearsay });
   const keyedTexts = [
     ...keyedJokes(catalogue.jokes),
+    ["heartbeat", texts.heartbeats] as const,
     ...templates.map(([key, template]) => [key, template("", "")] as const),
   ];
   return (text.match(/[^\s'’"“”«»():,]+/g) ?? []).map((word) => ({

@@ -24,7 +24,9 @@ export function describeItem(item: LogItem, { texts }: LogWording): string {
   const report = Object.entries(texts.reports).find(([key]) => key === action)?.[1];
   const sentence = report && actor !== target ? report(actor, target) : text;
   if (signed) return sentence;
-  return item.outcome === "stored" ? texts.hearsay(sentence) : texts.claim(sentence);
+  return { stored: texts.hearsay, ignored: texts.unchecked, rejected: texts.claim }[item.outcome](
+    sentence,
+  );
 }
 
 /** Returns the note at the end of a row: how the item arrived, or why it was dropped. */

@@ -67,9 +67,10 @@ async function openLog(history: readonly SyncEvent[] = []) {
   });
   const trace = (entry: TraceBatch["entries"][number]): void =>
     feed.record({ entries: [entry], omitted: 0 });
-  ledger.onRemove(({ event, reason }) =>
-    trace({ type: "forgotten", atMs: nowMs, reason, event: entryOf(event, nara) }),
-  );
+  ledger.onRemove(({ event, reason }) => {
+    if (reason !== "exchanged")
+      trace({ type: "forgotten", atMs: nowMs, reason, event: entryOf(event, nara) });
+  });
   const log = {
     feed,
     ledger,

@@ -96,7 +96,7 @@ export function createActions(source: NetworkSource, deps: SignalDeps): MapActio
     status: createMemo(() => overlay().status || (wait() ?? "")),
     hint: () => (overlay().status ? wait() : undefined),
     labelOf: (action) =>
-      action === "stash" && view.stash.savedAtMs > 0 ? texts.stash.check : texts[action].start,
+      action === "stash" && view.stash.exists ? texts.stash.check : texts[action].start,
     async start(action) {
       if (shown() === action && attempt()?.state === "starting") return;
       const mine = setAttempt<ActionAttempt>({
@@ -121,6 +121,8 @@ export const ActionBar = (props: { readonly actions: MapActions }) => {
   const { actions } = props;
   const texts = useNetworkTexts("map");
   const common = useTexts("common");
+  const invitation = () =>
+    actionNames.every(actions.obstacleTo) ? actions.obstacleTo("postcard") : texts.invitation;
   const buttons = new Map<ActionName, HTMLElement>();
   return (
     <div class="map-actions">
@@ -143,7 +145,7 @@ export const ActionBar = (props: { readonly actions: MapActions }) => {
       <div class="map-status">
         <p>
           <span role="status">{actions.status()}</span>{" "}
-          <span class="soft">{actions.shown() ? actions.hint() : texts.invitation}</span>
+          <span class="soft">{actions.shown() ? actions.hint() : invitation()}</span>
         </p>
         <Show when={actions.shown()}>
           {(action) => (

@@ -39,9 +39,11 @@ test("an open vote shows each vote so far, and names the second round", () => {
 
 test("a finished vote shows its result", () => {
   const outcome = { status: "agreed", id: "b" } as const;
-  expect(ballot({ outcome }).status).toBe("2 naras agreed on your nara's uptime.");
+  expect(ballot({ outcome }).status).toBe(
+    "Checkpoint recorded: 2 naras agreed on your nara's uptime.",
+  );
   expect(ballot({ outcome, votes: [vote("bob", 9), vote("carol", 9)] }).status).toContain(
-    "different figures",
+    "their own figures",
   );
   expect(ballot({ outcome: { status: "failed", reason: "nobody voted" } }).status).toBe(
     "Checkpoint failed: nobody voted.",
@@ -65,8 +67,8 @@ test("the latest postcard shows only as much of its route as is known", () => {
 
 test("the stash shows only confirmed copies", () => {
   const stash = (...confidants: string[]) =>
-    stashOverlay({ confidants, wanted: 3, savedAtMs: 1 }, deps);
-  expect(stash().status).toBe("No neighbour has confirmed a copy yet.");
+    stashOverlay({ confidants, wanted: 3, exists: true }, deps);
+  expect(stash().status).toBe("Waiting for a neighbour to confirm a copy…");
   expect(stash("bob").status).toMatch(/^1 of 3/);
   expect(arrowsOf(stash("bob"))).toEqual(["me>bob"]);
 });

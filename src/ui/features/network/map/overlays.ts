@@ -27,12 +27,12 @@ export function postcardOverlay(
   const tone = "social";
   if (pending && pending.sentAtMs >= (returned?.sentAtMs ?? 0)) {
     const first = pending.takenBy === undefined ? [] : [pending.takenBy];
+    const confirmers = [...first, ...pending.seenBy];
+    const progress = confirmers.length > 0 ? texts.underWay : texts.unconfirmed;
     return {
-      status: pending.isLost ? texts.lost : texts.underWay,
+      status: pending.isLost ? texts.lost : progress,
       details: [],
-      badges: new Map(
-        [...first, ...pending.seenBy].map((name) => [name, { text: texts.carrier, tone }]),
-      ),
+      badges: new Map(confirmers.map((name) => [name, { text: texts.carrier, tone }])),
       links: first.map((to) => ({ from: me, to, tone })),
     };
   }
@@ -48,14 +48,10 @@ export function postcardOverlay(
 }
 
 export function stashOverlay(
-  {
-    confidants,
-    wanted,
-    savedAtMs,
-  }: Pick<WatchedView["stash"], "confidants" | "wanted" | "savedAtMs">,
+  { confidants, wanted, exists }: Pick<WatchedView["stash"], "confidants" | "wanted" | "exists">,
   { me, texts: { stash: texts }, shownName }: SignalDeps,
 ): Overlay {
-  if (savedAtMs === 0) return emptyOverlay;
+  if (!exists) return emptyOverlay;
   const tone = "checkpoint";
   return {
     status: confidants.length > 0 ? texts.held(confidants.length, wanted) : texts.unconfirmed,

@@ -48,3 +48,8 @@ test("the table has the counts, the ages and the reasons, the most frequent firs
     },
   ]);
 });
+
+test("an old event leaves room for the last ten minutes", () => {
+  const { dots } = rowOf(pings("capacity", 1, 600_000), pings("remembered", 1, 20 * 86_400_000));
+  expect(dots[0]?.x).toBeLessThan(0.75);
+});

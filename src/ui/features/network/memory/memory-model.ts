@@ -44,6 +44,8 @@ export const maxDotsPerRow = 100;
 const minuteMs = 60_000;
 const dayMs = 1440 * minuteMs;
 const maxAgeMs = 3650 * dayMs;
+/** The axis is about linear up to this age. */
+const linearAgeMs = 15_000;
 const roundAgesMs = [
   ...[0.25, 0.5, 1, 2, 3, 5, 10, 15, 30, 60, 120, 180, 360, 720].map(
     (minutes) => minutes * minuteMs,
@@ -58,9 +60,7 @@ const goldenRatio = (1 + Math.sqrt(5)) / 2;
 export function layOutChart({ series, atMs }: MemoryStats): ChartLayout {
   const oldestMs = Math.max(minuteMs, ...bucketsOf(series).map(({ fromMs }) => atMs - fromMs));
   const spanMs = roundAgesMs.find((ageMs) => ageMs >= oldestMs) ?? maxAgeMs;
-  const scale = scaleSymlog([spanMs, 0], [0, 1])
-    .constant(Math.min(spanMs / 4, 60 * minuteMs))
-    .clamp(true);
+  const scale = scaleSymlog([spanMs, 0], [0, 1]).constant(linearAgeMs).clamp(true);
   const middle = roundAgesMs.filter((ageMs) => Math.abs(scale(ageMs) - 0.55) < 0.13).slice(0, 1);
   const rows = rowOrder.map((category): ChartRow => {
     const inRow = series.filter(({ kind }) => categoryOfKind[kind] === category);

@@ -85,14 +85,15 @@ const maxFaces = 3;
 
 /** Shows how the ledger, which is empty after a start, is being filled by the neighbours. */
 const Recovery = (props: {
-  readonly mesh: Pick<MeshView, "recoveryProgress" | "lastRecovery">;
+  readonly mesh: Pick<MeshView, "recoveryProgress" | "lastRecovery" | "missing">;
 }) => {
   const texts = useNetworkTexts("memory").recovery;
   const recovery = () => props.mesh.recoveryProgress ?? props.mesh.lastRecovery;
   const text = (): string => {
     const { recoveryProgress, lastRecovery } = props.mesh;
     if (recoveryProgress !== null) return texts.running(recoveryProgress.eventCount);
-    if (lastRecovery === null) return texts.waiting;
+    if (lastRecovery === null)
+      return props.mesh.missing.includes("memories") ? texts.noMesh : texts.waiting;
     const { eventCount, sources } = lastRecovery;
     return sources.length === 0 ? texts.unanswered : texts.finished(eventCount, sources.length);
   };

@@ -24,7 +24,8 @@ const minScalePoints = 2;
 
 export const OpinionGrid = (props: OpinionGridProps) => {
   const texts = useNetworkTexts("opinions");
-  const { shownName } = useDisplay().names;
+  const { shownName, kindOf } = useDisplay().names;
+  const headingOf = (name: string): string => (kindOf(name) === "me" ? texts.you : shownName(name));
   let body!: HTMLTableSectionElement;
   const [focused, setFocused] = createSignal<GridPosition>({ row: 0, column: 0 });
   const last = () => ({
@@ -84,7 +85,7 @@ export const OpinionGrid = (props: OpinionGridProps) => {
                   classList={{ selected: name === props.selected }}
                 >
                   <Face name={name} size={20} />
-                  <bdi translate="no">{shownName(name)}</bdi>
+                  <bdi translate="no">{headingOf(name)}</bdi>
                 </th>
               )}
             </For>
@@ -101,7 +102,7 @@ export const OpinionGrid = (props: OpinionGridProps) => {
                 >
                   <div>
                     <Face name={giver.name} size={20} />
-                    <bdi translate="no">{shownName(giver.name)}</bdi>
+                    <bdi translate="no">{headingOf(giver.name)}</bdi>
                     <small>{texts.marks[giver.basis]}</small>
                   </div>
                 </th>
