@@ -7,7 +7,7 @@
  * | a character | Lumi | Lumi |
  * | a nickname | Ben | Ben (noisy-bear-189) |
  * | a generated name | Salty Donut | Salty Donut 996 |
- * | a custom name | lumi | lumi #q3Zx, if a character has that name or it mixes scripts |
+ * | a custom name | lumi | lumi #q3Zx, if a character has that name, or it has unusual letters |
  *
  * Anybody can choose any nickname or custom name, so the last column prevents impersonation.
  */
@@ -50,9 +50,8 @@ export function displayName(
     const isDistinct = distinctFrom === "nobody" || (isPlain(nickname) && !isTaken(nickname));
     return isDistinct ? isolated(nickname) : `${isolated(nickname)} (${name})`;
   }
-  const letters = name.replace(/\P{L}/gu, "");
   const mayImitate =
-    (distinctFrom !== "nobody" && letters !== "" && !isPlain(letters)) ||
+    (distinctFrom !== "nobody" && mayHideHomoglyph(name)) ||
     othersCalled(name).some((other) => other.character !== undefined);
   if (mayImitate) return `${name} #${publicKey?.slice(0, 4) || "?"}`;
   return isTaken(shortName(name)) ? numberedName(name) : shortName(name);
@@ -116,11 +115,17 @@ const spacesAndEmoji =
  */
 const spellingAids = /(?<!\p{Script=Latin})[\u180e\u200b\u200c\u202f]/gu;
 
-/** Normalises a name for comparison, so that "Ben", "ben!" and "Bén" are equal. */
+/** Returns whether a name has anything but ASCII characters and accents. */
+const mayHideHomoglyph = (name: string): boolean =>
+  /[^\p{ASCII}\p{M}]/u.test(name.normalize("NFD"));
+
+/** Normalises a name for comparison, so that "Ivo", "ivo!", "Ívo" and "lv0" are equal. */
 const normalise = (text: string): string =>
   text
     .normalize("NFKD")
     .toLowerCase()
+    .replace(/[l1ı]/g, "i")
+    .replaceAll("0", "o")
     .replace(/[^\p{L}\p{N}]/gu, "") || text;
 
 /**

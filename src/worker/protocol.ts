@@ -17,6 +17,7 @@ export {
   maxWaitForFirstReportMs,
   minAbsenceMs,
   minCheckpointIntervalS,
+  minNeighboursForVote,
 } from "../nara/base/limits.ts";
 export { maxBootstrapPeers } from "../nara/base/ports.ts";
 export { nicknameLimit, postcardLimit } from "../nara/codec/written-text.ts";

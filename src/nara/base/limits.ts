@@ -141,6 +141,12 @@ export const maxWaitForFirstReportMs = 470_000;
 export const minCheckpointIntervalS = 600;
 
 /**
+ * The number of online neighbours that a checkpoint proposal needs: one more than it needs votes
+ * (docs/reference/protocol/mesh-runtime-checkpoints.md §5).
+ */
+export const minNeighboursForVote = 6;
+
+/**
  * Maximum UTF-8 size of the note that a user stashes. The encrypted note fits into a stash even if
  * every byte needs a six-character JSON escape.
  */

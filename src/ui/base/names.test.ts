@@ -155,11 +155,18 @@ test("a name with a trailing dot is not shown as the nara without it", () => {
   const { showNamesIn } = namesOf([{ name: "calm-owl-001", nickname: "Ben", kind: "person" }]);
   const show = (text: string, among?: string[]) => showNamesIn(text, among).join("");
   expect(show("Hello, calm-owl-001. Welcome!")).toBe("Hello, Ben. Welcome!");
+  expect(show("calm-owl-001... again", ["calm-owl-001"])).toBe("Ben... again");
   expect(show("calm-owl-001. teases you")).not.toContain("Ben");
   expect(show("From calm-owl-001.", ["calm-owl-001."])).not.toContain("Ben");
 });
 
-test.each(["Lum\u0456", "Lumi\u3164"])("the lookalike name %s is shown with its key", (name) => {
-  const { shownName } = namesOf([{ name, publicKey: "q3Zxabcd", kind: "program" }]);
-  expect(shownName(name)).toBe(`${name} #q3Zx`);
-});
+test.each(["Lum\u0456", "Lumi\u3164", "\u041e\u0501\u0430", "Lum1"])(
+  "the lookalike name %s is shown with its key",
+  (name) => {
+    const { shownName } = namesOf([
+      { name, publicKey: "q3Zxabcd", kind: "program" },
+      { name: "calm-owl-001", character: "lumi", kind: "resident" },
+    ]);
+    expect(shownName(name)).toBe(`${name} #q3Zx`);
+  },
+);

@@ -117,8 +117,11 @@ export function namesOf(naras: readonly KnownNara[]): NaraNames {
         generatedName.test(word) || (among?.includes(word) ?? byName.has(word));
       for (const { 0: token, index: start } of text.matchAll(possibleName)) {
         // A name may end with a dot, and is then another nara's than the same name without it.
-        const mayEndSentence = !isName(token) && sentenceEnd.test(text.slice(start + token.length));
-        const word = mayEndSentence ? token.replace(/\.$/, "") : token;
+        const bare = token.replace(/\.+$/, "");
+        const isPunctuation =
+          !isName(token) &&
+          (among?.includes(bare) || sentenceEnd.test(text.slice(start + token.length)));
+        const word = isPunctuation ? bare : token;
         if (!isName(word)) continue;
         parts.push(text.slice(end, start), shownName(word));
         end = start + word.length;

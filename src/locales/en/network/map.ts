@@ -85,6 +85,8 @@ export const map = {
     alone: "This needs neighbours, and none is online.",
     noMesh: "This needs direct connections (the mesh), and your nara has none.",
     noPlaza: "Votes are held on the plaza, and your nara isn't connected to it.",
+    noQuorum: (needed: number, online: number) =>
+      `A vote needs ${needed} neighbours online (currently ${online}).`,
     searching: "Your nara is still asking its neighbours for an earlier stash.",
     voting: (seconds: number) => `The vote ends within ${seconds} s.`,
     nextVoteIn: (minutes: number) => `Available again in ${minutes} min.`,

@@ -83,6 +83,8 @@ export const map: typeof english.map = {
     alone: "Hacen falta vecinos, y no hay ninguno en línea.",
     noMesh: "Hacen falta conexiones directas (la malla), y tu nara no tiene ninguna.",
     noPlaza: "Se vota en la plaza, y tu nara no está conectado a ella.",
+    noQuorum: (needed, online) =>
+      `Para votar hacen falta ${needed} vecinos en línea (ahora hay ${online}).`,
     searching: "Tu nara aún está preguntando a sus vecinos por una copia anterior.",
     voting: (seconds) => `La votación termina en ${seconds} s como mucho.`,
     nextVoteIn: (minutes) => `Podrás proponer otro en ${minutes} min.`,

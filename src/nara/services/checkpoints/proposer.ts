@@ -19,7 +19,7 @@
  *   timestamp identifies the round.
  */
 
-import { minCheckpointIntervalS } from "../../base/limits.ts";
+import { minCheckpointIntervalS, minNeighboursForVote } from "../../base/limits.ts";
 import { nsPerS } from "../../base/nanoseconds.ts";
 import { err, ok, type Result } from "../../base/result.ts";
 import type { Texts } from "../../base/texts.ts";
@@ -81,8 +81,6 @@ const retryS = 900;
 const early = { afterS: 300, spreadS: 60, retryShareOfAge: 0.25 };
 /** The maximum interval between checks of the schedule. */
 const checkPeriodS = 60;
-/** The number of online neighbours that a proposal needs (§5). */
-const neighboursNeeded = votesNeeded + 1;
 
 export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
   const { me, clock } = nara;
@@ -124,8 +122,8 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     if (reason !== undefined) return err(texts[reason]);
     if (nowS() - latestAtS() < minCheckpointIntervalS) return err(texts.hasCheckpoint);
     const onlineCount = deps.onlineNeighbours().length;
-    if (onlineCount < neighboursNeeded)
-      return err(texts.tooFewOnline(neighboursNeeded, onlineCount));
+    if (onlineCount < minNeighboursForVote)
+      return err(texts.tooFewOnline(minNeighboursForVote, onlineCount));
     const stats = statsOf(me.name);
     if (stats === undefined) return err(texts.notReportedYet);
     // Use the whole ledger, including unverified checkpoints: Go voters sign the id of the latest

@@ -11,7 +11,7 @@ import {
 
 const texts = map.unavailable;
 const [nowMs, minuteMs] = [1_800_000_000_000, 60_000];
-const view = { ...sampleView(7, nowMs), checkpoints: { ballot: null, castVotes: [] } };
+const view = { ...sampleView(18, nowMs), checkpoints: { ballot: null, castVotes: [] } };
 const situation = (change: Partial<Situation["view"]>, checkpointAtMs?: number): Situation => ({
   view: { ...view, ...change },
   checkpointAtMs,
@@ -26,6 +26,7 @@ test("each action names what it lacks", () => {
   expect(obstacles({ neighbours: [] })).toEqual(actionNames.map(() => texts.alone));
   expect(obstacles({ mesh, plaza })).toEqual(actionNames.map(() => texts.offline));
   expect(obstacles({ mesh })).toEqual([texts.noMesh, undefined, texts.noMesh]);
+  expect(obstacles({ neighbours: view.neighbours.slice(0, 5) })[1]).toContain("needs 6");
   expect(obstacles({ plaza })).toEqual([undefined, texts.noPlaza, undefined]);
   expect(obstacles({ stash: { ...view.stash, isSearching: true } })).toEqual([
     undefined,

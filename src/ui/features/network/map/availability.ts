@@ -2,7 +2,11 @@
  * Tells from the view why an action cannot start. The nara checks further conditions, and reports
  * them as the error of the command.
  */
-import { maxWaitForFirstReportMs, minCheckpointIntervalS } from "../../../../worker/protocol.ts";
+import {
+  maxWaitForFirstReportMs,
+  minCheckpointIntervalS,
+  minNeighboursForVote,
+} from "../../../../worker/protocol.ts";
 import { isCutOff } from "../../../base/connection-status.ts";
 import type { NetworkTexts } from "../base/network-texts.ts";
 import type { NetworkSource } from "../base/source.ts";
@@ -25,7 +29,8 @@ export function unavailableReason(
   texts: ObstacleTexts,
 ): string | undefined {
   if (isCutOff(view)) return texts.offline;
-  if (!view.neighbours.some(({ online }) => online === "ONLINE")) return texts.alone;
+  const onlineCount = view.neighbours.filter(({ online }) => online === "ONLINE").length;
+  if (onlineCount === 0) return texts.alone;
   if (action !== "checkpoint") {
     if (view.mesh.error !== undefined) return texts.noMesh;
     return action === "stash" && view.stash.isSearching ? texts.searching : undefined;
@@ -34,6 +39,7 @@ export function unavailableReason(
   const { ballot } = view.checkpoints;
   if (ballot?.outcome === null)
     return texts.voting(Math.max(0, Math.ceil((ballot.endsAtMs - nowMs) / 1000)));
+  if (onlineCount < minNeighboursForVote) return texts.noQuorum(minNeighboursForVote, onlineCount);
   if (checkpointAtMs === undefined) return undefined;
   const minutes = minutesIn(checkpointAtMs + minCheckpointIntervalS * 1000 - nowMs);
   return minutes > 0 ? texts.nextVoteIn(minutes) : undefined;

@@ -45,7 +45,7 @@ const minuteMs = 60_000;
 const dayMs = 1440 * minuteMs;
 const maxAgeMs = 3650 * dayMs;
 /** The axis is about linear up to this age. */
-const linearAgeMs = 15_000;
+const linearAgeMs = 30_000;
 const roundAgesMs = [
   ...[0.25, 0.5, 1, 2, 3, 5, 10, 15, 30, 60, 120, 180, 360, 720].map(
     (minutes) => minutes * minuteMs,
