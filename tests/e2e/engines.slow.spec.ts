@@ -53,6 +53,14 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
         await expect.poll(() => textOf(tab, "dialog [role=status]")).toMatch(/^“.+”/);
       });
 
+      await test.step("the Network page shows the map, the log and the memory", async () => {
+        await tab.evaluate(`history.replaceState(null, "", "/network")`);
+        await tab.reload();
+        await expect.poll(() => textOf(tab, ".sky-naras")).toContain("you");
+        await expect.poll(() => textOf(tab, "[role=log]")).toMatch(/\d\d:\d\d/);
+        await expect.poll(() => textOf(tab, ".memory-panel")).toContain("remembered");
+      });
+
       await test.step("the nara is the same after a reload", async () => {
         await tab.evaluate(`history.replaceState(null, "", "/settings?network")`);
         await tab.reload();

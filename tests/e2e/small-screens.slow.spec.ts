@@ -37,7 +37,7 @@ test("at 200 % text size, a phone shows the name, the navigation and unbroken ti
   await visitAfterBirth(page, server.url);
   await expect(page.getByRole("heading", { level: 1 })).toBeInViewport({ ratio: 1 });
   const links = page.getByRole("navigation").getByRole("link");
-  await expect(links).toHaveCount(4);
+  await expect(links).toHaveCount(5);
   const edges = await links.evaluateAll((all) => all.map((link) => link.getBoundingClientRect().y));
   expect(new Set(edges).size).toBe(1);
   for (const link of await links.all()) await expect(link).toBeInViewport({ ratio: 1 });
@@ -74,6 +74,7 @@ test("at 200 % text size, a phone shows the joke of a tease in the diary", async
 test("the first visit explains what a nara is, and the next visit offers to install the app", async ({
   page,
 }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
   await page.clock.install();
   await page.addInitScript(() => {
     // Dispatch the event manually, because Chromium does not offer installation in incognito
