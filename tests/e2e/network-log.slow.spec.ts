@@ -37,6 +37,8 @@ test("the log streams, holds still, exposes forgeries and finds residents", asyn
     const resident = await firstNeighbourName(page);
     const hello = { From: "zoe", PublicKey: Buffer.from(zoe.publicKey).toString("base64") };
     await publish("hey_there", newSyncEvent("hey-there", nsOfMs(Date.now()), hello));
+    // The hill shows only some of the neighbours.
+    await openView(page, "/neighbours");
     await expect(neighbourNamed(page, "zoe")).toBeVisible();
     const character = await shownNameOn(page, resident);
     // Every personality stores a tease with this reason.
