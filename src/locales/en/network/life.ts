@@ -1,10 +1,7 @@
 /** Texts for the panel about the selected nara. */
 
-import type { CheckpointStatsView } from "../../../app/view/view.ts";
 import { common, dates } from "../common.ts";
-
-const events = (count: number): string =>
-  count === 1 ? "1 event" : `${common.count(count)} events`;
+import { checkpointDefinition, checkpointStats, events, statuses } from "./phrases.ts";
 
 export const life = {
   deselect: "Show all naras",
@@ -71,30 +68,13 @@ export const life = {
     unknown: "unknown",
     never: "never",
     online: "online",
-    statuses: {
-      ONLINE: "online",
-      OFFLINE: "offline",
-      MISSING: "missing",
-      UNKNOWN: "was online",
-      NOT_SEEN: "not seen yet",
-    },
+    statuses,
     notOnline: "offline",
   },
   checkpoints: {
     title: "Checkpoints",
-    introduction:
-      "A checkpoint records a nara's restarts and uptime, signed by at least five others.",
-    /**
-     * Formats a checkpoint's statistics: "7 restarts, 21 days of uptime, first seen on 4 March 2026".
-     */
-    stats: ({ restarts, uptimeS, firstSeenAtMs }: CheckpointStatsView) =>
-      [
-        restarts === 1 ? "1 restart" : `${common.count(restarts)} restarts`,
-        uptimeS === 0 ? "uptime unknown" : `${common.duration(uptimeS * 1000)} of uptime`,
-        firstSeenAtMs === 0
-          ? "first-seen date unknown"
-          : `first seen on ${dates.date(firstSeenAtMs)}`,
-      ].join(", "),
+    introduction: checkpointDefinition,
+    stats: checkpointStats,
     ownVoteFor: (ago: string, round: number, stats: string) =>
       `${ago}, round ${round}: your nara agreed: ${stats}`,
     ownVoteAgainst: (ago: string, round: number, stats: string) =>

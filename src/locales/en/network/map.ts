@@ -1,9 +1,7 @@
 /** Texts for the map, its table and its actions. */
-import type { CheckpointStatsView, ZineCounts } from "../../../app/view/view.ts";
-import { common, dates } from "../common.ts";
-
-const counted = (count: number, noun: string): string =>
-  `${common.count(count)} ${noun}${count === 1 ? "" : "s"}`;
+import type { ZineCounts } from "../../../app/view/view.ts";
+import { common } from "../common.ts";
+import { checkpointDefinition, checkpointStats, counted, statuses } from "./phrases.ts";
 
 export const map = {
   title: "Map",
@@ -20,13 +18,7 @@ export const map = {
   you: "you",
   milliseconds: (ms: number) => `${Number(ms.toFixed(ms < 10 ? 1 : 0))} ms`,
   notMeasured: "not measured",
-  statuses: {
-    ONLINE: "online",
-    OFFLINE: "offline",
-    MISSING: "missing",
-    UNKNOWN: "was online",
-    NOT_SEEN: "not seen yet",
-  },
+  statuses,
   legend: {
     traffic: "ripple: plaza broadcast · comet: direct mesh message",
     toScale: "rings: round-trip time from you (≈ estimated)",
@@ -105,16 +97,8 @@ export const map = {
   },
   checkpoint: {
     start: "Propose a checkpoint",
-    explanation:
-      "A checkpoint records a nara's restarts and uptime, signed by at least five others.",
-    stats: ({ restarts, uptimeS, firstSeenAtMs }: CheckpointStatsView) =>
-      [
-        counted(restarts, "restart"),
-        uptimeS === 0 ? "uptime unknown" : `${common.duration(uptimeS * 1000)} of uptime`,
-        firstSeenAtMs === 0
-          ? "first-seen date unknown"
-          : `first seen on ${dates.date(firstSeenAtMs)}`,
-      ].join(", "),
+    explanation: checkpointDefinition,
+    stats: checkpointStats,
     proposed: (stats: string) => `Your nara proposed: ${stats}.`,
     firstRound: (votes: number, expected: number) => `Votes: ${votes} of ${expected}.`,
     secondRound: (votes: number, expected: number) =>

@@ -2,9 +2,7 @@
 
 import type { MemoryView } from "../../../app/view/view.ts";
 import { common } from "../common.ts";
-
-const events = (count: number): string =>
-  count === 1 ? "1 event" : `${common.count(count)} events`;
+import { events } from "./phrases.ts";
 
 export const memory = {
   title: "Memory",

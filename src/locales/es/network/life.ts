@@ -1,8 +1,6 @@
 import type * as english from "../../en/network/life.ts";
 import { common, dates } from "../common.ts";
-
-const events = (count: number): string =>
-  count === 1 ? "1 evento" : `${common.count(count)} eventos`;
+import { checkpointDefinition, checkpointStats, events, statuses } from "./phrases.ts";
 
 export const life: typeof english.life = {
   deselect: "Ver todos los naras",
@@ -68,29 +66,13 @@ export const life: typeof english.life = {
     unknown: "sin datos",
     never: "nunca",
     online: "en línea",
-    statuses: {
-      ONLINE: "en línea",
-      OFFLINE: "desconectado",
-      MISSING: "sin respuesta",
-      UNKNOWN: "estaba en línea",
-      NOT_SEEN: "nunca visto",
-    },
+    statuses,
     notOnline: "sin conexión",
   },
   checkpoints: {
     title: "Checkpoints",
-    introduction:
-      "Un checkpoint registra los reinicios y el tiempo en línea de un nara, con la firma de al menos otros cinco.",
-    stats: ({ restarts, uptimeS, firstSeenAtMs }) =>
-      [
-        restarts === 1 ? "1 reinicio" : `${common.count(restarts)} reinicios`,
-        uptimeS === 0
-          ? "tiempo en línea desconocido"
-          : `${common.duration(uptimeS * 1000)} en línea`,
-        firstSeenAtMs === 0
-          ? "fecha de inicio desconocida"
-          : `visto por primera vez el ${dates.date(firstSeenAtMs)}`,
-      ].join(", "),
+    introduction: checkpointDefinition,
+    stats: checkpointStats,
     ownVoteFor: (ago, round, stats) =>
       `${ago}, ronda ${round}: tu nara estuvo de acuerdo: ${stats}`,
     ownVoteAgainst: (ago, round, stats) =>

@@ -1,8 +1,6 @@
 import type * as english from "../../en/network/map.ts";
-import { common, dates } from "../common.ts";
-
-const counted = (count: number, noun: string): string =>
-  `${common.count(count)} ${noun}${count === 1 ? "" : "s"}`;
+import { common } from "../common.ts";
+import { checkpointDefinition, checkpointStats, counted, statuses } from "./phrases.ts";
 
 export const map: typeof english.map = {
   title: "Mapa",
@@ -19,13 +17,7 @@ export const map: typeof english.map = {
   you: "tú",
   milliseconds: (ms) => `${Number(ms.toFixed(ms < 10 ? 1 : 0))} ms`,
   notMeasured: "sin medir",
-  statuses: {
-    ONLINE: "en línea",
-    OFFLINE: "desconectado",
-    MISSING: "sin respuesta",
-    UNKNOWN: "estaba en línea",
-    NOT_SEEN: "nunca visto",
-  },
+  statuses,
   legend: {
     traffic: "onda: difusión en la plaza · cometa: mensaje por la malla",
     toScale: "anillos: latencia desde tu nara (≈ estimada)",
@@ -103,18 +95,8 @@ export const map: typeof english.map = {
   },
   checkpoint: {
     start: "Proponer checkpoint",
-    explanation:
-      "Un checkpoint registra los reinicios y el tiempo en línea de un nara, con la firma de al menos otros cinco.",
-    stats: ({ restarts, uptimeS, firstSeenAtMs }) =>
-      [
-        counted(restarts, "reinicio"),
-        uptimeS === 0
-          ? "tiempo en línea desconocido"
-          : `${common.duration(uptimeS * 1000)} en línea`,
-        firstSeenAtMs === 0
-          ? "fecha de inicio desconocida"
-          : `visto por primera vez el ${dates.date(firstSeenAtMs)}`,
-      ].join(", "),
+    explanation: checkpointDefinition,
+    stats: checkpointStats,
     proposed: (stats) => `Tu nara propuso: ${stats}.`,
     firstRound: (votes, expected) => `Votos: ${votes} de ${expected}.`,
     secondRound: (votes, expected) =>

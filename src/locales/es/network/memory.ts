@@ -1,8 +1,6 @@
 import type * as english from "../../en/network/memory.ts";
 import { common } from "../common.ts";
-
-const events = (count: number): string =>
-  count === 1 ? "1 evento" : `${common.count(count)} eventos`;
+import { events } from "./phrases.ts";
 
 export const memory: typeof english.memory = {
   title: "Memoria",
