@@ -51,13 +51,29 @@ export const buzzLevel = (buzz: number) =>
   buzz < 15 ? "quiet" : buzz < 60 ? "humming" : buzz < 120 ? "buzzing" : "allAbuzz";
 
 /**
+ * Returns a function that formats Unix milliseconds. An `Intl.DateTimeFormat` is expensive to create
+ * and to collect, so it is reused until the device changes its time zone.
+ */
+function createFormatter(locale: string, style: Intl.DateTimeFormatOptions) {
+  let cached: { readonly offsetMin: number; readonly format: Intl.DateTimeFormat } | undefined;
+  return (ms: number): string => {
+    const date = new Date(ms);
+    const offsetMin = date.getTimezoneOffset();
+    // Another nara may send a time outside the range of `Date`, for which `format` would throw.
+    if (Number.isNaN(offsetMin)) return String(date);
+    if (cached?.offsetMin !== offsetMin)
+      cached = { offsetMin, format: new Intl.DateTimeFormat(locale, style) };
+    return cached.format.format(date);
+  };
+}
+
+/**
  * Creates date and time formatters that take Unix milliseconds. The examples below are for English.
  */
 export const dateFormats = (dayLocale: string, clockLocale: string) => {
-  const day = (style: Intl.DateTimeFormatOptions) => (ms: number) =>
-    new Date(ms).toLocaleDateString(dayLocale, style);
-  const clock = (style: Intl.DateTimeFormatOptions) => (ms: number) =>
-    new Date(ms).toLocaleTimeString(clockLocale, { ...style, hour12: false });
+  const day = (style: Intl.DateTimeFormatOptions) => createFormatter(dayLocale, style);
+  const clock = (style: Intl.DateTimeFormatOptions) =>
+    createFormatter(clockLocale, { ...style, hour12: false });
   const date = day({ day: "numeric", month: "long", year: "numeric" });
   const time = clock({ hour: "2-digit", minute: "2-digit" });
   return {
@@ -74,7 +90,7 @@ export const dateFormats = (dayLocale: string, clockLocale: string) => {
     /** "14:05". */
     time,
     /** "14:05:30". */
-    timeWithSeconds: clock({}),
+    timeWithSeconds: clock({ timeStyle: "medium" }),
     /** "4 March 2026, 14:05". */
     dateAndTime: (ms: number) => `${date(ms)}, ${time(ms)}`,
   };

@@ -13,11 +13,19 @@ import * as solid from "solid-js/web";
 
 export * from "solid-js/web";
 
+const ownChildren = Symbol("ownChildren");
+const ownParent = Symbol("ownParent");
+
 /**
- * The children of each element after Solid's last update, each with its text if it is a text node.
+ * The records are properties of the nodes. In a `WeakMap`, each entry would keep the next key
+ * alive, and the garbage collector follows such chains in one long pause.
  */
-const ownChildren = new WeakMap<Node, ReadonlyMap<Node, string | null>>();
-const ownParents = new WeakMap<Node, Node>();
+interface GuardedNode extends Node {
+  /** The children after Solid's last update, each with its text if it is a text node. */
+  [ownChildren]?: ReadonlyMap<Node, string | null>;
+  [ownParent]?: Node;
+}
+
 /**
  * Nodes that third parties have added and that are left in the DOM, such as a password manager's
  * button.
@@ -72,26 +80,30 @@ export function spread(
   solid.spread(element, props, isSvg, true);
 }
 
-function remember(parent: Node): void {
+function remember(parent: GuardedNode): void {
   const children = new Map<Node, string | null>();
-  for (let child = parent.firstChild; child !== null; child = child.nextSibling) {
+  for (
+    let child: GuardedNode | null = parent.firstChild;
+    child !== null;
+    child = child.nextSibling
+  ) {
     if (foreignNodes.has(child)) continue;
     children.set(child, child.nodeValue);
-    ownParents.set(child, parent);
+    child[ownParent] = parent;
   }
-  ownChildren.set(parent, children);
+  parent[ownChildren] = children;
 }
 
-const isOwnChild = (parent: Node, child: Node): boolean =>
-  ownParents.get(child) === parent && ownChildren.get(parent)?.has(child) === true;
+const isOwnChild = (parent: GuardedNode, child: GuardedNode): boolean =>
+  child[ownParent] === parent && parent[ownChildren]?.has(child) === true;
 
 /**
  * Puts a detached node back into the document, if a third party has replaced the node or one of its
  * ancestors with a copy.
  */
 function reattach(node: Node): void {
-  const root = node.getRootNode();
-  const parent = ownParents.get(root);
+  const root: GuardedNode = node.getRootNode();
+  const parent = root[ownParent];
   if (parent === undefined || !isOwnChild(parent, root)) return;
   if (!parent.isConnected) reattach(parent);
   restore(parent);
@@ -100,12 +112,12 @@ function reattach(node: Node): void {
 /**
  * Recursively restores the recorded children of `parent` and their text, and preserves the focus.
  */
-function restore(parent: Node): void {
-  const own = [...(ownChildren.get(parent) ?? [])].filter(([child]) => isOwnChild(parent, child));
+function restore(parent: GuardedNode): void {
+  const own = [...(parent[ownChildren] ?? [])].filter(([child]) => isOwnChild(parent, child));
   const isUntouched =
     own.every(([child, text], at) => parent.childNodes[at] === child && child.nodeValue === text) &&
     [...parent.childNodes].slice(own.length).every((child) => foreignNodes.has(child));
-  if (isUntouched || !ownChildren.has(parent)) return;
+  if (isUntouched || parent[ownChildren] === undefined) return;
 
   const focused = document.activeElement;
   const added = [...parent.childNodes].filter((child) => !isOwnChild(parent, child));

@@ -204,9 +204,8 @@ const RowTime = (props: { readonly atMs: number }) => {
   const { now, catalogue } = useDisplay();
   return (
     <Time atMs={props.atMs}>
-      {/* `toTimeString` is much faster than a localised format, and gives the same result. */}
       {now() - props.atMs < dayMs
-        ? new Date(props.atMs).toTimeString().slice(0, 8)
+        ? catalogue.dates.timeWithSeconds(props.atMs)
         : catalogue.dates.shortDate(props.atMs)}
     </Time>
   );
