@@ -73,7 +73,7 @@ function createFormatter(locale: string, style: Intl.DateTimeFormatOptions) {
 export const dateFormats = (dayLocale: string, clockLocale: string) => {
   const day = (style: Intl.DateTimeFormatOptions) => createFormatter(dayLocale, style);
   const clock = (style: Intl.DateTimeFormatOptions) =>
-    createFormatter(clockLocale, { ...style, hour12: false });
+    createFormatter(clockLocale, { ...style, hourCycle: "h23" });
   const date = day({ day: "numeric", month: "long", year: "numeric" });
   const time = clock({ hour: "2-digit", minute: "2-digit" });
   return {
