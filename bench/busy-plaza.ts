@@ -22,7 +22,7 @@ import {
   newspaperStatusText,
   newspaperTopic,
 } from "../src/nara/services/presence/newspaper.ts";
-import { createSeededRandom } from "../src/nara/testing/seeded-random.ts";
+import { createSeededRandom } from "../src/simulation/seeded-random.ts";
 import type { MixedNara } from "./event-mix.ts";
 
 type Publication = readonly [topic: string, text: string];

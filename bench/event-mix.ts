@@ -14,7 +14,7 @@ import {
 } from "../src/nara/events/sync-event.ts";
 import { naraId } from "../src/nara/identity/soul.ts";
 import { mintSoul } from "../src/nara/testing/mint-soul.ts";
-import { createSeededRandom, type SeededRandom } from "../src/nara/testing/seeded-random.ts";
+import { createSeededRandom, type SeededRandom } from "../src/simulation/seeded-random.ts";
 
 export interface MixedNara {
   readonly name: string;

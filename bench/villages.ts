@@ -28,13 +28,13 @@ import {
   newspaperTopic,
 } from "../src/nara/services/presence/newspaper.ts";
 import { testIdentityNamed } from "../src/nara/testing/mesh-nara.ts";
-import { createSeededRandom } from "../src/nara/testing/seeded-random.ts";
-import { createSimulatedCrypto } from "../src/nara/testing/simulated-crypto.ts";
 import {
   createEntertainers,
   createWelcome,
   startDailyLife,
 } from "../src/server/residents/entertainers.ts";
+import { createSeededRandom } from "../src/simulation/seeded-random.ts";
+import { createSimulatedCrypto } from "../src/simulation/simulated-crypto.ts";
 import { type AppNetwork, createAppNetwork } from "../tests/support/app-network.ts";
 import { browserHost } from "../tests/support/lively-village.ts";
 import { seedOf } from "../tests/support/network.ts";

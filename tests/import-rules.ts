@@ -236,6 +236,13 @@ const layers: readonly Layer[] = [
       ),
   },
   {
+    folder: "src/simulation/",
+    rule: "the simulation imports only itself, the protocol, time slicing and hashes: no app, no server, no Node",
+    mayImport: (target) =>
+      startsWithAny(target, "src/simulation/", "src/nara/") ||
+      isOneOf(target, "src/adapters/clock.ts", "#sha256", "@noble/hashes", "@noble/ciphers"),
+  },
+  {
     folder: "src/ui/features/network/network-page.tsx",
     rule: "the Network page's adapter imports what the page may import",
     mayImport: mayPageImport,

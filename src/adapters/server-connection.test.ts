@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createListeners } from "../nara/base/listeners.ts";
-import { createInMemoryPlaza } from "../nara/testing/in-memory-plaza.ts";
-import { createVirtualClock } from "../nara/testing/virtual-clock.ts";
+import { createInMemoryPlaza } from "../simulation/in-memory-plaza.ts";
+import { createVirtualClock } from "../simulation/virtual-clock.ts";
 import type { TunnelCloseReason } from "./mesh/tunnel-client.ts";
 import { plazaAfterWelcome } from "./server-connection.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createVirtualClock } from "../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../simulation/virtual-clock.ts";
 import { createServerTime } from "./server-time.ts";
 
 function openDevice(aheadMs: number) {

@@ -14,8 +14,8 @@ import {
 } from "../nara/events/sync-event.ts";
 import { memoryProfile } from "../nara/identity/host.ts";
 import { addEvent } from "../nara/testing/add-event.ts";
-import { createSimulatedCrypto } from "../nara/testing/simulated-crypto.ts";
 import { unwrap } from "../nara/testing/unwrap.ts";
+import { createSimulatedCrypto } from "../simulation/simulated-crypto.ts";
 import type { AppNara } from "./app-nara.ts";
 import { withDelta } from "./view/view-parts.ts";
 

@@ -12,12 +12,12 @@ import type { LogLine } from "../nara/base/ports.ts";
 import { encodeBase64 } from "../nara/codec/base64.ts";
 import { mintIdentity } from "../nara/identity/identity.ts";
 import type { Service } from "../nara/runtime/service.ts";
-import { createAwaitedCrypto } from "../nara/testing/awaited-crypto.ts";
-import { createInMemoryMesh } from "../nara/testing/in-memory-mesh.ts";
-import { createInMemoryPlaza } from "../nara/testing/in-memory-plaza.ts";
-import { createSeededRandom } from "../nara/testing/seeded-random.ts";
-import { createVirtualClock, type VirtualClock } from "../nara/testing/virtual-clock.ts";
 import { createMemoryServer } from "../server/testing/memory-server.ts";
+import { createAwaitedCrypto } from "../simulation/awaited-crypto.ts";
+import { createInMemoryMesh } from "../simulation/in-memory-mesh.ts";
+import { createInMemoryPlaza } from "../simulation/in-memory-plaza.ts";
+import { createSeededRandom } from "../simulation/seeded-random.ts";
+import { createVirtualClock, type VirtualClock } from "../simulation/virtual-clock.ts";
 import { createLibraryNara, type LibraryNara } from "./library-nara.ts";
 import { type NaraOptions, parseIdentity, validateNaraOptions } from "./options.ts";
 
@@ -26,7 +26,7 @@ export {
   type Duration,
   type VirtualClock,
   type Work,
-} from "../nara/testing/virtual-clock.ts";
+} from "../simulation/virtual-clock.ts";
 
 /** A village in memory: a plaza, a mesh, and a server for mail and sync. It has no residents. */
 export interface TestNetwork {

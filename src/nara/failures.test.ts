@@ -5,6 +5,7 @@
 
 import { expect, test } from "vitest";
 import { createNetwork, onlineStates } from "../../tests/support/network.ts";
+import { createSimulatedCrypto } from "../simulation/simulated-crypto.ts";
 import { createListeners } from "./base/listeners.ts";
 import { err, ok } from "./base/result.ts";
 import { english } from "./base/texts.ts";
@@ -12,7 +13,6 @@ import type { Nara } from "./nara.ts";
 import { createNaraWebApi } from "./nara-web-api.ts";
 import { builtInService, type ServiceContext } from "./runtime/service.ts";
 import { command } from "./runtime/service-api.ts";
-import { createSimulatedCrypto } from "./testing/simulated-crypto.ts";
 
 const crypto = createSimulatedCrypto();
 const fail = (): never => {

@@ -1,5 +1,10 @@
 import { expect, test } from "vitest";
 import { chooseCrypto } from "../adapters/crypto/web-crypto.ts";
+import { createAwaitedCrypto } from "../simulation/awaited-crypto.ts";
+import { createInMemoryMesh } from "../simulation/in-memory-mesh.ts";
+import { createInMemoryPlaza } from "../simulation/in-memory-plaza.ts";
+import { createSeededRandom } from "../simulation/seeded-random.ts";
+import { createVirtualClock } from "../simulation/virtual-clock.ts";
 import { secondsOf } from "./base/nanoseconds.ts";
 import type { MeshResponse } from "./base/ports.ts";
 import { encodeBase64 } from "./codec/base64.ts";
@@ -12,12 +17,7 @@ import { signRequest } from "./mesh/wire/auth.ts";
 import { createNara, type Nara } from "./nara.ts";
 import { createNaraWebApi } from "./nara-web-api.ts";
 import { presenceService } from "./services/presence/presence.ts";
-import { createAwaitedCrypto } from "./testing/awaited-crypto.ts";
-import { createInMemoryMesh } from "./testing/in-memory-mesh.ts";
-import { createInMemoryPlaza } from "./testing/in-memory-plaza.ts";
 import { textOf } from "./testing/mesh-nara.ts";
-import { createSeededRandom } from "./testing/seeded-random.ts";
-import { createVirtualClock } from "./testing/virtual-clock.ts";
 
 const realCrypto = await chooseCrypto(globalThis.crypto.subtle);
 

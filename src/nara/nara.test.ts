@@ -1,11 +1,11 @@
 import { expect, onTestFinished, test } from "vitest";
 import { createNetwork, type Network, onlineStates } from "../../tests/support/network.ts";
+import { createSimulatedCrypto } from "../simulation/simulated-crypto.ts";
 import { isSuspicious } from "./base/drops.ts";
 import { secondsOf } from "./base/nanoseconds.ts";
 import { fromUtf8 } from "./codec/utf8.ts";
 import type { Nara } from "./nara.ts";
 import { hostPort, provide, service } from "./runtime/service.ts";
-import { createSimulatedCrypto } from "./testing/simulated-crypto.ts";
 
 const crypto = createSimulatedCrypto();
 

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { chooseCrypto } from "../adapters/crypto/web-crypto.ts";
+import { createInMemoryMesh } from "../simulation/in-memory-mesh.ts";
+import { createInMemoryPlaza } from "../simulation/in-memory-plaza.ts";
+import { createSeededRandom } from "../simulation/seeded-random.ts";
+import { createVirtualClock } from "../simulation/virtual-clock.ts";
 import { createIdentity } from "./identity/identity.ts";
 import { bindSoul } from "./identity/soul.ts";
 import { createNara } from "./nara.ts";
 import { createNaraWebApi } from "./nara-web-api.ts";
-import { createInMemoryMesh } from "./testing/in-memory-mesh.ts";
-import { createInMemoryPlaza } from "./testing/in-memory-plaza.ts";
 import { textOf } from "./testing/mesh-nara.ts";
-import { createSeededRandom } from "./testing/seeded-random.ts";
-import { createVirtualClock } from "./testing/virtual-clock.ts";
 
 const crypto = await chooseCrypto(globalThis.crypto.subtle);
 

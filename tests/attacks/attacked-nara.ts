@@ -19,10 +19,10 @@ import {
 } from "../../src/nara/events/sync-event.ts";
 import type { Personality } from "../../src/nara/identity/appearance.ts";
 import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
-import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { createEventVerifier, type EventOrigin } from "../../src/nara/trust/event-verifier.ts";
 import { createIngestion } from "../../src/nara/trust/ingestion.ts";
 import { createKeyring, type Keyring } from "../../src/nara/trust/keyring.ts";
+import { createVirtualClock } from "../../src/simulation/virtual-clock.ts";
 
 const crypto = createNodeCrypto(createSystemClock());
 

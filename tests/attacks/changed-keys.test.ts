@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { nsOfS } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 import { createScriptedNara } from "../support/scripted-nara.ts";
 import { repeat, withoutSignature } from "./attacked-nara.ts";

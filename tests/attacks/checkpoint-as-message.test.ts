@@ -3,7 +3,7 @@ import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { createMeshNara } from "../../src/nara/testing/mesh-nara.ts";
-import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../src/simulation/virtual-clock.ts";
 import { alice, bob, carol, checkpointOf, dave, nowNs } from "./attacked-nara.ts";
 
 test("a checkpoint in a direct message is not liveness evidence for its emitter", async () => {

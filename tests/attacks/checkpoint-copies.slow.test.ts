@@ -14,7 +14,7 @@ import {
   toCheckpoint,
   vote,
 } from "../../src/nara/services/checkpoints/messages.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
 const names = ["alice", "bob", "carol", "dave", "erin", "frank", "grace"];

@@ -8,7 +8,7 @@ import { newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.t
 import { latestCheckpointOf, provenOnly } from "../../src/nara/ledger/queries.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createMeshNara, textOf } from "../../src/nara/testing/mesh-nara.ts";
-import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../src/simulation/virtual-clock.ts";
 import { alice, bob, carol, checkpointOf, dave, mallory, nowNs, nowS } from "./attacked-nara.ts";
 
 const eventOf = (payload: ReturnType<typeof checkpointOf>): SyncEvent =>

@@ -23,7 +23,7 @@ import { readSyncResponse, writeSyncResponse } from "../../src/nara/sync/sync-re
 import { runAtOnce, writeImportRequest, zineText } from "../../src/nara/testing/event-lists.ts";
 import { createMeshNara } from "../../src/nara/testing/mesh-nara.ts";
 import { createMockRuntime } from "../../src/nara/testing/mock-runtime.ts";
-import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../src/simulation/virtual-clock.ts";
 import {
   alice,
   bob,

@@ -19,7 +19,7 @@ import {
   toCheckpoint,
   toObservation,
 } from "../../src/nara/services/checkpoints/messages.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 import { createScriptedNara } from "../support/scripted-nara.ts";
 import { proposalIn } from "./voting-nara.ts";

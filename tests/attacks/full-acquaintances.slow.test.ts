@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { newspaperTopic } from "../../src/nara/services/presence/newspaper.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork } from "../support/network.ts";
 import { createScriptedNara } from "../support/scripted-nara.ts";
 import { startSimulatedServer } from "./simulated-server.ts";

@@ -24,8 +24,8 @@ import {
   newspaperStatusText,
   newspaperTopic,
 } from "../../src/nara/services/presence/newspaper.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { maxPins } from "../../src/nara/trust/keyring.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createHostilePlaza } from "../support/hostile-plaza.ts";
 import { createNetwork } from "../support/network.ts";
 import { createScriptedNara } from "../support/scripted-nara.ts";

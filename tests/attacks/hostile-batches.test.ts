@@ -18,8 +18,8 @@ import {
   type MeshNara,
   testIdentityNamed,
 } from "../../src/nara/testing/mesh-nara.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { createVirtualClock, type VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
+import { createVirtualClock, type VirtualClock } from "../../src/simulation/virtual-clock.ts";
 
 const crypto = createSimulatedCrypto();
 const alice = testIdentityNamed("alice", crypto);

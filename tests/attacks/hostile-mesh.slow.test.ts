@@ -11,7 +11,7 @@ import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/eve
 import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { writeImportRequest, zineText } from "../../src/nara/testing/event-lists.ts";
 import { createMeshNara, testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
-import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../src/simulation/virtual-clock.ts";
 import { byteEdits, editBytes, hostileValues } from "../support/mutations.ts";
 
 const alice = testIdentityNamed("alice");

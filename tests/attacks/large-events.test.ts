@@ -8,8 +8,8 @@ import { readSyncRequest, respondToSync } from "../../src/nara/sync/sync-request
 import { maxListUnits } from "../../src/nara/sync/sync-response.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createMeshNara, textOf } from "../../src/nara/testing/mesh-nara.ts";
-import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
-import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
+import { createVirtualClock } from "../../src/simulation/virtual-clock.ts";
 import {
   alice,
   bob,

@@ -8,9 +8,9 @@ import { fullCodeOf, parseCode, ticketOf } from "../../src/app/services/friends/
 import { directMail } from "../../src/app/services/friends/mail.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import type { ServiceContext } from "../../src/nara/runtime/service.ts";
-import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
 import { limits } from "../../src/server/base/limits.ts";
 import { tables } from "../../src/server/store/tables.ts";
+import { createInMemoryPlaza } from "../../src/simulation/in-memory-plaza.ts";
 import { createAppNetwork } from "../support/app-network.ts";
 import { createInspectableStore, searchableText } from "../support/inspectable-store.ts";
 import { mailTools, startPostNetwork } from "../support/post-network.ts";

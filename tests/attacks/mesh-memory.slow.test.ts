@@ -13,10 +13,10 @@ import {
   timestampHeader,
 } from "../../src/nara/mesh/wire/auth.ts";
 import { createNara } from "../../src/nara/nara.ts";
-import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
 import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
-import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
-import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+import { createInMemoryPlaza } from "../../src/simulation/in-memory-plaza.ts";
+import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
+import { createVirtualClock } from "../../src/simulation/virtual-clock.ts";
 import { realCrypto } from "../support/network.ts";
 import { usedBytes } from "../support/used-bytes.ts";
 

@@ -14,7 +14,7 @@ import { signResponse } from "../../src/nara/mesh/wire/auth.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
 import { writeSyncResponse } from "../../src/nara/sync/sync-response.ts";
 import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
 
 const addresses = { carol: "100.64.0.1", bob: "100.64.0.2", eve: "100.64.0.66" };

@@ -9,8 +9,8 @@ import { createLedger } from "../../src/nara/ledger/ledger.ts";
 import { eventsPerCheck, maxUntrustedAboutName } from "../../src/nara/ledger/untrusted-limits.ts";
 import { createInbox } from "../../src/nara/runtime/inbox.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
-import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { createKeyring } from "../../src/nara/trust/keyring.ts";
+import { createVirtualClock } from "../../src/simulation/virtual-clock.ts";
 import { alice, nowNs, repeat, secondsNs, trusting } from "./attacked-nara.ts";
 
 const capacity = 20_000;

@@ -11,7 +11,7 @@ import { attestationText } from "../../src/nara/events/checkpoint.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { listCheckpointsAbout } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 import { createScriptedNara } from "../support/scripted-nara.ts";
 

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { pingResponse } from "../../src/nara/mesh/endpoints/peer-info.ts";
 import { goJsonResponse } from "../../src/nara/mesh/wire/http.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork, onlineStates } from "../support/network.ts";
 import { createScriptedNara } from "../support/scripted-nara.ts";
 import { startSimulatedServer } from "./simulated-server.ts";

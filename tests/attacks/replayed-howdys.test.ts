@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork, onlineStates } from "../support/network.ts";
 import { createScriptedNara } from "../support/scripted-nara.ts";
 

@@ -3,7 +3,7 @@
  * and of all pages.
  */
 import type { Nara } from "../../src/nara/nara.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 
 type JoinOptions = NonNullable<Parameters<Network["join"]>[1]>;

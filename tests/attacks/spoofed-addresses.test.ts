@@ -11,7 +11,7 @@ import { acquaintancesResponse } from "../../src/nara/mesh/endpoints/resident-en
 import { maxPeers } from "../../src/nara/mesh/peers.ts";
 import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
 const [bobsIp, mallorysIp] = ["100.64.0.2", "100.64.0.66"];

@@ -22,8 +22,8 @@ import {
   type MockPeer,
   mockAddressOf,
 } from "../../src/nara/testing/mock-runtime.ts";
-import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 
 const crypto = createSimulatedCrypto();
 const stashRefresh = createStashRefresh(() => true);

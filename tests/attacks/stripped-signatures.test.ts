@@ -9,7 +9,7 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 import { createScriptedNara } from "../support/scripted-nara.ts";
 import { withoutSignature } from "./attacked-nara.ts";

@@ -5,7 +5,7 @@ import { decodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-even
 import { memoryProfile } from "../../src/nara/identity/host.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { trustedReceiverCount } from "../../src/nara/services/gossip/gossip.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork } from "../support/network.ts";
 import { createScriptedNara, type ScriptedNara } from "../support/scripted-nara.ts";
 

@@ -11,9 +11,9 @@ import { createLedger } from "../../src/nara/ledger/ledger.ts";
 import { exportableEvents } from "../../src/nara/ledger/queries.ts";
 import { maxCheckpointsAboutUntrusted } from "../../src/nara/ledger/untrusted-limits.ts";
 import { reportedUptime, reportsInLedger, uptimeAt } from "../../src/nara/life/reports.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { maxVerifiedVotes, votesToVerify } from "../../src/nara/trust/checkpoint-proof.ts";
 import { observationLimits } from "../../src/nara/trust/ingestion.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork } from "../support/network.ts";
 import {
   alice,

@@ -18,9 +18,9 @@ import {
   type MeshNara,
   testIdentityNamed,
 } from "../../src/nara/testing/mesh-nara.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
-import { createVirtualClock, type VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { createWebApiFixture } from "../../src/nara/testing/web-api-fixture.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
+import { createVirtualClock, type VirtualClock } from "../../src/simulation/virtual-clock.ts";
 
 type Identity = ReturnType<typeof testIdentityNamed>;
 

@@ -10,7 +10,7 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { foldInput } from "../../src/nara/life/lives.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { listCheckpointsAbout } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { lossyPlaza } from "../support/lossy-plaza.ts";
 import { createNetwork, type Network, seedOf } from "../support/network.ts";
 import { expectLife, startWatchedNetwork } from "../support/watched-network.ts";

@@ -5,7 +5,7 @@ import type { AppNara } from "../../src/app/app-nara.ts";
 import { maxCoordinateMs } from "../../src/nara/base/limits.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
 
 const crypto = createSimulatedCrypto();

@@ -4,7 +4,7 @@
 import { expect, test } from "vitest";
 import type { Plaza } from "../../src/nara/base/ports.ts";
 import { maxHowdyBytes } from "../../src/nara/services/presence/howdy.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork, type Network, onlineStates } from "../support/network.ts";
 
 const crowdSize = 40;

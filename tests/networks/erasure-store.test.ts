@@ -12,7 +12,6 @@ import { sha256, sha256Hex } from "../../src/nara/codec/sha256.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { trendNameOf } from "../../src/nara/identity/appearance.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { eraseCommand, inspectCommand } from "../../src/server/admin/erasure-commands.ts";
 import { exportCommand } from "../../src/server/admin/export-import.ts";
 import { createMemoryBus } from "../../src/server/cluster/bus.ts";
@@ -23,6 +22,7 @@ import { createMemoryStore } from "../../src/server/store/memory-store.ts";
 import { encodeJson, type Store, StoreError } from "../../src/server/store/store.ts";
 import { tables } from "../../src/server/store/tables.ts";
 import { createMemoryServer } from "../../src/server/testing/memory-server.ts";
+import { createVirtualClock } from "../../src/simulation/virtual-clock.ts";
 
 const naraOf = (name: string) => ({ name, publicKey: encodeBase64(sha256(name)) });
 const [alice, bob] = [naraOf("alice"), naraOf("bob")];

@@ -8,8 +8,8 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { inboxLimits } from "../../src/nara/runtime/inbox.ts";
-import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork, onlineStates, seedOf } from "../support/network.ts";
 import { createScriptedNara } from "../support/scripted-nara.ts";
 

@@ -3,7 +3,7 @@
  * reference (Go) implementation that our naras cannot prevent.
  */
 import { expect, test } from "vitest";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { type GoNara, startGoNara } from "../support/go-nara/go-nara.ts";
 import type { Tailnet } from "../support/go-nara/process.ts";
 import { outageCases } from "../support/go-outages.ts";

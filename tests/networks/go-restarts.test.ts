@@ -5,7 +5,7 @@
 import { expect, test } from "vitest";
 import { nsOfS, secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { type GoNara, startGoNara } from "../support/go-nara/go-nara.ts";
 import type { Tailnet } from "../support/go-nara/process.ts";
 import { createNetwork } from "../support/network.ts";

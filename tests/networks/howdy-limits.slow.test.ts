@@ -3,7 +3,7 @@
  */
 import { expect, test } from "vitest";
 import { noLife } from "../../src/nara/neighbours/life-record.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork, type Network, type NetworkSettings } from "../support/network.ts";
 import { createScriptedNara } from "../support/scripted-nara.ts";
 

@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import { nsOfS, secondsOf } from "../../src/nara/base/nanoseconds.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork } from "../support/network.ts";
 import { createScriptedNara } from "../support/scripted-nara.ts";
 import { expectLife, startWatchedNetwork } from "../support/watched-network.ts";

@@ -9,7 +9,7 @@ import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { err } from "../../src/nara/base/result.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
+import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
 import { createAppNetwork } from "../support/app-network.ts";
 import { createInspectableStore, searchableText } from "../support/inspectable-store.ts";
 import { seedOf } from "../support/network.ts";

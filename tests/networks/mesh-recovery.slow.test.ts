@@ -13,7 +13,7 @@ import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import { listCheckpointsAbout } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
 import { zineSpanNs } from "../../src/nara/sync/zine.ts";
 import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
 import { openTab } from "../support/tab.ts";
 

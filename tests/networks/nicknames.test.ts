@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { AppNara } from "../../src/app/app-nara.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createAppNetwork } from "../support/app-network.ts";
 
 async function startAnaAndBob() {

@@ -4,8 +4,8 @@ import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { residentEndpoints } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createAppNetwork } from "../support/app-network.ts";
 
 async function openVillage() {

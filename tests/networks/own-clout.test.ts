@@ -5,8 +5,8 @@ import type { AppNara } from "../../src/app/app-nara.ts";
 import { ownCloutService } from "../../src/app/services/own-clout/own-clout.ts";
 import type { OwnCloutView } from "../../src/app/view/view.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
 
 /** With this seed, ana's personality awards clout for postcards. */

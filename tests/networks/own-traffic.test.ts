@@ -1,6 +1,6 @@
 /** Tests that the Go implementation would accept every message that our naras publish. */
 import { expect, test } from "vitest";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createAppNetwork } from "../support/app-network.ts";
 import { validateSentMessage } from "../support/message-validation.ts";
 import { onlineStates } from "../support/network.ts";

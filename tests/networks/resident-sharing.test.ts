@@ -3,10 +3,10 @@
 import { expect, test } from "vitest";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createNara } from "../../src/nara/nara.ts";
-import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
-import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { createResidentSharing, startResidents } from "../../src/server/residents/residents.ts";
 import { mintResidents } from "../../src/server/residents/souls.ts";
+import { createAwaitedCrypto } from "../../src/simulation/awaited-crypto.ts";
+import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
 import { createNetwork } from "../support/network.ts";
 
 test("a result is memoised per purpose and key", () => {

@@ -9,7 +9,7 @@ import { noBadges, unknownHost } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createAppNetwork } from "../support/app-network.ts";
 import { seedOf } from "../support/network.ts";
 

@@ -9,7 +9,7 @@ import { type HostInfo, noBadges } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
+import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
 import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
 import { onlineStates, realCrypto } from "../support/network.ts";
 

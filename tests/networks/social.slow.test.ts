@@ -19,8 +19,8 @@ import {
 import { encodeStatus, zeroStatus } from "../../src/nara/neighbours/status.ts";
 import { encodeNewspaper } from "../../src/nara/services/presence/newspaper.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createAppNetwork } from "../support/app-network.ts";
 import { onlineStates, realCrypto, seedOf } from "../support/network.ts";
 

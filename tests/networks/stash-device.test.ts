@@ -4,8 +4,8 @@ import { expect, test } from "vitest";
 import type { AppNara } from "../../src/app/app-nara.ts";
 import type { DeviceStore } from "../../src/app/base/app-ports.ts";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createAppNetwork } from "../support/app-network.ts";
 
 const confidantNames = ["bob", "carol", "dave"];

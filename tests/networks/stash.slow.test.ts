@@ -9,8 +9,8 @@ import type { StashView } from "../../src/app/view/view.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { refreshTopic, stashRequest } from "../../src/nara/services/stash/messages.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
 
 const crypto = createSimulatedCrypto();

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { maxLives } from "../../src/nara/life/lives.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { newspaperTopic } from "../../src/nara/services/presence/newspaper.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork } from "../support/network.ts";
 import { createScriptedNara, type ScriptedNara } from "../support/scripted-nara.ts";
 

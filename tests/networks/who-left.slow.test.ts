@@ -10,7 +10,7 @@ import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { reportedPresence } from "../../src/nara/life/reports.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
 import { onlineStates } from "../support/network.ts";
 import { openTab } from "../support/tab.ts";

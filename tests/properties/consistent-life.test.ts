@@ -9,8 +9,8 @@ import type { AppNara } from "../../src/app/app-nara.ts";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { createNaraWebApi } from "../../src/nara/nara-web-api.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createAppNetwork } from "../support/app-network.ts";
 import { createScriptedNara } from "../support/scripted-nara.ts";
 

@@ -4,7 +4,6 @@ import { expect, test, vi } from "vitest";
 import { apiLimits } from "../../src/app/base/server-api.ts";
 import { err, ok } from "../../src/nara/base/result.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { dayMs } from "../../src/relay/base/limits.ts";
 import type { UnseenMail } from "../../src/server/api/mail.ts";
 import { readWrappedSoul } from "../../src/server/api/sync.ts";
@@ -15,6 +14,7 @@ import { createMemoryStore } from "../../src/server/store/memory-store.ts";
 import { defaultMaxUsers, maxEntriesOf, tables } from "../../src/server/store/tables.ts";
 import { createMemoryServer } from "../../src/server/testing/memory-server.ts";
 import { createVillageAssignments } from "../../src/server/villages/villages.ts";
+import { createVirtualClock } from "../../src/simulation/virtual-clock.ts";
 import {
   allowSenders,
   append,

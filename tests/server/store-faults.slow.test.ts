@@ -8,12 +8,12 @@ import { err } from "../../src/nara/base/result.ts";
 import { sha256Hex } from "../../src/nara/codec/sha256.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { blocksChangedSubject } from "../../src/server/access/blocklist.ts";
 import { createMemoryBus } from "../../src/server/cluster/bus.ts";
 import { singleServerLeases } from "../../src/server/cluster/leases.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
 import { tables } from "../../src/server/store/tables.ts";
+import { createVirtualClock } from "../../src/simulation/virtual-clock.ts";
 import {
   contentOf,
   forEachFault,

@@ -13,7 +13,6 @@ import { type ApiMethod, type ApiParams, isUnreadable } from "../../src/app/base
 import { err, ok, type Result } from "../../src/nara/base/result.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import {
   type AdminCommandName,
   executeCommand,
@@ -32,6 +31,7 @@ import { encodeJson, type Store } from "../../src/server/store/store.ts";
 import { tables } from "../../src/server/store/tables.ts";
 import { createMemoryServer } from "../../src/server/testing/memory-server.ts";
 import { openPatCounter } from "../../src/server/web/embed-routes.ts";
+import { createVirtualClock } from "../../src/simulation/virtual-clock.ts";
 import { contentOf, forEachFault, outage, withFaults } from "../support/faulty-store.ts";
 import {
   allowSenders,

@@ -14,9 +14,9 @@ import type { Crypto } from "../../src/nara/base/ports.ts";
 import { decodeBase64, encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Life } from "../../src/nara/life/lives.ts";
-import type { NetworkConditions } from "../../src/nara/testing/network-conditions.ts";
-import type { VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import { minCheckpointVotes } from "../../src/nara/trust/checkpoint-proof.ts";
+import type { NetworkConditions } from "../../src/simulation/network-conditions.ts";
+import type { VirtualClock } from "../../src/simulation/virtual-clock.ts";
 import {
   embeddedKeyOf,
   type Proof,

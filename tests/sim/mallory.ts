@@ -2,8 +2,8 @@
  * Mallory is an attacker on the plaza, who records the messages of others and replays them:
  * unchanged, altered, or under another nara's name. No nara may accept an altered message.
  */
-import type { PlazaTraffic } from "../../src/nara/testing/in-memory-plaza.ts";
-import type { SeededRandom } from "../../src/nara/testing/seeded-random.ts";
+import type { PlazaTraffic } from "../../src/simulation/in-memory-plaza.ts";
+import type { SeededRandom } from "../../src/simulation/seeded-random.ts";
 
 export interface Mallory {
   overhear(sent: PlazaTraffic): void;

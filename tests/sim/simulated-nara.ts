@@ -15,10 +15,10 @@ import type { Identity } from "../../src/nara/identity/identity.ts";
 import { residentEndpoints } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara, type Nara } from "../../src/nara/nara.ts";
 import type { CheckpointSchedule } from "../../src/nara/runtime/settings.ts";
-import type { InMemoryMesh } from "../../src/nara/testing/in-memory-mesh.ts";
-import type { InMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
-import { createMachine, type Machine } from "../../src/nara/testing/machine.ts";
-import type { SeededRandom } from "../../src/nara/testing/seeded-random.ts";
+import type { InMemoryMesh } from "../../src/simulation/in-memory-mesh.ts";
+import type { InMemoryPlaza } from "../../src/simulation/in-memory-plaza.ts";
+import { createMachine, type Machine } from "../../src/simulation/machine.ts";
+import type { SeededRandom } from "../../src/simulation/seeded-random.ts";
 
 export interface SimulatedNara {
   readonly name: string;

@@ -1,6 +1,6 @@
 /** Counts the messages of a simulation by kind, and the uptime of its naras. */
-import type { MeshTraffic } from "../../src/nara/testing/in-memory-mesh.ts";
-import type { PlazaTraffic } from "../../src/nara/testing/in-memory-plaza.ts";
+import type { MeshTraffic } from "../../src/simulation/in-memory-mesh.ts";
+import type { PlazaTraffic } from "../../src/simulation/in-memory-plaza.ts";
 
 /** Message counts by kind, such as `newspaper` on the plaza or `GET /ping` on the mesh. */
 export type Counts = ReadonlyMap<string, number>;

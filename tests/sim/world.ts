@@ -9,22 +9,22 @@ import { type MemoryMode, memoryProfile } from "../../src/nara/identity/host.ts"
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import type { CheckpointSchedule } from "../../src/nara/runtime/settings.ts";
-import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
-import { createInMemoryMesh, type InMemoryMesh } from "../../src/nara/testing/in-memory-mesh.ts";
-import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
+import { createAwaitedCrypto } from "../../src/simulation/awaited-crypto.ts";
+import { createInMemoryMesh, type InMemoryMesh } from "../../src/simulation/in-memory-mesh.ts";
+import { createInMemoryPlaza } from "../../src/simulation/in-memory-plaza.ts";
 import {
   createNetworkConditions,
   type LinkQuality,
   type NetworkConditions,
-} from "../../src/nara/testing/network-conditions.ts";
-import { createSeededRandom, type SeededRandom } from "../../src/nara/testing/seeded-random.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+} from "../../src/simulation/network-conditions.ts";
+import { createSeededRandom, type SeededRandom } from "../../src/simulation/seeded-random.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import {
   createVirtualClock,
   type Duration,
   toMs,
   type VirtualClock,
-} from "../../src/nara/testing/virtual-clock.ts";
+} from "../../src/simulation/virtual-clock.ts";
 import { createJudge, type Judge } from "./judge.ts";
 import { createMallory } from "./mallory.ts";
 import { createSimulatedNara, type SimulatedNara } from "./simulated-nara.ts";

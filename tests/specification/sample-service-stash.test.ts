@@ -18,8 +18,8 @@ import {
 import { notePlaintext } from "../../src/nara/services/stash/note.ts";
 import { stashService } from "../../src/nara/services/stash/stash.ts";
 import { createMockRuntime, type MockPeer } from "../../src/nara/testing/mock-runtime.ts";
-import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
+import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
 const crypto = createNobleCrypto();

@@ -8,7 +8,7 @@ import {
   type SyncEvent,
 } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { alice } from "../attacks/attacked-nara.ts";
 import { createNetwork, type Network } from "../support/network.ts";
 

@@ -7,14 +7,14 @@ import type { AppNara } from "../../src/app/app-nara.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { unknownHost } from "../../src/nara/identity/host.ts";
-import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import {
   createEntertainers,
   createWelcome,
   type EntertainersDeps,
   startDailyLife,
 } from "../../src/server/residents/entertainers.ts";
+import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createAppNetwork } from "./app-network.ts";
 import { seedOf } from "./network.ts";
 

@@ -22,15 +22,15 @@ import { acquaintancesEndpoint } from "../../src/nara/mesh/endpoints/resident-en
 import type { TransportChoice } from "../../src/nara/mesh/transport-mode.ts";
 import { createNara, type Nara, type NaraDeps } from "../../src/nara/nara.ts";
 import type { CheckpointSchedule } from "../../src/nara/runtime/settings.ts";
-import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
-import { createInMemoryMesh, type InMemoryMesh } from "../../src/nara/testing/in-memory-mesh.ts";
+import { createAwaitedCrypto } from "../../src/simulation/awaited-crypto.ts";
+import { createInMemoryMesh, type InMemoryMesh } from "../../src/simulation/in-memory-mesh.ts";
 import {
   createInMemoryPlaza,
   type InMemoryPlaza,
   type PlazaTraffic,
-} from "../../src/nara/testing/in-memory-plaza.ts";
-import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
-import { createVirtualClock, type VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+} from "../../src/simulation/in-memory-plaza.ts";
+import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
+import { createVirtualClock, type VirtualClock } from "../../src/simulation/virtual-clock.ts";
 
 /**
  * Real Ed25519 as on a server: Node's implementation, with each signature verified only once for

@@ -2,7 +2,7 @@
  * A simulated server whose residents are the confidants of the visitor alice, and store her note.
  */
 import type { Nara } from "../../src/nara/nara.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork } from "./network.ts";
 
 export const aliceIp = "100.64.1.1";

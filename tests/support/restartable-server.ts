@@ -5,13 +5,13 @@
 import type { Plaza, PlazaLink } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { Nara } from "../../src/nara/nara.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
 import {
   openResidentState,
   type ResidentState,
 } from "../../src/server/residents/resident-state.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
 import { tables } from "../../src/server/store/tables.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { withFaults } from "./faulty-store.ts";
 import { createNetwork, seedOf } from "./network.ts";
 

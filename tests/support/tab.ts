@@ -4,8 +4,8 @@ import { type AppNara, createAppNara } from "../../src/app/app-nara.ts";
 import { noMesh } from "../../src/nara/base/ports.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import { createMachine, type Machine } from "../../src/nara/testing/machine.ts";
-import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
+import { createMachine, type Machine } from "../../src/simulation/machine.ts";
+import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
 import type { AppNetwork } from "./app-network.ts";
 import { seedOf } from "./network.ts";
 

@@ -13,9 +13,9 @@ import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { acquaintancesEndpoint } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara, type Nara, type NaraDeps } from "../../src/nara/nara.ts";
-import { createMachine, type Machine } from "../../src/nara/testing/machine.ts";
-import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
-import { createSimulatedCrypto } from "../../src/nara/testing/simulated-crypto.ts";
+import { createMachine, type Machine } from "../../src/simulation/machine.ts";
+import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
+import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { lossyPlaza } from "./lossy-plaza.ts";
 import { createNetwork, seedOf } from "./network.ts";
 

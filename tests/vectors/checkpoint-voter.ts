@@ -26,11 +26,11 @@ import {
 } from "../../src/nara/services/checkpoints/messages.ts";
 import { presenceService } from "../../src/nara/services/presence/presence.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
-import { createAwaitedCrypto } from "../../src/nara/testing/awaited-crypto.ts";
-import { createInMemoryPlaza } from "../../src/nara/testing/in-memory-plaza.ts";
 import { mockIdentity } from "../../src/nara/testing/mock-runtime.ts";
-import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
-import { createVirtualClock, type VirtualClock } from "../../src/nara/testing/virtual-clock.ts";
+import { createAwaitedCrypto } from "../../src/simulation/awaited-crypto.ts";
+import { createInMemoryPlaza } from "../../src/simulation/in-memory-plaza.ts";
+import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
+import { createVirtualClock, type VirtualClock } from "../../src/simulation/virtual-clock.ts";
 import type { Signer } from "./signers.ts";
 
 /** The age of the earlier checkpoint in the ledger: 25 hours. */

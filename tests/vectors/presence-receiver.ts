@@ -27,9 +27,9 @@ import {
   newspaperStatusText,
   newspaperTopic,
 } from "../../src/nara/services/presence/newspaper.ts";
-import { createVirtualClock } from "../../src/nara/testing/virtual-clock.ts";
 import type { IngestedEvent } from "../../src/nara/trust/ingestion.ts";
 import type { Keyring } from "../../src/nara/trust/keyring.ts";
+import { createVirtualClock } from "../../src/simulation/virtual-clock.ts";
 import { createNetwork } from "../support/network.ts";
 import type { SeededSigner } from "./signers.ts";
 import { vectors } from "./support.ts";

@@ -22,7 +22,7 @@ import { createWeights, sampleEvents } from "../../src/nara/sync/sample.ts";
 import { eventPage, readSyncRequest, respondToSync } from "../../src/nara/sync/sync-request.ts";
 import { readSyncResponse, syncResponseClaim } from "../../src/nara/sync/sync-response.ts";
 import { runAtOnce } from "../../src/nara/testing/event-lists.ts";
-import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
+import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
 import { isValidClaim, keyPairOf, publicKeyOf, type Signer, seedOf } from "./signers.ts";
 import { signBytes } from "./signing.ts";
 import { coverSections, goFloat, testCases, vectors } from "./support.ts";

@@ -33,7 +33,7 @@ import {
   type MockRuntime,
   mockAddressOf,
 } from "../../src/nara/testing/mock-runtime.ts";
-import { createSeededRandom } from "../../src/nara/testing/seeded-random.ts";
+import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
 import type { SeededSigner } from "./signers.ts";
 
 export interface StashSequence {

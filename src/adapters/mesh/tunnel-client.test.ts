@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { textResponse } from "../../nara/mesh/wire/http.ts";
-import { createVirtualClock, type VirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { encodeChallenge, encodeWelcome } from "../../relay/tunnel/handshake.ts";
+import { createVirtualClock, type VirtualClock } from "../../simulation/virtual-clock.ts";
 import { createNobleCrypto } from "../crypto/noble-crypto.ts";
 import { createSystemRandom } from "../random.ts";
 import { createTunnelClient, limitInFlight, type TunnelClient } from "./tunnel-client.ts";

@@ -6,9 +6,9 @@ import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { noMesh } from "../../nara/base/ports.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
 import type { Service } from "../../nara/runtime/service.ts";
-import { createInMemoryPlaza } from "../../nara/testing/in-memory-plaza.ts";
-import { createSeededRandom } from "../../nara/testing/seeded-random.ts";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createInMemoryPlaza } from "../../simulation/in-memory-plaza.ts";
+import { createSeededRandom } from "../../simulation/seeded-random.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { type AppNara, type AppNaraDeps, createAppNara } from "../app-nara.ts";
 
 export function createIdleNara(

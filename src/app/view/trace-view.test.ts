@@ -3,7 +3,7 @@ import type { DropReason } from "../../nara/base/drops.ts";
 import { alwaysEnglish } from "../../nara/base/texts.ts";
 import { encodeSyncEvent, newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { createTrace } from "../../nara/runtime/trace.ts";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { type TraceBatch, traceLimits, watchTrace } from "./trace-view.ts";
 
 const teaseOf = (reason: string) =>

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createVirtualClock } from "../testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { backoffMs, type RetryOptions, retry } from "./retry.ts";
 
 const backoff = { firstMs: 1000, maxMs: 5000 };

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createVirtualClock } from "../testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { createRateLimit, perMinute, TokenBucket } from "./token-bucket.ts";
 
 test("each key has its own allowance, refilled over a minute", async () => {

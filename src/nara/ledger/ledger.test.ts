@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { newSyncEvent, priorityOf, type SyncEvent } from "../events/sync-event.ts";
 import { addEvent } from "../testing/add-event.ts";
-import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { createLedger, type Ledger, trimInSteps } from "./ledger.ts";
 
 const tease = (tsNs: bigint, actor = "alice", target = "bob") =>

@@ -1,5 +1,7 @@
 import { beforeEach, describe, expect, test } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
+import { createInMemoryMesh, type InMemoryMesh } from "../../simulation/in-memory-mesh.ts";
+import { createVirtualClock, type VirtualClock } from "../../simulation/virtual-clock.ts";
 import { type MeshTransport, noMesh } from "../base/ports.ts";
 import { err, ok } from "../base/result.ts";
 import { encodeBase64 } from "../codec/base64.ts";
@@ -8,14 +10,12 @@ import { newSyncEvent, type SyncEvent, signSyncEvent } from "../events/sync-even
 import { cursorAfter } from "../sync/sync-response.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { toPrintedEvent, zineText } from "../testing/event-lists.ts";
-import { createInMemoryMesh, type InMemoryMesh } from "../testing/in-memory-mesh.ts";
 import {
   createMeshNara,
   type MeshNara,
   type MeshNaraSettings,
   testIdentityNamed,
 } from "../testing/mesh-nara.ts";
-import { createVirtualClock, type VirtualClock } from "../testing/virtual-clock.ts";
 import { createMeshClient, type MeshClient } from "./client.ts";
 import { createPeerRegistry, maxPeers, type PeerRegistry } from "./peers.ts";
 import { createKeyResolver } from "./resolve-key.ts";

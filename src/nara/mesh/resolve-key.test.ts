@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import type { MeshHint } from "../base/ports.ts";
 import { err, ok } from "../base/result.ts";
 import { testIdentityNamed } from "../testing/mesh-nara.ts";
-import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { createKeyring } from "../trust/keyring.ts";
 import { createPeerRegistry } from "./peers.ts";
 import { createKeyResolver } from "./resolve-key.ts";

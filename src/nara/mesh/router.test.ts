@@ -1,5 +1,6 @@
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
+import { createVirtualClock, type VirtualClock } from "../../simulation/virtual-clock.ts";
 import { maxBatchBytes, maxFrameBytes, maxPostcardHops } from "../base/limits.ts";
 import type { MeshResponse } from "../base/ports.ts";
 import { err } from "../base/result.ts";
@@ -18,7 +19,6 @@ import {
   testIdentityNamed,
   textOf,
 } from "../testing/mesh-nara.ts";
-import { createVirtualClock, type VirtualClock } from "../testing/virtual-clock.ts";
 import {
   costOfAdding,
   costOfEvents,

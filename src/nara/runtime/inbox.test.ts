@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { social } from "../events/social.ts";
-import { createVirtualClock } from "../testing/virtual-clock.ts";
 import type { Arrival } from "./behaviour.ts";
 import { createInbox, type InboxOptions, inboxLimits } from "./inbox.ts";
 

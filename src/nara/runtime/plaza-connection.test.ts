@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { createInMemoryPlaza } from "../../simulation/in-memory-plaza.ts";
+import { createSeededRandom } from "../../simulation/seeded-random.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import type { PlazaFrame } from "../base/ports.ts";
 import { utf8 } from "../codec/utf8.ts";
-import { createInMemoryPlaza } from "../testing/in-memory-plaza.ts";
-import { createSeededRandom } from "../testing/seeded-random.ts";
-import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { createPlazaConnection, type PlazaView } from "./plaza-connection.ts";
 
 function alice(filters: readonly string[] = ["nara/plaza/howdy", "nara/newspaper/#"]) {

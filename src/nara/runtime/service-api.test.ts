@@ -3,12 +3,12 @@ import { expect, expectTypeOf, test } from "vitest";
 import { createIdleNara } from "../../app/testing/idle-nara.ts";
 import { mergeDeltas, withDelta } from "../../app/view/view-parts.ts";
 import type { LibraryNara } from "../../library/library-nara.ts";
+import { createSimulatedCrypto } from "../../simulation/simulated-crypto.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { err, ok, type Result } from "../base/result.ts";
 import { english } from "../base/texts.ts";
 import { defaultPreferences } from "../identity/preferences.ts";
 import { createMockRuntime, stub } from "../testing/mock-runtime.ts";
-import { createSimulatedCrypto } from "../testing/simulated-crypto.ts";
-import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { service } from "./service.ts";
 import { type CommandsOf, command } from "./service-api.ts";
 

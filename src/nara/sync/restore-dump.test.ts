@@ -1,15 +1,15 @@
 import { expect, test } from "vitest";
 import { chooseCrypto } from "../../adapters/crypto/web-crypto.ts";
+import { createAwaitedCrypto } from "../../simulation/awaited-crypto.ts";
+import { createInMemoryPlaza } from "../../simulation/in-memory-plaza.ts";
+import { createSeededRandom } from "../../simulation/seeded-random.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { noMesh } from "../base/ports.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { newSyncEvent } from "../events/sync-event.ts";
 import { createIdentity } from "../identity/identity.ts";
 import { bindSoul } from "../identity/soul.ts";
 import { createNara, type Nara } from "../nara.ts";
-import { createAwaitedCrypto } from "../testing/awaited-crypto.ts";
-import { createInMemoryPlaza } from "../testing/in-memory-plaza.ts";
-import { createSeededRandom } from "../testing/seeded-random.ts";
-import { createVirtualClock } from "../testing/virtual-clock.ts";
 import { dumpLines, type RestoreReport, restoreDump } from "./dump.ts";
 
 const realCrypto = await chooseCrypto(globalThis.crypto.subtle);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { createSeededRandom } from "../../simulation/seeded-random.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { toSamplePool } from "../ledger/event-store.ts";
-import { createSeededRandom } from "../testing/seeded-random.ts";
 import { createWeights, sampleEvents } from "./sample.ts";
 import { matcherOf } from "./sync-request.ts";
 

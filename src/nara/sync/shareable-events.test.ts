@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { createSeededRandom } from "../../simulation/seeded-random.ts";
 import { heartbeatPayload } from "../events/social.ts";
 import {
   encodeSyncEvent,
@@ -11,7 +12,6 @@ import { createLedger } from "../ledger/ledger.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { toPrintedEvent } from "../testing/event-lists.ts";
 import { testIdentityNamed } from "../testing/mesh-nara.ts";
-import { createSeededRandom } from "../testing/seeded-random.ts";
 import { eventsForRequest, respondToSync, syncRequest } from "./sync-request.ts";
 import { createZineContents, maxZineEvents, type ZineAuthor } from "./zine.ts";
 

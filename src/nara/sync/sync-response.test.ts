@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
+import { createSeededRandom } from "../../simulation/seeded-random.ts";
 import { encodeSyncEvent, newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { runAtOnce } from "../testing/event-lists.ts";
-import { createSeededRandom } from "../testing/seeded-random.ts";
 import { readSyncRequest, respondToSync } from "./sync-request.ts";
 import {
   createEventPrinter,

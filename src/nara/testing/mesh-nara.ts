@@ -3,6 +3,7 @@
  * endpoints are real, but it runs no services.
  */
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
+import { createSeededRandom } from "../../simulation/seeded-random.ts";
 import type { DropReason } from "../base/drops.ts";
 import type {
   Clock,
@@ -28,7 +29,6 @@ import { createEventVerifier } from "../trust/event-verifier.ts";
 import { createIngestion, type Ingestion } from "../trust/ingestion.ts";
 import { createKeyring, type Keyring } from "../trust/keyring.ts";
 import { mintSoul } from "./mint-soul.ts";
-import { createSeededRandom } from "./seeded-random.ts";
 
 export interface MeshIdentity {
   readonly name: string;

@@ -4,6 +4,9 @@
  * all receive stages as if they came from the network.
  */
 import { bytesToHex, hexToBytes } from "@noble/hashes/utils.js";
+import { createInMemoryPlaza, type InMemoryPlaza } from "../../simulation/in-memory-plaza.ts";
+import { createSeededRandom } from "../../simulation/seeded-random.ts";
+import { createVirtualClock, type VirtualClock } from "../../simulation/virtual-clock.ts";
 import type { Crypto, KeyPair, LogLine, MeshTransport, Ports } from "../base/ports.ts";
 import { err, ok } from "../base/result.ts";
 import { encodeBase64 } from "../codec/base64.ts";
@@ -33,9 +36,6 @@ import { createRuntime, type Runtime } from "../runtime/runtime.ts";
 import { builtInService, provide, type Service } from "../runtime/service.ts";
 import { asMethods, type CommandsOf, readViews, type ViewsOf } from "../runtime/service-api.ts";
 import { createSettings, type SettingsOptions } from "../runtime/settings.ts";
-import { createInMemoryPlaza, type InMemoryPlaza } from "./in-memory-plaza.ts";
-import { createSeededRandom } from "./seeded-random.ts";
-import { createVirtualClock, type VirtualClock } from "./virtual-clock.ts";
 
 /** Another nara that can send messages to the nara under test. */
 export interface MockPeer extends Self {

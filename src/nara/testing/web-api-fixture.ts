@@ -4,6 +4,7 @@
  */
 
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
+import { createVirtualClock, type VirtualClock } from "../../simulation/virtual-clock.ts";
 import type { DropReason } from "../base/drops.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
 import type { MeshResponse } from "../base/ports.ts";
@@ -25,7 +26,6 @@ import type { WebApiDeps } from "../web-api/route.ts";
 import { createWebApi, type WebApi } from "../web-api/web-api.ts";
 import { addEvent } from "./add-event.ts";
 import { testIdentityNamed } from "./mesh-nara.ts";
-import { createVirtualClock, type VirtualClock } from "./virtual-clock.ts";
 
 type Signer = ReturnType<typeof testIdentityNamed>;
 

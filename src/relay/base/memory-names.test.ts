@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { dayMs, limits } from "./limits.ts";
 import { createMemoryNames, createNameQuotas } from "./memory-names.ts";
 

@@ -2,10 +2,10 @@ import { expect, test } from "vitest";
 import { outage, withFaults } from "../../../tests/support/faulty-store.ts";
 import { createScriptedNara } from "../../../tests/support/scripted-nara.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
-import { createSimulatedCrypto } from "../../nara/testing/simulated-crypto.ts";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
 import { createMemoryStore } from "../../server/store/memory-store.ts";
 import { createStoredWills } from "../../server/villages/stored-wills.ts";
+import { createSimulatedCrypto } from "../../simulation/simulated-crypto.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { createLastWills, reconnectGraceMs } from "./last-wills.ts";
 
 function openServer() {

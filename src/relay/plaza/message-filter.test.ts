@@ -4,7 +4,7 @@ import {
   initialCoordinate,
   updateCoordinate,
 } from "../../nara/services/coordinates/coordinates.ts";
-import { createSeededRandom } from "../../nara/testing/seeded-random.ts";
+import { createSeededRandom } from "../../simulation/seeded-random.ts";
 import { harmsGoNaras } from "./message-filter.ts";
 
 const harms = (topic: string, json: string): boolean => harmsGoNaras(topic, Buffer.from(json));

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { err, ok } from "../../nara/base/result.ts";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { encodeFrame, maxChunkBytes, type RequestHead, type TunnelFrame } from "./frames.ts";
 import {
   type CancelToken,

@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import { utf8 } from "../../nara/codec/utf8.ts";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { openBlocklist } from "../access/blocklist.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { createMemoryStore } from "../store/memory-store.ts";

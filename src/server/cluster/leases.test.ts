@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { createSystemRandom } from "../../adapters/random.ts";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
 import { tables } from "../store/tables.ts";

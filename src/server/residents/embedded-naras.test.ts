@@ -4,7 +4,7 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import { chosenQuip } from "../../nara/events/quips.ts";
 import { defaultPreferences } from "../../nara/identity/preferences.ts";
 import { zeroStatus } from "../../nara/neighbours/status.ts";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";

@@ -3,7 +3,7 @@ import { forEachFault } from "../../../tests/support/faulty-store.ts";
 import { createServer } from "../../../tests/support/restartable-server.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { sleep } from "../../nara/base/retry.ts";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import type { Table } from "../store/store.ts";
 import { tables } from "../store/tables.ts";

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { createSystemClock } from "../../adapters/clock.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
 import type { LogLine, Random } from "../../nara/base/ports.ts";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import type { Options } from "../options/options.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import { StoreError } from "../store/store.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { limits } from "../base/limits.ts";
 import { watchCapacity } from "./capacity.ts";
 import { createMemoryStore } from "./memory-store.ts";

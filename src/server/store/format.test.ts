@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { err, ok } from "../../nara/base/result.ts";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { createTemporaryDatabase } from "../testing/temporary-database.ts";
 import { currentFormat, ensureFormat, previousFormat, readFormat, writeFormat } from "./format.ts";
 import { createMemoryStore } from "./memory-store.ts";

@@ -1,4 +1,4 @@
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { createMemoryStore } from "./memory-store.ts";
 import { storeAcceptance } from "./store-acceptance.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { limits } from "../base/limits.ts";
 import { createDailyQuota } from "./capacity.ts";
 import { createMemoryStore } from "./memory-store.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { onTestFinished } from "vitest";
 import type { Log } from "../../nara/base/ports.ts";
 import { unwrap } from "../../nara/testing/unwrap.ts";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { openDataFolder, pathsIn, shareDataFolder } from "../store/data-folder.ts";
 import { defaultMaxUsers } from "../store/tables.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createSystemRandom } from "../../adapters/random.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { limits } from "../base/limits.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import { tables } from "../store/tables.ts";

@@ -4,7 +4,7 @@ import { createIdleNara } from "../../app/testing/idle-nara.ts";
 import * as english from "../../locales/en/nara.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { eventFilesService } from "../hosted-nara/event-files.ts";
 import { outboxService } from "../hosted-nara/outbox.ts";
 import { visitsService } from "../hosted-nara/visits.ts";

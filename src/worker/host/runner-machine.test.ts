@@ -2,7 +2,7 @@ import { assert, describe, expect, test } from "vitest";
 import { err, ok } from "../../nara/base/result.ts";
 import { auraOf } from "../../nara/identity/aura.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
-import { createSeededRandom } from "../../nara/testing/seeded-random.ts";
+import { createSeededRandom } from "../../simulation/seeded-random.ts";
 import type { NaraFactory } from "../hosted-nara/hosted-nara.ts";
 import type { HostState } from "../messaging/messages.ts";
 import { createSoulStore, namedSoulOf } from "../storage/soul-store.ts";

@@ -3,7 +3,7 @@ import { createIdleNara } from "../../app/testing/idle-nara.ts";
 import * as english from "../../locales/en/nara.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { err, ok } from "../../nara/base/result.ts";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { createMemoryValues } from "../testing/memory-values.ts";
 import { outboxService } from "./outbox.ts";
 

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { TimelineEntry } from "../../app/view/view.ts";
 import type { NaraViewDelta } from "../../app/view/view-parts.ts";
 import { createTimers } from "../../nara/runtime/timers.ts";
-import { createVirtualClock, type VirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock, type VirtualClock } from "../../simulation/virtual-clock.ts";
 import { sampleView } from "../../ui/testing/sample-view.ts";
 import { createMemoryValues, type MemoryValues } from "../testing/memory-values.ts";
 import { visitsService } from "./visits.ts";

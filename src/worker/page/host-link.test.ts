@@ -1,5 +1,5 @@
 import { expect, test, vi } from "vitest";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import {
   buildId,
   hostIsEnding,

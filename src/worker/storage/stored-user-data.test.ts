@@ -9,7 +9,7 @@ import { nsOfMs } from "../../nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { defaultPreferences } from "../../nara/identity/preferences.ts";
 import { unwrap } from "../../nara/testing/unwrap.ts";
-import { createVirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { readSoulFile } from "../../ui/features/settings/backups.ts";
 import { createFakeNaras } from "../testing/fake-naras.ts";
 import {

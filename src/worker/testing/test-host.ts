@@ -5,7 +5,7 @@
 import { randomInt } from "node:crypto";
 import { vi } from "vitest";
 import type { Result } from "../../nara/base/result.ts";
-import { createVirtualClock, type VirtualClock } from "../../nara/testing/virtual-clock.ts";
+import { createVirtualClock, type VirtualClock } from "../../simulation/virtual-clock.ts";
 import type { Locks } from "../base/locks.ts";
 import { mainWorkerName } from "../base/worker-names.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../host/commands.ts";

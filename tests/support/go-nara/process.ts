@@ -10,7 +10,7 @@ import { type SyncEvent, signSyncEvent } from "../../../src/nara/events/sync-eve
 import { createIdentity } from "../../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../../src/nara/identity/soul.ts";
 import { signRequest } from "../../../src/nara/mesh/wire/auth.ts";
-import { createSeededRandom } from "../../../src/nara/testing/seeded-random.ts";
+import { createSeededRandom } from "../../../src/simulation/seeded-random.ts";
 import { type Network, seedOf } from "../network.ts";
 import { createGoLedger } from "./ledger.ts";
 

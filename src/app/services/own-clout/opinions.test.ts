@@ -9,7 +9,7 @@ import { zeroStatus } from "../../../nara/neighbours/status.ts";
 import { halfLifeS } from "../../../nara/projections/clout.ts";
 import { createProjections } from "../../../nara/projections/projections.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
-import { createVirtualClock } from "../../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
 import type { CloutReport } from "./clout-reports.ts";
 import { explainOpinion, giverOf, opinionsOfMe, pointsFrom } from "./opinions.ts";
 

@@ -8,7 +8,7 @@ import type { Neighbour } from "../../../nara/neighbours/neighbour.ts";
 import { zeroStatus } from "../../../nara/neighbours/status.ts";
 import { createProjections } from "../../../nara/projections/projections.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
-import { createVirtualClock } from "../../../nara/testing/virtual-clock.ts";
+import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
 import { cloutOrder } from "../own-clout/clout-ladder.ts";
 import { describeRelationship, distances, lifeViewOf } from "./details.ts";
 

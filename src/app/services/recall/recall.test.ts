@@ -5,9 +5,9 @@ import { newSyncEvent, type SyncEvent } from "../../../nara/events/sync-event.ts
 import { createLedger } from "../../../nara/ledger/ledger.ts";
 import { createProjections } from "../../../nara/projections/projections.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
-import { createVirtualClock } from "../../../nara/testing/virtual-clock.ts";
 import { createWatchedLives } from "../../../nara/testing/watched-lives.ts";
 import { createIgnoredTeases } from "../../../nara/trust/ingestion.ts";
+import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
 import type { TimelineEntry } from "./event-entries.ts";
 import { type EventQuery, eventPage } from "./event-pages.ts";
 import { explainBeliefs, explainEvent, maxReasonsShown } from "./explanations.ts";

@@ -13,7 +13,7 @@ import {
   type MockPeer,
   mockAddressOf,
 } from "../../../nara/testing/mock-runtime.ts";
-import { createSeededRandom } from "../../../nara/testing/seeded-random.ts";
+import { createSeededRandom } from "../../../simulation/seeded-random.ts";
 import { provideAppPorts } from "../../base/app-ports.ts";
 import { compareHands, hands } from "../../base/hands.ts";
 import {

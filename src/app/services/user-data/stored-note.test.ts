@@ -1,7 +1,7 @@
 /** Tests concurrent edits of the note on devices that merge their user data later. */
 import { expect, test } from "vitest";
 import { unwrap } from "../../../nara/testing/unwrap.ts";
-import { createVirtualClock, type VirtualClock } from "../../../nara/testing/virtual-clock.ts";
+import { createVirtualClock, type VirtualClock } from "../../../simulation/virtual-clock.ts";
 import { createIdleNara } from "../../testing/idle-nara.ts";
 import { createMemoryDevice } from "../../testing/memory-device.ts";
 

@@ -1,10 +1,10 @@
 import { beforeEach, expect, test } from "vitest";
+import { createVirtualClock, type VirtualClock } from "../../../simulation/virtual-clock.ts";
 import type { MeshResponse } from "../../base/ports.ts";
 import { utf8 } from "../../codec/utf8.ts";
 import { newSyncEvent } from "../../events/sync-event.ts";
 import { createLedger, type Ledger } from "../../ledger/ledger.ts";
 import { addEvent } from "../../testing/add-event.ts";
-import { createVirtualClock, type VirtualClock } from "../../testing/virtual-clock.ts";
 import { createResponseCache } from "./events-sync.ts";
 
 let clock: VirtualClock;

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from "vitest";
+import { createVirtualClock, type VirtualClock } from "../../../simulation/virtual-clock.ts";
 import { maxServingBurstMs } from "../../base/limits.ts";
 import type { TrustTier } from "../../base/tiers.ts";
-import { createVirtualClock, type VirtualClock } from "../../testing/virtual-clock.ts";
 import type { Caller } from "../wire/http.ts";
 import { createWorkBudget, type WorkBudget } from "./work-budget.ts";
 

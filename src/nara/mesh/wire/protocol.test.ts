@@ -1,10 +1,10 @@
 /** Checks that `meshRequests` lists every request that naras send and serve. */
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
+import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
 import { err } from "../../base/result.ts";
 import { newSyncEvent } from "../../events/sync-event.ts";
 import { createMeshNara, testIdentityNamed } from "../../testing/mesh-nara.ts";
-import { createVirtualClock } from "../../testing/virtual-clock.ts";
 import { createMeshClient, type MeshClient } from "../client.ts";
 import { acquaintancesResponse } from "../endpoints/resident-endpoints.ts";
 import { createPeerRegistry } from "../peers.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { createSeededRandom } from "../../../simulation/seeded-random.ts";
 import { maxCoordinateMs } from "../../base/limits.ts";
 import { distanceMs } from "../../identity/barrio.ts";
 import { averageRtt } from "../../neighbours/life-record.ts";
-import { createSeededRandom } from "../../testing/seeded-random.ts";
 import {
   chooseNextPing,
   clampToMap,

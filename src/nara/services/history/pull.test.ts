@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
+import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
 import { err, ok, type Result } from "../../base/result.ts";
 import { newSyncEvent, type SyncEvent } from "../../events/sync-event.ts";
 import type { PeerRequestError, SyncOptions } from "../../mesh/client.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { SyncResponse } from "../../sync/sync-response.ts";
-import { createVirtualClock } from "../../testing/virtual-clock.ts";
 import { bootSizesOf, jobs } from "./policy.ts";
 import { type PullBudget, type PullHooks, type PullQuery, pull } from "./pull.ts";
 

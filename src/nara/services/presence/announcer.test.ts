@@ -1,7 +1,7 @@
 import { describe, expect, test, vi } from "vitest";
+import { createSimulatedCrypto } from "../../../simulation/simulated-crypto.ts";
 import { builtInService } from "../../runtime/service.ts";
 import { createMockRuntime } from "../../testing/mock-runtime.ts";
-import { createSimulatedCrypto } from "../../testing/simulated-crypto.ts";
 import { presenceService } from "./presence.ts";
 
 /** Starts a nara with a second service, which tries to send after the presence has stopped. */

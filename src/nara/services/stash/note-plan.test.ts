@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createSeededRandom } from "../../testing/seeded-random.ts";
+import { createSeededRandom } from "../../../simulation/seeded-random.ts";
 import { rankByReliability } from "./note-plan.ts";
 
 test("the most reliable nara comes first, then the better half in random order, then the others", () => {

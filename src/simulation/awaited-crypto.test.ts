@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Crypto } from "../base/ports.ts";
+import type { Crypto } from "../nara/base/ports.ts";
 import { createAwaitedCrypto } from "./awaited-crypto.ts";
 import { createVirtualClock } from "./virtual-clock.ts";
 

@@ -1,6 +1,6 @@
-import { createSystemClock } from "../../adapters/clock.ts";
+import { createSystemClock } from "../adapters/clock.ts";
+import { meshAcceptance } from "../nara/testing/mesh-acceptance.ts";
 import { createInMemoryMesh } from "./in-memory-mesh.ts";
-import { meshAcceptance } from "./mesh-acceptance.ts";
 
 meshAcceptance("a mesh in memory", async () => {
   const mesh = createInMemoryMesh({ clock: createSystemClock() });

@@ -2,7 +2,7 @@
  * Makes a virtual clock wait for pending signature verifications, so that tests do not have to
  * await them.
  */
-import type { Crypto } from "../base/ports.ts";
+import type { Crypto } from "../nara/base/ports.ts";
 import type { VirtualClock } from "./virtual-clock.ts";
 
 /** Wraps `crypto` so that `clock` does not advance while a verification is pending. */

@@ -6,8 +6,8 @@
  * clock flushes microtasks and waits for the asynchronous work that was registered with
  * `beforeNext`, such as signature verification.
  */
-import { createYieldToEventLoop } from "../../adapters/clock.ts";
-import type { Cancel, Clock } from "../base/ports.ts";
+import { createYieldToEventLoop } from "../adapters/clock.ts";
+import type { Cancel, Clock } from "../nara/base/ports.ts";
 import { createTimerQueue } from "./timer-queue.ts";
 
 /** A clock that advances only when a test tells it to. */

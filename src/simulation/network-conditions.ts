@@ -2,7 +2,7 @@
  * Simulates an unreliable network between naras: latency, loss, duplication and partitions. Latency
  * varies per message, so messages can be reordered.
  */
-import type { Random } from "../base/ports.ts";
+import type { Random } from "../nara/base/ports.ts";
 
 export interface LinkQuality {
   /** The range of the one-way latency, which is uniformly distributed. */

@@ -2,7 +2,7 @@
  * A priority queue of timers, implemented as a binary heap. Timers are ordered by due time, and by
  * insertion for equal times.
  */
-import type { Cancel } from "../base/ports.ts";
+import type { Cancel } from "../nara/base/ports.ts";
 
 export interface Timer {
   readonly dueMs: number;

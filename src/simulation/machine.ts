@@ -6,8 +6,8 @@
  * messages are queued until the broker times out the connection. When it thaws, the queued messages
  * and overdue timers run in the order in which they became due.
  */
-import { createYieldToEventLoop } from "../../adapters/clock.ts";
-import type { Cancel, Clock, MeshTransport, Plaza } from "../base/ports.ts";
+import { createYieldToEventLoop } from "../adapters/clock.ts";
+import type { Cancel, Clock, MeshTransport, Plaza } from "../nara/base/ports.ts";
 
 export interface Machine {
   readonly clock: Clock;

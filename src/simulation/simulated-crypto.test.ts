@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { utf8 } from "../codec/utf8.ts";
+import { utf8 } from "../nara/codec/utf8.ts";
 import { createSimulatedCrypto } from "./simulated-crypto.ts";
 
 const crypto = createSimulatedCrypto();

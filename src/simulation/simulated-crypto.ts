@@ -6,7 +6,7 @@
  */
 import { equalBytes } from "@noble/ciphers/utils.js";
 import { sha256 } from "#sha256";
-import type { Crypto, SignatureClaim } from "../base/ports.ts";
+import type { Crypto, SignatureClaim } from "../nara/base/ports.ts";
 
 const publicLabel = "public key";
 const secretLabel = "secret";

@@ -2,7 +2,7 @@
  * An in-memory MQTT broker for tests, with fault injection. It supports topic filters and retained
  * messages, and allows one connection per client id.
  */
-import type { Clock, Plaza, PlazaAttempt, PlazaLink, PlazaQos } from "../base/ports.ts";
+import type { Clock, Plaza, PlazaAttempt, PlazaLink, PlazaQos } from "../nara/base/ports.ts";
 import type { DeliveryDelays } from "./network-conditions.ts";
 
 /** A message that the broker has received. */

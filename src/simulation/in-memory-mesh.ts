@@ -2,7 +2,7 @@
  * An in-memory mesh for tests, with fault injection. Requests are function calls. It also simulates
  * the relay, the server that gives naras their mesh addresses.
  */
-import { createListeners } from "../base/listeners.ts";
+import { createListeners } from "../nara/base/listeners.ts";
 import type {
   Clock,
   MeshFailure,
@@ -12,9 +12,9 @@ import type {
   MeshRequestLimits,
   MeshResponse,
   MeshTransport,
-} from "../base/ports.ts";
-import { err, ok, type Result } from "../base/result.ts";
-import { meshUrl } from "../mesh/wire/protocol.ts";
+} from "../nara/base/ports.ts";
+import { err, ok, type Result } from "../nara/base/result.ts";
+import { meshUrl } from "../nara/mesh/wire/protocol.ts";
 import type { DeliveryDelays } from "./network-conditions.ts";
 
 /** A request and its response. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { plazaAcceptance } from "../../adapters/plaza/plaza-acceptance.ts";
-import type { Clock } from "../base/ports.ts";
+import { plazaAcceptance } from "../adapters/plaza/plaza-acceptance.ts";
+import type { Clock } from "../nara/base/ports.ts";
 import { createInMemoryPlaza, topicMatches } from "./in-memory-plaza.ts";
 
 plazaAcceptance("a plaza in memory", async () => {

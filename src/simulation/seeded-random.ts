@@ -2,7 +2,7 @@
  * A seeded pseudorandom generator for reproducible tests. It is not cryptographically secure, so
  * never use it for real souls.
  */
-import type { Random } from "../base/ports.ts";
+import type { Random } from "../nara/base/ports.ts";
 
 export interface SeededRandom extends Random {
   /**
