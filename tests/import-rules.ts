@@ -125,6 +125,7 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "",
   ],
   "src/app/": ["base", "user-data", "services", "view", ""],
+  "src/lab/": ["contract", "experiments", "run", ""],
   "src/relay/": ["tunnel", "base", "admission", "plaza", "mesh", "web", "options", "process", ""],
   "src/server/": [
     "base",
@@ -172,6 +173,7 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "features/me",
     "features/network",
     "embed",
+    "lab",
     "app",
   ],
 };
@@ -241,6 +243,37 @@ const layers: readonly Layer[] = [
     mayImport: (target) =>
       startsWithAny(target, "src/simulation/", "src/nara/") ||
       isOneOf(target, "src/adapters/clock.ts", "#sha256", "@noble/hashes", "@noble/ciphers"),
+  },
+  {
+    folder: "src/lab/",
+    rule: "the lab imports no browser host and no network adapter, so it can reach neither user data nor a server",
+    mayImport: (target) =>
+      startsWithAny(
+        target,
+        "src/lab/",
+        "src/simulation/",
+        "src/nara/",
+        "src/app/",
+        "src/shared/",
+        "src/locales/",
+      ) ||
+      isOneOf(
+        target,
+        "src/adapters/clock.ts",
+        "#sha256",
+        "@noble/hashes",
+        "@scure/base",
+        "valibot",
+      ),
+  },
+  {
+    folder: "src/ui/lab/",
+    rule: "the lab's page imports the lab's contract, and never connects to the user's nara",
+    mayImport: (target, typeOnly) =>
+      target.startsWith("src/lab/")
+        ? typeOnly || target.startsWith("src/lab/contract/")
+        : isOneOf(target, "d3-scale") ||
+          (mayPageImport(target, typeOnly) && !target.startsWith("src/worker/page/")),
   },
   {
     folder: "src/ui/features/network/network-page.tsx",

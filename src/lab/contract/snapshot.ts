@@ -1,0 +1,128 @@
+/** The state of a run as plain data, including what no single nara can see. */
+
+import type { TracedEvent } from "../../app/view/trace-view.ts";
+import type { NeighbourView } from "../../app/view/view.ts";
+import type { DropReason } from "../../nara/base/drops.ts";
+import type { TracedMessage } from "../../nara/base/tracer.ts";
+import type { TracedOrigin } from "../../nara/runtime/trace.ts";
+import type { CreatureAppearance } from "../../shared/creature/drawing.ts";
+import type { CastName, ExperimentId, LabAction } from "./script.ts";
+
+/** What the user looks at. It never affects the run. */
+export interface LabFocus {
+  /** The id of the followed event. Default: the event of the latest action that made one. */
+  readonly event?: string | undefined;
+  /** The nara about which beliefs are compared. Default: the one that the latest action concerned. */
+  readonly subject?: CastName | undefined;
+}
+
+export interface RunSnapshot {
+  readonly nowMs: number;
+  /** The Unix time of the naras at the start of the run. */
+  readonly epochMs: number;
+  readonly naras: readonly NaraTruth[];
+  readonly network: NetworkTruth;
+  /** Every partition and outage of the plaza. `untilMs` is absent while it lasts. */
+  readonly disruptions: readonly {
+    readonly type: "partition" | "plazaOff";
+    readonly fromMs: number;
+    readonly untilMs?: number;
+  }[];
+  /** The latest entries, newest first. */
+  readonly journal: readonly JournalEntry[];
+  readonly spread: EventSpread | undefined;
+  readonly subject: CastName;
+  /** What each running nara, other than the subject, believes about the subject. */
+  readonly beliefs: readonly HeldBelief[];
+  /** Undefined in free play. */
+  readonly guide: GuideState | undefined;
+}
+
+/** What is really the case for one nara. */
+export interface NaraTruth {
+  readonly name: CastName;
+  readonly appearance: CreatureAppearance;
+  readonly state: "running" | "stopped" | "crashed";
+  /** When it entered that state. */
+  readonly sinceMs: number;
+  readonly restarts: number;
+  readonly uptimeS: number;
+  readonly heldEvents: number;
+  readonly maxEvents: number;
+  readonly note: string | undefined;
+  /** The running naras that hold a copy of its stash. */
+  readonly confidants: readonly CastName[];
+}
+
+export interface NetworkTruth {
+  readonly isPlazaOn: boolean;
+  readonly lossPercent: number;
+  readonly latencyMs: number;
+  /** The naras that are cut off from the others. Empty without a partition. */
+  readonly separated: readonly CastName[];
+}
+
+/** A value is undefined if the holder has no belief about it. */
+export interface HeldBelief {
+  readonly holder: CastName;
+  readonly online: NeighbourView["online"];
+  readonly restarts: number | undefined;
+  readonly uptimeS: number | undefined;
+  readonly clout: number;
+}
+
+/** The history of one event in the whole network. */
+export interface EventSpread {
+  readonly event: TracedEvent;
+  /** Oldest first. A nara's last entry is its current state. Without one, it has never heard. */
+  readonly fates: readonly EventFate[];
+}
+
+export type EventFate = { readonly atMs: number; readonly nara: CastName } & (
+  | ({ readonly type: "stored" } & EventRoute)
+  | ({ readonly type: "ignored" | "rejected"; readonly reason: DropReason } & EventRoute)
+  | { readonly type: "forgotten"; readonly cause: "evicted" | "shutdown" }
+);
+
+interface EventRoute {
+  readonly path: TracedOrigin["path"];
+  /** The nara that really delivered the event. */
+  readonly from: CastName | undefined;
+}
+
+/** Something that is worth a line in the lab's log, apart from the followed event's fates. */
+export type JournalEntry = { readonly key: string; readonly atMs: number } & (
+  | { readonly type: "action"; readonly action: LabAction }
+  /** A nara has refused a command, or could not complete it. `error` is for the user. */
+  | { readonly type: "failure"; readonly nara: CastName; readonly error: string }
+  /** A nara has emitted an event other than a ping or a heartbeat. */
+  | { readonly type: "event"; readonly nara: CastName; readonly event: TracedEvent }
+  | { readonly type: "unreachable"; readonly nara: CastName; readonly peer: CastName }
+);
+
+/** A message that a nara has sent. `message.peer` is its recipient. */
+export interface SentMessage {
+  readonly from: CastName;
+  readonly message: TracedMessage;
+  /** True if the partition is in its way. */
+  readonly isBlocked: boolean;
+}
+
+/** The questions on which beliefs can be compared. */
+export type BeliefQuestion = Exclude<keyof HeldBelief, "holder">;
+
+/** The progress of an experiment. It is part of the run, so a replay restores it. */
+export interface GuideState {
+  readonly experiment: ExperimentId;
+  /** The index of the current step. */
+  readonly step: number;
+  /**
+   * `ready`: the step waits for its button. `running`: the button was pressed, and the step's
+   * condition is not true yet. `finished`: the conclusion is shown.
+   */
+  readonly phase: "ready" | "running" | "finished";
+  /** The multiple of real time at which the step is best watched. */
+  readonly speed: number;
+  /** The comparison to which the step's text refers. */
+  readonly question: BeliefQuestion;
+}

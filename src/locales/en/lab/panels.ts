@@ -1,0 +1,1 @@
+export const panels = { title: "Events" };

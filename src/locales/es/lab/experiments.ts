@@ -1,0 +1,3 @@
+import type * as english from "../../en/lab/experiments.ts";
+
+export const experiments: typeof english.experiments = { title: "Experimentos" };

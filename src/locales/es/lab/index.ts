@@ -1,0 +1,3 @@
+export * from "./experiments.ts";
+export * from "./page.ts";
+export * from "./panels.ts";

@@ -1,0 +1,3 @@
+import type * as english from "../../en/lab/panels.ts";
+
+export const panels: typeof english.panels = { title: "Eventos" };
