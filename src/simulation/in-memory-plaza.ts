@@ -51,14 +51,14 @@ export interface InMemoryPlazaSettings {
   readonly onDelivery?: (to: string, sent: PlazaTraffic) => void;
 }
 
-interface Member {
+interface PlazaMember {
   readonly attempt: PlazaAttempt;
   readonly filters: Set<string>;
   life: "opening" | "open" | "closed";
 }
 
 export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMemoryPlaza {
-  const members = new Map<string, Member>();
+  const members = new Map<string, PlazaMember>();
   const retainedMessages = new Map<string, Uint8Array>();
   const traffic: PlazaTraffic[] = [];
   let isUp = true;
@@ -70,7 +70,7 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
   };
   const afterLatency = (task: () => void): void => soon(task, settings.latencyMs ?? 0);
 
-  const end = (member: Member, reason: string): void => {
+  const end = (member: PlazaMember, reason: string): void => {
     if (member.life === "closed") return;
     member.life = "closed";
     const { clientId } = member.attempt;
@@ -80,7 +80,7 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
 
   /** Delivers a message to one client. All clients share the payload, so none may modify it. */
   const deliverTo = (
-    member: Member,
+    member: PlazaMember,
     topic: string,
     payload: Uint8Array,
     retained: boolean,
@@ -94,7 +94,7 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
     else settings.onTraffic(sent);
     const { deliveryDelaysMs } = settings;
     const wants = subscribersOf(sent.topic);
-    const deliver = (member: Member): void => {
+    const deliver = (member: PlazaMember): void => {
       if (member.life !== "open" || !wants(member)) return;
       settings.onDelivery?.(member.attempt.clientId, sent);
       deliverTo(member, sent.topic, sent.payload, retained);
@@ -111,7 +111,7 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
     }
   };
 
-  const admit = (member: Member): void => {
+  const admit = (member: PlazaMember): void => {
     if (member.life !== "opening") return;
     const obstacle = isUp ? error : "no response from the plaza in memory";
     if (obstacle !== undefined) {
@@ -126,7 +126,7 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
     member.attempt.onOpen();
   };
 
-  const linkOf = (member: Member): PlazaLink => ({
+  const linkOf = (member: PlazaMember): PlazaLink => ({
     subscribe: async (filter) => {
       if (member.life !== "open") return false;
       member.filters.add(filter);
@@ -155,7 +155,7 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
     plaza: {
       address: "memory://plaza",
       connect: (attempt) => {
-        const member: Member = { attempt, filters: new Set(), life: "opening" };
+        const member: PlazaMember = { attempt, filters: new Set(), life: "opening" };
         afterLatency(() => admit(member));
         return linkOf(member);
       },
@@ -189,7 +189,7 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
  * Returns a predicate that tests whether a client subscribes to `topic`. Filter matches are
  * memoized, because most clients use the same filters.
  */
-function subscribersOf(topic: string): (member: Member) => boolean {
+function subscribersOf(topic: string): (member: PlazaMember) => boolean {
   const compared = new Map<string, boolean>();
   const matches = (filter: string): boolean => {
     const known = compared.get(filter) ?? topicMatches(filter, topic);
