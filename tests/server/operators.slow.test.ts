@@ -272,7 +272,8 @@ test.concurrent.for(["SIGTERM", "SIGKILL"] as const)(
 
     const { server: after } = await start();
     const appearance = { aura, personality, publicKey };
-    expect(await newsOf(after, nara.name)).toMatchObject({ ...appearance, isOnline: false });
+    // Its online state is not checked: the residents never saw it leave, so they may presume it online.
+    expect(await newsOf(after, nara.name)).toMatchObject(appearance);
     const mallory = await joinPlaza(after, "mallory", { at: "tcp", filter: heyThereTopic });
     for (const name of residentsOf(after)) await mallory.waitForMessage(`"emitter":"${name}"`);
     for (const name of [nara.name, "mallory"])

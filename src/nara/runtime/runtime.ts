@@ -98,7 +98,7 @@ export interface Runtime extends ExposedNetworkState {
   setPlazaEnabled(isEnabled: boolean): void;
   /** Handles the JSON of a service message that has arrived over the mesh. */
   receiveFromPeer(text: string): Promise<ReceiveResult>;
-  /** For tests: resolves when the inbox is empty. */
+  /** Resolves when the inbox is empty. */
   settled(): Promise<void>;
   /** Calls a listener when a service reports a change of its `views`. */
   onViewChange(listener: (change: ViewChange) => void): Cancel;

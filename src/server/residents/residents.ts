@@ -14,6 +14,7 @@ import {
   type Sharing,
 } from "../../nara/base/ports.ts";
 import { errorMessage } from "../../nara/base/result.ts";
+import { waitAtMost } from "../../nara/base/retry.ts";
 import { type MemoryProfile, memoryProfile, minMemoryEvents } from "../../nara/identity/host.ts";
 import { createIdentity, type Identity, mintIdentity } from "../../nara/identity/identity.ts";
 import { villageResidentName } from "../../nara/identity/names.ts";
@@ -57,6 +58,8 @@ export interface Residents {
 const residentStaggerMs = 400;
 /** The time within which all residents start. The delay between starts shrinks to fit it. */
 const maxJoinMs = 10_000;
+/** How long a shutdown waits for the residents to empty their inboxes. */
+const maxDrainMs = 1000;
 
 export function startResidents(deps: ResidentsDeps): Residents {
   const { identities, clock, random, crypto, plaza } = deps;
@@ -100,6 +103,15 @@ export function startResidents(deps: ResidentsDeps): Residents {
     stop: async (isReplaced?: boolean): Promise<void> => {
       isStopping = true;
       for (const cancel of scheduled) cancel();
+      if (!isReplaced) {
+        // The plaza has just delivered the pending last wills. Without them, their naras would still
+        // count as online after a restart.
+        await waitAtMost(
+          clock,
+          maxDrainMs,
+          Promise.all(joined.map(({ runtime }) => runtime.settled())),
+        );
+      }
       await Promise.all(
         joined.map((resident) => (isReplaced ? resident.stopWithoutChau() : resident.stop())),
       );

@@ -1,0 +1,36 @@
+import { expect, test } from "vitest";
+import { createNetwork } from "../../../tests/support/network.ts";
+import { createNara } from "../../nara/nara.ts";
+import { createSeededRandom } from "../../simulation/seeded-random.ts";
+import { createSimulatedCrypto } from "../../simulation/simulated-crypto.ts";
+import { startResidents } from "./residents.ts";
+import { mintResidents } from "./souls.ts";
+
+test("a chau that arrives just before a shutdown is in the residents' final state", async () => {
+  const { clock, broker, crypto, join } = createNetwork({ crypto: createSimulatedCrypto() });
+  const random = createSeededRandom(1);
+  const residents = startResidents({
+    clock,
+    random,
+    crypto: {
+      ...crypto,
+      verify: (claims) =>
+        new Promise((resolve) => clock.after(100, () => resolve(crypto.verify(claims)))),
+    },
+    plaza: broker.plaza,
+    bootstrapPeers: [],
+    identities: mintResidents(1, random, []),
+    log: () => {},
+    create: (identity, ports) => createNara({ identity, ports }),
+  });
+  const carol = join("carol");
+  await clock.pass({ seconds: 30 });
+
+  void carol.stop();
+  await clock.pass({ ms: 1 });
+  const finalState = residents
+    .stop()
+    .then(() => residents.joined()[0]?.neighbour("carol")?.life.online);
+  await clock.pass({ seconds: 2 });
+  expect(await finalState).toBe("OFFLINE");
+});
