@@ -14,7 +14,7 @@ import {
 } from "./scripts/loading-plugins.ts";
 
 /** Injects the build id into src/worker/messaging/messages.ts. */
-const define = { injectedBuildId: computeBuildId() };
+const define = { injectedBuildId: computeBuildId(process.env.VITE_PLAZA_URL) };
 
 /** Builds the service worker, and injects the URLs and hashes of the files that it precaches. */
 const serviceWorker = VitePWA({

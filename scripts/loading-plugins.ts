@@ -22,8 +22,11 @@ export const integrityOf = (folder: string, file: string): string =>
 /**
  * Returns the build id: a hash of the page's sources, excluding tests. Servers that were built from
  * the same sources therefore have the same id.
+ *
+ * @param settings build settings that must change the id. The lab passes none, so that its links
+ *   work in every build of the same sources.
  */
-export function computeBuildId(): number {
+export function computeBuildId(settings = ""): number {
   const sources = ["src", "scripts"]
     .flatMap((folder) =>
       readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => join(folder, name)),
@@ -31,7 +34,7 @@ export function computeBuildId(): number {
     .filter((path) => !path.startsWith(join("src", "server")) && statSync(path).isFile())
     .filter((path) => !/\.test\.tsx?$|[\\/]testing[\\/]/.test(path))
     .concat("index.html", "village.html", "vite.config.ts", "package-lock.json");
-  const hash = createHash("sha256").update(process.env.VITE_PLAZA_URL ?? "");
+  const hash = createHash("sha256").update(settings);
   for (const path of sources.sort()) hash.update(readFileSync(path));
   return hash.digest().readUIntBE(0, 6);
 }
