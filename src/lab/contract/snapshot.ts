@@ -114,15 +114,19 @@ export type BeliefQuestion = Exclude<keyof HeldBelief, "holder">;
 /** The progress of an experiment. It is part of the run, so a replay restores it. */
 export interface GuideState {
   readonly experiment: ExperimentId;
-  /** The index of the current step. */
+  /** The number of the current step, from 1. Step 0 is the warm-up, which needs no button. */
   readonly step: number;
   /**
    * `ready`: the step waits for its button. `running`: the button was pressed, and the step's
-   * condition is not true yet. `finished`: the conclusion is shown.
+   * condition is not true yet. `finished`: the conclusion is shown. `abandoned`: the user has
+   * interfered, or the condition has not come true, so the texts no longer apply.
    */
-  readonly phase: "ready" | "running" | "finished";
+  readonly phase: "ready" | "running" | "finished" | "abandoned";
   /** The multiple of real time at which the step is best watched. */
   readonly speed: number;
   /** The comparison to which the step's text refers. */
   readonly question: BeliefQuestion;
+  readonly subject: CastName;
+  /** The measurements of the previous step, which the current text quotes. */
+  readonly figures: readonly number[];
 }
