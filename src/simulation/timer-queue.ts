@@ -11,6 +11,8 @@ export interface Timer {
 
 export interface TimerQueue {
   add(dueMs: number, task: () => void): Cancel;
+  /** Returns when the earliest timer is due. */
+  nextDueMs(): number | undefined;
   /** Removes and returns the earliest timer that is due at or before `untilMs`. */
   take(untilMs: number): Timer | undefined;
 }
@@ -72,6 +74,14 @@ export function createTimerQueue(): TimerQueue {
     for (const entry of active) push(entry);
   };
 
+  const peek = (): QueuedTimer | undefined => {
+    while (heap[0] !== undefined && heap[0].task === undefined) {
+      pop();
+      cancelled -= 1;
+    }
+    return heap[0];
+  };
+
   return {
     add(dueMs, task) {
       const entry: QueuedTimer = { dueMs, order: order++, task };
@@ -83,16 +93,14 @@ export function createTimerQueue(): TimerQueue {
         if (cancelled > Math.max(minCancelledForRebuild, heap.length / 2)) removeCancelled();
       };
     },
+    nextDueMs: () => peek()?.dueMs,
     take(untilMs) {
-      for (let first = heap[0]; first !== undefined; first = heap[0]) {
-        const { dueMs, task } = first;
-        if (task !== undefined && dueMs > untilMs) return undefined;
-        pop();
-        first.task = undefined;
-        if (task !== undefined) return { dueMs, task };
-        cancelled -= 1;
-      }
-      return undefined;
+      const first = peek();
+      if (first?.task === undefined || first.dueMs > untilMs) return undefined;
+      const { dueMs, task } = first;
+      pop();
+      first.task = undefined;
+      return { dueMs, task };
     },
   };
 }

@@ -6,7 +6,7 @@
  * clock flushes microtasks and waits for the asynchronous work that was registered with
  * `beforeNext`, such as signature verification.
  */
-import { createYieldToEventLoop } from "../adapters/clock.ts";
+import { createTaskRunner, createYieldToEventLoop } from "../adapters/clock.ts";
 import type { Cancel, Clock } from "../nara/base/ports.ts";
 import { createTimerQueue } from "./timer-queue.ts";
 
@@ -21,6 +21,8 @@ export interface VirtualClock extends Clock {
    * late, in order.
    */
   sleep(span: Duration): Promise<void>;
+  /** Returns the `monotonicMs` of the next timer, which may be fractional, if there is one. */
+  nextDueMs(): number | undefined;
   /** Flushes microtasks and waits for all registered work, without advancing time. */
   settle(): Promise<void>;
   /**
@@ -66,11 +68,12 @@ export function createVirtualClock(options: { readonly startNs?: bigint } = {}):
   const startNs = options.startNs ?? defaultStartNs;
   const timers = createTimerQueue();
   const pendingWork = new Set<Work>();
+  const afterMicrotasks = createAfterMicrotasks();
   let elapsedMs = 0;
 
   const settle = async (): Promise<void> => {
     for (let round = 0; round < roundsUntilStuck; round += 1) {
-      await macrotask();
+      await new Promise<void>(afterMicrotasks);
       const pending = [...pendingWork].flatMap((work) => work() ?? []);
       if (pending.length === 0 || (await wasAlreadySettled(pending))) {
         return;
@@ -105,6 +108,7 @@ export function createVirtualClock(options: { readonly startNs?: bigint } = {}):
       elapsedMs += toMs(span);
       return fireUntil(elapsedMs);
     },
+    nextDueMs: timers.nextDueMs,
     settle,
     beforeNext(work) {
       pendingWork.add(work);
@@ -137,9 +141,10 @@ async function wasAlreadySettled(pending: readonly Promise<unknown>[]): Promise<
   return wasDone;
 }
 
-/** Resolves after the microtask queue has drained. */
-function macrotask(): Promise<void> {
-  return new Promise((resolve) => {
-    process.nextTick(resolve);
-  });
+/** Returns a function that runs a task once the microtask queue is empty. */
+function createAfterMicrotasks(): (task: () => void) => void {
+  const nextTick = globalThis.process?.nextTick;
+  if (nextTick === undefined) return createTaskRunner();
+  // A tick runs after all microtasks only if a microtask has requested it.
+  return (task) => void Promise.resolve().then(() => nextTick(task));
 }
