@@ -76,7 +76,7 @@ test("axe finds no violation in the views that show events", async ({ page }) =>
   await checkSheet(page, addressOf("nara", neighbour), "You two");
   await sheet(page).getByRole("link", { name: "Show in the network" }).click();
   await expect(page).toHaveURL(`${server.url}/network?nara=${neighbour}`);
-  await expect(page.getByText("What your nara believes")).toBeVisible();
+  await expect(page.getByText("Beliefs about this nara")).toBeVisible();
   await expectNoAxeViolations(page, "the network, with a neighbour selected");
 
   await openView(page, `/network?event=${events[0]?.id}`);

@@ -57,7 +57,7 @@ test("a selected nara's life shows its evidence, and ignores untrusted reports",
   await expect(memory).toContainText(/About .*: \d\d events remembered/);
 
   const life = page.locator("[data-panel=life]");
-  await life.getByText("What your nara believes").click();
+  await life.getByText("Beliefs about this nara").click();
   await expect(life.getByLabel("As of")).toBeVisible();
   const restarts = life.getByRole("group").filter({ hasText: /^Restarts/ });
   await restarts.locator("summary").click();

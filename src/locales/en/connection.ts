@@ -23,7 +23,7 @@ export const plaza = {
 export const mesh = {
   title: "Mesh",
   introduction:
-    "Peer-to-peer connections for zines, event sync and postcards. A relay accepts incoming requests for your nara.",
+    "Peer-to-peer connections for zines, event sync and postcards. A relay accepts incoming requests for a nara in a browser.",
   address: "Address",
   peers: "Reachable peers",
   zinesSent: "Zines sent",

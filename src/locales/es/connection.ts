@@ -22,7 +22,7 @@ export const plaza: typeof english.plaza = {
 export const mesh: typeof english.mesh = {
   title: "Malla",
   introduction:
-    "Conexiones directas para fanzines, eventos y postales. Un relay recibe las peticiones dirigidas a tu nara.",
+    "Conexiones directas para fanzines, eventos y postales. Un relay recibe las peticiones dirigidas a un nara en un navegador.",
   address: "Dirección",
   peers: "Naras accesibles",
   zinesSent: "Fanzines enviados",

@@ -17,6 +17,11 @@ export interface DisplayContext {
   appearanceOf(name: string | undefined): CreatureAppearance | undefined;
   /** The nara's time in Unix milliseconds, updated every second while the page is visible. */
   now(): number;
+  /**
+   * Paces polling where `now` is not real time: queries that poll ignore their interval, and refetch
+   * when this value changes. Reactive.
+   */
+  readonly pollKey?: () => unknown;
   /** Whether the user prefers reduced motion. */
   readonly reducedMotion: boolean;
 }

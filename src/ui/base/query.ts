@@ -32,11 +32,15 @@ export const createQueryWith = <Name extends CommandName>(
   input: () => CommandInputs[Name],
   { refetchOn, pollIntervalMs, key = "id" }: QueryOptions = {},
 ) => {
-  const { now } = useDisplay();
+  const { now, pollKey } = useDisplay();
   const [response, setResponse] = createStore<{ value?: CommandResults[Name] }>({});
   const [error, setError] = createSignal<string>();
   const queryKey = createMemo(() =>
-    JSON.stringify([input(), refetchOn?.(), pollIntervalMs && Math.floor(now() / pollIntervalMs)]),
+    JSON.stringify([
+      input(),
+      refetchOn?.(),
+      pollIntervalMs && (pollKey?.() ?? Math.floor(now() / pollIntervalMs)),
+    ]),
   );
   let latestRequestId = 0;
   const refetch = async (): Promise<void> => {

@@ -1,1 +1,91 @@
-export const panels = { title: "Events" };
+/** Texts for the lab's log, its two comparisons, and the view of a single nara. */
+import type { LabAction } from "../../../lab/contract/script.ts";
+
+const actions: { [Action in LabAction as Action["type"]]: (action: Action) => string } = {
+  add: () => "You add a nara",
+  stop: ({ nara }) => `You stop ${nara}`,
+  crash: ({ nara }) => `You crash ${nara}`,
+  restart: ({ nara }) => `You restart ${nara}`,
+  partition: () => "You split the network",
+  heal: () => "You heal the partition",
+  plaza: ({ isOn }) => `You turn the plaza ${isOn ? "on" : "off"}`,
+  loss: ({ percent }) => `You set message loss to ${percent}%`,
+  latency: ({ ms }) => `You set the latency to ${ms} ms`,
+  resize: ({ nara, maxEvents }) => `You limit ${nara} to ${maxEvents} events`,
+  tease: ({ nara, target }) => `You ask ${nara} to tease ${target}`,
+  postcard: ({ nara }) => `You ask ${nara} to send a postcard`,
+  note: ({ nara }) => `You give ${nara} a note`,
+  checkpoint: ({ nara }) => `You ask ${nara} to propose a checkpoint`,
+  forge: ({ nara, target }) => `You make ${nara} impersonate ${target}`,
+  lie: ({ nara, target }) => `You make ${nara} lie about ${target}`,
+  nextStep: () => "You continue the experiment",
+};
+
+export const panels = {
+  journal: {
+    hint: "Select one to follow it",
+    followed: "followed",
+    showLatest: "Show latest",
+    actions,
+    failure: (nara: string) => `${nara} couldn't do that`,
+    unreachable: (nara: string, peer: string) => `${nara} can't reach ${peer}`,
+  },
+  /** What a nara does with the followed event. */
+  fates: {
+    created: (nara: string) => `${nara} creates it`,
+    stored: (nara: string, from?: string) => `${nara} hears it${from ? ` from ${from}` : ""}`,
+    ignored: (nara: string) => `${nara} ignores it`,
+    rejected: (nara: string, from?: string) => `${nara} rejects ${from ? `${from}'s copy` : "it"}`,
+    forgotten: (nara: string) => `${nara} forgets it`,
+    causes: { evicted: "evicted from memory", shutdown: "lost at shutdown" },
+  },
+  spread: {
+    title: "Who knows it?",
+    invitation:
+      "News travels from nara to nara, and none of them can tell how far it gets. You can: select an event, or start a rumour.",
+    tease: (nara: string, target: string) => `Let ${nara} tease ${target}`,
+    list: "Details",
+    known: (count: number, total: number) => `known to ${count} of ${total}`,
+    tallies: { ignored: "ignored by", rejected: "rejected by", forgotten: "forgotten by" },
+    unaware: "Not reached:",
+    chart: "Chart of how many naras know the event over time. The details have the same data.",
+    disruptions: { partition: "partitioned", plazaOff: "plaza off" },
+  },
+  beliefs: {
+    subject: "Beliefs about",
+    question: "Question",
+    questions: { online: "Status", restarts: "Restarts", uptimeS: "Uptime", clout: "Clout" },
+    titles: {
+      online: (nara: string) => `Is ${nara} online?`,
+      restarts: (nara: string) => `${nara}'s restarts`,
+      uptimeS: (nara: string) => `${nara}'s uptime`,
+      clout: (nara: string) => `${nara}'s clout`,
+    },
+    states: {
+      running: (nara: string, time: string) => `In truth, ${nara} has been running for ${time}.`,
+      stopped: (nara: string, time: string) => `In truth, ${nara} stopped ${time} ago.`,
+      crashed: (nara: string, time: string) => `In truth, ${nara} crashed ${time} ago.`,
+    },
+    restarts: (count: number) => `The true count is ${count}.`,
+    uptime: (time: string) => `The true total is ${time} (a minute off counts as right).`,
+    clout: "Clout is reputation. It has no true value: each nara forms its own opinion.",
+    score: (right: number, total: number) =>
+      right === total
+        ? "Everybody is right."
+        : `${right} of ${total} ${right === 1 ? "is" : "are"} right.`,
+    nobody: "No other nara is running.",
+    list: "What each nara believes",
+    answers: { ONLINE: "yes", OFFLINE: "no", MISSING: "missing" },
+    unknown: "no idea",
+    wrong: "wrong:",
+  },
+  inspector: {
+    back: "Back to the lab",
+    states: {
+      running: (nara: string) => `What ${nara} knows`,
+      stopped: (nara: string) => `What ${nara} knew before it stopped`,
+      crashed: (nara: string) => `What ${nara} knew before it crashed`,
+    },
+    follow: "Follow this event",
+  },
+};

@@ -6,7 +6,7 @@ import { checkpointDefinition, checkpointStats, events, statuses } from "./phras
 export const life = {
   deselect: "Show all naras",
   status: "Status",
-  noEvidence: "Your nara remembers nothing about when this nara was online.",
+  noEvidence: "There is no record of when this nara was online.",
   unsigned: "Unsigned event, author not proven",
   reportedBy: <Part>(name: Part) => ["reported by ", name],
   byDay: "Uptime by day",
@@ -32,13 +32,12 @@ export const life = {
     },
     basis: (count: number) => (count === 0 ? "no event" : events(count)),
     signatures: (count: number) => (count === 1 ? "1 signature" : `${count} signatures`),
-    noEvents:
-      "Your nara holds no event for this. It knows it from a summary, or from a long silence.",
+    noEvents: "No stored event shows this. It follows from a summary, or from a long silence.",
     showAll: (count: number) => `Show all ${count}`,
     showFewer: "Show fewer",
   },
   beliefs: {
-    title: "What your nara believes",
+    title: "Beliefs about this nara",
     moment: "As of",
     moments: {
       now: "now",
@@ -48,7 +47,7 @@ export const life = {
       week: "a week ago",
     },
     summary: {
-      own: (time: string, value: string) => `Your nara's summary up to ${time}: ${value}.`,
+      own: (time: string, value: string) => `Local summary up to ${time}: ${value}.`,
       bootstrapPeers: (time: string, value: string) =>
         `Residents' summary up to ${time}: ${value}.`,
       reports: (time: string, value: string) => `Peer reports up to ${time}: ${value}.`,
@@ -76,9 +75,9 @@ export const life = {
     introduction: checkpointDefinition,
     stats: checkpointStats,
     ownVoteFor: (ago: string, round: number, stats: string) =>
-      `${ago}, round ${round}: your nara agreed: ${stats}`,
+      `${ago}, round ${round}: we agreed: ${stats}`,
     ownVoteAgainst: (ago: string, round: number, stats: string) =>
-      `${ago}, round ${round}: your nara disagreed: ${stats}`,
+      `${ago}, round ${round}: we disagreed: ${stats}`,
     noCheckpoints: "No checkpoints yet.",
     chainList: "Checkpoints, newest first",
     signedBy: (count: number) => `Verified signatures from trusted peers: ${common.count(count)}`,

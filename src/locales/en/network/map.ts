@@ -12,7 +12,7 @@ export const map = {
   principle: {
     general: "There is no central history: naras know only what they tell each other.",
     zines: ({ sent, received }: ZineCounts) =>
-      `Naras swap bundles of events, called zines. Yours has sent ${common.count(sent)} and received ${common.count(received)}.`,
+      `Naras swap bundles of events, called zines. This one has sent ${common.count(sent)} and received ${common.count(received)}.`,
   },
   naras: "Naras on the map",
   you: "you",
@@ -21,7 +21,7 @@ export const map = {
   statuses,
   legend: {
     traffic: "ripple: plaza broadcast · comet: direct mesh message",
-    toScale: "rings: round-trip time from you (≈ estimated)",
+    toScale: "rings: round-trip time from the centre (≈ estimated)",
     notToScale: "spread out to fit, not to scale",
     noDistances: "no latency measured, so positions are arbitrary",
     dashed: "dashed: not measured",

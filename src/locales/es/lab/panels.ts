@@ -1,3 +1,85 @@
 import type * as english from "../../en/lab/panels.ts";
 
-export const panels: typeof english.panels = { title: "Eventos" };
+export const panels: typeof english.panels = {
+  journal: {
+    hint: "Elige uno para seguirlo",
+    followed: "siguiendo",
+    showLatest: "Ver lo último",
+    actions: {
+      add: () => "Añades un nara",
+      stop: ({ nara }) => `Detienes a ${nara}`,
+      crash: ({ nara }) => `Provocas la caída de ${nara}`,
+      restart: ({ nara }) => `Reinicias a ${nara}`,
+      partition: () => "Divides la red",
+      heal: () => "Vuelves a unir la red",
+      plaza: ({ isOn }) => `${isOn ? "Enciendes" : "Apagas"} la plaza`,
+      loss: ({ percent }) => `Fijas la pérdida de mensajes en el ${percent} %`,
+      latency: ({ ms }) => `Fijas la latencia en ${ms} ms`,
+      resize: ({ nara, maxEvents }) => `Limitas a ${nara} a ${maxEvents} eventos`,
+      tease: ({ nara, target }) => `Pides a ${nara} una broma para ${target}`,
+      postcard: ({ nara }) => `Pides a ${nara} que envíe una postal`,
+      note: ({ nara }) => `Le das una nota a ${nara}`,
+      checkpoint: ({ nara }) => `Pides a ${nara} que proponga un checkpoint`,
+      forge: ({ nara, target }) => `Haces que ${nara} suplante a ${target}`,
+      lie: ({ nara, target }) => `Haces que ${nara} mienta sobre ${target}`,
+      nextStep: () => "Continúas el experimento",
+    },
+    failure: (nara) => `${nara} no pudo hacerlo`,
+    unreachable: (nara, peer) => `${nara} no llega a ${peer}`,
+  },
+  fates: {
+    created: (nara) => `${nara} lo crea`,
+    stored: (nara, from) => `${nara} se entera${from ? ` por ${from}` : ""}`,
+    ignored: (nara) => `${nara} lo ignora`,
+    rejected: (nara, from) => `${nara} ${from ? `rechaza la copia de ${from}` : "lo rechaza"}`,
+    forgotten: (nara) => `${nara} lo olvida`,
+    causes: { evicted: "descartado de la memoria", shutdown: "perdido al apagarse" },
+  },
+  spread: {
+    title: "¿Quién lo sabe?",
+    invitation:
+      "Las noticias van de nara en nara, y ninguno ve hasta dónde llegan. Tú sí: elige un evento o lanza un rumor.",
+    tease: (nara, target) => `Que ${nara} le haga una broma a ${target}`,
+    list: "Detalles",
+    known: (count, total) => `lo ${count === 1 ? "sabe" : "saben"} ${count} de ${total}`,
+    tallies: { ignored: "ignorado por", rejected: "rechazado por", forgotten: "olvidado por" },
+    unaware: "No ha llegado a:",
+    chart: "Gráfico de cuántos naras conocen el evento. Los detalles tienen los mismos datos.",
+    disruptions: { partition: "red dividida", plazaOff: "sin plaza" },
+  },
+  beliefs: {
+    subject: "Creencias sobre",
+    question: "Pregunta",
+    questions: { online: "Estado", restarts: "Reinicios", uptimeS: "Tiempo", clout: "Prestigio" },
+    titles: {
+      online: (nara) => `¿Está ${nara} en línea?`,
+      restarts: (nara) => `Reinicios de ${nara}`,
+      uptimeS: (nara) => `Tiempo en línea de ${nara}`,
+      clout: (nara) => `Prestigio de ${nara}`,
+    },
+    states: {
+      running: (nara, time) => `En realidad, ${nara} lleva ${time} en marcha.`,
+      stopped: (nara, time) => `En realidad, ${nara} se detuvo hace ${time}.`,
+      crashed: (nara, time) => `En realidad, ${nara} se cayó hace ${time}.`,
+    },
+    restarts: (count) => `La cifra real es ${count}.`,
+    uptime: (time) => `El total real es ${time} (se admite un minuto de error).`,
+    clout: "El prestigio no tiene un valor verdadero: cada nara se forma su propia opinión.",
+    score: (right, total) =>
+      right === total ? "Todos aciertan." : `Aciertos: ${right} de ${total}.`,
+    nobody: "No hay otros naras en marcha.",
+    list: "Lo que cree cada nara",
+    answers: { ONLINE: "sí", OFFLINE: "no", MISSING: "ausente" },
+    unknown: "ni idea",
+    wrong: "incorrecto:",
+  },
+  inspector: {
+    back: "Volver al laboratorio",
+    states: {
+      running: (nara) => `Lo que sabe ${nara}`,
+      stopped: (nara) => `Lo que sabía ${nara} antes de detenerse`,
+      crashed: (nara) => `Lo que sabía ${nara} antes de caerse`,
+    },
+    follow: "Seguir este evento",
+  },
+};

@@ -5,7 +5,7 @@ import { checkpointDefinition, checkpointStats, events, statuses } from "./phras
 export const life: typeof english.life = {
   deselect: "Ver todos los naras",
   status: "Estado",
-  noEvidence: "Tu nara no recuerda cuándo estuvo en línea este nara.",
+  noEvidence: "No consta cuándo estuvo en línea este nara.",
   unsigned: "Evento sin firmar, de autor no verificado",
   reportedBy: (name) => ["según ", name],
   byDay: "Tiempo en línea por día",
@@ -31,13 +31,12 @@ export const life: typeof english.life = {
     },
     basis: (count) => (count === 0 ? "sin eventos" : events(count)),
     signatures: (count) => (count === 1 ? "1 firma" : `${count} firmas`),
-    noEvents:
-      "Tu nara no guarda ningún evento sobre esto. Lo sabe por un resumen o por un largo silencio.",
+    noEvents: "Ningún evento guardado lo muestra. Se deduce de un resumen o de un largo silencio.",
     showAll: (count) => `Mostrar los ${count}`,
     showFewer: "Mostrar menos",
   },
   beliefs: {
-    title: "Lo que cree tu nara",
+    title: "Creencias sobre este nara",
     moment: "Momento",
     moments: {
       now: "ahora",
@@ -47,7 +46,7 @@ export const life: typeof english.life = {
       week: "hace una semana",
     },
     summary: {
-      own: (time, value) => `Resumen de tu nara hasta el ${time}: ${value}.`,
+      own: (time, value) => `Resumen local hasta el ${time}: ${value}.`,
       bootstrapPeers: (time, value) => `Resumen de los residentes hasta el ${time}: ${value}.`,
       reports: (time, value) => `Informes de otros naras hasta el ${time}: ${value}.`,
     },
@@ -73,10 +72,8 @@ export const life: typeof english.life = {
     title: "Checkpoints",
     introduction: checkpointDefinition,
     stats: checkpointStats,
-    ownVoteFor: (ago, round, stats) =>
-      `${ago}, ronda ${round}: tu nara estuvo de acuerdo: ${stats}`,
-    ownVoteAgainst: (ago, round, stats) =>
-      `${ago}, ronda ${round}: tu nara no estuvo de acuerdo: ${stats}`,
+    ownVoteFor: (ago, round, stats) => `${ago}, ronda ${round}: votamos a favor: ${stats}`,
+    ownVoteAgainst: (ago, round, stats) => `${ago}, ronda ${round}: votamos en contra: ${stats}`,
     noCheckpoints: "Aún no hay checkpoints.",
     chainList: "Checkpoints, de más reciente a más antiguo",
     signedBy: (count) => `Firmas verificadas de naras de confianza: ${common.count(count)}`,

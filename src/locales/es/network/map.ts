@@ -11,7 +11,7 @@ export const map: typeof english.map = {
   principle: {
     general: "No hay un historial central: los naras solo saben lo que se cuentan.",
     zines: ({ sent, received }) =>
-      `Los naras intercambian lotes de eventos, los fanzines. El tuyo ha enviado ${common.count(sent)} y recibido ${common.count(received)}.`,
+      `Los naras intercambian lotes de eventos, los fanzines. Este ha enviado ${common.count(sent)} y recibido ${common.count(received)}.`,
   },
   naras: "Naras en el mapa",
   you: "tú",
@@ -20,7 +20,7 @@ export const map: typeof english.map = {
   statuses,
   legend: {
     traffic: "onda: difusión en la plaza · cometa: mensaje por la malla",
-    toScale: "anillos: latencia desde tu nara (≈ estimada)",
+    toScale: "anillos: latencia desde el centro (≈ estimada)",
     notToScale: "separados para que quepan, no a escala",
     noDistances: "sin latencias medidas: las posiciones son arbitrarias",
     dashed: "a trazos: sin medir",

@@ -63,12 +63,8 @@ test("formats the statistics of a checkpoint, including unknown values", () => {
 
 test("describes the votes of the user's nara", () => {
   const castVote = { subject: "bob", atMs: nowMs - 60_000, round: 1, agreed: true, signed: stats };
-  expect(ownVoteText(texts, castVote, "1 min ago")).toMatch(
-    /^1 min ago, round 1: your nara agreed/,
-  );
-  expect(ownVoteText(texts, { ...castVote, agreed: false }, "1 min ago")).toContain(
-    "your nara disagreed",
-  );
+  expect(ownVoteText(texts, castVote, "1 min ago")).toMatch(/^1 min ago, round 1: we agreed/);
+  expect(ownVoteText(texts, { ...castVote, agreed: false }, "1 min ago")).toContain("we disagreed");
 });
 
 test("a checkpoint shows who signed it and which one came before", () => {

@@ -3,7 +3,7 @@ import type { RecalledEvent } from "../../../../app/services/recall/event-filter
 import type { TraceBatch, TracedEvent } from "../../../../app/view/trace-view.ts";
 import type { DropReason } from "../../../../nara/base/drops.ts";
 import type { TracedMessage } from "../../../../nara/runtime/trace.ts";
-import { isSuspicious } from "../../../../worker/protocol.ts";
+import { categoryOfKind, type EventCategory, isSuspicious } from "../../../../worker/protocol.ts";
 
 export type LoggedEvent = RecalledEvent & TracedEvent;
 
@@ -43,6 +43,9 @@ export const toStoredItem = (event: LoggedEvent): LogItem => ({
   outcome: "stored",
   event,
 });
+
+export const categoryOf = (event: LoggedEvent | undefined): EventCategory | undefined =>
+  Object.entries(categoryOfKind).find(([kind]) => kind === event?.kind)?.[1];
 
 /** The reasons which mean that the nara already has the event. */
 const repeats: readonly DropReason[] = [

@@ -10,7 +10,7 @@ import { Face } from "../../../components/creature.tsx";
 import { NamesIn, PlainNamesIn } from "../../../components/nara-name.tsx";
 import { Time } from "../../../components/time.tsx";
 import { useNetworkTexts } from "../base/network-texts.ts";
-import type { LoggedEvent, LogItem, Run } from "./log-items.ts";
+import { categoryOf, type LoggedEvent, type LogItem, type Run } from "./log-items.ts";
 import { LogLine } from "./log-list.tsx";
 import {
   describeEffect,
@@ -71,9 +71,7 @@ export const ItemRow = (props: ParentProps<DisclosureProps & ItemProps>) => (
     >
       <LogLine
         time={<RowTime atMs={props.item.atMs} />}
-        category={
-          Object.entries(categoryOfKind).find(([kind]) => kind === props.item.event?.kind)?.[1]
-        }
+        category={categoryOf(props.item.event)}
         picture={
           <Face
             name={props.item.event?.signed === false ? undefined : narasOf(props.item)[0]}

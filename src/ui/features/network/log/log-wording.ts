@@ -18,7 +18,7 @@ export interface LogWording {
 }
 
 /** Returns the sentence of a row. It contains real names, which `NamesIn` replaces. */
-export function describeItem(item: LogItem, { texts }: LogWording): string {
+export function describeItem(item: LogItem, { texts }: Pick<LogWording, "texts">): string {
   if (item.event === undefined) return texts.message(item.message.kind, item.message.peer);
   const { action, actor = "", target = "", text, signed } = item.event;
   const report = Object.entries(texts.reports).find(([key]) => key === action)?.[1];
@@ -37,7 +37,8 @@ export function describeOutcome(item: LogItem, wording: LogWording): string {
   return arrival ? texts.paths[arrival.path](senderOf(arrival, names)) : "";
 }
 
-function describeReason(item: DroppedItem, { texts, catalogue, me }: LogWording): string {
+/** Returns in a few words why an item was dropped. */
+export function describeReason(item: DroppedItem, { texts, catalogue, me }: LogWording): string {
   const trait = findObjectingTrait(item, me.personality);
   return trait ? texts.traits[trait] : catalogue.drops.meanings[item.reason];
 }

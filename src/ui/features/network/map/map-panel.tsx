@@ -10,6 +10,7 @@ import type { NetworkSource, PanelProps } from "../base/source.ts";
 import { ActionBar, createActions } from "./actions.tsx";
 import { MapHeader, type MapMode } from "./map-header.tsx";
 import { NeighbourTable } from "./neighbour-table.tsx";
+import { emptyOverlay } from "./overlays.ts";
 import { narasIn, type SignalDeps, signalsOf } from "./signals.ts";
 import type { SkyLayout } from "./sky/layout.ts";
 import type { SkyNode } from "./sky/model.ts";
@@ -33,7 +34,10 @@ export const MapPanel = (props: PanelProps) => {
     },
   };
   const [mode, setMode] = createSignal<MapMode>("map");
-  const actions = createActions(source, deps);
+  // Any nara can be watched, but only the user's own takes commands.
+  const isMine = names.kindOf(deps.me) === "me";
+  const actions = isMine ? createActions(source, deps) : undefined;
+  const overlay = () => actions?.overlay() ?? emptyOverlay;
   const lastMessageOf = trackLastMessages(source, deps);
   const select = (nara: string | undefined) => props.onSelect({ nara });
   const matchesSelection = (name: string | undefined): boolean =>
@@ -63,7 +67,7 @@ export const MapPanel = (props: PanelProps) => {
   const nodeOf = (nara: NeighbourView): SkyNode => {
     const { name } = nara;
     const isOnline = shownOnline(nara, view) === "ONLINE";
-    const badge = actions.overlay().badges.get(name);
+    const badge = overlay().badges.get(name);
     return {
       name,
       label: names.shownName(name),
@@ -75,7 +79,7 @@ export const MapPanel = (props: PanelProps) => {
     };
   };
   const nodes = createMemo((): readonly SkyNode[] => [
-    { name: deps.me, label: names.shownName(deps.me), note: texts.you },
+    { name: deps.me, label: names.shownName(deps.me), ...(isMine && { note: texts.you }) },
     ...neighbours()
       .map(nodeOf)
       .sort((a, b) => Number(a.isAsleep) - Number(b.isAsleep)),
@@ -100,7 +104,7 @@ export const MapPanel = (props: PanelProps) => {
             label={texts.naras}
             nodes={nodes()}
             centre={deps.me}
-            links={actions.overlay().links}
+            links={overlay().links}
             feed={feed}
             selected={props.selection.nara}
             onSelect={select}
@@ -111,7 +115,7 @@ export const MapPanel = (props: PanelProps) => {
         <Show when={mode() === "table"}>
           <NeighbourTable
             neighbours={neighbours().filter(({ name }) => [name, deps.me].some(matchesSelection))}
-            badges={actions.overlay().badges}
+            badges={overlay().badges}
             statusOf={statusOf}
             roundTripOf={roundTripOf}
             lastMessageOf={lastMessageOf}
@@ -119,7 +123,7 @@ export const MapPanel = (props: PanelProps) => {
             onSelect={select}
           />
         </Show>
-        <ActionBar actions={actions} />
+        {actions && <ActionBar actions={actions} />}
       </div>
     </section>
   );

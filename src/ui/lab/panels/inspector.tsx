@@ -1,0 +1,86 @@
+/** Shows the Network page of the inspected nara, which can only be read. */
+import { createComputed, createSignal, mergeProps, onCleanup, onMount, Show } from "solid-js";
+import { createStore } from "solid-js/store";
+import type { InspectedNara } from "../../../lab/contract/player-api.ts";
+import { DisplayContextProvider, useDisplay } from "../../base/display-context.ts";
+import { listen, runEvery } from "../../base/scoped.ts";
+import type { NetworkSelection, NetworkSource } from "../../features/network/base/source.ts";
+import { Dashboard } from "../../features/network/dashboard.tsx";
+import { useLab } from "../lab-context.ts";
+import "./panels.css";
+
+const pollIntervalMs = 1000;
+
+/** Takes the focus when it is mounted, and returns it afterwards. */
+export const Inspector = () => {
+  const { frame, player, onFrame } = useLab();
+  const texts = useLab().texts.panels.inspector;
+  const display = useDisplay();
+  const [selection, select] = createStore<NetworkSelection>({});
+  const state = () => frame.naras.find(({ name }) => name === frame.inspected?.name)?.state;
+  const title = () =>
+    texts.states[state() ?? "running"](display.names.shownName(frame.inspected?.name ?? ""));
+
+  // Virtual time may race or stand still. So queries refetch at a real interval while it passes,
+  // and after each step or action while it does not.
+  const [pollKey, setPollKey] = createSignal("");
+  const poll = () => setPollKey(`${frame.nowMs} ${frame.script.actions.length}`);
+  runEvery(pollIntervalMs, poll);
+  createComputed(() => frame.playback.state === "paused" && poll());
+
+  const createSource = ({ key, name, view }: InspectedNara): NetworkSource => ({
+    // A crashed nara had no time to notice that it lost its connections.
+    view: mergeProps(view, () =>
+      state() === "running"
+        ? {}
+        : {
+            plaza: { ...view.plaza, state: "offline" },
+            mesh: { ...view.mesh, error: title() },
+          },
+    ) as NetworkSource["view"],
+    request: ((command, input) => player.query(name, command, input)) as NetworkSource["request"],
+    onTrace: (listener) =>
+      onFrame(({ inspected }) => inspected?.key === key && inspected.trace.forEach(listener)),
+  });
+
+  const close = () => player.inspect(undefined);
+  // The log appends the reason to the id of a dropped event.
+  const follow = () => player.focus({ event: selection.event?.split(".")[0] }).then(close);
+  const opener = document.activeElement;
+  onCleanup(() => queueMicrotask(() => opener instanceof HTMLElement && opener.focus()));
+  listen(window, "keydown", ({ key, defaultPrevented, target }: KeyboardEvent) => {
+    const isClearingSearch =
+      target instanceof Element && target.matches("[type=search]:not(:placeholder-shown)");
+    if (key === "Escape" && !defaultPrevented && !isClearingSearch) void close();
+  });
+
+  return (
+    <section class="lab-inspector" aria-label={title()}>
+      <header>
+        <button type="button" ref={(back) => onMount(() => back.focus())} onClick={close}>
+          {texts.back}
+        </button>
+        <h2>{title()}</h2>
+        <button type="button" class="primary" hidden={!selection.event} onClick={follow}>
+          {texts.follow}
+        </button>
+      </header>
+      <DisplayContextProvider.Provider value={{ ...display, pollKey }}>
+        <Show when={frame.inspected?.key} keyed>
+          {(_key) => {
+            const source = frame.inspected && createSource(frame.inspected);
+            return (
+              source && (
+                <Dashboard
+                  source={source}
+                  selection={selection}
+                  onSelect={(change) => select({ event: undefined, ...change })}
+                />
+              )
+            );
+          }}
+        </Show>
+      </DisplayContextProvider.Provider>
+    </section>
+  );
+};

@@ -1,0 +1,80 @@
+/** The log of the whole network, merged with what each nara did with the followed event. */
+import { createComputed, createMemo, createSignal, on, Show } from "solid-js";
+import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
+import { Panel } from "../../features/network/base/panel.tsx";
+import { LogList } from "../../features/network/log/log-list.tsx";
+import { useLab } from "../lab-context.ts";
+import { LabLine, type Line, useWording } from "./lines.tsx";
+import "./panels.css";
+
+export const JournalPanel = () => {
+  const { frame, player, texts } = useLab();
+  const { journal } = texts.panels;
+  const log = useNetworkTexts("log");
+  const { describeEntry, describeFates } = useWording();
+  const latest = createMemo(() => {
+    const fates = frame.spread ? describeFates(frame.spread).reverse() : [];
+    return [...fates, ...frame.journal.map(describeEntry)].sort((a, b) => b.atMs - a.atMs);
+  });
+
+  const [isReading, setReading] = createSignal(false);
+  const [shown, setShown] = createSignal<readonly Line[]>([]);
+  let scroller: HTMLElement | undefined;
+  const showLatest = (): void => {
+    scroller?.scrollTo(0, 0);
+    setShown(latest());
+  };
+  createComputed(() => (isReading() && shown().length > 0) || setShown(latest()));
+  // After a rewind or in a new run, the held lines would describe what has not happened.
+  createComputed(
+    on(
+      () => frame.nowMs,
+      (nowMs, beforeMs = 0) => nowMs < beforeMs && showLatest(),
+    ),
+  );
+  const shownKeys = createMemo(() => new Set(shown().map(({ key }) => key)));
+  const hasNews = () => latest().some(({ key }) => !shownKeys().has(key));
+
+  const renderLine = (line: () => Line) => {
+    const isFollowed = () => line().eventId === frame.spread?.event.id;
+    const follow = () => player.focus({ event: line().eventId });
+    return (
+      <Show when={line().eventId} fallback={<LabLine {...line()} />}>
+        <div class="log-row" classList={{ unfolded: isFollowed() }}>
+          <button type="button" tabindex="-1" onClick={follow}>
+            <LabLine {...line()} note={isFollowed() ? journal.followed : ""} />
+          </button>
+        </div>
+      </Show>
+    );
+  };
+  const resume = (): void => {
+    scroller?.focus({ preventScroll: true });
+    showLatest();
+  };
+  return (
+    <Panel
+      title={log.title}
+      class="lab-panel log-panel"
+      controls={<p class="principle">{journal.hint}</p>}
+    >
+      <div class="log-body">
+        <Show when={hasNews()}>
+          <button type="button" class="primary" onClick={resume}>
+            {journal.showLatest}
+          </button>
+        </Show>
+        <LogList
+          ref={(element) => {
+            scroller = element;
+          }}
+          label={log.list}
+          rows={shown()}
+          onReading={setReading}
+        >
+          {renderLine}
+        </LogList>
+      </div>
+    </Panel>
+  );
+};

@@ -1,0 +1,97 @@
+/** Puts the journal and the fates of an event into words, as lines of a log. */
+import type { TracedEvent } from "../../../app/view/trace-view.ts";
+import type { LabAction } from "../../../lab/contract/script.ts";
+import type { EventFate, EventSpread, JournalEntry } from "../../../lab/contract/snapshot.ts";
+import { unknownAppearance } from "../../../shared/creature/drawing.ts";
+import type { EventCategory } from "../../../worker/protocol.ts";
+import { useDisplay } from "../../base/display-context.ts";
+import { Face } from "../../components/creature.tsx";
+import { NamesIn } from "../../components/nara-name.tsx";
+import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
+import { categoryOf, toStoredItem } from "../../features/network/log/log-items.ts";
+import { LogLine } from "../../features/network/log/log-list.tsx";
+import { describeItem, describeReason } from "../../features/network/log/log-wording.ts";
+import { useLab } from "../lab-context.ts";
+import { formatRunTime } from "../run-time.ts";
+
+/** A line shares no objects with the frame, so later frames cannot change it. */
+export interface Line {
+  readonly key: string;
+  readonly atMs: number;
+  readonly nara: string | undefined;
+  readonly sentence: string;
+  readonly note?: string;
+  readonly category?: EventCategory | undefined;
+  /** The event that activating the line follows. */
+  readonly eventId?: string;
+}
+
+export const LabLine = (props: Line) => (
+  <LogLine
+    time={formatRunTime(props.atMs)}
+    category={props.category}
+    picture={props.nara && <Face name={props.nara} size={28} />}
+    note={props.note}
+  >
+    <NamesIn text={props.sentence} />
+  </LogLine>
+);
+
+export function useWording() {
+  const { journal, fates } = useLab().texts.panels;
+  const { catalogue, names, appearanceOf } = useDisplay();
+  const texts = useNetworkTexts("log");
+  const { messages } = useNetworkTexts("map");
+
+  const describeEvent = (event: TracedEvent): string => {
+    const sentence = describeItem(toStoredItem({ ...event, signed: true }), { texts });
+    return event.signed ? sentence : texts.claim(sentence);
+  };
+  const describeEntry = (entry: JournalEntry): Line => {
+    const { key, atMs, type } = entry;
+    if (type === "action") {
+      const { action } = entry;
+      // TypeScript cannot correlate the action with the function that its type selects.
+      const describe = journal.actions[action.type] as (action: LabAction) => string;
+      const nara = "nara" in action ? action.nara : undefined;
+      return { key, atMs, nara, sentence: describe(action) };
+    }
+    const { nara } = entry;
+    const line = { key, atMs, nara };
+    if (type === "failure") return { ...line, sentence: journal.failure(nara), note: entry.error };
+    if (type === "unreachable") return { ...line, sentence: journal.unreachable(nara, entry.peer) };
+    const { event } = entry;
+    return {
+      ...line,
+      sentence: describeEvent(event),
+      category: categoryOf(event),
+      eventId: event.id,
+    };
+  };
+  const describeFate = (fate: EventFate, event: TracedEvent) => {
+    const { nara, type } = fate;
+    if (type === "forgotten")
+      return { sentence: fates[type](nara), note: fates.causes[fate.cause] };
+    const { path } = fate;
+    const sentence = fates[type === "stored" && path === "own" ? "created" : type](nara, fate.from);
+    if (type !== "stored") {
+      const item = { ...toStoredItem(event), event, outcome: type, reason: fate.reason };
+      const me = appearanceOf(nara) ?? unknownAppearance;
+      return { sentence, note: describeReason(item, { texts, catalogue, names, me }) };
+    }
+    if (path === "own") return { sentence };
+    return {
+      sentence,
+      note: path === "zine" || path === "sync" ? messages[path] : texts.paths[path](),
+    };
+  };
+  const describeFates = ({ event, fates }: EventSpread): Line[] =>
+    fates.map((fate, index) => ({
+      key: `${event.id}.${index}`,
+      atMs: fate.atMs,
+      nara: fate.nara,
+      category: categoryOf(event),
+      ...describeFate(fate, event),
+    }));
+  return { describeEvent, describeEntry, describeFates };
+}
