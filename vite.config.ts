@@ -13,7 +13,7 @@ import {
   repeatableImports,
 } from "./scripts/loading-plugins.ts";
 
-/** Injects the build id into src/worker/messaging/messages.ts. */
+/** Injects the build id into src/shared/build-id.ts. */
 const define = { injectedBuildId: computeBuildId(process.env.VITE_PLAZA_URL) };
 
 /** Builds the service worker, and injects the URLs and hashes of the files that it precaches. */

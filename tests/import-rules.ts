@@ -263,6 +263,7 @@ const layers: readonly Layer[] = [
         "#sha256",
         "@noble/hashes",
         "@scure/base",
+        "comlink",
         "valibot",
       ),
   },
@@ -271,8 +272,8 @@ const layers: readonly Layer[] = [
     rule: "the lab's page imports the lab's contract, and never connects to the user's nara",
     mayImport: (target, typeOnly) =>
       target.startsWith("src/lab/")
-        ? typeOnly || target.startsWith("src/lab/contract/")
-        : isOneOf(target, "d3-scale") ||
+        ? typeOnly || isOneOf(target, "src/lab/contract", "src/lab/lab-worker.ts")
+        : isOneOf(target, "comlink", "d3-scale") ||
           (mayPageImport(target, typeOnly) && !target.startsWith("src/worker/page/")),
   },
   {

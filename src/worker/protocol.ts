@@ -26,11 +26,12 @@ export { founderOf, trendNameOf } from "../nara/identity/appearance.ts";
 export { maxMemoryEvents, minPageMemoryEvents } from "../nara/identity/host.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";
 export { storesPostcards, storesSocial } from "../nara/trust/personality-filter.ts";
+export { buildId } from "../shared/build-id.ts";
 export type { CommandInputs, CommandName, CommandResults, ReplacedNara } from "./host/commands.ts";
 export type { PageView } from "./hosted-nara/hosted-nara.ts";
 export type { QueuedPostcard } from "./hosted-nara/outbox.ts";
 export type { HostState, ToHost, ToPage } from "./messaging/messages.ts";
-export { buildId, isEmptyNewborn } from "./messaging/messages.ts";
+export { isEmptyNewborn } from "./messaging/messages.ts";
 export type { MemoryChoice, SettingChange, Settings } from "./storage/settings.ts";
 export type { StorageState } from "./storage/storage.ts";
 

@@ -53,8 +53,11 @@ export interface LabFrame extends RunSnapshot {
   readonly speed: number;
   /** The latest time that this script has reached. */
   readonly endMs: number;
-  /** Whether the replay of a link has matched its checksum. Undefined without a link. */
-  readonly verdict: "reproduced" | "diverged" | undefined;
+  /**
+   * Whether the replay of a link has matched its checksum. `damaged`: it stopped at an action that
+   * was not applicable. Undefined without a link, before its moment, and after a new action.
+   */
+  readonly verdict: "reproduced" | "diverged" | "damaged" | undefined;
   /** A bounded sample of the messages since the previous frame. */
   readonly traffic: readonly SentMessage[];
   readonly inspected: InspectedNara | undefined;

@@ -27,10 +27,10 @@ import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { wholeNumber } from "../../nara/base/schemas.ts";
 import { shortText } from "../../nara/runtime/service-api.ts";
+import { buildId } from "../../shared/build-id.ts";
 import { eventFileSchema } from "../hosted-nara/event-files.ts";
 import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
 import {
-  buildId,
   type HostState,
   hostIsEnding,
   type NaraCopy,

@@ -36,15 +36,6 @@ import type { RestoreError } from "../storage/recovery-cookie.ts";
 import type { Settings } from "../storage/settings.ts";
 import type { StorageState } from "../storage/storage.ts";
 
-/** Injected by vite.config.ts, and undefined in tests. */
-declare const injectedBuildId: number;
-
-/**
- * Identifies the build. Compare it only for equality: builds have no order, because a rollback
- * makes an earlier build current.
- */
-export const buildId = typeof injectedBuildId === "undefined" ? 1 : injectedBuildId;
-
 /**
  * Sentinel for `protocol` in a `welcome`: the host is terminating, and the page should open a new
  * worker.

@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
+import { buildId } from "../../shared/build-id.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import {
-  buildId,
   hostIsEnding,
   type ToHost,
   type ToLink,

@@ -11,9 +11,9 @@ import type { Language } from "../../locales/languages.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
+import { buildId } from "../../shared/build-id.ts";
 import type { Locks } from "../base/locks.ts";
 import {
-  buildId,
   hostIsEnding,
   type NaraCopy,
   type ToHost,

@@ -14,7 +14,7 @@ import {
   precacheAndRoute,
 } from "workbox-precaching";
 import { viewAt } from "../../shared/addresses.ts";
-import { buildId } from "../messaging/messages.ts";
+import { buildId } from "../../shared/build-id.ts";
 import type { ToServiceWorker } from "../page/app-updates.ts";
 import { showNotifications } from "./notifications.ts";
 

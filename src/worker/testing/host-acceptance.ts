@@ -4,7 +4,8 @@
  */
 import { describe, expect, test } from "vitest";
 import type { TimelineEntry } from "../../app/view/view.ts";
-import { buildId, type ToPage } from "../messaging/messages.ts";
+import { buildId } from "../../shared/build-id.ts";
+import type { ToPage } from "../messaging/messages.ts";
 import { hello, type TestHost, type TestPage } from "./test-host.ts";
 
 const helloOfLaterPage = {

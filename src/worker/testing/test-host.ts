@@ -5,12 +5,13 @@
 import { randomInt } from "node:crypto";
 import { vi } from "vitest";
 import type { Result } from "../../nara/base/result.ts";
+import { buildId } from "../../shared/build-id.ts";
 import { createVirtualClock, type VirtualClock } from "../../simulation/virtual-clock.ts";
 import type { Locks } from "../base/locks.ts";
 import { mainWorkerName } from "../base/worker-names.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../host/commands.ts";
 import { createHost, createHostLanguage, type Host } from "../host/host.ts";
-import { buildId, type HostState, type ToLink, type ToPage } from "../messaging/messages.ts";
+import type { HostState, ToLink, ToPage } from "../messaging/messages.ts";
 import { type CapabilityTracker, trackCapabilities } from "../storage/capability-tracker.ts";
 import { noRecoveryCookie, type RecoveryCookie } from "../storage/recovery-cookie.ts";
 import { createSoulStore } from "../storage/soul-store.ts";

@@ -13,7 +13,7 @@ import { computeBuildId, integrityOf } from "../../../scripts/loading-plugins.ts
 import { buildFolder } from "./server.ts";
 
 /**
- * Copies the build and changes its build id (src/worker/messaging/messages.ts).
+ * Copies the build and changes its build id (src/shared/build-id.ts).
  *
  * @returns the new folder. It is inside the project, so that the server can resolve its
  *   dependencies.
