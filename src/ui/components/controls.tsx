@@ -64,12 +64,14 @@ interface SelectProps<Value extends string> {
   readonly chosen: Value;
   /** Set to "no" for a list of names, which the browser must not translate. */
   readonly translate?: "no";
+  /** Leaves the label to screen readers. */
+  readonly isLabelHidden?: boolean;
   readonly onChoose: (value: Value) => unknown;
 }
 
 export const Select = <Value extends string>(props: SelectProps<Value>) => (
   <label class="setting">
-    <span>{props.label}</span>
+    <span classList={{ hidden: props.isLabelHidden }}>{props.label}</span>
     <select
       translate={props.translate}
       onChange={async ({ currentTarget }) => {

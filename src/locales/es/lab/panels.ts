@@ -50,12 +50,12 @@ export const panels: typeof english.panels = {
   beliefs: {
     subject: "Creencias sobre",
     question: "Pregunta",
-    questions: { online: "Estado", restarts: "Reinicios", uptimeS: "Tiempo", clout: "Prestigio" },
+    questions: { online: "Estado", restarts: "Reinicios", uptimeS: "Tiempo", clout: "Fama" },
     titles: {
       online: (nara) => `¿Está ${nara} en línea?`,
       restarts: (nara) => `Reinicios de ${nara}`,
       uptimeS: (nara) => `Tiempo en línea de ${nara}`,
-      clout: (nara) => `Prestigio de ${nara}`,
+      clout: (nara) => `Fama de ${nara}`,
     },
     states: {
       running: (nara, time) => `En realidad, ${nara} lleva ${time} en marcha.`,
@@ -64,7 +64,7 @@ export const panels: typeof english.panels = {
     },
     restarts: (count) => `La cifra real es ${count}.`,
     uptime: (time) => `El total real es ${time} (se admite un minuto de error).`,
-    clout: "El prestigio no tiene un valor verdadero: cada nara se forma su propia opinión.",
+    clout: "La fama no tiene un valor verdadero: cada nara se forma su propia opinión.",
     score: (right, total) =>
       right === total ? "Todos aciertan." : `Aciertos: ${right} de ${total}.`,
     nobody: "No hay otros naras en marcha.",

@@ -50,6 +50,7 @@ export const BeliefsPanel = () => {
     <div class="belief-choices">
       <Select
         label={texts.subject}
+        isLabelHidden
         translate="no"
         values={frame.naras.map((nara) => nara.name)}
         labelOf={names.shownName}
@@ -58,6 +59,7 @@ export const BeliefsPanel = () => {
       />
       <Select<BeliefQuestion>
         label={texts.question}
+        isLabelHidden
         values={["online", "restarts", "uptimeS", "clout"]}
         labelOf={(value) => texts.questions[value]}
         chosen={question()}

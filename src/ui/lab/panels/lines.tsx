@@ -44,7 +44,10 @@ export function useWording() {
   const { messages } = useNetworkTexts("map");
 
   const describeEvent = (event: TracedEvent): string => {
-    const sentence = describeItem(toStoredItem({ ...event, signed: true }), { texts });
+    // The log would call an unsigned event hearsay, but here it may be a forgery.
+    const sentence = describeItem(toStoredItem({ ...event, signed: true, arrival: undefined }), {
+      texts,
+    });
     return event.signed ? sentence : texts.claim(sentence);
   };
   const describeEntry = (entry: JournalEntry): Line => {
@@ -52,9 +55,9 @@ export function useWording() {
     if (type === "action") {
       const { action } = entry;
       // TypeScript cannot correlate the action with the function that its type selects.
-      const describe = journal.actions[action.type] as (action: LabAction) => string;
+      const toSentence = journal.actions[action.type] as (action: LabAction) => string;
       const nara = "nara" in action ? action.nara : undefined;
-      return { key, atMs, nara, sentence: describe(action) };
+      return { key, atMs, nara, sentence: toSentence(action) };
     }
     const { nara } = entry;
     const line = { key, atMs, nara };
@@ -75,7 +78,12 @@ export function useWording() {
     const { path } = fate;
     const sentence = fates[type === "stored" && path === "own" ? "created" : type](nara, fate.from);
     if (type !== "stored") {
-      const item = { ...toStoredItem(event), event, outcome: type, reason: fate.reason };
+      const item = {
+        ...fate,
+        key: event.id,
+        outcome: type,
+        event: { ...event, arrival: undefined },
+      };
       const me = appearanceOf(nara) ?? unknownAppearance;
       return { sentence, note: describeReason(item, { texts, catalogue, names, me }) };
     }

@@ -44,7 +44,7 @@ export const toStoredItem = (event: LoggedEvent): LogItem => ({
   event,
 });
 
-export const categoryOf = (event: LoggedEvent | undefined): EventCategory | undefined =>
+export const categoryOf = (event: TracedEvent | undefined): EventCategory | undefined =>
   Object.entries(categoryOfKind).find(([kind]) => kind === event?.kind)?.[1];
 
 /** The reasons which mean that the nara already has the event. */

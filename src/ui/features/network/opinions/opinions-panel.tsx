@@ -128,7 +128,11 @@ const Explanation = (props: CellExplanationProps) => {
     <section
       class="opinion-explanation"
       aria-label={title()}
-      onKeyDown={({ key }) => key === "Escape" && props.onClose()}
+      onKeyDown={(event) => {
+        if (event.key !== "Escape") return;
+        event.preventDefault();
+        props.onClose();
+      }}
     >
       <header>
         <button type="button" ref={back} aria-label={texts.back} onClick={() => props.onClose()}>
