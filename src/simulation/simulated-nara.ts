@@ -39,6 +39,8 @@ export interface SimulatedNara<Instance = Nara> {
 
 export interface SimulatedNaraDeps<Instance> {
   readonly name: string;
+  /** By default, the simulation's seed and the name determine the soul. */
+  readonly identity?: Identity;
   /** Without it, the nara has no mesh. */
   readonly meshIp?: string | undefined;
   /** Creates a new instance for each start, without starting it. */
@@ -51,14 +53,15 @@ interface Incarnation<Instance> {
   readonly machine: Machine;
 }
 
-/** Creates a nara that is down. The simulation's seed and the name determine its soul. */
+/** Creates a nara that is down. */
 export function createSimulatedNara<Instance extends Pick<Nara, "start" | "stop">>(
   simulation: Simulation,
-  { name, meshIp, create, onChange }: SimulatedNaraDeps<Instance>,
+  { name, meshIp, create, onChange, ...deps }: SimulatedNaraDeps<Instance>,
 ): SimulatedNara<Instance> {
   const { clock, crypto, plaza } = simulation;
   const random = simulation.random.fork(`nara ${name}`);
-  const identity = createIdentity(bindSoul(random.fork("soul").bytes(32), name), name);
+  const identity =
+    deps.identity ?? createIdentity(bindSoul(random.fork("soul").bytes(32), name), name);
   const nodePorts = simulation.createPorts(name, meshIp);
   let incarnation: Incarnation<Instance> | undefined;
   let starts = 0;

@@ -9,7 +9,7 @@ import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import type { CurrentTexts, Texts } from "../../nara/base/texts.ts";
 import type { MessageEntry } from "../../nara/base/tracer.ts";
 import { socialAction } from "../../nara/events/social.ts";
-import { encodeSyncEvent, namesIn } from "../../nara/events/sync-event.ts";
+import { encodeSyncEvent, namesIn, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import type { NaraCore } from "../../nara/nara.ts";
 import type { EventEntry, TraceEntry } from "../../nara/runtime/trace.ts";
@@ -116,6 +116,19 @@ export function withoutContent({
   return { type, atMs, reason, message: { kind: event.kind, transport } };
 }
 
+/** Describes an event for display, from the point of view of the nara `myName`. */
+export const describeTracedEvent = (
+  { event, isProven }: Pick<EventEntry<SyncEvent>, "event" | "isProven">,
+  myName: string,
+  texts: Texts,
+): TracedEvent => ({
+  ...descriptionOf(event, texts),
+  ...entryFieldsOf(event, myName),
+  id: event.id,
+  atMs: msOf(event.tsNs),
+  signed: isProven === true,
+});
+
 interface Queued<Entry = TraceEntry> {
   readonly entry: Entry;
   /** The entry's position in the trace. */
@@ -164,11 +177,7 @@ function describeEntry(entry: TraceEntry, myName: string, texts: Texts): Describ
   return {
     ...entry,
     event: {
-      ...descriptionOf(event, texts),
-      ...entryFieldsOf(event, myName),
-      id: event.id,
-      atMs: msOf(event.tsNs),
-      signed: entry.isProven === true,
+      ...describeTracedEvent(entry, myName, texts),
       source: source && source.length <= traceLimits.sourceCharacters ? source : undefined,
     },
   };

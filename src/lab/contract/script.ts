@@ -34,6 +34,8 @@ export const cast = [
 
 export type CastName = (typeof cast)[number];
 
+export const castNamed = (name: string | undefined) => cast.find((known) => known === name);
+
 export const experimentIds = [
   "rumour",
   "partition",

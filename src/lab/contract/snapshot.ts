@@ -30,6 +30,7 @@ export interface RunSnapshot {
   }[];
   /** The latest entries, newest first. */
   readonly journal: readonly JournalEntry[];
+  /** Undefined if no event is followed, or if its history is not known. */
   readonly spread: EventSpread | undefined;
   readonly subject: CastName;
   /** What each running nara, other than the subject, believes about the subject. */
@@ -91,14 +92,15 @@ interface EventRoute {
 }
 
 /** Something that is worth a line in the lab's log, apart from the followed event's fates. */
-export type JournalEntry = { readonly key: string; readonly atMs: number } & (
+export type JournalEntry = { readonly key: string; readonly atMs: number } & JournalFact;
+
+export type JournalFact =
   | { readonly type: "action"; readonly action: LabAction }
   /** A nara has refused a command, or could not complete it. `error` is for the user. */
   | { readonly type: "failure"; readonly nara: CastName; readonly error: string }
-  /** A nara has emitted an event other than a ping or a heartbeat. */
+  /** A nara has emitted an event that is neither routine nor a repeat. */
   | { readonly type: "event"; readonly nara: CastName; readonly event: TracedEvent }
-  | { readonly type: "unreachable"; readonly nara: CastName; readonly peer: CastName }
-);
+  | { readonly type: "unreachable"; readonly nara: CastName; readonly peer: CastName };
 
 /** A message that a nara has sent. `message.peer` is its recipient. */
 export interface SentMessage {

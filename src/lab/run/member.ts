@@ -1,0 +1,135 @@
+/** One member of the cast across its restarts: its current instance, and the truth about it. */
+import { secondsOf } from "../../nara/base/nanoseconds.ts";
+import type { CurrentTexts } from "../../nara/base/texts.ts";
+import { auraOf } from "../../nara/identity/aura.ts";
+import { memoryProfile } from "../../nara/identity/host.ts";
+import { createNara } from "../../nara/nara.ts";
+import type { TraceEntry } from "../../nara/runtime/trace.ts";
+import { checkpointsService } from "../../nara/services/checkpoints/checkpoints.ts";
+import { stashService } from "../../nara/services/stash/stash.ts";
+import { createSimulatedNara } from "../../simulation/simulated-nara.ts";
+import type { Simulation } from "../../simulation/simulation.ts";
+import { type CastName, cast, labLimits } from "../contract/script.ts";
+import type { HeldBelief, NaraTruth } from "../contract/snapshot.ts";
+import { identityOf, type LabNara, labServices } from "./lab-nara.ts";
+
+export interface Member {
+  readonly name: CastName;
+  /** Returns the instance that is running, or that ran last. */
+  instance(): LabNara;
+  isRunning(): boolean;
+  /** Starts a new instance, which has nothing but its soul and its ledger's capacity. */
+  start(): void;
+  shutDown(how: "stopped" | "crashed"): void;
+  resize(maxEvents: number): void;
+  truth(running: readonly Member[]): NaraTruth;
+  beliefAbout(subject: CastName): HeldBelief;
+}
+
+interface MemberDeps {
+  readonly simulation: Simulation;
+  readonly texts: CurrentTexts;
+  onTrace(entry: TraceEntry): void;
+  /** Called for a logged error, and for a vote on a checkpoint that has failed. */
+  onFailure(error: string): void;
+}
+
+/** Creates a member that is not running yet. */
+export function createMember(name: CastName, deps: MemberDeps): Member {
+  const { simulation, texts, onFailure } = deps;
+  const { clock } = simulation;
+  const identity = identityOf(name);
+  const { id, personality } = identity;
+  const appearance = { name, id, personality, aura: auraOf({ ...identity, uptimeS: 0 }) };
+  let memory = { ...memoryProfile("medium"), maxEvents: labLimits.maxLedgerEvents };
+  let state: NaraTruth["state"] = "stopped";
+  let sinceMs = 0;
+  let earlierUptimeMs = 0;
+
+  const node = createSimulatedNara(simulation, {
+    name,
+    identity,
+    meshIp: `100.64.0.${cast.indexOf(name) + 1}`,
+    create(ports): LabNara {
+      const nara = createNara({
+        identity,
+        memory,
+        texts,
+        services: labServices,
+        mayHaveNote: node.starts() > 1,
+        ports: { ...ports, log: ({ level, text }) => level === "error" && onFailure(text) },
+      });
+      nara.trace(deps.onTrace);
+      onBallotFailure(nara, onFailure);
+      return nara;
+    },
+  });
+
+  const { instance } = node;
+  const isRunning = () => state === "running";
+  const uptimeMs = () => earlierUptimeMs + (isRunning() ? clock.monotonicMs() - sinceMs : 0);
+  const enter = (next: typeof state): void => {
+    earlierUptimeMs = uptimeMs();
+    sinceMs = clock.monotonicMs();
+    state = next;
+  };
+
+  return {
+    name,
+    instance,
+    isRunning,
+    start() {
+      // An instance that was just stopped may still be sending its last zines.
+      node.crash();
+      enter("running");
+      node.start();
+    },
+    shutDown(how) {
+      if (how === "crashed") node.crash();
+      else void node.leave();
+      enter(how);
+    },
+    resize(maxEvents) {
+      memory = { ...memory, maxEvents };
+      instance().setMemory(memory);
+    },
+    truth: (running) => ({
+      name,
+      appearance,
+      state,
+      sinceMs,
+      restarts: node.starts() - 1,
+      uptimeS: Math.floor(uptimeMs() / 1000),
+      heldEvents: isRunning() ? instance().runtime.ledger.count() : 0,
+      maxEvents: memory.maxEvents,
+      note: isRunning() ? stashOf(instance()).note()?.text : undefined,
+      confidants: running.flatMap((peer) =>
+        stashOf(peer.instance()).hasNoteOf(name) ? peer.name : [],
+      ),
+    }),
+    beliefAbout(subject) {
+      const { lives, projections } = instance().runtime;
+      const { online, restarts, totalUptimeS } = lives.lifeOf(subject);
+      return {
+        holder: name,
+        online,
+        restarts: online && restarts,
+        uptimeS: online && totalUptimeS,
+        clout: projections.clout.scoreOf(subject, secondsOf(clock.nowNs())),
+      };
+    },
+  };
+}
+
+const stashOf = ({ runtime }: LabNara) => runtime.apiOf(stashService);
+
+/** A vote ends long after its command has returned, and only the view has its outcome. */
+function onBallotFailure({ runtime }: LabNara, listener: (reason: string) => void): void {
+  let previous: unknown;
+  runtime.onViewChange(({ service }) => {
+    if (service !== checkpointsService) return;
+    const outcome = runtime.apiOf(checkpointsService).views.checkpoints().ballot?.outcome;
+    if (outcome !== previous && outcome?.status === "failed") listener(outcome.reason);
+    previous = outcome;
+  });
+}

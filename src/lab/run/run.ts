@@ -1,0 +1,276 @@
+/**
+ * A run of the lab: real naras on a simulated network, the actions on them, and the observation of
+ * all of them. Only the setup, the actions and their times determine what happens.
+ */
+import { describeTracedEvent } from "../../app/view/trace-view.ts";
+import { createListeners } from "../../nara/base/listeners.ts";
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import type { Cancel } from "../../nara/base/ports.ts";
+import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
+import type { CurrentTexts } from "../../nara/base/texts.ts";
+import { hashId } from "../../nara/codec/hash-id.ts";
+import type { SyncEvent } from "../../nara/events/sync-event.ts";
+import type { EventEntry, TracedMessage } from "../../nara/runtime/trace.ts";
+import { createSimulatedCrypto } from "../../simulation/simulated-crypto.ts";
+import { createSimulation } from "../../simulation/simulation.ts";
+import {
+  type CastName,
+  cast,
+  castNamed,
+  type LabAction,
+  type LabScript,
+} from "../contract/script.ts";
+import type { GuideState, LabFocus, RunSnapshot, SentMessage } from "../contract/snapshot.ts";
+import { createGuide } from "../experiments/guide.ts";
+import { type Creation, createHistories } from "./histories.ts";
+import { createJournal, isRequested, topicOf } from "./journal.ts";
+import { attacksService, type LabNara, queryNara } from "./lab-nara.ts";
+import { createMember, type Member } from "./member.ts";
+import { createNetwork } from "./network.ts";
+
+/** Calls must not overlap. Only `advanceTo` and `apply` change the run. */
+export interface LabRun {
+  nowMs(): number;
+  /** Advances to a whole millisecond. Returns early when the guide's state changes. */
+  advanceTo(ms: number): Promise<void>;
+  /** Returns the first whole millisecond by which the next timer is due. */
+  nextDueMs(): number | undefined;
+  /** Starts an action without advancing time. If it fails later, the journal says so. */
+  apply(action: LabAction): Promise<Result<void, "notApplicable">>;
+  snapshot(focus: LabFocus): RunSnapshot;
+  guide(): GuideState | undefined;
+  onMessage(listener: (sent: SentMessage) => void): Cancel;
+  /** Returns the instance that is running or ran last, or undefined if the nara has not joined. */
+  instance(name: CastName): LabNara | undefined;
+  /** Runs a command that changes nothing. A nara that is down responds with what it knew. */
+  query(name: CastName, command: string, input: readonly unknown[]): Promise<Result<unknown>>;
+  /** Returns a hash of all ledgers. */
+  checksum(): string;
+}
+
+export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts): LabRun {
+  const simulation = createSimulation({ seed: setup.seed, crypto: createSimulatedCrypto() });
+  const { clock, conditions } = simulation;
+  const nowMs = clock.monotonicMs;
+  const epochMs = msOf(clock.nowNs());
+  const network = createNetwork(simulation);
+  const journal = createJournal(nowMs);
+  const histories = createHistories(nowMs);
+  const messages = createListeners<SentMessage>();
+  const members = new Map<CastName, Member>();
+  const guide = setup.experiment && createGuide(setup.experiment);
+  let lastSubject: CastName = cast[0];
+
+  // ── Observation ────────────────────────────────────────────────────────────────────────────
+
+  const toTraced = (creation: Creation) => describeTracedEvent(creation, "", texts());
+
+  const recordFailure = (nara: CastName, error: string): void =>
+    journal.add({ type: "failure", nara, error }, error);
+
+  const recordCreation = (creation: Creation, isUsers = isRequested(creation.event)): void => {
+    const topic = topicOf(creation.event);
+    histories.begin(creation, isUsers ? "requested" : topic ? "notable" : "routine");
+    if (topic)
+      journal.add({ type: "event", nara: creation.creator, event: toTraced(creation) }, topic);
+  };
+
+  const recordEvent = (nara: CastName, entry: EventEntry<SyncEvent>): void => {
+    const { event } = entry;
+    // A proposer ingests its new checkpoint as if it came from the plaza.
+    const isOwn =
+      ("origin" in entry && entry.origin.path === "own") ||
+      (event.kind === "checkpoint" &&
+        event.payload.subject === nara &&
+        event.tsNs === clock.nowNs());
+    if (entry.type === "forgotten" || !isOwn) {
+      histories.record(nara, entry);
+      return;
+    }
+    // An event that the ledger rejects is not sent. And reports of one restart can share their id.
+    const isNew =
+      (entry.type === "stored" || entry.reason === "filtered") &&
+      !running().some((peer) => peer.name !== nara && peer.instance().runtime.ledger.has(event.id));
+    if (isNew) recordCreation({ event, creator: nara, isProven: entry.isProven === true });
+    histories.record(nara, { ...entry, origin: { path: "own" } });
+  };
+
+  const recordMessage = (from: CastName, message: TracedMessage): void => {
+    const peer = castNamed(message.peer);
+    const isBlocked = peer !== undefined && conditions.areSeparated(from, peer);
+    if (peer && (isBlocked || !members.get(peer)?.isRunning()))
+      journal.add({ type: "unreachable", nara: from, peer }, `unreachable ${peer}`);
+    messages.notify({ from, message, isBlocked });
+  };
+
+  const running = () => [...members.values()].filter((member) => member.isRunning());
+
+  const snapshot: LabRun["snapshot"] = (focus) => {
+    const state = guide?.state();
+    const usual = state && state.phase !== "abandoned" ? state.subject : lastSubject;
+    const subject = focus.subject && members.has(focus.subject) ? focus.subject : usual;
+    const history = histories.follow(focus.event);
+    const holders = running();
+    return {
+      ...network.snapshot(),
+      nowMs: nowMs(),
+      epochMs,
+      naras: [...members.values()].map((member) => member.truth(holders)),
+      journal: journal.entries(),
+      spread: history && { event: toTraced(history), fates: [...history.fates] },
+      subject,
+      beliefs: holders.flatMap((held) => (held.name === subject ? [] : held.beliefAbout(subject))),
+      guide: state,
+    };
+  };
+
+  // ── Actions ────────────────────────────────────────────────────────────────────────────────
+
+  const join = (name: CastName): void => {
+    const member = createMember(name, {
+      simulation,
+      texts,
+      onFailure: (error) => recordFailure(name, error),
+      onTrace(entry) {
+        if (entry.type === "sent") recordMessage(name, entry.message);
+        else if ("event" in entry && member.isRunning()) recordEvent(name, entry);
+      },
+    });
+    members.set(name, member);
+    member.start();
+  };
+
+  const shutDown = (member: Member, how: "stopped" | "crashed"): void => {
+    member.shutDown(how);
+    histories.recordShutdown(member.name);
+  };
+
+  /** Returns the effect of an action, or undefined if the action is not applicable. */
+  const effectOf = (action: LabAction): (() => void) | undefined => {
+    switch (action.type) {
+      case "add": {
+        const name = cast[members.size];
+        return name && (() => join(name));
+      }
+      case "partition": {
+        const separated = [...members.keys()].filter((name) => action.naras.includes(name));
+        const hasTwoSides = separated.length > 0 && separated.length < members.size;
+        return hasTwoSides ? () => network.change({ separated }) : undefined;
+      }
+      case "heal":
+        return () => network.change({ separated: [] });
+      case "plaza":
+        return () => network.change({ isPlazaOn: action.isOn });
+      case "loss":
+        return () => network.change({ lossPercent: action.percent });
+      case "latency":
+        return () => network.change({ latencyMs: action.ms });
+      case "nextStep":
+        return undefined;
+      default: {
+        const member = members.get(action.nara);
+        if (!member || !(member.isRunning() || action.type === "restart")) return undefined;
+        if ("target" in action && (action.target === action.nara || !members.has(action.target)))
+          return undefined;
+        return () => actAs(member, action);
+      }
+    }
+  };
+
+  const actAs = (member: Member, action: Extract<LabAction, { nara: CastName }>): void => {
+    const { name } = member;
+    const nara = member.instance();
+    const reportFailure = (command: Promise<Result<unknown>>): void =>
+      void command.then(
+        (result) => result.ok || recordFailure(name, result.error),
+        (error) => recordFailure(name, errorMessage(error)),
+      );
+    lastSubject = name;
+    switch (action.type) {
+      case "stop":
+      case "crash":
+        shutDown(member, action.type === "stop" ? "stopped" : "crashed");
+        break;
+      case "restart":
+        if (member.isRunning()) shutDown(member, "stopped");
+        member.start();
+        break;
+      case "resize":
+        member.resize(action.maxEvents);
+        break;
+      case "tease":
+        reportFailure(nara.tease(action.target));
+        break;
+      case "postcard":
+        // The text is part of the run, so it must not depend on the language.
+        reportFailure(nara.sendPostcard("👋"));
+        break;
+      case "note":
+        reportFailure(nara.writeNote(action.text));
+        break;
+      case "checkpoint":
+        reportFailure(nara.proposeCheckpoint());
+        break;
+      default: {
+        lastSubject = action.target;
+        const sent = nara.runtime.apiOf(attacksService)[action.type](action.target);
+        const isProven = action.type === "lie";
+        if (sent.ok) recordCreation({ event: sent.value, creator: name, isProven }, true);
+        else recordFailure(name, sent.error);
+      }
+    }
+  };
+
+  const perform = async (action: LabAction): Promise<boolean> => {
+    // At time 0, the naras may still be starting.
+    await clock.advance(0);
+    const effect = effectOf(action);
+    if (effect === undefined) return false;
+    journal.add({ type: "action", action });
+    effect();
+    await clock.advance(0);
+    return true;
+  };
+
+  cast.slice(0, setup.naraCount).forEach(join);
+
+  return {
+    nowMs,
+    snapshot,
+    guide: () => guide?.state(),
+    onMessage: messages.add,
+    instance: (name) => members.get(name)?.instance(),
+    nextDueMs() {
+      const dueMs = clock.nextDueMs();
+      return dueMs && Math.ceil(dueMs);
+    },
+    async advanceTo(ms) {
+      const before = guide?.state();
+      do {
+        const checkAtMs = before?.phase === "running" ? nowMs() - (nowMs() % 1000) + 1000 : ms;
+        await clock.advance(Math.max(0, Math.min(ms, checkAtMs) - nowMs()));
+        if (nowMs() === checkAtMs) guide?.check(() => snapshot({}));
+      } while (nowMs() < ms && guide?.state() === before);
+    },
+    async apply(action) {
+      if (action.type === "nextStep") {
+        const actions = guide?.startStep(nowMs());
+        for (const part of actions ?? []) await perform(part);
+        return actions ? ok(undefined) : err("notApplicable");
+      }
+      if (!(await perform(action))) return err("notApplicable");
+      guide?.abandon();
+      return ok(undefined);
+    },
+    async query(name, command, input) {
+      const nara = members.get(name)?.instance();
+      return nara
+        ? queryNara(nara, command, input, texts)
+        : err(texts().commandErrors.notMet(name));
+    },
+    checksum() {
+      const ledgers = [...members.values()].map((member) => member.instance().runtime.ledger);
+      return hashId(JSON.stringify(ledgers.map((ledger) => ledger.events().map(({ id }) => id))));
+    },
+  };
+}
