@@ -12,7 +12,7 @@ import { MapHeader, type MapMode } from "./map-header.tsx";
 import { NeighbourTable } from "./neighbour-table.tsx";
 import { emptyOverlay } from "./overlays.ts";
 import { narasIn, type SignalDeps, signalsOf } from "./signals.ts";
-import type { SkyLayout } from "./sky/layout.ts";
+import { layOutSky, type SkyLayout } from "./sky/layout.ts";
 import type { SkyNode } from "./sky/model.ts";
 import { Sky } from "./sky/sky.tsx";
 import type { SignalFeed } from "./sky/traffic-layer.tsx";
@@ -104,6 +104,7 @@ export const MapPanel = (props: PanelProps) => {
             label={texts.naras}
             nodes={nodes()}
             centre={deps.me}
+            layOut={layOutSky}
             links={overlay().links}
             feed={feed}
             selected={props.selection.nara}

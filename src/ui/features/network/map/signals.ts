@@ -86,7 +86,8 @@ function remarkOn(
   };
 }
 
-function lookOf({ kind, eventCount }: TracedMessage, texts: MapTexts) {
+/** Returns the colour, the importance and the name of a message. */
+export function lookOf({ kind, eventCount }: TracedMessage, texts: MapTexts) {
   const [family = kind] = kind.split(/[:-]/);
   const [tone, importance] = styles.get(family) ?? (["ping", "routine"] as const);
   const names: Readonly<Record<string, string>> = texts.messages;

@@ -31,8 +31,8 @@ export function moveInside(box: Box, sky: Size): Box {
 
 /** A quadratic Bézier curve. */
 export interface Curve {
-  /** SVG path data. */
-  readonly path: string;
+  /** Returns SVG path data for the curve up to `share`. */
+  pathTo(share: number): string;
   /** Returns the point at `share`, from 0 to 1, and the direction there in radians. */
   at(share: number): SkyPoint & { readonly angle: number };
 }
@@ -44,7 +44,11 @@ export function curveBetween(from: SkyPoint, to: SkyPoint): Curve {
   const middle = mix(from, to, 0.5);
   const control = { x: middle.x + bend * (to.y - from.y), y: middle.y - bend * (to.x - from.x) };
   return {
-    path: `M${from.x} ${from.y}Q${control.x} ${control.y} ${to.x} ${to.y}`,
+    pathTo(share) {
+      const handle = mix(from, control, share);
+      const end = mix(handle, mix(control, to, share), share);
+      return `M${from.x} ${from.y}Q${handle.x} ${handle.y} ${end.x} ${end.y}`;
+    },
     at(share) {
       const [a, b] = [mix(from, control, share), mix(control, to, share)];
       return { ...mix(a, b, share), angle: Math.atan2(b.y - a.y, b.x - a.x) };

@@ -21,7 +21,7 @@ import {
 } from "./geometry.ts";
 import type { SkyNode } from "./model.ts";
 
-type LayoutNode = Pick<SkyNode, "name" | "bearing">;
+type LayoutNode = Pick<SkyNode, "name" | "bearing" | "isSeparated">;
 
 export interface LayoutInput extends Size {
   /** The most important first, because the last ones are left out if the sky is full. */
@@ -54,6 +54,8 @@ export interface SkyLayout {
   readonly rings: readonly ScaleRing[];
   /** The positions in the unit disc, from which the next layout starts. */
   readonly disc: ReadonlyMap<string, SkyPoint>;
+  /** The position of the vertical line between the two sides of a partition. */
+  readonly partitionX?: number | undefined;
 }
 
 /** From the largest to the smallest, which is the minimum size of a touch target. */
@@ -213,7 +215,7 @@ function pack(input: LayoutInput, disc: ReadonlyMap<string, SkyPoint>, density: 
   return { slots, radii, footprint };
 }
 
-const footprintOf = (
+export const footprintOf = (
   { creaturePx, widthEm, lines }: Record<keyof Density, number>,
   fontPx: number,
 ): Footprint => ({

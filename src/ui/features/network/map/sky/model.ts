@@ -24,8 +24,12 @@ export interface SkyNode {
   readonly note?: string | undefined;
   /** Undefined if the position means nothing. */
   readonly bearing?: Bearing | undefined;
+  /** True for the naras beyond a partition. */
+  readonly isSeparated?: boolean | undefined;
   readonly isAsleep?: boolean;
   readonly badge?: Badge | undefined;
+  /** A second badge, above the creature. */
+  readonly tag?: Badge | undefined;
   readonly ring?: SkyTone | undefined;
 }
 
@@ -45,7 +49,8 @@ export type SkySignal = {
   readonly importance: "routine" | "notable";
 } & (
   | { readonly type: "ripple" }
-  | { readonly type: "flight"; readonly to: string }
+  /** A blocked flight ends at the partition. */
+  | { readonly type: "flight"; readonly to: string; readonly isBlocked?: boolean }
   /** Only the label, beside `from`. */
   | { readonly type: "remark"; readonly about?: string | undefined }
 );

@@ -7,13 +7,7 @@ import { unknownAppearance } from "../../../../../shared/creature/drawing.ts";
 import { useDisplay } from "../../../../base/display-context.ts";
 import { Creature } from "../../../../components/creature.tsx";
 import { curveBetween } from "./geometry.ts";
-import {
-  creatureCentre,
-  type LayoutInput,
-  layOutSky,
-  type SkyLayout,
-  type Slot,
-} from "./layout.ts";
+import { creatureCentre, type LayoutInput, type SkyLayout, type Slot } from "./layout.ts";
 import type { SkyLink, SkyNode } from "./model.ts";
 import { type SignalFeed, TrafficLayer } from "./traffic-layer.tsx";
 import "./sky.css";
@@ -25,6 +19,7 @@ interface SkyProps {
   readonly nodes: readonly SkyNode[];
   /** The name of the node from which the bearings were taken. */
   readonly centre?: string;
+  readonly layOut: (input: LayoutInput, previous?: SkyLayout) => SkyLayout;
   /** Links that are added together appear in this order. */
   readonly links: readonly SkyLink[];
   /** Not reactive. */
@@ -32,6 +27,7 @@ interface SkyProps {
   readonly selected: string | undefined;
   readonly onSelect: (name: string | undefined) => void;
   readonly formatRtt: (rttMs: number) => string;
+  readonly partitionLabel?: string;
   /** Renders the line below the sky. */
   readonly legend?: (layout: () => SkyLayout) => JSX.Element;
 }
@@ -62,12 +58,12 @@ export const Sky = (props: SkyProps) => {
     (): LayoutInput => ({
       ...size(),
       centre: props.centre,
-      nodes: props.nodes.map(({ name, bearing }) => ({ name, bearing })),
+      nodes: props.nodes.map(({ name, bearing, isSeparated }) => ({ name, bearing, isSeparated })),
     }),
     undefined,
     byValue,
   );
-  const layout = createMemo<SkyLayout>((previous) => layOutSky(input(), previous));
+  const layout = createMemo<SkyLayout>((previous) => props.layOut(input(), previous));
   const names = createMemo(() => [...layout().slots.keys()]);
 
   // Roving tabindex: the sky is one tab stop, and the arrow keys move within it.
@@ -91,7 +87,12 @@ export const Sky = (props: SkyProps) => {
               {(link, index) => <Arrow link={link()} index={index} slots={layout().slots} />}
             </Index>
           </svg>
-          <TrafficLayer {...size()} slots={layout().slots} feed={props.feed} />
+          <Show when={layout().partitionX !== undefined}>
+            <p class="sky-partition" style={{ translate: `${layout().partitionX}px` }}>
+              <b>{props.partitionLabel}</b>
+            </p>
+          </Show>
+          <TrafficLayer {...size()} {...layout()} feed={props.feed} />
           <div class="sky-naras" role="toolbar" aria-label={props.label} onKeyDown={moveFocus}>
             <For each={names()}>
               {(name) => (
@@ -165,6 +166,13 @@ const Nara = (props: NaraProps) => {
       <small dir="auto" data-category={props.node?.badge?.tone}>
         {props.node?.badge?.text ?? props.node?.note}
       </small>
+      <Show when={props.node?.tag}>
+        {(tag) => (
+          <small class="sky-tag" dir="auto" data-category={tag().tone}>
+            {tag().text}
+          </small>
+        )}
+      </Show>
     </button>
   );
 };
@@ -192,9 +200,9 @@ const Arrow = (
   const shape = createMemo(() => {
     const [from, to] = [props.slots.get(props.link.from), props.slots.get(props.link.to)];
     if (!from || !to) return undefined;
-    const { path, at } = curveBetween(creatureCentre(from), creatureCentre(to));
+    const { pathTo, at } = curveBetween(creatureCentre(from), creatureCentre(to));
     const { x, y, angle } = at(0.55);
-    return { path, head: `translate(${x} ${y}) rotate(${(angle * 180) / Math.PI})` };
+    return { path: pathTo(1), head: `translate(${x} ${y}) rotate(${(angle * 180) / Math.PI})` };
   });
   return (
     <Show when={shape()}>

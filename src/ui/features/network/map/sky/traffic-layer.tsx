@@ -9,13 +9,18 @@ import { runAfter } from "../../../../base/scoped.ts";
 import { curveBetween, type Size } from "./geometry.ts";
 import { creatureCentre, type Slot } from "./layout.ts";
 import type { SkySignal, SkyTone } from "./model.ts";
-import { destinationOf, type ShownSignal, withSignal } from "./traffic.ts";
+import {
+  destinationOf,
+  reachOf,
+  type ShownSignal,
+  type TrafficStage,
+  withSignal,
+} from "./traffic.ts";
 
 export type SignalFeed = (listener: (signals: readonly SkySignal[]) => void) => Cancel;
 
-interface TrafficProps extends Size {
+interface TrafficProps extends Omit<TrafficStage, "measure"> {
   readonly fontPx: number;
-  readonly slots: ReadonlyMap<string, Slot>;
   readonly feed: SignalFeed;
 }
 
@@ -63,7 +68,7 @@ export const TrafficLayer = (props: TrafficProps) => {
     pen.font = `700 ${labelEm * props.fontPx}px ${style.fontFamily}`;
   });
   createEffect(() => {
-    const { width, height, slots } = props;
+    const { width, height, slots, partitionX } = props;
     const moving = shown().filter(({ signal }) => signal.type !== "remark");
     const drawFrame = (nowMs: number): void => {
       pen.clearRect(-width / 2, -height / 2, width, height);
@@ -72,7 +77,8 @@ export const TrafficLayer = (props: TrafficProps) => {
         const progress = reducedMotion ? stillProgress : (nowMs - startMs) / (endMs - startMs);
         if (!from || !to || progress <= 0 || progress >= 1) continue;
         pen.fillStyle = pen.strokeStyle = colourOf(signal.tone);
-        if (signal.type === "flight") drawComet(pen, from, to, progress);
+        if (signal.type === "flight")
+          drawComet(pen, from, to, progress, reachOf(signal, from, to, partitionX));
         else drawRipple(pen, from, progress, signal.importance === "notable" ? 2.2 : 1.3);
       }
       if (moving.length > 0 && !reducedMotion) frame = requestAnimationFrame(drawFrame);
@@ -120,14 +126,21 @@ function drawRipple(pen: CanvasRenderingContext2D, from: Slot, progress: number,
   }
 }
 
-function drawComet(pen: CanvasRenderingContext2D, from: Slot, to: Slot, progress: number) {
+/** @param reach The share of the way after which the comet dies. A cross marks that point. */
+function drawComet(
+  pen: CanvasRenderingContext2D,
+  from: Slot,
+  to: Slot,
+  progress: number,
+  reach: number,
+) {
   const curve = curveBetween(creatureCentre(from), creatureCentre(to));
   const opacity = Math.min(1, 8 * progress, 8 * (1 - progress));
   pen.lineWidth = 1.5;
   pen.globalAlpha = 0.35 * opacity;
-  pen.stroke(new Path2D(curve.path));
+  pen.stroke(new Path2D(curve.pathTo(reach)));
   // Three nested teardrops make a bright head with a fading tail.
-  const { x, y, angle } = curve.at(progress);
+  const { x, y, angle } = curve.at(progress * reach);
   for (const tailPx of [40, 24, 11]) {
     pen.globalAlpha = (opacity * 11) / tailPx;
     pen.beginPath();
@@ -135,4 +148,8 @@ function drawComet(pen: CanvasRenderingContext2D, from: Slot, to: Slot, progress
     pen.lineTo(x - tailPx * Math.cos(angle), y - tailPx * Math.sin(angle));
     pen.fill();
   }
+  if (reach === 1) return;
+  const end = curve.at(reach);
+  pen.lineWidth = 3;
+  pen.stroke(new Path2D(`M${end.x - 6} ${end.y - 6}l12 12m0 -12l-12 12`));
 }

@@ -20,6 +20,7 @@ export interface ShownSignal {
 
 export interface TrafficStage extends Size {
   readonly slots: ReadonlyMap<string, Slot>;
+  readonly partitionX?: number | undefined;
   measure(label: string): Size;
 }
 
@@ -48,7 +49,9 @@ export function withSignal(
 
   const size = signal.label === undefined ? undefined : stage.measure(signal.label);
   const candidates = size
-    ? labelSpots(from, to, size).map((spot) => moveInside({ ...spot, ...size }, stage))
+    ? labelSpots(from, to, size, reachOf(signal, from, to, stage.partitionX)).map((spot) =>
+        moveInside({ ...spot, ...size }, stage),
+      )
     : [];
   const taken = [...stage.slots.values(), ...shown.flatMap(({ labelBox }) => labelBox ?? [])];
   // A remark is nothing but its label, so it is shown even where it has to cover something.
@@ -74,14 +77,23 @@ export function withSignal(
 export const destinationOf = (signal: SkySignal): string =>
   signal.type === "flight" ? signal.to : signal.from;
 
+/** Returns the share of its curve that a flight covers, which is 1 unless it is blocked. */
+export function reachOf(signal: SkySignal, from: Slot, to: Slot, partitionX?: number): number {
+  if (signal.type !== "flight" || !signal.isBlocked || partitionX === undefined) return 1;
+  const { at } = curveBetween(creatureCentre(from), creatureCentre(to));
+  let share = 0;
+  while (share < 1 && at(share).x < partitionX === from.x < partitionX) share += 1 / 256;
+  return share;
+}
+
 /** Returns the possible centres of a label, the best first. */
-function labelSpots(from: Slot, to: Slot, { height }: Size): readonly SkyPoint[] {
+function labelSpots(from: Slot, to: Slot, { height }: Size, reach: number): readonly SkyPoint[] {
   if (from === to) {
     const offset = (from.height + height) / 2 + 1;
     return [-offset, offset].map((dy) => ({ x: from.x, y: from.y + dy }));
   }
   const curve = curveBetween(creatureCentre(from), creatureCentre(to));
   return [0.5, 0.4, 0.6]
-    .map(curve.at)
+    .map((share) => curve.at(share * reach))
     .flatMap(({ x, y }) => [-0.9, 0.9].map((side) => ({ x, y: y + side * height })));
 }

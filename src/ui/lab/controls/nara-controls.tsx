@@ -1,0 +1,77 @@
+/** The actions of the selected nara. */
+import { createEffect, createSignal, on, onMount, Show } from "solid-js";
+import { labLimits } from "../../../lab/contract/script.ts";
+import type { NaraTruth } from "../../../lab/contract/snapshot.ts";
+import { useDisplay } from "../../base/display-context.ts";
+import { useLab } from "../lab-context.ts";
+import { ActionButton, ActionMenu, ChoiceMenu } from "./action-menu.tsx";
+
+export const NaraControls = (props: { readonly nara: NaraTruth; readonly onClose: () => void }) => {
+  const { frame, player } = useLab();
+  const texts = useLab().texts.page;
+  const { names, catalogue } = useDisplay();
+  const nara = props.nara.name;
+  const isRunning = () => props.nara.state === "running";
+  const [note, setNote] = createSignal(props.nara.note || texts.sampleNote);
+  const noteAction = () => ({ type: "note", nara, text: note() }) as const;
+  const targetMenu = (type: "tease" | "forge" | "lie") => (
+    <ChoiceMenu
+      name={type}
+      choices={frame.naras.map(({ name }) => name).filter((name) => name !== nara)}
+      format={names.shownName}
+      toAction={(target) => ({ type, nara, target })}
+    />
+  );
+
+  let controls!: HTMLFieldSetElement;
+  onMount(() => controls.scrollIntoView({ block: "nearest" }));
+  // Stopping the nara and closing the inspector both remove the button that has the focus.
+  const restoreFocus = (): void => {
+    if (document.activeElement === document.body) controls.querySelector("button")?.focus();
+  };
+  createEffect(on([isRunning, () => frame.inspected], restoreFocus, { defer: true }));
+
+  return (
+    <fieldset class="lab-nara" aria-label={names.shownName(nara)} ref={controls}>
+      <b translate="no">{names.shownName(nara)}</b>
+      <button type="button" class="primary" onClick={() => void player.inspect(nara)}>
+        {isRunning() ? texts.inspect : texts.inspectDown}
+      </button>
+      <ActionButton action={{ type: isRunning() ? "crash" : "restart", nara }} />
+      <Show when={isRunning()}>
+        <ActionButton action={{ type: "stop", nara }} />
+        {targetMenu("tease")}
+        <ActionButton action={{ type: "postcard", nara }} />
+        <ActionMenu name="note">
+          {(submit) => (
+            <>
+              <input
+                aria-label={texts.actions.note.label}
+                maxlength={labLimits.maxTextLength}
+                value={note()}
+                onInput={({ target }) => setNote(target.value)}
+                onKeyUp={({ key }) => key === "Enter" && note() && submit(noteAction())}
+              />
+              <button type="button" disabled={!note()} onClick={() => submit(noteAction())}>
+                {catalogue.common.save}
+              </button>
+            </>
+          )}
+        </ActionMenu>
+        <ActionButton action={{ type: "checkpoint", nara }} />
+        <ChoiceMenu
+          name="resize"
+          choices={[labLimits.minLedgerEvents, 50, 200, 1000, labLimits.maxLedgerEvents]}
+          current={props.nara.maxEvents}
+          format={catalogue.common.count}
+          toAction={(maxEvents) => ({ type: "resize", nara, maxEvents })}
+        />
+        {targetMenu("forge")}
+        {targetMenu("lie")}
+      </Show>
+      <button type="button" class="link" onClick={props.onClose}>
+        {catalogue.common.close}
+      </button>
+    </fieldset>
+  );
+};

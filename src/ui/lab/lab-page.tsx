@@ -1,0 +1,126 @@
+/** The lab's page: its header, its notices, and the places of its panels. */
+import { type Component, createMemo, For, onMount, Show } from "solid-js";
+import type { LabFrame } from "../../lab/contract/player-api.ts";
+import { cast } from "../../lab/contract/script.ts";
+import { type Catalogue, languages } from "../../locales/catalogue.ts";
+import type { Language } from "../../locales/languages.ts";
+import { createCreatures } from "../base/creatures.ts";
+import { type DisplayContext, DisplayContextProvider } from "../base/display-context.ts";
+import { namesOf } from "../base/names.ts";
+import { Boundary } from "../components/boundary.tsx";
+import { appUrl } from "./app-url.ts";
+import { NetworkControls } from "./controls/network-controls.tsx";
+import { TimeBar } from "./controls/time-bar.tsx";
+import { ExperimentsPanel } from "./experiments-panel.tsx";
+import { LabContextProvider, type LabTexts, useLab } from "./lab-context.ts";
+import { LabMap } from "./map/lab-map.tsx";
+import { BeliefsPanel } from "./panels/beliefs-panel.tsx";
+import { Inspector } from "./panels/inspector.tsx";
+import { JournalPanel } from "./panels/journal-panel.tsx";
+import { SpreadPanel } from "./panels/spread-panel.tsx";
+import { createLabSession } from "./session.ts";
+
+export const LabPage = (props: { readonly catalogue: Catalogue; readonly texts: LabTexts }) => {
+  const { language, common, broken } = props.catalogue;
+  const texts = props.texts.page;
+  const session = createLabSession(language, props.texts);
+  const otherLanguages = (Object.keys(languages) as Language[]).filter((code) => code !== language);
+  return (
+    <div class="lab">
+      <header>
+        <h1>{texts.title}</h1>
+        <p class="soft">{texts.tagline}</p>
+        <For each={otherLanguages}>
+          {(code) => (
+            <button type="button" class="link" lang={code} onClick={[session.switchLanguage, code]}>
+              {languages[code].name}
+            </button>
+          )}
+        </For>
+        <button type="button" onClick={session.copyLink}>
+          {texts.copyLink}
+        </button>
+        <Show when={appUrl}>
+          <a class="button" href={appUrl} target="_blank" rel="noopener">
+            {texts.getNara}
+          </a>
+        </Show>
+        <div class="lab-notice" role="alert">
+          <Show when={session.notice()} keyed>
+            {({ type, detail }) => (
+              <div class="notice">
+                <p id="notice">{texts.notices[type]}</p>
+                {type === "workerFailed" ? (
+                  <button type="button" onClick={() => location.reload()}>
+                    {broken.reload}
+                  </button>
+                ) : (
+                  <button type="button" onClick={session.dismissNotice}>
+                    {common.close}
+                  </button>
+                )}
+                {detail && <input readOnly aria-labelledby="notice" value={detail} ref={select} />}
+              </div>
+            )}
+          </Show>
+        </div>
+      </header>
+      <Show when={session.lab()} keyed fallback={<main>{!session.notice() && texts.loading}</main>}>
+        {(lab) => (
+          <LabContextProvider.Provider value={lab}>
+            <DisplayContextProvider.Provider value={createDisplay(props.catalogue, lab.frame)}>
+              <Panels />
+            </DisplayContextProvider.Provider>
+          </LabContextProvider.Provider>
+        )}
+      </Show>
+    </div>
+  );
+};
+
+const Panels = () => {
+  const { frame } = useLab();
+  const isInspecting = createMemo(() => frame.inspected !== undefined);
+  return (
+    // The inspector only hides the other panels, so that they keep their state.
+    <main class="lab-panels" classList={{ "is-inspecting": isInspecting() }}>
+      <div data-area="side">
+        {area("guide", ExperimentsPanel)}
+        {area("journal", JournalPanel)}
+      </div>
+      {area("map", LabMap)}
+      <Show when={isInspecting()}>{area("inspector", Inspector)}</Show>
+      <div data-area="bar">
+        <TimeBar />
+        <NetworkControls />
+      </div>
+      {area("spread", SpreadPanel)}
+      {area("beliefs", BeliefsPanel)}
+    </main>
+  );
+};
+
+const area = (name: string, Content: Component) => (
+  <div data-area={name}>
+    <Boundary>
+      <Content />
+    </Boundary>
+  </div>
+);
+
+const select = (input: HTMLInputElement): void =>
+  onMount(() => {
+    input.focus();
+    input.select();
+  });
+
+const capitalise = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
+
+const createDisplay = (catalogue: Catalogue, frame: LabFrame): DisplayContext => ({
+  catalogue,
+  names: namesOf(cast.map((name) => ({ name, nickname: capitalise(name), kind: "program" }))),
+  creatures: createCreatures(window),
+  appearanceOf: (name) => frame.naras.find((nara) => nara.name === name)?.appearance,
+  now: () => frame.epochMs + frame.nowMs,
+  reducedMotion: matchMedia("(prefers-reduced-motion: reduce)").matches,
+});

@@ -1,0 +1,147 @@
+/** The map of the whole network, with the followed event, the subject's stash and the traffic. */
+import { createMemo, createSignal, onCleanup, Show } from "solid-js";
+import type { EventFate, NaraTruth, SentMessage } from "../../../lab/contract/snapshot.ts";
+import { useDisplay } from "../../base/display-context.ts";
+import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
+import { lookOf } from "../../features/network/map/signals.ts";
+import type { Badge, SkyLink, SkyNode, SkySignal } from "../../features/network/map/sky/model.ts";
+import { Sky } from "../../features/network/map/sky/sky.tsx";
+import { NaraControls } from "../controls/nara-controls.tsx";
+import { useLab } from "../lab-context.ts";
+import { scatter } from "./scatter.ts";
+
+const fateTones = {
+  stored: "social",
+  ignored: "ping",
+  forgotten: "ping",
+  rejected: "presence",
+} as const;
+
+export const LabMap = () => {
+  const { frame, player, onFrame } = useLab();
+  const texts = useLab().texts.page.map;
+  const mapTexts = useNetworkTexts("map");
+  const { names, catalogue } = useDisplay();
+  const findNara = (name: string | undefined) => frame.naras.find((nara) => nara.name === name);
+  const [selected, setSelected] = createSignal<string>();
+  const select = (name: string | undefined): void => {
+    setSelected(name);
+    void player.focus({ subject: findNara(name)?.name });
+  };
+  let map!: HTMLElement;
+  const deselect = (): void => {
+    map.querySelector<HTMLElement>(".sky-nara[aria-pressed=true]")?.focus();
+    select(undefined);
+  };
+  const stepped = trackSteps();
+
+  const fates = createMemo(() => new Map(frame.spread?.fates.map((fate) => [fate.nara, fate])));
+  const describeFate = (fate: EventFate): string => {
+    if (fate.type !== "stored") return texts.fates[fate.type];
+    const delayMs = fate.atMs - (frame.spread?.fates[0]?.atMs ?? 0);
+    return fate.path === "own" ? texts.fates.own : texts.knows(catalogue.common.duration(delayMs));
+  };
+  const confidants = () => findNara(frame.subject)?.confidants ?? [];
+  const stashTagOf = ({ name, note }: NaraTruth): Badge | undefined => {
+    const text = confidants().includes(name) ? mapTexts.stash.confidant : note && texts.note(note);
+    return text ? { text, tone: "checkpoint" } : undefined;
+  };
+  const nodeOf = (nara: NaraTruth): SkyNode => {
+    const { name, state } = nara;
+    const fate = state === "running" ? fates().get(name) : undefined;
+    return {
+      name,
+      label: names.shownName(name),
+      note: state === "running" ? undefined : texts.states[state],
+      isAsleep: state !== "running",
+      isSeparated: frame.network.separated.includes(name),
+      badge: fate && { text: describeFate(fate), tone: fateTones[fate.type] },
+      ring: fate?.type === "stored" ? fateTones.stored : undefined,
+      tag: stashTagOf(nara),
+    };
+  };
+  const nodes = createMemo(() => frame.naras.map(nodeOf));
+
+  const signalOf = ({ from, message, isBlocked }: SentMessage): SkySignal => {
+    const look = lookOf(message, mapTexts);
+    // Pings are so frequent that they would crowd out everything else.
+    const isNotable = look.tone !== "ping" || frame.playback.state === "paused";
+    const shown = {
+      from,
+      tone: look.tone,
+      label: isNotable || frame.speed <= 1 ? look.label : undefined,
+    };
+    return message.transport === "plaza" || message.peer === undefined
+      ? { ...look, from, type: "ripple" }
+      : {
+          ...shown,
+          type: "flight",
+          to: message.peer,
+          isBlocked,
+          importance: isNotable ? "notable" : "routine",
+        };
+  };
+  const links = createMemo((): readonly SkyLink[] => [
+    ...confidants().map((to): SkyLink => ({ from: frame.subject, to, tone: "checkpoint" })),
+    ...[...fates().values()].flatMap((fate) =>
+      fate.type !== "forgotten" && fate.from && fate.from !== fate.nara
+        ? { from: fate.from, to: fate.nara, tone: fateTones[fate.type] }
+        : [],
+    ),
+    ...stepped()
+      .map(signalOf)
+      .flatMap((sent) => (sent.type === "flight" && !sent.isBlocked ? sent : [])),
+  ]);
+  const describeStep = (): string | undefined => {
+    const [first, ...others] = stepped();
+    if (first === undefined) return undefined;
+    const { from, message, isBlocked } = first;
+    const to = message.peer ? names.shownName(message.peer) : texts.everybody;
+    const route = `${names.shownName(from)} → ${to}: ${lookOf(message, mapTexts).label}`;
+    return [route, isBlocked && texts.blocked, others.length > 0 && texts.more(others.length)]
+      .filter(Boolean)
+      .join(" · ");
+  };
+
+  return (
+    <section class="night lab-map" aria-label={mapTexts.title} ref={map}>
+      <Sky
+        label={mapTexts.naras}
+        nodes={nodes()}
+        layOut={scatter}
+        links={links()}
+        feed={(show) =>
+          onFrame(({ traffic, inspected }) => inspected || show(traffic.map(signalOf)))
+        }
+        selected={findNara(selected())?.name}
+        onSelect={select}
+        formatRtt={mapTexts.milliseconds}
+        partitionLabel={texts.partition}
+        legend={() => (
+          <>
+            <b role="status">{describeStep()}</b>
+            <span>{texts.legend}</span>
+          </>
+        )}
+      />
+      <Show when={findNara(selected())} keyed fallback={<p class="lab-hint">{texts.hint}</p>}>
+        {(nara) => <NaraControls nara={nara} onClose={deselect} />}
+      </Show>
+    </section>
+  );
+};
+
+/** Tracks the messages that a step or an action has sent during a pause, until time moves on. */
+function trackSteps(): () => readonly SentMessage[] {
+  const [messages, setMessages] = createSignal<readonly SentMessage[]>([]);
+  let pausedAtMs: number | undefined;
+  onCleanup(
+    useLab().onFrame(({ playback, traffic, nowMs }) => {
+      const isPaused = playback.state === "paused";
+      if (isPaused && pausedAtMs !== undefined && traffic.length > 0) setMessages(traffic);
+      else if (nowMs !== pausedAtMs && messages().length > 0) setMessages([]);
+      pausedAtMs = isPaused ? nowMs : undefined;
+    }),
+  );
+  return messages;
+}
