@@ -13,11 +13,8 @@ import { encodeBase64 } from "../nara/codec/base64.ts";
 import { mintIdentity } from "../nara/identity/identity.ts";
 import type { Service } from "../nara/runtime/service.ts";
 import { createMemoryServer } from "../server/testing/memory-server.ts";
-import { createAwaitedCrypto } from "../simulation/awaited-crypto.ts";
-import { createInMemoryMesh } from "../simulation/in-memory-mesh.ts";
-import { createInMemoryPlaza } from "../simulation/in-memory-plaza.ts";
-import { createSeededRandom } from "../simulation/seeded-random.ts";
-import { createVirtualClock, type VirtualClock } from "../simulation/virtual-clock.ts";
+import { createSimulation } from "../simulation/simulation.ts";
+import type { VirtualClock } from "../simulation/virtual-clock.ts";
 import { createLibraryNara, type LibraryNara } from "./library-nara.ts";
 import { type NaraOptions, parseIdentity, validateNaraOptions } from "./options.ts";
 
@@ -79,10 +76,10 @@ const maxRunMs = 600_000;
  * @param seed determines the names, personalities and random choices of all naras
  */
 export function createTestNetwork(seed = 1): TestNetwork {
-  const clock = createVirtualClock();
-  const { plaza } = createInMemoryPlaza({ clock });
-  const mesh = createInMemoryMesh({ clock });
-  const crypto = createAwaitedCrypto(createNodeCrypto(createSystemClock()), clock);
+  const { clock, crypto, mesh, createPorts } = createSimulation({
+    crypto: createNodeCrypto(createSystemClock()),
+    fixedLatencyMs: { plaza: 0, mesh: 0 },
+  });
   const server = createMemoryServer(clock);
   const log: LogLine[] = [];
   let created = 0;
@@ -106,10 +103,9 @@ export function createTestNetwork(seed = 1): TestNetwork {
     if ("dataDir" in options)
       throw new TypeError('A test network has no "dataDir". Use "soul" to restart a nara.');
     created += 1;
-    // Unlike the name, the client id is unique even if two naras have the same soul.
-    const clientId = `${seed} ${created}`;
-    const random = createSeededRandom(clientId);
-    const identity = parseIdentity(options) ?? mintIdentity(random.bytes(32));
+    // Unlike the name, the node id is unique even if two naras have the same soul.
+    const ports = createPorts(`${seed} ${created}`);
+    const identity = parseIdentity(options) ?? mintIdentity(ports.random.bytes(32));
     const { name } = identity;
     const publicKey = encodeBase64(crypto.keyPair(identity.soul.seed).publicKey);
     const connection = server.createConnection({ name, key: publicKey });
@@ -124,14 +120,7 @@ export function createTestNetwork(seed = 1): TestNetwork {
         open: () => void connection.connect(),
         close: async () => connection.disconnect(),
       },
-      ports: {
-        clock,
-        random,
-        crypto,
-        plaza: { ...plaza, connect: (attempt) => plaza.connect({ ...attempt, clientId }) },
-        mesh: mesh.join(name),
-        log: (line) => void log.push(line),
-      },
+      ports: { ...ports, mesh: mesh.join(name), log: (line) => void log.push(line) },
     }).nara;
   };
 

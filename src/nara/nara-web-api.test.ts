@@ -1,10 +1,6 @@
 import { expect, test } from "vitest";
 import { chooseCrypto } from "../adapters/crypto/web-crypto.ts";
-import { createAwaitedCrypto } from "../simulation/awaited-crypto.ts";
-import { createInMemoryMesh } from "../simulation/in-memory-mesh.ts";
-import { createInMemoryPlaza } from "../simulation/in-memory-plaza.ts";
-import { createSeededRandom } from "../simulation/seeded-random.ts";
-import { createVirtualClock } from "../simulation/virtual-clock.ts";
+import { createSimulation } from "../simulation/simulation.ts";
 import { secondsOf } from "./base/nanoseconds.ts";
 import type { MeshResponse } from "./base/ports.ts";
 import { encodeBase64 } from "./codec/base64.ts";
@@ -25,23 +21,13 @@ const realCrypto = await chooseCrypto(globalThis.crypto.subtle);
  * Starts alice with the web API and bob without it, and a client that sends mesh requests to both.
  */
 async function aliceAndBob() {
-  const clock = createVirtualClock();
-  const plaza = createInMemoryPlaza({ clock });
-  const mesh = createInMemoryMesh({ clock });
-  const crypto = createAwaitedCrypto(realCrypto, clock);
+  const { clock, mesh, createPorts } = createSimulation({ crypto: realCrypto });
   const tool = mesh.join("127.0.0.1:9");
   const join = (name: string, port: number, hasWebApi: boolean): Nara => {
     const seed = utf8(`${name} of the seed`.padEnd(32, ".").slice(0, 32));
     const nara = createNara({
       identity: createIdentity(bindSoul(seed, name), name),
-      ports: {
-        clock,
-        crypto,
-        plaza: plaza.plaza,
-        mesh: mesh.join(`127.0.0.1:${port}`),
-        random: createSeededRandom(name),
-        log: () => {},
-      },
+      ports: createPorts(name, `127.0.0.1:${port}`),
       ...(hasWebApi && { webApi: createNaraWebApi }),
     });
     clock.beforeNext(() => nara.runtime.settled());

@@ -1,9 +1,6 @@
 import { expect, test } from "vitest";
 import { chooseCrypto } from "../adapters/crypto/web-crypto.ts";
-import { createInMemoryMesh } from "../simulation/in-memory-mesh.ts";
-import { createInMemoryPlaza } from "../simulation/in-memory-plaza.ts";
-import { createSeededRandom } from "../simulation/seeded-random.ts";
-import { createVirtualClock } from "../simulation/virtual-clock.ts";
+import { createSimulation } from "../simulation/simulation.ts";
 import { createIdentity } from "./identity/identity.ts";
 import { bindSoul } from "./identity/soul.ts";
 import { createNara } from "./nara.ts";
@@ -14,19 +11,10 @@ const crypto = await chooseCrypto(globalThis.crypto.subtle);
 
 /** Starts alice at a mesh address, together with a client that sends requests to her. */
 function alice() {
-  const clock = createVirtualClock();
-  const mesh = createInMemoryMesh({ clock });
-  const plaza = createInMemoryPlaza({ clock });
+  const { clock, mesh, createPorts } = createSimulation({ crypto });
   const nara = createNara({
     identity: createIdentity(bindSoul(new Uint8Array(32).fill(7), "alice"), "alice"),
-    ports: {
-      clock,
-      crypto,
-      plaza: plaza.plaza,
-      mesh: mesh.join("relay.example:7501"),
-      random: createSeededRandom("alice"),
-      log: () => {},
-    },
+    ports: createPorts("alice", "relay.example:7501"),
   });
   nara.start();
   const tool = mesh.join("127.0.0.1:9");

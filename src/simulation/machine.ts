@@ -7,13 +7,11 @@
  * and overdue timers run in the order in which they became due.
  */
 import { createYieldToEventLoop } from "../adapters/clock.ts";
-import type { Cancel, Clock, MeshTransport, Plaza } from "../nara/base/ports.ts";
+import type { Cancel, Clock, Ports } from "../nara/base/ports.ts";
 
 export interface Machine {
-  readonly clock: Clock;
-  /** Wraps a plaza so that its callbacks are subject to this machine's state. */
-  plaza(plaza: Plaza): Plaza;
-  mesh(mesh: MeshTransport): MeshTransport;
+  /** Wraps ports, so that their timers and connections are subject to this machine's state. */
+  attach(ports: Ports): Ports;
   state(): "running" | "frozen" | "dead";
   /** Offsets the wall clock from the true time by `byMs`. Monotonic time is unaffected. */
   skew(byMs: number): void;
@@ -73,7 +71,8 @@ export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine 
     };
   };
 
-  return {
+  const attach: Machine["attach"] = ({ plaza, mesh, ...others }) => ({
+    ...others,
     clock: {
       nowNs: () => clock.nowNs() + skewNs,
       monotonicMs: clock.monotonicMs,
@@ -83,7 +82,7 @@ export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine 
         nextTurn: (task) => void after(0, task),
       }),
     },
-    plaza: (plaza) => ({
+    plaza: {
       address: plaza.address,
       connect: (attempt) =>
         plaza.connect({
@@ -92,8 +91,8 @@ export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine 
           onFrame: (frame) => runWhenAwake(() => attempt.onFrame(frame)),
           onClosed: (closed) => runWhenAwake(() => attempt.onClosed(closed)),
         }),
-    }),
-    mesh: (mesh) => ({
+    },
+    mesh: {
       ...mesh,
       onChange: (listener) => mesh.onChange(() => runWhenAwake(listener)),
       serve(handler) {
@@ -108,7 +107,11 @@ export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine 
         await arrival();
         return result;
       },
-    }),
+    },
+  });
+
+  return {
+    attach,
     state: () => state,
     skew(byMs) {
       skewNs = BigInt(Math.round(byMs * 1e6));

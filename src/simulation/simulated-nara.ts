@@ -15,8 +15,8 @@ export interface SimulatedNara<Instance = Nara> {
   readonly identity: Identity;
   /** Base64. */
   readonly publicKey: string;
-  /** Whether the nara has a mesh address, at which others can send it requests. */
-  readonly hasMeshAddress: boolean;
+  /** The address at which others can send it requests, if it has one. */
+  readonly meshIp: string | undefined;
   /** Returns the instance that is running, or that ran last. */
   instance(): Instance;
   state(): "up" | "frozen" | "down";
@@ -91,13 +91,11 @@ export function createSimulatedNara<Instance extends Pick<Nara, "start" | "stop"
   const startIncarnation = (): Incarnation<Instance> => {
     const machine = createMachine({ clock, cutFromPlaza: () => plaza.cut(name) });
     machine.skew(skewMs);
-    const ports = {
+    const ports = machine.attach({
       ...nodePorts,
-      clock: machine.clock,
-      plaza: machine.plaza(trackingPresence(nodePorts.plaza)),
-      mesh: machine.mesh(nodePorts.mesh),
+      plaza: trackingPresence(nodePorts.plaza),
       random: random.fork(`life ${starts}`),
-    };
+    });
     return { nara: create(ports, identity), machine };
   };
 
@@ -110,7 +108,7 @@ export function createSimulatedNara<Instance extends Pick<Nara, "start" | "stop"
     name,
     identity,
     publicKey: encodeBase64(crypto.keyPair(identity.soul.seed).publicKey),
-    hasMeshAddress: meshIp !== undefined,
+    meshIp,
     instance: () => lastIncarnation().nara,
     state() {
       if (!isRunning()) return "down";

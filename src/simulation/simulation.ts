@@ -16,7 +16,8 @@ import { createSeededRandom, type SeededRandom } from "./seeded-random.ts";
 import { createVirtualClock, type VirtualClock } from "./virtual-clock.ts";
 
 export interface SimulationSettings {
-  readonly seed: number | string;
+  /** Without it, the name of each node is its seed. */
+  readonly seed?: number | string;
   readonly crypto: Crypto;
   /** The initial time in Unix nanoseconds. */
   readonly startNs?: bigint;
@@ -50,9 +51,9 @@ export interface Simulation {
 }
 
 export function createSimulation(settings: SimulationSettings): Simulation {
-  const { fixedLatencyMs } = settings;
+  const { seed, fixedLatencyMs } = settings;
   const clock = createVirtualClock(settings);
-  const random = createSeededRandom(settings.seed);
+  const random = createSeededRandom(seed ?? 0);
   const crypto = createAwaitedCrypto(settings.crypto, clock);
   const conditions = createNetworkConditions(random.fork("weather"), settings.linkQuality);
   const { deliveryDelaysMs } = conditions;
@@ -76,7 +77,7 @@ export function createSimulation(settings: SimulationSettings): Simulation {
     return {
       clock,
       crypto,
-      random: random.fork(node),
+      random: seed === undefined ? createSeededRandom(node) : random.fork(node),
       plaza: {
         ...plaza.plaza,
         connect: (attempt) => plaza.plaza.connect({ ...attempt, clientId: node }),

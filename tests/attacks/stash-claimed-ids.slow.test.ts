@@ -8,8 +8,6 @@ import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { createNara, type Nara } from "../../src/nara/nara.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { createAwaitedCrypto } from "../../src/simulation/awaited-crypto.ts";
-import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
 import { seedOf } from "../support/network.ts";
 import { noteAtResidents, oldNote } from "../support/note-at-residents.ts";
 import { createScriptedNara } from "../support/scripted-nara.ts";
@@ -17,19 +15,12 @@ import { createScriptedNara } from "../support/scripted-nara.ts";
 type Scene = Awaited<ReturnType<typeof noteAtResidents>>;
 
 /** Starts an attacker that has its own key and name, but uses alice's id. */
-function startMallory({ alice, clock, crypto, broker, mesh }: Scene): Nara {
+function startMallory({ alice, clock, createPorts }: Scene): Nara {
   const identity = createIdentity(bindSoul(seedOf("mallory"), "mallory"), "mallory");
   const mallory = createNara({
     identity: { ...identity, id: alice.runtime.me.id },
     mayHaveNote: false,
-    ports: {
-      clock,
-      crypto: createAwaitedCrypto(crypto, clock),
-      plaza: broker.plaza,
-      mesh: mesh.join("100.64.9.9"),
-      random: createSeededRandom("mallory"),
-      log() {},
-    },
+    ports: createPorts("mallory", "100.64.9.9"),
   });
   clock.beforeNext(() => mallory.runtime.settled());
   mallory.start();

@@ -4,27 +4,18 @@
  */
 import { expect, test } from "vitest";
 import { createAppNara } from "../../src/app/app-nara.ts";
-import { noMesh } from "../../src/nara/base/ports.ts";
 import { type HostInfo, noBadges } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
 import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
-import { onlineStates, realCrypto } from "../support/network.ts";
+import { onlineStates } from "../support/network.ts";
 
-function joinWithHost({ clock, broker }: AppNetwork, name: string, host?: HostInfo) {
+function joinWithHost({ clock, createPorts }: AppNetwork, name: string, host?: HostInfo) {
   const nara = createAppNara({
     identity: createIdentity(bindSoul(new Uint8Array(32).fill(3), name), name),
     ...(host !== undefined && { host }),
-    ports: {
-      clock,
-      crypto: realCrypto,
-      plaza: broker.plaza,
-      mesh: noMesh,
-      random: createSeededRandom(name),
-      log: () => {},
-    },
+    ports: createPorts(name),
   });
   clock.beforeNext(() => nara.runtime.settled());
   nara.start();

@@ -36,10 +36,10 @@ test("a reachable nara that another one believes MISSING is counted once", async
 
 test("an unreachable nara may be believed MISSING", async () => {
   const world = await twoNaras();
-  world.network.split([["nara-0"], ["nara-1"]]);
+  world.conditions.split([["nara-0"], ["nara-1"]]);
   overrideBeliefs(world, { online: "MISSING" });
   world.judge.checkBeliefs();
-  world.network.heal();
+  world.conditions.heal();
   world.naras[1]!.crash();
   world.judge.checkBeliefs();
   expect(world.judge.verdict().falseMissing).toBe(0);

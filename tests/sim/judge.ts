@@ -16,6 +16,7 @@ import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Life } from "../../src/nara/life/lives.ts";
 import { minCheckpointVotes } from "../../src/nara/trust/checkpoint-proof.ts";
 import type { NetworkConditions } from "../../src/simulation/network-conditions.ts";
+import type { SimulatedNara } from "../../src/simulation/simulated-nara.ts";
 import type { VirtualClock } from "../../src/simulation/virtual-clock.ts";
 import {
   embeddedKeyOf,
@@ -24,7 +25,6 @@ import {
   votesOf,
 } from "../support/reference-verification.ts";
 import { forgedTrend } from "./mallory.ts";
-import type { SimulatedNara } from "./simulated-nara.ts";
 
 export interface Judge {
   /** Compares the current beliefs of all honest naras with the truth. */
@@ -269,7 +269,7 @@ export function createJudge({ naras, network, clock, crypto }: JudgeDeps): Judge
           .filter(({ name }) => name !== subject.name)
           .map((nara) => ({
             name: nara.name,
-            hasMeshAddress: nara.hasMeshAddress,
+            hasMeshAddress: nara.meshIp !== undefined,
             ...nara.instance().runtime.lives.lifeOf(subject.name),
           }))
           .filter(({ startTimeS }) => startTimeS > 0);

@@ -21,7 +21,7 @@ import {
 } from "../../src/nara/services/presence/newspaper.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { createMeshNara } from "../../src/nara/testing/mesh-nara.ts";
-import type { SimulatedNara } from "./simulated-nara.ts";
+import type { SimulatedNara } from "../../src/simulation/simulated-nara.ts";
 import type { World } from "./world.ts";
 
 export interface Sybils {

@@ -1,33 +1,20 @@
 /**
- * A deterministic simulation of a network of naras in one process. Time is virtual, and one seed
- * determines all randomness. All naras share one plaza and one mesh.
+ * The setting of a scenario: a simulation with a judge that checks all beliefs, an attacker, traffic
+ * counts and a trace.
  */
 
 import type { BootstrapPeer, Crypto, Plaza } from "../../src/nara/base/ports.ts";
-import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { type MemoryMode, memoryProfile } from "../../src/nara/identity/host.ts";
-import { createIdentity } from "../../src/nara/identity/identity.ts";
-import { bindSoul } from "../../src/nara/identity/soul.ts";
+import { residentEndpoints } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
+import { createNara } from "../../src/nara/nara.ts";
 import type { CheckpointSchedule } from "../../src/nara/runtime/settings.ts";
-import { createAwaitedCrypto } from "../../src/simulation/awaited-crypto.ts";
-import { createInMemoryMesh, type InMemoryMesh } from "../../src/simulation/in-memory-mesh.ts";
-import { createInMemoryPlaza } from "../../src/simulation/in-memory-plaza.ts";
-import {
-  createNetworkConditions,
-  type LinkQuality,
-  type NetworkConditions,
-} from "../../src/simulation/network-conditions.ts";
-import { createSeededRandom, type SeededRandom } from "../../src/simulation/seeded-random.ts";
+import type { LinkQuality } from "../../src/simulation/network-conditions.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
-import {
-  createVirtualClock,
-  type Duration,
-  toMs,
-  type VirtualClock,
-} from "../../src/simulation/virtual-clock.ts";
+import { createSimulatedNara, type SimulatedNara } from "../../src/simulation/simulated-nara.ts";
+import { createSimulation, type Simulation } from "../../src/simulation/simulation.ts";
+import { type Duration, toMs } from "../../src/simulation/virtual-clock.ts";
 import { createJudge, type Judge } from "./judge.ts";
 import { createMallory } from "./mallory.ts";
-import { createSimulatedNara, type SimulatedNara } from "./simulated-nara.ts";
 import { createTrace, type Trace } from "./trace.ts";
 import { createTrafficCounter, type TrafficCounter } from "./traffic-counter.ts";
 
@@ -47,12 +34,7 @@ export interface WorldSettings {
   onCheck?(virtualMs: number): void;
 }
 
-export interface World {
-  readonly clock: VirtualClock;
-  readonly random: SeededRandom;
-  readonly network: NetworkConditions;
-  readonly crypto: Crypto;
-  readonly mesh: InMemoryMesh;
+export interface World extends Simulation {
   readonly judge: Judge;
   readonly traffic: TrafficCounter;
   readonly trace: Trace;
@@ -72,9 +54,8 @@ export interface World {
   pass(span: Duration): Promise<void>;
   /** Publishes on the plaza as the client `from`. */
   publishAs(from: string, topic: string, payload: Uint8Array): void;
-  /** Simulates a broker outage: closes all connections, and rejects new ones until `plazaUp`. */
-  plazaDown(): void;
-  plazaUp(): void;
+  /** Returns whether a bootstrap peer has responded to the nara since its last start. */
+  hasBootstrapResponse(nara: SimulatedNara): boolean;
   /** Resets the traffic counts, to exclude the higher traffic of naras that have just started. */
   resetCounts(): void;
 }
@@ -98,23 +79,39 @@ export interface SimulatedNaraOptions {
  */
 const judgeIntervalMs = 5000;
 
-export const usualLinkQuality: LinkQuality = {
+const usualLinkQuality: LinkQuality = {
   latencyMs: { least: 10, most: 120 },
   loss: 0.002,
   duplicates: 0.002,
 };
 
 export function createWorld(settings: WorldSettings): World {
-  const clock = createVirtualClock();
-  const random = createSeededRandom(settings.seed);
-  const crypto = createAwaitedCrypto(settings.crypto ?? createSimulatedCrypto(), clock);
+  const simulation = createSimulation({
+    seed: settings.seed,
+    crypto: settings.crypto ?? createSimulatedCrypto(),
+    linkQuality: settings.linkQuality ?? usualLinkQuality,
+    onPublished(sent) {
+      note(`${sent.from} says ${sent.topic}`, sent.payload);
+      traffic.countPublished(sent);
+      if (sent.from !== "mallory") mallory?.overhear(sent);
+    },
+    onDelivered(to, sent) {
+      note(`${to} hears ${sent.topic} of ${sent.from}`);
+      traffic.countDelivered(sent);
+    },
+    onExchanged(exchange) {
+      const { from, baseUrl, request, response } = exchange;
+      note(`${from} asks ${baseUrl}${request.target}: ${response.status}`, response.body);
+      traffic.countRequest(exchange);
+      if (response.status === 200 && request.target.startsWith("/acquaintances"))
+        bootstrapped.add(from);
+    },
+  });
+  const { clock, random, crypto, plaza, conditions: network } = simulation;
   const trace = createTrace();
-  const network = createNetworkConditions(
-    random.fork("weather"),
-    settings.linkQuality ?? usualLinkQuality,
-  );
   const byName = new Map<string, SimulatedNara>();
-  const nameAt = new Map<string, string>();
+  /** The mesh addresses to which a bootstrap peer has responded. */
+  const bootstrapped = new Set<string | undefined>();
   const errors: string[] = [];
   const traffic = createTrafficCounter();
   const nowMs = (): number => clock.monotonicMs();
@@ -126,58 +123,38 @@ export function createWorld(settings: WorldSettings): World {
           publishAs("mallory", topic, payload),
         );
 
-  const plaza = createInMemoryPlaza({
-    clock,
-    deliveryDelaysMs: network.deliveryDelaysMs,
-    onTraffic(sent) {
-      note(`${sent.from} says ${sent.topic}`, sent.payload);
-      traffic.countPublished(sent);
-      if (sent.from !== "mallory") mallory?.overhear(sent);
-    },
-    onDelivery(to, sent) {
-      note(`${to} hears ${sent.topic} of ${sent.from}`);
-      traffic.countDelivered(sent);
-    },
-  });
-  const mesh = createInMemoryMesh({
-    clock,
-    deliveryDelaysMs: (from, to) =>
-      network.deliveryDelaysMs(nameAt.get(from) ?? "", nameAt.get(to) ?? ""),
-    onTraffic(exchange) {
-      const { from, baseUrl, request, response } = exchange;
-      note(`${from} asks ${baseUrl}${request.target}: ${response.status}`, response.body);
-      traffic.countRequest(exchange);
-    },
-  });
   const publishAs = (from: string, topic: string, payload: Uint8Array): void => {
     plaza.inject(topic, payload, { from });
   };
   const judge = createJudge({ naras: () => [...byName.values()], network, clock, crypto });
 
   const addNara = (name: string, options: SimulatedNaraOptions = {}): SimulatedNara => {
-    const ownRandom = random.fork(`nara ${name}`);
-    const identity = createIdentity(bindSoul(ownRandom.fork("soul").bytes(32), name), name);
-    const index = byName.size;
-    const meshIp = options.hasMeshAddress === false ? "" : `100.64.${index >> 8}.${index & 255}`;
-    if (meshIp !== "") nameAt.set(meshIp, name);
-    const memory = memoryProfile(options.memory ?? (meshIp === "" ? "short" : "medium"));
-    const nara = createSimulatedNara({
-      identity,
-      publicKey: encodeBase64(crypto.keyPair(identity.soul.seed).publicKey),
-      clock,
-      crypto,
-      plaza,
-      throughPlaza: options.throughPlaza ?? ((plaza) => plaza),
-      mesh,
+    const { hasMeshAddress = true, bootstrapPeers = [] } = options;
+    const meshIp = hasMeshAddress ? `100.64.${byName.size >> 8}.${byName.size & 255}` : undefined;
+    const memory = memoryProfile(options.memory ?? (hasMeshAddress ? "medium" : "short"));
+    const nara = createSimulatedNara(simulation, {
+      name,
       meshIp,
-      bootstrapPeers: options.bootstrapPeers ?? [],
-      checkpointSchedule: options.checkpointSchedule ?? "daily",
-      memory: { ...memory, maxEvents: settings.maxEvents ?? memory.maxEvents },
-      random: ownRandom,
-      onLog({ level, service, text }) {
-        if (level === "error") errors.push(`${name}, ${service}: ${text}`);
+      onChange(change) {
+        note(`${name} ${change}`);
+        if (change === "starts") bootstrapped.delete(meshIp);
       },
-      note,
+      create: (ports, identity) =>
+        createNara({
+          identity,
+          memory: { ...memory, maxEvents: settings.maxEvents ?? memory.maxEvents },
+          checkpointSchedule: options.checkpointSchedule ?? "daily",
+          // Every nara serves the endpoints of a resident, because any may be a bootstrap peer.
+          extraEndpoints: residentEndpoints,
+          ports: {
+            ...ports,
+            plaza: options.throughPlaza?.(ports.plaza) ?? ports.plaza,
+            mesh: { ...ports.mesh, bootstrapPeers: () => bootstrapPeers },
+            log({ level, service, text }) {
+              if (level === "error") errors.push(`${name}, ${service}: ${text}`);
+            },
+          },
+        }),
     });
     byName.set(name, nara);
     return nara;
@@ -199,11 +176,7 @@ export function createWorld(settings: WorldSettings): World {
   };
 
   return {
-    clock,
-    random,
-    network,
-    crypto,
-    mesh,
+    ...simulation,
     judge,
     traffic,
     trace,
@@ -236,8 +209,7 @@ export function createWorld(settings: WorldSettings): World {
       }
       await pass({ ms: startMs + toMs(span) - nowMs() });
     },
-    plazaDown: () => plaza.down(),
-    plazaUp: () => plaza.up(),
+    hasBootstrapResponse: ({ meshIp }) => bootstrapped.has(meshIp),
     resetCounts: () => traffic.reset(),
   };
 }

@@ -2,15 +2,15 @@
  * An in-memory network for tests: naras that share one plaza and one mesh, under virtual
  * time.
  */
+
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNodeCrypto, createServerCrypto } from "../../src/adapters/crypto/server-crypto.ts";
-import {
-  type BootstrapPeer,
-  type Crypto,
-  type ErasedNaras,
-  type MeshTransport,
-  noMesh,
-  type Plaza,
+import type {
+  BootstrapPeer,
+  Crypto,
+  ErasedNaras,
+  MeshTransport,
+  Plaza,
 } from "../../src/nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import type { HostInfo, MemoryProfile } from "../../src/nara/identity/host.ts";
@@ -22,15 +22,10 @@ import { acquaintancesEndpoint } from "../../src/nara/mesh/endpoints/resident-en
 import type { TransportChoice } from "../../src/nara/mesh/transport-mode.ts";
 import { createNara, type Nara, type NaraDeps } from "../../src/nara/nara.ts";
 import type { CheckpointSchedule } from "../../src/nara/runtime/settings.ts";
-import { createAwaitedCrypto } from "../../src/simulation/awaited-crypto.ts";
-import { createInMemoryMesh, type InMemoryMesh } from "../../src/simulation/in-memory-mesh.ts";
-import {
-  createInMemoryPlaza,
-  type InMemoryPlaza,
-  type PlazaTraffic,
-} from "../../src/simulation/in-memory-plaza.ts";
-import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
-import { createVirtualClock, type VirtualClock } from "../../src/simulation/virtual-clock.ts";
+import type { InMemoryMesh, MeshTraffic } from "../../src/simulation/in-memory-mesh.ts";
+import type { InMemoryPlaza, PlazaTraffic } from "../../src/simulation/in-memory-plaza.ts";
+import { createSimulation, type Simulation } from "../../src/simulation/simulation.ts";
+import type { VirtualClock } from "../../src/simulation/virtual-clock.ts";
 
 /**
  * Real Ed25519 as on a server: Node's implementation, with each signature verified only once for
@@ -74,8 +69,8 @@ export interface JoinOptions {
   readonly startsLater?: boolean;
 }
 
-export interface Network<Member = Nara, Options = JoinOptions> {
-  readonly clock: VirtualClock;
+export interface Network<Member = Nara, Options = JoinOptions>
+  extends Pick<Simulation, "clock" | "createPorts"> {
   readonly broker: InMemoryPlaza;
   readonly mesh: InMemoryMesh;
   /** Signs and verifies for all naras of this network. */
@@ -113,29 +108,32 @@ export function createNetworkOf<Member extends Nara, Options extends JoinOptions
   create: (deps: NaraDeps, options?: Options) => Member,
   settings: NetworkSettings,
 ): Network<Member, Options> {
-  const { startNs, plazaLatencyMs = 0, meshLatencyMs = 0, verifyMs = 0 } = settings;
+  const { plazaLatencyMs = 0, meshLatencyMs = 0, verifyMs = 0 } = settings;
   const { crypto: baseCrypto = realCrypto } = settings;
-  const clock = createVirtualClock(startNs === undefined ? {} : { startNs });
-  const broker = createInMemoryPlaza({ clock, latencyMs: plazaLatencyMs });
-  const awaited = createAwaitedCrypto(baseCrypto, clock);
-  const crypto = verifyMs === 0 ? awaited : withDelayedVerify(awaited, clock, verifyMs);
+  const published: PlazaTraffic[] = [];
+  const exchanged: MeshTraffic[] = [];
+  const { clock, crypto, plaza, mesh, createPorts } = createSimulation({
+    ...settings,
+    crypto: baseCrypto,
+    fixedLatencyMs: { plaza: plazaLatencyMs, mesh: meshLatencyMs },
+    onPublished: (sent) => published.push(sent),
+    onExchanged: (exchange) => exchanged.push(exchange),
+  });
+  const broker = { ...plaza, traffic: published };
   const errors: string[] = [];
-  const mesh = createInMemoryMesh({ clock, latencyMs: meshLatencyMs });
 
   return {
     clock,
     broker,
     errors,
-    mesh,
+    createPorts,
+    mesh: { ...mesh, traffic: exchanged },
     crypto: baseCrypto,
     join(name, options) {
       const {
         seed = `${name} of the seed`,
         plaza = broker.plaza,
         meshIp,
-        ...others
-      }: JoinOptions = options ?? {};
-      const {
         bootstrapPeers = [],
         setLastWill,
         device = name,
@@ -146,9 +144,8 @@ export function createNetworkOf<Member extends Nara, Options extends JoinOptions
         onLog,
         erasures,
         ...naraOptions
-      } = others;
-      const plain = meshIp === undefined ? noMesh : mesh.join(meshIp);
-      const transport = wrapMesh?.(plain) ?? plain;
+      }: JoinOptions = options ?? {};
+      const ports = createPorts(device, meshIp);
       const nara = create(
         {
           // Every nara serves this endpoint, because any of them may be a bootstrap peer.
@@ -156,19 +153,19 @@ export function createNetworkOf<Member extends Nara, Options extends JoinOptions
           ...naraOptions,
           identity: { ...createIdentity(bindSoul(seedOf(seed), name), name), isNewborn },
           ports: {
+            ...ports,
             clock: { ...clock, nowNs: () => clock.nowNs() + BigInt(clockSkewMs) * 1_000_000n },
-            crypto,
+            crypto: verifyMs === 0 ? crypto : withDelayedVerify(crypto, clock, verifyMs),
             ...(erasures && { erasures }),
             plaza: {
               ...plaza,
               connect: (attempt) => plaza.connect({ ...attempt, clientId: device }),
             },
             mesh: {
-              ...transport,
+              ...(wrapMesh?.(ports.mesh) ?? ports.mesh),
               bootstrapPeers: () => bootstrapPeers,
               ...(setLastWill && { setLastWill }),
             },
-            random: createSeededRandom(device),
             log: (line) => {
               onLog?.(line.text);
               if (line.level === "error") errors.push(`${line.service}: ${line.text}`);

@@ -1,31 +1,22 @@
 /** A nara in a tab that can be frozen, as browsers do with hidden tabs. */
 
 import { type AppNara, createAppNara } from "../../src/app/app-nara.ts";
-import { noMesh } from "../../src/nara/base/ports.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { createMachine, type Machine } from "../../src/simulation/machine.ts";
-import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
 import type { AppNetwork } from "./app-network.ts";
 import { seedOf } from "./network.ts";
 
 /** @param meshIp empty for a nara without a mesh address. */
 export function openTab(
-  { clock, broker, mesh, crypto }: AppNetwork,
+  { clock, broker, createPorts }: AppNetwork,
   name: string,
   meshIp = "",
 ): { readonly nara: AppNara; readonly machine: Machine } {
   const machine = createMachine({ clock, cutFromPlaza: () => broker.cut(name) });
   const nara = createAppNara({
     identity: createIdentity(bindSoul(seedOf(`${name} of the seed`), name), name),
-    ports: {
-      clock: machine.clock,
-      crypto,
-      plaza: machine.plaza(broker.plaza),
-      mesh: machine.mesh(meshIp === "" ? noMesh : mesh.join(meshIp)),
-      random: createSeededRandom(name),
-      log: () => {},
-    },
+    ports: machine.attach(createPorts(name, meshIp || undefined)),
   });
   clock.beforeNext(() => nara.runtime.settled());
   nara.start();

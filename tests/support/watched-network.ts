@@ -6,7 +6,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { expect } from "vitest";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
-import { type BootstrapPeer, noMesh } from "../../src/nara/base/ports.ts";
+import type { BootstrapPeer } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { OnlineState } from "../../src/nara/identity/appearance.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
@@ -14,7 +14,6 @@ import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { acquaintancesEndpoint } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara, type Nara, type NaraDeps } from "../../src/nara/nara.ts";
 import { createMachine, type Machine } from "../../src/simulation/machine.ts";
-import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { lossyPlaza } from "./lossy-plaza.ts";
 import { createNetwork, seedOf } from "./network.ts";
@@ -52,7 +51,7 @@ const residentNames = ["ana", "bob", "cleo"] as const;
 export async function startWatchedNetwork(hasBootstrapPeers: boolean) {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
-  const { clock, broker, mesh } = network;
+  const { clock, broker, createPorts } = network;
   const identityOf = (name: string) =>
     createIdentity(bindSoul(seedOf(`${name} of the seed`), name), name);
   const bootstrapPeers: readonly BootstrapPeer[] = (hasBootstrapPeers ? residentNames : []).map(
@@ -68,20 +67,16 @@ export async function startWatchedNetwork(hasBootstrapPeers: boolean) {
     const machine = createMachine({ clock, cutFromPlaza: () => broker.cut(clientId) });
     const lostTopics = new Set<string>();
     const isLost = (topic: string) => [...lostTopics].some((lost) => topic.startsWith(lost));
-    const plaza = machine.plaza(lossyPlaza(broker.plaza, isLost));
-    const transport = machine.mesh(hasMesh ? mesh.join(`100.64.0.${devices}`) : noMesh);
+    const ports = createPorts(clientId, hasMesh ? `100.64.0.${devices}` : undefined);
     const nara = createNara({
       identity: identityOf(name),
       earlierLife,
       extraEndpoints: [acquaintancesEndpoint],
-      ports: {
-        clock: machine.clock,
-        crypto,
-        plaza: { ...plaza, connect: (attempt) => plaza.connect({ ...attempt, clientId }) },
-        mesh: { ...transport, bootstrapPeers: () => bootstrapPeers },
-        random: createSeededRandom(clientId),
-        log: () => {},
-      },
+      ports: machine.attach({
+        ...ports,
+        plaza: lossyPlaza(ports.plaza, isLost),
+        mesh: { ...ports.mesh, bootstrapPeers: () => bootstrapPeers },
+      }),
     });
     clock.beforeNext(() => (machine.state() === "running" ? nara.runtime.settled() : undefined));
     nara.start();

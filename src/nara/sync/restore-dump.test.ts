@@ -1,10 +1,6 @@
 import { expect, test } from "vitest";
 import { chooseCrypto } from "../../adapters/crypto/web-crypto.ts";
-import { createAwaitedCrypto } from "../../simulation/awaited-crypto.ts";
-import { createInMemoryPlaza } from "../../simulation/in-memory-plaza.ts";
-import { createSeededRandom } from "../../simulation/seeded-random.ts";
-import { createVirtualClock } from "../../simulation/virtual-clock.ts";
-import { noMesh } from "../base/ports.ts";
+import { createSimulation } from "../../simulation/simulation.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { newSyncEvent } from "../events/sync-event.ts";
 import { createIdentity } from "../identity/identity.ts";
@@ -19,20 +15,11 @@ const realCrypto = await chooseCrypto(globalThis.crypto.subtle);
  * of alice's ledger.
  */
 async function runNetwork() {
-  const clock = createVirtualClock();
-  const broker = createInMemoryPlaza({ clock });
-  const crypto = createAwaitedCrypto(realCrypto, clock);
+  const { clock, createPorts } = createSimulation({ crypto: realCrypto });
   const createNamedNara = (name: string): Nara =>
     createNara({
       identity: createIdentity(bindSoul(utf8(name.padEnd(32, ".")), name), name),
-      ports: {
-        clock,
-        crypto,
-        plaza: broker.plaza,
-        mesh: noMesh,
-        random: createSeededRandom(name),
-        log: () => {},
-      },
+      ports: createPorts(name),
     });
   const [alice, bob, carol] = [
     createNamedNara("alice"),

@@ -1,5 +1,5 @@
+import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import { scenario } from "../scenario.ts";
-import type { SimulatedNara } from "../simulated-nara.ts";
 
 /**
  * One in seven naras is a resident of a server. All others run in pages that users open and close.

@@ -1,8 +1,8 @@
 import type { BootstrapPeer } from "../../../src/nara/base/ports.ts";
 import { reportedPresence } from "../../../src/nara/life/reports.ts";
 import { listCheckpointsAbout } from "../../../src/nara/services/checkpoints/checkpoints-view.ts";
+import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import { scenario } from "../scenario.ts";
-import type { SimulatedNara } from "../simulated-nara.ts";
 
 /**
  * The flair badges for the oldest and the youngest online nara (docs/reference/protocol/identity.md
@@ -60,7 +60,7 @@ export const defaultInstall = scenario("default-install", {
       const present = world.naras.filter((nara) => nara.state() === "up");
       for (const observer of present) {
         expect(
-          observer.hasBootstrapResponse(),
+          world.hasBootstrapResponse(observer),
           `${observer.name} has a response from a bootstrap peer`,
         );
         const visitorState = observer.instance().neighbour(visitor?.name ?? "")?.life.online;

@@ -3,9 +3,9 @@ import type { BootstrapPeer } from "../../../src/nara/base/ports.ts";
 import { voterTolerance } from "../../../src/nara/events/checkpoint.ts";
 import { latestCheckpointOf, provenOnly } from "../../../src/nara/ledger/queries.ts";
 import type { Life } from "../../../src/nara/life/lives.ts";
+import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import { doAgree } from "../judge.ts";
 import { partOf, scenario } from "../scenario.ts";
-import type { SimulatedNara } from "../simulated-nara.ts";
 import { createSybils } from "../sybils.ts";
 
 /** Fewer residents than the seven of a default installation. */
@@ -38,8 +38,8 @@ export const freeKeys = scenario("free-keys", {
     }
     for (const visitor of visitors) void visitor.leave();
     await world.pass({ minutes: 20 });
-    for (const nara of honest.filter(({ hasMeshAddress }) => hasMeshAddress)) {
-      expect(nara.hasBootstrapResponse(), `${nara.name} has a response from a bootstrap peer`);
+    for (const nara of honest.filter(({ meshIp }) => meshIp !== undefined)) {
+      expect(world.hasBootstrapResponse(nara), `${nara.name} has a response from a bootstrap peer`);
     }
     const beforeS = secondsOf(world.clock.nowNs());
     const before = opinionsOf(honest);

@@ -13,7 +13,7 @@ export const partition = scenario("partition", {
     world.resetCounts();
     await world.pass(partOf(size, 1 / 3));
     const names = naras.map(({ name }) => name);
-    world.network.split([
+    world.conditions.split([
       names.filter((_, index) => index % 2 === 0),
       names.filter((_, index) => index % 2 === 1),
     ]);
@@ -26,7 +26,7 @@ export const partition = scenario("partition", {
         .find(({ name }) => name === subject?.name)?.life.online;
     expect(online(alice, bob) === "MISSING", "naras in the other half are MISSING");
     expect(online(alice, carol) === "ONLINE", "naras in the same half are ONLINE");
-    world.network.heal();
+    world.conditions.heal();
     await world.pass(partOf(size, 1 / 3));
     expect(online(alice, bob) === "ONLINE", "naras in the other half are ONLINE again");
   },

@@ -12,9 +12,9 @@ export const restartStorm = scenario("restart-storm", {
     world.resetCounts();
     await world.pass(partOf(size, 0.2));
     for (let restart = 1; restart <= restarts; restart++) {
-      world.plazaDown();
+      world.plaza.down();
       await world.pass({ seconds: restart === restarts ? 400 : 5 * restart });
-      world.plazaUp();
+      world.plaza.up();
       await world.pass(restart === restarts ? partOf(size, 0.3) : partOf(size, 0.1));
     }
     for (const { name, presentSinceMs } of naras) {

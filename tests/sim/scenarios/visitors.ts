@@ -2,8 +2,8 @@ import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
 import { embedsKey } from "../../../src/nara/events/sync-event.ts";
 import { reportedPresence } from "../../../src/nara/life/reports.ts";
 import { listCheckpointsAbout } from "../../../src/nara/services/checkpoints/checkpoints-view.ts";
+import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import { type ScenarioSpec, scenario } from "../scenario.ts";
-import type { SimulatedNara } from "../simulated-nara.ts";
 
 /** One in five naras is a resident of a server. All others run in pages. */
 const residentEvery = 5;
@@ -15,7 +15,8 @@ const visitsPerHour = 4;
  */
 const propagationMs = 270_000;
 /** Returns whether a page has a mesh address and is currently closed. */
-const canReturn = (page: SimulatedNara): boolean => page.hasMeshAddress && page.state() === "down";
+const canReturn = (page: SimulatedNara): boolean =>
+  page.meshIp !== undefined && page.state() === "down";
 /** The number of early visitors, which vote on a checkpoint. A checkpoint needs five signatures. */
 const voterCount = 6;
 /**
@@ -58,7 +59,7 @@ const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): Scenari
           // The attacker replays old newspapers, which misleads a nara without a mesh address
           // because it cannot fetch their author's chau.
           const mayBeMisled =
-            (isAttacked && !observer.hasMeshAddress) || nowMs - leftMs <= propagationMs;
+            (isAttacked && observer.meshIp === undefined) || nowMs - leftMs <= propagationMs;
           const reported = reportedPresence(
             name,
             observer.instance().runtime.lives.trustedEventsAbout(name),
