@@ -89,7 +89,7 @@ export function after(delayMs: number, task: () => void): Cancel {
  * Browsers throttle nested timers and timers in hidden pages (HTML §8.7), so a `MessageChannel` is
  * used there. Node uses `setImmediate`, because an open channel would keep the process alive.
  */
-export function createTaskRunner(): (task: () => void) => void {
+function createTaskRunner(): (task: () => void) => void {
   if (typeof setImmediate === "function") return (task) => void setImmediate(task);
   const tasks: (() => void)[] = [];
   const { port1, port2 } = new MessageChannel();

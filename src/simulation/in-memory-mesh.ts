@@ -1,5 +1,5 @@
 /**
- * An in-memory mesh for tests, with fault injection. Requests are function calls. It also simulates
+ * An in-memory mesh with fault injection. Requests are function calls. It also simulates
  * the relay, the server that gives naras their mesh addresses.
  */
 import { createListeners } from "../nara/base/listeners.ts";

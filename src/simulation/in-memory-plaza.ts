@@ -1,5 +1,5 @@
 /**
- * An in-memory MQTT broker for tests, with fault injection. It supports topic filters and retained
+ * An in-memory MQTT broker with fault injection. It supports topic filters and retained
  * messages, and allows one connection per client id.
  */
 import type { Clock, Plaza, PlazaAttempt, PlazaLink, PlazaQos } from "../nara/base/ports.ts";

@@ -56,6 +56,27 @@ test("promises of a timer are resolved before time advances", async () => {
   expect(seen).toEqual([10]);
 });
 
+test("earlier promises are resolved first, even if a macrotask advances the clock", async () => {
+  const clock = createVirtualClock();
+  const seenMs = await new Promise((resolve) => {
+    setImmediate(async () => {
+      void clock.advance(50);
+      for (let step = 0; step < 200; step += 1) await undefined;
+      resolve(clock.monotonicMs());
+    });
+  });
+  expect(seenMs).toBe(0);
+});
+
+test("the next due time skips cancelled timers", async () => {
+  const clock = createVirtualClock();
+  clock.after(10, () => {})();
+  clock.after(20.5, () => {});
+  expect(clock.nextDueMs()).toBe(20.5);
+  await clock.advance(21);
+  expect(clock.nextDueMs()).toBeUndefined();
+});
+
 test("the clock waits for work that needs the event loop, and for work that follows from it", async () => {
   const clock = createVirtualClock();
   const alice = worker(clock);

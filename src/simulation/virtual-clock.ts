@@ -1,16 +1,17 @@
 /**
- * A fake clock that advances only when a test tells it to. Wall time, monotonic time and timers
+ * A fake clock that advances only on request. Wall time, monotonic time and timers
  * advance together, so a simulated night takes milliseconds and is deterministic.
  *
  * Timers fire in order of due time, and in insertion order for equal times. After each timer, the
  * clock flushes microtasks and waits for the asynchronous work that was registered with
- * `beforeNext`, such as signature verification.
+ * `beforeNext`, such as signature verification. So the order of events depends neither on the
+ * platform nor on the steps in which time advances.
  */
-import { createTaskRunner, createYieldToEventLoop } from "../adapters/clock.ts";
+import { createYieldToEventLoop } from "../adapters/clock.ts";
 import type { Cancel, Clock } from "../nara/base/ports.ts";
 import { createTimerQueue } from "./timer-queue.ts";
 
-/** A clock that advances only when a test tells it to. */
+/** A clock that advances only on request. */
 export interface VirtualClock extends Clock {
   /** Advances by `ms`. Rejects if a timer callback throws. */
   advance(ms: number): Promise<void>;
@@ -58,6 +59,9 @@ const microtasks = 50;
  * cannot fire until the work has finished.
  */
 const roundsUntilStuck = 100_000;
+
+/** In a browser, at most this many timers fire in one turn of the event loop. */
+const listenersPerMessage = 64;
 
 /**
  * Creates a virtual clock.
@@ -144,7 +148,25 @@ async function wasAlreadySettled(pending: readonly Promise<unknown>[]): Promise<
 /** Returns a function that runs a task once the microtask queue is empty. */
 function createAfterMicrotasks(): (task: () => void) => void {
   const nextTick = globalThis.process?.nextTick;
-  if (nextTick === undefined) return createTaskRunner();
-  // A tick runs after all microtasks only if a microtask has requested it.
-  return (task) => void Promise.resolve().then(() => nextTick(task));
+  // In Node, a tick runs after all microtasks only if a microtask has requested it.
+  if (nextTick !== undefined) return (task) => void Promise.resolve().then(() => nextTick(task));
+
+  // A message can cost more than the work of a timer, especially in WebKit. But browsers drain the
+  // microtasks after each listener (HTML, "clean up after running script"), so one message with
+  // many listeners serves many tasks.
+  const channel = new MessageChannel();
+  const tasks: (() => void)[] = [];
+  let upcomingCalls = 0;
+  for (let count = 0; count < listenersPerMessage; count += 1) {
+    channel.port1.addEventListener("message", () => {
+      upcomingCalls -= 1;
+      tasks.shift()?.();
+    });
+  }
+  channel.port1.start();
+  return (task) => {
+    if (tasks.push(task) <= upcomingCalls) return;
+    upcomingCalls += listenersPerMessage;
+    channel.port2.postMessage(undefined);
+  };
 }
