@@ -1,8 +1,10 @@
 /**
- * Configures `vite build`, which builds the page into dist/page, and everything that runs on Node
- * into dist/server. scripts/build-library.mjs adds the library's browser build and its types.
+ * Configures `vite build`, which builds the page and the lab into dist/page, and everything that
+ * runs on Node into dist/server. scripts/build-library.mjs adds the library's browser build and its
+ * types.
  */
-import { defineConfig, type EnvironmentOptions, type Plugin } from "vite";
+import { resolve } from "node:path";
+import { build, defineConfig, type EnvironmentOptions, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
 import solid from "vite-plugin-solid";
 import {
@@ -27,8 +29,8 @@ const serviceWorker = VitePWA({
   manifest: false,
   injectManifest: {
     globPatterns: ["**/*.{css,html,js,svg}"],
-    // Do not precache files that are needed only by embeds on other websites.
-    globIgnores: ["embed*", "**/village*"],
+    // Do not precache the lab, or files that are needed only by embeds on other websites.
+    globIgnores: ["lab/**", "embed*", "**/village*"],
     rollupFormat: "iife",
   },
   integration: {
@@ -45,6 +47,21 @@ const serviceWorker = VitePWA({
     },
   },
 }).map((plugin): Plugin => ({ ...plugin, applyToEnvironment: ({ name }) => name === "client" }));
+
+/** Adds the lab to the page's folder. It is built separately, so it cannot affect the app's chunks. */
+const lab: Plugin = {
+  name: "lab",
+  applyToEnvironment: ({ name }) => name === "client",
+  async writeBundle({ dir = "" }) {
+    await build({
+      configFile: "vite.lab.config.ts",
+      logLevel: this.environment.config.logLevel ?? "info",
+      plugins: [precompress()],
+      define: { "import.meta.env.VITE_APP_URL": JSON.stringify("../") },
+      build: { outDir: resolve(dir, "lab") },
+    });
+  },
+};
 
 /**
  * Returns the build options for a script that other websites embed. It is a single IIFE, because
@@ -67,6 +84,7 @@ export default defineConfig({
     inlineFileGuard(),
     { ...repeatableImports(), applyToEnvironment: ({ name }) => name !== "ssr" },
     precompress(),
+    lab,
   ],
   define,
   builder: {},
@@ -117,8 +135,10 @@ export default defineConfig({
     // SharedWorker and can detect the mismatch.
     rolldownOptions: { output: { entryFileNames: "[name].js" } },
   },
-  // List the worker explicitly, because the dev server does not scan workers for dependencies.
-  optimizeDeps: { entries: ["index.html", "src/worker/host/nara-worker.ts"] },
+  // List the workers explicitly, because the dev server does not scan them for dependencies.
+  optimizeDeps: {
+    entries: ["index.html", "src/worker/host/nara-worker.ts", "src/lab/lab-worker.ts"],
+  },
   server: {
     fs: {
       // Vite's default deny list, plus `.nara`, which contains the residents' souls.

@@ -17,6 +17,7 @@ const sources = [
   "index.html",
   "village.html",
   "vite.config.ts",
+  "vite.lab.config.ts",
   "package.json",
   "package-lock.json",
   ...["src", "scripts", "public"].flatMap(listPaths),

@@ -14,6 +14,7 @@ const { values } = parseArgs({ options: { plaza: stringOption, base: stringOptio
 const { plaza = "", base = "./" } = values;
 if (!(URL.canParse(plaza) && /^wss?:/.test(plaza))) {
   console.error(`--plaza must be an address that begins with wss:// or ws://, not "${plaza}".`);
+  console.error("Without a broker, you can still host the lab: npm run build:lab");
   process.exit(1);
 }
 

@@ -32,11 +32,14 @@ const developmentPages = {
   configureServer: ({ middlewares }) => {
     middlewares.use((request, _response, next) => {
       request.url = request.url?.replace(/^\/(scenes|dreams)(?=$|\?)/, "/src/ui/testing/$1.html");
+      request.url = request.url?.replace(/^\/lab\/?(?=$|\?)/, "/src/ui/lab/index.html");
       next();
     });
   },
 };
 
+// The lab links to the app (src/ui/lab/app-url.ts).
+process.env.VITE_APP_URL = "/";
 const page = await createServer({
   plugins: [developmentPages],
   // The proxy preserves `Host` and `Origin`, so that the server can still reject cross-origin

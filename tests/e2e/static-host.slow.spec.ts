@@ -1,36 +1,11 @@
 /** The page on a static host, in a subfolder, with an external broker (docs/how-to/hosting.md). */
 import { execFileSync } from "node:child_process";
-import { readFile, writeFile } from "node:fs/promises";
-import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
-import { extname, join } from "node:path";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { expect, test } from "@playwright/test";
 import { startBroker } from "./support/broker.ts";
 import { naraNameOn, neighbours, visitAfterBirth } from "./support/nara-page.ts";
-
-const contentTypes: Readonly<Record<string, string>> = {
-  ".css": "text/css",
-  ".html": "text/html",
-  ".js": "text/javascript",
-  ".json": "application/json",
-  ".svg": "image/svg+xml",
-};
-
-/** Starts a file server that, like GitHub Pages, responds to unknown paths with 404.html. */
-async function startStaticHost(folder: string, base: string) {
-  const server = createServer(async ({ url = "" }, response) => {
-    const path = url.slice(base.length) || "index.html";
-    const send = (status: number, name: string, content: Buffer) =>
-      response.writeHead(status, { "Content-Type": contentTypes[extname(name)] }).end(content);
-    await readFile(join(folder, path)).then(
-      (content) => send(200, path, content),
-      async () => send(404, "404.html", await readFile(join(folder, "404.html"))),
-    );
-  });
-  await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
-  const { port } = server.address() as AddressInfo;
-  return { url: `http://127.0.0.1:${port}${base}`, stop: () => server.close() };
-}
+import { startStaticHost } from "./support/static-host.ts";
 
 test("two pages on a static host meet on the broker, and deep links and invitations work", async ({
   browser,

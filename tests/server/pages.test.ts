@@ -25,6 +25,7 @@ const server = await serverForFile("--residents 1");
 const [resident = ""] = residentsOf(server);
 const pageFolder = join(buildFolder, "page");
 const script = `/assets/${readdirSync(join(pageFolder, "assets")).find((name) => /^index-.*js$/.test(name))}`;
+const labScript = `/lab/assets/${readdirSync(join(pageFolder, "lab/assets")).find((name) => /worker.*js$/.test(name))}`;
 const policyAt = async (path: string) =>
   String((await fetchPath(server, path)).headers["content-security-policy"]).split(/; */);
 
@@ -63,6 +64,8 @@ test("the page may run only its own scripts, may connect to any broker, and may 
 
 test.each([
   [script, "text/javascript", "immutable"],
+  [labScript, "text/javascript", "immutable"],
+  ["/lab/index.html", "text/html", "no-cache"],
   ["/nara-worker.js", "text/javascript", "no-cache"],
   ["/service-worker.js", "text/javascript", "no-cache"],
   ["/manifest.webmanifest", "application/manifest+json", "no-cache"],
@@ -75,23 +78,26 @@ test.each([
   expect(headers["cache-control"]).toContain(caching);
 });
 
-test.each(["/", script])("%s supports compression, revalidation and HEAD", async (path) => {
-  const plain = await fetchPath(server, path);
-  const compressed = await fetchPath(server, path, { headers: { "accept-encoding": "gzip" } });
-  expect(compressed.headers["content-encoding"]).toBe("gzip");
-  expect(compressed.headers.vary).toMatch(/accept-encoding/i);
-  expect(gunzipSync(compressed.bytes).equals(plain.bytes)).toBe(true);
-  const known = { "if-none-match": String(plain.headers.etag) };
-  expect(await fetchPath(server, path, { headers: known })).toMatchObject({
-    status: 304,
-    text: "",
-  });
-  expect(await statusAt(server, path, { headers: { "if-none-match": '"old"' } })).toBe(200);
-  expect(await fetchPath(server, path, { method: "HEAD" })).toMatchObject({
-    status: 200,
-    text: "",
-  });
-});
+test.each(["/", script, labScript])(
+  "%s supports compression, revalidation and HEAD",
+  async (path) => {
+    const plain = await fetchPath(server, path);
+    const compressed = await fetchPath(server, path, { headers: { "accept-encoding": "gzip" } });
+    expect(compressed.headers["content-encoding"]).toBe("gzip");
+    expect(compressed.headers.vary).toMatch(/accept-encoding/i);
+    expect(gunzipSync(compressed.bytes).equals(plain.bytes)).toBe(true);
+    const known = { "if-none-match": String(plain.headers.etag) };
+    expect(await fetchPath(server, path, { headers: known })).toMatchObject({
+      status: 304,
+      text: "",
+    });
+    expect(await statusAt(server, path, { headers: { "if-none-match": '"old"' } })).toBe(200);
+    expect(await fetchPath(server, path, { method: "HEAD" })).toMatchObject({
+      status: 200,
+      text: "",
+    });
+  },
+);
 
 test("a browser that accepts Brotli gets Brotli-compressed scripts", async () => {
   const compressed = await fetchPath(server, script, {
@@ -192,6 +198,16 @@ test("any website may show the iframes, and only the village iframe has an origi
   }
   const worker = await fetchPath(server, "/nara-worker.js");
   expect(worker.headers["cross-origin-embedder-policy"]).toBe("require-corp");
+});
+
+test("the lab may be framed, may open no connection, and lends its headers to no other page", async () => {
+  expect((await fetchPath(server, "/lab?lang=es")).headers.location).toBe("/lab/?lang=es");
+  for (const path of ["/lab/", labScript]) {
+    expect(await policyAt(path)).toContain("connect-src 'none'");
+    expect((await policyAt(path)).join()).not.toContain("frame-ancestors");
+  }
+  expect(await policyAt("/lab/../settings")).toContain("frame-ancestors 'none'");
+  expect(await statusAt(server, "/lab/..%2findex.html")).toBe(404);
 });
 
 test("a known nara has a card, and an unknown one gets a generic image", async () => {

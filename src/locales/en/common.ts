@@ -105,6 +105,7 @@ export const firstScreen = {
   skipToContent: "Skip to content",
   navigation: "Main",
   pages: { home: "Home", neighbours: "Neighbours", post: "Post", network: "Network", me: "Me" },
+  labLink: "Watch a whole network in the lab",
   yourNara: "Your nara",
   pat: (name: string) => `Pat ${name}`,
 };

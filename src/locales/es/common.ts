@@ -101,6 +101,7 @@ export const firstScreen: typeof english.firstScreen = {
   skipToContent: "Ir al contenido",
   navigation: "Principal",
   pages: { home: "Inicio", neighbours: "Vecinos", post: "Correo", network: "Red", me: "Yo" },
+  labLink: "Mira una red entera en el laboratorio",
   yourNara: "Tu nara",
   pat: (name) => `Acariciar a ${name}`,
 };

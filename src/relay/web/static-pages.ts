@@ -15,6 +15,7 @@ import { secureHeaders } from "hono/secure-headers";
 import { serveStatic } from "hono/serve-static";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { type View, viewAt } from "../../shared/addresses.ts";
+import { labPolicy } from "../../shared/lab-policy.ts";
 import { streamInChunks } from "./web-routes.ts";
 
 export interface BuiltPage {
@@ -46,7 +47,7 @@ export interface StaticFile {
 export const builtPageFolder = join(dirname(fileURLToPath(import.meta.url)), "..", "page");
 
 /** Matches files with a content hash in their name, which can be cached forever. */
-const hashedName = /^assets\/[^/]+-[A-Za-z0-9_-]{8,}\.[a-z0-9]+$/;
+const hashedName = /^(lab\/)?assets\/[^/]+-[A-Za-z0-9_-]{8,}\.[a-z0-9]+$/;
 /**
  * Scripts need this header, because an iframe with a Cross-Origin-Embedder-Policy may only start
  * workers whose script has the header too.
@@ -67,7 +68,9 @@ export function loadBuiltPage(folder: string): Result<BuiltPage> {
 export function createStaticPages(built: BuiltPage, hooks?: StaticPageHooks): Hono {
   const headers = pageHeaders(built);
   const app = new Hono();
-  app.use((context, next) => (hooks?.headersAt(rawPathOf(context)) ?? headers)(context, next));
+  const headersAt = (path: string) =>
+    /^\/lab(\/|$)/.test(path) ? labHeaders : (hooks?.headersAt(path) ?? headers);
+  app.use((context, next) => headersAt(rawPathOf(context))(context, next));
   app.use(etag({ retainedHeaders: [...RETAINED_304_HEADERS, embedderPolicy] }));
   app.get("*", async (context, next) => {
     const view = viewAt(rawPathOf(context));
@@ -76,6 +79,9 @@ export function createStaticPages(built: BuiltPage, hooks?: StaticPageHooks): Ho
     const find = (name: string) => page ?? built.fileNamed(name);
     return serve(find, "index.html")(context, next);
   });
+  // The lab's URLs are relative, so it needs the slash. Browsers carry the fragment over.
+  app.get("/lab", ({ req, redirect }) => redirect(`/lab/${new URL(req.url).search}`));
+  app.get("/lab/", serve(built.fileNamed, "lab/index.html"));
   for (const [route, file] of Object.entries(hooks?.filesByRoute ?? {}))
     app.get(route, serve(built.fileNamed, file));
   app.get("*", serve(built.fileNamed), missingPage);
@@ -169,12 +175,25 @@ export const none = "'none'";
  * No HSTS, because it would affect the operator's whole domain. No X-Frame-Options, because the CSP
  * controls framing.
  */
-export const commonHeaders = {
+const commonHeaders = {
   strictTransportSecurity: false,
   xFrameOptions: false,
   originAgentCluster: false,
 };
+/** The headers of a page that other websites may frame, even if they are cross-origin isolated. */
+export const framedHeaders = {
+  ...commonHeaders,
+  crossOriginOpenerPolicy: false,
+  crossOriginEmbedderPolicy: "require-corp",
+  crossOriginResourcePolicy: "cross-origin",
+};
 export const commonPolicy = { baseUri: [none], formAction: [none], objectSrc: [none] };
+
+/** The lab's page contains its policy too, but only the header applies to its worker. */
+const labHeaders: MiddlewareHandler = async (context, next) => {
+  await secureHeaders(framedHeaders)(context, next);
+  context.res.headers.set("content-security-policy", labPolicy);
+};
 
 /** Creates the security headers of the app, which no other page may frame. */
 const pageHeaders = ({ scriptSrc }: BuiltPage): MiddlewareHandler =>

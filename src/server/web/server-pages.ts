@@ -6,9 +6,9 @@ import { LRUCache } from "lru-cache";
 import type { Clock } from "../../nara/base/ports.ts";
 import {
   type BuiltPage,
-  commonHeaders,
   commonPolicy,
   createStaticPages,
+  framedHeaders,
   none,
   type StaticFile,
   self,
@@ -92,12 +92,6 @@ function iframeHeaders(
   embedOn: readonly string[],
 ): Readonly<Record<"nara" | "village", MiddlewareHandler>> {
   const popups = ["allow-popups", "allow-popups-to-escape-sandbox"];
-  const iframe = {
-    ...commonHeaders,
-    crossOriginOpenerPolicy: false,
-    crossOriginEmbedderPolicy: "require-corp",
-    crossOriginResourcePolicy: "cross-origin",
-  };
   // To allow all embedders, omit `frame-ancestors`: `*` would exclude `file:` pages.
   const iframePolicy = {
     ...commonPolicy,
@@ -106,7 +100,7 @@ function iframeHeaders(
   return {
     // The sandbox gives the iframe an opaque origin, so it cannot access the app's storage.
     nara: secureHeaders({
-      ...iframe,
+      ...framedHeaders,
       contentSecurityPolicy: {
         ...iframePolicy,
         defaultSrc: [none],
@@ -119,7 +113,7 @@ function iframeHeaders(
     // This iframe runs a nara for the website's visitor. That needs a worker and storage, so the
     // iframe must keep the server's origin.
     village: secureHeaders({
-      ...iframe,
+      ...framedHeaders,
       contentSecurityPolicy: {
         ...iframePolicy,
         defaultSrc: [self],

@@ -17,6 +17,7 @@ import { viewAt } from "../../shared/addresses.ts";
 import { buildId } from "../../shared/build-id.ts";
 import type { ToServiceWorker } from "../page/app-updates.ts";
 import { showNotifications } from "./notifications.ts";
+import { offlineLabPage } from "./offline-lab.ts";
 
 declare const self: ServiceWorkerGlobalScope & {
   /** The URLs and hashes of all files of the app, injected at build time. */
@@ -39,6 +40,12 @@ precacheAndRoute(files, {
 });
 cleanupOutdatedCaches();
 showNotifications(self);
+
+self.addEventListener("fetch", (event) => {
+  const url = new URL(event.request.url);
+  if (url.pathname.replace(/\/$/, "") === `${basePath}lab`)
+    event.respondWith(fetch(event.request).catch(() => offlineLabPage(url)));
+});
 
 addPlugins([
   {

@@ -11,6 +11,7 @@ import { Link } from "../../base/navigation.tsx";
 import { fetchOperatorInfo } from "../../base/operator-info.ts";
 import { usePage } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature.tsx";
+import { LabLink } from "../../components/lab-link.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { EmbedOffer, ShareNara } from "../../components/share.tsx";
@@ -99,6 +100,7 @@ export const About = () => {
         <p>
           {neighbours.answer} {offers("residents") && neighbours.residents} {neighbours.programs}
         </p>
+        <LabLink />
       </section>
       <section class="field">
         <h3>{privacy.question}</h3>

@@ -7,6 +7,7 @@ import { createEffect, createMemo, createRoot, onCleanup } from "solid-js";
 import { Link, useViews } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { createPageVisibility } from "../../base/page-visibility.ts";
+import { LabLink } from "../../components/lab-link.tsx";
 import { type NetworkTexts, NetworkTextsProvider } from "./base/network-texts.ts";
 import type { NetworkSelection, NetworkSource } from "./base/source.ts";
 import { Dashboard } from "./dashboard.tsx";
@@ -48,6 +49,7 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
     setSearch({ event: undefined, ...change }, { replace: !("nara" in change) });
   return (
     <div class="network-page">
+      <LabLink />
       <NetworkTextsProvider.Provider value={props.texts}>
         <Dashboard
           source={source}

@@ -16,6 +16,7 @@ import { usePage } from "../../base/page-context.ts";
 import { runAfter } from "../../base/scoped.ts";
 import { minutesUntil } from "../../base/time.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
+import { LabLink } from "../../components/lab-link.tsx";
 import { NamesIn } from "../../components/nara-name.tsx";
 import { replyLink } from "../post/journey.ts";
 import { createReplyOffer, type Reply, replyTo } from "./reply.ts";
@@ -23,6 +24,8 @@ import { type News, narasIn, sceneOf, sentenceOf } from "./scenes.ts";
 
 /** If the activity is older than this, its age is shown beside the sentence. */
 const freshMs = 60_000;
+/** Neighbours usually appear within this time, so the link to the lab does not flash at startup. */
+const labOfferDelayMs = 5000;
 /**
  * After this time, a sentence about other naras is replaced by the last sentence about the user's
  * nara.
@@ -118,6 +121,14 @@ export const Sentence = (props: SentenceProps) => {
       equals: (a, b) => a?.kind === b?.kind && a?.name === b?.name && a?.friendKey === b?.friendKey,
     },
   );
+  const isAlone = createMemo(
+    () => !isOffline() && !client.view.neighbours.some(({ online }) => online === "ONLINE"),
+  );
+  const [isLabOffered, setLabOffered] = createSignal(false);
+  createEffect(() => {
+    if (isAlone()) runAfter(labOfferDelayMs, () => setLabOffered(true));
+    else setLabOffered(false);
+  });
   return (
     <div class="latest">
       <span role="status" aria-live={isRepeated() && !isOffline() ? "off" : "polite"}>
@@ -136,6 +147,9 @@ export const Sentence = (props: SentenceProps) => {
       </Show>
       <Show when={reply()} keyed>
         {(offered) => <ReplyButton reply={offered} onSend={offer.markSent} />}
+      </Show>
+      <Show when={isLabOffered()}>
+        <LabLink />
       </Show>
     </div>
   );
