@@ -22,7 +22,7 @@ export default defineConfig({
   root: "src/ui/lab",
   base: "./",
   // Resolve absolute paths as the app's build and the development server do.
-  resolve: { alias: { "/src": resolve("src"), "/nara.svg": resolve("public/nara.svg") } },
+  resolve: { alias: { "/src": resolve("src") } },
   plugins: [
     solid({ solid: { moduleName: "/src/ui/base/dom-guard.ts" } }),
     contentSecurityPolicy,
