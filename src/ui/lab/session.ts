@@ -37,7 +37,7 @@ export function createLabSession(language: Language, texts: LabTexts): LabSessio
       setState("frame", reconcile(copyAsTree(frame), { key: "key", merge: true }));
       frames.notify(frame);
     },
-    onError: (error) => setNotice({ type: "workerFailed", detail: String(error) }),
+    onError: (detail) => setNotice({ type: "workerFailed", detail }),
   });
   const act: LabContext["act"] = async (action) => {
     const result = await player.act(action);

@@ -8,7 +8,7 @@ export const page = {
   notices: {
     copied: "Link copied. It replays this run up to this moment.",
     notCopied: "Copy this link. It replays this run up to this moment.",
-    damaged: "This link is damaged, so it wasn't opened. Check that you copied all of it.",
+    damaged: "This link is damaged, and can't be replayed. Check that you copied all of it.",
     oversized: "This link describes a run that is too large, so it wasn't opened.",
     outdated: "This link is from another version of the lab, so it can't be replayed here.",
     reproduced: "The run was reproduced exactly: its checksum matches the link.",
@@ -33,6 +33,7 @@ export const page = {
     },
     knows: (delay: string) => `knows · ${delay}`,
     note: (text: string) => `“${text}”`,
+    sends: "sends",
     everybody: "plaza",
     blocked: "blocked",
     more: (count: number) => `${count} more`,

@@ -1,5 +1,5 @@
 /** The actions of the selected nara. */
-import { createEffect, createSignal, on, onMount, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, on, onMount, Show } from "solid-js";
 import { labLimits } from "../../../lab/contract/script.ts";
 import type { NaraTruth } from "../../../lab/contract/snapshot.ts";
 import { useDisplay } from "../../base/display-context.ts";
@@ -11,7 +11,7 @@ export const NaraControls = (props: { readonly nara: NaraTruth; readonly onClose
   const texts = useLab().texts.page;
   const { names, catalogue } = useDisplay();
   const nara = props.nara.name;
-  const isRunning = () => props.nara.state === "running";
+  const isRunning = createMemo(() => props.nara.state === "running");
   const [note, setNote] = createSignal(props.nara.note || texts.sampleNote);
   const noteAction = () => ({ type: "note", nara, text: note() }) as const;
   const targetMenu = (type: "tease" | "forge" | "lie") => (
@@ -25,11 +25,11 @@ export const NaraControls = (props: { readonly nara: NaraTruth; readonly onClose
 
   let controls!: HTMLFieldSetElement;
   onMount(() => controls.scrollIntoView({ block: "nearest" }));
-  // Stopping the nara and closing the inspector both remove the button that has the focus.
+  // Stopping the nara removes the button that has the focus.
   const restoreFocus = (): void => {
     if (document.activeElement === document.body) controls.querySelector("button")?.focus();
   };
-  createEffect(on([isRunning, () => frame.inspected], restoreFocus, { defer: true }));
+  createEffect(on(isRunning, restoreFocus, { defer: true }));
 
   return (
     <fieldset class="lab-nara" aria-label={names.shownName(nara)} ref={controls}>

@@ -59,7 +59,7 @@ export const NetworkControls = () => {
       />
       <ChoiceMenu
         name="latency"
-        choices={[0, 20, 100, 500, 2000, labLimits.maxLatencyMs]}
+        choices={[0, 60, 250, 1000, 2000, labLimits.maxLatencyMs]}
         current={frame.network.latencyMs}
         format={(ms) => (ms < 1000 ? `${ms} ms` : `${ms / 1000} s`)}
         toAction={(ms) => ({ type: "latency", ms })}

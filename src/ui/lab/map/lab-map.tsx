@@ -1,5 +1,5 @@
 /** The map of the whole network, with the followed event, the subject's stash and the traffic. */
-import { createMemo, createSignal, onCleanup, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
 import type { EventFate, NaraTruth, SentMessage } from "../../../lab/contract/snapshot.ts";
 import { useDisplay } from "../../base/display-context.ts";
 import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
@@ -33,6 +33,9 @@ export const LabMap = () => {
     map.querySelector<HTMLElement>(".sky-nara[aria-pressed=true]")?.focus();
     select(undefined);
   };
+  // A new run or a new step of an experiment has its own subject.
+  const stage = createMemo(() => `${frame.script.seed} ${frame.guide?.step}`);
+  createEffect(on(stage, () => setSelected(undefined)));
   const stepped = trackSteps();
 
   const fates = createMemo(() => new Map(frame.spread?.fates.map((fate) => [fate.nara, fate])));
@@ -42,7 +45,9 @@ export const LabMap = () => {
     return fate.path === "own" ? texts.fates.own : texts.knows(catalogue.common.duration(delayMs));
   };
   const confidants = () => findNara(frame.subject)?.confidants ?? [];
-  const stashTagOf = ({ name, note }: NaraTruth): Badge | undefined => {
+  const tagOf = ({ name, note }: NaraTruth): Badge | undefined => {
+    const sent = stepped().find(({ from }) => from === name);
+    if (sent) return { text: texts.sends, tone: lookOf(sent.message, mapTexts).tone };
     const text = confidants().includes(name) ? mapTexts.stash.confidant : note && texts.note(note);
     return text ? { text, tone: "checkpoint" } : undefined;
   };
@@ -57,29 +62,22 @@ export const LabMap = () => {
       isSeparated: frame.network.separated.includes(name),
       badge: fate && { text: describeFate(fate), tone: fateTones[fate.type] },
       ring: fate?.type === "stored" ? fateTones.stored : undefined,
-      tag: stashTagOf(nara),
+      tag: tagOf(nara),
     };
   };
   const nodes = createMemo(() => frame.naras.map(nodeOf));
 
   const signalOf = ({ from, message, isBlocked }: SentMessage): SkySignal => {
-    const look = lookOf(message, mapTexts);
-    // Pings are so frequent that they would crowd out everything else.
-    const isNotable = look.tone !== "ping" || frame.playback.state === "paused";
-    const shown = {
-      from,
-      tone: look.tone,
-      label: isNotable || frame.speed <= 1 ? look.label : undefined,
-    };
+    const { tone, label } = lookOf(message, mapTexts);
+    // At speed, pings and statuses are so frequent that they would crowd out everything else.
+    const isFast = frame.playback.state === "playing" && frame.speed > 1;
+    const look =
+      isFast && (tone === "ping" || message.kind === "newspaper")
+        ? ({ from, tone, importance: "routine" } as const)
+        : ({ from, tone, importance: "notable", label } as const);
     return message.transport === "plaza" || message.peer === undefined
-      ? { ...look, from, type: "ripple" }
-      : {
-          ...shown,
-          type: "flight",
-          to: message.peer,
-          isBlocked,
-          importance: isNotable ? "notable" : "routine",
-        };
+      ? { ...look, type: "ripple" }
+      : { ...look, type: "flight", to: message.peer, isBlocked };
   };
   const links = createMemo((): readonly SkyLink[] => [
     ...confidants().map((to): SkyLink => ({ from: frame.subject, to, tone: "checkpoint" })),

@@ -40,7 +40,7 @@ export function scatter({ nodes, width, height, fontPx }: LayoutInput): SkyLayou
     const rowHeight = (height - fontPx) / members.length;
     const slack = {
       x: cell.width - footprint.width,
-      y: Math.max(0, Math.min(rowHeight, cell.height) - footprint.height - 2 * fontPx),
+      y: Math.max(0, Math.min(rowHeight, cell.height) - footprint.height - 3 * fontPx),
     };
     for (const [row, { name }] of members.entries()) {
       const x = (column + 0.5) * cell.width + 0.4 * slack.x * Math.cos(2.6 * row + 0.7 * column);
