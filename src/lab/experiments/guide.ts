@@ -18,7 +18,7 @@ export interface Guide {
 }
 
 /** A step can miss its moment, for example if the user has let a rumour grow too old for zines. */
-const stepTimeoutMs = 15 * 60_000;
+const stepTimeoutMs = 20 * 60_000;
 
 export function createGuide(experiment: ExperimentId): Guide {
   const { steps, subject, question } = experiments[experiment];

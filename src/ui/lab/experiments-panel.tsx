@@ -127,14 +127,16 @@ function selectPrompt(lab: LabContext, start: (id: ExperimentId | undefined) => 
   if (guide.phase === "abandoned")
     return { text: texts.abandoned, button: texts.startOver, press: () => start(guide.experiment) };
   const { steps, conclusion } = stories[guide.experiment];
+  const narrate = (text: typeof conclusion) =>
+    typeof text === "string" ? text : text(...guide.figures);
   // The user can read the first step during the warm-up.
   const step = steps[Math.max(0, guide.step - 1)];
   if (step === undefined) {
     const next = experimentIds[experimentIds.indexOf(guide.experiment) + 1];
     const button = next ? texts.next : texts.freePlay;
-    return { text: conclusion(...guide.figures), button, press: () => start(next) };
+    return { text: narrate(conclusion), button, press: () => start(next) };
   }
-  const shown = { text: step.text(...guide.figures), button: step.button };
+  const shown = { text: narrate(step.text), button: step.button };
   if (guide.phase === "running") {
     const waiting = guide.step === 0 ? texts.warmingUp : step.waiting;
     return { ...shown, status: playback.state === "paused" ? texts.paused : waiting };

@@ -1,10 +1,10 @@
 import type { ExperimentId } from "../../../lab/contract/script.ts";
 
-/** Receives the figures that the previous step has measured. */
-type Narration = (...figures: number[]) => string;
+/** A function receives the figures that the previous step has measured. */
+type Narration = string | ((...figures: number[]) => string);
 
 /** The run may continue while a text is shown, so texts report results in the past tense. */
-interface Story {
+interface ExperimentStory {
   readonly title: string;
   readonly steps: readonly { text: Narration; button: string; waiting: string }[];
   readonly conclusion: Narration;
@@ -27,71 +27,146 @@ export const experiments = {
   abandoned: "This run has left the experiment's script. Keep exploring, or start over.",
 };
 
-export const stories: Record<ExperimentId, Story> = {
+const score = new Intl.NumberFormat("en", { maximumFractionDigits: 1 }).format;
+
+export const stories: Record<ExperimentId, ExperimentStory> = {
   rumour: {
     title: "A rumour spreads",
     steps: [
       {
-        text: () => "Follow one event through the network.",
-        button: "Start",
+        text: "Naras broadcast on a shared channel, the plaza, and also call each other directly. Can news reach everybody without the plaza?",
+        button: "Turn the plaza off",
+        waiting: "Turning the plaza off…",
+      },
+      {
+        text: "Now nobody can broadcast. Let Lumi tease Bram, which creates an event: a small signed record.",
+        button: "Tease Bram",
+        waiting: "Waiting for Bram to hear it…",
+      },
+      {
+        text: "Lumi sent it only to Bram. But every so often, each nara swaps a zine, a bundle of the last five minutes' events, with a few random neighbours.",
+        button: "Watch the zines",
         waiting: "Waiting for it to reach everybody…",
       },
     ],
-    conclusion: () => "It reached everybody.",
+    conclusion:
+      "Zines alone carried the tease to the other six, and the arrows show who told whom. Fen got it too, but is too chill to remember such things.",
   },
   partition: {
     title: "Split the network",
     steps: [
       {
-        text: () => "Follow one event through the network.",
-        button: "Start",
-        waiting: "Waiting for it to reach everybody…",
+        text: "A partition is a fault that cuts a network in two. Put Lumi and Bram on opposite sides, and let Lumi tease Bram.",
+        button: "Split and tease",
+        waiting: "Waiting for Lumi's side to hear it…",
+      },
+      {
+        text: "Lumi's tease couldn't cross the partition, so Bram had no idea. Will he ever find out?",
+        button: "Heal the partition",
+        waiting: "Waiting for Bram to hear it…",
+      },
+      {
+        text: "A zine brought Bram the tease, which was still less than five minutes old. What if a partition lasts longer?",
+        button: "Split again",
+        waiting: "Waiting for Lumi's side to miss Bram…",
+      },
+      {
+        text: "Lumi's side declared Bram missing, although he never stopped. From there, a partition looks just like a crash.",
+        button: "Heal the partition",
+        waiting: "Waiting for news of Bram…",
       },
     ],
-    conclusion: () => "It reached everybody.",
+    conclusion:
+      "Lumi's side heard from Bram again, and changed its mind. Nobody coordinated the repair: each nara just follows the evidence that reaches it.",
   },
   crash: {
     title: "Crash, and remember together",
     steps: [
       {
-        text: () => "Follow one event through the network.",
-        button: "Start",
-        waiting: "Waiting for it to reach everybody…",
+        text: "These naras have no disk. Give Ivo two things to lose: a private note, and the memory of a tease.",
+        button: "Give Ivo both",
+        waiting: "Waiting for Ivo to back up the note…",
+      },
+      {
+        text: "Ivo left encrypted copies of the note with three neighbours, his confidants. This backup is his stash, and only he can read it.",
+        button: "Crash Ivo",
+        waiting: "Waiting for the others to notice…",
+      },
+      {
+        text: "After minutes of silence, the others declared Ivo missing. He lost everything except his soul, the secret behind his keys.",
+        button: "Restart Ivo",
+        waiting: "Waiting for the note to return…",
+      },
+      {
+        text: "Ivo announced his return, and got his note back from a confidant. What about Lumi's tease?",
+        button: "Keep watching",
+        waiting: "Waiting for Ivo to ask around…",
       },
     ],
-    conclusion: () => "It reached everybody.",
+    conclusion:
+      "Ivo asked his neighbours for past events, and the tease was among them. Public memories come back from anyone who has them, and private data from the stash.",
   },
   opinions: {
-    title: "Same event, different opinions",
+    title: "Same events, different opinions",
     steps: [
       {
-        text: () => "Follow one event through the network.",
-        button: "Start",
+        text: "Clout is reputation: a nara gains it with those who like its teases, and loses it with those who don't. What will one tease do for Lumi?",
+        button: "Tease Bram",
         waiting: "Waiting for it to reach everybody…",
       },
+      {
+        text: (min, max) =>
+          `Fen ignored it, and the other six scored the very same tease from ${score(min)} to ${score(max)}. Wipe Bram's memory to see whether his score was just chance.`,
+        button: "Restart Bram",
+        waiting: "Waiting for Bram to hear it again…",
+      },
     ],
-    conclusion: () => "It reached everybody.",
+    conclusion: (clout) =>
+      `Bram heard the tease again, and again arrived at ${score(clout)}. Clout has no global score: each nara computes it from events, with its own personality and taste.`,
   },
   memory: {
     title: "Run out of memory",
     steps: [
       {
-        text: () => "Follow one event through the network.",
-        button: "Start",
-        waiting: "Waiting for it to reach everybody…",
+        text: "Ivo and Bram started together. Let only Ivo ask for a checkpoint: a summary of his uptime and restarts, signed by at least five witnesses.",
+        button: "Propose a checkpoint",
+        waiting: "Waiting for the votes…",
+      },
+      {
+        text: "Every nara stored the checkpoint in its ledger, its memory of events. A full ledger forgets the least important events first.",
+        button: "Shrink all ledgers",
+        waiting: "Forgetting…",
+      },
+      {
+        text: (count) =>
+          `Each ledger kept only ${count} events, including the checkpoint. Witnesses keep their own count of uptime, but a newcomer must rely on what is left.`,
+        button: "Add Kiki",
+        waiting: "Waiting for Kiki to verify the checkpoint…",
+      },
+      {
+        text: "Kiki verified the checkpoint, and got Ivo's uptime right. Bram has been running just as long, but without a checkpoint.",
+        button: "Compare with Bram",
+        waiting: "Comparing…",
       },
     ],
-    conclusion: () => "It reached everybody.",
+    conclusion: (minutes) =>
+      `Kiki missed about ${minutes} minutes of Bram's uptime, because the events that showed them were forgotten. A checkpoint preserves that history in a single event.`,
   },
   forgery: {
     title: "Catch a liar",
     steps: [
       {
-        text: () => "Follow one event through the network.",
-        button: "Start",
-        waiting: "Waiting for it to reach everybody…",
+        text: "Zuzu wants everybody to think that Lumi has left. He can write a goodbye in Lumi's name, but can sign it only with his own key.",
+        button: "Forge a goodbye",
+        waiting: "Waiting for the signature checks…",
+      },
+      {
+        text: "All seven rejected it, because the signature didn't match Lumi's key. So Zuzu tries a lie in his own name: “Lumi has restarted 99 times.”",
+        button: "Send the false report",
+        waiting: "Waiting for everybody to read it…",
       },
     ],
-    conclusion: () => "It reached everybody.",
+    conclusion:
+      "The signature was valid, so everybody stored the report, but no count changed: they had watched Lumi for over ten minutes themselves. A newcomer could still be fooled.",
   },
 };
