@@ -74,6 +74,7 @@ export interface HeldBelief {
 
 /** The history of one event in the whole network. */
 export interface EventSpread {
+  /** Includes its `source`, which shows why a personality filters it out. */
   readonly event: TracedEvent;
   /** Oldest first. A nara's last entry is its current state. Without one, it has never heard. */
   readonly fates: readonly EventFate[];

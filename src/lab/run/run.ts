@@ -9,7 +9,7 @@ import type { Cancel } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { hashId } from "../../nara/codec/hash-id.ts";
-import type { SyncEvent } from "../../nara/events/sync-event.ts";
+import { encodeSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import type { EventEntry, TracedMessage } from "../../nara/runtime/trace.ts";
 import { createSimulatedCrypto } from "../../simulation/simulated-crypto.ts";
 import { createSimulation } from "../../simulation/simulation.ts";
@@ -117,7 +117,10 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
       epochMs,
       naras: [...members.values()].map((member) => member.truth(holders)),
       journal: journal.entries(),
-      spread: history && { event: toTraced(history), fates: [...history.fates] },
+      spread: history && {
+        event: { ...toTraced(history), source: encodeSyncEvent(history.event) },
+        fates: [...history.fates],
+      },
       subject,
       beliefs: holders.flatMap((held) => (held.name === subject ? [] : held.beliefAbout(subject))),
       guide: state,

@@ -70,9 +70,7 @@ export const panels = {
     uptime: (time: string) => `The true total is ${time} (a minute off counts as right).`,
     clout: "Clout is reputation. It has no true value: each nara forms its own opinion.",
     score: (right: number, total: number) =>
-      right === total
-        ? "Everybody is right."
-        : `${right} of ${total} ${right === 1 ? "is" : "are"} right.`,
+      right === total ? "Everybody is right." : `Right answers: ${right} of ${total}.`,
     nobody: "No other nara is running.",
     list: "What each nara believes",
     answers: { ONLINE: "yes", OFFLINE: "no", MISSING: "missing" },
@@ -86,6 +84,7 @@ export const panels = {
       stopped: (nara: string) => `What ${nara} knew before it stopped`,
       crashed: (nara: string) => `What ${nara} knew before it crashed`,
     },
+    untraceable: "The lab has no record of its route. Try a newer event.",
     follow: "Follow this event",
   },
 };

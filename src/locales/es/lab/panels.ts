@@ -80,6 +80,7 @@ export const panels: typeof english.panels = {
       stopped: (nara) => `Lo que sabía ${nara} antes de detenerse`,
       crashed: (nara) => `Lo que sabía ${nara} antes de caerse`,
     },
+    untraceable: "No hay registro de su ruta. Prueba con un evento más reciente.",
     follow: "Seguir este evento",
   },
 };

@@ -72,11 +72,16 @@ export const BeliefsPanel = () => {
       <p class="principle">
         {describeTruth()} {describeScore()}
       </p>
-      <ul class="belief-list" tabindex="0" aria-label={texts.list}>
+      <ul
+        class="belief-list"
+        classList={{ "is-crowded": frame.beliefs.length > 8 }}
+        tabindex="0"
+        aria-label={texts.list}
+      >
         <Index each={frame.beliefs}>
           {(belief) => (
             <li>
-              <Face name={belief().holder} size={frame.beliefs.length > 8 ? 22 : 44} />
+              <Face name={belief().holder} size={44} />
               <NaraName name={belief().holder} />
               <span class="belief-answer" data-verdict={judge(belief())}>
                 {judge(belief()) === "wrong" && hiddenWords(texts.wrong)}

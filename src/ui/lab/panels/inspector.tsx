@@ -7,6 +7,7 @@ import { listen, runEvery } from "../../base/scoped.ts";
 import type { NetworkSelection, NetworkSource } from "../../features/network/base/source.ts";
 import { Dashboard } from "../../features/network/dashboard.tsx";
 import { useLab } from "../lab-context.ts";
+import { formatRunTime } from "../run-time.ts";
 import "./panels.css";
 
 const pollIntervalMs = 1000;
@@ -28,6 +29,10 @@ export const Inspector = () => {
   runEvery(pollIntervalMs, poll);
   createComputed(() => frame.playback.state === "paused" && poll());
 
+  // The nara's log shows the same times as the time bar.
+  const timeWithSeconds = (atMs: number) => formatRunTime(atMs - frame.epochMs);
+  const dates = { ...display.catalogue.dates, timeWithSeconds };
+
   const createSource = ({ key, name, view }: InspectedNara): NetworkSource => ({
     // A crashed nara had no time to notice that it lost its connections.
     view: mergeProps(view, () =>
@@ -44,8 +49,13 @@ export const Inspector = () => {
   });
 
   const close = () => player.inspect(undefined);
-  // The log appends the reason to the id of a dropped event.
-  const follow = () => player.focus({ event: selection.event?.split(".")[0] }).then(close);
+  const [untraceable, setUntraceable] = createSignal<string>();
+  const follow = async (): Promise<void> => {
+    // The log appends the reason to the id of a dropped event.
+    await player.focus({ event: selection.event?.split(".")[0] });
+    if (frame.spread) await close();
+    else setUntraceable(selection.event);
+  };
   const opener = document.activeElement;
   onCleanup(() => queueMicrotask(() => opener instanceof HTMLElement && opener.focus()));
   listen(window, "keydown", ({ key, defaultPrevented, target }: KeyboardEvent) => {
@@ -64,8 +74,13 @@ export const Inspector = () => {
         <button type="button" class="primary" hidden={!selection.event} onClick={follow}>
           {texts.follow}
         </button>
+        <p role="status">
+          {selection.event && selection.event === untraceable() && texts.untraceable}
+        </p>
       </header>
-      <DisplayContextProvider.Provider value={{ ...display, pollKey }}>
+      <DisplayContextProvider.Provider
+        value={{ ...display, catalogue: { ...display.catalogue, dates }, pollKey }}
+      >
         <Show when={frame.inspected?.key} keyed>
           {(_key) => {
             const source = frame.inspected && createSource(frame.inspected);

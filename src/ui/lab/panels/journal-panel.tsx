@@ -14,7 +14,11 @@ export const JournalPanel = () => {
   const { describeEntry, describeFates } = useWording();
   const latest = createMemo(() => {
     const fates = frame.spread ? describeFates(frame.spread).reverse() : [];
-    return [...fates, ...frame.journal.map(describeEntry)].sort((a, b) => b.atMs - a.atMs);
+    const entries = frame.journal.map(describeEntry);
+    // The event's own entry already says who created it.
+    const origin = entries.find(({ eventId }) => eventId && eventId === frame.spread?.event.id);
+    if (origin && origin.nara === fates.at(-1)?.nara) fates.pop();
+    return [...fates, ...entries].sort((a, b) => b.atMs - a.atMs);
   });
 
   const [isReading, setReading] = createSignal(false);

@@ -80,7 +80,7 @@ const Invitation = () => {
       {/* In an experiment, the button would compete with that of the step. */}
       <Show when={!frame.guide && tease()}>
         {(action) => (
-          <button type="button" class="primary" onClick={() => act(action())}>
+          <button type="button" onClick={() => act(action())}>
             {texts.panels.spread.tease(shownName(action().nara), shownName(action().target))}
           </button>
         )}
@@ -115,7 +115,7 @@ const Chart = (props: Pick<EventSpread, "fates">) => {
                 width={`${width()}%`}
               >
                 <rect width="100%" height="100%" />
-                <text x="50%" y={span().type === "partition" ? "1.3em" : "2.6em"}>
+                <text x="50%" y={span().type === "partition" ? "12%" : "88%"}>
                   {width() > 20 && texts.disruptions[span().type]}
                 </text>
               </svg>
