@@ -43,7 +43,14 @@ export const JournalPanel = () => {
     const isFollowed = () => line().eventId === frame.spread?.event.id;
     const follow = () => player.focus({ event: line().eventId });
     return (
-      <Show when={line().eventId} fallback={<LabLine {...line()} />}>
+      <Show
+        when={line().eventId}
+        fallback={
+          <div tabindex="-1">
+            <LabLine {...line()} />
+          </div>
+        }
+      >
         <div class="log-row" classList={{ unfolded: isFollowed() }}>
           <button type="button" tabindex="-1" onClick={follow}>
             <LabLine {...line()} note={isFollowed() ? journal.followed : ""} />
@@ -60,14 +67,15 @@ export const JournalPanel = () => {
     <Panel
       title={log.title}
       class="lab-panel log-panel"
-      controls={<p class="principle">{journal.hint}</p>}
-    >
-      <div class="log-body">
-        <Show when={hasNews()}>
-          <button type="button" class="primary" onClick={resume}>
+      controls={
+        <Show when={hasNews()} fallback={<p class="principle">{journal.hint}</p>}>
+          <button type="button" onClick={resume}>
             {journal.showLatest}
           </button>
         </Show>
+      }
+    >
+      <div class="log-body">
         <LogList
           ref={(element) => {
             scroller = element;

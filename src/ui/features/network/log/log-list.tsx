@@ -88,16 +88,16 @@ export const LogList = <Row extends { readonly key: string }>(props: LogListProp
     if (last && last.index + prefetchedRows >= props.rows.length) props.onNearEnd?.();
   });
 
-  /** The log is a single tab stop. The arrow keys move between the first buttons of its rows. */
+  /** The log is a single tab stop. The arrow keys move between rows with a `tabindex`. */
   const moveFocus: JSX.EventHandler<HTMLElement, KeyboardEvent> = (event) => {
     if (event.key !== "ArrowDown" && event.key !== "ArrowUp") return;
     const current = event.target.closest<HTMLElement>("[data-index]")?.dataset.index;
     const step = event.key === "ArrowDown" ? 1 : -1;
     const next = current === undefined ? virtualizer.range?.startIndex : Number(current) + step;
-    const button = event.currentTarget.querySelector<HTMLElement>(`[data-index="${next}"] button`);
-    if (button === null) return;
+    const row = event.currentTarget.querySelector<HTMLElement>(`[data-index="${next}"] [tabindex]`);
+    if (row === null) return;
     event.preventDefault();
-    button.focus();
+    row.focus();
   };
 
   const renderSlot = (key: string) => (
