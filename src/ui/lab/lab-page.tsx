@@ -45,26 +45,26 @@ export const LabPage = (props: { readonly catalogue: Catalogue; readonly texts: 
             {texts.getNara}
           </a>
         </Show>
-        <div class="lab-notice" role="alert">
-          <Show when={session.notice()} keyed>
-            {({ type, detail }) => (
-              <div class="notice">
-                <p id="notice">{texts.notices[type]}</p>
-                {type === "workerFailed" ? (
-                  <button type="button" onClick={() => location.reload()}>
-                    {broken.reload}
-                  </button>
-                ) : (
-                  <button type="button" onClick={session.dismissNotice}>
-                    {common.close}
-                  </button>
-                )}
-                {detail && <input readOnly aria-labelledby="notice" value={detail} ref={select} />}
-              </div>
-            )}
-          </Show>
-        </div>
       </header>
+      <div class="lab-notice" role="alert">
+        <Show when={session.notice()} keyed>
+          {({ type, detail }) => (
+            <div class="notice">
+              <p id="notice">{texts.notices[type]}</p>
+              {type === "workerFailed" ? (
+                <button type="button" onClick={() => location.reload()}>
+                  {broken.reload}
+                </button>
+              ) : (
+                <button type="button" onClick={session.dismissNotice}>
+                  {common.close}
+                </button>
+              )}
+              {detail && <input readOnly aria-labelledby="notice" value={detail} ref={select} />}
+            </div>
+          )}
+        </Show>
+      </div>
       <Show when={session.lab()} keyed fallback={<main>{!session.notice() && texts.loading}</main>}>
         {(lab) => (
           <LabContextProvider.Provider value={lab}>
