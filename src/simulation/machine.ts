@@ -41,6 +41,7 @@ export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine 
   const timers = new Set<Cancel>();
   let state: "running" | "frozen" | "dead" = "running";
   let skewNs = 0n;
+  let time: Pick<Clock, "nowNs" | "monotonicMs"> = clock;
   let cancelPlazaTimeout: Cancel = () => {};
   let stopServing: Cancel = () => {};
 
@@ -74,8 +75,8 @@ export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine 
   const attach: Machine["attach"] = ({ plaza, mesh, ...others }) => ({
     ...others,
     clock: {
-      nowNs: () => clock.nowNs() + skewNs,
-      monotonicMs: clock.monotonicMs,
+      nowNs: () => time.nowNs() + skewNs,
+      monotonicMs: () => time.monotonicMs(),
       after,
       yieldToEventLoop: createYieldToEventLoop({
         monotonicMs: clock.monotonicMs,
@@ -130,6 +131,9 @@ export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine 
     die() {
       if (state === "dead") return;
       state = "dead";
+      // The clock stops too, so that the nara's last beliefs can be inspected later.
+      const [nowNs, monotonicMs] = [clock.nowNs(), clock.monotonicMs()];
+      time = { nowNs: () => nowNs, monotonicMs: () => monotonicMs };
       cancelPlazaTimeout();
       waiting.length = 0;
       for (const cancel of timers) cancel();

@@ -60,7 +60,10 @@ export const attacksService = builtInService({
         const event = newSyncEvent("chau", clock.nowNs(), payload);
         return sendToAll(signSyncEvent(event, name, nara.keyPair));
       },
-      /** Reports, with a valid signature, that another nara has restarted 99 more times. */
+      /**
+       * Reports, with a valid signature, that another nara has restarted 99 more times. Naras rely on
+       * reports only for ten minutes after a first meeting or an outage (life/lives.ts).
+       */
       lie(name: string): Result<SyncEvent> {
         const { startTimeS, restarts } = nara.lives.lifeOf(name);
         if (startTimeS === 0) return notMet(name);

@@ -1,10 +1,15 @@
 /** One member of the cast across its restarts: its current instance, and the truth about it. */
 import { secondsOf } from "../../nara/base/nanoseconds.ts";
+import type { MeshTransport } from "../../nara/base/ports.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
+import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import { auraOf } from "../../nara/identity/aura.ts";
 import { memoryProfile } from "../../nara/identity/host.ts";
+import type { PeerRequest } from "../../nara/mesh/client.ts";
+import { meshUrl } from "../../nara/mesh/wire/protocol.ts";
+import { tracedRequest } from "../../nara/mesh/wire/traced-requests.ts";
 import { createNara } from "../../nara/nara.ts";
-import type { TraceEntry } from "../../nara/runtime/trace.ts";
+import type { EventEntry, TracedMessage } from "../../nara/runtime/trace.ts";
 import { checkpointsService } from "../../nara/services/checkpoints/checkpoints.ts";
 import { stashService } from "../../nara/services/stash/stash.ts";
 import { createSimulatedNara } from "../../simulation/simulated-nara.ts";
@@ -29,14 +34,15 @@ export interface Member {
 interface MemberDeps {
   readonly simulation: Simulation;
   readonly texts: CurrentTexts;
-  onTrace(entry: TraceEntry): void;
+  onSent(message: TracedMessage): void;
+  onEvent(entry: EventEntry<SyncEvent>): void;
   /** Called for a logged error, and for a vote on a checkpoint that has failed. */
   onFailure(error: string): void;
 }
 
 /** Creates a member that is not running yet. */
 export function createMember(name: CastName, deps: MemberDeps): Member {
-  const { simulation, texts, onFailure } = deps;
+  const { simulation, texts, onSent, onEvent, onFailure } = deps;
   const { clock } = simulation;
   const identity = identityOf(name);
   const { id, personality } = identity;
@@ -49,7 +55,7 @@ export function createMember(name: CastName, deps: MemberDeps): Member {
   const node = createSimulatedNara(simulation, {
     name,
     identity,
-    meshIp: `100.64.0.${cast.indexOf(name) + 1}`,
+    meshIp: meshIpOf(name),
     create(ports): LabNara {
       const nara = createNara({
         identity,
@@ -57,9 +63,16 @@ export function createMember(name: CastName, deps: MemberDeps): Member {
         texts,
         services: labServices,
         mayHaveNote: node.starts() > 1,
-        ports: { ...ports, log: ({ level, text }) => level === "error" && onFailure(text) },
+        ports: {
+          ...ports,
+          mesh: tapRequests(ports.mesh, onSent),
+          log: ({ level, text }) => level === "error" && onFailure(text),
+        },
       });
-      nara.trace(deps.onTrace);
+      nara.trace((entry) => {
+        if (entry.type === "sent" && !isMeshRequest(entry.message)) onSent(entry.message);
+        if ("event" in entry && isRunning() && nara === instance()) onEvent(entry);
+      });
       onBallotFailure(nara, onFailure);
       return nara;
     },
@@ -121,7 +134,22 @@ export function createMember(name: CastName, deps: MemberDeps): Member {
   };
 }
 
+const meshIpOf = (name: CastName) => `100.64.0.${cast.indexOf(name) + 1}`;
+const isMeshRequest = ({ transport, isResponse }: TracedMessage) =>
+  transport === "mesh" && !isResponse;
 const stashOf = ({ runtime }: LabNara) => runtime.apiOf(stashService);
+
+/** Reports each request as it leaves. The trace has it only if and when its response arrives. */
+const tapRequests = (mesh: MeshTransport, onSent: MemberDeps["onSent"]): MeshTransport => ({
+  ...mesh,
+  send(url, request, limits) {
+    // The mesh client passes its whole description of the request as the limits.
+    const { path, content } = limits as PeerRequest;
+    const peer = cast.find((name) => meshUrl(meshIpOf(name)) === url);
+    onSent(tracedRequest(path, peer, content));
+    return mesh.send(url, request, limits);
+  },
+});
 
 /** A vote ends long after its command has returned, and only the view has its outcome. */
 function onBallotFailure({ runtime }: LabNara, listener: (reason: string) => void): void {

@@ -134,10 +134,8 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
       simulation,
       texts,
       onFailure: (error) => recordFailure(name, error),
-      onTrace(entry) {
-        if (entry.type === "sent") recordMessage(name, entry.message);
-        else if ("event" in entry && member.isRunning()) recordEvent(name, entry);
-      },
+      onSent: (message) => recordMessage(name, message),
+      onEvent: (entry) => recordEvent(name, entry),
     });
     members.set(name, member);
     member.start();

@@ -107,7 +107,7 @@ export interface PeerRequestError {
 export const isOverloaded = (status: number | undefined): boolean =>
   status === 429 || (status !== undefined && status >= 500);
 
-interface PeerRequest extends MeshRequestLimits, ListRequestHooks {
+export interface PeerRequest extends MeshRequestLimits, ListRequestHooks {
   readonly method: "GET" | "POST";
   readonly path: MeshPath;
   /** The query string, without the leading `?`. */

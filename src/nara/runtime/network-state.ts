@@ -177,7 +177,11 @@ export function createNetworkState(
     },
     clockSkew: createClockSkew(),
     setConnected(canReceive) {
+      // The tracker samples the connection whenever it is read. Sampling on both sides of the change
+      // makes the interval exact, and independent of when a page has last read a belief.
+      offlineTracker.intervals();
       isConnected = canReceive;
+      offlineTracker.intervals();
     },
     followErasures() {
       // Apply past erasures too, because the state may come from a backup that predates them.
