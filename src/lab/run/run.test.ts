@@ -6,9 +6,9 @@ import { createRun, type LabRun } from "./run.ts";
 
 const tease = { type: "tease", nara: "lumi", target: "pim" } as const;
 
-/** Starts six naras, and lets them boot. `act` returns the snapshot some seconds after an action. */
-async function startRun(language: "en" | "es" = "en", bootMs = 150_000) {
-  const run = createRun({ seed: 1, naraCount: 6 }, () => textsByLanguage[language]);
+/** Starts the naras, and lets them boot. `act` returns the snapshot some seconds after an action. */
+async function startRun({ naraCount = 5, texts = textsByLanguage.en, bootMs = 150_000 } = {}) {
+  const run = createRun({ seed: 1, naraCount }, () => texts);
   const traffic: (SentMessage & { atMs: number })[] = [];
   run.onMessage((sent) => traffic.push({ ...sent, atMs: run.nowMs() }));
   await run.advanceTo(bootMs);
@@ -33,7 +33,7 @@ test("a stop is noticed at once, a crash is not, and a restart recovers the note
   expect(naras[1]).toMatchObject({ note: "tea", restarts: 1, uptimeS: 185 });
   expect((await act({ type: "crash", nara: "oda" })).beliefs[0]!.online).toBe("ONLINE");
   const known = await run.query("oda", "describeLife", ["pim"]);
-  expect((await act({ type: "add" }, 60)).naras[6]!.heldEvents).toBeGreaterThan(10);
+  expect((await act({ type: "add" }, 60)).naras[5]!.heldEvents).toBeGreaterThan(10);
   expect(await run.query("oda", "describeLife", ["pim"])).toEqual(known);
 });
 
@@ -55,7 +55,7 @@ test("a tease is blocked by a partition, spreads after it, and is forgotten", as
 });
 
 test("a postcard and a checkpoint are followed, and failures reach the journal", async () => {
-  const { run, act, fates } = await startRun();
+  const { run, act, fates } = await startRun({ naraCount: 7 });
   expect((await act({ type: "postcard", nara: "pim" })).spread!.event.text).toContain("came home");
   expect((await act({ type: "checkpoint", nara: "pim" })).spread!.event.kind).toBe("checkpoint");
   expect((await act({ type: "checkpoint", nara: "pim" }, 0)).journal[0]!.type).toBe("failure");
@@ -73,9 +73,9 @@ test("without the plaza, a forgery is rejected and a lie is stored", async () =>
   const { run, act, fates } = await startRun();
   await act({ type: "plaza", isOn: false });
   await act({ ...tease, type: "forge" });
-  expect(Object.values(fates())).toEqual(Array(5).fill("rejected"));
+  expect(Object.values(fates())).toEqual(Array(4).fill("rejected"));
   await act({ ...tease, type: "lie" });
-  expect(Object.values(fates())).toEqual(Array(6).fill("stored"));
+  expect(Object.values(fates())).toEqual(Array(5).fill("stored"));
   expect((await run.apply({ ...tease, target: "yuki" })).ok).toBe(false);
   expect((await run.apply({ type: "partition", naras: [...cast] })).ok).toBe(false);
   expect((await run.query("pim", "writeNote", ["tea"])).ok).toBe(false);
@@ -113,13 +113,14 @@ test("neither the slicing of time, nor the language, nor watching changes a run"
     { type: "stop", nara: "oda" },
     { type: "restart", nara: "oda" },
   ];
-  const [plain, watched] = [await startRun("en", 0), await startRun("es", 0)];
+  const plain = await startRun({ bootMs: 0 });
+  const watched = await startRun({ bootMs: 0, texts: textsByLanguage.es });
   for (const action of actions) {
     const { nowMs } = await plain.act(action, 35.5);
     await watched.run.apply(action);
     for (let slice = 0; watched.run.nowMs() < nowMs; slice++) {
       await watched.run.advanceTo(Math.min(nowMs, watched.run.nowMs() + 777));
-      await watch(watched.run, cast[slice % 6]!);
+      await watch(watched.run, cast[slice % 5]!);
     }
   }
   const outcomeOf = ({ run, traffic }: typeof plain) => [
