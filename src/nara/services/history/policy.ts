@@ -31,11 +31,12 @@ const sizesByMode: { readonly [Mode in MemoryMode]: BootSizes } = {
 /**
  * Returns the limits for a memory mode (the setting that determines the size of the ledger).
  *
- * @param capacity The ledger's capacity. It caps `wanted`, but not below the size of one response.
+ * @param capacity The ledger's capacity. It caps `wanted`, but not below the size of two responses.
+ *   A single peer is not enough, because its personality may have filtered out events.
  */
 export function bootSizesOf(mode: MemoryMode, capacity: number): BootSizes {
   const sizes = sizesByMode[mode];
-  return { ...sizes, wanted: Math.min(sizes.wanted, Math.max(sizes.size, capacity)) };
+  return { ...sizes, wanted: Math.min(sizes.wanted, Math.max(2 * sizes.size, capacity)) };
 }
 
 const kindsFetchedAfterSleep = Object.values(eventKinds)

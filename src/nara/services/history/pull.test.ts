@@ -138,5 +138,6 @@ test("the number of samples depends on the memory mode and on the capacity of th
   expect(samplesOf("short", 20_000)).toBe(5);
   expect(samplesOf("hog", 320_000)).toBe(16);
   expect(samplesOf("custom", 12_000)).toBe(2);
-  expect(samplesOf("custom", 10)).toBe(1);
+  // A single peer may have filtered out events.
+  expect(samplesOf("custom", 10)).toBe(2);
 });
