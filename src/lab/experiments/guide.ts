@@ -17,8 +17,11 @@ export interface Guide {
   abandon(): void;
 }
 
-/** A step can miss its moment, for example if the user has let a rumour grow too old for zines. */
-const stepTimeoutMs = 20 * 60_000;
+/**
+ * How long the user watches a step, at its speed, before the guide gives up. A step can miss its
+ * moment, for example if the user has let a rumour grow too old for zines.
+ */
+const stepTimeoutMs = 30_000;
 
 export function createGuide(experiment: ExperimentId): Guide {
   const { steps, subject, question } = experiments[experiment];
@@ -57,7 +60,7 @@ export function createGuide(experiment: ExperimentId): Guide {
         const figures = step.figures?.(run) ?? [];
         const phase = next === undefined ? "finished" : "ready";
         state = { ...state, step: state.step + 1, phase, speed: (next ?? step).speed, figures };
-      } else if (run.nowMs - startedAtMs >= stepTimeoutMs) {
+      } else if (run.nowMs - startedAtMs >= stepTimeoutMs * step.speed) {
         abandon();
       }
     },

@@ -69,7 +69,7 @@ export function ExperimentsPanel() {
         aria-expanded={isExpanded()}
         onClick={() => setExpanded(!isExpanded())}
       >
-        {texts.title}
+        {texts.showAll}
       </button>
       <For each={entries.slice(0, position())}>{entry}</For>
       <div class="experiment" data-phase={frame.guide?.phase}>

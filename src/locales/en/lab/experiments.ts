@@ -1,4 +1,5 @@
 import type { ExperimentId } from "../../../lab/contract/script.ts";
+import { formatPoints } from "../../formats.ts";
 
 /** A function receives the figures that the previous step has measured. */
 type Narration = string | ((...figures: number[]) => string);
@@ -12,6 +13,7 @@ interface ExperimentStory {
 
 export const experiments = {
   title: "Experiments",
+  showAll: "All",
   freePlay: "Free play",
   invitation:
     "Each creature is a nara: a small program that knows only what the others tell it. Six short experiments show how that works.",
@@ -26,8 +28,6 @@ export const experiments = {
   paused: "Paused. Press Play to continue.",
   abandoned: "This run has left the experiment's script. Keep exploring, or start over.",
 };
-
-const score = new Intl.NumberFormat("en", { maximumFractionDigits: 1 }).format;
 
 export const stories: Record<ExperimentId, ExperimentStory> = {
   rumour: {
@@ -116,13 +116,13 @@ export const stories: Record<ExperimentId, ExperimentStory> = {
       },
       {
         text: (min, max) =>
-          `Fen ignored it, and the other six scored the very same tease from ${score(min)} to ${score(max)}. Wipe Bram's memory to see whether his score was just chance.`,
+          `Fen ignored it, and the other six scored the very same tease from ${formatPoints(min)} to ${formatPoints(max)}. Wipe Bram's memory to see whether his score was just chance.`,
         button: "Restart Bram",
         waiting: "Waiting for Bram to hear it again…",
       },
     ],
     conclusion: (clout) =>
-      `Bram heard the tease again, and again arrived at ${score(clout)}. Clout has no global score: each nara computes it from events, with its own personality and taste.`,
+      `Bram heard the tease again, and again arrived at ${formatPoints(clout)}. Clout has no global score: each nara computes it from events, with its own personality and taste.`,
   },
   memory: {
     title: "Run out of memory",
@@ -141,7 +141,7 @@ export const stories: Record<ExperimentId, ExperimentStory> = {
         text: (count) =>
           `Each ledger kept only ${count} events, including the checkpoint. Witnesses keep their own count of uptime, but a newcomer must rely on what is left.`,
         button: "Add Kiki",
-        waiting: "Waiting for Kiki to verify the checkpoint…",
+        waiting: "Kiki ignores it until she can identify the signers…",
       },
       {
         text: "Kiki verified the checkpoint, and got Ivo's uptime right. Bram has been running just as long, but without a checkpoint.",

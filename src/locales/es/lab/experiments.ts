@@ -1,7 +1,9 @@
 import type * as english from "../../en/lab/experiments.ts";
+import { formatPoints } from "../../formats.ts";
 
 export const experiments: typeof english.experiments = {
   title: "Experimentos",
+  showAll: "Todos",
   freePlay: "Modo libre",
   invitation:
     "Cada criatura es un nara: un pequeño programa que solo sabe lo que le cuentan los demás. Seis experimentos breves muestran cómo funciona.",
@@ -16,8 +18,6 @@ export const experiments: typeof english.experiments = {
   paused: "En pausa. Reanuda para continuar.",
   abandoned: "La simulación se ha salido del guion. Sigue explorando o vuelve a empezar.",
 };
-
-const score = new Intl.NumberFormat("es", { maximumFractionDigits: 1 }).format;
 
 export const stories: typeof english.stories = {
   rumour: {
@@ -106,13 +106,13 @@ export const stories: typeof english.stories = {
       },
       {
         text: (min, max) =>
-          `Fen la ignoró, y los otros seis puntuaron la misma broma entre ${score(min)} y ${score(max)}. Borra la memoria de Bram para ver si lo suyo fue casualidad.`,
+          `Fen la ignoró, y los otros seis puntuaron la misma broma entre ${formatPoints(min)} y ${formatPoints(max)}. Borra la memoria de Bram para ver si lo suyo fue casualidad.`,
         button: "Reiniciar a Bram",
         waiting: "Esperando a que Bram vuelva a oírla…",
       },
     ],
     conclusion: (clout) =>
-      `Bram volvió a oír la broma y volvió a darle ${score(clout)}. No hay una fama global: cada nara la calcula a partir de los eventos, según su personalidad y sus gustos.`,
+      `Bram volvió a oír la broma y volvió a darle ${formatPoints(clout)}. No hay una fama global: cada nara la calcula a partir de los eventos, según su personalidad y sus gustos.`,
   },
   memory: {
     title: "Se acaba la memoria",
@@ -131,7 +131,7 @@ export const stories: typeof english.stories = {
         text: (count) =>
           `Cada registro conservó solo ${count} eventos, incluido el checkpoint. Los testigos llevan su propia cuenta, pero un recién llegado depende de lo que queda.`,
         button: "Añadir a Kiki",
-        waiting: "Esperando a que Kiki lo verifique…",
+        waiting: "Kiki lo ignora hasta identificar a los firmantes…",
       },
       {
         text: "Kiki verificó el checkpoint y acertó el tiempo en línea de Ivo. Bram lleva el mismo tiempo, pero sin checkpoint.",
