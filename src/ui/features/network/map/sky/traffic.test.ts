@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { overlaps } from "./geometry.ts";
 import { layOutSky } from "./layout.ts";
 import type { SkySignal } from "./model.ts";
-import { type ShownSignal, withSignal } from "./traffic.ts";
+import { reachOf, type ShownSignal, withSignal } from "./traffic.ts";
 
 const size = { width: 860, height: 360 };
 const names = Array.from({ length: 12 }, (_, index) => `n${index}`);
@@ -42,4 +42,12 @@ test("a response leaves when its request has arrived", () => {
 
 test("repeated signals, and those of naras that are not in the sky, are left out", () => {
   expect(show([ping("n0", "n1"), ping("n0", "n1"), ping("n0", "nobody")])).toHaveLength(1);
+});
+
+test("only a blocked flight ends at the partition, from either side", () => {
+  const at = (x: number) => ({ ...slots.get("n0")!, x });
+  const blocked = { ...ping("n0", "n1"), isBlocked: true };
+  expect(reachOf(blocked, at(0), at(100), 25)).toBeCloseTo(0.25);
+  expect(reachOf(blocked, at(100), at(0), 25)).toBeCloseTo(0.75);
+  expect(reachOf(ping("n0", "n1"), at(0), at(100), 25)).toBe(1);
 });
