@@ -16,6 +16,7 @@ import {
   textOf,
 } from "./engines/tab-actions.ts";
 import { startWebKit } from "./engines/webkit.ts";
+import { readyStepButton } from "./support/lab-page.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startServer } from "./support/server.ts";
 import { startWebsite } from "./support/website.ts";
@@ -82,6 +83,29 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
     } finally {
       await engine.close();
       await plaza.close();
+      await server.stop();
+    }
+  });
+
+  test(`the lab runs an experiment and replays its link in ${engineName}`, async ({
+    launchOptions,
+  }) => {
+    const server = await startServer("--residents", "0");
+    const engine = await startEngine(launchOptions);
+    try {
+      const tab = await engine.openTab(`${server.url}/lab`);
+      await click(tab, "button", "Start the first experiment");
+      const advance = async (): Promise<string> => {
+        await tab.evaluate(`document.querySelector("${readyStepButton}")?.click() ?? null`);
+        return textOf(tab, ".experiment");
+      };
+      await expect.poll(advance, { timeout: 150_000 }).toContain("Next experiment");
+      await click(tab, "button", "Copy link");
+      await expect.poll(() => read(tab, "location.hash")).toMatch(/^#./);
+      await tab.reload();
+      await expect.poll(() => textOf(tab, "header [role=alert]")).toContain("reproduced exactly");
+    } finally {
+      await engine.close();
       await server.stop();
     }
   });

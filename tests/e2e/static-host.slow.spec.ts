@@ -52,6 +52,10 @@ test("two pages on a static host meet on the broker, and deep links and invitati
       /their postcards|a postcard|present|resident|confidant/i,
     );
   }
+  await bob.goto(`${host.url}network`);
+  await expect(bob.getByText("in the lab")).toHaveAttribute("href", `${base}lab/?lang=en`);
+  await bob.goto(`${host.url}lab/`);
+  await expect(bob.getByText("Get your own nara")).toHaveJSProperty("href", host.url);
 
   await Promise.all([alice.close(), bob.close()]);
   host.stop();

@@ -49,7 +49,6 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
     setSearch({ event: undefined, ...change }, { replace: !("nara" in change) });
   return (
     <div class="network-page">
-      <LabLink />
       <NetworkTextsProvider.Provider value={props.texts}>
         <Dashboard
           source={source}
@@ -62,6 +61,7 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
           onSelect={select}
         />
       </NetworkTextsProvider.Provider>
+      <LabLink />
     </div>
   );
 };

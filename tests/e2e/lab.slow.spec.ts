@@ -1,0 +1,127 @@
+/** The lab's links and controls, and the places in which it is hosted. */
+import { execSync } from "node:child_process";
+import { expect, type Locator, test } from "@playwright/test";
+import { expectNoAxeViolations } from "./support/axe.ts";
+import { faults, startGateway } from "./support/gateway.ts";
+import { buttonIn, finishFirstExperiment } from "./support/lab-page.ts";
+import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
+import { serverForAllTests } from "./support/shared-server.ts";
+import { startStaticHost } from "./support/static-host.ts";
+import { appIsCached } from "./support/two-builds.ts";
+import { startWebsite } from "./support/website.ts";
+
+const server = serverForAllTests("--residents", "0");
+test.use({ hasTouch: true, serviceWorkers: "allow" });
+
+test("another website can frame the server's lab and the standalone build", async ({ page }) => {
+  execSync("npm run build:lab", { stdio: "pipe" });
+  const [host, website] = [await startStaticHost("dist/lab", "/a/b/"), await startWebsite()];
+  for (const url of [`${server.url}/lab`, host.url]) {
+    website.html = `<iframe src="${url}" sandbox="allow-scripts allow-same-origin" width="1200" height="700"></iframe>`;
+    await page.goto(website.url);
+    const lab = page.frameLocator("iframe");
+    await expect(lab.getByRole("log")).toContainText("hey there");
+    await expect(lab.getByText("Get your own nara")).toHaveCount(url === host.url ? 0 : 1);
+    await buttonIn(lab, /^Copy link/).click();
+    await expect(lab.getByRole("alert").getByRole("textbox")).toHaveValue(/\/#[\w-]+$/);
+  }
+  host.stop();
+  website.stop();
+});
+
+test("a link is the same after going back and after a reload, and a damaged one says so", async ({
+  page,
+}) => {
+  const copyLink = async (): Promise<string> => {
+    await page.evaluate(() => history.replaceState(null, "", "."));
+    await buttonIn(page, /^Copy link/).click();
+    await expect(page).toHaveURL(/#/);
+    return new URL(page.url()).hash;
+  };
+  await page.goto(`${server.url}/lab`);
+  await finishFirstExperiment(page);
+  const link = await copyLink();
+
+  await page.getByRole("slider").press("Home");
+  await expect(buttonIn(page, "Next experiment")).toBeHidden();
+  await page.getByRole("slider").press("End");
+  await buttonIn(page, "Next experiment").waitFor();
+  expect(await copyLink()).toBe(link);
+
+  await page.reload();
+  await page.getByText("reproduced exactly").waitFor();
+  expect(await copyLink()).toBe(link);
+
+  await page.goto(`${server.url}/lab${link.slice(0, -9)}`);
+  await expect(page.getByRole("alert")).toContainText("damaged");
+  await expect(page.getByRole("log")).toContainText("hey there");
+});
+
+const inputs = {
+  touch: (control: Locator) => control.tap(),
+  async keyboard(control: Locator) {
+    const { keyboard } = control.page();
+    while (!(await control.evaluate((element) => element.matches(":focus"))))
+      await keyboard.press("Tab");
+    await keyboard.press("Enter");
+  },
+};
+
+for (const [input, press] of Object.entries(inputs)) {
+  test(`actions work by ${input} alone`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto(`${server.url}/lab`);
+    await expect(page.getByRole("log")).toContainText("Mochi says hey there");
+    // Each control after the first of its row appears only if the previous one has worked.
+    for (const name of [
+      ["Pause"],
+      ["Split", "Heal"],
+      ["Plaza: on", "Plaza: off"],
+      [/^Loss/, "20 %"],
+      ["Add a nara"],
+      [/^Mochi/, "Crash", "Restart", "Note…", "Save"],
+    ].flat())
+      await press(buttonIn(page, name).first());
+    for (const name of ["Loss: 20 %", /^Kiki/]) await expect(buttonIn(page, name)).toBeVisible();
+    await expect(page.getByRole("log")).toContainText("You give Mochi a note");
+  });
+}
+
+test("the lab has no accessibility violations", async ({ page }) => {
+  await page.goto(`${server.url}/lab`);
+  await finishFirstExperiment(page);
+  await buttonIn(page.getByRole("toolbar"), /^Mochi/).click();
+  await expectNoAxeViolations(page, "a finished experiment");
+  await buttonIn(page, "See what it knows").click();
+  await page.locator(".dashboard").waitFor();
+  await expectNoAxeViolations(page, "the inspector");
+});
+
+test("the app links to the lab without downloading it, and explains it when offline", async ({
+  page,
+  context,
+}) => {
+  const gateway = await startGateway(server.url);
+  gateway.injectFault(/\blab\b/, faults["a lost connection"]);
+  await visitAfterBirth(page, gateway.url);
+  await appIsCached(page);
+  const link = { name: "in the lab" };
+  await expect(page.getByRole("link", link)).toBeVisible();
+  await navigateTo(page, "Network");
+  await expect(page.locator(".network-page").getByRole("link", link)).toBeVisible();
+  await openView(page, "/about");
+  expect(gateway.faultCount()).toBe(0);
+
+  const opened = context.waitForEvent("page");
+  await page.getByRole("dialog").getByRole("link", link).click();
+  const lab = await opened;
+  await expect(lab.getByText("Check your connection")).toBeVisible();
+  gateway.clearFault();
+  await expect(lab.getByRole("log")).toContainText("hey there");
+  await expect(page).toHaveURL(/about$/);
+
+  await lab.goto(`${gateway.url}/lab?lang=es#x`);
+  await expect(lab).toHaveURL(`${gateway.url}/lab/?lang=es#x`);
+  await expect(buttonIn(lab, "English")).toBeVisible();
+  gateway.stop();
+});
