@@ -104,14 +104,11 @@ export function createPlayer({ clock, texts, build, onFrame, onError }: PlayerDe
   /** Advances from timer to timer until `isDone`, `toMs`, or a change of the guide's state. */
   async function advance(toMs: number, strideMs: number, isDone: () => boolean): Promise<void> {
     const { run, hasReached, proceed, state } = loaded();
-    const stage = (): string => `${run().guide()?.step} ${run().guide()?.phase}`;
-    const [firstStage, firstVerdict] = [stage(), state().verdict];
+    const [firstGuide, firstVerdict] = [run().guide(), state().verdict];
     while (!hasReached(Math.min(toMs, labLimits.maxDurationMs)) && !isDone()) {
-      await proceed(
-        Math.min(toMs, Math.max(Math.ceil(run().nextDueMs() ?? toMs), run().nowMs() + strideMs)),
-      );
+      await proceed(Math.min(toMs, Math.max(run().nextDueMs() ?? toMs, run().nowMs() + strideMs)));
       if (state().verdict === "damaged" && firstVerdict !== "damaged") return enter("paused");
-      if (playback.state !== "replaying" && stage() !== firstStage) return followGuide();
+      if (playback.state !== "replaying" && run().guide() !== firstGuide) return followGuide();
     }
   }
 
@@ -227,11 +224,16 @@ export function createPlayer({ clock, texts, build, onFrame, onError }: PlayerDe
     act: command(async (action) => {
       if (playback.state === "replaying") return err("replaying" as const);
       if (playback.state === "failed") return err("notApplicable" as const);
-      const result = await loaded().record(action);
+      const { run, record } = loaded();
+      const guide = run().guide();
+      const result = await record(action);
       if (result.ok && action.type === "nextStep") {
         // The step's text refers to the default focus.
         focus = {};
         followGuide();
+      } else if (run().guide() !== guide) {
+        // The user has left the experiment, so nothing would end a fast-forward.
+        speed = Math.min(speed, defaultSpeed);
       }
       return result;
     }),

@@ -46,7 +46,7 @@ export async function createRecording(
     unverified = undefined;
   }
 
-  /** Counts an action as performed, and runs what it has scheduled for the same instant. */
+  /** Counts an action as performed, which may complete the moment of a link. */
   function completeAction(): Promise<void> {
     performed += 1;
     return advanceTo(run.nowMs());

@@ -13,6 +13,11 @@ if (parsed.type === "help") console.log(helpText(scenarios));
 else if (parsed.type === "error") {
   console.error(parsed.reason);
   process.exitCode = 2;
+} else if (parsed.type === "replay") {
+  // Imported lazily, because these modules need the app, and the scenarios must run without it.
+  const { computeBuildId } = await import("../../scripts/loading-plugins.ts");
+  const { replay } = await import("../lab/replay.ts");
+  process.exitCode = await replay(parsed.link, computeBuildId());
 } else {
   const { seed, realKeys, twice, small } = parsed;
   const results: ScenarioResult[] = [];

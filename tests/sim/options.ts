@@ -19,6 +19,7 @@ export interface SimulationOptions {
 export type ParsedOptions =
   | SimulationOptions
   | { readonly type: "help" }
+  | { readonly type: "replay"; readonly link: string }
   /** `reason` is a message for the user that names the invalid option. */
   | { readonly type: "error"; readonly reason: string };
 
@@ -36,6 +37,8 @@ export const helpText = (scenarios: readonly Scenario[]): string => `npm run sim
   --keys KIND       simulated or real (Ed25519) signatures
   --twice           runs each scenario twice and compares the traces
   --summary KIND    text, or json: adds one last line of JSON
+  --replay LINK     replays a link from the lab instead of a scenario; exits with 0 if it is
+                    reproduced, 1 if it diverges, 2 if it is invalid, and 3 if the run throws
   --help
 
 ${scenarios
@@ -73,6 +76,12 @@ export function parseOptions(
     } else return usageError(`there is no option ${JSON.stringify(word)}; see --help`);
   }
   if (flags.has("--help")) return { type: "help" };
+  const link = values.get("--replay");
+  if (link !== undefined) {
+    return values.size + flags.size === 1
+      ? { type: "replay", link }
+      : usageError("--replay cannot be combined with other options");
+  }
 
   const chosen = (values.get("--scenario") ?? "churn").split(",");
   const allNames = allScenarios.map(({ name }) => name);
@@ -146,9 +155,16 @@ export function sizeOf(
 
 const isFlag = (option: string): boolean => ["--help", "--small", "--twice"].includes(option);
 const takesValue = (option: string): boolean =>
-  ["--scenario", "--naras", "--hours", "--events", "--seed", "--keys", "--summary"].includes(
-    option,
-  );
+  [
+    "--scenario",
+    "--naras",
+    "--hours",
+    "--events",
+    "--seed",
+    "--keys",
+    "--summary",
+    "--replay",
+  ].includes(option);
 const usageError = (reason: string): ParsedOptions => ({ type: "error", reason });
 const isWithin = (text: string, pattern: RegExp, min: number, max: number): boolean =>
   pattern.test(text) && Number(text) >= min && Number(text) <= max;

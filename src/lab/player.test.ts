@@ -1,0 +1,108 @@
+import { expect, test } from "vitest";
+import { replay } from "../../tests/lab/replay.ts";
+import { err } from "../nara/base/result.ts";
+import { labLimits } from "./contract/script.ts";
+import { encodeLink, type LabLink } from "./link.ts";
+import { createTestPlayer } from "./testing/test-player.ts";
+
+const setup = { seed: 7, naraCount: 3 };
+const crash = { type: "crash", nara: "pim" } as const;
+const linkWith = (change: Partial<LabLink>) =>
+  encodeLink({
+    build: 1,
+    script: { ...setup, actions: [] },
+    atMs: 1000,
+    focus: {},
+    checksum: "0",
+    ...change,
+  });
+
+test("a link gives the same ledgers at any speed, in steps, and after going back", async () => {
+  const author = createTestPlayer();
+  await author.after(author.player.start(setup), ({ nowMs }) => nowMs > 15_000);
+  await author.player.act({ type: "tease", nara: "oda", target: "pim" });
+  await author.after(author.player.act(crash), ({ nowMs }) => nowMs > 20_000);
+  await author.after(author.player.inspect("oda"), ({ inspected }) => !!inspected?.trace.length);
+  await author.player.pause();
+  await author.player.act({ type: "restart", nara: "pim" });
+  const link = await author.player.link();
+
+  const { player, after } = createTestPlayer();
+  const { nowMs, verdict } = await after(player.open(link));
+  expect(verdict).toBe("reproduced");
+  await after(player.seek(5000));
+  await after(player.seek(nowMs));
+  expect(await player.link()).toBe(link);
+
+  for (const speed of [3, 100, Infinity]) {
+    await Promise.all([player.open(link), player.setSpeed(speed), player.play()]);
+    expect((await after(player.play(), (frame) => frame.nowMs > nowMs)).verdict).toBe("reproduced");
+  }
+  let frame = await after(Promise.all([player.open(link), player.pause()]));
+  while (frame.verdict === undefined) frame = await after(player.step());
+  expect(frame.verdict).toBe("reproduced");
+});
+
+test("a long replay can be redirected, and a new action replaces the future", async () => {
+  const { player, after } = createTestPlayer();
+  const script = { ...setup, actions: [{ atMs: 900, action: crash }] };
+  await after(
+    player.open(await linkWith({ script, atMs: labLimits.maxDurationMs })),
+    ({ nowMs }) => nowMs > 900,
+  );
+  expect(await player.act(crash)).toEqual(err("replaying"));
+  await after(player.seek(500));
+  expect(await after(player.act(crash))).toMatchObject({
+    endMs: 500,
+    script: { actions: [{ atMs: 500 }] },
+  });
+});
+
+test("another build, another checksum and an impossible action are told apart", async () => {
+  const { player, after } = createTestPlayer();
+  expect(await player.open(await linkWith({ build: 2 }))).toEqual(err("outdated"));
+  expect((await after(player.open(await linkWith({})))).verdict).toBe("diverged");
+  const script = { ...setup, actions: [800, 900].map((atMs) => ({ atMs, action: crash })) };
+  expect(await after(player.open(await linkWith({ script })))).toMatchObject({
+    verdict: "damaged",
+    nowMs: 900,
+  });
+});
+
+test("a hidden lab stands still, and a stalled one does not catch up", async () => {
+  const { player, after, real } = createTestPlayer();
+  await player.setVisible(false);
+  await player.start(setup);
+  real.ms += 3_600_000;
+  expect((await after(player.play(), () => true)).nowMs).toBe(0);
+  await player.setVisible(true);
+  real.ms += 3_600_000;
+  const stalledMs = real.ms;
+  const { nowMs } = await after(player.focus({}), () => real.ms > stalledMs + 2000);
+  expect(nowMs).toBeLessThan(30_000);
+});
+
+test("commands work while the page accepts no frames", async () => {
+  const unacknowledged: (() => void)[] = [];
+  const { player, after } = createTestPlayer(
+    () => new Promise((done) => unacknowledged.push(done)),
+  );
+  await player.start(setup);
+  await player.step();
+  await player.setSpeed(3);
+  expect(unacknowledged).toHaveLength(1);
+  expect((await after(unacknowledged[0]?.())).speed).toBe(3);
+});
+
+test("the command line replays a link of another build, with a warning", async () => {
+  const { player } = createTestPlayer();
+  await player.start(setup);
+  await player.act({ type: "postcard", nara: "pim" });
+  await player.pause();
+  const lines: string[] = [];
+  const print = (line: string) => lines.push(line);
+  expect(await replay(`https://example.org/lab/#${await player.link()}`, 2, print)).toBe(0);
+  expect(lines.join()).toMatch(/another build.*postcard.*ms {2}pim: .*events.*reproduced/s);
+  expect(await replay(await linkWith({}), 1, print)).toBe(1);
+  expect(await replay("https://example.org/lab/", 1, print)).toBe(2);
+});
