@@ -42,12 +42,12 @@ export const panels = {
   spread: {
     title: "Who knows it?",
     invitation:
-      "News travels from nara to nara, and none of them can tell how far it gets. You can: select an event, or start a rumour.",
+      "News travels from nara to nara, and none of them can tell how far it gets. You can: select an event to follow it here.",
     tease: (nara: string, target: string) => `Let ${nara} tease ${target}`,
     list: "Details",
     known: (count: number, total: number) => `known to ${count} of ${total}`,
     tallies: { ignored: "ignored by", rejected: "rejected by", forgotten: "forgotten by" },
-    unaware: "Not reached:",
+    unaware: "Not received by:",
     chart: "Chart of how many naras know the event over time. The details have the same data.",
     disruptions: { partition: "partitioned", plazaOff: "plaza off" },
   },

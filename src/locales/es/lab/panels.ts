@@ -38,7 +38,7 @@ export const panels: typeof english.panels = {
   spread: {
     title: "¿Quién lo sabe?",
     invitation:
-      "Las noticias van de nara en nara, y ninguno ve hasta dónde llegan. Tú sí: elige un evento o lanza un rumor.",
+      "Las noticias van de nara en nara, y ninguno ve hasta dónde llegan. Tú sí: elige un evento para seguirlo aquí.",
     tease: (nara, target) => `Que ${nara} le haga una broma a ${target}`,
     list: "Detalles",
     known: (count, total) => `lo ${count === 1 ? "sabe" : "saben"} ${count} de ${total}`,
@@ -74,7 +74,7 @@ export const panels: typeof english.panels = {
     wrong: "incorrecto:",
   },
   inspector: {
-    back: "Volver al laboratorio",
+    back: "Volver",
     states: {
       running: (nara) => `Lo que sabe ${nara}`,
       stopped: (nara) => `Lo que sabía ${nara} antes de detenerse`,
