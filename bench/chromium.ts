@@ -14,10 +14,10 @@ export async function withChromium<Output>(
   return work(browser).finally(() => browser.close());
 }
 
-/** Returns the JavaScript heap of the only page or shared worker, after a garbage collection. */
+/** Returns the JavaScript heap of the only page or worker of a type, after a garbage collection. */
 export async function heapMegabytes(
   browser: Browser,
-  type: "page" | "shared_worker",
+  type: "page" | "worker" | "shared_worker",
 ): Promise<number> {
   const session = await browser.newBrowserCDPSession();
   const { targetInfos } = await session.send("Target.getTargets");

@@ -13,6 +13,7 @@ const groups = new Map<string, () => Promise<{ run(options: BenchOptions): Promi
   ["mesh", () => import("./mesh.ts")],
   ["footprint", () => import("./footprint.ts")],
   ["page", () => import("./page.ts")],
+  ["lab", () => import("./lab.ts")],
   ["letters", () => import("./letters.ts")],
   ["store", () => import("./store.ts")],
   ["attacks", () => import("./attacks.ts")],
