@@ -52,14 +52,14 @@ export const NetworkControls = () => {
       </button>
       <ChoiceMenu
         name="loss"
-        choices={[0, 5, 20, 50, 80, 100]}
+        choices={[0, 5, 20, 50, 100]}
         current={frame.network.lossPercent}
         format={(percent) => `${percent} %`}
         toAction={(percent) => ({ type: "loss", percent })}
       />
       <ChoiceMenu
         name="latency"
-        choices={[0, 60, 250, 1000, 2000, labLimits.maxLatencyMs]}
+        choices={[0, 60, 250, 1000, labLimits.maxLatencyMs]}
         current={frame.network.latencyMs}
         format={(ms) => (ms < 1000 ? `${ms} ms` : `${ms / 1000} s`)}
         toAction={(ms) => ({ type: "latency", ms })}

@@ -68,7 +68,7 @@ export const LabMap = () => {
   const nodes = createMemo(() => frame.naras.map(nodeOf));
 
   const signalOf = ({ from, message, isBlocked }: SentMessage): SkySignal => {
-    const { tone, label } = lookOf(message, mapTexts);
+    const { tone, label, importance } = lookOf(message, mapTexts);
     // At speed, pings and statuses are so frequent that they would crowd out everything else.
     const isFast = frame.playback.state === "playing" && frame.speed > 1;
     const look =
@@ -76,7 +76,7 @@ export const LabMap = () => {
         ? ({ from, tone, importance: "routine" } as const)
         : ({ from, tone, importance: "notable", label } as const);
     return message.transport === "plaza" || message.peer === undefined
-      ? { ...look, type: "ripple" }
+      ? { ...look, type: "ripple", importance }
       : { ...look, type: "flight", to: message.peer, isBlocked };
   };
   const links = createMemo((): readonly SkyLink[] => [
