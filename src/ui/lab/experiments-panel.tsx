@@ -2,7 +2,7 @@
 import { createEffect, createMemo, createSignal, For, Show } from "solid-js";
 import { createStore } from "solid-js/store";
 import { cast, type ExperimentId, experimentIds, labLimits } from "../../lab/contract/script.ts";
-import { type LabContext, useLab } from "./lab-context.ts";
+import { type LabContext, useLab } from "./base/lab-context.ts";
 import "./experiments-panel.css";
 
 /** What the current entry of the list says and offers. */

@@ -9,10 +9,10 @@ import { type DisplayContext, DisplayContextProvider } from "../base/display-con
 import { namesOf } from "../base/names.ts";
 import { Boundary } from "../components/boundary.tsx";
 import { appUrl } from "./app-url.ts";
+import { LabContextProvider, type LabTexts, useLab } from "./base/lab-context.ts";
 import { NetworkControls } from "./controls/network-controls.tsx";
 import { TimeBar } from "./controls/time-bar.tsx";
 import { ExperimentsPanel } from "./experiments-panel.tsx";
-import { LabContextProvider, type LabTexts, useLab } from "./lab-context.ts";
 import { LabMap } from "./map/lab-map.tsx";
 import { BeliefsPanel } from "./panels/beliefs-panel.tsx";
 import { Inspector } from "./panels/inspector.tsx";

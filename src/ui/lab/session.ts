@@ -6,8 +6,8 @@ import type { Language } from "../../locales/languages.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { createPageVisibility } from "../base/page-visibility.ts";
 import { listen } from "../base/scoped.ts";
+import type { LabContext, LabTexts } from "./base/lab-context.ts";
 import { connectPlayer } from "./connect-player.ts";
-import type { LabContext, LabTexts } from "./lab-context.ts";
 
 export interface LabNotice {
   readonly type: keyof LabTexts["page"]["notices"];

@@ -1,7 +1,7 @@
 /** The controls that perform actions: a plain button, and popovers for actions with a parameter. */
 import { createSignal, createUniqueId, For, type JSX } from "solid-js";
 import type { LabAction } from "../../../lab/contract/script.ts";
-import { type LabTexts, useLab } from "../lab-context.ts";
+import { type LabTexts, useLab } from "../base/lab-context.ts";
 
 type ActionTexts = LabTexts["page"]["actions"];
 

@@ -3,7 +3,7 @@ import { createEffect, createMemo, createSignal, on, onMount, Show } from "solid
 import { labLimits } from "../../../lab/contract/script.ts";
 import type { NaraTruth } from "../../../lab/contract/snapshot.ts";
 import { useDisplay } from "../../base/display-context.ts";
-import { useLab } from "../lab-context.ts";
+import { useLab } from "../base/lab-context.ts";
 import { ActionButton, ActionMenu, ChoiceMenu } from "./action-menu.tsx";
 
 export const NaraControls = (props: { readonly nara: NaraTruth; readonly onClose: () => void }) => {

@@ -1,8 +1,8 @@
 /** The controls of time. During a replay, the slider's track fills up to its thumb. */
 import { createSignal, For, Index } from "solid-js";
 import { speeds } from "../../../lab/contract/player-api.ts";
-import { useLab } from "../lab-context.ts";
-import { formatRunTime } from "../run-time.ts";
+import { useLab } from "../base/lab-context.ts";
+import { formatRunTime } from "../base/run-time.ts";
 
 export const TimeBar = () => {
   const { frame, player } = useLab();

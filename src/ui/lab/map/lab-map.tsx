@@ -6,8 +6,8 @@ import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
 import { lookOf } from "../../features/network/map/signals.ts";
 import type { Badge, SkyLink, SkyNode, SkySignal } from "../../features/network/map/sky/model.ts";
 import { Sky } from "../../features/network/map/sky/sky.tsx";
+import { useLab } from "../base/lab-context.ts";
 import { NaraControls } from "../controls/nara-controls.tsx";
-import { useLab } from "../lab-context.ts";
 import { scatter } from "./scatter.ts";
 
 const fateTones = {

@@ -7,8 +7,8 @@ import { Face } from "../../components/creature.tsx";
 import { hiddenWords, NaraName } from "../../components/nara-name.tsx";
 import { Panel } from "../../features/network/base/panel.tsx";
 import { formatCell } from "../../features/network/opinions/grid-model.ts";
-import { useLab } from "../lab-context.ts";
-import { formatRunTime } from "../run-time.ts";
+import { useLab } from "../base/lab-context.ts";
+import { formatRunTime } from "../base/run-time.ts";
 import { judgeBelief } from "./comparisons.ts";
 import "./panels.css";
 

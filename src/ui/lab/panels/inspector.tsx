@@ -6,8 +6,8 @@ import { DisplayContextProvider, useDisplay } from "../../base/display-context.t
 import { listen, runEvery } from "../../base/scoped.ts";
 import type { NetworkSelection, NetworkSource } from "../../features/network/base/source.ts";
 import { Dashboard } from "../../features/network/dashboard.tsx";
-import { useLab } from "../lab-context.ts";
-import { formatRunTime } from "../run-time.ts";
+import { useLab } from "../base/lab-context.ts";
+import { formatRunTime } from "../base/run-time.ts";
 import "./panels.css";
 
 const pollIntervalMs = 1000;

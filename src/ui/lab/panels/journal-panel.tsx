@@ -3,7 +3,7 @@ import { createComputed, createMemo, createSignal, on, Show } from "solid-js";
 import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
 import { Panel } from "../../features/network/base/panel.tsx";
 import { LogList } from "../../features/network/log/log-list.tsx";
-import { useLab } from "../lab-context.ts";
+import { useLab } from "../base/lab-context.ts";
 import { LabLine, type Line, useWording } from "./lines.tsx";
 import "./panels.css";
 

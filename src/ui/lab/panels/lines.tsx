@@ -11,8 +11,8 @@ import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
 import { categoryOf, toStoredItem } from "../../features/network/log/log-items.ts";
 import { LogLine } from "../../features/network/log/log-list.tsx";
 import { describeItem, describeReason } from "../../features/network/log/log-wording.ts";
-import { useLab } from "../lab-context.ts";
-import { formatRunTime } from "../run-time.ts";
+import { useLab } from "../base/lab-context.ts";
+import { formatRunTime } from "../base/run-time.ts";
 
 /** A line shares no objects with the frame, so later frames cannot change it. */
 export interface Line {

@@ -1,9 +1,9 @@
 /** Gives the lab's components the latest frame, the player and the lab's texts. */
 import { createContext, useContext } from "solid-js";
-import type { LabFrame, PlayerApi } from "../../lab/contract/player-api.ts";
-import type { LabAction } from "../../lab/contract/script.ts";
-import type * as english from "../../locales/en/lab/index.ts";
-import type { Cancel } from "../../nara/base/ports.ts";
+import type { LabFrame, PlayerApi } from "../../../lab/contract/player-api.ts";
+import type { LabAction } from "../../../lab/contract/script.ts";
+import type * as english from "../../../locales/en/lab/index.ts";
+import type { Cancel } from "../../../nara/base/ports.ts";
 
 export type LabTexts = typeof english;
 
