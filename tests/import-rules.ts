@@ -210,7 +210,9 @@ const layers: readonly Layer[] = [
     folder: "src/locales/",
     rule: "texts import only other texts, shared code, and the nara files that a page may import",
     mayImport: (target, typeOnly) =>
-      startsWithAny(target, "src/locales/", "src/shared/") || isNaraForPages(target, typeOnly),
+      startsWithAny(target, "src/locales/", "src/shared/") ||
+      (typeOnly && target.startsWith("src/lab/contract/")) ||
+      isNaraForPages(target, typeOnly),
   },
   {
     folder: "src/nara/",

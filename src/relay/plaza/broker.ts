@@ -24,7 +24,7 @@ export interface PlazaMessage {
 }
 
 /** A participant of the broker: an MQTT client, or a nara that runs in this process. */
-export interface Member {
+export interface BrokerMember {
   deliver(message: PlazaMessage): void;
   /**
    * Disconnects the member.
@@ -42,10 +42,10 @@ export interface Membership {
 }
 
 export interface Broker {
-  members(): readonly Member[];
+  members(): readonly BrokerMember[];
   count(): number;
   /** Adds a member, which receives nothing until it subscribes. */
-  join(member: Member): Membership;
+  join(member: BrokerMember): Membership;
   /**
    * Queues a message for delivery. Returns false if the queue is full and the message is dropped.
    */
@@ -63,8 +63,8 @@ const sliceBudget = { ms: 10, bytes: limits.connection.queueBytes / 8 };
 const batchDelayMs = 20;
 
 export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
-  const members = new Set<Member>();
-  const subscribers = new Map<string, Set<Member>>();
+  const members = new Set<BrokerMember>();
+  const subscribers = new Map<string, Set<BrokerMember>>();
   const queue: PlazaMessage[] = [];
   let queuedBytes = 0;
   let cancelSlice: Cancel | undefined;
@@ -94,9 +94,9 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
   };
 
   return {
-    members: (): readonly Member[] => [...members],
+    members: (): readonly BrokerMember[] => [...members],
     count: (): number => members.size,
-    join(member: Member): Membership {
+    join(member: BrokerMember): Membership {
       const filters = new Set<string>();
       const unsubscribe = (filter: string): boolean => {
         if (!filters.delete(filter)) return false;
