@@ -69,6 +69,15 @@ test("another build, another checksum and an impossible action are told apart", 
   });
 });
 
+test("a new tease replaces the followed event", async () => {
+  const { player, after } = createTestPlayer();
+  await after(player.start(setup), ({ nowMs }) => nowMs > 15_000);
+  await player.pause();
+  await player.focus({ event: "another" });
+  const { spread } = await after(player.act({ type: "tease", nara: "oda", target: "pim" }));
+  expect(spread?.event.action).toBe("tease");
+});
+
 test("a hidden lab stands still, and a stalled one does not catch up", async () => {
   const { player, after, real } = createTestPlayer();
   await player.setVisible(false);

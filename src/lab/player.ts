@@ -18,6 +18,9 @@ import { encodeLink, type LabLink, parseLink } from "./link.ts";
 import { createRecording, type Recording } from "./recording.ts";
 import { createRun, type LabRun } from "./run/run.ts";
 
+/** The actions that make an event, which then replaces the one that the user has been following. */
+const eventActions = ["tease", "postcard", "checkpoint", "forge", "lie"];
+
 export interface PlayerDeps {
   /** The real clock. */
   readonly clock: Omit<Clock, "nowNs">;
@@ -227,6 +230,7 @@ export function createPlayer({ clock, texts, build, onFrame, onError }: PlayerDe
       const { run, record } = loaded();
       const guide = run().guide();
       const result = await record(action);
+      if (result.ok && eventActions.includes(action.type)) focus = { ...focus, event: undefined };
       if (result.ok && action.type === "nextStep") {
         // The step's text refers to the default focus.
         focus = {};
