@@ -49,21 +49,18 @@ const warmUp = (watchedS: number): Step => ({
 const whileBooting = warmUp(35);
 
 export const experiments: Record<ExperimentId, Experiment> = {
+  // The plaza stays on, although the tease never uses it. A nara without the plaza cannot tell who
+  // has left, so its zines would not forward the events of others.
   rumour: {
     ...setup,
     subject: "lumi",
     question: "online",
     steps: [
       whileBooting,
-      {
-        actions: [{ type: "plaza", isOn: false }],
-        speed: 1,
-        until: (run) => !run.network.isPlazaOn,
-      },
       { actions: [tease], speed: 1, until: (run) => pathTo(run, "bram") === "direct" },
       {
         actions: [],
-        speed: 10,
+        speed: 3,
         until: (run) => allBut("lumi", "bram").every((name) => pathTo(run, name) === "zine"),
       },
     ],

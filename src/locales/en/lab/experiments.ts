@@ -26,6 +26,11 @@ export const experiments = {
   progress: (step: number, count: number) => `Step ${step} of ${count}`,
   warmingUp: "Waiting for the naras to get acquainted…",
   paused: "Paused. Press Play to continue.",
+  /** Labels on the map for what a nara believes about the experiment's subject. */
+  beliefs: {
+    online: (nara: string) => `misses ${nara}`,
+    restarts: (count: number) => `restarts: ${count}`,
+  },
   abandoned: "This run has left the experiment's script. Keep exploring, or start over.",
 };
 
@@ -34,23 +39,18 @@ export const stories: Record<ExperimentId, ExperimentStory> = {
     title: "A rumour spreads",
     steps: [
       {
-        text: "Naras broadcast on a shared channel, the plaza, and also call each other directly. Can news reach everybody without the plaza?",
-        button: "Turn the plaza off",
-        waiting: "Turning the plaza off…",
-      },
-      {
-        text: "Now nobody can broadcast. Let Lumi tease Bram, which creates an event: a small signed record.",
+        text: "Naras can broadcast on a shared channel, the plaza, but a tease normally goes straight to its target. Let Lumi tease Bram, which creates an event: a small signed record.",
         button: "Tease Bram",
         waiting: "Waiting for Bram to hear it…",
       },
       {
-        text: "Lumi sent it only to Bram. But every so often, each nara swaps a zine, a bundle of the last five minutes' events, with a few random neighbours.",
+        text: "Lumi sent it only to Bram. But every so often, each nara swaps a zine, a bundle of events from the last five minutes, with a few random neighbours.",
         button: "Watch the zines",
         waiting: "Waiting for it to reach everybody…",
       },
     ],
     conclusion:
-      "Zines alone carried the tease to the other six, and the arrows show who told whom. Fen got it too, but is too chill to remember such things.",
+      "Zines alone carried the tease to the other six, without any broadcast. Fen got it too, but is too chill to remember such things.",
   },
   partition: {
     title: "Split the network",

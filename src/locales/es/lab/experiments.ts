@@ -16,6 +16,7 @@ export const experiments: typeof english.experiments = {
   progress: (step, count) => `Paso ${step} de ${count}`,
   warmingUp: "Esperando a que los naras se conozcan…",
   paused: "En pausa. Reanuda para continuar.",
+  beliefs: { online: (nara) => `no ve a ${nara}`, restarts: (count) => `reinicios: ${count}` },
   abandoned: "La simulación se ha salido del guion. Sigue explorando o vuelve a empezar.",
 };
 
@@ -24,23 +25,18 @@ export const stories: typeof english.stories = {
     title: "Corre un rumor",
     steps: [
       {
-        text: "Los naras hablan para todos en un canal común, la plaza, y también se llaman directamente. ¿Puede una noticia llegar a todos sin la plaza?",
-        button: "Apagar la plaza",
-        waiting: "Apagando la plaza…",
-      },
-      {
-        text: "Ya nadie puede hablar para todos. Si Lumi le hace una broma a Bram, crea un evento: un pequeño dato firmado.",
+        text: "Los naras tienen un canal común, la plaza, pero una broma suele ir directa a su destinatario. Si Lumi le hace una a Bram, crea un evento: un pequeño dato firmado.",
         button: "Hacer la broma",
         waiting: "Esperando a que Bram se entere…",
       },
       {
-        text: "Lumi solo se la envió a Bram. Pero cada nara intercambia a ratos un fanzine, los eventos de los últimos cinco minutos, con unos vecinos al azar.",
+        text: "Lumi solo se la envió a Bram. Pero cada nara intercambia a ratos un fanzine, con eventos de los últimos cinco minutos, con unos vecinos al azar.",
         button: "Ver los fanzines",
         waiting: "Esperando a que llegue a todos…",
       },
     ],
     conclusion:
-      "Los fanzines bastaron para llevar la broma a los otros seis; las flechas indican quién se la contó a quién. Fen la recibió, pero es demasiado tranquilo para recordarla.",
+      "Los fanzines bastaron para llevar la broma a los otros seis, sin pasar por la plaza. Fen la recibió, pero es demasiado tranquilo para recordarla.",
   },
   partition: {
     title: "Divide la red",

@@ -6,7 +6,9 @@ import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
 import { lookOf } from "../../features/network/map/signals.ts";
 import type { Badge, SkyLink, SkyNode, SkySignal } from "../../features/network/map/sky/model.ts";
 import { Sky } from "../../features/network/map/sky/sky.tsx";
+import { formatCell } from "../../features/network/opinions/grid-model.ts";
 import { useLab } from "../base/lab-context.ts";
+import { formatRunTime } from "../base/run-time.ts";
 import { NaraControls } from "../controls/nara-controls.tsx";
 import { scatter } from "./scatter.ts";
 
@@ -20,6 +22,7 @@ const fateTones = {
 export const LabMap = () => {
   const { frame, player, onFrame } = useLab();
   const texts = useLab().texts.page.map;
+  const beliefTexts = useLab().texts.experiments.beliefs;
   const mapTexts = useNetworkTexts("map");
   const { names, catalogue } = useDisplay();
   const findNara = (name: string | undefined) => frame.naras.find((nara) => nara.name === name);
@@ -45,9 +48,24 @@ export const LabMap = () => {
     return fate.path === "own" ? texts.fates.own : texts.knows(catalogue.common.duration(delayMs));
   };
   const confidants = () => findNara(frame.subject)?.confidants ?? [];
+  /** An experiment's texts refer to beliefs, whose panel is out of sight on a phone. */
+  const describeBelief = (name: string): string | undefined => {
+    const belief = frame.beliefs.find(({ holder }) => holder === name);
+    if (!belief?.online || !frame.guide || frame.guide.phase === "abandoned") return undefined;
+    const { online, restarts = 0, uptimeS = 0, clout } = belief;
+    const subject = names.shownName(frame.subject);
+    return {
+      online: online === "MISSING" ? beliefTexts.online(subject) : undefined,
+      restarts: beliefTexts.restarts(restarts),
+      uptimeS: `${subject}: ${formatRunTime(uptimeS * 1000)}`,
+      clout: `${subject}: ${formatCell(clout)}`,
+    }[frame.guide.question];
+  };
   const tagOf = ({ name, note }: NaraTruth): Badge | undefined => {
     const sent = stepped().find(({ from }) => from === name);
     if (sent) return { text: texts.sends, tone: lookOf(sent.message, mapTexts).tone };
+    const belief = describeBelief(name);
+    if (belief) return { text: belief, tone: "observation" };
     const text = confidants().includes(name) ? mapTexts.stash.confidant : note && texts.note(note);
     return text ? { text, tone: "checkpoint" } : undefined;
   };
