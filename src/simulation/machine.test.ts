@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { createListeners } from "../nara/base/listeners.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
 import { createMachine } from "./machine.ts";
 import { createSimulatedCrypto } from "./simulated-crypto.ts";
@@ -62,4 +63,15 @@ test("a skewed clock shows a wrong time, but correct durations", async () => {
   machine.skew(-2500);
   expect(ports.clock.nowNs()).toBe(clock.nowNs() - 2_500_000_000n);
   expect(ports.clock.monotonicMs()).toBe(clock.monotonicMs());
+});
+
+test("a machine that dies unsubscribes from the mesh, so that its nara can be collected", () => {
+  const ports = createSimulation({ seed: 1, crypto: createSimulatedCrypto() }).createPorts("alice");
+  const changes = createListeners<void>();
+  const machine = createMachine({ clock: ports.clock, cutFromPlaza() {} });
+  machine
+    .attach({ ...ports, mesh: { ...ports.mesh, onChange: changes.add } })
+    .mesh.onChange(() => {});
+  machine.die();
+  expect(changes.size).toBe(0);
 });

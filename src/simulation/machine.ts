@@ -39,6 +39,8 @@ export interface MachineOptions {
 export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine {
   const waiting: (() => void)[] = [];
   const timers = new Set<Cancel>();
+  /** The mesh outlives the machine, so its listeners would retain a dead nara. */
+  const subscriptions: Cancel[] = [];
   let state: "running" | "frozen" | "dead" = "running";
   let skewNs = 0n;
   let time: Pick<Clock, "nowNs" | "monotonicMs"> = clock;
@@ -95,7 +97,11 @@ export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine 
     },
     mesh: {
       ...mesh,
-      onChange: (listener) => mesh.onChange(() => runWhenAwake(listener)),
+      onChange(listener) {
+        const unsubscribe = mesh.onChange(() => runWhenAwake(listener));
+        subscriptions.push(unsubscribe);
+        return unsubscribe;
+      },
       serve(handler) {
         stopServing = mesh.serve(async (request) => {
           await arrival();
@@ -136,7 +142,7 @@ export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine 
       time = { nowNs: () => nowNs, monotonicMs: () => monotonicMs };
       cancelPlazaTimeout();
       waiting.length = 0;
-      for (const cancel of timers) cancel();
+      for (const cancel of [...timers, ...subscriptions]) cancel();
       timers.clear();
       stopServing();
       cutFromPlaza();

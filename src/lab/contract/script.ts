@@ -52,10 +52,10 @@ export const labLimits = {
   minNaras: 3,
   maxNaras: cast.length,
   maxActions: 200,
-  maxDurationMs: 6 * 3_600_000,
+  maxDurationMs: 2 * 3_600_000,
   maxLatencyMs: 5000,
   minLedgerEvents: 20,
-  maxLedgerEvents: 5000,
+  maxLedgerEvents: 3000,
   maxTextLength: 80,
 };
 
