@@ -18,7 +18,7 @@ import { type CastName, cast, labLimits } from "../contract/script.ts";
 import type { HeldBelief, NaraTruth } from "../contract/snapshot.ts";
 import { identityOf, type LabNara, labServices } from "./lab-nara.ts";
 
-export interface Member {
+export interface CastMember {
   readonly name: CastName;
   /** Returns the instance that is running, or that ran last. */
   instance(): LabNara;
@@ -27,7 +27,7 @@ export interface Member {
   start(): void;
   shutDown(how: "stopped" | "crashed"): void;
   resize(maxEvents: number): void;
-  truth(running: readonly Member[]): NaraTruth;
+  truth(running: readonly CastMember[]): NaraTruth;
   beliefAbout(subject: CastName): HeldBelief;
 }
 
@@ -41,7 +41,7 @@ interface MemberDeps {
 }
 
 /** Creates a member that is not running yet. */
-export function createMember(name: CastName, deps: MemberDeps): Member {
+export function createMember(name: CastName, deps: MemberDeps): CastMember {
   const { simulation, texts, onSent, onEvent, onFailure } = deps;
   const { clock } = simulation;
   const identity = identityOf(name);

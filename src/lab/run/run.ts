@@ -25,7 +25,7 @@ import { createGuide } from "../experiments/guide.ts";
 import { type Creation, createHistories } from "./histories.ts";
 import { createJournal, isRequested, topicOf } from "./journal.ts";
 import { attacksService, type LabNara, queryNara } from "./lab-nara.ts";
-import { createMember, type Member } from "./member.ts";
+import { type CastMember, createMember } from "./member.ts";
 import { createNetwork } from "./network.ts";
 
 /** Calls must not overlap. Only `advanceTo` and `apply` change the run. */
@@ -57,7 +57,7 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
   const journal = createJournal(nowMs);
   const histories = createHistories(nowMs);
   const messages = createListeners<SentMessage>();
-  const members = new Map<CastName, Member>();
+  const members = new Map<CastName, CastMember>();
   const guide = setup.experiment && createGuide(setup.experiment);
   let lastSubject: CastName = cast[0];
 
@@ -141,7 +141,7 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
     member.start();
   };
 
-  const shutDown = (member: Member, how: "stopped" | "crashed"): void => {
+  const shutDown = (member: CastMember, how: "stopped" | "crashed"): void => {
     member.shutDown(how);
     histories.recordShutdown(member.name);
   };
@@ -178,7 +178,7 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
     }
   };
 
-  const actAs = (member: Member, action: Extract<LabAction, { nara: CastName }>): void => {
+  const actAs = (member: CastMember, action: Extract<LabAction, { nara: CastName }>): void => {
     const { name } = member;
     const nara = member.instance();
     const reportFailure = (command: Promise<Result<unknown>>): void =>
