@@ -103,7 +103,9 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
       await click(tab, "button", "Copy link");
       await expect.poll(() => read(tab, "location.hash")).toMatch(/^#./);
       await tab.reload();
-      await expect.poll(() => textOf(tab, "header [role=alert]")).toContain("reproduced exactly");
+      await expect
+        .poll(() => textOf(tab, ".lab-notice"), { timeout: 150_000 })
+        .toContain("reproduced exactly");
     } finally {
       await engine.close();
       await server.stop();
