@@ -1,5 +1,5 @@
 /**
- * Takes the screenshots for the README, the web app manifest and link previews. It starts the built
+ * Takes the screenshots for the documents, the web app manifest and link previews. It starts the built
  * server, and acts out two days in the life of three friends:
  *
  *     npm run build && node scripts/run.mjs scripts/take-screenshots.ts
@@ -69,6 +69,16 @@ try {
   await mochi.getByRole("button", { name: "Tap to open" }).waitFor();
   const letters = await capture(mochi, "png", 2);
   await saveSideBySide("docs/screenshots.webp", [home, dream, letters]);
+
+  const lab = await browser.newPage({
+    viewport: { width: 1440, height: 900 },
+    reducedMotion: "reduce",
+  });
+  await lab.goto(`${server.url}/lab/`);
+  for (const name of ["Split the network", "Split and tease"])
+    await lab.getByRole("button", { name }).click();
+  await lab.getByRole("button", { name: "Heal the partition" }).waitFor();
+  writeFileSync("docs/lab.webp", await capture(lab, "webp", 1));
 } finally {
   await browser.close();
   await server.stop();
