@@ -120,6 +120,11 @@ export const LogPanel = (props: PanelProps) => {
     return items().length > 0 && (isReading() || isUnfolded()) ? "held" : "live";
   };
   const shownMode = () => (mode() === "live" && isCutOff(source.view) ? "offline" : mode());
+  // Pointing at the button releases the list, so the button stays until the new items are listed.
+  const offersNewItems = createMemo(
+    (wasOffered: boolean) => log().newCount > 0 && (wasOffered || mode() !== "live"),
+    false,
+  );
   const unloadedCount = createMemo(
     on(items, () => {
       if (loaded() !== "part") return 0;
@@ -210,7 +215,7 @@ export const LogPanel = (props: PanelProps) => {
         {announcement()}
       </span>
       <div class="log-body">
-        <Show when={mode() !== "live" && log().newCount > 0}>
+        <Show when={offersNewItems()}>
           <button
             type="button"
             class="primary"
