@@ -6,15 +6,22 @@ import { resolve } from "node:path";
 import { defineConfig, type Plugin } from "vite";
 import solid from "vite-plugin-solid";
 import { computeBuildId, repeatableImports } from "./scripts/loading-plugins.ts";
-import { labPolicy } from "./src/shared/lab-policy.ts";
+import { labPolicy, trailingSlashScript } from "./src/shared/lab-policy.ts";
 
-/** Puts the policy into the page, because many static hosts cannot send headers. */
-const contentSecurityPolicy: Plugin = {
-  name: "content-security-policy",
+const appUrl = process.env.VITE_APP_URL;
+if (appUrl && !(/^https?:\/\//.test(appUrl) && URL.canParse(appUrl)))
+  throw new Error(`VITE_APP_URL must be a URL such as https://nara.example, but is "${appUrl}".`);
+
+/** Adds to the page what many static hosts cannot provide: the policy, and the trailing slash. */
+const staticHosting: Plugin = {
+  name: "static-hosting",
   transformIndexHtml: (html) =>
-    html.replace(
-      "<title>",
-      `<meta http-equiv="Content-Security-Policy" content="${labPolicy}" />\n    <title>`,
+    html.replace("<title>", (title) =>
+      [
+        `<meta http-equiv="Content-Security-Policy" content="${labPolicy}" />`,
+        `<script>${trailingSlashScript.source}</script>`,
+        title,
+      ].join("\n    "),
     ),
 };
 
@@ -25,7 +32,7 @@ export default defineConfig({
   resolve: { alias: { "/src": resolve("src") } },
   plugins: [
     solid({ solid: { moduleName: "/src/ui/base/dom-guard.ts" } }),
-    contentSecurityPolicy,
+    staticHosting,
     repeatableImports(),
   ],
   define: { injectedBuildId: computeBuildId() },

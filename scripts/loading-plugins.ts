@@ -33,6 +33,8 @@ export function computeBuildId(settings = ""): number {
     )
     .filter((path) => !path.startsWith(join("src", "server")) && statSync(path).isFile())
     .filter((path) => !/\.test\.tsx?$|[\\/]testing[\\/]/.test(path))
+    // Ignore hidden files, which editors and file managers leave behind.
+    .filter((path) => !/[\\/]\./.test(path))
     .concat("index.html", "village.html", "vite.config.ts", "package-lock.json");
   const hash = createHash("sha256").update(settings);
   for (const path of sources.sort()) hash.update(readFileSync(path));

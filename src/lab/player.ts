@@ -10,7 +10,7 @@ import type { Clock } from "../nara/base/ports.ts";
 import { err, errorMessage, ok } from "../nara/base/result.ts";
 import { clamp } from "../shared/clamp.ts";
 import type { LabFrame, Playback, PlayerApi } from "./contract/player-api.ts";
-import { type CastName, type LabScript, labLimits } from "./contract/script.ts";
+import { type CastName, type LabAction, type LabScript, labLimits } from "./contract/script.ts";
 import type { LabFocus, SentMessage } from "./contract/snapshot.ts";
 import { experiments } from "./experiments/experiments.ts";
 import { createInspection } from "./inspection.ts";
@@ -19,7 +19,13 @@ import { createRecording, type Recording } from "./recording.ts";
 import { createRun, type LabRun } from "./run/run.ts";
 
 /** The actions that make an event, which then replaces the one that the user has been following. */
-const eventActions = ["tease", "postcard", "checkpoint", "forge", "lie"];
+const eventActions: readonly LabAction["type"][] = [
+  "tease",
+  "postcard",
+  "checkpoint",
+  "forge",
+  "lie",
+];
 
 export interface PlayerDeps {
   /** The real clock. */
@@ -162,7 +168,7 @@ export function createPlayer({ clock, texts, build, onFrame, onError }: PlayerDe
     if (recording !== undefined) await onFrame(await queue(buildFrame));
   }, onError);
 
-  const keepMoving = coalesce(async () => {
+  const runLoop = coalesce(async () => {
     while (isMoving()) {
       const hasCaughtUp = await queue(() => playSlice().catch(fail));
       if (!isMoving()) return requestFrame();
@@ -187,7 +193,7 @@ export function createPlayer({ clock, texts, build, onFrame, onError }: PlayerDe
           throw error;
         } finally {
           requestFrame();
-          keepMoving();
+          runLoop();
         }
       });
 

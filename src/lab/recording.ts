@@ -2,8 +2,8 @@
  * A script and a run that follows it, without any notion of real time. Live and replayed actions
  * take the same path, so a replay cannot differ from the original. Calls must not overlap.
  */
-import { err, type Result } from "../nara/base/result.ts";
-import type { ActionRefusal, LabFrame } from "./contract/player-api.ts";
+import { err, ok, type Result } from "../nara/base/result.ts";
+import type { LabActionError, LabFrame } from "./contract/player-api.ts";
 import { type LabAction, type LabScript, labLimits } from "./contract/script.ts";
 import type { LabLink } from "./link.ts";
 import type { LabRun } from "./run/run.ts";
@@ -19,7 +19,7 @@ export interface Recording {
   /** Performs the next action if it is due. Otherwise, advances towards `toMs`, but not past it. */
   proceed(toMs: number): Promise<void>;
   /** Performs a new action, which replaces the script's future. */
-  record(action: LabAction): Promise<Result<void, ActionRefusal>>;
+  record(action: LabAction): Promise<Result<void, LabActionError>>;
   rewind(): Promise<void>;
 }
 
@@ -46,10 +46,20 @@ export async function createRecording(
     unverified = undefined;
   }
 
-  /** Counts an action as performed, which may complete the moment of a link. */
-  function completeAction(): Promise<void> {
-    performed += 1;
-    return advanceTo(run.nowMs());
+  /** An action that throws counts as performed, so that a link reproduces the failure. */
+  async function perform(action: LabAction, onPerformed?: () => void) {
+    let result: Result<void, LabActionError> = ok(undefined);
+    try {
+      result = await run.apply(action);
+    } finally {
+      if (result.ok) {
+        onPerformed?.();
+        performed += 1;
+      }
+    }
+    // The action may complete the moment of a link.
+    if (result.ok) await advanceTo(run.nowMs());
+    return result;
   }
 
   function discardFuture(newVerdict?: "damaged"): void {
@@ -83,17 +93,14 @@ export async function createRecording(
         await advanceTo(
           Math.min(toMs, nextActionMs(), unverified?.atMs ?? labLimits.maxDurationMs),
         );
-      else if ((await run.apply(next.action)).ok) await completeAction();
-      else discardFuture("damaged");
+      else if (!(await perform(next.action)).ok) discardFuture("damaged");
     },
     async record(action) {
       if (performed >= labLimits.maxActions) return err("tooManyActions");
-      const result = await run.apply(action);
-      if (!result.ok) return result;
-      discardFuture();
-      actions.push({ atMs: run.nowMs(), action });
-      await completeAction();
-      return result;
+      return perform(action, () => {
+        discardFuture();
+        actions.push({ atMs: run.nowMs(), action });
+      });
     },
   };
 }

@@ -36,7 +36,7 @@ export interface SimulationSettings {
 export interface Simulation {
   readonly clock: VirtualClock;
   readonly random: SeededRandom;
-  /** The clock waits for its verifications. */
+  /** Virtual time does not advance while a signature check is pending. */
   readonly crypto: Crypto;
   readonly conditions: NetworkConditions;
   readonly plaza: InMemoryPlaza;

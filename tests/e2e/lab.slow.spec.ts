@@ -16,12 +16,13 @@ test.use({ hasTouch: true, serviceWorkers: "allow" });
 test("another website can frame the server's lab and the standalone build", async ({ page }) => {
   execSync("npm run build:lab", { stdio: "pipe" });
   const [host, website] = [await startStaticHost("dist/lab", "/a/b/"), await startWebsite()];
-  for (const url of [`${server.url}/lab`, host.url]) {
+  const withoutSlash = host.url.slice(0, -1);
+  for (const url of [`${server.url}/lab`, withoutSlash]) {
     website.html = `<iframe src="${url}" sandbox="allow-scripts allow-same-origin" width="1200" height="700"></iframe>`;
     await page.goto(website.url);
     const lab = page.frameLocator("iframe");
     await expect(lab.getByRole("log")).toContainText("hey there");
-    await expect(lab.getByText("Get your own nara")).toHaveCount(url === host.url ? 0 : 1);
+    await expect(lab.getByText("Get your own nara")).toHaveCount(url === withoutSlash ? 0 : 1);
     await buttonIn(lab, /^Copy link/).click();
     await expect(lab.getByRole("alert").getByRole("textbox")).toHaveValue(/\/#[\w-]+$/);
   }

@@ -24,7 +24,7 @@ export interface PlayerApi {
   /** Starts to move to a time up to `endMs`. Going back replays the run from its start. */
   seek(toMs: number): Promise<void>;
   /** Performs an action now, and discards the actions that lay in the future. */
-  act(action: LabAction): Promise<Result<void, ActionRefusal>>;
+  act(action: LabAction): Promise<Result<void, LabActionError>>;
   /** Changes the given parts of the focus. */
   focus(change: LabFocus): Promise<void>;
   /** Chooses the nara whose own view and trace the frames include. */
@@ -38,7 +38,7 @@ export interface PlayerApi {
 export type LabLinkError = "damaged" | "oversized" | "outdated";
 
 /** Why an action was not performed. `notApplicable`: for example, its nara is not running. */
-export type ActionRefusal = "notApplicable" | "tooManyActions" | "replaying";
+export type LabActionError = "notApplicable" | "tooManyActions" | "replaying";
 
 export type Playback =
   /** `ended`: the run has reached its maximum duration. */

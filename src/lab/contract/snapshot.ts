@@ -72,6 +72,9 @@ export interface HeldBelief {
   readonly clout: number;
 }
 
+/** Naras notice a start or a stop with a delay, so an uptime is never exact. */
+export const uptimeToleranceS = 60;
+
 /** The history of one event in the whole network. */
 export interface EventSpread {
   /** Includes its `source`, which shows why a personality filters it out. */

@@ -6,7 +6,13 @@ import {
   type LabAction,
   labLimits,
 } from "../contract/script.ts";
-import type { EventFate, GuideState, HeldBelief, RunSnapshot } from "../contract/snapshot.ts";
+import {
+  type EventFate,
+  type GuideState,
+  type HeldBelief,
+  type RunSnapshot,
+  uptimeToleranceS,
+} from "../contract/snapshot.ts";
 
 type Comparison = Pick<GuideState, "subject" | "question">;
 
@@ -36,8 +42,6 @@ const farSide: CastName[] = ["bram", "zuzu", "ivo"];
 const nearSide = allBut(...farSide);
 const tease: LabAction = { type: "tease", nara: "lumi", target: "bram" };
 const split: LabAction = { type: "partition", naras: farSide };
-/** The tolerance of a vote on a checkpoint. */
-const uptimeToleranceS = 60;
 
 /** Runs until everybody has watched the subject for a while. */
 const warmUp = (watchedS: number): Step => ({

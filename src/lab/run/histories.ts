@@ -21,7 +21,7 @@ export interface Histories {
 
 export interface Creation {
   readonly event: SyncEvent;
-  /** The nara that really made the event. No other nara sends it outside a list of events. */
+  /** The nara that really made the event. Others forward it only in zines and sync responses. */
   readonly creator: CastName;
   readonly isProven: boolean;
 }
@@ -100,6 +100,7 @@ function addFate({ fates }: History, fate: EventFate): void {
   if ("reason" in fate && last !== undefined) return;
   fates.push(fate);
   const own = fates.filter(({ nara }) => nara === fate.nara);
+  // Drop the second pair of "stored" and "forgotten".
   if (own.length > maxFatesPerNara)
     for (const surplus of own.slice(2, 4)) fates.splice(fates.indexOf(surplus), 1);
 }

@@ -5,8 +5,8 @@ import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { JournalEntry, JournalFact } from "../contract/snapshot.ts";
 
 export interface Journal {
-  /** @param topic suppresses the entry if a recent one had the same topic */
-  add(fact: JournalFact, topic?: string): void;
+  /** @param dedupKey suppresses the entry if a recent one had the same key */
+  add(fact: JournalFact, dedupKey?: string): void;
   /** Newest first. */
   entries(): readonly JournalEntry[];
 }
@@ -20,13 +20,13 @@ export function createJournal(nowMs: () => number): Journal {
   let count = 0;
   return {
     entries: () => entries,
-    add(fact, topic) {
+    add(fact, dedupKey) {
       const atMs = nowMs();
       // The consequences of an action are news, even if they have happened before.
       if (fact.type === "action") mutedUntilMs.clear();
-      if (topic !== undefined) {
-        if (atMs < (mutedUntilMs.get(topic) ?? 0)) return;
-        mutedUntilMs.set(topic, atMs + repeatAfterMs);
+      if (dedupKey !== undefined) {
+        if (atMs < (mutedUntilMs.get(dedupKey) ?? 0)) return;
+        mutedUntilMs.set(dedupKey, atMs + repeatAfterMs);
       }
       count += 1;
       entries = [{ ...fact, key: String(count), atMs }, ...entries].slice(0, maxEntries);
@@ -34,10 +34,10 @@ export function createJournal(nowMs: () => number): Journal {
   };
 }
 
-/** Returns a topic that all reports of one occurrence share, or undefined for a routine event. */
-export function topicOf(event: SyncEvent): string | undefined {
+/** Returns a key that all reports of one occurrence share, or undefined for a routine event. */
+export function dedupKeyOf(event: SyncEvent): string | undefined {
   const { id, kind, payload } = event;
-  if (isRequested(event)) return id;
+  if (isUserInitiated(event)) return id;
   if (kind === "observation") {
     if (payload.online_state === "MISSING") return `missing ${payload.subject}`;
     const isRestart = payload.type === "restart" && payload.restart_num > 0n;
@@ -52,7 +52,7 @@ export function topicOf(event: SyncEvent): string | undefined {
 }
 
 /** Recognises the result of a user's tease, postcard or checkpoint. */
-export function isRequested({ kind, payload }: SyncEvent): boolean {
+export function isUserInitiated({ kind, payload }: SyncEvent): boolean {
   if (kind !== "social") return kind === "checkpoint";
   if (payload.type === "tease") return !isOwnIdea(payload);
   return payload.reason === "journey-complete" && payload.actor === payload.target;

@@ -23,7 +23,7 @@ import {
 import type { GuideState, LabFocus, RunSnapshot, SentMessage } from "../contract/snapshot.ts";
 import { createGuide } from "../experiments/guide.ts";
 import { type Creation, createHistories } from "./histories.ts";
-import { createJournal, isRequested, topicOf } from "./journal.ts";
+import { createJournal, dedupKeyOf, isUserInitiated } from "./journal.ts";
 import { attacksService, type LabNara, queryNara } from "./lab-nara.ts";
 import { type CastMember, createMember } from "./member.ts";
 import { createNetwork } from "./network.ts";
@@ -68,11 +68,14 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
   const recordFailure = (nara: CastName, error: string): void =>
     journal.add({ type: "failure", nara, error }, error);
 
-  const recordCreation = (creation: Creation, isUsers = isRequested(creation.event)): void => {
-    const topic = topicOf(creation.event);
-    histories.begin(creation, isUsers ? "requested" : topic ? "notable" : "routine");
-    if (topic)
-      journal.add({ type: "event", nara: creation.creator, event: toTraced(creation) }, topic);
+  const recordCreation = (
+    creation: Creation,
+    isFromAction = isUserInitiated(creation.event),
+  ): void => {
+    const dedupKey = dedupKeyOf(creation.event);
+    histories.begin(creation, isFromAction ? "requested" : dedupKey ? "notable" : "routine");
+    if (dedupKey)
+      journal.add({ type: "event", nara: creation.creator, event: toTraced(creation) }, dedupKey);
   };
 
   const recordEvent = (nara: CastName, entry: EventEntry<SyncEvent>): void => {
@@ -87,7 +90,8 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
       histories.record(nara, entry);
       return;
     }
-    // An event that the ledger rejects is not sent. And reports of one restart can share their id.
+    // An event that the ledger rejects is not sent. Several naras can create the same report of a
+    // restart, and only the first counts as its creator.
     const isNew =
       (entry.type === "stored" || entry.reason === "filtered") &&
       !running().some((peer) => peer.name !== nara && peer.instance().runtime.ledger.has(event.id));
@@ -107,8 +111,8 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
 
   const snapshot: LabRun["snapshot"] = (focus) => {
     const state = guide?.state();
-    const usual = state && state.phase !== "abandoned" ? state.subject : lastSubject;
-    const subject = focus.subject && members.has(focus.subject) ? focus.subject : usual;
+    const defaultSubject = state && state.phase !== "abandoned" ? state.subject : lastSubject;
+    const subject = focus.subject && members.has(focus.subject) ? focus.subject : defaultSubject;
     const history = histories.follow(focus.event);
     const holders = running();
     return {

@@ -22,6 +22,8 @@ export interface OfflineTracker {
    * suspension.
    */
   intervals(): readonly OfflineInterval[];
+  /** Samples the connection, as every query also does. */
+  sample(): void;
   /** Returns the latest interval in which this nara could not receive anything. */
   lastInterval(): OfflineInterval;
   /**
@@ -86,7 +88,7 @@ export function createOfflineTracker(
   const allIntervals = (): readonly OfflineInterval[] =>
     [...earlier, last, ...overloads].sort((a, b) => (a.fromMs ?? 0) - (b.fromMs ?? 0));
 
-  const check = (): void => {
+  const sample = (): void => {
     const [nowMs, monotonicMs] = [msOf(clock.nowNs()), clock.monotonicMs()];
     // Use both clocks, because some browsers stop the monotonic clock while the machine is
     // suspended.
@@ -105,19 +107,20 @@ export function createOfflineTracker(
 
   return {
     intervals() {
-      check();
+      sample();
       return intervals;
     },
+    sample,
     lastInterval() {
-      check();
+      sample();
       return last;
     },
     connectedForMs() {
-      check();
+      sample();
       return last.toMs === undefined ? 0 : Math.max(0, checkedAtMs - last.toMs);
     },
     wasOfflineWithin(ms) {
-      check();
+      sample();
       return earlier.length > 0 && (last.toMs === undefined || last.toMs > checkedAtMs - ms);
     },
     recordLoss() {

@@ -107,6 +107,7 @@ export interface PeerRequestError {
 export const isOverloaded = (status: number | undefined): boolean =>
   status === 429 || (status !== undefined && status >= 500);
 
+/** The transport receives this whole object as its limits, so a wrapper can describe the request. */
 export interface PeerRequest extends MeshRequestLimits, ListRequestHooks {
   readonly method: "GET" | "POST";
   readonly path: MeshPath;

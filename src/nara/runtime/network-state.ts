@@ -179,9 +179,9 @@ export function createNetworkState(
     setConnected(canReceive) {
       // The tracker samples the connection whenever it is read. Sampling on both sides of the change
       // makes the interval exact, and independent of when a page has last read a belief.
-      offlineTracker.intervals();
+      offlineTracker.sample();
       isConnected = canReceive;
-      offlineTracker.intervals();
+      offlineTracker.sample();
     },
     followErasures() {
       // Apply past erasures too, because the state may come from a backup that predates them.

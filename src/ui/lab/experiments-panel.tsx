@@ -141,10 +141,6 @@ function selectPrompt(lab: LabContext, start: (id: ExperimentId | undefined) => 
     const waiting = guide.step === 0 ? texts.warmingUp : step.waiting;
     return { ...shown, status: playback.state === "paused" ? texts.paused : waiting };
   }
-  const press = (): void => {
-    // The next text describes the default focus.
-    void lab.player.focus({ event: undefined, subject: undefined });
-    lab.act({ type: "nextStep" });
-  };
+  const press = () => lab.act({ type: "nextStep" });
   return { ...shown, press, status: texts.progress(guide.step, steps.length) };
 }

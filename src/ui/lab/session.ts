@@ -54,7 +54,12 @@ export function createLabSession(language: Language, texts: LabTexts): LabSessio
   void openAddress();
   listen(window, "hashchange", openAddress);
   const isVisible = createPageVisibility(document);
-  createEffect(() => void player.setVisible(isVisible()));
+  // In an iframe, the lab can also be scrolled out of sight.
+  const [isInViewport, setInViewport] = createSignal(true);
+  new IntersectionObserver((entries) => {
+    for (const { isIntersecting } of entries) setInViewport(isIntersecting);
+  }).observe(document.body);
+  createEffect(() => void player.setVisible(isVisible() && isInViewport()));
 
   const outcome = createMemo(() => {
     const playback = state.frame?.playback.state;

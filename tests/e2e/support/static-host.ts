@@ -14,7 +14,8 @@ const contentTypes: Readonly<Record<string, string>> = {
 /** Starts a file server that, like GitHub Pages, responds to unknown paths with 404.html. */
 export async function startStaticHost(folder: string, base: string) {
   const server = createServer(async ({ url = "" }, response) => {
-    const path = url.replace(/\?.*/, "").replace(/\/$/, "/index.html").slice(base.length);
+    const path =
+      url.replace(/\?.*/, "").replace(/\/$/, "/index.html").slice(base.length) || "index.html";
     const send = (status: number, name: string, content: Buffer | string) =>
       response.writeHead(status, { "Content-Type": contentTypes[extname(name)] }).end(content);
     await readFile(join(folder, path)).then(

@@ -39,7 +39,7 @@ export const LabMap = () => {
   // A new run or a new step of an experiment has its own subject.
   const stage = createMemo(() => `${frame.script.seed} ${frame.guide?.step}`);
   createEffect(on(stage, () => setSelected(undefined)));
-  const stepped = trackSteps();
+  const stepped = trackPausedTraffic();
 
   const fates = createMemo(() => new Map(frame.spread?.fates.map((fate) => [fate.nara, fate])));
   const describeFate = (fate: EventFate): string => {
@@ -148,7 +148,7 @@ export const LabMap = () => {
 };
 
 /** Tracks the messages that a step or an action has sent during a pause, until time moves on. */
-function trackSteps(): () => readonly SentMessage[] {
+function trackPausedTraffic(): () => readonly SentMessage[] {
   const [messages, setMessages] = createSignal<readonly SentMessage[]>([]);
   let pausedAtMs: number | undefined;
   onCleanup(

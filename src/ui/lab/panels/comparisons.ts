@@ -1,9 +1,10 @@
 /** The figures that the panels derive from a snapshot. */
-import type {
-  BeliefQuestion,
-  EventFate,
-  HeldBelief,
-  NaraTruth,
+import {
+  type BeliefQuestion,
+  type EventFate,
+  type HeldBelief,
+  type NaraTruth,
+  uptimeToleranceS,
 } from "../../../lab/contract/snapshot.ts";
 
 /** Returns how many naras hold the event after each of its fates. */
@@ -15,9 +16,6 @@ export function countHolders(fates: readonly EventFate[]) {
     return { atMs, count: holders.size };
   });
 }
-
-/** Naras notice a start or a stop with a delay, so an uptime is never exact. */
-const uptimeToleranceS = 60;
 
 /** Returns undefined if there is nothing to compare: no belief or, for clout, no truth. */
 export function judgeBelief(

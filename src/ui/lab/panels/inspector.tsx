@@ -6,6 +6,7 @@ import { DisplayContextProvider, useDisplay } from "../../base/display-context.t
 import { listen, runEvery } from "../../base/scoped.ts";
 import type { NetworkSelection, NetworkSource } from "../../features/network/base/source.ts";
 import { Dashboard } from "../../features/network/dashboard.tsx";
+import { eventIdOf } from "../../features/network/log/log-items.ts";
 import { useLab } from "../base/lab-context.ts";
 import { formatRunTime } from "../base/run-time.ts";
 import "./panels.css";
@@ -51,8 +52,7 @@ export const Inspector = () => {
   const close = () => player.inspect(undefined);
   const [untraceable, setUntraceable] = createSignal<string>();
   const follow = async (): Promise<void> => {
-    // The log appends the reason to the id of a dropped event.
-    await player.focus({ event: selection.event?.split(".")[0] });
+    await player.focus({ event: selection.event && eventIdOf(selection.event) });
     if (frame.spread) await close();
     else setUntraceable(selection.event);
   };

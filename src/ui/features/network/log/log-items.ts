@@ -72,6 +72,9 @@ export function toDroppedItem(drop: TracedDrop): DroppedItem | undefined {
     : { key, atMs: Math.min(atMs, event.atMs), outcome: "ignored", reason, event };
 }
 
+/** Returns the id of the event to which an item's key refers. */
+export const eventIdOf = (key: string): string => key.replace(/\..*/, "");
+
 /** Bounds the number of events that must be loaded to fill the screen with rows. */
 const maxRunLength = 50;
 
