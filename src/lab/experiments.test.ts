@@ -30,9 +30,16 @@ test("one tease explains all the different opinions, which survive a restart", a
 
 test("the guide gives up when the user interferes", async () => {
   const run = startExperiment("rumour");
-  await run.apply({ type: "crash", nara: "lumi" });
+  await run.apply({ type: "crash", nara: "mochi" });
   expect(run.guide()?.phase).toBe("abandoned");
   expect((await run.apply({ type: "nextStep" })).ok).toBe(false);
+});
+
+test("performing a step's action by hand continues the experiment", async () => {
+  const run = startExperiment("rumour");
+  await run.advanceTo(600_000);
+  await run.apply({ target: "bram", nara: "lumi", type: "tease" });
+  expect(run.guide()).toMatchObject({ step: 1, phase: "running" });
 });
 
 test.each(experimentIds)("each step of %s has a Spanish text", (id) => {

@@ -237,13 +237,15 @@ export function createPlayer({ clock, texts, build, onFrame, onError }: PlayerDe
       const guide = run().guide();
       const result = await record(action);
       if (result.ok && eventActions.includes(action.type)) focus = { ...focus, event: undefined };
-      if (result.ok && action.type === "nextStep") {
+      if (run().guide() === guide) return result;
+      if (run().guide()?.phase === "running") {
         // The step's text refers to the default focus.
         focus = {};
         followGuide();
-      } else if (run().guide() !== guide) {
-        // The user has left the experiment, so nothing would end a fast-forward.
+      } else {
+        // The user has left the experiment, so nothing would end its fast-forward or its pause.
         speed = Math.min(speed, defaultSpeed);
+        if (guide?.phase === "ready") enter("playing");
       }
       return result;
     }),

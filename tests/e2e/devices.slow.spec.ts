@@ -178,7 +178,8 @@ test("signing out shows a warning, and clears all data in every tab", async ({ p
   await inspect(page, "signed-out");
   const { cookies, origins } = await context.storageState({ indexedDB: true });
   expect(cookies).toEqual([]);
-  expect(JSON.stringify(origins)).not.toMatch(/"key(Encoded)?"|nara-tab:/);
+  // The reloaded page may already have cached the server's capabilities, which are not the user's data.
+  expect(JSON.stringify(origins)).not.toMatch(/"key(Encoded)?":(?!"capabilities")|nara-tab:/);
   await button(page, "Start with a new nara").click();
   await expect(ownName(otherTab)).not.toHaveAttribute("data-me", name);
 });

@@ -126,5 +126,6 @@ async function inspect(page: Page, name: string): Promise<void> {
 async function expectNothingStored(page: Page): Promise<void> {
   const { cookies, origins } = await page.context().storageState({ indexedDB: true });
   expect(cookies).toEqual([]);
-  expect(JSON.stringify(origins)).not.toMatch(/"key(Encoded)?"|nara-tab:/);
+  // The reloaded page may already have cached the server's capabilities, which are not the user's data.
+  expect(JSON.stringify(origins)).not.toMatch(/"key(Encoded)?":(?!"capabilities")|nara-tab:/);
 }

@@ -1,6 +1,9 @@
 /** The lab's links and controls, and the places in which it is hosted. */
 import { execSync } from "node:child_process";
 import { expect, type Locator, test } from "@playwright/test";
+import { computeBuildId } from "../../scripts/loading-plugins.ts";
+import { cast, labLimits } from "../../src/lab/contract/script.ts";
+import { encodeLink } from "../../src/lab/link.ts";
 import { expectNoAxeViolations } from "./support/axe.ts";
 import { faults, startGateway } from "./support/gateway.ts";
 import { buttonIn, finishFirstExperiment } from "./support/lab-page.ts";
@@ -56,6 +59,44 @@ test("a link is the same after going back and after a reload, and a damaged one 
   await page.goto(`${server.url}/lab${link.slice(0, -9)}`);
   await expect(page.getByRole("alert")).toContainText("damaged");
   await expect(page.getByRole("log")).toContainText("hey there");
+});
+
+test("a link to the last moment of a run reports a divergence", async ({ page }) => {
+  // Crashed naras make the replay instant.
+  const actions = cast
+    .slice(0, 3)
+    .map((nara) => ({ atMs: 0, action: { type: "crash", nara } as const }));
+  const link = await encodeLink({
+    build: computeBuildId(),
+    script: { seed: 1, naraCount: 3, actions },
+    atMs: labLimits.maxDurationMs,
+    focus: {},
+    checksum: "wrong",
+  });
+  await page.goto(`${server.url}/lab/#${link}`);
+  await expect(page.getByRole("alert")).toContainText("doesn't match");
+});
+
+test("a refused command is announced, and Back leaves the inspector but not the run", async ({
+  page,
+}) => {
+  await page.goto(`${server.url}/lab`);
+  await buttonIn(page, "Pause").click();
+  await buttonIn(page, /^Copy link/).click();
+  await expect(page).toHaveURL(/#/);
+  await buttonIn(page.getByRole("toolbar"), /^Mochi/).click();
+  for (const name of ["Plaza: on", "Checkpoint"]) await buttonIn(page, name).click();
+  await expect(page.getByRole("alert")).toContainText("That didn't work. Mochi:");
+
+  await buttonIn(page, "See what it knows").click();
+  await page.locator(".dashboard").waitFor();
+  await buttonIn(page, /^Copy link/).click();
+  await expect(page.getByRole("alert")).toContainText("replays this run");
+  const link = page.url();
+  await page.goBack();
+  await expect(page.locator(".dashboard")).toBeHidden();
+  await expect(page).toHaveURL(link);
+  await expect(buttonIn(page, "Plaza: off")).toBeVisible();
 });
 
 const inputs = {

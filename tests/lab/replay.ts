@@ -26,7 +26,9 @@ export async function replay(url: string, build: number, print = console.log): P
   if (link.build !== build) print("Warning: the link is from another build, so it may diverge.");
   print(`Build ${link.build}, replayed by build ${build} on Node ${process.version}`);
   print(`Setup: ${JSON.stringify(setup)}\nActions:`);
-  for (const { atMs, action } of actions) print(`  ${atMs} ms  ${JSON.stringify(action)}`);
+  // A stranger's note must not control the terminal.
+  for (const { atMs, action } of actions)
+    print(`  ${atMs} ms  ${JSON.stringify(action).replace(/\p{Cc}/gu, "?")}`);
 
   const run = createRun(setup, () => textsByLanguage.en);
   const { proceed, state } = await createRecording(link.script, () => run, link);

@@ -194,7 +194,7 @@ test("a plaza outage during a vote yields no checkpoint, and a later vote succee
   const result = await alice.proposeCheckpoint();
   expect(result).toEqual({
     ok: false,
-    error: "Your nara was offline recently. Try again in a few minutes.",
+    error: "This nara was offline recently. Try again in a few minutes.",
   });
   await network.clock.pass({ minutes: 10 });
   expect((await alice.proposeCheckpoint()).ok).toBe(true);
@@ -229,7 +229,7 @@ test("a proposal requires six online neighbours and two minutes of being connect
   await network.clock.pass({ minutes: 1 });
   expect(await alice.proposeCheckpoint()).toEqual({
     ok: false,
-    error: "Your nara has only just started. Try again in a few minutes.",
+    error: "This nara has only just started. Try again in a few minutes.",
   });
   await network.clock.pass({ minutes: 5 });
   expect(await alice.proposeCheckpoint()).toEqual({
@@ -249,7 +249,7 @@ test("a nara runs one vote at a time, and none while its last checkpoint is rece
   await network.clock.pass({ minutes: 1 });
   expect(await alice.proposeCheckpoint()).toEqual({
     ok: false,
-    error: "Your nara already has a recent checkpoint. Try again in ten minutes.",
+    error: "This nara already has a recent checkpoint. Try again in ten minutes.",
   });
 });
 

@@ -19,6 +19,8 @@ type Comparison = Pick<GuideState, "subject" | "question">;
 export interface Experiment extends Comparison {
   readonly seed: number;
   readonly naraCount: number;
+  /** The time between two arrivals. By default, the naras start together, and gossip in lockstep. */
+  readonly joinIntervalMs?: number;
   /** The first step is the warm-up. */
   readonly steps: readonly [Step, ...Step[]];
 }
@@ -47,7 +49,9 @@ const split: LabAction = { type: "partition", naras: farSide };
 const warmUp = (watchedS: number): Step => ({
   actions: [],
   speed: Number.POSITIVE_INFINITY,
-  until: ({ beliefs }) => beliefs.every(({ uptimeS = 0 }) => uptimeS >= watchedS),
+  until: ({ beliefs }) =>
+    beliefs.length === setup.naraCount - 1 &&
+    beliefs.every(({ uptimeS = 0 }) => uptimeS >= watchedS),
 });
 /** Booting naras gossip every 30 s. Later, a rumour can expire before it has reached everybody. */
 const whileBooting = warmUp(35);
@@ -57,6 +61,7 @@ export const experiments: Record<ExperimentId, Experiment> = {
   // has left, so its zines would not forward the events of others.
   rumour: {
     ...setup,
+    joinIntervalMs: 3750,
     subject: "lumi",
     question: "online",
     steps: [
@@ -138,7 +143,7 @@ export const experiments: Record<ExperimentId, Experiment> = {
   memory: {
     ...setup,
     subject: "ivo",
-    question: "uptimeS",
+    question: "online",
     steps: [
       // Witnesses can report the last ten minutes again, so only older history can be lost.
       warmUp(15 * 60),
@@ -160,6 +165,7 @@ export const experiments: Record<ExperimentId, Experiment> = {
       {
         actions: [{ type: "add" }],
         speed: 30,
+        shows: { question: "uptimeS" },
         until: (run) =>
           have(run, ["kiki"], "stored") && Math.abs(missedByKikiS(run)) <= uptimeToleranceS,
       },

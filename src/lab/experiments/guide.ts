@@ -11,6 +11,8 @@ export interface Guide {
   state(): GuideState;
   /** Starts the step that is ready, if any, and returns the actions that the run must perform. */
   startStep(nowMs: number): readonly LabAction[] | undefined;
+  /** Returns whether the step that is ready consists of exactly this action. */
+  expects(action: LabAction): boolean;
   /** Checks a running step's condition. Call this every virtual second, with the default focus. */
   check(snapshot: () => RunSnapshot): void;
   /** Call this when the user has performed an action of their own. */
@@ -45,6 +47,13 @@ export function createGuide(experiment: ExperimentId): Guide {
   return {
     state: () => state,
     abandon,
+    expects(action) {
+      const [expected, ...others] =
+        state.phase === "ready" ? (steps[state.step]?.actions ?? []) : [];
+      // A list of keys fixes their order, which may differ between a live action and a link.
+      const toJson = (value: unknown) => JSON.stringify(value, Object.keys(action));
+      return others.length === 0 && toJson(expected) === toJson(action);
+    },
     startStep(nowMs) {
       const step = steps[state.step];
       if (state.phase !== "ready" || step === undefined) return undefined;

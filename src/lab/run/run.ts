@@ -21,6 +21,7 @@ import {
   type LabScript,
 } from "../contract/script.ts";
 import type { GuideState, LabFocus, RunSnapshot, SentMessage } from "../contract/snapshot.ts";
+import { experiments } from "../experiments/experiments.ts";
 import { createGuide } from "../experiments/guide.ts";
 import { type Creation, createHistories } from "./histories.ts";
 import { createJournal, dedupKeyOf, isUserInitiated } from "./journal.ts";
@@ -237,7 +238,13 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
     return true;
   };
 
-  cast.slice(0, setup.naraCount).forEach(join);
+  const joinIntervalMs = (setup.experiment && experiments[setup.experiment].joinIntervalMs) ?? 0;
+  for (const [index, name] of cast.slice(0, setup.naraCount).entries()) {
+    const delayMs = index * joinIntervalMs;
+    if (delayMs === 0) join(name);
+    // The user may add the nara earlier.
+    else clock.after(delayMs, () => members.has(name) || join(name));
+  }
 
   return {
     nowMs,
@@ -258,7 +265,7 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
       } while (nowMs() < ms && guide?.state() === before);
     },
     async apply(action) {
-      if (action.type === "nextStep") {
+      if (action.type === "nextStep" || guide?.expects(action)) {
         const actions = guide?.startStep(nowMs());
         for (const part of actions ?? []) await perform(part);
         return actions ? ok(undefined) : err("notApplicable");

@@ -129,7 +129,7 @@ export const timeline: typeof english.timeline = {
 
 export const commandErrors: typeof english.commandErrors = {
   readOnly: "Tu nara está en modo de solo lectura. Desactívalo en Yo › Ajustes › Red y memoria.",
-  notConnected: "Tu nara no tiene conexión. Inténtalo en un minuto.",
+  notConnected: "Este nara no tiene conexión. Inténtalo en un minuto.",
   saidSame: "Acabas de decir eso. Inténtalo más tarde.",
   notSent: "No se pudo enviar. Inténtalo más tarde.",
   cannotReach: (name) => `No se puede contactar con ${name}. Inténtalo en un minuto.`,
@@ -153,15 +153,15 @@ export const commandErrors: typeof english.commandErrors = {
   stopped: "Tu nara se ha detenido. Recarga la página.",
 
   stillVoting: "Ya hay una votación en curso. Espera al resultado.",
-  justStarted: "Tu nara acaba de arrancar. Inténtalo en unos minutos.",
+  justStarted: "Este nara acaba de arrancar. Inténtalo en unos minutos.",
   notReportedYet:
-    "Ningún vecino ha informado aún de cuándo vio a tu nara por primera vez. Inténtalo en unos minutos.",
-  wasDisconnected: "Tu nara ha estado sin conexión. Inténtalo en unos minutos.",
-  hasCheckpoint: "Tu nara ya tiene un checkpoint reciente. Inténtalo en diez minutos.",
+    "Ningún vecino ha informado aún de cuándo vio a este nara por primera vez. Inténtalo en unos minutos.",
+  wasDisconnected: "Este nara ha estado sin conexión. Inténtalo en unos minutos.",
+  hasCheckpoint: "Este nara ya tiene un checkpoint reciente. Inténtalo en diez minutos.",
   tooFewOnline: (needed, online) =>
     `Para votar hacen falta ${needed} vecinos en línea y hay ${online}. Inténtalo más tarde.`,
   voteCutOff: "se perdió la conexión con la plaza durante la votación",
-  noVotes: "no votó ningún vecino de confianza. Puede que aún no conozcan a tu nara",
+  noVotes: "no votó ningún vecino de confianza. Puede que aún no conozcan a este nara",
   tooFewVotes: (votes, needed) => `solo hubo ${votes} de los ${needed} votos necesarios`,
   noAgreement: (votes, needed) =>
     `tras dos rondas, menos de ${needed} de los ${votes} votos eran válidos y coincidían`,

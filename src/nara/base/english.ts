@@ -155,7 +155,7 @@ export const timeline = {
 /** Errors that a nara returns when it rejects a user's command. */
 export const commandErrors = {
   readOnly: "Your nara is in read-only mode. Turn it off in Me › Settings › Network and memory.",
-  notConnected: "Your nara is offline. Try again in a minute.",
+  notConnected: "This nara is offline. Try again in a minute.",
   saidSame: "You've just said that. Try again later.",
   notSent: "Couldn't send that. Try again later.",
   cannotReach: (name: string) => `Can't reach ${name}. Try again in a minute.`,
@@ -179,16 +179,16 @@ export const commandErrors = {
   stopped: "Your nara has stopped. Reload the page.",
 
   stillVoting: "A vote is already in progress. Wait for the result.",
-  justStarted: "Your nara has only just started. Try again in a few minutes.",
+  justStarted: "This nara has only just started. Try again in a few minutes.",
   notReportedYet:
-    "No neighbour has reported when it first saw your nara. Try again in a few minutes.",
-  wasDisconnected: "Your nara was offline recently. Try again in a few minutes.",
-  hasCheckpoint: "Your nara already has a recent checkpoint. Try again in ten minutes.",
+    "No neighbour has reported when it first saw this nara. Try again in a few minutes.",
+  wasDisconnected: "This nara was offline recently. Try again in a few minutes.",
+  hasCheckpoint: "This nara already has a recent checkpoint. Try again in ten minutes.",
   tooFewOnline: (needed: number, online: number) =>
     `A vote needs ${needed} neighbours online (currently ${online}). Try again later.`,
   // The following errors complete the sentence "Checkpoint failed: …".
   voteCutOff: "the plaza connection dropped during the vote",
-  noVotes: "no trusted neighbour voted. They may not know your nara yet",
+  noVotes: "no trusted neighbour voted. They may not know this nara yet",
   tooFewVotes: (votes: number, needed: number) =>
     `only ${votes} of the ${needed} required votes came in`,
   noAgreement: (votes: number, needed: number) =>

@@ -48,9 +48,11 @@ export const LabPage = (props: { readonly catalogue: Catalogue; readonly texts: 
       </header>
       <div class="lab-notice" role="alert">
         <Show when={session.notice()} keyed>
-          {({ type, detail }) => (
+          {({ type, detail, failure }) => (
             <div class="notice">
-              <p id="notice">{texts.notices[type]}</p>
+              <p id="notice">
+                {texts.notices[type]} {failure && `${capitalise(failure.nara)}: ${failure.error}`}
+              </p>
               {type === "workerFailed" ? (
                 <button type="button" onClick={() => location.reload()}>
                   {broken.reload}

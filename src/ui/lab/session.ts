@@ -13,6 +13,7 @@ export interface LabNotice {
   readonly type: keyof LabTexts["page"]["notices"];
   /** A text for the user to copy: a link or an error message. */
   readonly detail?: string;
+  readonly failure?: { readonly nara: string; readonly error: string };
 }
 
 export interface LabSession {
@@ -40,11 +41,37 @@ export function createLabSession(language: Language, texts: LabTexts): LabSessio
     onError: (detail) => setNotice({ type: "workerFailed", detail }),
   });
   const act: LabContext["act"] = async (action) => {
+    setNotice(undefined);
     const result = await player.act(action);
-    setNotice(result.ok ? undefined : { type: result.error });
+    if (!result.ok) setNotice({ type: result.error });
   };
 
+  // A nara can refuse a command much later, and on a phone, the journal is out of sight.
+  let previous: LabFrame | undefined;
+  frames.add((frame) => {
+    const failure = frame.journal.find((entry) => entry.type === "failure");
+    const isLive = previous?.playback.state !== "replaying" && frame.playback.state !== "replaying";
+    if (failure && isLive && !previous?.journal.some(({ key }) => key === failure.key))
+      setNotice({ type: "refused", failure });
+    previous = frame;
+  });
+
+  /** The URL that the session has last opened or written. */
+  let address = location.href;
+  // The inspector looks like another page, so Back must return to the lab, and keep the run.
+  createEffect(() => {
+    if (!state.frame?.inspected || history.state === "inspector") return;
+    history.replaceState("lab", "");
+    history.pushState("inspector", "");
+  });
+  listen(window, "popstate", () => {
+    if (history.state !== "lab") return;
+    history.replaceState(null, "", address);
+    void player.inspect(undefined);
+  });
+
   const openAddress = async (): Promise<void> => {
+    address = location.href;
     setNotice(undefined);
     const opened = location.hash ? await player.open(location.hash.slice(1)) : undefined;
     if (opened?.ok) return;
@@ -52,7 +79,7 @@ export function createLabSession(language: Language, texts: LabTexts): LabSessio
     if (opened) setNotice({ type: opened.error });
   };
   void openAddress();
-  listen(window, "hashchange", openAddress);
+  listen(window, "hashchange", () => location.href !== address && openAddress());
   const isVisible = createPageVisibility(document);
   // In an iframe, the lab can also be scrolled out of sight.
   const [isInViewport, setInViewport] = createSignal(true);
@@ -61,9 +88,13 @@ export function createLabSession(language: Language, texts: LabTexts): LabSessio
   }).observe(document.body);
   createEffect(() => void player.setVisible(isVisible() && isInViewport()));
 
+  let lastVerdict: LabFrame["verdict"];
   const outcome = createMemo(() => {
-    const playback = state.frame?.playback.state;
-    return playback === "failed" || playback === "ended" ? playback : state.frame?.verdict;
+    const [playback, verdict] = [state.frame?.playback.state, state.frame?.verdict];
+    // A link to the last moment of a run gets its verdict as the run ends.
+    const isNewVerdict = verdict !== undefined && verdict !== lastVerdict;
+    lastVerdict = verdict;
+    return playback === "failed" || (playback === "ended" && !isNewVerdict) ? playback : verdict;
   });
   createEffect(() => {
     const type = outcome();
@@ -80,7 +111,8 @@ export function createLabSession(language: Language, texts: LabTexts): LabSessio
     async copyLink() {
       const { href } = new URL(`#${await player.link()}`, location.href);
       try {
-        history.replaceState(null, "", href);
+        history.replaceState(history.state, "", href);
+        address = href;
         await navigator.clipboard.writeText(href);
         setNotice({ type: "copied" });
       } catch {

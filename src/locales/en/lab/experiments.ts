@@ -26,10 +26,11 @@ export const experiments = {
   progress: (step: number, count: number) => `Step ${step} of ${count}`,
   warmingUp: "Waiting for the naras to get acquainted…",
   paused: "Paused. Press Play to continue.",
-  /** Labels on the map for what a nara believes about the experiment's subject. */
-  beliefs: {
+  /** Labels on the map for the evidence to which an experiment's texts refer. */
+  evidence: {
     online: (nara: string) => `misses ${nara}`,
-    restarts: (count: number) => `restarts: ${count}`,
+    restarts: (count: number) => (count === 1 ? "1 restart" : `${count} restarts`),
+    fullLedger: (count: number) => `full: ${count} events`,
   },
   abandoned: "This run has left the experiment's script. Keep exploring, or start over.",
 };
@@ -50,7 +51,7 @@ export const stories: Record<ExperimentId, ExperimentStory> = {
       },
     ],
     conclusion:
-      "Zines alone carried the tease to the other six, without any broadcast. Fen got it too, but is too chill to remember such things.",
+      "Zines alone carried the tease to the other six, without any broadcast. One of them, Fen, is too chill to remember such things.",
   },
   partition: {
     title: "Split the network",
@@ -61,7 +62,7 @@ export const stories: Record<ExperimentId, ExperimentStory> = {
         waiting: "Waiting for Lumi's side to hear it…",
       },
       {
-        text: "Lumi's tease couldn't cross the partition, so Bram had no idea. Will he ever find out?",
+        text: "Lumi couldn't reach Bram and tried a broadcast, but only Lumi's side heard it. Will Bram ever find out?",
         button: "Heal the partition",
         waiting: "Waiting for Bram to hear it…",
       },
@@ -141,7 +142,7 @@ export const stories: Record<ExperimentId, ExperimentStory> = {
         text: (count) =>
           `Each ledger kept only ${count} events, including the checkpoint. Witnesses keep their own count of uptime, but a newcomer must rely on what is left.`,
         button: "Add Kiki",
-        waiting: "Kiki ignores it until she can identify the signers…",
+        waiting: "Kiki ignores the checkpoint until she knows its signers…",
       },
       {
         text: "Kiki verified the checkpoint, and got Ivo's uptime right. Bram has been running just as long, but without a checkpoint.",
@@ -167,6 +168,6 @@ export const stories: Record<ExperimentId, ExperimentStory> = {
       },
     ],
     conclusion:
-      "The signature was valid, so everybody stored the report, but no count changed: they had watched Lumi for over ten minutes themselves. A newcomer could still be fooled.",
+      "The signature was valid, so everybody stored the report, but no count changed: they had watched Lumi for over ten minutes themselves. Naras that have just joined or reconnected rely on reports, so it could still fool them.",
   },
 };

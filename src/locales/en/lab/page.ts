@@ -14,6 +14,7 @@ export const page = {
     reproduced: "The run was reproduced exactly: its checksum matches the link.",
     diverged: "This replay doesn't match the link's checksum. Try the browser that made the link.",
     notApplicable: "That isn't possible in the network's current state.",
+    refused: "That didn't work.",
     tooManyActions: "This run can't hold more actions. Go back in time, or start a new network.",
     replaying: "Wait until the replay has finished.",
     ended: "This run has reached its time limit. Go back in time, or start a new network.",
@@ -22,6 +23,8 @@ export const page = {
   },
   map: {
     hint: "Select a nara to command it, crash it or look inside.",
+    plazaOff:
+      "Without the plaza, naras can't tell who has left. They declare nobody missing, and share only their own events.",
     legend: "ripple: broadcast · comet: direct · arrow: who told whom",
     partition: "partition",
     states: { stopped: "stopped", crashed: "crashed" },

@@ -67,7 +67,8 @@ export const panels = {
       crashed: (nara: string, time: string) => `In truth, ${nara} crashed ${time} ago.`,
     },
     restarts: (count: number) => `The true count is ${count}.`,
-    uptime: (time: string) => `The true total is ${time} (a minute off counts as right).`,
+    uptime: (time: string) =>
+      `The true total is ${time} (± 1 min). Others keep counting until they notice a crash.`,
     clout: "Clout is reputation. It has no true value: each nara forms its own opinion.",
     score: (right: number, total: number) =>
       right === total ? "Everybody is right." : `Right answers: ${right} of ${total}.`,

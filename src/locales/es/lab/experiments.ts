@@ -16,7 +16,11 @@ export const experiments: typeof english.experiments = {
   progress: (step, count) => `Paso ${step} de ${count}`,
   warmingUp: "Esperando a que los naras se conozcan…",
   paused: "En pausa. Reanuda para continuar.",
-  beliefs: { online: (nara) => `no ve a ${nara}`, restarts: (count) => `reinicios: ${count}` },
+  evidence: {
+    online: (nara) => `no ve a ${nara}`,
+    restarts: (count) => (count === 1 ? "1 reinicio" : `${count} reinicios`),
+    fullLedger: (count) => `lleno: ${count} eventos`,
+  },
   abandoned: "La simulación se ha salido del guion. Sigue explorando o vuelve a empezar.",
 };
 
@@ -36,7 +40,7 @@ export const stories: typeof english.stories = {
       },
     ],
     conclusion:
-      "Los fanzines bastaron para llevar la broma a los otros seis, sin pasar por la plaza. Fen la recibió, pero es demasiado tranquilo para recordarla.",
+      "Los fanzines bastaron para llevar la broma a los otros seis, sin pasar por la plaza. Uno de ellos, Fen, es demasiado tranquilo para recordarla.",
   },
   partition: {
     title: "Divide la red",
@@ -47,7 +51,7 @@ export const stories: typeof english.stories = {
         waiting: "Esperando a que llegue al lado de Lumi…",
       },
       {
-        text: "La broma de Lumi no pudo cruzar la partición, así que Bram no supo nada. ¿Llegará a enterarse?",
+        text: "Lumi no pudo llegar a Bram y probó en la plaza, pero solo se oyó en su lado. ¿Llegará Bram a enterarse?",
         button: "Reparar la red",
         waiting: "Esperando a que Bram se entere…",
       },
@@ -127,7 +131,7 @@ export const stories: typeof english.stories = {
         text: (count) =>
           `Cada registro conservó solo ${count} eventos, incluido el checkpoint. Los testigos llevan su propia cuenta, pero un recién llegado depende de lo que queda.`,
         button: "Añadir a Kiki",
-        waiting: "Kiki lo ignora hasta identificar a los firmantes…",
+        waiting: "Kiki ignora el checkpoint hasta identificar a los firmantes…",
       },
       {
         text: "Kiki verificó el checkpoint y acertó el tiempo en línea de Ivo. Bram lleva el mismo tiempo, pero sin checkpoint.",
@@ -153,6 +157,6 @@ export const stories: typeof english.stories = {
       },
     ],
     conclusion:
-      "La firma era válida y todos guardaron el informe, pero nadie cambió su cuenta: llevaban más de diez minutos observando a Lumi. Un recién llegado sí podría creérselo.",
+      "La firma era válida y todos guardaron el informe, pero nadie cambió su cuenta: llevaban más de diez minutos observando a Lumi. Quien acaba de llegar o de reconectarse depende de los informes, y sí podría creérselo.",
   },
 };

@@ -15,6 +15,7 @@ export const page: typeof english.page = {
     reproduced: "Reproducción exacta: la suma de verificación coincide con la del enlace.",
     diverged: "La suma de verificación no coincide. Prueba con el navegador que creó el enlace.",
     notApplicable: "Eso no es posible en el estado actual de la red.",
+    refused: "No ha funcionado.",
     tooManyActions: "No caben más acciones. Retrocede en el tiempo o crea otra red.",
     replaying: "Espera a que termine la reproducción.",
     ended: "La simulación llegó a su límite de tiempo. Retrocede o crea otra red.",
@@ -23,6 +24,8 @@ export const page: typeof english.page = {
   },
   map: {
     hint: "Elige un nara para dirigirlo, tumbarlo o ver qué sabe.",
+    plazaOff:
+      "Sin la plaza, los naras no saben quién se ha ido. No dan a nadie por ausente y solo comparten sus propios eventos.",
     legend: "onda: difusión · cometa: directo · flecha: quién lo contó",
     partition: "partición",
     states: { stopped: "detenido", crashed: "caído" },

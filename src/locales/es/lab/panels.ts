@@ -63,7 +63,8 @@ export const panels: typeof english.panels = {
       crashed: (nara, time) => `En realidad, ${nara} se cayó hace ${time}.`,
     },
     restarts: (count) => `La cifra real es ${count}.`,
-    uptime: (time) => `El total real es ${time} (se admite un minuto de error).`,
+    uptime: (time) =>
+      `El total real es ${time} (± 1 min). Los demás siguen contando hasta notar una caída.`,
     clout: "La fama no tiene un valor verdadero: cada nara se forma su propia opinión.",
     score: (right, total) =>
       right === total ? "Todos aciertan." : `Aciertos: ${right} de ${total}.`,

@@ -10,6 +10,7 @@ import { formatCell } from "../../features/network/opinions/grid-model.ts";
 import { useLab } from "../base/lab-context.ts";
 import { formatRunTime } from "../base/run-time.ts";
 import { NaraControls } from "../controls/nara-controls.tsx";
+import { judgeBelief } from "../panels/comparisons.ts";
 import { scatter } from "./scatter.ts";
 
 const fateTones = {
@@ -22,7 +23,7 @@ const fateTones = {
 export const LabMap = () => {
   const { frame, player, onFrame } = useLab();
   const texts = useLab().texts.page.map;
-  const beliefTexts = useLab().texts.experiments.beliefs;
+  const evidenceTexts = useLab().texts.experiments.evidence;
   const mapTexts = useNetworkTexts("map");
   const { names, catalogue } = useDisplay();
   const findNara = (name: string | undefined) => frame.naras.find((nara) => nara.name === name);
@@ -48,26 +49,42 @@ export const LabMap = () => {
     return fate.path === "own" ? texts.fates.own : texts.knows(catalogue.common.duration(delayMs));
   };
   const confidants = () => findNara(frame.subject)?.confidants ?? [];
-  /** An experiment's texts refer to beliefs, whose panel is out of sight on a phone. */
-  const describeBelief = (name: string): string | undefined => {
+  /** An experiment's texts refer to beliefs and ledgers, whose panels are out of sight on a phone. */
+  const evidenceOf = ({ name, heldEvents, maxEvents }: NaraTruth): Badge | undefined => {
+    const truth = findNara(frame.subject);
+    if (!truth || !frame.guide || frame.guide.phase === "abandoned") return undefined;
+    const { question } = frame.guide;
+    if (question === "online" && heldEvents >= maxEvents)
+      return { text: evidenceTexts.fullLedger(heldEvents), tone: "ping" };
     const belief = frame.beliefs.find(({ holder }) => holder === name);
-    if (!belief?.online || !frame.guide || frame.guide.phase === "abandoned") return undefined;
-    const { online, restarts = 0, uptimeS = 0, clout } = belief;
+    if (!belief?.online || (question === "online" && belief.online !== "MISSING")) return undefined;
+    const { restarts = 0, uptimeS = 0, clout } = belief;
     const subject = names.shownName(frame.subject);
-    return {
-      online: online === "MISSING" ? beliefTexts.online(subject) : undefined,
-      restarts: beliefTexts.restarts(restarts),
+    const text = {
+      online: evidenceTexts.online(subject),
+      restarts: `${subject}: ${evidenceTexts.restarts(restarts)}`,
       uptimeS: `${subject}: ${formatRunTime(uptimeS * 1000)}`,
       clout: `${subject}: ${formatCell(clout)}`,
-    }[frame.guide.question];
+    }[question];
+    return judgeBelief(question, belief, truth) === "wrong"
+      ? { text: `✗ ${text}`, tone: "checkpoint" }
+      : { text, tone: "observation" };
   };
-  const tagOf = ({ name, note }: NaraTruth): Badge | undefined => {
-    const sent = stepped().find(({ from }) => from === name);
+  const stashRoleOf = ({ name, note }: NaraTruth): Badge | undefined => {
+    if (name === frame.subject && note) return { text: texts.note(note), tone: "checkpoint" };
+    return confidants().includes(name)
+      ? { text: mapTexts.stash.confidant, tone: "checkpoint" }
+      : undefined;
+  };
+  /** A nara has only one badge, because a second one would seem to belong to its neighbour. */
+  const badgeOf = (nara: NaraTruth, fate: EventFate | undefined): Badge | undefined => {
+    const sent = stepped().find(({ from }) => from === nara.name);
     if (sent) return { text: texts.sends, tone: lookOf(sent.message, mapTexts).tone };
-    const belief = describeBelief(name);
-    if (belief) return { text: belief, tone: "observation" };
-    const text = confidants().includes(name) ? mapTexts.stash.confidant : note && texts.note(note);
-    return text ? { text, tone: "checkpoint" } : undefined;
+    return (
+      stashRoleOf(nara) ??
+      evidenceOf(nara) ??
+      (fate && { text: describeFate(fate), tone: fateTones[fate.type] })
+    );
   };
   const nodeOf = (nara: NaraTruth): SkyNode => {
     const { name, state } = nara;
@@ -78,9 +95,8 @@ export const LabMap = () => {
       note: state === "running" ? undefined : texts.states[state],
       isAsleep: state !== "running",
       isSeparated: frame.network.separated.includes(name),
-      badge: fate && { text: describeFate(fate), tone: fateTones[fate.type] },
+      badge: badgeOf(nara, fate),
       ring: fate?.type === "stored" ? fateTones.stored : undefined,
-      tag: tagOf(nara),
     };
   };
   const nodes = createMemo(() => frame.naras.map(nodeOf));
@@ -136,7 +152,7 @@ export const LabMap = () => {
         legend={() => (
           <>
             <b role="status">{describeStep()}</b>
-            <span>{texts.legend}</span>
+            <span>{frame.network.isPlazaOn ? texts.legend : texts.plazaOff}</span>
           </>
         )}
       />

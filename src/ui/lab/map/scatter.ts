@@ -10,7 +10,7 @@ import {
   type Slot,
 } from "../../features/network/map/sky/layout.ts";
 
-/** The height of a nara's name and its two badges. */
+/** The height of a nara's name and badge, including the gap below them. */
 const textEm = 4;
 
 export function scatter({ nodes, width, height, fontPx }: LayoutInput): SkyLayout {

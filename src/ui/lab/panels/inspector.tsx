@@ -70,7 +70,7 @@ export const Inspector = () => {
         <button type="button" ref={(back) => onMount(() => back.focus())} onClick={close}>
           {texts.back}
         </button>
-        <h2>{title()}</h2>
+        <h2 classList={{ hidden: state() === "running" }}>{title()}</h2>
         <button type="button" class="primary" hidden={!selection.event} onClick={follow}>
           {texts.follow}
         </button>

@@ -28,8 +28,6 @@ export interface SkyNode {
   readonly isSeparated?: boolean | undefined;
   readonly isAsleep?: boolean;
   readonly badge?: Badge | undefined;
-  /** A second badge, above the creature. */
-  readonly tag?: Badge | undefined;
   readonly ring?: SkyTone | undefined;
 }
 

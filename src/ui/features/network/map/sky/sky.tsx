@@ -166,13 +166,6 @@ const Nara = (props: NaraProps) => {
       <small dir="auto" data-category={props.node?.badge?.tone}>
         {props.node?.badge?.text ?? props.node?.note}
       </small>
-      <Show when={props.node?.tag}>
-        {(tag) => (
-          <small class="sky-tag" dir="auto" data-category={tag().tone}>
-            {tag().text}
-          </small>
-        )}
-      </Show>
     </button>
   );
 };
