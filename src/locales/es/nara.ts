@@ -129,7 +129,7 @@ export const timeline: typeof english.timeline = {
 
 export const commandErrors: typeof english.commandErrors = {
   readOnly: "Tu nara está en modo de solo lectura. Desactívalo en Yo › Ajustes › Red y memoria.",
-  notConnected: "Este nara no tiene conexión. Inténtalo en un minuto.",
+  notConnected: "Tu nara no tiene conexión. Inténtalo en un minuto.",
   saidSame: "Acabas de decir eso. Inténtalo más tarde.",
   notSent: "No se pudo enviar. Inténtalo más tarde.",
   cannotReach: (name) => `No se puede contactar con ${name}. Inténtalo en un minuto.`,

@@ -155,7 +155,7 @@ export const timeline = {
 /** Errors that a nara returns when it rejects a user's command. */
 export const commandErrors = {
   readOnly: "Your nara is in read-only mode. Turn it off in Me › Settings › Network and memory.",
-  notConnected: "This nara is offline. Try again in a minute.",
+  notConnected: "Your nara is offline. Try again in a minute.",
   saidSame: "You've just said that. Try again later.",
   notSent: "Couldn't send that. Try again later.",
   cannotReach: (name: string) => `Can't reach ${name}. Try again in a minute.`,
