@@ -75,7 +75,7 @@ test("a selected nara's life shows its evidence, and ignores untrusted reports",
   await expect(page).toHaveURL(/event=/);
 
   await openView(page, "/network?nara=nobody");
-  await expect(life).toContainText("remembers nothing");
+  await expect(life).toContainText("no record");
   await life.getByRole("button", { name: "Show all naras" }).click();
   await expect(life).toHaveCount(0);
 });

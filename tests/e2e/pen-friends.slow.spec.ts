@@ -21,6 +21,7 @@ async function start(...options: string[]): Promise<void> {
     "--residents",
     "2",
     "--passive-residents",
+    "--verbose",
     "--data-dir",
     folder,
     ...options,
@@ -98,6 +99,9 @@ test("two users become friends, write across a server restart, play, and keep th
 
   expect(allFiles()).toContain('"sealed"');
   expect(allFiles() + server.output()).not.toContain("umbrella");
+  // A nara that is still connected at a shutdown counts as online for a few minutes afterwards.
+  const logged = (text: string) => server.output().split(text).length;
+  await expect.poll(() => logged(" connected at ") - logged("tunnel closed")).toBe(0);
   await server.stop();
   await start("--port", new URL(server.url).port);
 
