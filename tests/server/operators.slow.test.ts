@@ -252,6 +252,13 @@ test.concurrent("on an external broker, residents welcome their own server's vis
   expect(stranger.view().postcards.carried).toBe(0);
 });
 
+const channelsOf = (colour: string) => Buffer.from(colour.slice(1), "hex");
+/** An aura drifts with its nara's uptime, so two newspapers can differ slightly. */
+const nearColour = (expected: string) =>
+  expect.toSatisfy((colour: string) =>
+    channelsOf(expected).every((value, index) => Math.abs(value - channelsOf(colour)[index]!) <= 2),
+  );
+
 test.concurrent.for(["SIGTERM", "SIGKILL"] as const)(
   "after %s, a nara keeps its appearance, and another key cannot impersonate it",
   async (signal, context) => {
@@ -271,7 +278,8 @@ test.concurrent.for(["SIGTERM", "SIGKILL"] as const)(
     await nara.stop();
 
     const { server: after } = await start();
-    const appearance = { aura, personality, publicKey };
+    const sameAura = { primary: nearColour(aura.primary), secondary: nearColour(aura.secondary) };
+    const appearance = { aura: sameAura, personality, publicKey };
     // Its online state is not checked: the residents never saw it leave, so they may presume it online.
     expect(await newsOf(after, nara.name)).toMatchObject(appearance);
     const mallory = await joinPlaza(after, "mallory", { at: "tcp", filter: heyThereTopic });
