@@ -39,7 +39,6 @@ export async function reportAttackTests(isSmall: boolean): Promise<void> {
       name: name.replace("others are served while ", ""),
       value,
       unit: "ms",
-      budget: `≤ ${maxPageLoadMs} ms`,
-      isWithinBudget: value <= maxPageLoadMs,
+      budget: { deadline: maxPageLoadMs },
     });
 }

@@ -81,9 +81,8 @@ async function measure(server: BuiltServer, browser: Browser, schedule: Schedule
   printMeasurement({
     name: `disconnections of the ${names.length} naras`,
     value: disturbed.length,
-    unit: "times",
-    budget: "0",
-    isWithinBudget: disturbed.length === 0,
+    unit: "",
+    budget: { max: 0 },
   });
   reportSuccesses(attacks);
   for (const [name, unit, value, baseline] of [
@@ -95,8 +94,7 @@ async function measure(server: BuiltServer, browser: Browser, schedule: Schedule
       value,
       unit,
       baseline,
-      budget: `≤ ${maxGrowth}× the initial value`,
-      isWithinBudget: value <= maxGrowth * baseline,
+      budget: { maxRatio: maxGrowth },
     });
   }
   printMeasurement({
@@ -104,8 +102,7 @@ async function measure(server: BuiltServer, browser: Browser, schedule: Schedule
     value: Math.max(...pageLoadMs),
     unit: "ms",
     baseline: Math.max(...baselineLoadMs),
-    budget: `≤ ${maxPageLoadMs} ms`,
-    isWithinBudget: Math.max(...pageLoadMs) <= maxPageLoadMs,
+    budget: { deadline: maxPageLoadMs },
   });
 }
 
@@ -115,8 +112,7 @@ function reportSuccesses(attacks: RunningAttacks): void {
     name: "attacks that succeeded",
     value,
     unit: "",
-    budget: "0",
-    isWithinBudget: value === 0,
+    budget: { max: 0 },
   });
   for (const success of new Set(attacks.successes())) console.log(`      ! ${success}`);
   for (const [name, count] of Object.entries(attacks.counts())) {

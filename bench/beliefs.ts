@@ -163,17 +163,15 @@ function report(ours: Mistakes, theirs: Mistakes): void {
       value,
       unit: "%",
       ...(hasBaseline && { baseline }),
-      budget: hasBaseline ? "≤ the reference" : "0 %",
-      isWithinBudget: value <= (hasBaseline ? baseline : 0),
+      budget: { max: hasBaseline ? baseline : 0 },
     });
   }
   printMeasurement({
-    name: "longest duration of one wrong belief",
+    name: "most minutes with the same wrong belief",
     value: longestMinutes(ours),
-    unit: "min",
+    unit: "",
     ...(hasBaseline && { baseline: longestMinutes(theirs) }),
-    budget: hasBaseline ? "≤ the reference" : "0 min",
-    isWithinBudget: longestMinutes(ours) <= longestMinutes(theirs),
+    budget: { max: longestMinutes(theirs) },
   });
   for (const [mistake, count] of [...ours.examples].slice(0, 20)) {
     console.log(`    ${mistake}, ${count} ${count === 1 ? "minute" : "minutes"}`);

@@ -5,7 +5,7 @@ import { startRelayCommand } from "../tests/e2e/support/server.ts";
 import { codeLoadedBy } from "../tests/support/loaded-code.ts";
 import { resourcesOf, startBuiltServer } from "./built-server.ts";
 import type { BenchOptions } from "./options.ts";
-import { printMeasurement } from "./report.ts";
+import { printMeasurement, type Unit } from "./report.ts";
 
 export async function run({ isSmall }: BenchOptions): Promise<void> {
   const server = await startBuiltServer();
@@ -35,8 +35,6 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
   );
 }
 
-function printShare(name: string, value: number, baseline: number, unit: string): void {
-  const ratio = value / baseline;
-  const budget = "≤ 60 % of the server";
-  printMeasurement({ name, value, baseline, unit, ratio, budget, isWithinBudget: ratio <= 0.6 });
+function printShare(name: string, value: number, baseline: number, unit: Unit): void {
+  printMeasurement({ name, value, baseline, unit, budget: { maxRatio: 0.6 } });
 }

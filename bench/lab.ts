@@ -50,11 +50,9 @@ async function reportSpeed(page: Page, untilMs: number): Promise<void> {
   printMeasurement({
     name: "Speed with 8 naras, compared with the same run in Node",
     value,
-    unit: "×",
+    unit: "× real time",
     baseline,
-    ratio: value / baseline,
-    budget: "≥ 50 % of the baseline",
-    isWithinBudget: value >= baseline / 2,
+    budget: { minRatio: 0.5 },
   });
   const verdict = headless.checksum() === link.checksum ? "the same" : "different";
   console.log(`  After ${link.atMs} virtual ms, Node and Chromium have ${verdict} ledgers.`);
@@ -117,9 +115,7 @@ async function reportMemory(
       value: after[part],
       unit: "MB",
       baseline: before[part],
-      ratio: after[part] / before[part],
-      budget: "≤ 110 % of the baseline",
-      isWithinBudget: after[part] <= 1.1 * before[part],
+      budget: { maxRatio: 1.1 },
     });
 }
 
@@ -163,5 +159,5 @@ const button = (page: Page, name: string) => page.getByRole("button", { name, ex
 const createHeadlessRun = (setup: Parameters<typeof createRun>[0]) =>
   createRun(setup, () => textsByLanguage.en);
 
-const printAtMost = (name: string, value: number, max: number, unit: string): void =>
-  printMeasurement({ name, value, unit, budget: `≤ ${max} ${unit}`, isWithinBudget: value <= max });
+const printAtMost = (name: string, value: number, max: number, unit: "ms"): void =>
+  printMeasurement({ name, value, unit, budget: { deadline: max } });

@@ -86,9 +86,7 @@ async function reportLatency(friends: Friends, samples: number): Promise<void> {
     value,
     unit: "ms",
     baseline,
-    ratio: value / baseline,
-    budget: `≤ ${maxLatencyMs} ms`,
-    isWithinBudget: value <= maxLatencyMs,
+    budget: { deadline: maxLatencyMs },
   });
 }
 
@@ -108,9 +106,7 @@ async function reportSaving(few: Friends, many: Friends, samples: number, stored
     value,
     unit: "ms",
     baseline,
-    ratio: value / baseline,
-    budget: `≤ ${maxSaveRatio}× with ${fewStored} stored`,
-    isWithinBudget: value <= maxSaveRatio * baseline,
+    budget: { maxRatio: maxSaveRatio },
   });
 }
 

@@ -34,9 +34,7 @@ export function reportLedger(where: string, { merges, additions, full }: LedgerM
       value,
       unit: "/s",
       baseline: merges.mapOnlyPerS,
-      ratio: value / merges.mapOnlyPerS,
-      budget: `≥ ${budget.toLocaleString("en-US")} /s`,
-      isWithinBudget: value >= budget,
+      budget: { minRatio: budget / merges.mapOnlyPerS },
     });
   }
   const ratio = additions.longUs / additions.shortUs;
@@ -46,22 +44,19 @@ export function reportLedger(where: string, { merges, additions, full }: LedgerM
     unit: "µs",
     baseline: additions.shortUs,
     ratio,
-    budget: `ratio ≤ ${maxLengthRatio}`,
-    isWithinBudget: ratio <= maxLengthRatio,
+    budget: { maxRatio: maxLengthRatio },
   });
   printMeasurement({
     name: `insertion into a full ledger of ${full.stored}, ${where}`,
     value: full.meanUs,
     unit: "µs",
-    budget: `≤ ${maxMeanUs} µs`,
-    isWithinBudget: full.meanUs <= maxMeanUs,
+    budget: { deadline: maxMeanUs },
   });
   printMeasurement({
     name: `slowest of ${full.additions} such insertions, ${where}`,
     value: full.longestMs,
     unit: "ms",
-    budget: `≤ ${maxLongestMs} ms`,
-    isWithinBudget: full.longestMs <= maxLongestMs,
+    budget: { deadline: maxLongestMs },
   });
 }
 
@@ -82,8 +77,7 @@ async function reportHeapAt(capacity: number): Promise<void> {
     name: `heap per signed event at ${ledger.count()}, Node`,
     value,
     unit: "bytes",
-    budget: `≤ ${maxBytesPerEvent} bytes`,
-    isWithinBudget: value <= maxBytesPerEvent,
+    budget: { max: maxBytesPerEvent },
   });
 }
 

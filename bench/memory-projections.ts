@@ -33,12 +33,11 @@ export function reportProjections(mix: EventMix, nowNs: bigint): void {
   measure({ ...mix, events: mix.events.slice(0, warmUpEvents) }, nowNs);
   const all = Array.from({ length: rounds }, () => measure(mix, nowNs));
   const medianOf = (key: keyof ProjectionCosts): number => median(all.map((costs) => costs[key]));
-  const inUs = { unit: "µs", budget: `≤ ${perEventBudgetUs} µs` };
   for (const [name, value] of [
     ["an added event, all projections", medianOf("addedUs")],
     ["a removed event, all projections", medianOf("removedUs")],
   ] as const) {
-    printMeasurement({ name, value, ...inUs, isWithinBudget: value <= perEventBudgetUs });
+    printMeasurement({ name, value, unit: "µs", budget: { deadline: perEventBudgetUs } });
   }
   const crowd = `of ${mix.naras.length} at ${mix.events.length} events`;
   for (const [name, value, budgetMs] of [
@@ -46,13 +45,11 @@ export function reportProjections(mix: EventMix, nowNs: bigint): void {
     ["lives after a new event about each", medianOf("afterNewsMs"), livesBudgetMs],
     ["clout", medianOf("cloutMs"), cloutBudgetMs],
   ] as const) {
-    const budget = `≤ ${budgetMs} ms`;
     printMeasurement({
       name: `${name} ${crowd}`,
       value,
       unit: "ms",
-      budget,
-      isWithinBudget: value <= budgetMs,
+      budget: { deadline: budgetMs },
     });
   }
 }

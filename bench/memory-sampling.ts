@@ -54,7 +54,6 @@ function report(
     name: `sample of ${sampleSize} out of ${ledger.count()}, ${description}`,
     value: sampleMs,
     unit: "ms",
-    budget: `≤ ${budgetMs} ms`,
-    isWithinBudget: sampleMs <= budgetMs,
+    budget: { deadline: budgetMs },
   });
 }

@@ -14,15 +14,13 @@ export function reportVerifyMerge(where: string, rates: VerifyMergeRates): void 
     unit: "/s",
     baseline: rates.rawPerS,
     ratio: rates.mergedToRaw,
-    budget: "≥ 85 % of raw WebCrypto",
-    isWithinBudget: rates.mergedToRaw >= minShareOfRaw,
+    budget: { minRatio: minShareOfRaw },
   });
   printMeasurement({
     name: `maximum event loop delay, ${where}`,
     value: rates.loopDelayMs,
     unit: "ms",
     baseline: rates.idleLoopDelayMs,
-    budget: `≤ ${maxLoopDelayMs} ms`,
-    isWithinBudget: rates.loopDelayMs <= maxLoopDelayMs,
+    budget: { deadline: maxLoopDelayMs },
   });
 }

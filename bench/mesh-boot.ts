@@ -98,9 +98,7 @@ export async function reportBoot(isSmall: boolean): Promise<void> {
     value: bootS,
     unit: "s",
     baseline,
-    ratio: bootS / baseline,
-    budget: `≤ ${maxRatio}× verifying alone`,
-    isWithinBudget: bootS <= maxRatio * baseline,
+    budget: { maxRatio },
   });
 }
 

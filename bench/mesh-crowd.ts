@@ -43,8 +43,7 @@ export async function reportCrowd(isSmall: boolean): Promise<void> {
         value,
         unit: "MB",
         baseline: resourcesOf(plaza).peakMegabytes,
-        budget: `≤ ${maxProcessMegabytes} MB`,
-        isWithinBudget: value <= maxProcessMegabytes,
+        budget: { max: maxProcessMegabytes },
       });
     } finally {
       await naras.stop();
@@ -61,8 +60,7 @@ function reportTraffic(messages: readonly PlazaMessage[], crowd: number, spanS: 
     name: `received by each of ${crowd} naras in the first ${spanS} s`,
     value,
     unit: "MB",
-    budget: `≤ ${maxReceivedMegabytes} MB`,
-    isWithinBudget: value <= maxReceivedMegabytes,
+    budget: { max: maxReceivedMegabytes },
   });
   for (const kind of new Set(messages.map(kindOf))) {
     const ofKind = messages.filter((message) => kindOf(message) === kind);
@@ -90,12 +88,12 @@ function reportHowdys(messages: readonly PlazaMessage[]): void {
     [
       `most howdys for one hey_there (median ${median(counts)})`,
       Math.max(...counts),
-      "howdys",
+      "",
       maxHowdys,
     ],
     ["largest howdy", largestBytes, "bytes", maxHowdyBytes],
   ] as const) {
-    printMeasurement({ name, value, unit, budget: `≤ ${max}`, isWithinBudget: value <= max });
+    printMeasurement({ name, value, unit, budget: { max } });
   }
 }
 

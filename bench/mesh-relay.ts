@@ -125,9 +125,7 @@ async function reportLatency(address: string, direct: ChildProcess, count: numbe
       value: addedMs,
       unit: "ms",
       baseline,
-      ratio: addedMs / baseline,
-      budget: `≤ ${budgetMs} ms`,
-      isWithinBudget: addedMs <= budgetMs,
+      budget: { deadline: budgetMs },
     });
   }
 }
@@ -163,9 +161,7 @@ async function reportThroughput(
     value,
     unit: "/s",
     baseline,
-    ratio: value / baseline,
-    budget: `≥ ${minThroughputShare * 100} % of a plain WebSocket`,
-    isWithinBudget: value >= minThroughputShare * baseline,
+    budget: { minRatio: minThroughputShare },
   });
 }
 
@@ -201,8 +197,7 @@ async function reportUnreadResponses(relay: ChildProcess): Promise<void> {
     name: `buffered for one client IP that reads none of ${count} responses of 4 MB`,
     value,
     unit: "MB",
-    budget: `≤ ${budgetMb} MB`,
-    isWithinBudget: value <= budgetMb,
+    budget: { max: budgetMb },
   });
 }
 
@@ -223,8 +218,7 @@ async function reportIdleTunnels(relay: ChildProcess, count: number): Promise<vo
     name: `memory for each of ${count} idle tunnels`,
     value,
     unit: "KB",
-    budget: `≤ ${maxTunnelKb} KB`,
-    isWithinBudget: value <= maxTunnelKb,
+    budget: { max: maxTunnelKb },
   });
 }
 

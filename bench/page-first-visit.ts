@@ -35,10 +35,13 @@ export async function reportFirstVisit(server: BuiltServer, runs: number): Promi
   console.log(
     `  A first visit over 1.6 Mbit/s with 150 ms RTT, median of ${runs}. Baseline: unthrottled.`,
   );
-  const report = (name: string, unit: string, max: number, read: (visit: Visit) => number) => {
+  const report = (name: string, unit: "s" | "KB", max: number, read: (visit: Visit) => number) => {
     const [value, baseline] = [median(visits.map(read)), median(baselines.map(read))];
-    const budget = `≤ ${max} ${unit}`;
-    printMeasurement({ name, value, unit, baseline, budget, isWithinBudget: value <= max });
+    printMeasurement(
+      unit === "s"
+        ? { name, value, unit, baseline, budget: { deadline: max } }
+        : { name, value, unit, baseline, budget: { max } },
+    );
     const all = visits.map((visit) => read(visit).toPrecision(3));
     console.log(`      each visit: ${all.join(", ")} ${unit}`);
   };

@@ -24,9 +24,13 @@ export async function reportIdle(spanMs: number): Promise<void> {
     value,
     unit: "% of a core",
     baseline,
-    ratio: value / baseline,
-    budget: `≤ ${maxPercent} %, and ≤ ${maxRatio} × the baseline`,
-    isWithinBudget: value <= maxPercent && value <= maxRatio * baseline,
+    budget: { maxRatio },
+  });
+  printMeasurement({
+    name: "CPU usage of an idle page",
+    value,
+    unit: "% of a core",
+    budget: { deadline: maxPercent },
   });
 }
 

@@ -79,8 +79,7 @@ function printReport({ categories, audits }: LighthouseReport): void {
       name: title,
       value: points,
       unit: "points",
-      budget: `≥ ${minScore} points`,
-      isWithinBudget: points >= minScore,
+      budget: { min: minScore },
     });
     for (const { id, weight } of auditRefs) {
       const audit = audits[id];

@@ -13,7 +13,7 @@ import { startBuiltServer } from "./built-server.ts";
 import { startBusyPlaza } from "./busy-plaza.ts";
 import { heapMegabytes, withChromium } from "./chromium.ts";
 import { type EventMix, mixWithRealSignatures } from "./event-mix.ts";
-import { printMeasurement } from "./report.ts";
+import { printMeasurement, type RatioBudget, type Unit } from "./report.ts";
 
 /** The warm-up is long, so that the bounded lists of the page are full before it is measured. */
 const fullSize = {
@@ -72,7 +72,7 @@ async function fillLedger(page: Page, history: EventMix, size: Size): Promise<vo
     },
     { dump: [...dumpLines(history.events)].join(""), maxEvents: size.events },
   );
-  printRatio("events in the ledger", "events", stored, size.events, "≥", minLoadRatio);
+  printRatio("events in the ledger", "", stored, size.events, { minRatio: minLoadRatio });
 }
 
 async function measure(browser: Browser, page: Page, size: Size): Promise<void> {
@@ -89,42 +89,27 @@ async function measure(browser: Browser, page: Page, size: Size): Promise<void> 
   await page.close();
   const emptyRate = await (await browser.newPage()).evaluate(framesPerSecond, size.spanMs / 6);
 
-  printRatio("neighbours heard", "naras", traffic.senders, size.neighbours, "≥", minLoadRatio);
-  printRatio("messages received", "/s", traffic.perSecond, size.perSecond, "≥", minLoadRatio);
-  printRatio(
-    "frame rate, compared with an empty page",
-    "/s",
-    frameRate,
-    emptyRate,
-    "≥",
-    minFrameRatio,
-  );
+  printRatio("neighbours heard", "", traffic.senders, size.neighbours, { minRatio: minLoadRatio });
+  printRatio("messages received", "/s", traffic.perSecond, size.perSecond, {
+    minRatio: minLoadRatio,
+  });
+  printRatio("frame rate, compared with an empty page", "/s", frameRate, emptyRate, {
+    minRatio: minFrameRatio,
+  });
   for (const part of ["page", "worker"] as const) {
     const name = `heap of the ${part}, compared with ${size.spanMs / 1000} s earlier`;
-    printRatio(name, "MB", after[part], before[part], "≤", maxHeapRatio);
+    printRatio(name, "MB", after[part], before[part], { maxRatio: maxHeapRatio });
   }
 }
 
 function printRatio(
   name: string,
-  unit: string,
+  unit: Unit,
   value: number,
   baseline: number,
-  relation: "≥" | "≤",
-  limit: number,
+  budget: RatioBudget,
 ): void {
-  const ratio = value / baseline;
-  const budget = `${relation} ${limit} × the baseline`;
-  const isWithinBudget = relation === "≥" ? ratio >= limit : ratio <= limit;
-  printMeasurement({
-    name: `Network page: ${name}`,
-    value,
-    unit,
-    baseline,
-    ratio,
-    budget,
-    isWithinBudget,
-  });
+  printMeasurement({ name: `Network page: ${name}`, value, unit, baseline, budget });
 }
 
 // The code below runs in the page.

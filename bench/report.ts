@@ -1,29 +1,70 @@
-/** Prints the measurements of benchmarks. */
+/**
+ * Prints the measurements of benchmarks, and checks them against their budgets.
+ *
+ * Times and rates depend on the machine, so their budgets are ratios to a baseline of the same run.
+ * The types allow an absolute budget only for sizes and counts, and for promised deadlines.
+ */
 
-export interface Measurement {
+export type TimeUnit = "µs" | "ms" | "s" | "/s" | "× real time" | "% of a core";
+/** A plain count has the empty unit. */
+export type AmountUnit = "" | "bytes" | "KB" | "MB" | "%" | "lines" | "points";
+export type Unit = TimeUnit | AmountUnit;
+
+export type RatioBudget = { readonly maxRatio: number } | { readonly minRatio: number };
+type AmountBudget = { readonly max: number } | { readonly min: number };
+/** A time that the threat model or the protocol promises on any machine. */
+type Deadline = { readonly deadline: number };
+
+export type Measurement = {
   readonly name: string;
   readonly value: number;
-  readonly unit: string;
   /** The value to compare with, in the same unit and from the same run. */
   readonly baseline?: number;
-  /** `value / baseline`. */
+  /** Defaults to `value / baseline`. Interleaved rounds can pass the median of their ratios. */
   readonly ratio?: number;
-  /** A human-readable target, such as `≥ 85 % of WebCrypto`. */
-  readonly budget: string;
-  readonly isWithinBudget: boolean;
-}
+} & (
+  | { readonly unit: Unit; readonly budget: RatioBudget; readonly baseline: number }
+  | { readonly unit: AmountUnit; readonly budget: AmountBudget }
+  | { readonly unit: TimeUnit; readonly budget: Deadline }
+);
 
 export function printMeasurement(measurement: Measurement): void {
-  const { name, value, unit, baseline, ratio, budget, isWithinBudget } = measurement;
-  const compared = baseline === undefined ? "" : ` (baseline ${formatValue(baseline)} ${unit})`;
-  const columns = [
-    `  ${name.padEnd(64)} `,
-    `${formatValue(value)} ${unit}${compared} `.padEnd(44),
-    (ratio === undefined ? "" : `ratio ${ratio.toPrecision(3)}`).padEnd(14),
-    `budget ${budget}`.padEnd(36),
-    isWithinBudget ? "ok" : "miss",
-  ];
-  console.log(columns.join(""));
+  console.log(formatMeasurement(measurement));
+}
+
+/** Returns a line that ends in "ok" or "miss". A result that is NaN or infinite is a miss. */
+export function formatMeasurement(measurement: Measurement): string {
+  const { name, value, unit, baseline, budget } = measurement;
+  const ratio = measurement.ratio ?? value / (baseline ?? NaN);
+  const { of, relation, limit } = boundOf(budget);
+  const actual = { value, ratio }[of];
+  const isMet =
+    [value, baseline ?? 0, actual].every(Number.isFinite) &&
+    (relation === "≤" ? actual <= limit : actual >= limit);
+  const withUnit = (amount: number): string => `${formatValue(amount)} ${unit}`.trim();
+  const compared = baseline === undefined ? "" : ` (baseline ${withUnit(baseline)})`;
+  return [
+    `  ${name}`.padEnd(66),
+    `${withUnit(value)}${compared}`.padEnd(43),
+    (Number.isFinite(ratio) ? `ratio ${formatValue(ratio)}` : "").padEnd(13),
+    `budget ${relation} ${of === "ratio" ? `${formatValue(limit)} × baseline` : withUnit(limit)}`.padEnd(
+      28,
+    ),
+    isMet ? "ok" : "miss",
+  ].join(" ");
+}
+
+interface Bound {
+  readonly of: "value" | "ratio";
+  readonly relation: "≤" | "≥";
+  readonly limit: number;
+}
+
+function boundOf(budget: Measurement["budget"]): Bound {
+  if ("maxRatio" in budget) return { of: "ratio", relation: "≤", limit: budget.maxRatio };
+  if ("minRatio" in budget) return { of: "ratio", relation: "≥", limit: budget.minRatio };
+  if ("min" in budget) return { of: "value", relation: "≥", limit: budget.min };
+  return { of: "value", relation: "≤", limit: "max" in budget ? budget.max : budget.deadline };
 }
 
 /** Returns the median, or NaN for an empty list. */

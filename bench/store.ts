@@ -19,7 +19,7 @@ import { encodeJson, type Store } from "../src/server/store/store.ts";
 import { defaultMaxUsers, type TableSpec, tables } from "../src/server/store/tables.ts";
 import { type BuiltServer, resourcesOf, startBuiltServer } from "./built-server.ts";
 import type { BenchOptions } from "./options.ts";
-import { median, printMeasurement } from "./report.ts";
+import { median, printMeasurement, type Unit } from "./report.ts";
 
 const sizes = { full: { users: 100_000, starts: 5 }, small: { users: 2000, starts: 1 } };
 const usersPerBatch = 100;
@@ -43,20 +43,14 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
       empty.push(await measure(join(root, "empty")));
       full.push(await measure(join(root, "full")));
     }
-    const report = (name: string, field: keyof Sample, unit: string, max?: number): void => {
+    const report = (name: string, field: keyof Sample, unit: Unit, max?: number): void => {
       const value = median(full.map((sample) => sample[field]));
       const baseline = median(empty.map((sample) => sample[field]));
-      const budget = max === undefined ? `≤ ${maxRatio}× an empty store` : `≤ ${max} ${unit}`;
-      const isWithinBudget = value <= (max ?? maxRatio * baseline);
-      printMeasurement({
-        name,
-        value,
-        unit,
-        baseline,
-        ratio: value / baseline,
-        budget,
-        isWithinBudget,
-      });
+      printMeasurement(
+        max === undefined
+          ? { name, value, unit, baseline, budget: { maxRatio } }
+          : { name, value, unit: "ms", baseline, budget: { deadline: max } },
+      );
     };
     report(`from the start to the first sync, with ${users} users`, "firstSyncMs", "ms");
     report("peak memory", "peakMegabytes", "MB");

@@ -129,16 +129,19 @@ async function measurePlaza(size: number): Promise<void> {
   const met = phone.view().neighbours.filter(({ online }) => online === "ONLINE").length;
   if (met !== size) throw new Error(`The nara has met ${met} of ${size} naras.`);
   const [kb, seconds] = [bytes / 1000, (user + system) / 1e6].map((sum) => (60 * sum) / measuredS);
-  const print = (what: string, unit: string, value: number, max: number): void =>
-    printMeasurement({
-      name: `a plaza of ${size} naras: ${what}`,
-      value,
-      unit,
-      budget: `≤ ${max} ${unit}`,
-      isWithinBudget: value <= max,
-    });
-  print("received per minute", "KB", kb ?? 0, phoneBudgets.kb);
-  print("CPU time per minute", "s", seconds ?? 0, phoneBudgets.seconds);
+  const name = `a plaza of ${size} naras`;
+  printMeasurement({
+    name: `${name}: received per minute`,
+    value: kb ?? NaN,
+    unit: "KB",
+    budget: { max: phoneBudgets.kb },
+  });
+  printMeasurement({
+    name: `${name}: CPU time per minute`,
+    value: seconds ?? NaN,
+    unit: "s",
+    budget: { deadline: phoneBudgets.seconds },
+  });
 }
 
 async function measureVillage(visitors: number, residents: number): Promise<void> {
@@ -292,8 +295,7 @@ function printBytes(
     name,
     value,
     unit: "KB",
-    budget: `≤ ${budgetKb} KB`,
-    isWithinBudget: value <= budgetKb,
+    budget: { max: budgetKb },
   });
   const largest = [...kbByKind].sort(([, a], [, b]) => b - a).slice(0, 8);
   console.log(`    ${largest.map(([kind, kb]) => `${kind} ${Math.round(kb)}`).join(", ")}`);
