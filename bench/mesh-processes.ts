@@ -46,7 +46,8 @@ export async function startProcess(role: string, isSmall: boolean): Promise<Chil
       return nextNumber();
     },
     async stop() {
-      child.kill();
+      // Unlike a signal, a normal exit writes the profile of `--cpu-prof`.
+      if (child.connected) child.disconnect();
       await ended;
     },
   };

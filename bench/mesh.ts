@@ -6,13 +6,11 @@ import { reportBoot, serveResidents } from "./mesh-boot.ts";
 import { reportCrowd } from "./mesh-crowd.ts";
 import { serveDirectly, serveThroughSocket } from "./mesh-processes.ts";
 import { reportRelay, serveRelay } from "./mesh-relay.ts";
-import type { BenchOptions } from "./options.ts";
+import { type BenchOptions, runParts } from "./options.ts";
 
-export async function run({ isSmall }: BenchOptions): Promise<void> {
+export function run(options: BenchOptions): Promise<void> {
   buildIfNeeded();
-  await reportRelay(isSmall);
-  await reportBoot(isSmall);
-  await reportCrowd(isSmall);
+  return runParts(options, { relay: reportRelay, boot: reportBoot, crowd: reportCrowd });
 }
 
 /** The entry point of a child process that `startProcess` has forked (mesh-processes.ts). */

@@ -16,3 +16,14 @@ export interface BenchOptions {
    */
   readonly referenceApis: readonly string[];
 }
+
+/** Runs the parts of a group in order, or only the one that `--part` names. */
+export async function runParts(
+  { isSmall, part }: BenchOptions,
+  parts: Readonly<Record<string, (isSmall: boolean) => Promise<void>>>,
+): Promise<void> {
+  if (part !== undefined && !Object.hasOwn(parts, part))
+    throw new Error(`There is no part "${part}". Parts: ${Object.keys(parts).join(", ")}.`);
+  for (const [name, report] of Object.entries(parts))
+    if ((part ?? name) === name) await report(isSmall);
+}

@@ -7,6 +7,7 @@
  */
 import { spawnSync } from "node:child_process";
 import { ensureChromium } from "../tests/e2e/support/chromium.ts";
+import { startBuiltServer } from "./built-server.ts";
 import { sandboxFlags } from "./chromium.ts";
 import { printMeasurement } from "./report.ts";
 
@@ -33,9 +34,16 @@ interface LighthouseReport {
   };
 }
 
-export function reportLighthouse(url: string): void {
-  console.log(`  Lighthouse, median of ${runs}:`);
-  printMedianRun(Array.from({ length: runs }, () => measure(url)));
+export async function reportLighthouse(isSmall: boolean): Promise<void> {
+  if (isSmall)
+    return console.log("  The small size skips Lighthouse, which npx would have to download.");
+  const server = await startBuiltServer();
+  try {
+    console.log(`  Lighthouse, median of ${runs}:`);
+    printMedianRun(Array.from({ length: runs }, () => measure(server.url)));
+  } finally {
+    await server.stop();
+  }
 }
 
 /** Runs Lighthouse once. Its default preset emulates a phone. */
