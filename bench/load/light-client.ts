@@ -7,7 +7,9 @@
  * To save CPU time, it verifies nothing and shares one ledger with the other light clients of its
  * village (light-village.ts). It does not play games, forward postcards or vote.
  */
-import { connectToServer, socketUrl } from "../../src/adapters/server-connection.ts";
+
+import { socketUrl } from "../../src/adapters/plaza/plaza-url.ts";
+import { connectToServer } from "../../src/adapters/server-connection.ts";
 import type { Ports } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { Identity } from "../../src/nara/identity/identity.ts";

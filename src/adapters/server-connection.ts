@@ -239,16 +239,6 @@ export function delaySubscriptions(plaza: Plaza, wait: () => Promise<unknown>): 
 }
 
 /**
- * Returns the WebSocket URL of a path.
- * @param origin an `http:` or `https:` origin
- */
-export function socketUrl(path: string, origin: string): string {
-  const url = new URL(path, origin);
-  url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
-  return url.href;
-}
-
-/**
  * Connects to a website village. A nara normally leaves its last will (a pre-signed chau) with the
  * relay. A website village has no relay, so its broker stores the last will, and publishes it if
  * the nara disconnects unexpectedly (docs/explanation/hosts.md).

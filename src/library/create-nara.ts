@@ -2,8 +2,9 @@
 
 import { createSystemClock } from "../adapters/clock.ts";
 import { chooseCrypto } from "../adapters/crypto/web-crypto.ts";
+import { socketUrl } from "../adapters/plaza/plaza-url.ts";
 import { createSystemRandom } from "../adapters/random.ts";
-import { connectToServer, socketUrl } from "../adapters/server-connection.ts";
+import { connectToServer } from "../adapters/server-connection.ts";
 import type { DeviceStore } from "../app/base/app-ports.ts";
 import { isProvisional } from "../app/services/established-name.ts";
 import { inviterIn } from "../app/services/friends/invitation.ts";

@@ -2,8 +2,8 @@ import Socket from "ws";
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { createTunnelClient } from "../../src/adapters/mesh/tunnel-client.ts";
+import { socketUrl } from "../../src/adapters/plaza/plaza-url.ts";
 import { createSystemRandom } from "../../src/adapters/random.ts";
-import { socketUrl } from "../../src/adapters/server-connection.ts";
 import { mintIdentity } from "../../src/nara/identity/identity.ts";
 
 /** Reserves a name on a server for a new key. */

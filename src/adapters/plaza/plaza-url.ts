@@ -88,3 +88,13 @@ function decode(text: string): string {
     return text;
   }
 }
+
+/**
+ * Returns the WebSocket URL of a path.
+ * @param origin an `http:` or `https:` origin
+ */
+export function socketUrl(path: string, origin: string): string {
+  const url = new URL(path, origin);
+  url.protocol = url.protocol === "https:" ? "wss:" : "ws:";
+  return url.href;
+}

@@ -13,6 +13,7 @@ import { encodeSyncEvent, namesIn, type SyncEvent } from "../../nara/events/sync
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import type { NaraCore } from "../../nara/nara.ts";
 import type { EventEntry, TraceEntry } from "../../nara/runtime/trace.ts";
+import { withoutContent } from "../../nara/runtime/trace.ts";
 import {
   descriptionOf,
   entryFieldsOf,
@@ -99,21 +100,6 @@ export function watchTrace(
     stopTracing();
     cancelTimer?.();
   };
-}
-
-/** Reduces the entry of a dropped event to its kind and the reason. */
-export function withoutContent({
-  type,
-  atMs,
-  reason,
-  event,
-  origin,
-}: Extract<
-  TraceEntry<{ readonly kind: string }>,
-  { type: "dropped"; origin: object }
->): DescribedEntry {
-  const transport = ["plaza", "ledger-response"].includes(origin.path) ? "plaza" : "mesh";
-  return { type, atMs, reason, message: { kind: event.kind, transport } };
 }
 
 /** Describes an event for display, from the point of view of the nara `myName`. */

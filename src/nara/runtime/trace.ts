@@ -59,3 +59,18 @@ export function createTrace(clock: Pick<Clock, "nowNs">, log: ErrorLog): Trace {
     },
   };
 }
+
+/** Reduces the entry of a dropped event to its kind and the reason. */
+export function withoutContent({
+  type,
+  atMs,
+  reason,
+  event,
+  origin,
+}: Extract<
+  TraceEntry<{ readonly kind: string }>,
+  { type: "dropped"; origin: object }
+>): TraceEntry & MessageEntry {
+  const transport = ["plaza", "ledger-response"].includes(origin.path) ? "plaza" : "mesh";
+  return { type, atMs, reason, message: { kind: event.kind, transport } };
+}

@@ -165,14 +165,10 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       : next;
   };
 
-  const validateBackup = async ({ soul, name, userData }: Backup) => {
+  const validateBackup = ({ soul, name, userData }: Backup) => {
     const identity = identityOf({ soul: soul.trim(), name: name.trim() }, texts());
     if (!identity.ok || userData === undefined) return identity;
-    const parsed = parseSnapshot(
-      userData,
-      (await deps.naraFactory).publicKeyOf(identity.value),
-      texts(),
-    );
+    const parsed = parseSnapshot(userData, deps.naraFactory.publicKeyOf(identity.value), texts());
     return parsed.ok ? identity : parsed;
   };
 
@@ -205,7 +201,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
     const [current, archive] = [runner.identity(), await readArchive()];
     if (!current.ok) return current;
     if (!archive.ok) return archive;
-    const { publicKeyOf } = await deps.naraFactory;
+    const { publicKeyOf } = deps.naraFactory;
     const isShared = [current.value, ...archive.value.map(({ identity }) => identity)].some(
       (other) => !isSameIdentity(other, removed) && publicKeyOf(other) === publicKeyOf(removed),
     );
@@ -258,13 +254,13 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       return replaced.ok ? ok(await backupOf(replaced.value.identity)) : replaced;
     }),
     /** Validates and describes a backup, without importing it. */
-    inspectSoul: queued([backupSchema], async (backup: Backup) => {
-      const identity = await validateBackup(backup);
+    inspectSoul: queued([backupSchema], (backup: Backup) => {
+      const identity = validateBackup(backup);
       return identity.ok ? ok(describeSoul(identity.value)) : identity;
     }),
     /** Replaces the stored soul with that of a backup, and merges the backup's user data. */
     importSoul: queued([backupSchema], async (backup: Backup) => {
-      const next = await validateBackup(backup);
+      const next = validateBackup(backup);
       const changed = next.ok ? await runner.changeIdentity(next.value) : next;
       if (!changed.ok || backup.userData === undefined) return changed;
       const nara = runner.nara();

@@ -28,7 +28,6 @@ import { err, ok } from "../../nara/base/result.ts";
 import { wholeNumber } from "../../nara/base/schemas.ts";
 import { shortText } from "../../nara/runtime/service-api.ts";
 import { buildId } from "../../shared/build-id.ts";
-import { eventFileSchema } from "../hosted-nara/event-files.ts";
 import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
 import {
   type HostState,
@@ -38,7 +37,7 @@ import {
   type ToHost,
 } from "../messaging/messages.ts";
 import type { CapabilityTracker } from "../storage/capability-tracker.ts";
-import { createDispatcher } from "./commands.ts";
+import type { HostRuntime } from "./host-runtime.ts";
 import { createNaraRunner, type NaraRunner } from "./nara-runner.ts";
 import type { NaraRunnerDeps } from "./runner-startup.ts";
 import { filterDelta, filterResult, filterTrace, filterView } from "./stranger-filter.ts";
@@ -52,6 +51,7 @@ interface HostDeps extends NaraRunnerDeps, Pick<HostLanguage, "chooseLanguage"> 
   readonly capabilities: Pick<CapabilityTracker, "current" | "onChange">;
   /** When the worker was loaded, in Unix milliseconds of the uncorrected device clock. */
   readonly loadedAtMs: number;
+  loadRuntime(): Promise<HostRuntime>;
   /** Terminates the worker. */
   close(): void;
 }
@@ -100,7 +100,7 @@ const messageSchema = v.union([
           lastRestartS: wholeNumber(0),
           totalUptimeS: wholeNumber(0),
         }),
-        memories: eventFileSchema,
+        memories: v.blob(),
       }),
     ),
   }),
@@ -124,6 +124,11 @@ interface ConnectedPage {
 export interface Host {
   /** Accepts a page, which must then say hello within {@link helloTimeoutMs}. */
   connect(port: PagePort): void;
+  /**
+   * Closes a worker whose runtime has failed to load. Its pages retry with a new worker, because this
+   * one has cached the failure, and the server may have another build by now.
+   */
+  abort(): void;
 }
 
 export function createHost(deps: HostDeps): Host {
@@ -181,6 +186,8 @@ export function createHost(deps: HostDeps): Host {
     onState() {
       sendStateToAll();
       traceFeed.followNara();
+      // The pages have something to show now, so the download no longer delays them.
+      void deps.loadRuntime();
     },
   });
   const traceFeed = createTraceFeed(runner);
@@ -192,7 +199,13 @@ export function createHost(deps: HostDeps): Host {
   deps.storage.onState(sendStateToAll);
   deps.capabilities.onChange(sendStateToAll);
 
-  const dispatch = createDispatcher(runner, deps);
+  let dispatcher: ReturnType<HostRuntime["createDispatcher"]> | undefined;
+  /** Runs a command. Commands that arrive before the runtime wait for it, and keep their order. */
+  const dispatch = async (name: string, args: unknown) => {
+    const { createDispatcher, naraFactory } = await deps.loadRuntime();
+    dispatcher ??= createDispatcher(runner, { ...deps, naraFactory });
+    return dispatcher(name, args);
+  };
   const copies = createNaraCopies(clock, runner, () =>
     pages.size > 1 ? [...pages].map(({ port }) => port) : [],
   );
@@ -325,6 +338,10 @@ export function createHost(deps: HostDeps): Host {
       addPage(page);
       port.onMessage((message) => receive(page, message));
       port.post({ type: "started" });
+    },
+    abort() {
+      for (const page of pages) page.port.post({ type: "aborted" });
+      deps.close();
     },
   };
 }

@@ -11,7 +11,6 @@
  * work.
  */
 
-import { inviterIn } from "../../app/services/friends/invitation.ts";
 import type { NaraViewDelta } from "../../app/view/view-parts.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
@@ -112,7 +111,7 @@ export function createNaraRunner(
       if (state.status === "locking" || !isTransient(state)) onState();
     },
   });
-  const context: RunnerContext = { ...deps, machine, origin: "", invitedBy: undefined };
+  const context: RunnerContext = { ...deps, machine, origin: "" };
   /** The id of the nara that was restored from the recovery cookie, if any. */
   let restoredId: string | undefined;
 
@@ -127,7 +126,8 @@ export function createNaraRunner(
     switch (state.status) {
       case "queued":
         context.origin = state.hello.origin;
-        context.invitedBy = inviterIn(state.hello.invitation);
+        context.invitation = state.hello.invitation;
+        context.replacedName = undefined;
         enqueueStep(() => ({ type: "dequeued" }));
         return;
       case "recovering":
@@ -232,7 +232,12 @@ async function launch(
       const old = machine.state();
       return old.status === "running" && old.nara === nara && change(context, old, ...args);
     });
-  const nara = state.naraFactory.create(state.identity, changes.startSettingsOf(context, state), {
+  const { naraFactory, inviterIn } = state.runtime;
+  // The server assigns villages by name, and puts a new name into its inviter's village. Pass the
+  // old name as the inviter, so that a renamed nara stays in its village.
+  const invitedBy = context.replacedName ?? inviterIn(context.invitation);
+  const settings = { ...changes.startSettingsOf(context, state), invitedBy };
+  const nara = naraFactory.create(state.identity, settings, {
     earlierLife: life,
     onReplaced: () => void request(changes.yieldToOtherDevice),
     onErased: () => void request(changes.handleErasure),

@@ -1,10 +1,10 @@
 /**
  * The entry point of the worker that hosts a nara for its pages (docs/explanation/hosts.md). Shared
- * and dedicated workers run the same script, so that only one bundle is needed.
+ * and dedicated workers run the same script, which is the first of two stages
+ * (docs/explanation/loading.md).
  */
 
 import { after, createSystemClock, systemTime } from "../../adapters/clock.ts";
-import { loadMqttJs } from "../../adapters/plaza/mqtt-plaza.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
 import { createServerTime, fetchTime } from "../../adapters/server-time.ts";
 import type { Log } from "../../nara/base/ports.ts";
@@ -14,18 +14,25 @@ import { strangerPolicyHeader } from "../../shared/server-contract.ts";
 import { chooseLocks, createNoopLocks, type Locks } from "../base/locks.ts";
 import { fetchText, hasServer } from "../base/own-server.ts";
 import { mainWorkerName } from "../base/worker-names.ts";
-import { createNaraFactory } from "../hosted-nara/browser-nara.ts";
-import { trackStrangerPolicy } from "../hosted-nara/strangers.ts";
 import { acceptOtherTabs, openBroadcastChannel } from "../messaging/leading-tab.ts";
 import { trackCapabilities } from "../storage/capability-tracker.ts";
 import { createIndexedDbStore } from "../storage/database.ts";
+import { trackStrangerPolicy } from "../storage/policy-tracker.ts";
 import { createRecoveryCookie, noRecoveryCookie } from "../storage/recovery-cookie.ts";
 import { createSoulStore } from "../storage/soul-store.ts";
 import { createHostStorage } from "../storage/storage.ts";
 import { createHost, createHostLanguage, type Host } from "./host.ts";
+import type { HostRuntime } from "./host-runtime.ts";
 
-if ("SharedWorkerGlobalScope" in self) hostForAllTabs(self as unknown as SharedWorkerGlobalScope);
-else hostForOneTab(self as unknown as DedicatedWorkerGlobalScope);
+// The runtime's chunk imports shared code from this script, which is evaluated again if the worker
+// was opened under another URL, and in some versions of WebKit. Only one host may be created.
+if ("SharedWorkerGlobalScope" in self) {
+  const scope = self as unknown as SharedWorkerGlobalScope;
+  if (scope.onconnect === null) hostForAllTabs(scope);
+} else {
+  const scope = self as unknown as DedicatedWorkerGlobalScope;
+  if (scope.onmessage === null) hostForOneTab(scope);
+}
 
 /**
  * Runs the host in a SharedWorker. `onconnect` must be set synchronously, because a missed
@@ -74,9 +81,6 @@ type WorkerScope = Pick<WorkerGlobalScope, "addEventListener" | "crypto" | "navi
 };
 
 function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
-  // Preload mqtt.js. A failure is ignored here, because connecting to the plaza retries the import
-  // and reports the error.
-  loadMqttJs().catch(() => {});
   const { texts, chooseLanguage } = createHostLanguage((text) =>
     logToConsole({ level: "warn", service: "host", text }),
   );
@@ -99,7 +103,19 @@ function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
     log: logToConsole,
   };
   logUncaughtErrors(scope, shared.log);
-  return createHost({
+  let runtime: Promise<HostRuntime> | undefined;
+  const loadRuntime = (): Promise<HostRuntime> => {
+    runtime ??= import("./browser-runtime.ts")
+      .then(({ createRuntime }) =>
+        createRuntime({ ...shared, values: storage, texts, policy }, scope.crypto.subtle, time),
+      )
+      .catch((error: unknown) => {
+        host.abort();
+        throw error;
+      });
+    return runtime;
+  };
+  const host = createHost({
     ...shared,
     texts,
     chooseLanguage,
@@ -114,19 +130,17 @@ function createBrowserHost(scope: WorkerScope, locks: Locks): Host {
       hasServer && scope.name === mainWorkerName
         ? createRecoveryCookie({
             ...shared,
+            unwrapSoul: async (...args) => (await loadRuntime()).unwrapSoul(...args),
             request: (method, body) => fetchText(recoveryCookiePath(location), method, body),
           })
         : noRecoveryCookie,
     time,
     capabilities,
-    naraFactory: createNaraFactory(
-      { ...shared, values: storage, texts, policy },
-      scope.crypto.subtle,
-      time,
-    ),
+    loadRuntime,
     deviceGib: (scope.navigator as { readonly deviceMemory?: number }).deviceMemory,
     close: () => scope.close(),
   });
+  return host;
 }
 
 function logToConsole({ level, service, text }: Parameters<Log>[0]): void {

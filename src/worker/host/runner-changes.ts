@@ -24,7 +24,6 @@ import {
 import { isEmptyNewborn, type NaraCopy } from "../messaging/messages.ts";
 import type { SettingChange, Settings } from "../storage/settings.ts";
 import { isSameIdentity, namedSoulOf, type SoulStore } from "../storage/soul-store.ts";
-import { markNameEstablished } from "../storage/stored-user-data.ts";
 import type { RunnerMachine } from "./runner-machine.ts";
 import { lockOf, type NaraRunnerDeps, readStartConditions } from "./runner-startup.ts";
 import {
@@ -42,8 +41,10 @@ export interface RunnerContext extends NaraRunnerDeps {
   readonly machine: RunnerMachine;
   /** The origin of the pages. */
   origin: string;
-  /** The name of the nara whose village a nara asks to join if it has none yet. */
-  invitedBy: string | undefined;
+  /** The invitation code that the first page was opened with. */
+  invitation?: string | undefined;
+  /** The name of the nara that was last replaced. */
+  replacedName?: string | undefined;
 }
 
 export interface ChangeIdentityOptions {
@@ -90,10 +91,9 @@ export async function changeIdentity(
   // cookie when it first syncs its user data with the server.
   if (replaced !== undefined || (old.status === "no-nara" && old.reason === "not-found"))
     void context.cookie.remove();
-  // The server assigns villages by name, and puts a new name into its inviter's village. Pass the
-  // old name as the inviter, so that a renamed nara stays in its village.
-  context.invitedBy = replaced?.name ?? context.invitedBy;
-  if (!next.isNewborn) await markNameEstablished(context, next);
+  context.replacedName = replaced?.name ?? context.replacedName;
+  const { naraFactory, markNameEstablished } = await context.loadRuntime();
+  if (!next.isNewborn) await markNameEstablished({ ...context, naraFactory }, next);
   return run(context, { identity: next, lock });
 }
 
@@ -240,11 +240,11 @@ export async function copyOf({ identity, nara, villageVisit }: Running): Promise
 }
 
 export function startSettingsOf(
-  { workerName, origin, deviceGib, invitedBy }: RunnerContext,
+  { workerName, origin, deviceGib }: RunnerContext,
   { settings, villageVisit }: StateOf<"launching" | "running">,
 ): StartSettings {
   const village = villageVisit?.village ?? villageOf(workerName);
-  return { ...startSettings(settings, origin, deviceGib, village), invitedBy };
+  return startSettings(settings, origin, deviceGib, village);
 }
 
 /** Stops the nara if it is running, and retains its lock. */

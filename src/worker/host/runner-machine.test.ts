@@ -10,6 +10,7 @@ import { createHostStorage } from "../storage/storage.ts";
 import { createFakeNaras } from "../testing/fake-naras.ts";
 import { createProfile, hello } from "../testing/test-host.ts";
 import { createHostLanguage } from "./host.ts";
+import { createHostRuntime } from "./host-runtime.ts";
 import { createNaraRunner } from "./nara-runner.ts";
 import type { RunnerState } from "./runner-states.ts";
 
@@ -38,7 +39,10 @@ function setUp({ isRuntimeBlocked = false } = {}) {
     cookie: { ...profile.cookie },
     random: createSeededRandom(1),
     log: ({ text }: { text: string }) => void errors.push(text),
-    naraFactory: isRuntimeBlocked ? unblocked.then(() => factory) : Promise.resolve(factory),
+    async loadRuntime() {
+      if (isRuntimeBlocked) await unblocked;
+      return createHostRuntime(factory);
+    },
   };
   const runner = createNaraRunner(deps, {
     onState() {

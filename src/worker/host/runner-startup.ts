@@ -1,7 +1,7 @@
 /**
  * The steps by which the nara runner gets from the browser's storage to a running nara. Each step is
  * the work of one state (runner-states.ts), and returns its outcome as an event. The steps up to
- * `load` do not need the runtime (`naraFactory`).
+ * `load` do not need the runtime (host-runtime.ts).
  */
 
 import type { AppTexts } from "../../app/base/app-ports.ts";
@@ -9,13 +9,13 @@ import type { Clock, Log, Random } from "../../nara/base/ports.ts";
 import { ok, type Result } from "../../nara/base/result.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { Locks } from "../base/locks.ts";
-import { type NaraFactory, validatePlazaUrl } from "../hosted-nara/hosted-nara.ts";
+import { validatePlazaUrl } from "../hosted-nara/hosted-nara.ts";
 import type { RecoveryCookie } from "../storage/recovery-cookie.ts";
 import type { Settings } from "../storage/settings.ts";
 import { loadIdentity, namedSoulOf, type SoulStore } from "../storage/soul-store.ts";
 import type { HostStorage } from "../storage/storage.ts";
 import type { RunnerMachine } from "./runner-machine.ts";
-import type { RunnerEvent, StartingHello, StateOf } from "./runner-states.ts";
+import type { RunnerEvent, RunnerRuntime, StartingHello, StateOf } from "./runner-states.ts";
 
 export interface NaraRunnerDeps {
   /**
@@ -31,8 +31,8 @@ export interface NaraRunnerDeps {
   readonly store: SoulStore;
   readonly locks: Locks;
   readonly cookie: RecoveryCookie;
-  /** Resolves when the runtime has loaded, and has detected the browser's crypto support. */
-  readonly naraFactory: Promise<NaraFactory>;
+  /** Downloads the runtime on the first call. If that fails, the host is aborted. */
+  loadRuntime(): Promise<RunnerRuntime>;
   /** The device's approximate RAM in GiB, or undefined if the browser does not report it. */
   readonly deviceGib: number | undefined;
 }
@@ -100,11 +100,11 @@ export async function prepare(
   if (isErased) return { type: "erased" };
   const plaza = validatePlazaUrl(stored.plazaUrl, origin, deps.texts());
   const settings = { ...stored, plazaUrl: plaza.ok ? plaza.value : "" };
-  return { type: "prepared", settings, naraFactory: await deps.naraFactory };
+  return { type: "prepared", settings, runtime: await deps.loadRuntime() };
 }
 
 export const lockOf = async (deps: NaraRunnerDeps, identity: Identity): Promise<string> =>
-  `${deps.workerName} ${(await deps.naraFactory).publicKeyOf(identity)}`;
+  `${deps.workerName} ${(await deps.loadRuntime()).naraFactory.publicKeyOf(identity)}`;
 
 /**
  * Reads what decides whether and where a nara runs. Defaults are no substitute: they could revive

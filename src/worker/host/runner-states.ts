@@ -27,6 +27,7 @@ import type { Identity } from "../../nara/identity/identity.ts";
 import type { HostedNara, NaraFactory } from "../hosted-nara/hosted-nara.ts";
 import type { HostState, NaraCopy, ToHost } from "../messaging/messages.ts";
 import type { Settings } from "../storage/settings.ts";
+import type { StoredUserDataDeps } from "../storage/stored-user-data.ts";
 
 export type StartingHello = Pick<
   Extract<ToHost, { type: "hello" }>,
@@ -67,9 +68,16 @@ export interface Launch {
   readonly villageVisit?: VillageVisit | undefined;
 }
 
+/** What the runner needs from the host's second stage (host-runtime.ts). */
+export interface RunnerRuntime {
+  readonly naraFactory: NaraFactory;
+  inviterIn(invitation: string | undefined): string | undefined;
+  markNameEstablished(deps: StoredUserDataDeps, identity: Identity): Promise<unknown>;
+}
+
 interface Prepared {
   readonly settings: Settings;
-  readonly naraFactory: NaraFactory;
+  readonly runtime: RunnerRuntime;
 }
 
 interface Displacement {

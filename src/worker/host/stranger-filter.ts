@@ -22,7 +22,6 @@
 
 import type { AlbumItem } from "../../app/services/user-data/album.ts";
 import type { TraceBatch } from "../../app/view/trace-view.ts";
-import { withoutContent } from "../../app/view/trace-view.ts";
 import type {
   CarriedPostcard,
   NaraAppearance,
@@ -35,6 +34,7 @@ import type { NaraView, NaraViewDelta } from "../../app/view/view-parts.ts";
 import { jokeKeyOfReason, stamps } from "../../nara/events/gestures.ts";
 import { founderOf } from "../../nara/identity/appearance.ts";
 import { isGeneratedName, isVillageResidentName } from "../../nara/identity/names.ts";
+import { withoutContent } from "../../nara/runtime/trace.ts";
 import type { PageView } from "../hosted-nara/hosted-nara.ts";
 import type { Strangers } from "../hosted-nara/strangers.ts";
 import type { CommandName, CommandResults } from "./commands.ts";

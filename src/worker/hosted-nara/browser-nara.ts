@@ -25,13 +25,14 @@ import { createNaraWebApi } from "../../nara/nara-web-api.ts";
 import { hasServer, staticPlazaUrl } from "../base/own-server.ts";
 import { updateChannel } from "../base/worker-names.ts";
 import { createInMemoryStore } from "../storage/database.ts";
+import type { PolicyTracker } from "../storage/policy-tracker.ts";
 import type { HostStorage } from "../storage/storage.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
 import { eventFilesService } from "./event-files.ts";
 import type { DeviceNara, HostedNara, NaraFactory } from "./hosted-nara.ts";
 import { outboxService } from "./outbox.ts";
 import { ownNameService } from "./own-name.ts";
-import { identifyStrangers, type PolicyTracker } from "./strangers.ts";
+import { identifyStrangers } from "./strangers.ts";
 import { isConnected, visitsService } from "./visits.ts";
 
 /**

@@ -22,7 +22,7 @@ const fileType = "application/x-ndjson";
  */
 const eventsPerChunk = 500;
 
-export const eventFileSchema = v.pipe(
+const eventFileSchema = v.pipe(
   v.blob("choose a file with memories"),
   v.check(
     ({ size }) => size <= maxDumpBytes,

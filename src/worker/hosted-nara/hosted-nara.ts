@@ -5,8 +5,7 @@
  *
  * A website village is the separate plaza of a third-party site that embeds naras.
  */
-import { parsePlazaUrl } from "../../adapters/plaza/plaza-url.ts";
-import { socketUrl } from "../../adapters/server-connection.ts";
+import { parsePlazaUrl, socketUrl } from "../../adapters/plaza/plaza-url.ts";
 import type { AppNara, AppNaraDeps } from "../../app/app-nara.ts";
 import type { AppTexts } from "../../app/base/app-ports.ts";
 import type { ApiError, ServerApi } from "../../app/base/server-api.ts";

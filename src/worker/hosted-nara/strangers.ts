@@ -1,19 +1,14 @@
 /**
- * Tracks the server's policy for content from strangers, and determines which naras are strangers.
- * host/stranger-filter.ts uses both to filter what pages receive.
+ * Determines which naras are strangers.
+ * host/stranger-filter.ts uses this to filter what pages receive.
  */
 
 import type { AppNara } from "../../app/app-nara.ts";
 import { friendships, listFriends } from "../../app/services/friends/contacts.ts";
 import { userDataService } from "../../app/user-data/user-data.ts";
-import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
-import {
-  defaultStrangerPolicy,
-  parseStrangerPolicy,
-  type StrangerPolicy,
-} from "../../shared/server-contract.ts";
-import type { KeyValueStore } from "../storage/database.ts";
+import type { StrangerPolicy } from "../../shared/server-contract.ts";
+import type { PolicyTracker } from "../storage/policy-tracker.ts";
 
 /**
  * Classifies naras. Every nara is a stranger, except the user's own nara, its friends and the
@@ -27,47 +22,6 @@ export interface Strangers {
   isStrangerName(name: string): boolean;
   /** Adds a listener that is called when the policy or any classification may have changed. */
   onChange(listener: () => void): Cancel;
-}
-
-const storageKey = "stranger policy";
-
-/**
- * Tracks the current policy. It is persisted, so that it also applies when the app starts offline.
- */
-export interface PolicyTracker {
-  /** Resolves when the stored policy has been loaded. */
-  readonly loaded: Promise<void>;
-  current(): StrangerPolicy;
-  /**
-   * Updates the policy from a response header. A missing or invalid header, as on a proxy's error
-   * page, is ignored.
-   */
-  update(header: string | null): void;
-  onChange(listener: () => void): Cancel;
-}
-
-export function trackStrangerPolicy(values: Pick<KeyValueStore, "get" | "set">): PolicyTracker {
-  const changes = createListeners<void>();
-  let policy = defaultStrangerPolicy;
-  const loaded = values.get(storageKey).then(
-    (stored) => {
-      policy = parseStrangerPolicy(stored) ?? policy;
-    },
-    () => {},
-  );
-  const apply = (next: StrangerPolicy | undefined): void => {
-    if (next === undefined || next === policy) return;
-    policy = next;
-    // Ignore storage errors: the server sends the policy again on the next start.
-    values.set(storageKey, next).catch(() => {});
-    changes.notify();
-  };
-  return {
-    loaded,
-    current: (): StrangerPolicy => policy,
-    update: (header: string | null) => void loaded.then(() => apply(parseStrangerPolicy(header))),
-    onChange: changes.add,
-  };
 }
 
 export function identifyStrangers(

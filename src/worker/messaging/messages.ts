@@ -118,11 +118,13 @@ export type ToPage =
   | { readonly type: "result"; readonly id: number; readonly result: Result<unknown> };
 
 /**
- * Every message that a host sends. `started` and `copy` are consumed by page/host-link.ts, and
- * never reach the UI.
+ * Every message that a host sends. `started`, `aborted` and `copy` are consumed by
+ * page/host-link.ts, and never reach the UI.
  */
 export type ToLink =
   | { readonly type: "started" }
+  /** The host could not load its runtime, and has terminated. */
+  | { readonly type: "aborted" }
   | { readonly type: "copy"; readonly copy: NaraCopy }
   | ToPage;
 

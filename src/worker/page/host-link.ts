@@ -23,7 +23,7 @@ import {
 } from "../messaging/messages.ts";
 
 /**
- * Why the host is unavailable: its script failed to load (`unreachable`), the handshake timed out
+ * Why the host is unavailable: a script failed to load (`unreachable`), the handshake timed out
  * (`silent`), or it has another build (`outdated`).
  */
 export interface HostError {
@@ -55,6 +55,8 @@ export interface HostLinkDeps {
 
 /** The timeout for the response to a hello. It doubles after each failure. */
 const helloTimeout = { firstMs: 5000, maxMs: 40_000 };
+/** The delay before a host that could not load its runtime is replaced. */
+const abortBackoff = { firstMs: 2000, maxMs: 40_000 };
 /** How long to wait for an outdated host to say chau and terminate. */
 const oldHostStopMs = 500;
 
@@ -95,6 +97,7 @@ export function createHostLink(deps: HostLinkDeps): HostLink {
   let cancelTimeout: Cancel | undefined;
   /** The number of timeouts since the last welcome. */
   let timeouts = 0;
+  let aborts = 0;
   let isSilent = false;
   const timeoutMs = (): number => backoffMs(helloTimeout, timeouts);
 
@@ -125,6 +128,13 @@ export function createHostLink(deps: HostLinkDeps): HostLink {
     if (message.type === "started") {
       if (hasStarted && isPageOpen) helloToNextWorker();
       hasStarted = true;
+      return;
+    }
+    if (message.type === "aborted") {
+      setHostError({ type: "unreachable" });
+      cancelTimeout?.();
+      cancelTimeout = deps.clock.after(backoffMs(abortBackoff, aborts), reopenWorker);
+      aborts += 1;
       return;
     }
     if (message.type === "copy") {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { createSystemRandom } from "../../adapters/random.ts";
-import { wrapSoul } from "../../app/base/ciphers.ts";
+import { unwrapSoul, wrapSoul } from "../../app/base/ciphers.ts";
 import type { SyncState } from "../../app/services/user-data/device-sync.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
 import { blockedReason } from "../../shared/server-contract.ts";
@@ -33,6 +33,7 @@ async function open(
     clock: profile.clock,
     random,
     log: () => {},
+    unwrapSoul: async (...args) => unwrapSoul(...args),
     async request(method, body) {
       const { cookie: key, failure } = browser;
       if (failure === "erased" && method === "POST") return { status: 410, text: "erased" };

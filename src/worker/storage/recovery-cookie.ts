@@ -10,7 +10,6 @@
 
 import * as v from "valibot";
 import type { AppNara } from "../../app/app-nara.ts";
-import { unwrapSoul } from "../../app/base/ciphers.ts";
 import type { SyncState, SyncView } from "../../app/services/user-data/device-sync.ts";
 import type { Cancel, Clock, Log, Random } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
@@ -42,6 +41,8 @@ export interface RecoveryCookieDeps {
   readonly clock: Pick<Clock, "after">;
   readonly random: Random;
   readonly log: Log;
+  /** Decrypts a soul. It is asynchronous, because the cipher is loaded with the runtime. */
+  unwrapSoul(wrappedSoul: string, key: string, random: Random): Promise<Identity | undefined>;
   /**
    * Sends a request to the cookie endpoint. Resolves with undefined on a network error or a
    * timeout.
@@ -74,6 +75,7 @@ export function createRecoveryCookie({
   random,
   log,
   request,
+  unwrapSoul,
 }: RecoveryCookieDeps): RecoveryCookie {
   const queue = createWorkQueue((text) => log({ level: "error", service: "recovery", text }));
   let stopFollowing: Cancel | undefined;
@@ -122,7 +124,7 @@ export function createRecoveryCookie({
       const found = parseJsonAs(responseSchema, response.text);
       // The response is not from our server, but for example from a captive portal.
       if (found === undefined) return err("unavailable");
-      const identity = unwrapSoul(found.wrappedSoul, found.key, random);
+      const identity = await unwrapSoul(found.wrappedSoul, found.key, random);
       return identity === undefined ? err("not-found") : ok(identity);
     },
     async remove() {

@@ -17,7 +17,7 @@ import type { HostStorage } from "./storage.ts";
 
 export interface StoredUserDataDeps {
   readonly storage: HostStorage;
-  readonly naraFactory: Promise<{ publicKeyOf(identity: Identity): string }>;
+  readonly naraFactory: { publicKeyOf(identity: Identity): string };
   readonly clock: Clock;
   readonly texts: () => AppTexts;
   readonly log: Log;
@@ -41,13 +41,13 @@ export async function copyForRename(
   from: Identity,
   to: Identity,
 ): Promise<Result<void>> {
-  const source = await openUserData(deps, from);
+  const source = openUserData(deps, from);
   const loaded = await source.load();
   if (!loaded.ok) return loaded;
   const records = [...source.records.values()].filter(({ key }) =>
     copiedOnRename.includes(splitKey(key)[0]),
   );
-  return (await openUserData(deps, to)).merge(records);
+  return openUserData(deps, to).merge(records);
 }
 
 /** Details that help the user recognise a nara. */
@@ -60,7 +60,7 @@ export async function summariseUserData(
   deps: StoredUserDataDeps,
   identity: Identity,
 ): Promise<Result<UserDataSummary>> {
-  const userData = await openUserData(deps, identity);
+  const userData = openUserData(deps, identity);
   const loaded = await userData.load();
   if (!loaded.ok) return loaded;
   return ok({
@@ -71,35 +71,32 @@ export async function summariseUserData(
 
 /** Records that the user has brought this nara, so that its name is not replaced without asking. */
 export const markNameEstablished = async (deps: StoredUserDataDeps, identity: Identity) =>
-  markEstablished(await openUserData(deps, identity), identity.name);
+  markEstablished(openUserData(deps, identity), identity.name);
 
 export const exportUserData = async (
   deps: StoredUserDataDeps,
   identity: Identity,
 ): Promise<Result<string>> =>
-  exportSnapshot(
-    await openUserData(deps, identity),
-    (await deps.naraFactory).publicKeyOf(identity),
-  );
+  exportSnapshot(openUserData(deps, identity), deps.naraFactory.publicKeyOf(identity));
 
 export async function deleteUserData(
   { storage, naraFactory, texts }: StoredUserDataDeps,
   identity: Identity,
 ): Promise<Result<void>> {
-  const prefix = devicePrefixOf((await naraFactory).publicKeyOf(identity));
+  const prefix = devicePrefixOf(naraFactory.publicKeyOf(identity));
   return storage
     .list(prefix)
     .then((entries) => storage.write(Array.from(entries, ([key]) => [key, undefined])))
     .then(ok, () => err(texts().host.removeFailed));
 }
 
-const openUserData = async (
+const openUserData = (
   { storage, naraFactory, clock, texts, log }: StoredUserDataDeps,
   identity: Identity,
-): Promise<UserData> =>
+): UserData =>
   createUserData({
     device: storage,
-    publicKey: (await naraFactory).publicKeyOf(identity),
+    publicKey: naraFactory.publicKeyOf(identity),
     clock,
     texts,
     warn: (text) => log({ level: "warn", service: "host", text }),

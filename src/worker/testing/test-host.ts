@@ -11,6 +11,7 @@ import type { Locks } from "../base/locks.ts";
 import { mainWorkerName } from "../base/worker-names.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../host/commands.ts";
 import { createHost, createHostLanguage, type Host } from "../host/host.ts";
+import { createHostRuntime } from "../host/host-runtime.ts";
 import type { HostState, ToLink, ToPage } from "../messaging/messages.ts";
 import { type CapabilityTracker, trackCapabilities } from "../storage/capability-tracker.ts";
 import { noRecoveryCookie, type RecoveryCookie } from "../storage/recovery-cookie.ts";
@@ -94,7 +95,7 @@ export function createTestHost(
     locks: profile.locks,
     cookie: profile.cookie,
     capabilities: profile.capabilities,
-    naraFactory: Promise.resolve(naras.naraFactory),
+    loadRuntime: async () => createHostRuntime(naras.naraFactory),
     deviceGib: profile.deviceGib,
     close: () => {
       closed += 1;
@@ -103,7 +104,7 @@ export function createTestHost(
   });
   return {
     naras,
-    connect: host.connect,
+    ...host,
     values: profile.values,
     locks: profile.locks,
     closed: () => closed,
@@ -125,7 +126,7 @@ export function createTestHost(
 }
 
 export const isForPage = (message: ToLink): message is ToPage =>
-  message.type !== "started" && message.type !== "copy";
+  !["started", "aborted", "copy"].includes(message.type);
 
 export const hello = {
   type: "hello",

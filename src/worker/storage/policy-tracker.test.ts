@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { createInMemoryStore } from "../storage/database.ts";
-import { trackStrangerPolicy } from "./strangers.ts";
+import { createInMemoryStore } from "./database.ts";
+import { trackStrangerPolicy } from "./policy-tracker.ts";
 
 test("the last known policy applies when offline, and after a response without the header", async () => {
   const values = createInMemoryStore();

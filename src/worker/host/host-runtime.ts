@@ -1,0 +1,24 @@
+/**
+ * The second stage of a host: the nara, and the parts of the host that depend on its code. The first
+ * stage only selects the soul, and may import nothing but types from here
+ * (docs/explanation/loading.md).
+ */
+import { unwrapSoul } from "../../app/base/ciphers.ts";
+import { inviterIn } from "../../app/services/friends/invitation.ts";
+import type { NaraFactory } from "../hosted-nara/hosted-nara.ts";
+import { markNameEstablished } from "../storage/stored-user-data.ts";
+import { createDispatcher } from "./commands.ts";
+import type { RunnerRuntime } from "./runner-states.ts";
+
+export interface HostRuntime extends RunnerRuntime {
+  readonly createDispatcher: typeof createDispatcher;
+  readonly unwrapSoul: typeof unwrapSoul;
+}
+
+export const createHostRuntime = (naraFactory: NaraFactory): HostRuntime => ({
+  naraFactory,
+  createDispatcher,
+  inviterIn,
+  markNameEstablished,
+  unwrapSoul,
+});
