@@ -29,7 +29,7 @@ const readIntervalMs = 5000;
  * No letters are written during this final period of the test, so that every letter has time to
  * arrive.
  */
-const drainMs = 15_000;
+export const drainMs = 15_000;
 /**
  * Polling interval for the sync state. It is shorter than the first retry delay of a failed sync,
  * so that no failure is missed.
@@ -39,6 +39,7 @@ const sampleIntervalMs = 400;
 export function startCorrespondence({ visitors, minutes, lettersPerHour }: LoadOptions) {
   const lastLetterMs = performance.now() + minutes * 60_000 - drainMs;
   const users: LoadUser[] = [];
+  const online: LoadUser[] = [];
   const failing = new Set<LoadUser>();
   const counts = { friendships: 0, lettersSent: 0, lettersArrived: 0, syncErrors: 0 };
   const commandErrors: Record<string, number> = {};
@@ -95,9 +96,12 @@ export function startCorrespondence({ visitors, minutes, lettersPerHour }: LoadO
   };
 
   return {
+    /** Starts to count the user's sync errors. */
+    watch: (user: LoadUser): void => void users.push(user),
+    /** Finds a friend for a user who has come online. */
     add(user: LoadUser): void {
-      const inviter = users[users.length - Math.ceil(visitors / 2)];
-      users.push(user);
+      const inviter = online[online.length - Math.ceil(visitors / 2)];
+      online.push(user);
       if (inviter !== undefined) void correspond(inviter, user);
     },
     /**
@@ -106,6 +110,7 @@ export function startCorrespondence({ visitors, minutes, lettersPerHour }: LoadO
      */
     totals: () => ({
       ...counts,
+      lettersLost: counts.lettersSent - counts.lettersArrived,
       syncedNow: users.filter((user) => user.syncState() === "synced").length,
       commandErrors,
     }),

@@ -8,26 +8,37 @@ import { createNodeCrypto } from "../../src/adapters/crypto/server-crypto.ts";
 import { createSystemRandom } from "../../src/adapters/random.ts";
 import { errorMessage } from "../../src/nara/base/result.ts";
 import { type Identity, mintIdentity } from "../../src/nara/identity/identity.ts";
-import { startCorrespondence } from "./correspondence.ts";
+import { drainMs, startCorrespondence } from "./correspondence.ts";
+import { probeArgument, runLetterProbe, startLetterProbe } from "./letter-probe.ts";
 import { startLightClient } from "./light-client.ts";
 import { createLightVillage, type LightVillage } from "./light-village.ts";
 import { type LoadOptions, parseLoadOptions, usage } from "./options.ts";
 import { startRealVisitor } from "./real-visitor.ts";
 import { type LoadedServers, startLoadedServers } from "./servers.ts";
 import { type Crowd, createLoadStats } from "./stats.ts";
-import { createVisitorSockets } from "./visitor-socket.ts";
+import { createVisitorSockets, type VisitorSockets } from "./visitor-socket.ts";
 
 const minuteMs = 60_000;
+/** The arrivals last until this long after the last visitor is online, when it has been greeted. */
+const greetingMs = 10_000;
 
 async function runLoadTest(options: LoadOptions, servers: LoadedServers): Promise<void> {
   const { visitors, realNaras, minutes, fault } = options;
+  console.log("Measuring the latency of letters on the idle server.");
+  const probe = await startLetterProbe(servers.url);
   console.log(
     `${visitors} visitors arrive within ${options.arrivalS} s. ${realNaras} are real naras. ` +
       `${visitors - realNaras} are light clients: they send what real ones send, correctly signed, ` +
       "but verify nothing and discard most of what they receive.",
   );
-  const crowd: Crowd = { all: [], real: [], correspondence: startCorrespondence(options) };
-  const stats = createLoadStats(crowd, servers);
+  const crowd: Crowd = {
+    all: [],
+    real: [],
+    secondsUntilOnline: [],
+    failures: {},
+    correspondence: startCorrespondence(options),
+  };
+  const stats = createLoadStats(crowd, servers, probe);
   const startMs = performance.now();
   const until = (ms: number) => sleep(Math.max(0, startMs + ms - performance.now()));
   /** The recovery time after the injected fault. Null until all visitors and residents are back. */
@@ -53,9 +64,10 @@ async function runLoadTest(options: LoadOptions, servers: LoadedServers): Promis
     }
   };
 
+  const arrived = arrive(options, servers.url, crowd).then(() => sleep(greetingMs));
   // The test ends on time even if a task is still running, and ends early if a task fails.
   const tasks = Promise.all([
-    arrive(options, servers.url, crowd, until),
+    Promise.race([arrived, until(minutes * minuteMs - drainMs)]).then(probe.pause),
     fault && injectFault(fault),
   ]);
   const printed = printLines();
@@ -63,19 +75,19 @@ async function runLoadTest(options: LoadOptions, servers: LoadedServers): Promis
   const { serverLog, ...summary } = await stats.summary();
   for (const line of serverLog) console.error(line);
   const settings = { visitors, realNaras, lightClients: visitors - realNaras, minutes };
+  const failedVisitors = visitors - crowd.secondsUntilOnline.length;
   const afterFault = fault && { fault: { ...fault, secondsUntilAllBack } };
-  console.log(JSON.stringify({ ...settings, ...summary, ...afterFault }));
+  console.log(JSON.stringify({ ...settings, failedVisitors, ...summary, ...afterFault }));
 }
 
 /**
- * Starts the visitors, evenly spread over the arrival period.
- * @param until waits until the given number of ms after the start of the test
+ * Starts the visitors, evenly spread over the arrival period. Resolves when each is online or has
+ * given up.
  */
 async function arrive(
   { visitors, realNaras, arrivalS }: LoadOptions,
   server: string,
   crowd: Crowd,
-  until: (ms: number) => Promise<void>,
 ): Promise<void> {
   const [clock, random] = [createSystemClock(), { ...createSystemRandom(), fraction: Math.random }];
   const ports = { clock, random, crypto: createNodeCrypto(clock) };
@@ -93,20 +105,35 @@ async function arrive(
   const indexOfReal = (count: number): number =>
     Math.floor(((count + ((0.5 + count * 0.618) % 1)) * visitors) / realNaras);
 
-  for (let index = 0; index < visitors; index++) {
-    await until((1000 * arrivalS * index) / visitors);
-    const sockets = createVisitorSockets(index);
-    if (index >= indexOfReal(crowd.real.length)) {
-      const visitor = await startRealVisitor(server, sockets);
-      for (const list of [crowd.all, crowd.real]) list.push(visitor);
-      crowd.correspondence.add(visitor.user);
-    } else {
-      const deps = { ...ports, ...sockets, server, villageAt, identity: newIdentity() };
-      const client = await startLightClient(deps);
-      crowd.all.push(client);
-      crowd.correspondence.add(client.user);
-    }
-  }
+  const startReal = async (sockets: VisitorSockets) => {
+    const visitor = await startRealVisitor(server, sockets);
+    crowd.real.push(visitor);
+    return visitor;
+  };
+  const startLight = (sockets: VisitorSockets) =>
+    startLightClient({ ...ports, ...sockets, server, villageAt, identity: newIdentity() });
+
+  const startMs = performance.now();
+  let realCount = 0;
+  const visit = async (index: number): Promise<void> => {
+    const isReal = index >= indexOfReal(realCount);
+    if (isReal) realCount += 1;
+    const dueMs = startMs + (1000 * arrivalS * index) / visitors;
+    await sleep(Math.max(0, dueMs - performance.now()));
+    const visitor = await (isReal ? startReal : startLight)(createVisitorSockets(index));
+    crowd.all.push(visitor);
+    crowd.correspondence.watch(visitor.user);
+    while (!visitor.isOnline()) await sleep(100);
+    crowd.secondsUntilOnline.push((performance.now() - dueMs) / 1000);
+    crowd.correspondence.add(visitor.user);
+  };
+  const countFailure = (error: unknown): void => {
+    const message = errorMessage(error);
+    crowd.failures[message] = (crowd.failures[message] ?? 0) + 1;
+  };
+  await Promise.all(
+    Array.from({ length: visitors }, (_, index) => visit(index).catch(countFailure)),
+  );
 }
 
 /** Runs the load test, and returns the exit code. */
@@ -140,5 +167,6 @@ async function main(): Promise<number> {
   }
 }
 
+if (process.argv[2] === probeArgument) await runLetterProbe(process.argv[3] ?? "");
 // Exit explicitly, because the visitors' sockets and timers would keep the process alive.
-process.exit(await main());
+else process.exit(await main());

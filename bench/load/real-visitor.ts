@@ -4,7 +4,7 @@
  */
 
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
-import { createNara } from "../../src/library/index.ts";
+import { createNaraOn } from "../../src/library/create-nara.ts";
 import type { LoadUser } from "./correspondence.ts";
 import type { ReceivedBytes, VisitorSockets } from "./visitor-socket.ts";
 
@@ -30,16 +30,13 @@ export interface RealVisitor extends Pick<VisitorSockets, "received"> {
 
 const minuteMs = 60_000;
 
-/**
- * Starts a real nara. Calls must not overlap, because the library reads the global `WebSocket`,
- * which this function replaces.
- */
+/** Starts a real nara. Resolves when it is connected, and rejects if the library gives up. */
 export async function startRealVisitor(
   server: string,
   { WebSocket, received }: VisitorSockets,
 ): Promise<RealVisitor> {
-  globalThis.WebSocket = WebSocket;
-  const nara = await createNara({ server, device: createMemoryDevice() });
+  const nara = await createNaraOn({ WebSocket }, { server, device: createMemoryDevice() });
+  await nara.start({ timeoutMs: Number.POSITIVE_INFINITY });
   const missing = new Set<string>();
   let first: { readonly bytes: ReceivedBytes; readonly endMs: number } | undefined;
   setTimeout(() => {
@@ -51,8 +48,6 @@ export async function startRealVisitor(
     for (const { name, online } of nara.view().neighbours)
       if (online === "MISSING") missing.add(name);
   }, 1000);
-  // An overloaded server is a result of the test, and must not end it.
-  await nara.start({ timeoutMs: Number.POSITIVE_INFINITY });
 
   const restartsOf = (ofResidents: boolean): number =>
     nara

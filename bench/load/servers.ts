@@ -23,6 +23,8 @@ export interface LoadedServers {
    * respond.
    */
   villages(): Promise<number>;
+  /** Returns the running servers' counts of rejected connections and requests, by reason. */
+  rejections(): Promise<Record<string, number>>;
   /** Returns the warnings and errors that the servers have logged since they started. */
   logLines(): readonly string[];
   restart(): Promise<void>;
@@ -72,6 +74,8 @@ export async function startLoadedServers(
   while (runs.length < count) runs.push([await startBuiltServer(options, nodeOptions)]);
   const proxy = nats && (await startRoundRobin(current().map(({ port }) => port)));
   onCleanup(() => proxy?.stop());
+  const findMetrics = async (pattern: RegExp) =>
+    (await Promise.all(current().map(metricsAt))).flatMap((text) => [...text.matchAll(pattern)]);
 
   return {
     url: proxy?.url ?? current()[0]?.url ?? "",
@@ -85,7 +89,13 @@ export async function startLoadedServers(
         };
       }),
     villages: async () =>
-      (await Promise.all(current().map(villagesAt))).reduce((sum, villages) => sum + villages, 0),
+      (await findMetrics(/villages_hosted (\d+)/g)).reduce((sum, [, n]) => sum + Number(n), 0),
+    async rejections() {
+      const counts: Record<string, number> = {};
+      for (const [, reason = "", n] of await findMetrics(/rejections\w*\{reason="(.*)"\} (\d+)/g))
+        counts[reason] = (counts[reason] ?? 0) + Number(n);
+      return counts;
+    },
     logLines: () =>
       runs.flat().flatMap((server) => server.output().match(/^(!|✗|nara-tab:) .*$/gm) ?? []),
     async restart() {
@@ -102,8 +112,7 @@ export async function startLoadedServers(
 
 const startAgain = (server: BuiltServer): Promise<BuiltServer> => server.startAgain();
 
-const villagesAt = ({ url }: BuiltServer): Promise<number> =>
+const metricsAt = ({ url }: BuiltServer): Promise<string> =>
   fetch(`${url}/metrics`)
     .then((response) => response.text())
-    .then((text) => Number(/villages_hosted (\d+)/.exec(text)?.[1] ?? 0))
-    .catch(() => 0);
+    .catch(() => "");

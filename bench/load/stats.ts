@@ -2,8 +2,10 @@
  * Collects the statistics of a load test, and formats its progress lines and its summary. A KB is
  * 1024 bytes.
  */
+import { monitorEventLoopDelay } from "node:perf_hooks";
 import { median } from "../report.ts";
 import type { Correspondence } from "./correspondence.ts";
+import type { LetterProbe, ProbeReport } from "./letter-probe.ts";
 import type { RealVisitor } from "./real-visitor.ts";
 import type { LoadedServers } from "./servers.ts";
 import type { ReceivedBytes } from "./visitor-socket.ts";
@@ -13,12 +15,19 @@ export interface Crowd {
   readonly all: Pick<RealVisitor, "isOnline">[];
   readonly real: RealVisitor[];
   readonly correspondence: Correspondence;
+  /** For each visitor that has come online, the time since its scheduled arrival. */
+  readonly secondsUntilOnline: number[];
+  /** The number of visitors that gave up, by error message. */
+  readonly failures: Record<string, number>;
 }
 
 /** Maximum number of server log lines in the summary. */
 const maxLogLines = 20;
 
-export function createLoadStats({ all, real, correspondence }: Crowd, servers: LoadedServers) {
+export function createLoadStats(crowd: Crowd, servers: LoadedServers, probe: LetterProbe) {
+  const { all, real, correspondence } = crowd;
+  const ownLag = monitorEventLoopDelay();
+  ownLag.enable();
   const measure = () => ({
     atMs: performance.now(),
     bytes: real.map((visitor) => totalOf(visitor.received())),
@@ -37,6 +46,7 @@ export function createLoadStats({ all, real, correspondence }: Crowd, servers: L
   const first = measure();
   let last = first;
   const percentsByMinute: (readonly number[])[] = [];
+  const cpuSecondsByMinute: (readonly number[])[] = [];
 
   const online = (): number => all.filter((visitor) => visitor.isOnline()).length;
   const sumOf = (count: (visitor: RealVisitor) => number): number =>
@@ -49,6 +59,9 @@ export function createLoadStats({ all, real, correspondence }: Crowd, servers: L
       const [before, percents] = [last, percentsSince(last)];
       last = measure();
       percentsByMinute.push(percents.servers);
+      cpuSecondsByMinute.push(
+        last.serversS.map((usedS, index) => usedS - (before.serversS[index] ?? 0)),
+      );
       const bytes = last.bytes.map((total, index) => total - (before.bytes[index] ?? 0));
       const serverTexts = servers
         .usage()
@@ -70,6 +83,10 @@ export function createLoadStats({ all, real, correspondence }: Crowd, servers: L
     },
     summary: async () => ({
       online: online(),
+      failures: crowd.failures,
+      secondsUntilOnline: distributionOf(crowd.secondsUntilOnline),
+      letterLatencyMs: summariseLatency(await probe.report()),
+      rejections: await servers.rejections(),
       villages: await servers.villages(),
       firstThreeMinutesKb: spreadOf(real.flatMap((visitor) => visitor.firstThreeMinutes() ?? [])),
       laterMinuteKb: spreadOf(real.flatMap((visitor) => visitor.laterMinute() ?? [])),
@@ -78,7 +95,9 @@ export function createLoadStats({ all, real, correspondence }: Crowd, servers: L
       ...correspondence.totals(),
       restartsOfVisitors: sumOf((visitor) => visitor.restarts().ofVisitors),
       restartsOfResidents: sumOf((visitor) => visitor.restarts().ofResidents),
-      servers: servers.usage().map(({ peakMegabytes }, index) => ({
+      servers: servers.usage().map(({ cpuS, peakMegabytes }, index) => ({
+        cpuSeconds: toTenths(cpuS - (first.serversS[index] ?? 0)),
+        cpuSecondsByMinute: cpuSecondsByMinute.map((seconds) => toTenths(seconds[index] ?? 0)),
         percentOfCore: percentsSince(first).servers[index],
         percentInBusiestMinute: Math.max(
           ...percentsByMinute.map((percents) => percents[index] ?? 0),
@@ -86,6 +105,10 @@ export function createLoadStats({ all, real, correspondence }: Crowd, servers: L
         peakMegabytes: Math.round(peakMegabytes),
       })),
       visitorsPercentOfCore: percentsSince(first).own,
+      generatorLagMs: {
+        p99: Math.round(ownLag.percentile(99) / 1e6),
+        max: Math.round(ownLag.max / 1e6),
+      },
       serverLog: servers.logLines().slice(0, maxLogLines),
     }),
   };
@@ -93,6 +116,18 @@ export function createLoadStats({ all, real, correspondence }: Crowd, servers: L
 
 const totalOf = ({ plaza, tunnel }: ReceivedBytes): number => plaza + tunnel;
 const kilobytesOf = (bytes: number): number => Math.round(bytes / 1024);
+const toTenths = (value: number): number => Math.round(10 * value) / 10;
+
+function distributionOf(values: readonly number[]) {
+  const sorted = values.toSorted((a, b) => a - b);
+  const at = (rank: number) => toTenths(sorted[Math.ceil(rank * sorted.length) - 1] ?? Number.NaN);
+  return { samples: sorted.length, median: at(0.5), p95: at(0.95), max: at(1) };
+}
+
+function summariseLatency(report: ProbeReport) {
+  const [idle, arrivals] = [distributionOf(report.idle), distributionOf(report.arrivals)];
+  return { idle, arrivals, p95Ratio: toTenths(arrivals.p95 / idle.p95), lost: report.lost };
+}
 
 /**
  * Returns the distribution of received traffic in KB, or null if no real nara has run long enough.

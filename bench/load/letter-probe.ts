@@ -1,0 +1,92 @@
+/**
+ * Measures the latency of letters between two real naras that connect before the crowd, from
+ * `writeLetter` to the recipient's `letter` event. The naras run in a child process, so that the
+ * load generator's event loop does not delay them. They write on a schedule that does not wait for
+ * earlier letters, which avoids coordinated omission.
+ */
+import { fork } from "node:child_process";
+import { once } from "node:events";
+import { setTimeout as sleep } from "node:timers/promises";
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
+import { createNara } from "../../src/library/node.ts";
+
+type Phase = "idle" | "arrivals";
+type Command = Phase | "pause" | "report";
+
+export interface ProbeReport extends Record<Phase, readonly number[]> {
+  /** Letters that have not arrived. Their latency is the time for which they have been under way. */
+  readonly lost: number;
+}
+
+export interface LetterProbe {
+  /** Stops writing letters. */
+  pause(): void;
+  /** Returns the latencies of each phase, in ms. */
+  report(): Promise<ProbeReport>;
+}
+
+/** The first argument with which the load test's program runs as the probe. */
+export const probeArgument = "letter-probe";
+const meanIntervalMs = 300;
+const warmUpMs = 10_000;
+const idleMs = 30_000;
+
+/** Resolves when the idle latency has been measured. Later letters count towards the arrivals. */
+export async function startLetterProbe(server: string): Promise<LetterProbe> {
+  const child = fork(process.argv[1] ?? "", [probeArgument, server], { execArgv: [] });
+  const exited = once(child, "exit").then(() => Promise.reject(new Error("The probe has failed.")));
+  const receive = async () => (await Promise.race([once(child, "message"), exited]))[0];
+  const send = (command: Command) => void child.send(command);
+  await receive();
+  await sleep(warmUpMs);
+  send("idle");
+  await sleep(idleMs);
+  send("arrivals");
+  return {
+    pause: () => send("pause"),
+    report() {
+      send("report");
+      return receive();
+    },
+  };
+}
+
+/** The main function of the child process, which ends with its parent. */
+export async function runLetterProbe(server: string): Promise<void> {
+  process.once("disconnect", () => process.exit());
+  const letters: { phase: Command | undefined; sentMs: number; arrivedMs?: number }[] = [];
+  let phase: Command | undefined;
+
+  const connect = async () => {
+    const nara = await createNara({ server, device: createMemoryDevice() });
+    nara.on("letter", ({ text }) => {
+      const letter = letters[Number(text)];
+      if (letter !== undefined) letter.arrivedMs ??= performance.now();
+    });
+    await nara.start();
+    return nara;
+  };
+  const [alice, bob] = [await connect(), await connect()];
+  const invitation = await alice.invite();
+  const accepted = invitation.ok ? await bob.acceptInvitation(invitation.value.code) : invitation;
+  if (!accepted.ok) throw new Error(accepted.error);
+  while (!(await alice.historyWith(bob.key)).ok) await sleep(100);
+
+  const latenciesOf = (wanted: Phase): number[] =>
+    letters
+      .filter((letter) => letter.phase === wanted)
+      .map(({ sentMs, arrivedMs = performance.now() }) => arrivedMs - sentMs);
+  process.on("message", (command: Command) => {
+    phase = command;
+    if (command !== "report") return;
+    const lost = letters.filter(({ arrivedMs }) => arrivedMs === undefined).length;
+    process.send?.({ idle: latenciesOf("idle"), arrivals: latenciesOf("arrivals"), lost });
+  });
+  process.send?.("ready");
+  while (phase !== "pause") {
+    const index = letters.push({ phase, sentMs: performance.now() }) - 1;
+    const [from, to] = index % 2 === 0 ? [alice, bob] : [bob, alice];
+    void from.writeLetter(to.key, String(index));
+    await sleep(meanIntervalMs * (0.5 + Math.random()));
+  }
+}
