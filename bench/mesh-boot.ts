@@ -9,6 +9,7 @@ import { createTunnelClient } from "../src/adapters/mesh/tunnel-client.ts";
 import { createWebSocketPlaza } from "../src/adapters/plaza/mqtt-web-socket.ts";
 import { createSystemRandom } from "../src/adapters/random.ts";
 import { type AppNara, createAppNara } from "../src/app/app-nara.ts";
+import { hpke } from "../src/app/base/hpke.ts";
 import { maxBatchEvents, maxSyncEvents } from "../src/nara/base/limits.ts";
 import type { MeshSend } from "../src/nara/base/ports.ts";
 import type { SyncEvent } from "../src/nara/events/sync-event.ts";
@@ -166,6 +167,7 @@ async function measureBootMs(port: number, required: number): Promise<number> {
     return mesh.send(to, request, bounds);
   };
   const nara = createAppNara({
+    hpke,
     identity,
     memory: memoryProfile("hog"),
     // Hide the bootstrap peers, because a nara that has them fetches only the latest events, not

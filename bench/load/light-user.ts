@@ -5,6 +5,7 @@
  */
 
 import { provideAppPorts } from "../../src/app/base/app-ports.ts";
+import { hpke } from "../../src/app/base/hpke.ts";
 import { noServer } from "../../src/app/base/server-api.ts";
 import { friendsService } from "../../src/app/services/friends/friends.ts";
 import { notificationsService } from "../../src/app/services/notifications.ts";
@@ -57,7 +58,7 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
   const sync = deviceSyncService.setup(context, { ports, userData } as never);
   const running = [
     sync,
-    friendsService.setup(context, { ports, userData, presence, sync } as never),
+    friendsService.setup(context, { ports, userData, presence, sync, hpke } as never),
     notificationsService.setup(context, { ports, userData } as never),
   ];
   for (const service of running) await service.start?.();

@@ -243,7 +243,7 @@ export function delaySubscriptions(plaza: Plaza, wait: () => Promise<unknown>): 
  * relay. A website village has no relay, so its broker stores the last will, and publishes it if
  * the nara disconnects unexpectedly (docs/explanation/hosts.md).
  */
-function connectOnWebsite(plaza: Plaza): ServerConnection {
+export function connectOnWebsite(plaza: Plaza): ServerConnection {
   let link: PlazaLink | undefined;
   return {
     plaza: {

@@ -3,13 +3,17 @@
  * show. Hosts that need less, such as the library, pass their own selection to `createNara`.
  */
 import { createNara, type NaraCore, type NaraDeps } from "../nara/nara.ts";
-import { type AppPortsOptions, provideAppPorts } from "./base/app-ports.ts";
+import { provide } from "../nara/runtime/service.ts";
+import { type AppPortsOptions, hpkePort, provideAppPorts } from "./base/app-ports.ts";
+import type { Hpke } from "./base/hpke.ts";
 import { appServices, type ServiceCommands } from "./services/service-list.ts";
 import { liveViewsService } from "./view/live-views.ts";
 import { timelineService } from "./view/timeline.ts";
 import type { NaraView, NaraViewDelta } from "./view/view-parts.ts";
 
-export interface AppNaraDeps extends Omit<NaraDeps, "texts">, AppPortsOptions {}
+export interface AppNaraDeps extends Omit<NaraDeps, "texts">, AppPortsOptions {
+  readonly hpke: Hpke;
+}
 
 /** A nara with friends, letters, dreams and the other features of the app. */
 export interface AppNara extends NaraCore<NaraView, NaraViewDelta>, ServiceCommands {}
@@ -18,6 +22,7 @@ export interface AppNara extends NaraCore<NaraView, NaraViewDelta>, ServiceComma
 export function createAppNara(deps: AppNaraDeps): AppNara {
   const services = [
     provideAppPorts(deps),
+    provide(hpkePort, deps.hpke),
     ...appServices,
     timelineService,
     liveViewsService,

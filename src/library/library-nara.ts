@@ -3,7 +3,8 @@
  * against a server (create-nara.ts) and on the in-memory network (testing.ts).
  */
 
-import { type DeviceStore, provideAppPorts } from "../app/base/app-ports.ts";
+import { type DeviceStore, hpkePort, provideAppPorts } from "../app/base/app-ports.ts";
+import { hpke } from "../app/base/hpke.ts";
 import type { ServerApi } from "../app/base/server-api.ts";
 import { backupService } from "../app/services/backup.ts";
 import { connectivityService } from "../app/services/connectivity.ts";
@@ -31,6 +32,7 @@ import type { Identity } from "../nara/identity/identity.ts";
 import { defaultPreferences } from "../nara/identity/preferences.ts";
 import { createNara } from "../nara/nara.ts";
 import type { Service } from "../nara/runtime/service.ts";
+import { provide } from "../nara/runtime/service.ts";
 import {
   asMethods,
   type CommandsOf,
@@ -180,7 +182,7 @@ export function createLibraryNara<Custom extends Service>(
     identity,
     ports,
     preferences: { ...defaultPreferences, nickname: cleanNickname(deps.nickname ?? "") },
-    services: [appPorts, ...libraryServices, ...(deps.services ?? [])],
+    services: [appPorts, provide(hpkePort, hpke), ...libraryServices, ...(deps.services ?? [])],
   });
   const { runtime } = nara;
   const events = runtime.apiOf(eventsService);

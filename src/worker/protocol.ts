@@ -28,6 +28,7 @@ export { transportChoices } from "../nara/mesh/transport-mode.ts";
 export { storesPostcards, storesSocial } from "../nara/trust/personality-filter.ts";
 export { buildId } from "../shared/build-id.ts";
 export type { CommandInputs, CommandName, CommandResults, ReplacedNara } from "./host/commands.ts";
+export type { GuestView } from "./hosted-nara/guest-nara.ts";
 export type { PageView } from "./hosted-nara/hosted-nara.ts";
 export type { QueuedPostcard } from "./hosted-nara/outbox.ts";
 export type { HostState, ToHost, ToPage } from "./messaging/messages.ts";

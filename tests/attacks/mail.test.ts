@@ -4,8 +4,8 @@
  */
 
 import { expect, test } from "vitest";
+import { directMail } from "../../src/app/base/direct-mail.ts";
 import { fullCodeOf, parseCode, ticketOf } from "../../src/app/services/friends/invitation.ts";
-import { directMail } from "../../src/app/services/friends/mail.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import type { ServiceContext } from "../../src/nara/runtime/service.ts";
 import { limits } from "../../src/server/base/limits.ts";

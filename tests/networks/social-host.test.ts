@@ -4,6 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { createAppNara } from "../../src/app/app-nara.ts";
+import { hpke } from "../../src/app/base/hpke.ts";
 import { type HostInfo, noBadges } from "../../src/nara/identity/host.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
@@ -13,6 +14,7 @@ import { onlineStates } from "../support/network.ts";
 
 function joinWithHost({ clock, createPorts }: AppNetwork, name: string, host?: HostInfo) {
   const nara = createAppNara({
+    hpke,
     identity: createIdentity(bindSoul(new Uint8Array(32).fill(3), name), name),
     ...(host !== undefined && { host }),
     ports: createPorts(name),

@@ -13,6 +13,7 @@ import { createSystemRandom } from "../../src/adapters/random.ts";
 import { connectToServer } from "../../src/adapters/server-connection.ts";
 import { createAppNara } from "../../src/app/app-nara.ts";
 import { teaseTopics } from "../../src/app/base/characters.ts";
+import { hpke } from "../../src/app/base/hpke.ts";
 import { createNara } from "../../src/library/node.ts";
 import { heyThereTopic } from "../../src/nara/events/presence.ts";
 import { decodeSyncEvent } from "../../src/nara/events/sync-event.ts";
@@ -73,7 +74,13 @@ async function browserNaraAt({ onTestFinished }: TestContext, { url }: StartedSe
     random,
   });
   const ports = { clock, random, crypto: realCrypto, log: () => {}, ...connection };
-  const nara = createAppNara({ identity, host: browserHost, ports, server: connection.server });
+  const nara = createAppNara({
+    hpke,
+    identity,
+    host: browserHost,
+    ports,
+    server: connection.server,
+  });
   onTestFinished(nara.stop);
   await nara.start();
   return nara;

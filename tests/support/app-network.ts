@@ -1,6 +1,7 @@
 /** The in-memory network of network.ts, with naras that run the app on top of the protocol. */
 import { type AppNara, createAppNara } from "../../src/app/app-nara.ts";
 import type { AppPortsOptions } from "../../src/app/base/app-ports.ts";
+import { hpke } from "../../src/app/base/hpke.ts";
 import {
   createNetworkOf,
   type JoinOptions,
@@ -17,6 +18,14 @@ export type AppNetwork = Network<AppNara, AppJoinOptions>;
 export const createAppNetwork = (settings: NetworkSettings = {}): AppNetwork =>
   createNetworkOf(
     (deps, { deviceStore, server, texts, hidesStrangers, onReplaced }: AppJoinOptions = {}) =>
-      createAppNara({ ...deps, device: deviceStore, server, texts, hidesStrangers, onReplaced }),
+      createAppNara({
+        hpke,
+        ...deps,
+        device: deviceStore,
+        server,
+        texts,
+        hidesStrangers,
+        onReplaced,
+      }),
     settings,
   );

@@ -5,6 +5,7 @@
 
 import type { AppNara } from "../../src/app/app-nara.ts";
 import { appPorts, type DeviceStore } from "../../src/app/base/app-ports.ts";
+import { hpke } from "../../src/app/base/hpke.ts";
 import type { ServerApi } from "../../src/app/base/server-api.ts";
 import { createSealedBox } from "../../src/app/services/friends/sealed-box.ts";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
@@ -113,6 +114,6 @@ export const mailTools = builtInService({
   setup: (nara, { ports: { server } }) => ({
     ...nara,
     server,
-    sealedBox: createSealedBox(nara.keyPair, nara.identity.soul.seed, nara.crypto),
+    sealedBox: createSealedBox(nara.keyPair, nara.identity.soul.seed, nara.crypto, hpke),
   }),
 });

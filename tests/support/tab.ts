@@ -1,6 +1,7 @@
 /** A nara in a tab that can be frozen, as browsers do with hidden tabs. */
 
 import { type AppNara, createAppNara } from "../../src/app/app-nara.ts";
+import { hpke } from "../../src/app/base/hpke.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import { createMachine, type Machine } from "../../src/simulation/machine.ts";
@@ -15,6 +16,7 @@ export function openTab(
 ): { readonly nara: AppNara; readonly machine: Machine } {
   const machine = createMachine({ clock, cutFromPlaza: () => broker.cut(name) });
   const nara = createAppNara({
+    hpke,
     identity: createIdentity(bindSoul(seedOf(`${name} of the seed`), name), name),
     ports: machine.attach(createPorts(name, meshIp || undefined)),
   });

@@ -5,6 +5,7 @@
 import * as english from "../../locales/en/nara.ts";
 import type { Texts } from "../../nara/base/texts.ts";
 import { hostPort, provide, type Service } from "../../nara/runtime/service.ts";
+import type { Hpke } from "./hpke.ts";
 import { noServer, type ServerApi } from "./server-api.ts";
 
 /** The texts of the protocol and of the app, in one language. */
@@ -47,6 +48,12 @@ export interface AppPorts {
 export type AppPortsOptions = { readonly [Name in keyof AppPorts]?: AppPorts[Name] | undefined };
 
 export const appPorts = hostPort<AppPorts>("app-ports");
+
+/**
+ * The encryption of mail. It is a port because its code is large, so a browser downloads it on first
+ * use. Its functions reject if that download fails.
+ */
+export const hpkePort = hostPort<Hpke>("hpke");
 
 /** Returns the service that a host must pass to `createNara` along with any service of the app. */
 export const provideAppPorts = ({

@@ -10,6 +10,7 @@ import { createInMemoryPlaza } from "../../simulation/in-memory-plaza.ts";
 import { createSeededRandom } from "../../simulation/seeded-random.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { type AppNara, type AppNaraDeps, createAppNara } from "../app-nara.ts";
+import { hpke } from "../base/hpke.ts";
 
 export function createIdleNara(
   services: readonly Service[] = [],
@@ -19,6 +20,7 @@ export function createIdleNara(
   const random = createSeededRandom(1);
   const { plaza } = createInMemoryPlaza({ clock });
   return createAppNara({
+    hpke,
     identity: mintIdentity(random.bytes(32)),
     services,
     ports: { clock, random, plaza, crypto: createNobleCrypto(), mesh: noMesh, log: () => {} },

@@ -11,7 +11,7 @@ import { builtInService } from "../../nara/runtime/service.ts";
 import { presenceService } from "../../nara/services/presence/presence.ts";
 import { socialService } from "../../nara/services/social/social.ts";
 import { characterName, findCharacter } from "../base/characters.ts";
-import { directMail } from "../services/friends/mail.ts";
+import { directMail } from "../base/direct-mail.ts";
 import { challenge } from "../services/rock-paper-scissors/rock-paper-scissors.ts";
 import type { MeView, NeighbourView } from "./view.ts";
 import type { NaraViewDelta } from "./view-parts.ts";

@@ -1,28 +1,17 @@
 /**
  * Declares the commands that pages send to the host (the worker that runs the nara) in order to
  * choose, store or replace the soul and its settings. A service of the nara cannot implement these,
- * because they outlive or replace the nara. One dispatcher runs both host commands and service
- * commands.
+ * because they outlive or replace the nara.
  */
 
 import * as v from "valibot";
-import { unwrapSoul, wrapSoul } from "../../app/base/ciphers.ts";
+import { unwrapSoul } from "../../app/base/ciphers.ts";
 import { parseSnapshot } from "../../app/services/backup.ts";
 import type { ServiceCommands } from "../../app/services/service-list.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import {
-  type Identity,
-  identityOf,
-  mintIdentity,
-  renamedIdentity,
-} from "../../nara/identity/identity.ts";
-import {
-  checkedCommands,
-  command,
-  type SchemasOf,
-  shortText,
-} from "../../nara/runtime/service-api.ts";
-import type { DeviceCommands, HostedNara } from "../hosted-nara/hosted-nara.ts";
+import { type Identity, identityOf, renamedIdentity } from "../../nara/identity/identity.ts";
+import { command, shortText } from "../../nara/runtime/service-api.ts";
+import type { DeviceCommands } from "../hosted-nara/hosted-nara.ts";
 import type { NaraPreview } from "../messaging/messages.ts";
 import { settingChange } from "../storage/settings.ts";
 import {
@@ -39,6 +28,7 @@ import {
   summariseUserData,
   type UserDataSummary,
 } from "../storage/stored-user-data.ts";
+import { createCommonCommands, queuedCommandsOf } from "./dispatcher.ts";
 import { type NaraRunner, previewOf } from "./nara-runner.ts";
 import type { NaraRunnerDeps } from "./runner-startup.ts";
 
@@ -84,63 +74,12 @@ const soulSchema = v.object({ soul: shortText, name: shortText });
 const backupSchema = v.object({ ...soulSchema.entries, userData: v.optional(v.string()) });
 type Backup = v.InferOutput<typeof backupSchema>;
 
-type CommandDeps = StoredUserDataDeps & Pick<NaraRunnerDeps, "random" | "store">;
-type MaybeAsync<Output> = Result<Output> | Promise<Result<Output>>;
-
-/**
- * Returns a function that validates untrusted arguments, and runs the host command or service
- * command with the given name.
- */
-export function createDispatcher(runner: NaraRunner, deps: CommandDeps) {
-  const { texts } = deps;
-  const hostCommands = checkedCommands(
-    [{ commands: createHostCommands(runner, deps) }],
-    texts,
-    () => false,
-  );
-
-  /**
-   * Runs a command that sends to other naras. Returns a connection error if this nara is offline.
-   */
-  const whileConnected = async (nara: HostedNara, run: () => MaybeAsync<unknown>) => {
-    const notConnected = err(texts().commandErrors.notConnected);
-    if (!(await nara.canReachPeers())) return notConnected;
-    const result = await run();
-    // After a failure, check again, because the connection may have died during the command.
-    return result.ok || (await nara.canReachPeers()) ? result : notConnected;
-  };
-
-  return async (name: string, args: unknown): Promise<Result<unknown>> => {
-    const hostCommand = hostCommands.get(name);
-    if (hostCommand !== undefined) return hostCommand.run(args);
-    // Wait for queued changes, which may replace the nara. The command itself runs outside the
-    // queue, so it does not block later commands.
-    await runner.settled();
-    const nara = runner.nara();
-    if (!nara.ok) return nara;
-    const found = nara.value.commands.get(name);
-    if (found === undefined) return err(`There is no command “${name}”.`);
-    return found.sends ? whileConnected(nara.value, () => found.run(args)) : found.run(args);
-  };
-}
+export type CommandDeps = StoredUserDataDeps & Pick<NaraRunnerDeps, "random" | "store">;
 
 export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
   const { random, store, texts } = deps;
 
-  /**
-   * Declares a command that runs in the runner's serial queue, as every command that accesses the
-   * soul or the settings must.
-   */
-  const queued = <Args extends readonly unknown[], Output>(
-    takes: SchemasOf<Args>,
-    run: (...args: Args) => MaybeAsync<Output>,
-  ) =>
-    command<Args, Output>({
-      takes,
-      sends: false,
-      run: async (...args) =>
-        (await runner.enqueue(async () => run(...args))) ?? err(texts().host.error),
-    });
+  const queued = queuedCommandsOf(runner, deps);
 
   const describeSoul = (identity: Identity): InspectedSoul => {
     const current = runner.identity();
@@ -219,6 +158,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
   };
 
   return {
+    ...createCommonCommands(runner, deps),
     /** Describes how the nara would look under a new name, without changing anything. */
     previewRename: queued([shortText], (name: string) => {
       const next = resolveRename(name);
@@ -274,8 +214,6 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       const next = identityOf(soul, texts());
       return next.ok ? runner.changeIdentity(next.value, { discardsNewborn: true }) : next;
     }),
-    /** Replaces the stored soul with a newly minted one. */
-    startAnew: queued([], () => runner.changeIdentity(mintIdentity(random.bytes(32)))),
     /** Lists the replaced naras, newest first. */
     listReplacedNaras: queued([], async (): Promise<Result<readonly ReplacedNara[]>> => {
       const archive = await readArchive();
@@ -305,14 +243,6 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       if (!replaced.ok) return replaced;
       const deleted = await deleteUnsharedData(replaced.value.identity);
       return deleted.ok ? store.removeReplaced(replaced.value) : deleted;
-    }),
-    /**
-     * Encrypts the soul for transfer to another device. `key` is the link code that the user enters
-     * there.
-     */
-    wrapSoul: queued([shortText], (key: string) => {
-      const current = runner.identity();
-      return current.ok ? ok(wrapSoul(current.value, key, random)) : current;
     }),
     /** Decrypts a soul with a link code or a recovery key, without storing it. */
     unwrapSoul: queued([shortText, shortText], (key: string, wrappedSoul: string) => {

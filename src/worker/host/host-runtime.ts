@@ -7,17 +7,20 @@ import { unwrapSoul } from "../../app/base/ciphers.ts";
 import { inviterIn } from "../../app/services/friends/invitation.ts";
 import type { NaraFactory } from "../hosted-nara/hosted-nara.ts";
 import { markNameEstablished } from "../storage/stored-user-data.ts";
-import { createDispatcher } from "./commands.ts";
+import { type CommandDeps, createHostCommands } from "./commands.ts";
+import { createDispatcher } from "./dispatcher.ts";
+import type { NaraRunner } from "./nara-runner.ts";
 import type { RunnerRuntime } from "./runner-states.ts";
 
 export interface HostRuntime extends RunnerRuntime {
-  readonly createDispatcher: typeof createDispatcher;
+  createDispatcher(runner: NaraRunner, deps: CommandDeps): ReturnType<typeof createDispatcher>;
   readonly unwrapSoul: typeof unwrapSoul;
 }
 
 export const createHostRuntime = (naraFactory: NaraFactory): HostRuntime => ({
   naraFactory,
-  createDispatcher,
+  createDispatcher: (runner, deps) =>
+    createDispatcher(runner, deps, createHostCommands(runner, deps)),
   inviterIn,
   markNameEstablished,
   unwrapSoul,

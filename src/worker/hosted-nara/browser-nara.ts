@@ -1,67 +1,48 @@
 /**
- * Creates naras with the browser's implementations of their ports: cryptography, network
- * connections and storage.
+ * Creates the user's nara with the browser's implementations of its ports:
+ * cryptography, network connections and storage.
  *
- * A nara may run as a guest in a website village, the separate plaza of a third-party site that
+ * The nara may visit a website village, the separate plaza of a third-party site that
  * embeds naras. It then persists nothing about other guests, and publishes nothing about the
  * device.
  */
 
 import * as v from "valibot";
-import { chooseCrypto } from "../../adapters/crypto/web-crypto.ts";
-import { connectToServer, delaySubscriptions } from "../../adapters/server-connection.ts";
-import type { ServerTime } from "../../adapters/server-time.ts";
-import { type AppNara, createAppNara } from "../../app/app-nara.ts";
-import type { AppTexts } from "../../app/base/app-ports.ts";
+import { connectToServer } from "../../adapters/server-connection.ts";
+import { createAppNara } from "../../app/app-nara.ts";
+import type { Hpke } from "../../app/base/hpke.ts";
 import { noServer } from "../../app/base/server-api.ts";
 import { userDataService } from "../../app/user-data/user-data.ts";
 import { watchTrace } from "../../app/view/trace-view.ts";
-import type { Clock, Log, Plaza, PlazaLink, Ports } from "../../nara/base/ports.ts";
+import type { Log } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { unknownHost } from "../../nara/identity/host.ts";
-import { createNaraWebApi } from "../../nara/nara-web-api.ts";
+import { retryDownload } from "../../shared/retry-download.ts";
 import { hasServer, staticPlazaUrl } from "../base/own-server.ts";
 import { updateChannel } from "../base/worker-names.ts";
 import { createInMemoryStore } from "../storage/database.ts";
-import type { PolicyTracker } from "../storage/policy-tracker.ts";
-import type { HostStorage } from "../storage/storage.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
+import { type NaraFactoryDeps, preparePlaza, preparePorts } from "./browser-ports.ts";
 import { eventFilesService } from "./event-files.ts";
 import type { DeviceNara, HostedNara, NaraFactory } from "./hosted-nara.ts";
 import { outboxService } from "./outbox.ts";
 import { ownNameService } from "./own-name.ts";
 import { identifyStrangers } from "./strangers.ts";
-import { isConnected, visitsService } from "./visits.ts";
-
-/**
- * How long startup waits for the server's time. If the response arrives later and reveals clock
- * skew, host.ts restarts the nara.
- */
-const maxWaitForTimeMs = 300;
-/**
- * How long the nara postpones publishing while the server's time is unknown. After that, it uses
- * the device's clock.
- */
-const maxPublishDelayMs = 30_000;
+import { visitsService } from "./visits.ts";
 
 const maxWaitForChauMs = 3000;
 
-interface NaraFactoryDeps extends Pick<Ports, "clock" | "random" | "log"> {
-  readonly values: HostStorage;
-  readonly texts: () => AppTexts;
-  readonly policy: PolicyTracker;
-}
+const loadHpke = async (): Promise<Hpke> => (await import("../../app/base/hpke.ts")).hpke;
+const lazyHpke: Hpke = {
+  sealFor: async (...args) => (await loadHpke()).sealFor(...args),
+  openWith: async (...args) => (await loadHpke()).openWith(...args),
+};
 
-export async function createNaraFactory(
-  { values, texts, policy, ...shared }: NaraFactoryDeps,
-  subtle: SubtleCrypto | undefined,
-  time: ServerTime,
-): Promise<NaraFactory> {
-  const timeIsChecked = waitAtMost(shared.clock, maxWaitForTimeMs, time.check());
-  const crypto = await chooseCrypto(subtle, shared.clock);
-  await Promise.all([timeIsChecked, policy.loaded]);
+export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFactory> {
+  const { values, texts, policy, time } = deps;
+  const { crypto, ...shared } = await preparePorts(deps);
   const machine = createBrowserMachine(globalThis);
   const configuredPlaza = hasServer ? "" : await findPlazaOfStaticHost(shared.log);
   return {
@@ -81,13 +62,7 @@ export async function createNaraFactory(
         texts,
         ...shared,
       });
-      // A nara publishes only after it has subscribed, so delay subscribing until the clock is
-      // verified. If a hey_there is dated in the future, the reference implementation ignores the
-      // sender's status changes until that time.
-      const timedPlaza = delaySubscriptions(connection.plaza, () =>
-        waitAtMost(shared.clock, maxPublishDelayMs, time.known),
-      );
-      const { plaza, ...reachability } = watchReachability(timedPlaza, shared.clock);
+      const { plaza, ...reachability } = preparePlaza(connection.plaza, deps);
       const canReachPeers = (): Promise<boolean> => reachability.canReachPeers(nara);
       // In a website village, use in-memory storage, so that nothing about other guests is
       // persisted.
@@ -99,6 +74,7 @@ export async function createNaraFactory(
         ...settings,
         ...continuation,
         device: values,
+        hpke: lazyHpke,
         hidesStrangers: () => policy.current() === "hidden",
         // In a website village, reveal nothing about the device to other guests.
         host: isOnWebsite ? unknownHost : machine,
@@ -120,8 +96,18 @@ export async function createNaraFactory(
         if (connection.mesh.isErased()) onErased?.();
         if (connection.mesh.needsUpdate()) requestUpdateCheck();
       });
-      const setPublicWebApi = (isPublic: boolean): void =>
-        nara.setWebApi(isPublic ? createNaraWebApi : undefined);
+      let webApiDownload: AbortController | undefined;
+      /** Few users enable the web API, so its code is downloaded on demand. */
+      const setPublicWebApi = (isPublic: boolean): void => {
+        webApiDownload?.abort();
+        nara.setWebApi(undefined);
+        if (!isPublic) return;
+        webApiDownload = new AbortController();
+        const load = () => import("../../nara/nara-web-api.ts");
+        void retryDownload(load, webApiDownload.signal).then((loaded) =>
+          nara.setWebApi(loaded?.createNaraWebApi),
+        );
+      };
       setPublicWebApi(settings.publicWebApi);
       // The server rejects a mesh handshake with a skewed timestamp, so retry as soon as the clock
       // is corrected.
@@ -130,6 +116,7 @@ export async function createNaraFactory(
       const endWith = <Output>(stopped: Promise<Output>): Promise<Output> => {
         stopFollowingTime();
         stopWatching();
+        webApiDownload?.abort();
         return stopped.finally(connection.mesh.stop);
       };
       const { server = noServer } = connection;
@@ -165,38 +152,6 @@ async function findPlazaOfStaticHost(log: Log): Promise<string> {
   if (found.ok) return found.value;
   log({ level: "warn", service: "host", text: found.error });
   return staticPlazaUrl;
-}
-
-const pingTimeoutMs = 4000;
-
-/**
- * Provides an active check of whether the nara can currently reach other naras. A connection can
- * die silently, for example during sleep, and then appears open for up to 45 s. The check therefore
- * pings the broker.
- *
- * The nara must use the returned `plaza`, through which the check tracks the current connection.
- */
-function watchReachability(plaza: Plaza, clock: Pick<Clock, "after">) {
-  let link: PlazaLink | undefined;
-  return {
-    plaza: {
-      ...plaza,
-      connect(attempt) {
-        link = plaza.connect(attempt);
-        return link;
-      },
-    } satisfies Plaza,
-    async canReachPeers(nara: Pick<AppNara, "view">): Promise<boolean> {
-      const view = nara.view();
-      if (view.plaza.state !== "open" || link?.ping === undefined) return isConnected(view);
-      let hasResponded = false;
-      const responded = link.ping().then(() => {
-        hasResponded = true;
-      });
-      await waitAtMost(clock, pingTimeoutMs, responded);
-      return hasResponded;
-    },
-  };
 }
 
 const config = v.object({ plaza: v.string() });

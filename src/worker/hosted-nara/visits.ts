@@ -17,6 +17,7 @@ import { builtInService } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import { historyService } from "../../nara/services/history/history.ts";
 import type { KeyValueStore } from "../storage/database.ts";
+import { isConnected } from "./browser-ports.ts";
 
 const visitKey = "last visit";
 /** The first save happens early, because visits on phones are often short. */
@@ -157,7 +158,3 @@ function summarise({ neighbours, timeline }: NaraView, earlierNews: LastVisit["n
     news: [...newsById.values()].sort((a, b) => a.atMs - b.atMs).slice(-maxNews),
   };
 }
-
-/** Returns whether the nara is connected to the plaza or the mesh. */
-export const isConnected = ({ plaza, mesh }: NaraView): boolean =>
-  plaza.state === "open" || (mesh.address !== undefined && mesh.error === undefined);

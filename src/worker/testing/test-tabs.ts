@@ -37,7 +37,7 @@ export function createTestTabs(
     return `channel ${names}`;
   };
 
-  /** The workers skip the nara's own lock, as dedicated workers do in nara-worker.ts. */
+  /** The workers skip the nara's own lock, as dedicated workers do in browser-host.ts. */
   const workerLocks = { ...profile.locks, tryAcquire: createNoopLocks().tryAcquire };
   const openWorker = (): WorkerPort => {
     const agent = createAgent();

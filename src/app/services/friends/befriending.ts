@@ -11,6 +11,7 @@ import { waitAtMost } from "../../../nara/base/retry.ts";
 import { browserBadge } from "../../../nara/identity/flair.ts";
 import { findSupport } from "../../../nara/neighbours/extensions.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
+import { directMail } from "../../base/direct-mail.ts";
 import type { Transaction } from "../../user-data/user-data.ts";
 import {
   deleteRequestFrom,
@@ -38,7 +39,7 @@ import {
   parseFullCode,
   ticketOf,
 } from "./invitation.ts";
-import { directMail, type NaraCard, newToken } from "./mail.ts";
+import { type NaraCard, newToken } from "./mail.ts";
 import type { Mailbox } from "./mailbox.ts";
 import type { MailOutbox } from "./outbox.ts";
 

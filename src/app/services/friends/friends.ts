@@ -15,7 +15,8 @@ import { cleanText, excessCharacters, isBlank } from "../../../nara/codec/writte
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
 import { presenceService } from "../../../nara/services/presence/presence.ts";
-import { appPorts } from "../../base/app-ports.ts";
+import { appPorts, hpkePort } from "../../base/app-ports.ts";
+import { directMail } from "../../base/direct-mail.ts";
 import { type Hand, hands } from "../../base/hands.ts";
 import { type DreamPicture, dreamPictureSchema } from "../../user-data/dream-picture.ts";
 import { type Transaction, userDataService } from "../../user-data/user-data.ts";
@@ -51,7 +52,7 @@ import {
   toMessageView,
 } from "./friends-view.ts";
 import { letterLimit } from "./letter-limit.ts";
-import { cardSchema, directMail, type MessageContent, type NaraCard, newToken } from "./mail.ts";
+import { cardSchema, type MessageContent, type NaraCard, newToken } from "./mail.ts";
 import { createMailbox, createMailReceiver } from "./mailbox.ts";
 import { createOutbox } from "./outbox.ts";
 import { trackRemoteFriends } from "./remote-friends.ts";
@@ -72,10 +73,16 @@ export const friendsService = builtInService({
     sync: deviceSyncService,
     userData: userDataService,
     ports: appPorts,
+    hpke: hpkePort,
   },
   messages: [directMail],
-  setup(context, { presence, sync, userData, ports }) {
-    const sealedBox = createSealedBox(context.keyPair, context.identity.soul.seed, context.crypto);
+  setup(context, { presence, sync, userData, ports, hpke }) {
+    const sealedBox = createSealedBox(
+      context.keyPair,
+      context.identity.soul.seed,
+      context.crypto,
+      hpke,
+    );
     const nara: FriendsContext = { ...context, ...ports, userData, sealedBox };
     const { me, personality, server, settings } = nara;
     const nowMs = (): number => msOf(nara.clock.nowNs());

@@ -6,15 +6,12 @@ import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import type { Random } from "../../../nara/base/ports.ts";
 import { keySchema, parseJsonAs } from "../../../nara/base/schemas.ts";
-import { struct, text } from "../../../nara/codec/go-types.ts";
-import { plazaLimits } from "../../../nara/codec/json-reader.ts";
 import { cleanNickname, cleanText, cutText } from "../../../nara/codec/written-text.ts";
 import type { Aura, Personality } from "../../../nara/identity/appearance.ts";
 import { isValidPeerName } from "../../../nara/identity/names.ts";
-import { meshRequest } from "../../../nara/runtime/message-patterns.ts";
 import { hands } from "../../base/hands.ts";
 import { timeSchema, tokenSchema } from "../../base/schemas.ts";
-import { apiLimits, type Notice } from "../../base/server-api.ts";
+import type { Notice } from "../../base/server-api.ts";
 import { dreamPictureSchema } from "../../user-data/dream-picture.ts";
 import { letterLimit } from "./letter-limit.ts";
 
@@ -109,19 +106,3 @@ export const noticeOf: Partial<Record<Mail["content"]["type"], Notice>> = {
   accept: "accepted",
   move: "move",
 };
-
-const directOptions = {
-  perMinute: 120,
-  maxAgeMs: 60_000,
-  alsoOverPlaza: true,
-  limits: { ...plazaLimits, stringBytes: apiLimits.mailBytes },
-} as const;
-
-/**
- * The request that delivers encrypted mail directly to an online nara, bypassing the server's
- * mailbox. The Go reference implementation has no such message.
- */
-export const directMail = meshRequest("friends:mail", struct({ sealed: text }), {
-  ...directOptions,
-  response: meshRequest("friends:taken", struct({}), directOptions),
-});

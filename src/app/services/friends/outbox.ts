@@ -18,6 +18,7 @@ import { findSupport } from "../../../nara/neighbours/extensions.ts";
 import { createBackgroundTask } from "../../../nara/runtime/background-task.ts";
 import { namePrefix } from "../../../nara/runtime/behaviour.ts";
 import { createItemGuard } from "../../../nara/runtime/item-guard.ts";
+import { directMail } from "../../base/direct-mail.ts";
 import { apiLimits, type SendResult } from "../../base/server-api.ts";
 import { type Friend, type FriendsContext, isBlocked, listFriends } from "./contacts.ts";
 import {
@@ -27,7 +28,7 @@ import {
   messageStates,
 } from "./conversations.ts";
 import { ticketOf } from "./invitation.ts";
-import { directMail, type Mail, type NaraCard, newToken, noticeOf } from "./mail.ts";
+import { type Mail, type NaraCard, newToken, noticeOf } from "./mail.ts";
 import type { Mailbox } from "./mailbox.ts";
 import { isOnlineHere } from "./remote-friends.ts";
 
@@ -261,7 +262,7 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
       owedReceipts.set(friendKey, (owedReceipts.get(friendKey) ?? new Set()).add(messageId));
       void task.run();
     },
-    sendRequest,
+    sendRequest: (to, content) => sendRequest(to, content).catch(() => "unreachable"),
     heardFrom(key: string): void {
       forgetAttempts(({ friendKey, result }) => friendKey === key && result !== "sent");
       // Wait a second before resending, because mail often arrives in bursts that may include the

@@ -5,7 +5,7 @@
  * | part | content |
  * |---|---|
  * | signed message | `nara airmail v1`, the recipient's key in base64, and the text, joined by `\n` |
- * | encrypted plaintext | the sender's key (32 bytes), the signature (64 bytes), and the text in UTF-8 (base/ciphers.ts) |
+ * | encrypted plaintext | the sender's key (32 bytes), the signature (64 bytes), and the text in UTF-8 (base/hpke.ts) |
  *
  * The signature covers the recipient's key, which prevents surreptitious forwarding: a recipient
  * cannot re-encrypt the text as if it had been addressed to another nara. The signature is
@@ -15,10 +15,10 @@ import { concatBytes } from "@noble/hashes/utils.js";
 import type { Crypto, KeyPair } from "../../../nara/base/ports.ts";
 import { decodeBase64, encodeBase64 } from "../../../nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../../nara/codec/utf8.ts";
-import { openWith, sealFor } from "../../base/ciphers.ts";
+import type { Hpke } from "../../base/hpke.ts";
 import type { SignedMail } from "../../base/schemas.ts";
 
-/** Seals and opens boxes. Keys and boxes are base64. */
+/** Seals and opens boxes. Keys and boxes are base64. Rejects while `hpkePort` is unavailable. */
 export interface SealedBox {
   /** Signs a text and encrypts it for `toKey`. Resolves with undefined if the key is invalid. */
   seal(toKey: string, text: string): Promise<string | undefined>;
@@ -41,6 +41,7 @@ export const createSealedBox = (
   keyPair: KeyPair,
   seed: Uint8Array,
   crypto: Pick<Crypto, "verify">,
+  { sealFor, openWith }: Hpke,
 ): SealedBox => ({
   async seal(toKey, text) {
     const signature = keyPair.sign(signedBytes(toKey, text));

@@ -1,0 +1,167 @@
+/**
+ * Hosts a nara for its pages in a shared or a dedicated worker (docs/explanation/hosts.md). Both
+ * kinds run the same script.
+ */
+
+import { after, createSystemClock, systemTime } from "../../adapters/clock.ts";
+import { createSystemRandom } from "../../adapters/random.ts";
+import { createServerTime, fetchTime } from "../../adapters/server-time.ts";
+import type { Log } from "../../nara/base/ports.ts";
+import { recoveryCookiePath } from "../../shared/addresses.ts";
+import { capabilitiesHeader } from "../../shared/capabilities.ts";
+import { strangerPolicyHeader } from "../../shared/server-contract.ts";
+import { chooseLocks, createNoopLocks, type Locks } from "../base/locks.ts";
+import { fetchText, hasServer } from "../base/own-server.ts";
+import { mainWorkerName } from "../base/worker-names.ts";
+import type { NaraFactoryDeps } from "../hosted-nara/browser-ports.ts";
+import { acceptOtherTabs, openBroadcastChannel } from "../messaging/leading-tab.ts";
+import { trackCapabilities } from "../storage/capability-tracker.ts";
+import { createIndexedDbStore } from "../storage/database.ts";
+import { trackStrangerPolicy } from "../storage/policy-tracker.ts";
+import { createRecoveryCookie, noRecoveryCookie } from "../storage/recovery-cookie.ts";
+import { createSoulStore } from "../storage/soul-store.ts";
+import { createHostStorage } from "../storage/storage.ts";
+import { createHost, createHostLanguage, type Host } from "./host.ts";
+import type { HostRuntime } from "./host-runtime.ts";
+
+type CreateRuntime = (deps: NaraFactoryDeps) => Promise<HostRuntime>;
+
+export function startHost(createRuntime: CreateRuntime): void {
+  // The runtime's chunk imports shared code from this script, which is evaluated again if the worker
+  // was opened under another URL, and in some versions of WebKit. Only one host may be created.
+  if ("SharedWorkerGlobalScope" in self) {
+    const scope = self as unknown as SharedWorkerGlobalScope;
+    if (scope.onconnect === null) hostForAllTabs(scope, createRuntime);
+  } else {
+    const scope = self as unknown as DedicatedWorkerGlobalScope;
+    if (scope.onmessage === null) hostForOneTab(scope, createRuntime);
+  }
+}
+
+/**
+ * Runs the host in a SharedWorker. `onconnect` must be set synchronously, because a missed
+ * `connect` event is not dispatched again.
+ */
+function hostForAllTabs(scope: SharedWorkerGlobalScope, createRuntime: CreateRuntime): void {
+  const host = createBrowserHost(scope, createRuntime, chooseLocks(scope.navigator));
+  scope.onconnect = ({ ports }) => {
+    for (const port of ports) {
+      host.connect({
+        post: (message) => port.postMessage(message),
+        onMessage: (listener) => {
+          port.onmessage = ({ data }) => listener(data);
+        },
+      });
+    }
+  };
+}
+
+/**
+ * Runs the host in a tab's dedicated worker. With Web Locks, that tab is the elected leader, and
+ * its worker also serves the other tabs.
+ */
+function hostForOneTab(scope: DedicatedWorkerGlobalScope, createRuntime: CreateRuntime): void {
+  const host = createBrowserHost(scope, createRuntime, {
+    ...chooseLocks(scope.navigator),
+    // Skip the lock that stops two workers from running the same nara, because only the leader has
+    // a worker. A frozen leader would never release that lock, and would block the next leader.
+    tryAcquire: createNoopLocks().tryAcquire,
+  });
+  host.connect({
+    ownsWorker: true,
+    post: (message) => scope.postMessage(message),
+    onMessage: (listener) => {
+      scope.onmessage = ({ data }) => listener(data);
+    },
+  });
+  if (scope.navigator.locks !== undefined)
+    acceptOtherTabs(openBroadcastChannel, scope.name, host.connect);
+}
+
+/** The members of the global scope that shared and dedicated workers have in common. */
+type WorkerScope = Pick<WorkerGlobalScope, "addEventListener" | "crypto" | "navigator"> & {
+  readonly name: string;
+  close(): void;
+};
+
+function createBrowserHost(scope: WorkerScope, createRuntime: CreateRuntime, locks: Locks): Host {
+  const { texts, chooseLanguage } = createHostLanguage((text) =>
+    logToConsole({ level: "warn", service: "host", text }),
+  );
+  const storage = createHostStorage(createIndexedDbStore(scope.name, () => void storage.check()));
+  const policy = trackStrangerPolicy(storage);
+  const capabilities = trackCapabilities(storage, hasServer ? undefined : new Set());
+  const fetchServerTime = () =>
+    fetchTime("/healthz", (headers) => {
+      policy.update(headers.get(strangerPolicyHeader));
+      capabilities.update(headers.get(capabilitiesHeader));
+    });
+  const time = createServerTime({
+    device: systemTime,
+    after,
+    fetchServerTime: async () => (hasServer ? fetchServerTime() : Date.now()),
+  });
+  const shared = {
+    clock: createSystemClock(time),
+    random: createSystemRandom(),
+    log: logToConsole,
+  };
+  logUncaughtErrors(scope, shared.log);
+  let runtime: Promise<HostRuntime> | undefined;
+  const loadRuntime = (): Promise<HostRuntime> => {
+    const { subtle } = scope.crypto;
+    runtime ??= createRuntime({ ...shared, values: storage, texts, policy, subtle, time }).catch(
+      (error: unknown) => {
+        host.abort();
+        throw error;
+      },
+    );
+    return runtime;
+  };
+  const host = createHost({
+    ...shared,
+    texts,
+    chooseLanguage,
+    workerName: scope.name,
+    loadedAtMs: Date.now(),
+    storage,
+    store: createSoulStore(storage, texts),
+    locks,
+    // The recovery cookie restores the user's nara, so only the app's worker may use it. An embed
+    // must run a separate nara, even where the browser would send the cookie.
+    cookie:
+      hasServer && scope.name === mainWorkerName
+        ? createRecoveryCookie({
+            ...shared,
+            unwrapSoul: async (...args) => (await loadRuntime()).unwrapSoul(...args),
+            request: (method, body) => fetchText(recoveryCookiePath(location), method, body),
+          })
+        : noRecoveryCookie,
+    time,
+    capabilities,
+    loadRuntime,
+    deviceGib: (scope.navigator as { readonly deviceMemory?: number }).deviceMemory,
+    close: () => scope.close(),
+  });
+  return host;
+}
+
+function logToConsole({ level, service, text }: Parameters<Log>[0]): void {
+  console[level](`${service}: ${text}`);
+}
+
+/**
+ * Logs uncaught errors and marks them as handled, so that a failing handler does not take down the
+ * nara.
+ */
+function logUncaughtErrors(scope: WorkerScope, log: Log): void {
+  const logError = (text: string): void => log({ level: "error", service: "host", text });
+  scope.addEventListener("error", (event) => {
+    event.preventDefault();
+    logError(event.message);
+  });
+  scope.addEventListener("unhandledrejection", (event) => {
+    event.preventDefault();
+    logError(String(event.reason));
+  });
+}

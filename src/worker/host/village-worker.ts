@@ -1,0 +1,19 @@
+/**
+ * The entry point of the worker that hosts a website's guest. It has only one stage, because a
+ * village shows nothing until its guest runs.
+ */
+import { unwrapSoul } from "../../app/base/ciphers.ts";
+import { ok } from "../../nara/base/result.ts";
+import { createGuestFactory } from "../hosted-nara/guest-nara.ts";
+import { startHost } from "./browser-host.ts";
+import { createCommonCommands, createDispatcher } from "./dispatcher.ts";
+
+startHost(async (factoryDeps) => ({
+  naraFactory: await createGuestFactory(factoryDeps),
+  createDispatcher: (runner, deps) =>
+    createDispatcher(runner, deps, createCommonCommands(runner, deps)),
+  unwrapSoul,
+  // Nobody invites a guest, and no server registers its name.
+  inviterIn: () => undefined,
+  markNameEstablished: async () => ok(undefined),
+}));

@@ -1,0 +1,99 @@
+/**
+ * Creates guests: the naras that visitors get in a website village (docs/explanation/embedding.md).
+ * A guest runs the protocol and the game. It has no user data, no relay and no server API, and
+ * publishes nothing about the device.
+ */
+import { createWebSocketPlaza } from "../../adapters/plaza/mqtt-web-socket.ts";
+import { connectOnWebsite } from "../../adapters/server-connection.ts";
+import { provideAppPorts } from "../../app/base/app-ports.ts";
+import { connectivityService } from "../../app/services/connectivity.ts";
+import { oneDeviceService } from "../../app/services/one-device.ts";
+import { rockPaperScissorsService } from "../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
+import { liveViewsService } from "../../app/view/live-views.ts";
+import { timelineService } from "../../app/view/timeline.ts";
+import { err, ok } from "../../nara/base/result.ts";
+import { encodeBase64 } from "../../nara/codec/base64.ts";
+import { unknownHost } from "../../nara/identity/host.ts";
+import { createNara } from "../../nara/nara.ts";
+import { builtInService } from "../../nara/runtime/service.ts";
+import { type NaraFactoryDeps, preparePlaza, preparePorts } from "./browser-ports.ts";
+import { eventFilesService } from "./event-files.ts";
+import type { DeviceNara, NaraFactory, PageView } from "./hosted-nara.ts";
+
+/** The parts of the view that a guest's page may read. */
+export type GuestView = Pick<
+  PageView,
+  "me" | "neighbours" | "timeline" | "plaza" | "mesh" | "clockSkewMs" | "ownName"
+>;
+
+/** Tells the host and the page that no server syncs the guest or can refuse its name. */
+const withoutServerService = builtInService({
+  name: "without-server",
+  setup: () => ({
+    views: {
+      ownName: (): PageView["ownName"] => ({ refusal: undefined, formerName: undefined }),
+      sync: (): PageView["sync"] => ({
+        state: "unsupported",
+        isEnabled: false,
+        hasUserData: false,
+        syncedAtMs: undefined,
+      }),
+    },
+  }),
+});
+
+export async function createGuestFactory(deps: NaraFactoryDeps): Promise<NaraFactory> {
+  const { texts, policy, time } = deps;
+  const ports = await preparePorts(deps);
+  return {
+    publicKeyOf: ({ soul }) => encodeBase64(ports.crypto.keyPair(soul.seed).publicKey),
+    create(identity, settings, { earlierLife, onReplaced }) {
+      const connection = connectOnWebsite(
+        createWebSocketPlaza({
+          url: settings.plazaUrl,
+          texts,
+          openSocket: (url, protocols) => new WebSocket(url, protocols),
+        }),
+      );
+      const { plaza, canReachPeers } = preparePlaza(connection.plaza, deps);
+      // The host uses the members that a guest lacks only for the app's commands, the recovery
+      // cookie and sync, none of which a guest's worker has.
+      const nara = createNara({
+        identity,
+        texts,
+        ...settings,
+        earlierLife,
+        host: unknownHost,
+        ports: { ...ports, mesh: connection.mesh, plaza },
+        services: [
+          provideAppPorts({ texts, onReplaced }),
+          oneDeviceService,
+          connectivityService,
+          rockPaperScissorsService,
+          timelineService,
+          liveViewsService,
+          withoutServerService,
+          eventFilesService(ports.clock, true),
+        ],
+      }) as unknown as DeviceNara;
+      nara.watch(({ plaza }) => plaza?.state === "open" && void time.check());
+      const { me, commands } = nara.runtime;
+      return {
+        ...nara,
+        commands,
+        userData: { load: async () => ok(undefined) },
+        strangers: {
+          policy: policy.current,
+          onChange: policy.onChange,
+          isStrangerKey: (key) => key !== me.publicKey,
+          isStrangerName: (name) => name !== me.name,
+        },
+        canReachPeers: () => canReachPeers(nara),
+        watchTrace: () => () => {},
+        setPublicWebApi() {},
+        serverState: () => "unsupported",
+        erase: async () => err("unsupported"),
+      };
+    },
+  };
+}
