@@ -59,7 +59,7 @@ test("the package has its version, can be required, and has correct exports and 
   expect(() => run(`npx attw --profile esm-only "${path}"`, ".")).not.toThrow();
 });
 
-test("the package installs no canvas, so cards fall back to the static image with one warning", async ({
+test("the package installs no canvas, so PNG cards fall back to the static image with one warning", async ({
   page,
 }) => {
   const PORT = String(await freePort());
@@ -71,9 +71,8 @@ test("the package installs no canvas, so cards fall back to the static image wit
     // Another host name makes the image requests cross-origin, as on a website that embeds them.
     await page.goto(`http://localhost:${PORT}/healthz`);
     await page.setContent(`<img src="${url}/card/alice.png"><img src="${url}/card/bob.svg">`);
-    for (const index of [0, 1]) {
-      await expect(page.locator("img").nth(index)).toHaveJSProperty("naturalWidth", 1200);
-    }
+    await expect(page.locator("img").first()).toHaveJSProperty("naturalWidth", 1200);
+    await expect(page.locator("img").last()).toHaveJSProperty("naturalWidth", 320);
   } finally {
     await server.stop();
   }

@@ -1,6 +1,6 @@
 import { createCanvas, loadImage } from "@napi-rs/canvas";
 import { expect, test } from "vitest";
-import { type Card, cardPixels, loadCardDrawing } from "./cards.ts";
+import { type Card, cardPixels, cardSvg, loadCardDrawing } from "./cards.ts";
 
 const card = {
   appearance: {
@@ -51,4 +51,27 @@ test("names of any length are drawn, and names in scripts that the font lacks ar
     const ground = pixelAt(20, 370);
     expect(pixelAt(width - 20, 370)).toEqual(ground);
   }
+});
+
+test("the SVG has the same picture as the PNG", async () => {
+  const draw = await loadCardDrawing();
+  const enlarged = cardSvg(card).replace('width="320" height="240"', 'width="640" height="480"');
+  const [png, svg] = [await pixelsOf(await draw(card)), await pixelsOf(Buffer.from(enlarged))];
+  for (const [x, y] of [
+    [0, 0],
+    [20, 370],
+    [width / 2, 280],
+  ] as const)
+    expect(svg(x, y)).toEqual(png(x, y));
+});
+
+test("the SVG escapes and truncates its text, and shows any script", () => {
+  expect(cardSvg({ ...card, title: "<b>名前" })).not.toContain("<b>");
+  expect(cardSvg({ ...card, title: "名前" })).toContain(">名前</text>");
+  expect(cardSvg({ ...card, title: "W".repeat(63) })).toMatch(/>W{15}…<\/text>/);
+});
+
+test("the SVG of the placeholder shows its whole caption", () => {
+  const caption = "Nobody here has met this nara yet.";
+  expect(cardSvg({ ...card, appearance: undefined, caption })).toContain(`>${caption}</text>`);
 });

@@ -4,17 +4,18 @@
  * | request | response |
  * |---|---|
  * | `GET /card/NAME.png` | 200 and the picture; 404 and a placeholder if the server does not know what the nara looks like |
- * | `GET /card/NAME.svg` | the same picture wrapped in an SVG, for websites that accept only SVG |
+ * | `GET /card/NAME.svg` | the same picture as vector graphics, at a twentieth of the size |
  *
  * If the render queue is full or the client is rate limited, the response is the stale cached
  * picture, or 429 if there is none.
  *
- * Rendering needs the optional peer dependency `@napi-rs/canvas`. Without it, both requests are
+ * A PNG needs the optional peer dependency `@napi-rs/canvas`. Without it, the request is
  * redirected to the default picture.
  */
 import { createRequire } from "node:module";
 import type { SKRSContext2D } from "@napi-rs/canvas";
 import { Hono } from "hono";
+import { accepts } from "hono/accepts";
 import { LRUCache } from "lru-cache";
 import pLimit from "p-limit";
 import type { EmbeddedNara } from "../../app/view/view.ts";
@@ -24,6 +25,7 @@ import { buzzLevel } from "../../locales/formats.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { charactersOf } from "../../nara/codec/written-text.ts";
 import type { ClientIp } from "../../relay/admission/client-ips.ts";
+import { type StaticFile, toStaticFile } from "../../relay/web/static-pages.ts";
 import { streamInChunks, type WebRoutes } from "../../relay/web/web-routes.ts";
 import {
   type CreatureAppearance,
@@ -44,23 +46,21 @@ export interface CardsDeps extends Pick<ServerContext, "log"> {
 
 interface CachedPicture {
   readonly status: 200 | 404;
-  readonly files: Promise<Files>;
+  /** All responses share these buffers, so slow clients use no additional memory. */
+  readonly file: Promise<Pick<StaticFile, "plain" | "gzipped">>;
   readonly drawnAtMs: number;
 }
 
-/**
- * The encoded picture. All responses share these buffers, so slow clients use no additional memory.
- */
-type Files = Readonly<Record<"png" | "svg", Uint8Array<ArrayBuffer>>>;
+type DrawFile = (card: Card) => CachedPicture["file"];
 
-/** How long a picture is cached. Rendering takes about 50 ms. */
+/** How long a picture is cached. Rendering a PNG takes about 50 ms. */
 const cacheTtlMs = 60_000;
 
 /** The static picture for link previews that do not show a particular nara. */
 export const defaultPicture = { path: "/install/link-preview.jpg", width: 1200, height: 630 };
 
 export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
-  /** The cache, by nara name. All unknown naras share the placeholder under the key "". */
+  /** The cache, by file name. All unknown naras share the placeholder, whose name is empty. */
   const pictures = new LRUCache<string, CachedPicture>({ max: limits.hosting.pictures });
   const renderQueue = pLimit(1);
   let loaded: Promise<DrawCard | undefined> | undefined;
@@ -71,26 +71,30 @@ export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
     log({ level: "warn", service: "web", text });
   };
 
-  const draw = async (drawCard: DrawCard, card: Card): Promise<Files> => {
-    const png = await drawCard(card);
-    return { png, svg: wrapInSvg(png, `${card.title}: ${card.caption}`) };
+  /** Returns undefined if the format cannot be rendered. */
+  const findRenderer = async (format: string): Promise<DrawFile | undefined> => {
+    if (format === "svg") return async (card) => toStaticFile(Buffer.from(cardSvg(card)));
+    loaded ??= loadCardDrawing().catch(reportLoadError);
+    const drawPng = await loaded;
+    return drawPng && (async (card) => ({ plain: await drawPng(card), gzipped: undefined }));
   };
 
   const getPicture = async (
-    drawCard: DrawCard,
+    draw: DrawFile,
+    format: string,
     name: string,
     clientIp: ClientIp,
   ): Promise<CachedPicture | undefined> => {
     const found = await findNara(name);
     const nara = found?.aura.primary ? found : undefined;
-    const key = nara === undefined ? "" : name;
+    const key = `${nara === undefined ? "" : name}.${format}`;
     const cached = pictures.get(key);
     if (cached !== undefined && clock.monotonicMs() - cached.drawnAtMs < cacheTtlMs) return cached;
     const isBusy = renderQueue.pendingCount >= limits.hosting.pictures;
     if (isBusy || !clientIp.mayRequest(limits.cost.file)) return cached;
     const picture: CachedPicture = {
       status: nara === undefined ? 404 : 200,
-      files: renderQueue(draw, drawCard, nara === undefined ? placeholderCard : cardOf(nara)),
+      file: renderQueue(draw, nara === undefined ? placeholderCard : cardOf(nara)),
       drawnAtMs: clock.monotonicMs(),
     };
     pictures.set(key, picture);
@@ -103,21 +107,28 @@ export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
     await next();
     header("cross-origin-resource-policy", "cross-origin");
   });
-  return routes.get("/card/:file", async ({ req, env }, next) => {
-    const [, name, format] = /^(.+)\.(png|svg)$/s.exec(req.param("file")) ?? [];
+  return routes.get("/card/:file", async (context, next) => {
+    const { req, env } = context;
+    const [, name, format = ""] = /^(.+)\.(png|svg)$/s.exec(req.param("file")) ?? [];
     if (name === undefined) return next();
-    loaded ??= loadCardDrawing().catch(reportLoadError);
-    const drawCard = await loaded;
-    if (drawCard === undefined) return redirectToDefaultPicture();
-    const picture = await getPicture(drawCard, name, env.clientIp);
+    const draw = await findRenderer(format);
+    if (draw === undefined) return redirectToDefaultPicture();
+    const picture = await getPicture(draw, format, name, env.clientIp);
     if (picture === undefined) return tooManyPictures();
-    const { png, svg } = await picture.files;
-    const [body, type] = format === "svg" ? [svg, "image/svg+xml"] : [png, "image/png"];
+    const { plain, gzipped } = await picture.file;
+    const encoding = accepts(context, {
+      header: "Accept-Encoding",
+      supports: ["gzip"],
+      default: "identity",
+    });
+    const body = (encoding === "gzip" && gzipped) || plain;
     return new Response(streamInChunks(body), {
       status: picture.status,
       headers: {
         ...commonHeaders,
-        "content-type": type,
+        "content-type": format === "svg" ? "image/svg+xml" : "image/png",
+        ...(gzipped && { vary: "Accept-Encoding" }),
+        ...(body === gzipped && { "content-encoding": "gzip" }),
         "content-length": String(body.length),
         "cache-control": `public, max-age=${cacheTtlMs / 1000}`,
       },
@@ -126,7 +137,7 @@ export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
 }
 
 const commonHeaders = {
-  "content-security-policy": "default-src 'none'; img-src data:",
+  "content-security-policy": "default-src 'none'",
   "cross-origin-resource-policy": "cross-origin",
   "x-content-type-options": "nosniff",
 };
@@ -154,15 +165,6 @@ const placeholderCard: Card = {
   caption: "Nobody here has met this nara yet.",
 };
 
-function wrapInSvg(png: Uint8Array, description: string): Uint8Array<ArrayBuffer> {
-  const data = Buffer.from(png).toString("base64");
-  return new TextEncoder().encode(
-    `<svg xmlns="http://www.w3.org/2000/svg" width="320" height="240" role="img">` +
-      `<title>${escapeHtml(description)}</title>` +
-      `<image width="320" height="240" href="data:image/png;base64,${data}"/></svg>`,
-  );
-}
-
 export interface Card {
   /** If undefined, the card shows an egg. */
   readonly appearance: CreatureAppearance | undefined;
@@ -181,6 +183,7 @@ const cornerRadius = 32;
 /** Link previews often crop the bottom edge, so the name is not on the last line. */
 const title = { y: 394, size: 50, smallest: 34, weight: 600, colour: "ink" } as const;
 const caption = { y: 438, size: 28, smallest: 26, weight: 400, colour: "ink-soft" } as const;
+type TextStyle = typeof title | typeof caption;
 const maxTextWidth = width - 80;
 
 /**
@@ -189,7 +192,52 @@ const maxTextWidth = width - 80;
  */
 const sceneryHeight = 348;
 const creatureSide = 354;
-const creatureMiddleY = 211;
+const creatureCorner = [(width - creatureSide) / 2, 34] as const;
+
+/**
+ * Draws the nara as a creature between hills, in the colours of its aura. A sleeping nara gets a
+ * night scene.
+ */
+function layersOf({ appearance, isAsleep }: Card) {
+  const aura = appearance?.aura ?? defaultAura;
+  const mood = isAsleep ? "asleep" : "awake";
+  return {
+    tokens: tokensFromAura(aura)[isAsleep ? "dark" : "light"],
+    scenery: scenerySvg(aura, isAsleep ? "night" : "day", width, sceneryHeight),
+    creature: creatureSvg(appearance ?? unknownAppearance, { mood }, creatureSide),
+  };
+}
+
+/** The fonts of the iframe. An embedded font would be ten times as large as the picture. */
+const systemFonts = "Iowan Old Style,Palatino Linotype,Palatino,Georgia,serif";
+
+/** The reader's font cannot be measured, so any character that may be wide counts as a whole em. */
+const estimateWidth = (line: string, size: number): number =>
+  charactersOf(line).reduce(
+    (sum, letter) => sum + size * (/[a-ln-vx-z\d .-]/.test(letter) ? 0.58 : 1),
+    0,
+  );
+
+/** Renders a card as an SVG document. */
+export function cardSvg(card: Card): string {
+  const { tokens, scenery, creature } = layersOf(card);
+  const textOf = (text: string, style: TextStyle): string => {
+    const { line, size } = fitLine(text, style, estimateWidth);
+    return `<text x="${width / 2}" y="${style.y}" font-size="${Math.floor(size)}" font-weight="${style.weight}" fill="${tokens[style.colour]}">${escapeHtml(line)}</text>`;
+  };
+  return [
+    `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width / 2}" height="${height / 2}" role="img">`,
+    `<title>${escapeHtml(`${card.title}: ${card.caption}`)}</title>`,
+    `<clipPath id="card"><rect width="${width}" height="${height}" rx="${cornerRadius}"/></clipPath>`,
+    `<g clip-path="url(#card)" font-family="${systemFonts}" text-anchor="middle">`,
+    `<rect width="${width}" height="${height}" fill="${tokens["hill-near"]}"/>`,
+    scenery,
+    `<g transform="translate(${creatureCorner.join(" ")})">${creature}</g>`,
+    textOf(card.title, title),
+    textOf(card.caption, caption),
+    "</g></svg>",
+  ].join("");
+}
 
 /** The font's subsets, each in a file of its own. */
 const fontSubsets = ["latin", "latin-ext", "cyrillic", "vietnamese"];
@@ -197,8 +245,7 @@ const fontFamilies = fontSubsets.map((subset) => `"Lora ${subset}"`).join(", ");
 const lettersOfFont = /^[\p{Script=Latin}\p{Script=Cyrillic}\p{Script=Common}]*$/u;
 
 /**
- * Loads the canvas library and the font, and returns a function that renders a card: the nara as a
- * creature between hills, in the colours of its aura. A sleeping nara gets a night scene.
+ * Loads the canvas library and the font, and returns a function that renders a card as a PNG.
  *
  * The library is imported lazily, so that servers that never render a card do not pay for its
  * memory.
@@ -214,50 +261,42 @@ export async function loadCardDrawing(): Promise<DrawCard> {
   return async (card) => {
     const canvas = createCanvas(width, height);
     const context = canvas.getContext("2d");
-    const { appearance, isAsleep } = card;
-    const aura = appearance?.aura ?? defaultAura;
-    const { light, dark } = tokensFromAura(aura);
-    const tokens = isAsleep ? dark : light;
+    const { tokens, scenery, creature } = layersOf(card);
     context.roundRect(0, 0, width, height, cornerRadius);
     context.clip();
     context.fillStyle = tokens["hill-near"];
     context.fillRect(0, 0, width, height);
-    const scenery = scenerySvg(aura, isAsleep ? "night" : "day", width, sceneryHeight);
     context.drawImage(await loadImage(Buffer.from(scenery)), 0, 0);
-    const mood = isAsleep ? "asleep" : "awake";
-    const svg = creatureSvg(appearance ?? unknownAppearance, { mood }, creatureSide);
-    const corner = [(width - creatureSide) / 2, creatureMiddleY - creatureSide / 2] as const;
-    context.drawImage(await loadImage(Buffer.from(svg)), ...corner);
+    context.drawImage(await loadImage(Buffer.from(creature)), ...creatureCorner);
     drawLine(context, card.title, title, tokens);
     drawLine(context, card.caption, caption, tokens);
     return new Uint8Array(await canvas.encode("png"));
   };
 }
 
-/**
- * Draws a centred line of text. Long text is scaled down, and then truncated with an ellipsis. Text
- * with characters that the font lacks is omitted.
- */
-function drawLine(
-  context: SKRSContext2D,
-  text: string,
-  style: typeof title | typeof caption,
-  tokens: Tokens,
-): void {
+/** Draws a centred line of text. Text with characters that the font lacks is omitted. */
+function drawLine(context: SKRSContext2D, text: string, style: TextStyle, tokens: Tokens): void {
   if (!lettersOfFont.test(text)) return;
-  const setSize = (size: number): void => {
-    context.font = `${style.weight} ${size}px ${fontFamilies}`;
-  };
-  const widthOf = (line: string): number => context.measureText(line).width;
-  setSize(style.size);
-  setSize(Math.max(style.smallest, style.size * Math.min(1, maxTextWidth / widthOf(text))));
-  const letters = charactersOf(text);
-  let line = text;
-  while (widthOf(line) > maxTextWidth + 1) {
-    letters.pop();
-    line = `${letters.join("")}…`;
-  }
+  const fontOf = (size: number): string => `${style.weight} ${size}px ${fontFamilies}`;
+  const { line, size } = fitLine(text, style, (candidate, candidateSize) => {
+    context.font = fontOf(candidateSize);
+    return context.measureText(candidate).width;
+  });
+  context.font = fontOf(size);
   context.fillStyle = tokens[style.colour];
   context.textAlign = "center";
   context.fillText(line, width / 2, style.y);
+}
+
+/** Scales long text down, and then truncates it with an ellipsis. */
+function fitLine(text: string, style: TextStyle, widthOf: (line: string, size: number) => number) {
+  const scale = Math.min(1, maxTextWidth / widthOf(text, style.size));
+  const size = Math.max(style.smallest, style.size * scale);
+  const letters = charactersOf(text);
+  let line = text;
+  while (widthOf(line, size) > maxTextWidth + 1) {
+    letters.pop();
+    line = `${letters.join("")}…`;
+  }
+  return { line, size };
 }

@@ -20,7 +20,8 @@ export const withLanguage = (address: string, language: Language): string =>
   `${address}#${language}`;
 
 /**
- * Returns the HTML snippet that embeds one nara.
+ * Returns the HTML snippet that embeds one nara. Browsers load the small SVG as its fallback, and
+ * feed readers that lack `<picture>` load the PNG.
  *
  * @param name untrusted, because it may come from the URL. It is escaped here
  * @param origin the origin of the server
@@ -30,7 +31,8 @@ export const naraSnippet = (name: string, origin: string, label = name): string 
   const subject = encodeURIComponent(name);
   return [
     `<nara-embed nara="${escapeHtml(name)}"><a href="${origin}${addressOf("nara", name)}">`,
-    `<img src="${origin}/card/${subject}.png" width="320" height="240" style="max-width:100%;height:auto;vertical-align:bottom" alt="${escapeHtml(label)}"></a></nara-embed>`,
+    `<picture><source type="image/svg+xml" srcset="${origin}/card/${subject}.svg">`,
+    `<img src="${origin}/card/${subject}.png" width="320" height="240" style="max-width:100%;height:auto;vertical-align:bottom" alt="${escapeHtml(label)}"></picture></a></nara-embed>`,
     scriptOf(origin),
   ].join("");
 };
