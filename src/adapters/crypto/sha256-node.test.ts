@@ -4,7 +4,8 @@ import * as browsers from "../../nara/codec/sha256.ts";
 import * as node from "./sha256-node.ts";
 
 const texts = fc.oneof(
-  fc.string({ maxLength: 2000 }),
+  fc.string({ maxLength: 2000, size: "max" }),
+  fc.nat(700).map((length) => "€".repeat(length)),
   fc.string({ unit: "grapheme", maxLength: 700 }),
   // Arbitrary UTF-16 code units, including lone surrogates.
   fc.array(fc.integer({ min: 0, max: 0xffff }), { maxLength: 400 }).map(fromUnits),
@@ -35,15 +36,7 @@ test("Node and browsers compute the same digests of strings, including invalid U
       expect(node.sha256Hex(text)).toBe(hex);
       expect(node.sha256(text)).toEqual(digest);
       expect(node.sha256(text, suffix)).toEqual(browsers.sha256(text, suffix));
-      for (const hasher of Object.values(hashers)) {
-        const into = new Uint8Array(32);
-        hasher.digestInto(text, into);
-        expect(into).toEqual(digest);
-        expect(hasher.digest(text)).toEqual(digest);
-        expect(hasher.digestStartsWith(text, hex.slice(0, 32))).toBe(true);
-        expect(hasher.digestStartsWith(text, hex)).toBe(false);
-        expect(hasher.digestStartsWith(text, hex.slice(0, 31))).toBe(false);
-      }
+      for (const hash of Object.values(hashers)) expect(hash(text)).toEqual(digest);
     }),
     { numRuns: 500 },
   );

@@ -32,17 +32,16 @@ export function createGrowingHash(): (more: string, end: string) => Uint8Array {
     );
 }
 
-export const createTextHasher = (): TextHasher => ({
-  digest: (text) => copyDigest(new Uint8Array(digestBytes), hash("sha256", text, "binary")),
-  digestInto: (text, out) => void copyDigest(out, hash("sha256", text, "binary")),
-  digestStartsWith: (text, hex) => hash("sha256", text, "hex").slice(0, 32) === hex,
-});
+export function createTextHasher(): TextHasher {
+  const digest = new Uint8Array(digestBytes);
+  return (text) => copyDigest(digest, hash("sha256", text, "binary"));
+}
 
 /**
  * Copies a digest into `out`, and returns `out`.
  * @param digest a binary string, with one character per byte
  */
-function copyDigest<Bytes extends Uint8Array>(out: Bytes, digest: string): Bytes {
+function copyDigest(out: Uint8Array, digest: string): Uint8Array {
   for (let index = 0; index < digest.length; index++) out[index] = digest.charCodeAt(index);
   return out;
 }

@@ -219,9 +219,9 @@ export interface CloutGiver {
  * observation. The protocol calls this "resonance".
  */
 export function createResonance({ soulText, personality }: CloutGiver): (id: string) => boolean {
-  const hasher = createTextHasher();
+  const hash = createTextHasher();
   const chance = chanceOf(personality);
-  return (id) => modulo100(hasher.digest(id + soulText)) < chance;
+  return (id) => modulo100(hash(id + soulText)) < chance;
 }
 
 /** Returns the percentage of teases that a giver with this personality likes. */

@@ -16,6 +16,7 @@ import { msOf } from "../base/nanoseconds.ts";
 import type { Clock, Crypto, SignatureClaim } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { decodeBase64Into, decodePublicKey } from "../codec/base64.ts";
+import { isIdOfDigest } from "../codec/hash-id.ts";
 import {
   isSigned,
   kindOf,
@@ -102,11 +103,11 @@ const maxDecodedKeys = 4096;
 
 export function createEventVerifier(deps: EventVerifierDeps): EventVerifier {
   const { clock, crypto, keyring, tierOf, me } = deps;
-  const hasher = createTextHasher();
+  const hash = createTextHasher();
   const keyBytes = createKeyDecoder();
 
   const hasCorrectId = ({ id, kind }: SyncEvent, { tsText, content }: SignedText): boolean =>
-    hasher.digestStartsWith(`${tsText}:${kind}:${content}`, id);
+    isIdOfDigest(id, hash(`${tsText}:${kind}:${content}`));
 
   /**
    * Runs all checks that do not need signature verification, and collects the signatures to verify.
@@ -169,7 +170,7 @@ export function createEventVerifier(deps: EventVerifierDeps): EventVerifier {
     if (publicKey === undefined || !decodeBase64Into(sig, signature)) {
       return { reason: "invalid_signature" };
     }
-    hasher.digestInto(`${id}:${tsText}:${kind}:${emitter}:${content}`, message);
+    message.set(hash(`${id}:${tsText}:${kind}:${emitter}:${content}`));
     return {
       event: withoutUnsignedFields(event),
       claims: [{ publicKey, signature, message }],
