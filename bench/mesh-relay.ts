@@ -247,7 +247,8 @@ function openTunnel(
     if (handler !== undefined) tunnel.serve(handler);
     tunnel.onChange(() => {
       if (tunnel.unreachableReason() === undefined) resolve(tunnel);
-      else reject(new Error(`${name} has no tunnel: ${tunnel.unreachableReason()}`));
+      else if (tunnel.lastCloseReason() !== "busy")
+        reject(new Error(`${name} has no tunnel: ${tunnel.unreachableReason()}`));
     });
   });
 }

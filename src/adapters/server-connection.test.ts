@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { createListeners } from "../nara/base/listeners.ts";
 import { createInMemoryPlaza } from "../simulation/in-memory-plaza.ts";
+import { createSeededRandom } from "../simulation/seeded-random.ts";
 import { createVirtualClock } from "../simulation/virtual-clock.ts";
 import type { TunnelCloseReason } from "./mesh/tunnel-client.ts";
 import { plazaAfterWelcome } from "./server-connection.ts";
@@ -25,15 +26,22 @@ async function connect(address: string | undefined) {
     lastCloseReason: () => lastCloseReason,
   };
   const events: string[] = [];
-  const link = plazaAfterWelcome(plazaIn, mesh, clock).connect({
-    clientId: "alice",
-    onOpen: () => void events.push("open"),
-    onFrame: ({ topic }) => void events.push(topic),
-    onClosed: () => void events.push("closed"),
-  });
+  const plaza = plazaAfterWelcome(plazaIn, mesh, { clock, random: createSeededRandom(1) });
+  const join = () =>
+    plaza.connect({
+      clientId: "alice",
+      onOpen: () => void events.push("open"),
+      onFrame: ({ topic }) => void events.push(topic),
+      onClosed: ({ retryAfterMs }) => void events.push(retryAfterMs ? "waiting" : "closed"),
+    });
+  const link = join();
+  const reconnect = async (): Promise<void> => {
+    join();
+    await clock.pass({ seconds: 1 });
+  };
   await clock.pass({ seconds: 4 });
   const welcomeTo = async (assigned: number): Promise<void> => {
-    [address, village] = ["relay.example:7500", assigned];
+    [address, village, lastCloseReason] = ["relay.example:7500", assigned, "lost"];
     changes.notify();
     await clock.pass({ seconds: 1 });
   };
@@ -42,7 +50,7 @@ async function connect(address: string | undefined) {
     changes.notify();
     await clock.pass({ seconds: 1 });
   };
-  return { clock, plazaIn, link, noticed: events, welcomeTo, closeTunnel };
+  return { clock, plazaIn, link, noticed: events, welcomeTo, closeTunnel, reconnect };
 }
 
 test("a nara joins only the village that the relay assigns", async () => {
@@ -87,4 +95,25 @@ test.for([
 
 test("a nara that has already received a welcome does not wait", async () => {
   expect((await connect("relay.example:7500")).noticed).toEqual(["open"]);
+});
+
+test("a new nara never falls back to the first village while the server is busy", async () => {
+  const { clock, noticed, closeTunnel, welcomeTo, reconnect } = await connect(undefined);
+  await closeTunnel("busy");
+  await clock.pass({ minutes: 10 });
+  await reconnect();
+  await welcomeTo(2);
+  await reconnect();
+  expect(noticed).toEqual(["waiting", "waiting", "open"]);
+});
+
+test("a returning nara waits for a busy server, but rejoins its plaza before it is missed", async () => {
+  const { clock, link, noticed, closeTunnel, reconnect } = await connect("relay.example:7500");
+  void link.close();
+  await clock.pass({ seconds: 1 });
+  await closeTunnel("busy");
+  await reconnect();
+  await clock.pass({ seconds: 90 });
+  await reconnect();
+  expect(noticed).toEqual(["open", "closed", "waiting", "open"]);
 });

@@ -13,7 +13,6 @@
 import type { ServerApi } from "../app/base/server-api.ts";
 import {
   type Cancel,
-  type Clock,
   type KeyPair,
   noMesh,
   type Plaza,
@@ -21,14 +20,15 @@ import {
   type PlazaLink,
   type Ports,
 } from "../nara/base/ports.ts";
-import { waitAtMost } from "../nara/base/retry.ts";
+import { backoffMs, waitAtMost } from "../nara/base/retry.ts";
 import type { CurrentTexts } from "../nara/base/texts.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
 import { type Identity, nextNamesOf } from "../nara/identity/identity.ts";
+import { serverBusy } from "../relay/tunnel/busy-reason.ts";
 import { firstVillage } from "../relay/tunnel/handshake.ts";
 import { createTunnelClient, type TunnelClient } from "./mesh/tunnel-client.ts";
 import { lastWillTopic, withNewClientIds } from "./plaza/mqtt-plaza.ts";
-import { createWebSocketPlaza } from "./plaza/mqtt-web-socket.ts";
+import { createFailingPlaza, createWebSocketPlaza } from "./plaza/mqtt-web-socket.ts";
 
 export interface ServerConnectionOptions extends Pick<Ports, "clock" | "random"> {
   readonly identity: Identity;
@@ -94,7 +94,7 @@ export function connectToServer(options: ServerConnectionOptions): ServerConnect
     withOpenListener(plazaAt(urlOfVillage(plazaUrl, village)), mesh.reconnectNow);
   // The server's own broker allows duplicate client ids (src/relay/plaza/client-session.ts), so
   // `withNewClientIds` is not needed.
-  if (isPlazaOfServer) return { plaza: plazaAfterWelcome(plazaIn, mesh, clock), mesh, server };
+  if (isPlazaOfServer) return { plaza: plazaAfterWelcome(plazaIn, mesh, options), mesh, server };
   // The plaza is a third-party broker. The relay's server does not know the naras on that broker,
   // so disable the server's name lookup and bootstrap peers.
   const { findOwners: _, ...withoutVillages } = mesh;
@@ -130,6 +130,13 @@ const withOpenListener = (plaza: Plaza, listener: () => void): Plaza => ({
  * the load would increase further.
  */
 const maxWaitForWelcomeMs = 60_000;
+/**
+ * A nara that already has a village rejoins its plaza after this time (with jitter), even if the
+ * tunnel is still waiting. Its neighbours would otherwise soon consider it MISSING.
+ */
+const maxAbsence = { firstMs: 90_000 };
+/** While the tunnel waits for its turn, the plaza checks on it at this interval, without a socket. */
+const tunnelIsWaiting: PlazaClosed = { reason: serverBusy, retryAfterMs: 250 };
 
 /**
  * Returns a plaza that connects to the nara's village, but reports that it is open only after the
@@ -141,6 +148,7 @@ const maxWaitForWelcomeMs = 60_000;
  *
  * If the relay rejects the nara, the plaza of the first village opens. If the relay is overloaded,
  * the connection closes. It also closes if the name is taken, because the nara would be an impostor.
+ * If the relay is busy, the plaza waits as well.
  */
 export function plazaAfterWelcome(
   plazaIn: (village: number) => Plaza,
@@ -148,10 +156,20 @@ export function plazaAfterWelcome(
     TunnelClient,
     "address" | "village" | "unreachableReason" | "lastCloseReason" | "nameRefusal" | "onChange"
   >,
-  clock: Pick<Clock, "after">,
+  { clock, random }: Pick<Ports, "clock" | "random">,
 ): Plaza {
+  let rejoinAtMs: number | undefined;
+  mesh.onChange(() => {
+    if (mesh.unreachableReason() === undefined) rejoinAtMs = undefined;
+    else if (mesh.address() !== undefined)
+      rejoinAtMs ??= clock.monotonicMs() + backoffMs(maxAbsence, 0, random);
+  });
+  const mustWait = (): boolean =>
+    mesh.lastCloseReason() === "busy" &&
+    (rejoinAtMs === undefined || clock.monotonicMs() < rejoinAtMs);
+
   const waitForRelay = async (): Promise<void> => {
-    if (mesh.address() !== undefined || mesh.lastCloseReason() === "rejected") return;
+    if (mesh.address() !== undefined || mesh.lastCloseReason() === "rejected" || mustWait()) return;
     let stopListening!: Cancel;
     const changed = new Promise<void>((resolve) => {
       stopListening = mesh.onChange(() => {
@@ -163,6 +181,7 @@ export function plazaAfterWelcome(
   };
 
   const connect: Plaza["connect"] = (attempt) => {
+    if (mustWait()) return createFailingPlaza(tunnelIsWaiting).connect(attempt);
     let state: "waiting" | "open" | "closed" = "waiting";
     let village = mesh.village();
     let error: PlazaClosed | undefined;
@@ -175,17 +194,17 @@ export function plazaAfterWelcome(
           const reason = mesh.unreachableReason();
           const isOverloaded =
             mesh.address() === undefined && mesh.lastCloseReason() === "overloaded";
-          if ((isOverloaded || mesh.nameRefusal() === "taken") && reason !== undefined) {
+          if (mustWait()) error = tunnelIsWaiting;
+          else if ((isOverloaded || mesh.nameRefusal() === "taken") && reason !== undefined)
             error = { reason, isRejected: true };
-            return link.close();
-          }
+          if (error !== undefined) return link.close();
           state = "open";
           attempt.onOpen();
         },
         onClosed(closed) {
           if (wanted !== village) return;
           end();
-          attempt.onClosed(error ?? closed);
+          attempt.onClosed(error ?? (mustWait() ? tunnelIsWaiting : closed));
         },
       });
     const end = (): void => {

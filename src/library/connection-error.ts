@@ -9,6 +9,7 @@ import type { PlazaView } from "../app/view/view.ts";
  * |---|---|
  * | `UNREACHABLE` | No nara server accepted the connection at this URL |
  * | `TIMEOUT` | The server did not complete the handshake in time |
+ * | `BUSY` | The server is busy, and the nara's turn did not come within the timeout |
  * | `REJECTED` | The server rejected the nara, for example because it is full. The message says why |
  * | `NAME_TAKEN` | Another nara owns the name. See {@link StartOptions.acceptNewName} |
  * | `INCOMPATIBLE` | The server uses another version of the protocol |
@@ -20,6 +21,7 @@ import type { PlazaView } from "../app/view/view.ts";
 export type ConnectionErrorCode =
   | "UNREACHABLE"
   | "TIMEOUT"
+  | "BUSY"
   | "REJECTED"
   | "NAME_TAKEN"
   | "INCOMPATIBLE"
@@ -55,6 +57,7 @@ export function findConnectionFailure(
   plaza: PlazaView,
   tunnel: TunnelClient,
 ): ConnectionFailure | undefined {
+  if (tunnel.lastCloseReason() === "busy") return undefined;
   const reason = tunnel.unreachableReason();
   if (reason !== undefined) {
     if (tunnel.isErased()) return { code: "ERASED", reason };

@@ -211,7 +211,11 @@ export function createLibraryNara<Custom extends Service>(
       if (stopping !== undefined) return fail(stopped);
       cleanups.push(
         ports.clock.after(timeoutMs, () =>
-          fail({ code: "TIMEOUT", reason: `no response within ${timeoutMs} ms` }),
+          fail(
+            runtime.plaza().state === "waiting"
+              ? { code: "BUSY", reason: `the server is still busy after ${timeoutMs} ms` }
+              : { code: "TIMEOUT", reason: `no response within ${timeoutMs} ms` },
+          ),
         ),
         ports.mesh.onChange(check),
         nara.watch(({ plaza }) => plaza && check()),

@@ -59,7 +59,7 @@ export interface NaraOptions<Custom extends Service = never> {
  * @category Nara
  */
 export interface StartOptions {
-  /** How long to wait for the connection, in milliseconds. Default: 30,000. */
+  /** How long to wait for the connection, also to a busy server, in milliseconds. Default: 30,000. */
   readonly timeoutMs?: number | undefined;
   /**
    * Whether the nara takes another name if its name belongs to another nara. `name` and `soul` then

@@ -6,6 +6,7 @@
 import type { Log } from "../nara/base/ports.ts";
 import type { Result } from "../nara/base/result.ts";
 import { defaultStrangerPolicy } from "../shared/server-contract.ts";
+import { createArrivalQueue } from "./admission/arrival-queue.ts";
 import { emptyBlocklist } from "./admission/blocklist.ts";
 import { createClientIps } from "./admission/client-ips.ts";
 import { listenOn, readCertificate } from "./admission/http-server.ts";
@@ -67,6 +68,7 @@ export function startStandaloneRelay(
     // The HTTP port.
     const web = createWebServer({
       ...shared,
+      arrivals: createArrivalQueue(context),
       pages,
       certificate,
       routes: createNoRecoveryRoutes(),
@@ -74,7 +76,8 @@ export function startStandaloneRelay(
       strangers: defaultStrangerPolicy,
       operator: {},
       validate: ({ headers }) => rules.validatePageRequest(headers),
-      plazaAt: (request) => (pathOf(request) === "/mqtt" ? plaza : undefined),
+      plazaAt: (request) =>
+        pathOf(request) === "/mqtt" ? { admit: plaza.admit, audience: "visitors" } : undefined,
       admitTunnel: (connection, host) => relay.serveTunnel(connection, host, { admit }),
       outages: () => ({ plaza: plaza.outageReason() }),
     });

@@ -10,6 +10,7 @@ import { err, type Result } from "../nara/base/result.ts";
 import type { MemoryProfile } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { Nara } from "../nara/nara.ts";
+import { createArrivalQueue } from "../relay/admission/arrival-queue.ts";
 import { type ClientIpLimits, createClientIps } from "../relay/admission/client-ips.ts";
 import { hostAndPort, listenOn, readCertificate } from "../relay/admission/http-server.ts";
 import { createRequestRules } from "../relay/admission/request-rules.ts";
@@ -132,6 +133,7 @@ async function startComponents(
   const trustedProxies = options.trustProxy;
   const clientIps = createClientIps({ ...context, blocklist, trustedProxies, clientIpLimits });
   atStop(clientIps.closeAll);
+  const arrivals = createArrivalQueue(context);
   const rules = createRequestRules({ ...options, ...context, usesTls: certificate !== undefined });
   const storeSize = { maxTableBytes: store.maxTableBytes, maxUsers: options.maxUsers };
   const quotaOf = quotaPerHolder(({ onQuotaExceeded }) =>
@@ -217,6 +219,7 @@ async function startComponents(
       ...otherRelays.gauges(),
       ...villages.gauges(),
       ...occupancy.gauges(),
+      waiting_clients: arrivals.length(),
       ready: describeOutages(outages()).length === 0 ? 1 : 0,
       daily_active_users: usage.get(tables.activeUsers.name)?.entries,
       pending_mail: usage.get(tables.mail.name)?.entries,
@@ -248,6 +251,7 @@ async function startComponents(
       embedOn,
       findNara: async (name) => (blocklist.hasNara(name) ? undefined : embeddedNaras.lookUp(name)),
     }),
+    arrivals,
     certificate,
     capabilities,
     strangers: options.strangers,

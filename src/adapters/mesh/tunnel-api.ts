@@ -30,7 +30,7 @@ const connectTimeoutMs = 8000;
  */
 const requestOptions = { maxResponseBytes: maxApiBodyBytes };
 
-type Closed = "disconnected" | "stopped";
+type Closed = "disconnected" | "busy" | "stopped";
 type Link =
   | { readonly state: Closed | "unsupported" }
   | {

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { textResponse } from "../../nara/mesh/wire/http.ts";
+import { busyReason } from "../../relay/tunnel/busy-reason.ts";
 import { encodeChallenge, encodeWelcome } from "../../relay/tunnel/handshake.ts";
 import { createVirtualClock, type VirtualClock } from "../../simulation/virtual-clock.ts";
 import { createNobleCrypto } from "../crypto/noble-crypto.ts";
@@ -65,6 +66,23 @@ test("reconnectNow skips the backoff delay, once, and not after stop", async () 
   client.stop();
   client.reconnectNow();
   expect(opened).toBe(before + 1);
+});
+
+test("the client retries when a busy relay tells it to, and not earlier", async () => {
+  const clock = createVirtualClock();
+  let opened = 0;
+  const client = createAlicesClient(clock, () => {
+    opened += 1;
+    const socket = Object.assign(new EventTarget(), { close: () => {} });
+    const closed = Object.assign(new Event("close"), { code: 1013, reason: busyReason(20_000) });
+    clock.after(1, () => socket.dispatchEvent(closed));
+    return socket as unknown as WebSocket;
+  });
+  await clock.pass({ seconds: 19 });
+  client.reconnectNow();
+  expect(opened).toBe(1);
+  await clock.pass({ seconds: 2 });
+  expect(opened).toBe(2);
 });
 
 test("a relay with another tunnel version makes the client report that it needs an update", () => {

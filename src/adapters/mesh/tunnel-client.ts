@@ -29,6 +29,7 @@ import type {
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { parseBusyReason, serverBusy } from "../../relay/tunnel/busy-reason.ts";
 import {
   type CancelReason,
   fromFieldText,
@@ -87,10 +88,11 @@ const maxInFlightBytes = 16 * tunnelLimits.requestBodyBytes;
  * | reason | meaning |
  * |---|---|
  * | lost | the connection failed without a close code from the relay, so a retry may succeed |
- * | overloaded | the relay is temporarily at capacity |
+ * | busy | the nara waits for its turn, and retries at the time that the relay has named |
+ * | overloaded | a limit was reached, or the store has failed |
  * | rejected | the relay does not serve this nara, which must work without a tunnel |
  */
-export type TunnelCloseReason = "lost" | "overloaded" | "rejected";
+export type TunnelCloseReason = "lost" | "busy" | "overloaded" | "rejected";
 /** Maps WebSocket close codes to reasons (docs/reference/tunnel.md §1). */
 const closeReasonByCode: Readonly<Record<number, TunnelCloseReason>> = {
   1013: "overloaded",
@@ -124,7 +126,7 @@ export interface TunnelClient extends MeshTransport {
    * Returns the number of the assigned village, or `firstVillage` before the first welcome message.
    */
   readonly village: () => number;
-  /** Returns why the tunnel was last closed. */
+  /** Returns why the tunnel is closed. Defaults to `lost`. */
   lastCloseReason(): TunnelCloseReason;
   /**
    * Returns whether the relay closed the tunnel because another device connected with the same key.
@@ -141,7 +143,10 @@ export interface TunnelClient extends MeshTransport {
    * client needs an update.
    */
   needsUpdate(): boolean;
-  /** Skips the current backoff delay. Call it when the server is known to be reachable again. */
+  /**
+   * Skips the current backoff delay, but not the retry time of a busy server. Call it when the
+   * server is known to be reachable again.
+   */
   reconnectNow(): void;
   /** Closes the tunnel permanently. */
   stop(): void;
@@ -175,6 +180,13 @@ export function createTunnelClient(
     return ok(toCallResponse(await handler(toMeshRequest(head, body))));
   };
 
+  const waitForTurn = (retryAfterMs: number): void => {
+    [lastError, lastCloseReason] = [serverBusy, "busy"];
+    cancelRetry = clock.after(retryAfterMs, connect);
+    api.onClosed("busy");
+    changes.notify();
+  };
+
   const connect = (): void => {
     cancelRetry = undefined;
     closeTunnel = openTunnel(settings, {
@@ -186,11 +198,14 @@ export function createTunnelClient(
         ({ village, bootstrapPeers } = welcome);
         address = welcome.address || undefined;
         lastError = undefined;
+        lastCloseReason = "lost";
         api.onOpen(opened, welcome.sessionKey);
         changes.notify();
       },
       onClosed: (reason, code = 0) => {
         tunnel = undefined;
+        const retryAfterMs = parseBusyReason(reason);
+        if (retryAfterMs !== undefined) return waitForTurn(retryAfterMs);
         [lastError, lastCloseReason] = [reason, closeReasonByCode[code] ?? "lost"];
         api.onClosed("disconnected");
         changes.notify();
@@ -244,7 +259,7 @@ export function createTunnelClient(
     lastCloseReason: () => lastCloseReason,
     onChange: changes.add,
     reconnectNow: () => {
-      if (cancelRetry === undefined) return;
+      if (cancelRetry === undefined || lastCloseReason === "busy") return;
       cancelRetry();
       connect();
     },

@@ -8,7 +8,7 @@
 import type { Duplex } from "node:stream";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import type { IClientOptions, MqttClient } from "mqtt";
-import type { Plaza, PlazaAttempt, PlazaLink } from "../../nara/base/ports.ts";
+import type { Plaza, PlazaAttempt, PlazaClosed, PlazaLink } from "../../nara/base/ports.ts";
 import { type CurrentTexts, english, type Texts } from "../../nara/base/texts.ts";
 import { createSystemRandom } from "../random.ts";
 
@@ -45,8 +45,8 @@ export interface BrokerConnection {
    * closed.
    */
   explain(): Promise<string | undefined>;
-  /** Returns whether the server deliberately rejected this client. Call it only after `explain`. */
-  isRejected?(): boolean;
+  /** Returns how the server turned this client away, if it did. Call it only after `explain`. */
+  refusal?(): Omit<PlazaClosed, "reason"> | undefined;
 }
 
 export interface MqttPlazaOptions {
@@ -104,7 +104,7 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
     markEnded();
     attempt.onClosed({
       reason: hasSpecificReturnCode(firstError) ? errorReason : (explanation ?? errorReason),
-      ...(connection?.isRejected?.() && { isRejected: true }),
+      ...connection?.refusal?.(),
     });
   };
 

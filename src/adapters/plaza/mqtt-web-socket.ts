@@ -5,11 +5,12 @@
 
 import type { Duplex, Writable } from "node:stream";
 import { concatBytes } from "@noble/hashes/utils.js";
-import type { Plaza } from "../../nara/base/ports.ts";
+import type { Plaza, PlazaClosed } from "../../nara/base/ports.ts";
 import { err } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
+import { parseBusyReason } from "../../relay/tunnel/busy-reason.ts";
 import { after } from "../clock.ts";
 import {
   type BrokerConnection,
@@ -44,7 +45,7 @@ export interface WebSocketPlazaOptions extends Pick<MqttPlazaOptions, "texts"> {
  */
 export function createWebSocketPlaza(settings: WebSocketPlazaOptions): Plaza {
   const parsed = parsePlazaUrl(settings.url, ["ws", "wss"]);
-  if (!parsed.ok) return createFailingPlaza(parsed.error);
+  if (!parsed.ok) return createFailingPlaza({ reason: parsed.error });
   const { address, query, user, password } = parsed.value;
   const openSocket = settings.openSocket ?? ((url, protocols) => new WebSocket(url, protocols));
   return createMqttPlaza({
@@ -76,8 +77,12 @@ function wrapSocket(socket: WebSocket, address: string, texts?: CurrentTexts): B
 
   return {
     stream,
-    isRejected: () =>
-      streamError === undefined && rejectionCloseCodes.some((code) => code === closeEvent?.code),
+    refusal() {
+      if (streamError !== undefined || !rejectionCloseCodes.includes(closeEvent?.code ?? 0))
+        return undefined;
+      const retryAfterMs = parseBusyReason(closeEvent?.reason ?? "");
+      return retryAfterMs === undefined ? { isRejected: true } : { retryAfterMs };
+    },
     explain: async () => {
       if (streamError !== undefined) return describeMqttError(streamError, texts?.());
       await waitAtMost({ after }, closeEventTimeoutMs, closed);
@@ -88,13 +93,13 @@ function wrapSocket(socket: WebSocket, address: string, texts?: CurrentTexts): B
 
 /**
  * Returns a plaza whose connections close immediately with the given reason. Its address is empty,
- * because the invalid URL may contain a password.
+ * because an invalid URL may contain a password.
  */
-function createFailingPlaza(reason: string): Plaza {
+export function createFailingPlaza(failure: PlazaClosed): Plaza {
   return {
     address: "",
     connect: (attempt) => {
-      const closed = Promise.resolve().then(() => attempt.onClosed({ reason }));
+      const closed = Promise.resolve().then(() => attempt.onClosed(failure));
       return { subscribe: async () => false, publish: () => false, close: () => closed };
     },
   };

@@ -305,13 +305,18 @@ export type ApiResult<Method extends ApiMethod> = v.InferOutput<
 export const apiErrors = ["unavailable", "quota", "unsupported", "invalid"] as const;
 export type ApiError = (typeof apiErrors)[number];
 
+/** Returns whether requests fail until the nara has connected. */
+export const awaitsConnection = (state: ReturnType<ServerApi["state"]>): boolean =>
+  state === "disconnected" || state === "busy";
+
 /** The client side of the API, which the browser worker or Node process provides to its nara. */
 export interface ServerApi {
   /**
    * Returns the connection state. `unsupported` means that there is no API, because the nara has no
-   * relay, or its relay offers none. A failure is always `disconnected`.
+   * relay, or its relay offers none. A failure is always `disconnected`. `busy` means that the nara
+   * is waiting for its turn to connect.
    */
-  state(): "connected" | "disconnected" | "unsupported";
+  state(): "connected" | "busy" | "disconnected" | "unsupported";
   onStateChange(listener: () => void): () => void;
   /**
    * Sends a request. If disconnected, first waits a few seconds for a connection. Failures,

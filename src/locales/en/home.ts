@@ -112,6 +112,8 @@ const { duration } = common;
 export const notices = {
   notUpToDate: (reason: string) => `This page may be out of date. ${reason}`,
   switchedOff: "Your nara is offline.",
+  busy: "The server is busy. Your nara will connect automatically.",
+  busyTryAgain: "The server is busy. Try again in a minute.",
   noConnection: "No connection.",
   refused: (untranslatedDetail: string) =>
     `The server refused the connection: ${untranslatedDetail.replace(/\.$/, "")}.`,

@@ -277,6 +277,7 @@ export const friendship = {
     serverFull: (name: string) =>
       `The server is full, so mail from ${name} may not reach you yet. Your nara will keep trying.`,
     none: (name: string) => `On this site, mail only reaches ${name} while you're both online.`,
+    busy: (name: string) => `The server is busy. Your mail to ${name} will be sent automatically.`,
     unreachable: (name: string) =>
       `Can't reach the server. Your mail to ${name} will be sent when you're back online.`,
     "no-mailbox": (name: string) =>

@@ -133,6 +133,7 @@ export const sync = {
   states: {
     empty: "Nothing to back up yet",
     syncing: "Backing up…",
+    waiting: "The server is busy. Your backup will continue automatically.",
     incomplete:
       "Part of your online backup can't be read, so some things may be missing here. To repair it, open your nara on a device you've used before. If you have none, turn sync off and on to replace the backup with what's on this device.",
     offline: "Can't back up right now. Your nara will keep trying.",

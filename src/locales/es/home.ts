@@ -98,6 +98,8 @@ const { duration } = common;
 export const notices: typeof english.notices = {
   notUpToDate: (reason) => `Puede que esta página no esté al día. ${reason}`,
   switchedOff: "Tu nara está desconectado.",
+  busy: "El servidor está ocupado. Tu nara se conectará automáticamente.",
+  busyTryAgain: "El servidor está ocupado. Inténtalo en un minuto.",
   noConnection: "Sin conexión.",
   refused: () =>
     "El servidor ha rechazado la conexión. Puede que haya demasiados naras aquí o en tu red.",

@@ -244,6 +244,7 @@ export const friendship: typeof english.friendship = {
     serverFull: (name) =>
       `El servidor está lleno, así que puede que aún no te llegue el correo de ${name}. Tu nara seguirá intentándolo.`,
     none: (name) => `En este sitio, el correo solo le llega a ${name} si ambos están en línea.`,
+    busy: (name) => `El servidor está ocupado. Tu correo para ${name} se enviará automáticamente.`,
     unreachable: (name) =>
       `No hay conexión con el servidor. Tu correo para ${name} se enviará cuando vuelva la conexión.`,
     "no-mailbox": (name) =>

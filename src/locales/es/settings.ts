@@ -128,6 +128,7 @@ export const sync: typeof english.sync = {
   states: {
     empty: "Aún no hay nada que guardar",
     syncing: "Guardando la copia…",
+    waiting: "El servidor está ocupado. La copia continuará automáticamente.",
     incomplete:
       "No se puede leer parte de tu copia en línea, así que aquí pueden faltar cosas. Para repararla, abre tu nara en un dispositivo que ya hayas usado. Si no tienes ninguno, desactiva y activa la sincronización para sustituir la copia por lo que hay en este dispositivo.",
     offline: "Ahora no se puede guardar la copia. Tu nara seguirá intentándolo.",

@@ -107,6 +107,8 @@ export interface PlazaClosed {
    * rule.
    */
   readonly isRejected?: true;
+  /** Set if the server is busy: the time after which to connect again. @internal */
+  readonly retryAfterMs?: number;
 }
 
 /** The client id and the callbacks for one connection attempt. */

@@ -1,7 +1,7 @@
 /**
  * Manages a nara's MQTT connection to the plaza and its subscriptions. After a disconnect, it
  * reconnects indefinitely with a random delay of 5 to 34 s
- * (docs/reference/protocol/presence-and-life.md §1).
+ * (docs/reference/protocol/presence-and-life.md §1). A busy server names the delay itself.
  */
 import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import { msOf } from "../base/nanoseconds.ts";
@@ -18,12 +18,14 @@ import type {
 import { retry } from "../base/retry.ts";
 
 /**
- * The state of the connection to the plaza.
+ * The state of the connection to the plaza. `waiting` means that the server is busy, and that the
+ * nara connects when its turn comes.
  *
  * @category View
  */
 export type PlazaView =
   | { readonly state: "connecting"; readonly address: string; readonly attempt: number }
+  | { readonly state: "waiting"; readonly address: string }
   | { readonly state: "open"; readonly address: string; readonly sinceMs: number }
   | (PlazaClosed & {
       readonly state: "offline";
@@ -125,7 +127,7 @@ export function createPlazaConnection(deps: PlazaConnectionDeps): PlazaConnectio
     generation += 1;
     const ownGeneration = generation;
     cancelRetry = undefined;
-    setState({ state: "connecting", address, attempt });
+    if (state.state !== "waiting") setState({ state: "connecting", address, attempt });
     // `plaza.connect` may invoke its callbacks synchronously, before it has returned the link.
     let current: PlazaLink | undefined;
     let openedEarly = false;
@@ -154,6 +156,11 @@ export function createPlazaConnection(deps: PlazaConnectionDeps): PlazaConnectio
         generation += 1;
         link = undefined;
         if (stopped) return;
+        if (closed.retryAfterMs !== undefined) {
+          cancelRetry = clock.after(closed.retryAfterMs, connect);
+          if (state.state !== "waiting") setState({ state: "waiting", address });
+          return;
+        }
         const delayMs =
           1000 * (reconnectDelayS.min + Math.floor(random.fraction() * reconnectDelayS.choices));
         lostAtMs ??= wallMs();

@@ -119,7 +119,7 @@ const ignore = (): void => {};
  * Schedules a handler. If the socket closes, the request no longer counts towards any limit, so it
  * is removed from the queue.
  */
-function scheduleWhileOpen(clientIp: ClientIp, socket: Socket, handle: () => unknown): void {
+export function scheduleWhileOpen(clientIp: ClientIp, socket: Socket, handle: () => unknown): void {
   if (socket.destroyed) return;
   const cancel = clientIp.schedule(() => {
     socket.off("close", cancel);

@@ -85,6 +85,19 @@ export const limits = {
     /** Timeout for a graceful shutdown. */
     stopMs: 2500,
   },
+  /** Admission control, per server. An arrival is a new tunnel, or a new guest of a website village. */
+  arrivals: {
+    /** Rate limit for arrivals while the event loop does not lag. Further arrivals wait. */
+    rate: { perSecond: 40, burst: 25 },
+    /** Mean lag of the event loop at which the rate has fallen to its minimum. */
+    lagMs: 10,
+    /** Arrivals per second that are admitted whatever the lag. */
+    minPerSecond: 4,
+    /** Time for which a waiting connection is held, before it is closed with a retry time. */
+    holdMs: 2 * secondMs,
+    /** Time within which a client IP may replace a closed connection without waiting. */
+    returnMs: 45 * secondMs,
+  },
   /** Per plaza. */
   plaza: {
     /** MQTT clients per server. New naras are only assigned to a village up to `--village-size`. */

@@ -23,6 +23,7 @@ import {
   type StrangerPolicy,
   strangerPolicyHeader,
 } from "../../shared/server-contract.ts";
+import type { ArrivalQueue } from "../admission/arrival-queue.ts";
 import type { ClientIp, ClientIps } from "../admission/client-ips.ts";
 import {
   type Connection,
@@ -36,12 +37,14 @@ import {
   type HttpExchange,
   rejectRequest,
   renewCertificate,
+  scheduleWhileOpen,
 } from "../admission/http-server.ts";
 import type { AccessError, RequestRules } from "../admission/request-rules.ts";
 import type { RelayContext } from "../base/context.ts";
 import { UnavailableError } from "../base/failures.ts";
 import { limits } from "../base/limits.ts";
-import type { RelayPlaza } from "../plaza/plaza.ts";
+import type { PlazaSettings, RelayPlaza } from "../plaza/plaza.ts";
+import { busyReason, serverBusy } from "../tunnel/busy-reason.ts";
 import { maxFrameBytes } from "../tunnel/frames.ts";
 import { storeFailureReason, tunnelProtocol } from "../tunnel/handshake.ts";
 import { errorPage } from "./static-pages.ts";
@@ -49,6 +52,7 @@ import type { WebRoutes } from "./web-routes.ts";
 
 export interface WebServerDeps extends RelayContext {
   readonly clientIps: ClientIps;
+  readonly arrivals: ArrivalQueue;
   readonly rules: RequestRules;
   /** Further routes, which take precedence over `pages`. */
   readonly routes: WebRoutes;
@@ -67,7 +71,7 @@ export interface WebServerDeps extends RelayContext {
   outages(): Outages;
 }
 
-type PlazaEntrance = Pick<RelayPlaza, "admit">;
+type PlazaEntrance = Pick<RelayPlaza, "admit"> & Pick<PlazaSettings, "audience">;
 type Outages = Readonly<Record<string, string | undefined>>;
 
 /** Returns one public line for each unavailable component. The server is ready if there is none. */
@@ -142,14 +146,12 @@ function createRoutes(deps: WebServerDeps): WebRoutes {
   });
 }
 
-function createUpgrade({ rules, admitTunnel, plazaAt, warn }: WebServerDeps) {
+function createUpgrade({ rules, arrivals, admitTunnel, plazaAt, warn, metrics }: WebServerDeps) {
   // MQTT 3.1 clients request the subprotocol `mqttv3.1`.
   const plazaSockets = webSocketServer(limits.connection.bodyBytes, "mqtt", "mqttv3.1");
   const tunnelSockets = webSocketServer(maxFrameBytes, tunnelProtocol);
 
   const admit = (connection: Connection, request: IncomingMessage, plaza?: PlazaEntrance) => {
-    const error = rules.validate(request.headers);
-    if (error !== undefined) return closeWithError(connection, error);
     if (plaza !== undefined) return plaza.admit(connection);
     const host = rules.requestedHost(request.headers);
     if (host.ok) admitTunnel(connection, host.value);
@@ -172,10 +174,28 @@ function createUpgrade({ rules, admitTunnel, plazaAt, warn }: WebServerDeps) {
     }
     // Complete the handshake even to reject the client: browsers expose the reason of a close frame
     // to the page, but not the body of a failed handshake.
-    (isTunnel ? tunnelSockets : plazaSockets).handleUpgrade(request, socket, head, (ws) => {
-      const connection = createWebSocketConnection(ws, socket, clientIp);
-      if (limitError !== undefined) connection.close(closeCode.tryLater, limitError);
-      else admit(connection, request, plaza);
+    const accept = (serve: (connection: Connection) => void): void =>
+      (isTunnel ? tunnelSockets : plazaSockets).handleUpgrade(request, socket, head, (ws) =>
+        serve(createWebSocketConnection(ws, socket, clientIp)),
+      );
+    const enter = () => accept((connection) => admit(connection, request, plaza));
+    const tryLater = (reason: string) => accept(({ close }) => close(closeCode.tryLater, reason));
+
+    if (limitError !== undefined) return void tryLater(limitError);
+    const error = rules.validate(request.headers);
+    if (error !== undefined) return void accept((connection) => closeWithError(connection, error));
+    // A visitor waits only once, for its tunnel. Other MQTT clients know no retry time.
+    if (plaza?.audience === "visitors") return void enter();
+    arrivals.add(clientIp.network, {
+      admit(leave) {
+        socket.once("close", leave);
+        scheduleWhileOpen(clientIp, socket, enter);
+      },
+      defer(retryAfterMs) {
+        metrics.countRejection(serverBusy);
+        warn("limits", `${serverBusy}, so new connections have to wait`);
+        scheduleWhileOpen(clientIp, socket, () => tryLater(busyReason(retryAfterMs)));
+      },
     });
   };
 }

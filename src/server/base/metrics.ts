@@ -42,6 +42,7 @@ export const gauges = {
   pending_mail: "Undelivered letters, receipts, waves, game moves and friend requests.",
   ready: "1 if the plaza, the bus and the store are all available, otherwise 0.",
   tunnels: "Open tunnels: users' naras that are connected to this server's relay.",
+  waiting_clients: "Client IPs that are waiting to connect, because this server is busy.",
   visitors: "Users' naras that are connected to any server of the cluster.",
   servers: "Reachable servers in the cluster, including this one.",
   residents: "Residents running on this server.",

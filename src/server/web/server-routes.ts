@@ -51,7 +51,8 @@ export function createServerRoutes(
     plazaAt(request) {
       const village = villageAt(request);
       if (village === undefined) return undefined;
-      return { admit: (connection) => villages.admit(village, connection) };
+      const audience = typeof village === "string" ? "guests" : "visitors";
+      return { audience, admit: (connection) => villages.admit(village, connection) };
     },
   };
 }

@@ -17,7 +17,11 @@ type ShownRefusal = NaraClient["view"]["ownName"]["refusal"];
  */
 export const isCutOff = ({ plaza, mesh }: Pick<NaraView, "plaza" | "mesh">): boolean =>
   mesh.error !== undefined &&
-  (plaza.state === "offline" || (plaza.state === "connecting" && plaza.attempt > 1));
+  (plaza.state === "connecting" ? plaza.attempt > 1 : plaza.state !== "open");
+
+/** Returns whether the nara is waiting for its turn, with either of its connections. */
+export const isServerBusy = ({ plaza, sync }: Pick<NaraView, "plaza" | "sync">): boolean =>
+  plaza.state === "waiting" || sync.state === "waiting";
 
 /**
  * The displayed online state. `UNKNOWN` means that the neighbour was online when the user's nara
@@ -67,6 +71,7 @@ export const listConnectionWarnings = (
   const [error, { plaza }] = [hostError(), view];
   return [
     error && texts.notUpToDate(error),
+    isServerBusy(view) && texts.busy,
     // `RefusalNotice` explains a refused name.
     plaza.state === "offline" && !view.ownName.refusal && disconnectedText(texts, plaza),
     clockSkewText(texts, view.clockSkewMs),
@@ -78,18 +83,19 @@ export const refusalOf = (client: NaraClient): ShownRefusal =>
   client.host().status === "running" ? client.view.ownName.refusal : undefined;
 
 /**
- * Returns the text to show for a command's error. Commands cannot tell a refusal from a lost
- * connection, so the refusal replaces an error that blames the connection.
+ * Returns the text to show for a command's error. Commands cannot tell a refusal or a busy server
+ * from a lost connection, so the real cause replaces an error that blames the connection.
  */
-export function explainError(texts: Catalogue, error: string, refusal: ShownRefusal): string {
+export function explainError(texts: Catalogue, error: string, client: NaraClient): string {
   const connectionErrors = [
     texts.commandErrors.notConnected,
     texts.host.eraseOffline,
     texts.friends.reportErrors.unavailable,
   ];
-  return refusal && connectionErrors.includes(error)
-    ? texts.notices.nameRefused[refusal].reason
-    : error;
+  if (!connectionErrors.includes(error) || client.host().status !== "running") return error;
+  if (isServerBusy(client.view)) return texts.notices.busyTryAgain;
+  const refusal = refusalOf(client);
+  return refusal ? texts.notices.nameRefused[refusal].reason : error;
 }
 
 function disconnectedText(texts: Catalogue["notices"], plaza: OfflinePlaza): string {

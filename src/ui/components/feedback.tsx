@@ -6,7 +6,7 @@
 import { createEffect, createSignal, Show } from "solid-js";
 import type { Result } from "../../nara/base/result.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
-import { explainError, refusalOf } from "../base/connection-status.ts";
+import { explainError } from "../base/connection-status.ts";
 import { usePage } from "../base/page-context.ts";
 import { NamesIn } from "./nara-name.tsx";
 
@@ -59,7 +59,7 @@ export const createFeedback = (): CommandFeedback => {
     setFailed(false);
     const result = await pending;
     setBusy(false);
-    setText(result.ok ? "" : explainError(catalogue, result.error, refusalOf(client)));
+    setText(result.ok ? "" : explainError(catalogue, result.error, client));
     setFailed(!result.ok);
     return result;
   };

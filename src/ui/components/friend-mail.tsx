@@ -2,8 +2,10 @@
  * Helpers for the views that send mail to a friend: the friend's profile, and the game with a
  * friend.
  */
+
 import { type Accessor, createEffect, createMemo, on, Show } from "solid-js";
 import type { FriendView } from "../../app/view/view.ts";
+import { isServerBusy } from "../base/connection-status.ts";
 import { useTexts } from "../base/display-context.ts";
 import { useFriendName } from "../base/friend-names.ts";
 import { usePage } from "../base/page-context.ts";
@@ -22,6 +24,7 @@ export const MailErrorNotice = (props: { readonly friend: FriendView }) => {
     if (state === "rejected") return "rejected";
     if (state === "no-mailbox" || state === "full" || state === "erased") return state;
     if (mailbox === "full") return "serverFull";
+    if (isServerBusy(client.view)) return "busy";
     return mailbox === "open" ? undefined : mailbox;
   };
   return (

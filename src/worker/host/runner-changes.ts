@@ -7,6 +7,7 @@
  */
 
 import type { AppTexts } from "../../app/base/app-ports.ts";
+
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
@@ -171,7 +172,7 @@ export async function yieldToOtherDevice({ machine }: RunnerContext, old: Runnin
     isSyncOff: !isEnabled || state === "unsupported",
     // Upload changes that were made offline. The other device pulls them when it reconnects to the
     // server.
-    stopMode: state === "syncing" || state === "offline" ? "after-sync" : "silent",
+    stopMode: ["syncing", "waiting", "offline"].includes(state) ? "after-sync" : "silent",
   });
 }
 
@@ -193,7 +194,7 @@ export async function handleErasure(context: RunnerContext, old: Running): Promi
 
 export async function erase(context: RunnerContext, old: Running): Promise<Result<void>> {
   const { store, texts } = context;
-  if (old.villageVisit !== undefined || old.nara.serverState() === "disconnected")
+  if (old.villageVisit !== undefined || ["disconnected", "busy"].includes(old.nara.serverState()))
     return err(eraseUnavailableError(old.nara, texts()));
   if (old.nara.serverState() === "unsupported") return signOut(context);
   await suspend(context, "by-caller");

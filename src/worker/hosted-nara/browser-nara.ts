@@ -93,6 +93,8 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
       // plaza without delay.
       connection.mesh.onChange(() => {
         if (connection.mesh.isDisplaced()) nara.runtime.reconnectPlazaNow();
+        // A busy server is reachable, so the plaza can stop backing off and wait for the tunnel.
+        if (connection.mesh.lastCloseReason() === "busy") nara.runtime.reconnectPlazaNow();
         if (connection.mesh.isErased()) onErased?.();
         if (connection.mesh.needsUpdate()) requestUpdateCheck();
       });

@@ -1,4 +1,7 @@
-/** A reverse proxy that can refuse tunnels. Playwright cannot route the sockets of a worker. */
+/**
+ * A reverse proxy that can refuse tunnels and the sockets of guests. Playwright cannot route the
+ * sockets of a worker.
+ */
 import { once } from "node:events";
 import { createServer, request } from "node:http";
 import { type AddressInfo, connect } from "node:net";
@@ -22,7 +25,7 @@ export async function createTunnelProxy(target: string, ownPath?: string) {
   });
   proxy.on("upgrade", (incoming, socket, head) => {
     upgraded.push(socket);
-    const closing = incoming.url === "/tunnel" && refusal;
+    const closing = /^\/(tunnel$|mqtt\/)/.test(incoming.url ?? "") && refusal;
     if (closing)
       return webSockets.handleUpgrade(incoming, socket, head, (tunnel) => tunnel.close(...closing));
     const fields = Object.entries(incoming.headers).map(([name, value]) => `${name}: ${value}\r\n`);

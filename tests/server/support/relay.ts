@@ -194,7 +194,9 @@ export async function startRelay(
       settings.handler ??
         (async () => ({ status: 200, headers: new Map(), body: Buffer.from(name) })),
     );
-    await new Promise<void>((resolve) => client.onChange(resolve));
+    await new Promise<void>((resolve) =>
+      client.onChange(() => client.lastCloseReason() === "busy" || resolve()),
+    );
     expect(client.unreachableReason()).toBeUndefined();
     client.onChange(() => queueMicrotask(client.stop));
 

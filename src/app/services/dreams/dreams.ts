@@ -17,6 +17,7 @@ import { command } from "../../../nara/runtime/service-api.ts";
 import { presenceService } from "../../../nara/services/presence/presence.ts";
 import { appPorts } from "../../base/app-ports.ts";
 import { characterName, findCharacter } from "../../base/characters.ts";
+import { awaitsConnection } from "../../base/server-api.ts";
 import { collection } from "../../user-data/records.ts";
 import { type UserData, userDataService } from "../../user-data/user-data.ts";
 import { isBlocked, listFriends } from "../friends/contacts.ts";
@@ -94,8 +95,8 @@ export const dreamsService = builtInService({
     const pull = async (): Promise<void> => {
       let unsubscribe: Cancel | undefined;
       const connected = new Promise<void>((resolve) => {
-        if (server.state() !== "disconnected") return resolve();
-        unsubscribe = server.onStateChange(() => resolve());
+        if (!awaitsConnection(server.state())) return resolve();
+        unsubscribe = server.onStateChange(() => awaitsConnection(server.state()) || resolve());
       });
       await waitAtMost(nara, pullTimeoutMs, connected.then(sync.ensurePulled));
       unsubscribe?.();

@@ -18,6 +18,7 @@ import { presenceService } from "../../../nara/services/presence/presence.ts";
 import { appPorts, hpkePort } from "../../base/app-ports.ts";
 import { directMail } from "../../base/direct-mail.ts";
 import { type Hand, hands } from "../../base/hands.ts";
+import { awaitsConnection } from "../../base/server-api.ts";
 import { type DreamPicture, dreamPictureSchema } from "../../user-data/dream-picture.ts";
 import { type Transaction, userDataService } from "../../user-data/user-data.ts";
 import { deviceSyncService } from "../user-data/device-sync.ts";
@@ -137,7 +138,7 @@ export const friendsService = builtInService({
     };
     const onConnectionChange = (): void => {
       nara.viewChanged();
-      if (server.state() === "disconnected") return;
+      if (awaitsConnection(server.state())) return;
       outbox.reconnected();
       remoteFriends.refresh();
       poll();

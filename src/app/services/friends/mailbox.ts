@@ -2,12 +2,18 @@
  * The receiving side of mail. `createMailbox` maintains the allowlist of senders for this nara's
  * mailbox on the server. `createMailReceiver` fetches, applies and acknowledges incoming mail.
  */
+
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../../nara/base/result.ts";
 import { createBackgroundTask } from "../../../nara/runtime/background-task.ts";
 import { createItemGuard } from "../../../nara/runtime/item-guard.ts";
 import type { SignedMail } from "../../base/schemas.ts";
-import { type ApiParams, apiLimits, isUnreadable } from "../../base/server-api.ts";
+import {
+  type ApiParams,
+  apiLimits,
+  awaitsConnection,
+  isUnreadable,
+} from "../../base/server-api.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
 import type { Sync } from "../user-data/device-sync.ts";
 import {
@@ -44,7 +50,7 @@ import { type Mail, type NaraCard, parseMail } from "./mail.ts";
  * |---|---|
  * | open | the server accepts mail for this nara |
  * | full | the server has no capacity for the latest allowlist, so new friends cannot send mail yet |
- * | unreachable | the server does not respond |
+ * | unreachable | the server does not respond, or is too busy to admit the nara yet |
  * | none | there is no server, so mail is delivered only while both friends are online |
  *
  * @category View
@@ -114,9 +120,14 @@ export function createMailbox(nara: FriendsContext, sync: Sync, myCard: () => Na
   });
 
   const state = (): MailboxState =>
-    (({ connected: lastResult, disconnected: "unreachable", unsupported: "none" }) as const)[
-      server.state()
-    ];
+    (
+      ({
+        connected: lastResult,
+        busy: "unreachable",
+        disconnected: "unreachable",
+        unsupported: "none",
+      }) as const
+    )[server.state()];
 
   return {
     update: (): Promise<MailboxState> => task.run().then(state),
@@ -228,7 +239,7 @@ export function createMailReceiver(nara: FriendsContext, deps: MailReceiverDeps)
       const page = await server.request("mail.fetch", { skip });
       if (!page.ok) return false;
       for (const mail of page.value) {
-        if (server.state() === "disconnected") return false;
+        if (awaitsConnection(server.state())) return false;
         const slot = isUnreadable(mail) ? mail.unreadable : mail.slot;
         const isReceived = await guard.attempt(slot, async () =>
           isUnreadable(mail)

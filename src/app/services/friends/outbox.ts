@@ -19,7 +19,7 @@ import { createBackgroundTask } from "../../../nara/runtime/background-task.ts";
 import { namePrefix } from "../../../nara/runtime/behaviour.ts";
 import { createItemGuard } from "../../../nara/runtime/item-guard.ts";
 import { directMail } from "../../base/direct-mail.ts";
-import { apiLimits, type SendResult } from "../../base/server-api.ts";
+import { apiLimits, awaitsConnection, type SendResult } from "../../base/server-api.ts";
 import { type Friend, type FriendsContext, isBlocked, listFriends } from "./contacts.ts";
 import {
   type Conversations,
@@ -225,7 +225,7 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
     ];
     let isComplete = true;
     for (const batch of batches) {
-      if (server.state() === "disconnected") return false;
+      if (awaitsConnection(server.state())) return false;
       const ids = batch.filter(({ content }) => content.type !== "receipt").map(({ id }) => id);
       const isSent = await guard.attempt(ids[0] ?? card.key, () => sendBatch(batch));
       for (const id of ids) {

@@ -25,6 +25,7 @@ import { userDataService } from "../../user-data/user-data.ts";
  * |---|---|
  * | empty | the user has not created any data yet |
  * | syncing | changes are being exchanged |
+ * | waiting | the server is busy. Sync starts when the nara has been admitted |
  * | synced | the server has everything that this device has |
  * | incomplete | changes are uploaded, but part of the server's copy is unreadable, so this device may lack data |
  * | offline | the server or the device's storage is failing. Sync is retried |
@@ -37,6 +38,7 @@ import { userDataService } from "../../user-data/user-data.ts";
 export type SyncState =
   | "empty"
   | "syncing"
+  | "waiting"
   | "synced"
   | "incomplete"
   | "offline"
@@ -142,8 +144,10 @@ export const deviceSyncService = builtInService({
     const task = createBackgroundTask(
       nara,
       async () => {
-        enter(await exchange());
-        return state !== "offline";
+        if (state === "waiting" && server.state() !== "busy") enter("syncing");
+        const result = await exchange();
+        enter(server.state() === "busy" ? "waiting" : result);
+        return result !== "offline";
       },
       () => {
         if (state === "unsupported" || state === "empty") return undefined;

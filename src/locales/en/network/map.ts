@@ -6,7 +6,12 @@ import { checkpointDefinition, checkpointStats, counted, statuses } from "./phra
 export const map = {
   title: "Map",
   modes: { map: "Map", table: "Table" },
-  plaza: { open: "plaza", connecting: "plaza · connecting", offline: "plaza · offline" },
+  plaza: {
+    open: "plaza",
+    connecting: "plaza · connecting",
+    waiting: "plaza · waiting",
+    offline: "plaza · offline",
+  },
   mesh: (peers: number) => `mesh · ${counted(peers, "peer")}`,
   noMesh: "no mesh",
   principle: {

@@ -5,7 +5,12 @@ import { checkpointDefinition, checkpointStats, counted, statuses } from "./phra
 export const map: typeof english.map = {
   title: "Mapa",
   modes: { map: "Mapa", table: "Tabla" },
-  plaza: { open: "plaza", connecting: "plaza · conectando", offline: "plaza · sin conexión" },
+  plaza: {
+    open: "plaza",
+    connecting: "plaza · conectando",
+    waiting: "plaza · en espera",
+    offline: "plaza · sin conexión",
+  },
   mesh: (peers) => `malla · ${counted(peers, "nara")}`,
   noMesh: "sin malla",
   principle: {

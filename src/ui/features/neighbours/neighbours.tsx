@@ -14,7 +14,12 @@ import {
 } from "solid-js";
 import type { FriendView, NeighbourView } from "../../../app/view/view.ts";
 import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
-import { isCutOff, type ShownOnline, shownOnline } from "../../base/connection-status.ts";
+import {
+  isCutOff,
+  isServerBusy,
+  type ShownOnline,
+  shownOnline,
+} from "../../base/connection-status.ts";
 import { useTexts } from "../../base/display-context.ts";
 import { findFriend, relationTo, subjectOf } from "../../base/friend-names.ts";
 import { matchesSearch } from "../../base/names.ts";
@@ -36,6 +41,7 @@ export const Neighbours = () => {
   const { client, names } = usePage();
   const { view } = client;
   const texts = useTexts("neighbours");
+  const { busy } = useTexts("notices");
   const { friends } = useTexts("friendship");
   const [words, setWords] = createSignal("");
   /**
@@ -57,7 +63,7 @@ export const Neighbours = () => {
       (neighbour) => shownOnline(neighbour, view) === "ONLINE",
     ).length;
     if (words() !== "") return texts.found(found().length);
-    if (isCutOff(view)) return texts.cutOff;
+    if (isCutOff(view)) return isServerBusy(view) ? busy : texts.cutOff;
     return view.neighbours.length === 0 ? texts.none : texts.areOnline(online, found().length);
   };
   const kindOf = (name: string) =>

@@ -65,6 +65,7 @@ const Plaza = () => {
   const state = (): string => {
     const { plaza } = client.view;
     if (plaza.state === "open") return texts.connectedFor(common.duration(now() - plaza.sinceMs));
+    if (plaza.state === "waiting") return notices.busy;
     if (plaza.state === "connecting") return texts.connecting;
     return `${texts.notConnected(plaza.reason)} ${offlineText(notices, now(), plaza)}`;
   };

@@ -1,0 +1,43 @@
+/** What the page shows while it waits for its turn (docs/explanation/server.md). */
+import { expect, test } from "@playwright/test";
+import { busyReason } from "../../src/relay/tunnel/busy-reason.ts";
+import { neighbours, visit } from "./support/nara-page.ts";
+import { serverForAllTests } from "./support/shared-server.ts";
+import { createTunnelProxy } from "./support/tunnel-proxy.ts";
+import { startWebsite } from "./support/website.ts";
+
+const server = serverForAllTests("--residents", "1");
+test.use({ viewport: { width: 375, height: 740 } });
+const busy = "The server is busy. Your nara will connect automatically.";
+
+test("the page says that the server is busy, and connects by itself", async ({ page }) => {
+  await using proxy = await createTunnelProxy(server.url);
+  proxy.refuseWith(1013, busyReason(300));
+  await visit(page, proxy.url);
+  const notices = page.locator("[role=status] > .notice");
+  await expect(notices).toHaveText([busy]);
+  await page.screenshot({ path: "/tmp/admission-page.png" });
+  proxy.forward();
+  await expect(neighbours(page).first()).toBeVisible();
+  await expect(notices).toHaveCount(0);
+
+  // The same applies after a restart of the server.
+  proxy.refuseWith(1013, busyReason(300));
+  await expect(notices).toHaveText([busy]);
+  proxy.forward();
+  await expect(notices).toHaveCount(0);
+});
+
+test("a website's guest says that the server is busy, and connects by itself", async ({ page }) => {
+  await using proxy = await createTunnelProxy(server.url);
+  proxy.refuseWith(1013, busyReason(300));
+  const website = await startWebsite();
+  website.html = `<script src="${proxy.url}/embed.js" async></script>`;
+  await page.goto(website.url).finally(() => website.stop());
+  const village = page.frameLocator("nara-embed iframe");
+  await expect(village.getByRole("status")).toHaveText(busy);
+  await page.screenshot({ path: "/tmp/admission-guest.png" });
+  proxy.forward();
+  await expect(village.getByRole("listitem").nth(1)).toBeVisible();
+  await expect(village.getByRole("status")).not.toHaveText(busy);
+});
