@@ -42,3 +42,12 @@ export async function heapMegabytes(
   await session.detach();
   return usedSize / 2 ** 20;
 }
+
+/** Measures the frame rate of a page. Pass it to `page.evaluate`. */
+export async function framesPerSecond(spanMs: number): Promise<number> {
+  const startMs = await new Promise(requestAnimationFrame);
+  for (let frames = 1; ; frames++) {
+    const elapsedMs = (await new Promise(requestAnimationFrame)) - startMs;
+    if (elapsedMs >= spanMs) return (1000 * frames) / elapsedMs;
+  }
+}

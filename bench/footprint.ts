@@ -18,6 +18,7 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
     }
     // The residents need time to start, and the garbage of the startup to be collected.
     await sleep(isSmall ? 5000 : 150_000);
+    console.log("  Compared with a default server:");
     const baseline = resourcesOf(server);
     for (const [name, program] of Object.entries({ relay, "relay --plaza": uplinked })) {
       const { peakMegabytes, megabytes } = resourcesOf(program);

@@ -9,17 +9,20 @@ import { createRun } from "../src/lab/run/run.ts";
 import { page as texts } from "../src/locales/en/lab/index.ts";
 import { textsByLanguage } from "../src/locales/languages.ts";
 import { startBuiltServer } from "./built-server.ts";
-import { heapMegabytes, withChromium } from "./chromium.ts";
+import { framesPerSecond, heapMegabytes, withChromium } from "./chromium.ts";
 import type { BenchOptions } from "./options.ts";
 import { median, printMeasurement } from "./report.ts";
 
 const build = computeBuildId();
+/** At 60 frames a second, these are 100 ms and 300 ms. */
+const pauseFrames = { median: 6, maximum: 18 };
 
 export async function run({ isSmall }: BenchOptions): Promise<void> {
   const server = await startBuiltServer(["--residents", "0"]);
   await withChromium(async (browser) => {
     const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, locale: "en" });
     page.setDefaultTimeout(30 * 60_000);
+    const frameMs = 1000 / (await page.evaluate(framesPerSecond, 2000));
     const openPaused = async (naraCount: number): Promise<void> => {
       const script = { seed: 1, naraCount, actions: [] };
       const { moment } = await createRecording(script, createHeadlessRun);
@@ -32,11 +35,11 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
     const sixthMs = isSmall ? 120_000 : labLimits.maxDurationMs / 6 - 120_000;
     await openPaused(8);
     await reportSpeed(page, sixthMs);
-    await reportControls(page, 8);
+    await reportControls(page, 8, frameMs);
     await reportHidden(page);
     await reportMemory(browser, page, 5 * sixthMs, 6 * sixthMs);
     await openPaused(labLimits.maxNaras);
-    await reportControls(page, labLimits.maxNaras);
+    await reportControls(page, labLimits.maxNaras, frameMs);
   }).finally(server.stop);
 }
 
@@ -58,7 +61,7 @@ async function reportSpeed(page: Page, untilMs: number): Promise<void> {
   console.log(`  After ${link.atMs} virtual ms, Node and Chromium have ${verdict} ledgers.`);
 }
 
-async function reportControls(page: Page, naraCount: number): Promise<void> {
+async function reportControls(page: Page, naraCount: number, frameMs: number): Promise<void> {
   const delaysMs: number[] = [];
   for (let round = 0; round < 10; round += 1) {
     await toggle(page, "play");
@@ -66,9 +69,15 @@ async function reportControls(page: Page, naraCount: number): Promise<void> {
     const { clickedMs, shownMs } = await toggle(page, "pause");
     delaysMs.push(shownMs - clickedMs);
   }
-  const name = `Delay of Pause at full speed with ${naraCount} naras`;
-  printAtMost(`${name}, median`, median(delaysMs), 100, "ms");
-  printAtMost(`${name}, maximum`, Math.max(...delaysMs), 300, "ms");
+  const delayMs = { median: median(delaysMs), maximum: Math.max(...delaysMs) };
+  for (const statistic of ["median", "maximum"] as const)
+    printMeasurement({
+      name: `Delay of Pause with ${naraCount} naras, ${statistic}, compared with an empty frame`,
+      value: delayMs[statistic],
+      unit: "ms",
+      baseline: frameMs,
+      budget: { maxRatio: pauseFrames[statistic] },
+    });
 }
 
 async function reportHidden(page: Page): Promise<void> {
@@ -85,12 +94,12 @@ async function reportHidden(page: Page): Promise<void> {
   await setHidden(true);
   const { atMs } = await copyLink(page);
   await sleep(2000);
-  printAtMost(
-    "Virtual time that passes in a hidden tab",
-    (await copyLink(page)).atMs - atMs,
-    0,
-    "ms",
-  );
+  printMeasurement({
+    name: "Virtual milliseconds that pass in a hidden tab",
+    value: (await copyLink(page)).atMs - atMs,
+    unit: "",
+    budget: { max: 0 },
+  });
   await toggle(page, "pause");
   await setHidden(false);
 }
@@ -158,6 +167,3 @@ const button = (page: Page, name: string) => page.getByRole("button", { name, ex
 
 const createHeadlessRun = (setup: Parameters<typeof createRun>[0]) =>
   createRun(setup, () => textsByLanguage.en);
-
-const printAtMost = (name: string, value: number, max: number, unit: "ms"): void =>
-  printMeasurement({ name, value, unit, budget: { deadline: max } });

@@ -24,7 +24,8 @@ import { median, printMeasurement } from "./report.ts";
 
 const sizes = { full: { samples: 21, stored: 10_000 }, small: { samples: 3, stored: 500 } };
 const fewStored = 10;
-const maxLatencyMs = 300;
+/** A letter arrives within 300 ms on a machine that saves it and shows it to its writer in 85 ms. */
+const maxLatencyRatio = 3.5;
 /**
  * The cost of saving should not depend on the number of stored letters. The margin allows for
  * noise.
@@ -82,11 +83,11 @@ async function reportLatency(friends: Friends, samples: number): Promise<void> {
   const value = median(arrivalsMs);
   const baseline = median(times.map(({ savedMs }) => savedMs));
   printMeasurement({
-    name: `latency from click to the friend's page (max ${Math.round(Math.max(...arrivalsMs))} ms)`,
+    name: `click to the friend's page, compared with the writer's (max ${Math.round(Math.max(...arrivalsMs))} ms)`,
     value,
     unit: "ms",
     baseline,
-    budget: { deadline: maxLatencyMs },
+    budget: { maxRatio: maxLatencyRatio },
   });
 }
 

@@ -95,7 +95,7 @@ export async function reportBoot(isSmall: boolean): Promise<void> {
   const server = await startProcess("residents", isSmall);
   const bootS = (await measureBootMs(server.port, required).finally(server.stop)) / 1000;
   printMeasurement({
-    name: `fetching and verifying ${required} events from ${residents} residents`,
+    name: `fetching ${required} events, compared with only verifying them`,
     value: bootS,
     unit: "s",
     baseline,

@@ -37,12 +37,21 @@ const clientIpLimits = {
   handlerMs: unlimitedRate,
 };
 
-const maxAddedP50Ms = 0.5;
-const maxAddedP99Ms = 3;
+/**
+ * The latency that the relay may add, as a ratio to the median of a direct request. If that takes
+ * 0.6 ms, the budgets are 0.5 ms and 3 ms.
+ */
+const latencyBudgets = [
+  { percentile: 50, maxRatio: 0.8 },
+  { percentile: 99, maxRatio: 5 },
+];
 const minThroughputShare = 0.65;
 const maxTunnelKb = 25;
 /** The number of naras over which the requests are spread. */
 const naraCount = 20;
+
+const routes = ["direct", "socket", "relay"] as const;
+type Route = (typeof routes)[number];
 
 const sizes = {
   full: { steadyRequests: 400, fastRequests: 3000, idleTunnels: 2000 },
@@ -63,8 +72,15 @@ export async function reportRelay(isSmall: boolean): Promise<void> {
       ),
     );
     const addresses = naras.flatMap((nara) => nara.address() ?? []);
-    await reportLatency(addresses[0] ?? "", direct, steadyRequests);
+    const bare = await respondThroughSocket(socket);
+    const urls = {
+      direct: urlOf(direct),
+      socket: urlOf(socket),
+      relay: `http://${addresses[0]}/ping`,
+    };
+    await reportLatency(urls, steadyRequests);
     await reportThroughput(addresses, socket, fastRequests);
+    bare.terminate();
     for (const nara of naras) nara.stop();
     await reportIdleTunnels(relay, idleTunnels);
   } finally {
@@ -93,40 +109,46 @@ async function respondWithSuccess() {
   };
 }
 
+/** Connects to the minimal relay, and responds to the requests that it forwards. */
+async function respondThroughSocket({ port }: ChildProcess): Promise<WebSocket> {
+  const bare = new WebSocket(`ws://127.0.0.1:${port}/`, { perMessageDeflate: false });
+  await once(bare, "open");
+  return bare.on("message", (data: Buffer) =>
+    bare.send(Buffer.concat([data.subarray(0, 4), responseBody])),
+  );
+}
+
 /**
- * Reports the latency that the relay adds. Sends 200 requests per second to a nara behind the
- * relay, and to a direct server as the baseline.
+ * Reports the latency that the relay adds to a direct request, at 200 requests per second. A plain
+ * WebSocket shows how much of that any tunnel would add.
  */
-async function reportLatency(address: string, direct: ChildProcess, count: number): Promise<void> {
+async function reportLatency(urls: Record<Route, string>, count: number): Promise<void> {
   const agent = createKeepAliveAgent();
   const body = Buffer.from("{}");
   const steady = { perS: 200, count, agent };
-  const urls = { direct: urlOf(direct), relay: `http://${address}/ping` };
-  const latenciesMs: { readonly [way in keyof typeof urls]: number[] } = { direct: [], relay: [] };
+  const latenciesMs: Record<Route, number[]> = { direct: [], socket: [], relay: [] };
   for (let round = 0; round < 6; round++) {
-    for (const route of ["direct", "relay"] as const) {
+    for (const route of routes) {
       const samples = await sendAtRate(urls[route], body, steady);
       // Discard the first round, which opens the connections and warms up the JIT compiler.
       if (round > 0) latenciesMs[route].push(...samples);
     }
   }
   agent.destroy();
-  const quantile = (route: keyof typeof urls, share: number): number =>
+  const quantile = (route: Route, share: number): number =>
     latenciesMs[route].toSorted((a, b) => a - b)[Math.floor(latenciesMs[route].length * share)] ??
     NaN;
-  for (const [name, share, budgetMs] of [
-    ["p50", 0.5, maxAddedP50Ms],
-    ["p99", 0.99, maxAddedP99Ms],
-  ] as const) {
-    const baseline = quantile("direct", share);
-    const addedMs = quantile("relay", share) - baseline;
+  for (const { percentile, maxRatio } of latencyBudgets) {
+    const addedMs = (route: Route): number =>
+      quantile(route, percentile / 100) - quantile("direct", percentile / 100);
     printMeasurement({
-      name: `${name} latency added by the relay, at 200 requests/s`,
-      value: addedMs,
+      name: `p${percentile} latency added by the relay, compared with a direct request`,
+      value: addedMs("relay"),
       unit: "ms",
-      baseline,
-      budget: { deadline: budgetMs },
+      baseline: median(latenciesMs.direct),
+      budget: { maxRatio },
     });
+    console.log(`      a plain WebSocket adds ${addedMs("socket").toFixed(2)} ms`);
   }
 }
 
@@ -139,11 +161,6 @@ async function reportThroughput(
   socket: ChildProcess,
   count: number,
 ): Promise<void> {
-  const bare = new WebSocket(`ws://127.0.0.1:${socket.port}/`, { perMessageDeflate: false });
-  await once(bare, "open");
-  bare.on("message", (data: Buffer) =>
-    bare.send(Buffer.concat([data.subarray(0, 4), responseBody])),
-  );
   const urls = addresses.map((address) => `http://${address}/ping`);
   const agent = createKeepAliveAgent();
   const fast = { parallelRequests: 32, count, agent };
@@ -154,10 +171,9 @@ async function reportThroughput(
     rates.relay.push(await sendAsFastAsPossible(urls, body, fast));
   }
   agent.destroy();
-  bare.terminate();
   const [value, baseline] = [median(rates.relay.slice(1)), median(rates.bare.slice(1))];
   printMeasurement({
-    name: "small requests through the relay",
+    name: "small requests through the relay, compared with a plain WebSocket",
     value,
     unit: "/s",
     baseline,

@@ -4,7 +4,7 @@
 export interface BenchOptions {
   /** Smoke-test mode: runs all code, but with few events and short durations. */
   readonly isSmall: boolean;
-  /** For `page`: the only part to run. */
+  /** For `mesh` and `page`: the only part to run. */
   readonly part: string | undefined;
   /** The duration of the groups `attacks` and `beliefs`. */
   readonly minutes: number | undefined;

@@ -7,9 +7,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { CDPSession } from "@playwright/test";
 import { startBuiltServer } from "./built-server.ts";
 import { withChromium } from "./chromium.ts";
+import { measureVerificationS } from "./cpu-baseline.ts";
 import { printMeasurement } from "./report.ts";
 
-const maxPercent = 5;
+/** With 0.25 ms per signature, this is 5 % of a core. */
+const verificationsPerS = 200;
 const maxRatio = 1.5;
 
 /**
@@ -27,10 +29,11 @@ export async function reportIdle(spanMs: number): Promise<void> {
     budget: { maxRatio },
   });
   printMeasurement({
-    name: "CPU usage of an idle page",
+    name: `the same, compared with verifying ${verificationsPerS} signatures a second`,
     value,
     unit: "% of a core",
-    budget: { deadline: maxPercent },
+    baseline: 100 * verificationsPerS * measureVerificationS(),
+    budget: { maxRatio: 1 },
   });
 }
 

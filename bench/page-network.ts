@@ -11,7 +11,7 @@ import { addressOf } from "../src/shared/addresses.ts";
 import type { CommandInputs, CommandName, CommandResults, ToPage } from "../src/worker/protocol.ts";
 import { startBuiltServer } from "./built-server.ts";
 import { startBusyPlaza } from "./busy-plaza.ts";
-import { heapMegabytes, withChromium } from "./chromium.ts";
+import { framesPerSecond, heapMegabytes, withChromium } from "./chromium.ts";
 import { type EventMix, mixWithRealSignatures } from "./event-mix.ts";
 import { printMeasurement, type RatioBudget, type Unit } from "./report.ts";
 
@@ -113,14 +113,6 @@ function printRatio(
 }
 
 // The code below runs in the page.
-
-async function framesPerSecond(spanMs: number): Promise<number> {
-  const startMs = await new Promise(requestAnimationFrame);
-  for (let frames = 1; ; frames++) {
-    const elapsedMs = (await new Promise(requestAnimationFrame)) - startMs;
-    if (elapsedMs >= spanMs) return (1000 * frames) / elapsedMs;
-  }
-}
 
 /** Shares the page's own connection to its worker. */
 interface Probe {

@@ -26,7 +26,6 @@ const usersPerBatch = 100;
 /** The system counts CPU time in steps of 10 ms, so several erasures are measured together. */
 const erasuresPerStart = 10;
 const maxRatio = 1.5;
-const maxErasureMs = 100;
 
 const hex = (bytes: number): string => randomBytes(bytes).toString("hex");
 const base64 = (bytes: number): string => randomBytes(bytes).toString("base64");
@@ -43,18 +42,15 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
       empty.push(await measure(join(root, "empty")));
       full.push(await measure(join(root, "full")));
     }
-    const report = (name: string, field: keyof Sample, unit: Unit, max?: number): void => {
+    const report = (name: string, field: keyof Sample, unit: Unit): void => {
       const value = median(full.map((sample) => sample[field]));
       const baseline = median(empty.map((sample) => sample[field]));
-      printMeasurement(
-        max === undefined
-          ? { name, value, unit, baseline, budget: { maxRatio } }
-          : { name, value, unit: "ms", baseline, budget: { deadline: max } },
-      );
+      printMeasurement({ name, value, unit, baseline, budget: { maxRatio } });
     };
+    console.log("  Compared with an empty store:");
     report(`from the start to the first sync, with ${users} users`, "firstSyncMs", "ms");
     report("peak memory", "peakMegabytes", "MB");
-    report("CPU time to erase one user's own entries", "erasureMs", "ms", maxErasureMs);
+    report("CPU time to erase one user's own entries", "erasureMs", "ms");
   } finally {
     rmSync(root, { recursive: true });
   }

@@ -38,6 +38,7 @@ import { createSimulatedCrypto } from "../src/simulation/simulated-crypto.ts";
 import { type AppNetwork, createAppNetwork } from "../tests/support/app-network.ts";
 import { browserHost } from "../tests/support/lively-village.ts";
 import { seedOf } from "../tests/support/network.ts";
+import { measureVerificationS } from "./cpu-baseline.ts";
 import type { BenchOptions } from "./options.ts";
 import { printMeasurement } from "./report.ts";
 
@@ -52,9 +53,9 @@ interface CountedPage {
 const budgetsKb = { arrival: 1500, laterMinute: 150 };
 /**
  * Budgets per minute: 10 % of a slow link, and 10 % of one core of a phone that is four times
- * slower than this machine.
+ * slower than a machine that verifies a signature in 0.25 ms.
  */
-const phoneBudgets = { kb: 1200, seconds: 1.5 };
+const phoneBudgets = { kb: 1200, verifications: 6000 };
 /** The number of past visitors in an old village. Each has left 25 events behind. */
 const earlierVisitors = 200;
 
@@ -137,10 +138,11 @@ async function measurePlaza(size: number): Promise<void> {
     budget: { max: phoneBudgets.kb },
   });
   printMeasurement({
-    name: `${name}: CPU time per minute`,
+    name: `${name}: CPU time per minute, compared with ${phoneBudgets.verifications} verifications`,
     value: seconds ?? NaN,
     unit: "s",
-    budget: { deadline: phoneBudgets.seconds },
+    baseline: phoneBudgets.verifications * measureVerificationS(),
+    budget: { maxRatio: 1 },
   });
 }
 
