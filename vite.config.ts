@@ -9,6 +9,7 @@ import { VitePWA } from "vite-plugin-pwa";
 import solid from "vite-plugin-solid";
 import {
   computeBuildId,
+  independentChunks,
   inlineFileGuard,
   integrityOf,
   precompress,
@@ -81,6 +82,7 @@ export default defineConfig({
   plugins: [
     solid({ solid: { moduleName: "/src/ui/base/dom-guard.ts" } }),
     serviceWorker,
+    independentChunks(),
     inlineFileGuard(),
     { ...repeatableImports(), applyToEnvironment: ({ name }) => name !== "ssr" },
     precompress(),
@@ -90,21 +92,14 @@ export default defineConfig({
   builder: {},
   build: { outDir: "dist/page" },
   environments: {
-    client: {
+    client: {},
+    // The village is built separately, so that neither page loads code that only the other uses.
+    village: {
+      consumer: "client",
       build: {
-        rolldownOptions: {
-          input: ["index.html", "village.html"],
-          preserveEntrySignatures: "allow-extension",
-          // Put all shared code into one chunk that is loaded at startup. Lazy chunks then have no
-          // other dependencies, whose failed downloads could not be retried
-          // (docs/explanation/loading.md).
-          output: {
-            codeSplitting: {
-              includeDependenciesRecursively: false,
-              groups: [{ name: "shared", test: (id) => !id.endsWith(".css"), minShareCount: 2 }],
-            },
-          },
-        },
+        emptyOutDir: false,
+        copyPublicDir: false,
+        rolldownOptions: { input: "village.html" },
       },
     },
     embed: embedScript("src/ui/embed/loader.ts", "embed.js"),

@@ -20,12 +20,13 @@ export interface BuiltServer extends Program {
 export async function startBuiltServer(
   options: readonly string[] = [],
   nodeOptions: readonly string[] = [],
+  checkout = ".",
 ): Promise<BuiltServer> {
   buildIfNeeded();
   const [port, mqttPort] = [await freePort(), await freePort()];
   const args = [
     ...nodeOptions,
-    "dist/server/main.js",
+    `${checkout}/dist/server/main.js`,
     "--port",
     String(port),
     "--mesh-ports",

@@ -53,6 +53,7 @@ function parseCommandLine() {
       options: {
         small: { type: "boolean" },
         part: { type: "string" },
+        baseline: { type: "string" },
         minutes: { type: "string" },
         plaza: { type: "string" },
         "reference-api": { type: "string", multiple: true },
@@ -71,6 +72,7 @@ function parseCommandLine() {
     const options: BenchOptions = {
       isSmall: values.small ?? false,
       part: values.part,
+      baseline: values.baseline,
       minutes,
       plaza: values.plaza,
       referenceApis: values["reference-api"] ?? [],

@@ -6,6 +6,8 @@ export interface BenchOptions {
   readonly isSmall: boolean;
   /** For `mesh` and `page`: the only part to run. */
   readonly part: string | undefined;
+  /** For `page`: another built checkout, with which the visits are compared. */
+  readonly baseline: string | undefined;
   /** The duration of the groups `attacks` and `beliefs`. */
   readonly minutes: number | undefined;
   /** For `beliefs`: the URL of an external broker to use instead of the built-in broker. */

@@ -1,65 +1,80 @@
 /**
- * Measures a first visit over a slow link, with a new Chromium profile and a server with the
- * default residents. The baseline is the same visit without throttling.
+ * Measures a first visit and a return visit over a slow link, with a new Chromium profile and a
+ * server with the default residents (docs/how-to/benchmarks.md).
  */
-import type { Browser } from "@playwright/test";
+import type { Browser, Page } from "@playwright/test";
 import { connectAsync } from "mqtt";
 import { naraNameOn } from "../tests/e2e/support/nara-page.ts";
-import type { BuiltServer } from "./built-server.ts";
+import { startBuiltServer } from "./built-server.ts";
 import { withChromium } from "./chromium.ts";
 import { median, printMeasurement } from "./report.ts";
 import { type LinkSpeed, openLink } from "./slow-link.ts";
 import { waitUntil } from "./wait-until.ts";
 
 const slow: LinkSpeed = { bitsPerS: 1_600_000, roundTripMs: 150 };
-const unlimited: LinkSpeed = { bitsPerS: Number.POSITIVE_INFINITY, roundTripMs: 0 };
-const maxShownS = 3.5;
-const maxKilobytes = 400;
+const maxKilobytes = 357;
 
-interface Visit {
-  /** Time from the start of the navigation until the page shows the name of its nara. */
-  readonly shownMs: number;
-  /** Bytes downloaded by the time that the nara's hey_there reached the plaza. */
-  readonly httpBytes: number;
+/** Times from the start of the navigation. */
+interface PageTimes {
+  /** Until the page has drawn its nara. */
+  readonly shownS: number;
+  /** Until Home shows the running nara. */
+  readonly runningS: number;
 }
 
-export async function reportFirstVisit(server: BuiltServer, runs: number): Promise<void> {
-  const visits: Visit[] = [];
-  const baselines: Visit[] = [];
+interface Visits {
+  readonly first: PageTimes;
+  readonly return: PageTimes;
+  /** Until the first visit connects to the plaza. Its hey_there follows after a random delay. */
+  readonly connectedS: number;
+  /** Downloaded by the time that the hey_there reached the plaza. */
+  readonly kilobytes: number;
+}
+
+/** @param checkout another built checkout, whose visits alternate with ours and are the baseline */
+export async function reportVisits(runs: number, checkout: string | undefined): Promise<void> {
+  const ours: Visits[] = [];
+  const theirs: Visits[] = [];
   await withChromium(async (browser) => {
     for (let run = 0; run < runs; run++) {
-      baselines.push(await visit(browser, server, unlimited));
-      visits.push(await visit(browser, server, slow));
+      if (checkout !== undefined) theirs.push(await visitTwice(browser, checkout));
+      ours.push(await visitTwice(browser, "."));
     }
   });
-  console.log(
-    `  A first visit over 1.6 Mbit/s with 150 ms RTT, median of ${runs}. Baseline: unthrottled.`,
-  );
-  const report = (name: string, unit: "s" | "KB", max: number, read: (visit: Visit) => number) => {
-    const [value, baseline] = [median(visits.map(read)), median(baselines.map(read))];
-    printMeasurement(
-      unit === "s"
-        ? { name, value, unit, baseline, budget: { deadline: max } }
-        : { name, value, unit, baseline, budget: { max } },
-    );
-    const all = visits.map((visit) => read(visit).toPrecision(3));
-    console.log(`      each visit: ${all.join(", ")} ${unit}`);
+  console.log(`  Visits over 1.6 Mbit/s with 150 ms RTT, median of ${runs}.`);
+  console.log(`  Baseline: ${checkout ?? "the time until the nara runs in the same visit"}.`);
+  const printEach = (name: string, read: (visits: Visits) => number): void => {
+    const list = (all: Visits[]) => all.map((visits) => read(visits).toPrecision(3)).join(", ");
+    console.log(`      ${name}: ${list(ours)}${checkout ? ` (baseline ${list(theirs)})` : ""}`);
   };
-  report("until the page shows its nara", "s", maxShownS, ({ shownMs }) => shownMs / 1000);
-  report(
-    "downloaded before its hey_there",
-    "KB",
-    maxKilobytes,
-    ({ httpBytes }) => httpBytes / 1024,
-  );
-  console.log(
-    "      Counted: HTTP responses with headers, for the page, its worker and its service",
-  );
-  console.log("      worker. Not counted: WebSockets.");
+  for (const kind of ["first", "return"] as const) {
+    const shownS = (visits: Visits): number => visits[kind].shownS;
+    const runningS = (visits: Visits): number => visits[kind].runningS;
+    printMeasurement({
+      name: `${kind} visit, until the page shows its nara`,
+      value: median(ours.map(shownS)),
+      unit: "s",
+      baseline: median(checkout ? theirs.map(shownS) : ours.map(runningS)),
+      budget: { maxRatio: 0.5 },
+    });
+    printEach("shown", shownS);
+    printEach("running", runningS);
+    if (kind === "first") printEach("connected", ({ connectedS }) => connectedS);
+  }
+  const kilobytesOf = (all: Visits[]): number => median(all.map(({ kilobytes }) => kilobytes));
+  printMeasurement({
+    name: "downloaded before its hey_there",
+    value: kilobytesOf(ours),
+    unit: "KB",
+    ...(checkout && { baseline: kilobytesOf(theirs) }),
+    budget: { max: maxKilobytes },
+  });
+  printEach("HTTP responses with headers, without WebSockets", ({ kilobytes }) => kilobytes);
 }
 
-async function visit(browser: Browser, server: BuiltServer, speed: LinkSpeed): Promise<Visit> {
-  const link = await openLink(server.port, speed);
+async function visitTwice(browser: Browser, checkout: string): Promise<Visits> {
+  const server = await startBuiltServer([], [], checkout);
+  const link = await openLink(server.port, slow);
   const plaza = await connectAsync(server.mqttUrl, { protocolVersion: 4 });
   const profile = await browser.newContext({ serviceWorkers: "allow" });
   try {
@@ -69,32 +84,73 @@ async function visit(browser: Browser, server: BuiltServer, speed: LinkSpeed): P
       if (!bytesByName.has(name)) bytesByName.set(name, link.httpBytes());
     });
     await plaza.subscribeAsync("nara/plaza/hey_there");
+    await profile.addInitScript(markStages);
     const page = await profile.newPage();
-    await page.addInitScript(markWhenShown);
-    await page.goto(link.url, { waitUntil: "commit" });
-    await page.locator("[data-me]").first().waitFor({ timeout: 60_000 });
+    const first = await visit(page, link.url);
     const name = await naraNameOn(page);
     await waitUntil(`${name} says hey_there`, () => bytesByName.has(name));
-    const httpBytes = bytesByName.get(name);
-    const shownMs = await page.evaluate(() => performance.getEntriesByName("shown")[0]?.startTime);
-    if (httpBytes === undefined || shownMs === undefined) throw new Error(`${name} was not shown`);
-    return { shownMs, httpBytes };
+    const connectedS =
+      ((link.plazaOpenedAtMs() ?? NaN) - (await page.evaluate(() => performance.timeOrigin))) /
+      1000;
+
+    // The user returns to a cached app, whose workers have ended.
+    await page.locator("html[data-step=home]").waitFor();
+    await page.waitForFunction(() => navigator.serviceWorker.controller?.state === "activated");
+    await page.close();
+    const nextPage = await profile.newPage();
+    await endWorkers(browser, nextPage);
+    const kilobytes = (bytesByName.get(name) ?? NaN) / 1024;
+    return { first, return: await visit(nextPage, link.url), connectedS, kilobytes };
   } finally {
     await profile.close();
     await plaza.endAsync();
     link.close();
+    await server.stop();
   }
 }
 
+async function visit(page: Page, url: string): Promise<PageTimes> {
+  await page.goto(url, { waitUntil: "commit" });
+  const timeOf = (stage: string) =>
+    page.evaluate(
+      (name) =>
+        new Promise<number>((resolve, reject) => {
+          setTimeout(() => reject(new Error(`The nara is not ${name}.`)), 60_000);
+          new PerformanceObserver((marks) => {
+            for (const mark of marks.getEntriesByName(name)) resolve(mark.startTime / 1000);
+          }).observe({ type: "mark", buffered: true });
+        }),
+      stage,
+    );
+  return { shownS: await timeOf("shown"), runningS: await timeOf("running") };
+}
+
+/** Waits until the nara's worker has closed itself, and then stops the service worker. */
+async function endWorkers(browser: Browser, page: Page): Promise<void> {
+  const targets = await browser.newBrowserCDPSession();
+  await waitUntil("the nara's worker has ended", async () => {
+    const { targetInfos } = await targets.send("Target.getTargets");
+    return targetInfos.every(({ type }) => type !== "shared_worker");
+  });
+  const session = await page.context().newCDPSession(page);
+  await session.send("ServiceWorker.enable");
+  await session.send("ServiceWorker.stopAllWorkers");
+}
+
 /**
- * Runs in the page, and sets a performance mark when the nara's name appears. Playwright's own
+ * Runs in the page, and sets a performance mark in the first frame of each stage. Playwright's own
  * polling can be half a second late.
  */
-function markWhenShown(): void {
-  const observer = new MutationObserver(() => {
-    if (!document.querySelector("[data-me]")?.textContent) return;
-    observer.disconnect();
-    requestAnimationFrame(() => performance.mark("shown"));
-  });
-  observer.observe(document, { childList: true, subtree: true, characterData: true });
+function markStages(): void {
+  for (const [stage, selector] of Object.entries({
+    shown: ".hero .my-name",
+    running: "[data-me]",
+  })) {
+    const observer = new MutationObserver(() => {
+      if (!document.querySelector(selector)?.textContent) return;
+      observer.disconnect();
+      requestAnimationFrame(() => performance.mark(stage));
+    });
+    observer.observe(document, { childList: true, subtree: true, characterData: true });
+  }
 }

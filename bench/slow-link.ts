@@ -22,6 +22,8 @@ export interface Link {
    * WebSocket traffic is excluded.
    */
   httpBytes(): number;
+  /** When the first request to open the plaza's WebSocket was sent, in Unix milliseconds. */
+  plazaOpenedAtMs(): number | undefined;
   close(): void;
 }
 
@@ -30,6 +32,7 @@ const packetBytes = 1460;
 export async function openLink(serverPort: number, speed: LinkSpeed): Promise<Link> {
   const [up, down] = [createDirection(speed), createDirection(speed)];
   let httpBytes = 0;
+  let plazaOpenedAtMs: number | undefined;
   const sockets = new Set<Socket>();
   const proxy = createServer({ noDelay: true, allowHalfOpen: true }, (browser) => {
     const server = connect({ port: serverPort, host: "127.0.0.1", noDelay: true });
@@ -41,6 +44,7 @@ export async function openLink(serverPort: number, speed: LinkSpeed): Promise<Li
     setTimeout(() => {
       up.carry(browser, server, () => {});
       browser.on("data", (data: Buffer) => {
+        if (data.includes("GET /mqtt")) plazaOpenedAtMs ??= Date.now();
         isWebSocket ||= /^upgrade: websocket/im.test(data.toString("latin1"));
       });
     }, speed.roundTripMs);
@@ -49,6 +53,7 @@ export async function openLink(serverPort: number, speed: LinkSpeed): Promise<Li
   return {
     url: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`,
     httpBytes: () => httpBytes,
+    plazaOpenedAtMs: () => plazaOpenedAtMs,
     close() {
       proxy.close();
       for (const socket of sockets) socket.destroy();

@@ -8,9 +8,12 @@ const timeoutS = 300;
  * @param what describes the condition, for the error message
  * @throws on timeout.
  */
-export async function waitUntil(what: string, isTrue: () => boolean): Promise<void> {
+export async function waitUntil(
+  what: string,
+  isTrue: () => boolean | Promise<boolean>,
+): Promise<void> {
   const endMs = performance.now() + timeoutS * 1000;
-  while (!isTrue()) {
+  while (!(await isTrue())) {
     if (performance.now() > endMs)
       throw new Error(`timeout after ${timeoutS} s while waiting until ${what}`);
     await sleep(100);

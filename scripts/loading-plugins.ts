@@ -9,8 +9,8 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress } from "node:zlib";
 import type { Plugin } from "vite";
-import { broken as en } from "../src/locales/en/common.ts";
-import { broken as es } from "../src/locales/es/common.ts";
+import { broken as en } from "../src/locales/en/startup.ts";
+import { broken as es } from "../src/locales/es/startup.ts";
 import { retryFailedAssets } from "../src/ui/app/retry-failed-assets.ts";
 
 /** Returns the Subresource Integrity hash of a file (https://www.w3.org/TR/sri/). */
@@ -57,7 +57,10 @@ function importAgain(path) {
   }).finally(() => clearInterval(timer)));
 }`;
 
-/** Makes every dynamic `import()` retry if the download fails or stalls. */
+/**
+ * Makes every dynamic `import()` retry if the download fails or stalls. The app's chunk is exempt,
+ * because lazy chunks import it under its original URL.
+ */
 export const repeatableImports = (): Plugin => ({
   name: "repeatable-imports",
   generateBundle: {
@@ -67,14 +70,26 @@ export const repeatableImports = (): Plugin => ({
     handler(_options, bundle) {
       for (const file of Object.values(bundle)) {
         if (file.type !== "chunk") continue;
-        // The embedded village loads the shared chunk too. An import from an entry chunk would
-        // start the main page there.
-        if (file.name === "shared" && file.imports.length > 0)
-          this.error(`A module in the shared chunk imports one from ${file.imports.join(", ")}.`);
-        const code = file.code.replace(/\bimport\((?=["`]\.\/)/g, "importAgain(");
+        const code = file.code.replace(
+          /\bimport\((?=["`]\.\/(?!app-[\w-]{8}\.js))/g,
+          "importAgain(",
+        );
         if (code !== file.code) file.code = code + importAgain;
       }
     },
+  },
+});
+
+/** Fails the build if a lazy chunk has a dependency that is not loaded yet, and so cannot be retried. */
+export const independentChunks = (): Plugin => ({
+  name: "independent-chunks",
+  applyToEnvironment: ({ name }) => name === "client",
+  generateBundle(_options, bundle) {
+    const shared = Object.values(bundle)
+      .flatMap((file) => (file.type === "chunk" ? file.imports : []))
+      .find((name) => !/\/(index|app)-/.test(name));
+    if (shared !== undefined)
+      this.error(`Lazy chunks share ${shared}. Import its modules in src/ui/app/views.tsx.`);
   },
 });
 
@@ -98,7 +113,7 @@ export const inlineFileGuard = (): Plugin => ({
  */
 export const precompress = (): Plugin => ({
   name: "precompress",
-  applyToEnvironment: ({ name }) => name === "client",
+  applyToEnvironment: ({ name }) => name === "client" || name === "village",
   async writeBundle({ dir = "" }, bundle) {
     const paths = Object.keys(bundle)
       .filter((name) => /\.(js|css)$/.test(name))

@@ -183,6 +183,7 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
  * character, nickname and namesakes, so they must use `NaraNames`.
  */
 const namingFiles = [
+  "src/ui/app/starting-screen.tsx",
   "src/ui/base/names.ts",
   "src/ui/embed/frame.ts",
   "src/ui/embed/frame-actions.ts",

@@ -76,7 +76,7 @@ for (const colorScheme of ["light", "dark"] as const) {
         }
         await page.clock.runFor(500);
       }
-      expect([...steps]).toEqual(["stirring", "condensing", "named", "in-character"]);
+      expect([...steps]).toEqual(["stirring", "condensing", "waking", "in-character"]);
     });
   });
 }

@@ -33,9 +33,9 @@ export const aura = {
 /** The animation of a nara's birth, and the nickname prompt that follows it. */
 export const birth = {
   steps: {
-    stirring: "somewhere, a nara is being born…",
+    stirring: "a nara is being born…",
     condensing: "light gathers around a brand-new soul",
-    named: "it opens its eyes, and it has a name",
+    waking: "it opens its eyes, and sees you",
     "in-character": "it already knows what it likes",
   },
   skip: "Skip the animation",

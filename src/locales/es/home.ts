@@ -30,9 +30,9 @@ export const aura: typeof english.aura = {
 
 export const birth: typeof english.birth = {
   steps: {
-    stirring: "en algún lugar está naciendo un nara…",
+    stirring: "está naciendo un nara…",
     condensing: "la luz envuelve un alma recién estrenada",
-    named: "abre los ojos y ya tiene nombre",
+    waking: "abre los ojos y te ve",
     "in-character": "ya sabe lo que le gusta",
   },
   skip: "Saltar la animación",

@@ -10,3 +10,4 @@ export * from "./notifications.ts";
 export * from "./post.ts";
 export * from "./scene.ts";
 export * from "./settings.ts";
+export * from "./startup.ts";

@@ -4,18 +4,25 @@
  * which this file calls the "host".
  */
 
-import { createEffect, createMemo, Match, Show, Switch } from "solid-js";
+import { createEffect, createMemo, type JSX, Match, Show, Switch } from "solid-js";
+import { render } from "solid-js/web";
 import type { Catalogue } from "../../locales/catalogue.ts";
+import type { Language } from "../../locales/languages.ts";
 import { addressOf } from "../../shared/addresses.ts";
 import { collectLedger, followUpdates, onBeforeUpdate } from "../../worker/page/app-updates.ts";
-import { writeLastAppearance } from "../base/appearance-cache.ts";
 import { applyAura, setThemeColour } from "../base/apply-aura.ts";
-import { useTexts } from "../base/display-context.ts";
+import type { Creatures } from "../base/creatures.ts";
 import type { Installer } from "../base/installer.ts";
+import { writeLastAppearance } from "../base/last-appearance.ts";
 import type { NaraConnection } from "../base/nara-client.ts";
-import { linkTo } from "../base/navigation.tsx";
 import { unsubscribeBrowser } from "../base/notifications.ts";
-import { createPageContext, type PageContext, usePage } from "../base/page-context.ts";
+import { linkTo } from "../base/page-address.ts";
+import {
+  createPageContext,
+  type PageContext,
+  translateDocument,
+  usePage,
+} from "../base/page-context.ts";
 import { PageProvider } from "../base/page-provider.tsx";
 import { createSessionStorage } from "../base/page-storage.ts";
 import { createTakeOver } from "../base/page-visibility.ts";
@@ -27,10 +34,26 @@ interface AppProps {
   readonly host: NaraConnection;
   readonly catalogue: Catalogue;
   readonly installer?: Installer;
+  readonly creatures?: Creatures;
+  /** Shown until the nara runs. */
+  readonly startingScreen?: JSX.Element;
+}
+
+/** Takes over `root` from the first stage (main.tsx). */
+export async function renderApp(
+  root: HTMLElement,
+  language: Language,
+  props: Omit<AppProps, "catalogue">,
+): Promise<void> {
+  const catalogue = await translateDocument(window, language);
+  // Yield, because evaluating the script and rendering would be one long task on a slow phone.
+  await new Promise((resolve) => setTimeout(resolve));
+  root.replaceChildren();
+  render(() => <App {...props} catalogue={catalogue} />, root);
 }
 
 export const App = (props: AppProps) => {
-  const context = createPageContext(props.host, props.catalogue, props.installer);
+  const context = createPageContext(props.host, props.catalogue, props.installer, props.creatures);
   guardNote(context);
   clearOnSignOut(context);
   setUpUpdates(context);
@@ -38,32 +61,25 @@ export const App = (props: AppProps) => {
   return (
     <PageProvider value={context}>
       <Boundary>
-        <Screen />
+        <Screen startingScreen={props.startingScreen} />
       </Boundary>
     </PageProvider>
   );
 };
 
-const Screen = () => {
-  const { client, lastAppearance, names, startQueue, pageStorage } = usePage();
+const Screen = ({ startingScreen }: Pick<AppProps, "startingScreen">) => {
+  const { client, startQueue, pageStorage } = usePage();
   createEffect(() => {
-    const isRunning = client.host().status === "running";
-    const { name, aura } = isRunning ? client.view.me : (lastAppearance ?? {});
-    if (!name || !aura?.primary) return;
-    const { primary, secondary } = aura;
+    if (client.host().status !== "running") return;
+    const { name, id, personality } = client.view.me;
+    const aura = { ...client.view.me.aura };
+    if (!name || !aura.primary) return;
     startQueue.add("first", () =>
-      setThemeColour(document, applyAura(document.documentElement.style, { primary, secondary })),
+      setThemeColour(document, applyAura(document.documentElement.style, aura)),
     );
-    if (!isRunning) return;
     const { nickname } = client.view.preferences;
-    writeLastAppearance(pageStorage, { name, nickname, aura: { primary, secondary } });
+    writeLastAppearance(pageStorage, { name, nickname, id, aura, personality });
   });
-  const startingScreen = (
-    <StartingScreen
-      name={lastAppearance && names.shownName(lastAppearance.name)}
-      error={client.hostError()}
-    />
-  );
   /** Returns the third-party website whose embedded village the user's nara is visiting, if any. */
   const website = (): string | undefined => {
     const host = client.host();
@@ -98,23 +114,6 @@ const Screen = () => {
         <Current />
       </Boundary>
     </Show>
-  );
-};
-
-interface StartingScreenProps {
-  /** The name of the nara. Undefined on the first visit. */
-  readonly name: string | undefined;
-  readonly error: string | undefined;
-}
-
-/** The splash screen that is shown until the nara runs. */
-const StartingScreen = (props: StartingScreenProps) => {
-  const texts = useTexts("firstScreen");
-  return (
-    <main class="splash">
-      <h1>{props.name ?? texts.starting}</h1>
-      <p role="status">{props.error ?? (props.name && texts.isStarting)}</p>
-    </main>
   );
 };
 

@@ -9,7 +9,6 @@ import { render } from "solid-js/web";
 import { inAppBrowser as en } from "../../locales/en/in-app-browser.ts";
 import { inAppBrowser as es } from "../../locales/es/in-app-browser.ts";
 import type { Language } from "../../locales/languages.ts";
-import { CardScreen } from "../components/layout.tsx";
 
 const textsIn = { en, es } satisfies Record<Language, typeof en>;
 
@@ -34,26 +33,29 @@ const Suggestion = (props: { readonly language: Language; onContinue(): void }) 
     setCopied(document.execCommand("copy"));
   };
   return (
-    <CardScreen title={texts.title}>
-      <p>{texts.reason}</p>
-      <Show when={linkToRealBrowser(location, navigator.userAgent)}>
-        {(link) => (
-          <a class="button primary" href={link()}>
-            {texts.open}
-          </a>
-        )}
-      </Show>
-      <p class="help">{texts.otherWays}</p>
-      <div class="field-row">
-        <input ref={field} readonly dir="ltr" aria-label={texts.link} value={location.href} />
-        <button type="button" aria-live="polite" onClick={copy}>
-          {isCopied() ? texts.copied : texts.copy}
+    <main class="splash">
+      <h1>{texts.title}</h1>
+      <div class="splash-card">
+        <p>{texts.reason}</p>
+        <Show when={linkToRealBrowser(location, navigator.userAgent)}>
+          {(link) => (
+            <a class="button primary" href={link()}>
+              {texts.open}
+            </a>
+          )}
+        </Show>
+        <p class="help">{texts.otherWays}</p>
+        <div class="field-row">
+          <input ref={field} readonly dir="ltr" aria-label={texts.link} value={location.href} />
+          <button type="button" aria-live="polite" onClick={copy}>
+            {isCopied() ? texts.copied : texts.copy}
+          </button>
+        </div>
+        <button type="button" class="link" onClick={props.onContinue}>
+          {texts.continueHere}
         </button>
       </div>
-      <button type="button" class="link" onClick={props.onContinue}>
-        {texts.continueHere}
-      </button>
-    </CardScreen>
+    </main>
   );
 };
 

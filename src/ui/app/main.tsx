@@ -1,18 +1,20 @@
 /**
- * The entry point of the app: connects to the host (the worker that runs the nara) and renders the
- * page.
+ * The entry point and first stage of the app: connects to the host (the worker that runs the nara),
+ * shows the nara, and then loads the rest of the page (docs/explanation/loading.md).
  */
-import { createRoot } from "solid-js";
-import { render } from "solid-js/web";
+import { children, createRoot, createSignal } from "solid-js";
 import { findInvitationCode, withDecodedHash } from "../../shared/addresses.ts";
 import { mainWorkerName } from "../../worker/base/worker-names.ts";
 import { connectToHost } from "../../worker/page/connect.ts";
-import { readLastAppearance } from "../base/appearance-cache.ts";
+import { createCreatures, createLandscapeMotion } from "../base/creatures.ts";
 import { createInstaller, isInAppBrowser, isIosApp } from "../base/installer.ts";
-import { isSignInAddress } from "../base/navigation.tsx";
-import { preferredLanguage, translateDocument } from "../base/page-context.ts";
+import { readLastAppearance } from "../base/last-appearance.ts";
+import { isSignInAddress } from "../base/page-address.ts";
+import { preferredLanguage, startupTexts } from "../base/page-language.ts";
 import { createPageStorage } from "../base/page-storage.ts";
-import { App } from "./app.tsx";
+import { afterNextFrame } from "../base/start-queue.ts";
+import { cachedPreview, nextPreview } from "./preview.ts";
+import { StartingScreen } from "./starting-screen.tsx";
 
 const address = withDecodedHash(location.href);
 if (address !== location.href) history.replaceState(history.state, "", address);
@@ -20,31 +22,63 @@ if (address !== location.href) history.replaceState(history.state, "", address);
 // Created first, because the browser may fire `beforeinstallprompt` before the page is rendered.
 const installer = createRoot(() => createInstaller(window));
 
-/**
- * Yields to the event loop. Without yielding, evaluating the scripts, reading storage and rendering
- * would be one long task on a slow phone.
- */
-const nextTask = () => new Promise((resolve) => setTimeout(resolve));
+const root = document.getElementById("page");
+if (root !== null) void start(root);
 
-void translateDocument(window, preferredLanguage(window)).then(async (catalogue) => {
-  await nextTask();
-  const root = document.getElementById("page");
-  if (root === null) return;
-  const { language } = catalogue;
-  const hasNaraElsewhere = isSignInAddress() || isIosApp(window);
-  const hasNara = readLastAppearance(createPageStorage(window)) !== undefined;
-  if (!hasNara && !isIosApp(window) && isInAppBrowser(navigator.userAgent)) {
+async function start(root: HTMLElement): Promise<void> {
+  const language = preferredLanguage(window);
+  const texts = startupTexts[language];
+  const pageStorage = createPageStorage(window);
+  const lastAppearance = readLastAppearance(pageStorage);
+  const { documentElement } = document;
+  documentElement.lang = language;
+  documentElement.toggleAttribute(
+    "data-without-eyes",
+    pageStorage.read("without-eyes") !== undefined,
+  );
+  if (lastAppearance === undefined && !isIosApp(window) && isInAppBrowser(navigator.userAgent)) {
     // If the module fails to load, skip the suggestion and create the nara in the in-app browser.
     const screen = await import("./in-app-browser.tsx").catch(() => undefined);
     await screen?.suggestRealBrowser(root, language);
   }
-  await nextTask();
+
+  const hasNaraElsewhere = isSignInAddress() || isIosApp(window);
   const host = connectToHost(
     mainWorkerName,
     hasNaraElsewhere,
     language,
     findInvitationCode(location.hash),
   );
-  root.replaceChildren();
-  render(() => <App host={host} catalogue={catalogue} installer={installer} />, root);
-});
+  const [nara, setNara] = createSignal(cachedPreview(lastAppearance));
+  const [hostError, setHostError] = createSignal<string>();
+  host.onMessage(
+    (message) => message.type === "state" && setNara((shown) => nextPreview(shown, message.state)),
+  );
+  host.onError((error) => setHostError(error && texts.client.hostErrors[error.type]));
+  host.hello();
+
+  const creatures = createCreatures(window, createLandscapeMotion(document));
+  const startingScreen = createRoot(() =>
+    children(() => (
+      <StartingScreen
+        nara={nara()}
+        error={hostError()}
+        texts={texts.firstScreen}
+        creatures={creatures}
+      />
+    ))(),
+  ) as HTMLElement;
+  root.replaceChildren(startingScreen);
+
+  // Unless the nara is cached, it waits for the worker's script, which gets the whole bandwidth.
+  if (nara() === undefined)
+    await new Promise((resolve) => {
+      host.onMessage(resolve);
+      host.onError(resolve);
+    });
+  await new Promise<void>((resolve) => afterNextFrame(window, resolve));
+  const app = import("./app.tsx");
+  // retry-failed-assets.ts reports a failure, and reloads the page.
+  dispatchEvent(new CustomEvent("nara-download", { detail: app }));
+  await (await app).renderApp(root, language, { host, installer, creatures, startingScreen });
+}

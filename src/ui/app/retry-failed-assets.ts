@@ -9,10 +9,9 @@ import type { Language } from "../../locales/languages.ts";
 export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["broken"]>>): void {
   /** A download that takes longer than this is considered stalled. */
   const timeoutMs = 20_000;
-  let hasStarted = false;
   let retryDelayMs = 1000;
+  let hasFailed = false;
   let isRestarting = false;
-  let isOnlySlow = false;
   const scheduleRetry = (run: () => void): void => {
     setTimeout(run, retryDelayMs);
     retryDelayMs = Math.min(1.5 * retryDelayMs, 60_000);
@@ -29,7 +28,8 @@ export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["
     const signal = AbortSignal.timeout(3 * timeoutMs);
     const response = await fetch("src" in file ? file.src : file.href, { cache: "reload", signal });
     await response.blob();
-    if (!response.headers.get("content-type")?.includes("javascript"))
+    // A script is gone if the server has another build, which the reload will load.
+    if (response.status !== 404 && !response.headers.get("content-type")?.includes("javascript"))
       throw new Error(response.url);
   };
 
@@ -42,12 +42,14 @@ export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["
       "script[src], link[rel=modulepreload]",
     );
     Promise.all([...files].map(download)).then(
-      () => (isOnlySlow && hasStarted) || location.reload(),
-      () => scheduleRetry(reloadWhenPossible),
+      () => isRestarting && location.reload(),
+      () => isRestarting && scheduleRetry(reloadWhenPossible),
     );
   };
 
-  const restart = (): void => {
+  /** @param slowStage cancels the restart if it loads after all */
+  const restart = (slowStage?: Promise<unknown>): void => {
+    hasFailed ||= slowStage === undefined;
     if (isRestarting) return;
     isRestarting = true;
     const texts = textsIn[navigator.language.slice(0, 2) as Language] ?? textsIn.en;
@@ -57,7 +59,13 @@ export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["
     const button = document.createElement("button");
     button.textContent = texts.reload;
     button.onclick = () => location.reload();
-    document.querySelector(".splash")?.append(notice, button);
+    document.querySelector("#page > main")?.append(notice, button);
+    void slowStage?.then(() => {
+      if (hasFailed) return;
+      isRestarting = false;
+      notice.remove();
+      button.remove();
+    });
     // If this page load was already a reload, wait longer, to avoid a tight reload loop.
     const [navigation] = performance.getEntriesByType(
       "navigation",
@@ -73,14 +81,13 @@ export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["
     if (type === "error" || target.sheet?.cssRules.length === 0)
       scheduleRetry(() => replaceStyles(target));
   };
-  document.addEventListener("DOMContentLoaded", () => {
-    hasStarted = true;
-  });
-  setTimeout(() => {
-    if (hasStarted || isRestarting) return;
-    isOnlySlow = true;
-    restart();
-  }, timeoutMs);
+  /** Restarts if a stage of the page fails to load, or stalls. */
+  const watch = (stage: Promise<unknown>): void => {
+    const timer = setTimeout(restart, timeoutMs, stage);
+    stage.catch(() => restart()).finally(() => clearTimeout(timer));
+  };
+  watch(new Promise((resolve) => document.addEventListener("DOMContentLoaded", resolve)));
+  addEventListener("nara-download", (event) => watch((event as CustomEvent).detail));
   document.addEventListener("error", check, true);
   document.addEventListener("load", check, true);
   // A truncated script fires no `error` event on its element, but throws a `SyntaxError`.

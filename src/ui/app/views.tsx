@@ -24,15 +24,9 @@ import {
 } from "../../shared/addresses.ts";
 import { useTexts } from "../base/display-context.ts";
 import { useSubject } from "../base/friend-names.ts";
-import {
-  basePath,
-  createIsPane,
-  Link,
-  putPageBelowSheet,
-  usesHashRouting,
-  useView,
-} from "../base/navigation.tsx";
+import { createIsPane, Link, putPageBelowSheet, useView } from "../base/navigation.tsx";
 import { followNotifications } from "../base/notifications.ts";
+import { basePath, usesHashRouting } from "../base/page-address.ts";
 import { usePage } from "../base/page-context.ts";
 import { watchHiddenTime, waveOnReturn } from "../base/page-visibility.ts";
 import { dayOf } from "../base/time.ts";
@@ -46,6 +40,12 @@ import { showOnAppIcon, UnreadCount } from "../features/post/letters/unread-lett
 import { recordMeetings } from "../features/residents/residents.tsx";
 import { NameNotice } from "../features/settings/name-notice.tsx";
 import { StorageNotice } from "../features/settings/storage-notice.tsx";
+// Several lazy chunks use these modules. As chunks of their own, their downloads could not be
+// retried (docs/explanation/loading.md).
+import "../../locales/es/common.ts";
+import "../../nara/trust/personality-filter.ts";
+import "../components/controls.tsx";
+import "../features/dreams/attainable-places.ts";
 
 export const WithLazyViews = createLazyComponent(() => import("./lazy-views.tsx"));
 

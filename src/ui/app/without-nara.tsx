@@ -7,7 +7,7 @@ import { Match, onCleanup, type ParentProps, Show, Switch } from "solid-js";
 import type { HostState } from "../../worker/protocol.ts";
 import { useTexts } from "../base/display-context.ts";
 import { isIosApp } from "../base/installer.ts";
-import { homeHref, isKeepAddress, isSignInAddress } from "../base/navigation.tsx";
+import { homeHref, isKeepAddress, isSignInAddress } from "../base/page-address.ts";
 import { usePage } from "../base/page-context.ts";
 import { fetchReplacedNaras } from "../base/replaced-nara-list.ts";
 import { Fold } from "../components/controls.tsx";

@@ -9,9 +9,9 @@ import { sampleView } from "../testing/sample-view.ts";
 import {
   createAppearanceCache,
   maxCachedAppearances,
-  readLastAppearance,
   rememberedNaras,
 } from "./appearance-cache.ts";
+import { readLastAppearance } from "./last-appearance.ts";
 import { createPageStorage } from "./page-storage.ts";
 
 const fox: NeighbourView = { ...sampleView(1, 1e12).neighbours[0]!, online: "ONLINE" };

@@ -13,7 +13,7 @@
 
 import * as v from "valibot";
 import { characters } from "../../app/base/characters.ts";
-import type { Aura, NaraAppearance, NeighbourView } from "../../app/view/view.ts";
+import type { NaraAppearance, NeighbourView } from "../../app/view/view.ts";
 import { browserBadge } from "./names.ts";
 import { type PageStorage, parseJson } from "./page-storage.ts";
 
@@ -142,34 +142,4 @@ const parseAppearanceCache = (text: string | undefined): Map<string, string> => 
       known.set(String(key), serialiseAppearance({ character: undefined, ...appearance.output }));
   }
   return known;
-};
-
-// The names and aura of the user's own nara are stored too, so that the next visit can show them
-// before the nara has started.
-
-export interface LastAppearance {
-  readonly name: string;
-  readonly nickname?: string | undefined;
-  readonly aura: Aura;
-}
-
-const lastAppearanceKey = "looks";
-
-const lastAppearanceSchema = v.object({
-  name: v.string(),
-  nickname: v.optional(v.string()),
-  aura: v.object({ primary: v.string(), secondary: v.string() }),
-});
-
-/**
- * Returns the stored name and aura. Returns undefined on the first visit, if the entry is corrupt,
- * or if storage is denied.
- */
-export const readLastAppearance = (pageStorage: PageStorage): LastAppearance | undefined => {
-  const stored = v.safeParse(lastAppearanceSchema, parseJson(pageStorage.read(lastAppearanceKey)));
-  return stored.success ? stored.output : undefined;
-};
-
-export const writeLastAppearance = (pageStorage: PageStorage, appearance: LastAppearance): void => {
-  pageStorage.write(lastAppearanceKey, JSON.stringify(appearance));
 };

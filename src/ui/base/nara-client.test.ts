@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { NeighbourView } from "../../app/view/view.ts";
-import { client as clientTexts } from "../../locales/en/common.ts";
+import { client as clientTexts } from "../../locales/en/startup.ts";
 import { buildId, type ToHost, type ToPage } from "../../worker/protocol.ts";
 import { runningState } from "../testing/fake-host.ts";
 import { createInMemoryPageStorage } from "../testing/in-memory-page-storage.ts";

@@ -15,19 +15,13 @@ import {
 } from "solid-js";
 import { createStore } from "solid-js/store";
 import { type Catalogue, languages, loadCatalogue } from "../../locales/catalogue.ts";
-import { firstLanguageIn } from "../../locales/language-tags.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { CreatureAppearance } from "../../shared/creature/drawing.ts";
-import {
-  createAppearanceCache,
-  type LastAppearance,
-  type RememberedNara,
-  readLastAppearance,
-  rememberedNaras,
-} from "./appearance-cache.ts";
+import { createAppearanceCache, type RememberedNara, rememberedNaras } from "./appearance-cache.ts";
 import { createCreatures, createLandscapeMotion } from "./creatures.ts";
 import type { DisplayContext } from "./display-context.ts";
 import { createInstaller, type Installer } from "./installer.ts";
+import { type LastAppearance, readLastAppearance } from "./last-appearance.ts";
 import { createNames, type KnownNara, listKnownNaras } from "./names.ts";
 import {
   createNaraClient,
@@ -127,6 +121,7 @@ export const createPageContext = (
   host: NaraConnection,
   catalogue: Catalogue,
   installer = createInstaller(window),
+  creatures = createCreatures(window, createLandscapeMotion(document)),
 ): PageContext => {
   const pageStorage = createPageStorage(window);
   const lastAppearance = readLastAppearance(pageStorage);
@@ -159,7 +154,7 @@ export const createPageContext = (
     catalogue: { ...catalogue, jokes },
     identifyPostcard,
     introduceResident,
-    creatures: createCreatures(window, createLandscapeMotion(document)),
+    creatures,
     appearanceOf: (name) =>
       [client.view.me, ...client.view.neighbours, ...absent()].find((nara) => nara.name === name),
     recentLines: createRecentLines(client.nowMs),
@@ -208,19 +203,6 @@ function createPageFlags(pageStorage: PageStorage): PageFlags {
   };
 }
 
-/** The local storage key of the language that the user has chosen. */
-const languageKey = "language";
-
-/**
- * Returns the language that the user has chosen, or else the first supported language that the
- * browser prefers.
- */
-export const preferredLanguage = (page: Window): Language =>
-  firstLanguageIn(languages, [
-    createPageStorage(page).read(languageKey) ?? "",
-    ...page.navigator.languages,
-  ]);
-
 /** Loads the texts of a language, and sets the document's `lang` and `dir` attributes. */
 export async function translateDocument(page: Window, language: Language): Promise<Catalogue> {
   const catalogue = await loadCatalogue(language);
@@ -231,7 +213,3 @@ export async function translateDocument(page: Window, language: Language): Promi
   if (root.dir !== direction) root.dir = direction;
   return catalogue;
 }
-
-/** Stores the language for subsequent page loads. Returns false if storage is denied or full. */
-export const storeLanguage = (pageStorage: PageStorage, language: Language): boolean =>
-  pageStorage.write(languageKey, language);

@@ -85,7 +85,7 @@ export const betweenFrames = (page: Window, isFirstVisit: boolean): ((run: () =>
 };
 
 /** Calls `run` after the browser has painted the next frame. */
-const afterNextFrame = (page: Window, run: () => void): void => {
+export const afterNextFrame = (page: Window, run: () => void): void => {
   const frame = page.requestAnimationFrame(() => {
     page.clearTimeout(timer);
     page.setTimeout(run);

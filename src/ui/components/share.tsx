@@ -8,7 +8,8 @@ import { createSignal, type JSX, type ParentProps, Show } from "solid-js";
 import { addressOf } from "../../shared/addresses.ts";
 import { useTexts } from "../base/display-context.ts";
 import { iframePathOf, naraSnippet, villageLine, withLanguage } from "../base/embedding.ts";
-import { LinkButton, linkTo } from "../base/navigation.tsx";
+import { LinkButton } from "../base/navigation.tsx";
+import { linkTo } from "../base/page-address.ts";
 import { usePage } from "../base/page-context.ts";
 import { createFeedback, Feedback } from "./feedback.tsx";
 

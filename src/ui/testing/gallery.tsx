@@ -10,7 +10,8 @@
 import { render } from "solid-js/web";
 import type { HostState } from "../../worker/protocol.ts";
 import { App } from "../app/app.tsx";
-import { preferredLanguage, translateDocument } from "../base/page-context.ts";
+import { translateDocument } from "../base/page-context.ts";
+import { preferredLanguage } from "../base/page-language.ts";
 import { createFakeHost, greeting, newbornState, offlinePlaza, runningState } from "./fake-host.ts";
 import { sampleEntry, sampleNeighbour } from "./sample-view.ts";
 

@@ -256,8 +256,14 @@ function hostStateOf(
   restoredId: string | undefined,
 ): HostState {
   const state = machine.state();
-  if (isTransient(state))
-    return { status: "starting", ...("identity" in state && { me: previewOf(state.identity) }) };
+  if (isTransient(state)) {
+    if (!("identity" in state)) return { status: "starting" };
+    const { identity } = state;
+    return {
+      status: "starting",
+      me: { ...previewOf(identity), isNewborn: identity.isNewborn === true },
+    };
+  }
   switch (state.status) {
     case "soul-unreadable":
     case "signed-out":

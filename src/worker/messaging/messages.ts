@@ -159,7 +159,7 @@ export type HostState =
    * `me` is sent as soon as the soul is known, without waiting for the runtime. The nara may still
    * turn out to be erased or running elsewhere, or have to take another name.
    */
-  | { readonly status: "starting"; readonly me?: NaraPreview }
+  | { readonly status: "starting"; readonly me?: NaraPreview & { readonly isNewborn: boolean } }
   | {
       readonly status: "running";
       readonly view: PageView;

@@ -1,5 +1,5 @@
-import { broken as en } from "../../locales/en/common.ts";
-import { broken as es } from "../../locales/es/common.ts";
+import { broken as en } from "../../locales/en/startup.ts";
+import { broken as es } from "../../locales/es/startup.ts";
 import { firstLanguageIn } from "../../locales/language-tags.ts";
 
 const textsIn = { en, es };

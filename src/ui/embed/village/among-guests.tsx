@@ -5,7 +5,7 @@
  */
 import { onMount, Show } from "solid-js";
 import { useTexts } from "../../base/display-context.ts";
-import { homeHref } from "../../base/navigation.tsx";
+import { homeHref } from "../../base/page-address.ts";
 import { usePage } from "../../base/page-context.ts";
 import { GuardedButton } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";

@@ -17,7 +17,7 @@ import { connectToHost } from "../../../worker/page/connect.ts";
 import { applyAura } from "../../base/apply-aura.ts";
 import { useTexts } from "../../base/display-context.ts";
 import { iframePathOf, subscribeToNara } from "../../base/embedding.ts";
-import { linkWithSecret } from "../../base/navigation.tsx";
+import { linkWithSecret } from "../../base/page-address.ts";
 import {
   createPageContext,
   type PageContext,

@@ -16,8 +16,8 @@ import {
   type NaraClient,
   syncStateOf,
 } from "../../base/nara-client.ts";
-import { linkWithSecret } from "../../base/navigation.tsx";
 import { fetchOperatorInfo, findMainOrigin } from "../../base/operator-info.ts";
+import { linkWithSecret } from "../../base/page-address.ts";
 import { usePage } from "../../base/page-context.ts";
 import { runAfter } from "../../base/scoped.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";

@@ -7,7 +7,7 @@ import type { NaraView } from "../../../app/view/view-parts.ts";
 import { addressOf, findInvitationCode } from "../../../shared/addresses.ts";
 import { useTexts } from "../../base/display-context.ts";
 import { subjectOf } from "../../base/friend-names.ts";
-import { Link, LinkButton, linkTo, useViews } from "../../base/navigation.tsx";
+import { Link, LinkButton, useViews } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { createQuery } from "../../base/query.ts";
 import { runEvery } from "../../base/scoped.ts";
@@ -19,6 +19,7 @@ import { CopyButton, ShareLink } from "../../components/share.tsx";
 import { isOnLoopback, LoopbackNotice, qrCodeOf } from "../devices/codes.tsx";
 import { CardName } from "./requests.tsx";
 import "./friends.css";
+import { linkTo } from "../../base/page-address.ts";
 
 type OwnInvitation = FriendsView["invitations"][number];
 

@@ -30,22 +30,16 @@ export const Hero = (props: {
     <section class="hero" aria-label={texts.yourNara} ref={hero}>
       <button type="button" class="pat" aria-label={texts.pat(shownName())}>
         <span class="figure">
-          <Deferred isFirst>
-            <Creature
-              appearance={me}
-              mood={newbornMoods[props.birth.step()] ?? props.sleep ?? mood()}
-            />
-          </Deferred>
+          <Creature
+            appearance={me}
+            mood={newbornMoods[props.birth.step()] ?? props.sleep ?? mood()}
+          />
         </span>
       </button>
       <div class="plate">
-        <h1 class="my-name" aria-label={isBeingBorn() ? shownName() : undefined}>
+        <h1 class="my-name">
           <bdi translate="no" data-me={me.name}>
-            <Show when={isBeingBorn()} fallback={shownName()}>
-              <For each={shownName().split(/(?<=[ -])/)}>
-                {(word, index) => <span style={{ "--at": index() }}>{word}</span>}
-              </For>
-            </Show>
+            {shownName()}
           </bdi>
         </h1>
         <p class="identity">{common.character(me.personality).join(", ")}</p>
@@ -64,11 +58,11 @@ export const Hero = (props: {
   );
 };
 
-/** The nara's mood in each step of the birth animation. It sleeps until its name appears. */
+/** The nara's mood in each step of the birth animation. */
 const newbornMoods: Partial<Record<BirthStep, Mood>> = {
   stirring: "asleep",
   condensing: "asleep",
-  named: "startled",
+  waking: "startled",
   "in-character": "happy",
 };
 
@@ -116,14 +110,14 @@ const placeMote = (mote: HTMLElement, index: number): void => {
  * The steps of the birth animation, in order. `home` is the final state. Later visits skip the
  * animation and start in `home`.
  */
-export type BirthStep = "stirring" | "condensing" | "named" | "in-character" | "home";
+export type BirthStep = "stirring" | "condensing" | "waking" | "in-character" | "home";
 
 const transitions: Readonly<
   Record<BirthStep, { readonly durationMs: number; readonly next: BirthStep }>
 > = {
   stirring: { durationMs: 1700, next: "condensing" },
-  condensing: { durationMs: 2300, next: "named" },
-  named: { durationMs: 1900, next: "in-character" },
+  condensing: { durationMs: 2300, next: "waking" },
+  waking: { durationMs: 1900, next: "in-character" },
   "in-character": { durationMs: 2100, next: "home" },
   home: { durationMs: 0, next: "home" },
 };

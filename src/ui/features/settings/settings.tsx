@@ -12,7 +12,7 @@ import { canSync, syncStateOf } from "../../base/nara-client.ts";
 import { useViews } from "../../base/navigation.tsx";
 import { useNotifications } from "../../base/notifications.ts";
 import { fetchOperatorInfo, findMainOrigin } from "../../base/operator-info.ts";
-import { storeLanguage, usePage } from "../../base/page-context.ts";
+import { usePage } from "../../base/page-context.ts";
 import { fetchReplacedNaras } from "../../base/replaced-nara-list.ts";
 import {
   Confirmation,
@@ -36,6 +36,7 @@ import { SignIn } from "./sign-in.tsx";
 import { DeleteNara, SignOut } from "./sign-out.tsx";
 import { StorageNotice } from "./storage-notice.tsx";
 import "../moderation/moderation.css";
+import { storeLanguage } from "../../base/page-language.ts";
 
 /**
  * Renders the dialog. If the URL has the query parameter `backup`, the backup button gets the

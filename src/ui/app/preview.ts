@@ -1,0 +1,27 @@
+/**
+ * Decides which nara the page shows before the nara runs. A nickname is user data, which only the
+ * runtime can read. So a nara is shown only if it is newborn or the last visit has cached its names,
+ * and never under a name that the user has replaced.
+ */
+import type { CreatureAppearance } from "../../shared/creature/drawing.ts";
+import type { HostState } from "../../worker/protocol.ts";
+import type { LastAppearance } from "../base/last-appearance.ts";
+
+export interface Preview extends CreatureAppearance {
+  readonly nickname?: string | undefined;
+  readonly isNewborn?: boolean;
+}
+
+/** Returns the nara to show until the host has identified the stored soul. */
+export const cachedPreview = (last: LastAppearance | undefined): Preview | undefined =>
+  last?.id === undefined || last.personality === undefined
+    ? undefined
+    : { ...last, id: last.id, personality: last.personality };
+
+/** Returns the nara to show in place of `shown` once the host has reported its state. */
+export function nextPreview(shown: Preview | undefined, state: HostState): Preview | undefined {
+  if (state.status === "running") return state.view.me.id === shown?.id ? shown : undefined;
+  if (state.status !== "starting") return undefined;
+  if (state.me === undefined || state.me.id === shown?.id) return shown;
+  return state.me.isNewborn ? state.me : undefined;
+}
