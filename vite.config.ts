@@ -8,8 +8,8 @@ import { build, defineConfig, type EnvironmentOptions, type Plugin } from "vite"
 import { VitePWA } from "vite-plugin-pwa";
 import solid from "vite-plugin-solid";
 import {
+  appChunkOf,
   computeBuildId,
-  independentChunks,
   inlineFileGuard,
   integrityOf,
   precompress,
@@ -82,7 +82,6 @@ export default defineConfig({
   plugins: [
     solid({ solid: { moduleName: "/src/ui/base/dom-guard.ts" } }),
     serviceWorker,
-    independentChunks(),
     inlineFileGuard(),
     { ...repeatableImports(), applyToEnvironment: ({ name }) => name !== "ssr" },
     precompress(),
@@ -92,7 +91,19 @@ export default defineConfig({
   builder: {},
   build: { outDir: "dist/page" },
   environments: {
-    client: {},
+    client: {
+      build: {
+        rolldownOptions: {
+          preserveEntrySignatures: "allow-extension",
+          output: {
+            codeSplitting: {
+              includeDependenciesRecursively: false,
+              groups: [{ name: appChunkOf }],
+            },
+          },
+        },
+      },
+    },
     // The village is built separately, so that neither page loads code that only the other uses.
     village: {
       consumer: "client",

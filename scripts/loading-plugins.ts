@@ -8,7 +8,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress } from "node:zlib";
-import type { Plugin } from "vite";
+import type { Plugin, Rolldown } from "vite";
 import { broken as en } from "../src/locales/en/startup.ts";
 import { broken as es } from "../src/locales/es/startup.ts";
 import { retryFailedAssets } from "../src/ui/app/retry-failed-assets.ts";
@@ -80,18 +80,21 @@ export const repeatableImports = (): Plugin => ({
   },
 });
 
-/** Fails the build if a lazy chunk has a dependency that is not loaded yet, and so cannot be retried. */
-export const independentChunks = (): Plugin => ({
-  name: "independent-chunks",
-  applyToEnvironment: ({ name }) => name === "client",
-  generateBundle(_options, bundle) {
-    const shared = Object.values(bundle)
-      .flatMap((file) => (file.type === "chunk" ? file.imports : []))
-      .find((name) => !/\/(index|app)-/.test(name));
-    if (shared !== undefined)
-      this.error(`Lazy chunks share ${shared}. Import its modules in src/ui/app/views.tsx.`);
-  },
-});
+/**
+ * Assigns the page's second stage, and all code that lazy chunks share, to the chunk `app`. Lazy
+ * chunks then have no dependencies of their own, whose failed downloads could not be retried.
+ */
+export function appChunkOf(id: string, graph: Rolldown.ChunkingContext): "app" | undefined {
+  const dependents = new Set([id]);
+  const lazyRoots: string[] = [];
+  for (const dependent of dependents) {
+    const module = graph.getModuleInfo(dependent);
+    if (module === null || module.isEntry) return undefined;
+    if (module.dynamicImporters.length > 0) lazyRoots.push(dependent);
+    for (const importer of module.importers) dependents.add(importer);
+  }
+  return lazyRoots.length > 1 || lazyRoots[0]?.endsWith("/app/app.tsx") ? "app" : undefined;
+}
 
 /**
  * Inlines `retryFailedAssets`, which retries failed script and style downloads, into each HTML

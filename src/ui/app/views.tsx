@@ -40,12 +40,6 @@ import { showOnAppIcon, UnreadCount } from "../features/post/letters/unread-lett
 import { recordMeetings } from "../features/residents/residents.tsx";
 import { NameNotice } from "../features/settings/name-notice.tsx";
 import { StorageNotice } from "../features/settings/storage-notice.tsx";
-// Several lazy chunks use these modules. As chunks of their own, their downloads could not be
-// retried (docs/explanation/loading.md).
-import "../../locales/es/common.ts";
-import "../../nara/trust/personality-filter.ts";
-import "../components/controls.tsx";
-import "../features/dreams/attainable-places.ts";
 
 export const WithLazyViews = createLazyComponent(() => import("./lazy-views.tsx"));
 

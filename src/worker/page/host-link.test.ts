@@ -91,6 +91,20 @@ test("a page that closes before it has its lock never says hello", async () => {
   expect(await page.locks.tryAcquire("page 1")).toBeDefined();
 });
 
+test("a host that cannot load its runtime is reported, and replaced with backoff", async () => {
+  const page = setUp();
+  page.link.hello();
+  for (const [index, delayMs] of [2000, 4000].entries()) {
+    page.workers[index]?.deliver(welcome);
+    page.workers[index]?.deliver({ type: "aborted" });
+    await page.clock.advance(delayMs - 1);
+    expect(page.errors.at(-1)).toEqual({ type: "unreachable" });
+    expect(page.workers).toHaveLength(index + 1);
+    await page.clock.advance(1);
+    expect(page.workers).toHaveLength(index + 2);
+  }
+});
+
 test("the worker is reopened with exponential backoff until it responds", async () => {
   const page = setUp();
   page.link.hello();

@@ -9,7 +9,7 @@ import { publicName } from "../../../src/shared/display-name.ts";
 /** Returns the display name of a nara that has neither a nickname nor a character. */
 export const shortName = (name: string): string => publicName({ name });
 
-/** Opens a page, waits until its nara has a name, and returns that name. */
+/** Opens a page, waits until its nara runs, and returns its name. */
 export async function visit(page: Page, url: string): Promise<string> {
   await page.goto(url);
   return naraNameOn(page);
@@ -69,7 +69,7 @@ export async function missedEventsAreFetched(page: Page): Promise<void> {
   await page.keyboard.press("Escape");
 }
 
-/** Returns the full name of the page's own nara. */
+/** Waits until the page's nara runs, and returns its full name. The starting screen has no `data-me`. */
 export async function naraNameOn(page: Page): Promise<string> {
   const me = page.locator("[data-me]").first();
   await expect(me).toHaveText(/\S/);

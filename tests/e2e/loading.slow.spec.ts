@@ -1,0 +1,95 @@
+/** The page shows its nara before the second stages have loaded (docs/explanation/loading.md). */
+import { expect, type Page, test } from "@playwright/test";
+import { faults, type Gateway, startGateway } from "./support/gateway.ts";
+import { naraNameOn, navigateTo, shortName, visit } from "./support/nara-page.ts";
+import { copyAsNextBuild } from "./support/next-build.ts";
+import { startServerOf } from "./support/server.ts";
+import { serverForAllTests } from "./support/shared-server.ts";
+
+const server = serverForAllTests("--residents", "1");
+let gateway: Gateway;
+test.beforeEach(async () => {
+  gateway = await startGateway(server.url);
+});
+test.afterEach(() => gateway.stop());
+
+const app = /assets\/app-.{8}\.js/;
+const runtime = /assets\/.*runtime/;
+const heading = (page: Page) => page.locator(".my-name");
+const patButton = (page: Page) => page.getByRole("button", { name: /^Pat / });
+
+for (const width of [390, 1280]) {
+  test(`a newborn reacts to a pat, and stays in place when it runs, at ${width} px`, async ({
+    page,
+  }, info) => {
+    await page.setViewportSize({ width, height: 800 });
+    gateway.injectFault(new RegExp(`${app.source}|${runtime.source}`), faults["no response"]);
+    await page.goto(gateway.url, { waitUntil: "commit" });
+    await patButton(page).click();
+    await expect(page.locator(".creature")).toHaveAttribute("data-mood", "stirring");
+    await page.screenshot({ path: info.outputPath("starting.png") });
+    const describe = () =>
+      Promise.all([
+        heading(page).textContent(),
+        heading(page).boundingBox(),
+        patButton(page).boundingBox(),
+      ]);
+    const before = await describe();
+    gateway.clearFault();
+    await page.locator("[data-me]").waitFor();
+    expect(await describe()).toEqual(before);
+  });
+}
+
+for (const host of ["SharedWorker", "leading tab"]) {
+  test(`two tabs get one nara from a ${host} whose runtime fails to load at first`, async ({
+    context,
+  }) => {
+    if (host !== "SharedWorker")
+      await context.addInitScript(() => Reflect.deleteProperty(window, "SharedWorker"));
+    gateway.injectFault(runtime, faults["a captive portal page"]);
+    const tabs = [await context.newPage(), await context.newPage()] as const;
+    await Promise.all(tabs.map((tab) => tab.goto(gateway.url)));
+    for (const tab of tabs) await expect(tab.getByText("Couldn't load your nara")).toBeVisible();
+    gateway.clearFault();
+    expect(await naraNameOn(tabs[0])).toBe(await naraNameOn(tabs[1]));
+  });
+}
+
+test("the app and its lazy views recover from a cached bad response", async ({ page }, info) => {
+  await page.setViewportSize({ width: 390, height: 800 });
+  gateway.injectFault(app, faults["a captive portal page"]);
+  await page.goto(gateway.url);
+  await expect(heading(page)).toBeVisible();
+  await expect(page.getByRole("alert")).toContainText("Couldn't load");
+  await page.screenshot({ path: info.outputPath("failed.png") });
+  gateway.clearFault();
+  await naraNameOn(page);
+  await navigateTo(page, "Me");
+});
+
+for (const [stage, file] of Object.entries({ app, runtime })) {
+  test(`the nara survives a new build that is deployed before the ${stage} has loaded`, async ({
+    page,
+  }) => {
+    gateway.injectFault(file, faults["a lost connection"]);
+    const next = await startServerOf(copyAsNextBuild(), "--residents", "0");
+    await page.goto(gateway.url);
+    const shown = await heading(page).textContent();
+    await expect(page.getByText(/Couldn't load/)).toBeVisible();
+    gateway.forwardTo(next.url);
+    gateway.clearFault();
+    expect(shortName(await naraNameOn(page))).toBe(shown);
+    await next.stop();
+  });
+}
+
+test("a returning user sees the nickname before the app has loaded", async ({ page }) => {
+  await visit(page, gateway.url);
+  await page.getByLabel("What should the neighbours call you?").fill("Ana");
+  await page.getByRole("button", { name: "Done" }).click();
+  await expect(heading(page)).toHaveText("Ana");
+  await page.route(app, () => {});
+  await page.reload({ waitUntil: "commit" });
+  await expect(heading(page)).toHaveText("Ana");
+});
