@@ -28,16 +28,16 @@ for (const width of [390, 1280]) {
     await patButton(page).click();
     await expect(page.locator(".creature")).toHaveAttribute("data-mood", "stirring");
     await page.screenshot({ path: info.outputPath("starting.png") });
-    const describe = () =>
+    const measure = () =>
       Promise.all([
         heading(page).textContent(),
         heading(page).boundingBox(),
         patButton(page).boundingBox(),
       ]);
-    const before = await describe();
+    const before = await measure();
     gateway.clearFault();
     await page.locator("[data-me]").waitFor();
-    expect(await describe()).toEqual(before);
+    expect(await measure()).toEqual(before);
   });
 }
 
