@@ -8,12 +8,12 @@ import { build, defineConfig, type EnvironmentOptions, type Plugin } from "vite"
 import { VitePWA } from "vite-plugin-pwa";
 import solid from "vite-plugin-solid";
 import {
-  appChunkOf,
   computeBuildId,
   inlineFileGuard,
   integrityOf,
   precompress,
   repeatableImports,
+  stageOf,
 } from "./scripts/loading-plugins.ts";
 
 /** Injects the build id into src/shared/build-id.ts. */
@@ -98,7 +98,7 @@ export default defineConfig({
           output: {
             codeSplitting: {
               includeDependenciesRecursively: false,
-              groups: [{ name: appChunkOf }],
+              groups: [{ name: stageOf }],
             },
           },
         },

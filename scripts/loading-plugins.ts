@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress } from "node:zlib";
 import type { Plugin, Rolldown } from "vite";
@@ -58,9 +58,21 @@ function importAgain(path) {
 }`;
 
 /**
- * Makes every dynamic `import()` retry if the download fails or stalls. The app's chunk is exempt,
- * because lazy chunks import it under its original URL.
+ * Source code of a replacement for `import()` of a second stage. Other chunks import that module, so
+ * it must keep its URL, and only a new document or worker can retry. After a failure or a stall, this
+ * function repairs the HTTP cache for them, and rejects.
  */
+const importStage = `
+function importStage(path) {
+  const repair = () => fetch(new URL(path, import.meta.url), { cache: "reload" }).then((file) => file.blob());
+  let timer;
+  return new Promise((resolve, reject) => {
+    timer = setInterval(() => repair().then(() => reject(new Error(path + " stalled")), () => {}), 15000);
+    import(path).then(resolve, (error) => repair().then(() => reject(error), reject));
+  }).finally(() => clearInterval(timer));
+}`;
+
+/** Lets every dynamic `import()` recover from a download that fails or stalls. */
 export const repeatableImports = (): Plugin => ({
   name: "repeatable-imports",
   generateBundle: {
@@ -68,28 +80,29 @@ export const repeatableImports = (): Plugin => ({
     // chunk.
     order: "post",
     handler(_options, bundle) {
-      for (const file of Object.values(bundle)) {
-        if (file.type !== "chunk") continue;
-        const code = file.code.replace(
-          /\bimport\((?=["`]\.\/(?!app-[\w-]{8}\.js))/g,
-          "importAgain(",
+      const chunks = Object.values(bundle).filter((file) => file.type === "chunk");
+      const stages = chunks.flatMap(({ imports }) => imports.map((path) => basename(path)));
+      for (const chunk of chunks) {
+        chunk.code = chunk.code.replace(/\bimport\((?=["`](\.\/[^"`]*))/g, (_, path: string) =>
+          stages.includes(basename(path)) ? "importStage(" : "importAgain(",
         );
-        if (code !== file.code) file.code = code + importAgain;
+        for (const [name, source] of Object.entries({ importAgain, importStage }))
+          if (chunk.code.includes(`${name}(`)) chunk.code += source;
       }
     },
   },
 });
 
 /**
- * Assigns the page's second stage, and all code that lazy chunks share, to the chunk `app`. Lazy
- * chunks then have no dependencies of their own, whose failed downloads could not be retried.
+ * Assigns each of the page's two stages to one chunk. The second also gets all code that lazy chunks
+ * share, so they have no dependencies of their own, whose failed downloads could not be retried.
  */
-export function appChunkOf(id: string, graph: Rolldown.ChunkingContext): "app" | undefined {
+export function stageOf(id: string, graph: Rolldown.ChunkingContext): "index" | "app" | undefined {
   const dependents = new Set([id]);
   const lazyRoots: string[] = [];
   for (const dependent of dependents) {
     const module = graph.getModuleInfo(dependent);
-    if (module === null || module.isEntry) return undefined;
+    if (module === null || module.isEntry) return "index";
     if (module.dynamicImporters.length > 0) lazyRoots.push(dependent);
     for (const importer of module.importers) dependents.add(importer);
   }

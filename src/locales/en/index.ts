@@ -4,7 +4,7 @@ export * from "./connection.ts";
 export * from "./devices.ts";
 export * from "./embed.ts";
 export * from "./home.ts";
-export * from "./nara.ts";
+export { commandErrors, friends, host, quips, rockPaperScissors } from "./nara.ts";
 export * from "./neighbours.ts";
 export * from "./notifications.ts";
 export * from "./post.ts";

@@ -77,8 +77,8 @@ async function start(root: HTMLElement): Promise<void> {
       host.onError(resolve);
     });
   await new Promise<void>((resolve) => afterNextFrame(window, resolve));
-  const app = import("./app.tsx");
-  // retry-failed-assets.ts reports a failure, and reloads the page.
-  dispatchEvent(new CustomEvent("nara-download", { detail: app }));
-  await (await app).renderApp(root, language, { host, installer, creatures, startingScreen });
+  const app = await import("./app.tsx").catch((error) => void reportError(error));
+  // On this event, retry-failed-assets.ts tells the user, and reloads the page.
+  if (!app) dispatchEvent(new Event("nara-app-failed"));
+  else await app.renderApp(root, language, { host, installer, creatures, startingScreen });
 }

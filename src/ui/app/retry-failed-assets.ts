@@ -9,9 +9,10 @@ import type { Language } from "../../locales/languages.ts";
 export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["broken"]>>): void {
   /** A download that takes longer than this is considered stalled. */
   const timeoutMs = 20_000;
+  let hasStarted = false;
   let retryDelayMs = 1000;
-  let hasFailed = false;
   let isRestarting = false;
+  let isOnlySlow = false;
   const scheduleRetry = (run: () => void): void => {
     setTimeout(run, retryDelayMs);
     retryDelayMs = Math.min(1.5 * retryDelayMs, 60_000);
@@ -42,14 +43,12 @@ export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["
       "script[src], link[rel=modulepreload]",
     );
     Promise.all([...files].map(download)).then(
-      () => isRestarting && location.reload(),
-      () => isRestarting && scheduleRetry(reloadWhenPossible),
+      () => (isOnlySlow && hasStarted) || location.reload(),
+      () => scheduleRetry(reloadWhenPossible),
     );
   };
 
-  /** @param slowStage cancels the restart if it loads after all */
-  const restart = (slowStage?: Promise<unknown>): void => {
-    hasFailed ||= slowStage === undefined;
+  const restart = (): void => {
     if (isRestarting) return;
     isRestarting = true;
     const texts = textsIn[navigator.language.slice(0, 2) as Language] ?? textsIn.en;
@@ -60,12 +59,6 @@ export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["
     button.textContent = texts.reload;
     button.onclick = () => location.reload();
     document.querySelector("#page > main")?.append(notice, button);
-    void slowStage?.then(() => {
-      if (hasFailed) return;
-      isRestarting = false;
-      notice.remove();
-      button.remove();
-    });
     // If this page load was already a reload, wait longer, to avoid a tight reload loop.
     const [navigation] = performance.getEntriesByType(
       "navigation",
@@ -81,13 +74,18 @@ export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["
     if (type === "error" || target.sheet?.cssRules.length === 0)
       scheduleRetry(() => replaceStyles(target));
   };
-  /** Restarts if a stage of the page fails to load, or stalls. */
-  const watch = (stage: Promise<unknown>): void => {
-    const timer = setTimeout(restart, timeoutMs, stage);
-    stage.catch(() => restart()).finally(() => clearTimeout(timer));
-  };
-  watch(new Promise((resolve) => document.addEventListener("DOMContentLoaded", resolve)));
-  addEventListener("nara-download", (event) => watch((event as CustomEvent).detail));
+  document.addEventListener("DOMContentLoaded", () => {
+    hasStarted = true;
+  });
+  setTimeout(() => {
+    if (hasStarted || isRestarting) return;
+    isOnlySlow = true;
+    restart();
+  }, timeoutMs);
+  addEventListener("nara-app-failed", () => {
+    isRestarting = isOnlySlow = false;
+    restart();
+  });
   document.addEventListener("error", check, true);
   document.addEventListener("load", check, true);
   // A truncated script fires no `error` event on its element, but throws a `SyntaxError`.
