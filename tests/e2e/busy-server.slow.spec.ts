@@ -16,7 +16,6 @@ test("the page says that the server is busy, and connects by itself", async ({ p
   await visit(page, proxy.url);
   const notices = page.locator("[role=status] > .notice");
   await expect(notices).toHaveText([busy]);
-  await page.screenshot({ path: "/tmp/admission-page.png" });
   proxy.forward();
   await expect(neighbours(page).first()).toBeVisible();
   await expect(notices).toHaveCount(0);
@@ -36,7 +35,6 @@ test("a website's guest says that the server is busy, and connects by itself", a
   await page.goto(website.url).finally(() => website.stop());
   const village = page.frameLocator("nara-embed iframe");
   await expect(village.getByRole("status")).toHaveText(busy);
-  await page.screenshot({ path: "/tmp/admission-guest.png" });
   proxy.forward();
   await expect(village.getByRole("listitem").nth(1)).toBeVisible();
   await expect(village.getByRole("status")).not.toHaveText(busy);
