@@ -67,7 +67,7 @@ test("arrivals slow down while the event loop lags, and speed up afterwards", as
   await clock.pass({ seconds: 20 });
   expect(admitted.length).toBeCloseTo(rate.burst + 20 * minPerSecond, -1);
   loop.lagMs = 0;
-  await clock.pass({ seconds: 15 });
+  await clock.pass({ seconds: 30 });
   expect(admitted).toHaveLength(400);
 });
 

@@ -75,11 +75,12 @@ export function createArrivalQueue({ clock, random }: ArrivalQueueDeps): Arrival
   };
 
   /**
-   * A client retries when its turn would come at the highest rate. The retries are therefore spread
-   * out, and yet somebody is there for every token.
+   * A client retries when its turn would come if the rate tripled. The retries are therefore few and
+   * spread out, and yet somebody is there when the lag ends.
    */
   const defer = (arrival: PendingArrival, position: Position, rank: number): void => {
-    const [nowMs, spacingMs] = [clock.monotonicMs(), 1000 / rate.perSecond];
+    const nowMs = clock.monotonicMs();
+    const spacingMs = 1000 / Math.min(rate.perSecond, 3 * tokens.rate.perSecond);
     const afterOwnMs = (position.retryAtMs ?? 0) + spacingMs - nowMs;
     const turnMs = Math.min(retryMs.max, Math.max(retryMs.min, rank * spacingMs, afterOwnMs));
     position.retryAtMs = nowMs + turnMs;
