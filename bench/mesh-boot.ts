@@ -10,12 +10,13 @@ import { createWebSocketPlaza } from "../src/adapters/plaza/mqtt-web-socket.ts";
 import { createSystemRandom } from "../src/adapters/random.ts";
 import { type AppNara, createAppNara } from "../src/app/app-nara.ts";
 import { hpke } from "../src/app/base/hpke.ts";
-import { maxBatchEvents, maxSyncEvents } from "../src/nara/base/limits.ts";
+import { maxSyncEvents } from "../src/nara/base/limits.ts";
 import type { MeshSend } from "../src/nara/base/ports.ts";
 import type { SyncEvent } from "../src/nara/events/sync-event.ts";
 import { memoryProfile } from "../src/nara/identity/host.ts";
 import { createIdentity } from "../src/nara/identity/identity.ts";
 import { bindSoul } from "../src/nara/identity/soul.ts";
+import { alreadyChecked } from "../src/nara/ledger/event-trust.ts";
 import type { Nara } from "../src/nara/nara.ts";
 import { historyService } from "../src/nara/services/history/history.ts";
 import { storesEvent } from "../src/nara/trust/personality-filter.ts";
@@ -51,6 +52,10 @@ const residentMemory = { ...memoryProfile("short"), maxEvents: 50_000 };
  * residents hold all events.
  */
 export async function serveResidents(isSmall: boolean): Promise<void> {
+  const untilNs = createSystemClock().nowNs() - 600n * nsPerS;
+  const { mixed, authors } = isSmall ? sizes.small : sizes.full;
+  const mix = { seed: "boot", count: mixed, naras: authors, untilNs, only: isShareable };
+  const { events } = await mixWithRealSignatures(mix);
   const naras: Nara[] = [];
   const options = [`--residents=${residents}`, `--mesh-ports=${await freePortRange(100)}`];
   const port = await startServerWith(options, {
@@ -60,10 +65,6 @@ export async function serveResidents(isSmall: boolean): Promise<void> {
       return nara;
     },
   });
-  const untilNs = createSystemClock().nowNs() - 600n * nsPerS;
-  const { mixed, authors } = isSmall ? sizes.small : sizes.full;
-  const mix = { seed: "boot", count: mixed, naras: authors, untilNs, only: isShareable };
-  const { events } = await mixWithRealSignatures(mix);
   await waitUntil("all residents have started", () => naras.length === residents);
   const introduced = new Set<string>();
   const isFirstHeyThere = ({ kind, emitter }: SyncEvent): boolean => {
@@ -76,10 +77,11 @@ export async function serveResidents(isSmall: boolean): Promise<void> {
   const keys = new Set(events.filter(isFirstHeyThere));
   const others = events.filter((event) => !keys.has(event));
   for (const [residentIndex, nara] of naras.entries()) {
-    await fill(nara, [
-      ...keys,
-      ...others.filter((_, index) => (index + residentIndex) % residents < 2),
-    ]);
+    await nara.restoreEvents([...keys]);
+    fill(
+      nara,
+      others.filter((_, index) => (index + residentIndex) % residents < 2),
+    );
   }
   // The residents run their own boot recovery from each other. A full-size measurement waits until
   // that has finished.
@@ -115,16 +117,12 @@ function isShareable(event: SyncEvent): boolean {
 }
 
 /**
- * Imports events into a nara.
+ * Adds events to a ledger without verifying them. Verification can take minutes, and after five, a
+ * nara forgets authors that have long been absent.
  * @throws if the nara would not share all of them.
  */
-async function fill(
-  { name, restoreEvents, runtime }: Nara,
-  events: readonly SyncEvent[],
-): Promise<void> {
-  for (let start = 0; start < events.length; start += maxBatchEvents) {
-    await restoreEvents(events.slice(start, start + maxBatchEvents));
-  }
+function fill({ name, runtime }: Nara, events: readonly SyncEvent[]): void {
+  for (const event of events) runtime.ledger.add(alreadyChecked(event));
   const offered = new Set(Array.from(runtime.ledger.sharedSamplePool(), ({ id }) => id));
   const missing = events.filter(({ id }) => !offered.has(id)).length;
   if (missing > 0) throw new Error(`${name} does not share ${missing} of ${events.length} events`);
