@@ -58,7 +58,7 @@ const page = await createServer({
       // The embedded village is served from the production build, without hot reload.
       "/village/": target,
       "/assets": target,
-      "/nara-worker.js": target,
+      "/village-worker.js": target,
     },
   },
 });

@@ -129,7 +129,7 @@ export const inlineFileGuard = (): Plugin => ({
  */
 export const precompress = (): Plugin => ({
   name: "precompress",
-  applyToEnvironment: ({ name }) => name === "client" || name === "village",
+  applyToEnvironment: ({ name }) => name !== "ssr",
   async writeBundle({ dir = "" }, bundle) {
     const paths = Object.keys(bundle)
       .filter((name) => /\.(js|css)$/.test(name))

@@ -37,6 +37,9 @@ const workerFilesForPages = [
   "src/worker/page/app-updates.ts",
   "src/worker/base/own-server.ts",
   "src/worker/base/worker-names.ts",
+  // A page imports only the URL of its worker.
+  "src/worker/host/nara-worker.ts",
+  "src/worker/host/village-worker.ts",
 ];
 
 /** Logic that the nara and the page must share. These files import only types and texts. */

@@ -203,6 +203,9 @@ test("the fallback link and image remain if the iframe is blocked", async ({ pag
   await page.goto(website.url);
   await page.waitForFunction(() => customElements.get("nara-embed"));
   await expect(page.getByRole("link", { name })).toBeVisible();
+  const picture = page.getByRole("img", { name });
+  await expect(picture).toHaveJSProperty("currentSrc", `${server.url}/card/${name}.svg`);
+  await expect(picture).toHaveJSProperty("naturalWidth", 320);
 });
 
 test("the website and the iframe cannot access each other's DOM", async ({ page }) => {

@@ -1,4 +1,19 @@
 /** Texts for linking devices, signing in and out, and account recovery. */
+
+export const linkErrors = {
+  noConnection: "Can't reach the server. Check your connection and try again.",
+  busy: "The server is busy. Try again in a few minutes.",
+  codeUsed: "This code has already been used. Get a new one.",
+  unknownCode: "This code is wrong, used, expired or from another site. Get a new one.",
+  badLink: "This link is incomplete. Make sure you copied all of it.",
+  notFound:
+    "There's no online backup of this nara. Sync may have been turned off. Use another device or a backup file.",
+  erased: "This nara has been deleted and can't be recovered.",
+  passkeyCancelled:
+    "The passkey request was cancelled or didn't work. Try again, or use a recovery link.",
+  passkeyUnsupported: "This passkey provider isn't supported. Use a recovery link instead.",
+};
+
 export const devices = {
   code: {
     label: "Code",
@@ -175,17 +190,5 @@ export const devices = {
     title: (name: string) => `${name} is open in another tab`,
     explanation: "Close the other tab to continue here.",
   },
-  errors: {
-    noConnection: "Can't reach the server. Check your connection and try again.",
-    busy: "The server is busy. Try again in a few minutes.",
-    codeUsed: "This code has already been used. Get a new one.",
-    unknownCode: "This code is wrong, used, expired or from another site. Get a new one.",
-    badLink: "This link is incomplete. Make sure you copied all of it.",
-    notFound:
-      "There's no online backup of this nara. Sync may have been turned off. Use another device or a backup file.",
-    erased: "This nara has been deleted and can't be recovered.",
-    passkeyCancelled:
-      "The passkey request was cancelled or didn't work. Try again, or use a recovery link.",
-    passkeyUnsupported: "This passkey provider isn't supported. Use a recovery link instead.",
-  },
+  errors: linkErrors,
 };

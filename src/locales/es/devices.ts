@@ -1,5 +1,20 @@
 import type * as english from "../en/devices.ts";
 
+export const linkErrors = {
+  noConnection: "No se puede conectar con el servidor. Revisa tu conexión y vuelve a intentarlo.",
+  busy: "El servidor está ocupado. Vuelve a intentarlo en unos minutos.",
+  codeUsed: "Este código ya se usó. Genera uno nuevo.",
+  unknownCode: "Este código es incorrecto, ya se usó, caducó o es de otro sitio. Genera uno nuevo.",
+  badLink: "El enlace está incompleto. Comprueba que lo copiaste entero.",
+  notFound:
+    "Este nara no tiene copia en línea. Puede que se haya desactivado la sincronización. Usa otro dispositivo o una copia de seguridad.",
+  erased: "Este nara se ha eliminado y no se puede recuperar.",
+  passkeyCancelled:
+    "No se pudo usar la llave de acceso. Vuelve a intentarlo o usa un enlace de recuperación.",
+  passkeyUnsupported:
+    "Este proveedor de llaves de acceso no es compatible. Usa un enlace de recuperación.",
+};
+
 export const devices: typeof english.devices = {
   code: {
     label: "Código",
@@ -173,19 +188,5 @@ export const devices: typeof english.devices = {
     title: (name) => `${name} está abierto en otra pestaña`,
     explanation: "Cierra la otra pestaña para seguir aquí.",
   },
-  errors: {
-    noConnection: "No se puede conectar con el servidor. Revisa tu conexión y vuelve a intentarlo.",
-    busy: "El servidor está ocupado. Vuelve a intentarlo en unos minutos.",
-    codeUsed: "Este código ya se usó. Genera uno nuevo.",
-    unknownCode:
-      "Este código es incorrecto, ya se usó, caducó o es de otro sitio. Genera uno nuevo.",
-    badLink: "El enlace está incompleto. Comprueba que lo copiaste entero.",
-    notFound:
-      "Este nara no tiene copia en línea. Puede que se haya desactivado la sincronización. Usa otro dispositivo o una copia de seguridad.",
-    erased: "Este nara se ha eliminado y no se puede recuperar.",
-    passkeyCancelled:
-      "No se pudo usar la llave de acceso. Vuelve a intentarlo o usa un enlace de recuperación.",
-    passkeyUnsupported:
-      "Este proveedor de llaves de acceso no es compatible. Usa un enlace de recuperación.",
-  },
+  errors: linkErrors,
 };

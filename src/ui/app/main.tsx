@@ -5,6 +5,7 @@
 import { children, createRoot, createSignal } from "solid-js";
 import { findInvitationCode, withDecodedHash } from "../../shared/addresses.ts";
 import { mainWorkerName } from "../../worker/base/worker-names.ts";
+import workerUrl from "../../worker/host/nara-worker.ts?worker&url";
 import { connectToHost } from "../../worker/page/connect.ts";
 import { createCreatures, createLandscapeMotion } from "../base/creatures.ts";
 import { createInstaller, isInAppBrowser, isIosApp } from "../base/installer.ts";
@@ -44,7 +45,7 @@ async function start(root: HTMLElement): Promise<void> {
 
   const hasNaraElsewhere = isSignInAddress() || isIosApp(window);
   const host = connectToHost(
-    mainWorkerName,
+    { url: workerUrl, name: mainWorkerName },
     hasNaraElsewhere,
     language,
     findInvitationCode(location.hash),

@@ -102,9 +102,7 @@ export function listActivities(
   earlier: readonly TimelineEntry[] = [],
 ): readonly Activity[] {
   const { me, postcards, friends } = view;
-  const fromTimeline = [...earlier, ...view.timeline].flatMap(
-    (entry) => fromEntry(entry, me.name) ?? [],
-  );
+  const fromTimeline = activitiesIn([...earlier, ...view.timeline], me.name);
   const all = [
     ...fromTimeline.filter((activity) => !isDuplicate(activity, fromTimeline, view)),
     ...postcards.home.map((card) => fromReturnedCard(card, me.name)),
@@ -123,6 +121,10 @@ export function listActivities(
     .filter(({ actor, mail }) => mail !== undefined || !isBlockedName(view, actor))
     .sort((a, b) => a.atMs - b.atMs);
 }
+
+/** Returns the activities of a timeline alone, without postcards and mail. */
+export const activitiesIn = (timeline: readonly TimelineEntry[], myName: string): Activity[] =>
+  timeline.flatMap((entry) => fromEntry(entry, myName) ?? []);
 
 export const fromReturnedCard = (card: CompletedPostcard, myName: string): Activity => ({
   type: "postcard-home",

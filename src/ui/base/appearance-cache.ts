@@ -22,9 +22,7 @@ import { type PageStorage, parseJson } from "./page-storage.ts";
  * naras are omitted unless their appearance is known or this browser has seen them online. This
  * hides the hundreds of naras that the user's nara knows only from the reports of residents.
  */
-export type WithCachedAppearance = (
-  neighbours: readonly NeighbourView[],
-) => readonly NeighbourView[];
+type WithCachedAppearance = (neighbours: readonly NeighbourView[]) => readonly NeighbourView[];
 
 type CachedAppearance = Pick<
   NeighbourView,

@@ -7,6 +7,7 @@ import type { FriendView, NeighbourView, OnlineState, PlazaView } from "../../ap
 import type { NaraView } from "../../app/view/view-parts.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import { parseBlockedReason } from "../../shared/server-contract.ts";
+import type { GuestView } from "../../worker/protocol.ts";
 import type { NaraClient } from "./nara-client.ts";
 
 type ShownRefusal = NaraClient["view"]["ownName"]["refusal"];
@@ -66,7 +67,7 @@ const minShownSkewMs = 20_000;
  */
 export const listConnectionWarnings = (
   texts: Catalogue["notices"],
-  { hostError, view }: Pick<NaraClient, "hostError" | "view">,
+  { hostError, view }: Pick<NaraClient<GuestView>, "hostError" | "view">,
 ): readonly string[] => {
   const [error, { plaza }] = [hostError(), view];
   return [

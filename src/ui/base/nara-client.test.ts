@@ -81,11 +81,8 @@ test("a page sends one hello, and exposes the state that the host sends", () => 
 
 test("a stranger without a known appearance is listed once it has been seen online", () => {
   const host = createQuietHost();
-  const client = createNaraClient(
-    host,
-    clientTexts,
-    createAppearanceCache(createInMemoryPageStorage()),
-  );
+  const withCached = createAppearanceCache(createInMemoryPageStorage());
+  const client = createNaraClient(host, clientTexts, ({ neighbours }) => withCached(neighbours));
   host.say(alive("a"));
   const personality = { agreeableness: 0, sociability: 0, chill: 0 };
   const stranger = { ...sampleNeighbour(8, now), personality };
@@ -177,7 +174,7 @@ test("the page learns that the stored soul cannot be read", () => {
 
 test("neighbours are shown with their cached appearance", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host, clientTexts, (neighbours) =>
+  const client = createNaraClient(host, clientTexts, ({ neighbours }) =>
     neighbours.map((neighbour) => ({ ...neighbour, id: "known" })),
   );
   host.say(alive("first"));

@@ -32,8 +32,6 @@ import {
   viewPartOf,
   withDelta,
 } from "../../worker/protocol.ts";
-import type { WithCachedAppearance } from "./appearance-cache.ts";
-import { withFriends, withoutHiddenNicknames } from "./neighbour-list.ts";
 
 /** The connection to the host (src/worker/page/connect.ts). */
 export interface NaraConnection {
@@ -52,7 +50,7 @@ export interface NaraConnection {
 export type WrittenPostcard = Pick<CarriedPostcard, "from" | "message">;
 
 /** A page's reactive replica of its host's state, and its way to send commands. */
-export interface NaraClient {
+export interface NaraClient<View = PageView> {
   /** The state of the host, without the view. */
   readonly host: Accessor<HostStatus>;
   /**
@@ -88,7 +86,7 @@ export interface NaraClient {
    * The view as a Solid store, so components re-render only for the properties that they read.
    * This getter and `settings` throw until `host().status` has been `"running"` once.
    */
-  readonly view: PageView;
+  readonly view: View;
   /**
    * Returns the settings that the user has chosen. They may differ from the values in effect,
    * which are in `view`.
@@ -115,10 +113,11 @@ type HostStatus =
   | Exclude<HostState, { status: "running" }>
   | Omit<Extract<HostState, { status: "running" }>, "view" | "settings" | "storage">;
 
+/** @param neighboursIn returns the neighbours to show, whenever they or the friends change */
 export const createNaraClient = (
   connection: NaraConnection,
   texts: Catalogue["client"],
-  withCachedAppearance: WithCachedAppearance = (neighbours) => neighbours,
+  neighboursIn = (view: NaraView): NaraView["neighbours"] => view.neighbours,
 ): NaraClient => {
   const [host, setHost] = createSignal<HostStatus>({ status: "starting" });
   const [view, setView] = createStore<Partial<NaraView>>({});
@@ -152,9 +151,6 @@ export const createNaraClient = (
       if (item !== before[at]) writeView(name, at, reconcile(deepCopy(item)));
     });
   };
-
-  const neighboursIn = ({ neighbours, friends }: NaraView) =>
-    withoutHiddenNicknames(withCachedAppearance(withFriends(neighbours, friends)), friends);
 
   const showView = (next: NaraView, before: NaraView | undefined): void => {
     for (const name of Object.keys(next) as ViewPartName[]) {

@@ -29,6 +29,7 @@ import {
   type NaraConnection,
   type WrittenPostcard,
 } from "./nara-client.ts";
+import { withFriends, withoutHiddenNicknames } from "./neighbour-list.ts";
 import { createPageStorage, type PageStorage } from "./page-storage.ts";
 import type { Absence } from "./page-visibility.ts";
 import { listen } from "./scoped.ts";
@@ -131,7 +132,10 @@ export const createPageContext = (
   );
   const deviceNow = createClock(window);
   const remembered = rememberedNaras(pageStorage);
-  const client = createNaraClient(host, catalogue.client, createAppearanceCache(pageStorage));
+  const withCachedAppearance = createAppearanceCache(pageStorage);
+  const client = createNaraClient(host, catalogue.client, ({ neighbours, friends }) =>
+    withoutHiddenNicknames(withCachedAppearance(withFriends(neighbours, friends)), friends),
+  );
   const [distantResident, introduceResident] = createSignal<CreatureAppearance>();
   const absent = createMemo(() => [distantResident() ?? [], remembered].flat());
   const names = createNames(
@@ -177,7 +181,8 @@ export const usePage = (): PageContext => {
   return page;
 };
 
-const createClock = (page: Window): Accessor<number> => {
+/** Returns the device's time, which is updated every second while the page is visible. */
+export const createClock = (page: Window): Accessor<number> => {
   const [now, setNow] = createSignal(Date.now());
   let timer: number | undefined;
   const tick = (): void => {
@@ -192,7 +197,7 @@ const createClock = (page: Window): Accessor<number> => {
   return now;
 };
 
-function createPageFlags(pageStorage: PageStorage): PageFlags {
+export function createPageFlags(pageStorage: PageStorage): PageFlags {
   const [changed, setChanged] = createStore<Partial<Record<PageFlag, boolean>>>({});
   return {
     has: (flag: PageFlag) => changed[flag] ?? pageStorage.read(flag) !== undefined,

@@ -7,6 +7,7 @@ import { createEffect, createSignal, Show } from "solid-js";
 import type { Result } from "../../nara/base/result.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
 import { explainError } from "../base/connection-status.ts";
+import type { NaraClient } from "../base/nara-client.ts";
 import { usePage } from "../base/page-context.ts";
 import { NamesIn } from "./nara-name.tsx";
 
@@ -50,6 +51,14 @@ export interface CommandFeedback {
 
 export const createFeedback = (): CommandFeedback => {
   const { catalogue, client } = usePage();
+  return createFeedbackFor(client, (error) => explainError(catalogue, error, client));
+};
+
+/** @param explain returns the text to show for an error */
+export const createFeedbackFor = (
+  client: Pick<NaraClient, "request">,
+  explain = (error: string): string => error,
+): CommandFeedback => {
   const [busy, setBusy] = createSignal(false);
   const [text, setText] = createSignal("");
   const [hasFailed, setFailed] = createSignal(false);
@@ -59,7 +68,7 @@ export const createFeedback = (): CommandFeedback => {
     setFailed(false);
     const result = await pending;
     setBusy(false);
-    setText(result.ok ? "" : explainError(catalogue, result.error, client));
+    setText(result.ok ? "" : explain(result.error));
     setFailed(!result.ok);
     return result;
   };

@@ -23,7 +23,7 @@ import type { DeviceNara, NaraFactory, PageView } from "./hosted-nara.ts";
 /** The parts of the view that a guest's page may read. */
 export type GuestView = Pick<
   PageView,
-  "me" | "neighbours" | "timeline" | "plaza" | "mesh" | "clockSkewMs" | "ownName"
+  "me" | "neighbours" | "timeline" | "plaza" | "mesh" | "clockSkewMs" | "ownName" | "sync"
 >;
 
 /** Tells the host and the page that no server syncs the guest or can refuse its name. */

@@ -5,7 +5,6 @@
 import { after } from "../../adapters/clock.ts";
 import type { Language } from "../../locales/languages.ts";
 import { createWebLocks, type Locks } from "../base/locks.ts";
-import workerUrl from "../host/nara-worker.ts?worker&url";
 import {
   connectToOtherTab,
   openBroadcastChannel,
@@ -17,6 +16,12 @@ import { createHostLink, type HostLink } from "./host-link.ts";
 
 export type { HostError } from "./host-link.ts";
 
+export interface WorkerScript {
+  readonly url: string;
+  /** Selects the nara. Pages with the same name share a worker (worker-names.ts). */
+  readonly name: string;
+}
+
 /**
  * The minimum interval between reloads of an outdated page. It prevents a tight loop if a reload
  * does not fetch the current build.
@@ -27,14 +32,13 @@ const reloadIntervalMs = 15_000;
  * Creates the page's link to its host. The first `hello()` opens the worker. From then on, the host
  * is notified automatically when the page is closed or restored.
  *
- * @param workerName selects the nara (worker-names.ts)
  * @param bringsNara true if the user may be about to sign in. Signing in restores an existing nara,
  *   so the host must not create a new one
  * @param language the language of the nara's texts
  * @param invitation the invitation code in the page's URL, if any
  */
 export function connectToHost(
-  workerName: string,
+  script: WorkerScript,
   bringsNara: boolean,
   language: Language,
   invitation?: string,
@@ -52,11 +56,7 @@ export function connectToHost(
     // Only a visible page may treat the worker as unresponsive, because timers in hidden pages are
     // throttled and unreliable.
     openWorker: (wasUnresponsive, mayBeStalled) =>
-      openWorker(
-        workerName,
-        wasUnresponsive && document.visibilityState === "visible",
-        mayBeStalled,
-      ),
+      openWorker(script, wasUnresponsive && document.visibilityState === "visible", mayBeStalled),
   });
 
   window.addEventListener("pagehide", () => link.leave());
@@ -100,14 +100,13 @@ function requestPersistentStorage(): void {
  * that is elected as leader, and otherwise a dedicated worker for this page
  * (docs/explanation/hosts.md).
  *
- * @param workerName pages with the same name share a worker (worker-names.ts)
  * @param wasUnresponsive true if the previous worker was unresponsive, possibly because its tab is
  *   frozen
  * @param mayBeStalled true if the download of the script may have stalled. A cache-busting query then
  *   forces a new request.
  */
 export function openWorker(
-  workerName: string,
+  { url: workerUrl, name: workerName }: WorkerScript,
   wasUnresponsive: boolean,
   mayBeStalled: boolean,
 ): WorkerPort {
@@ -168,7 +167,7 @@ function openShared(url: string, workerName: string): WorkerPort | undefined {
   };
   try {
     const worker = new SharedWorker(url, options);
-    return { ...portOf(worker.port, worker), outlivesPages, close: () => worker.port.close() };
+    return { ...portOf(worker.port, worker, url), outlivesPages, close: () => worker.port.close() };
   } catch {
     return undefined;
   }
@@ -176,7 +175,7 @@ function openShared(url: string, workerName: string): WorkerPort | undefined {
 
 function openDedicated(url: string, workerName: string): WorkerPort {
   const worker = new Worker(url, { type: "module", name: workerName });
-  return { ...portOf(worker, worker), outlivesPages: false, close: () => worker.terminate() };
+  return { ...portOf(worker, worker, url), outlivesPages: false, close: () => worker.terminate() };
 }
 
 interface MessageEndpoint {
@@ -191,6 +190,7 @@ interface MessageEndpoint {
 function portOf(
   channel: MessageEndpoint,
   worker: AbstractWorker,
+  url: string,
 ): Pick<WorkerPort, "post" | "onMessage" | "onError"> {
   return {
     post: (message) => channel.postMessage(message),
@@ -201,7 +201,7 @@ function portOf(
       worker.onerror = () => {
         // Refresh the HTTP cache, which may hold a bad response that would also break the next
         // worker.
-        fetch(workerUrl, { cache: "reload" })
+        fetch(url, { cache: "reload" })
           .then((response) => response.blob())
           .catch(() => {});
         listener();

@@ -65,7 +65,7 @@ for (const file of [/assets\/index.*js/, /nara-worker/, /mqtt.*js/, /lazy-views.
   });
 }
 
-for (const file of [/^\/village/, /village.*js/]) {
+for (const file of [/^\/village/, /village.*js/, /village-worker/]) {
   test(`an embedded village loads after a captive portal page for ${file.source}`, async ({
     page,
   }) => {

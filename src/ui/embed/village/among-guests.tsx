@@ -5,6 +5,7 @@
  */
 import { onMount, Show } from "solid-js";
 import { useTexts } from "../../base/display-context.ts";
+import { isBlockedName } from "../../base/friend-names.ts";
 import { homeHref } from "../../base/page-address.ts";
 import { usePage } from "../../base/page-context.ts";
 import { GuardedButton } from "../../components/controls.tsx";
@@ -19,7 +20,8 @@ import { Guests } from "./guests.tsx";
 
 /** Replaces the app while the user's nara is visiting a website village. */
 export const AmongGuests = (props: { readonly website: string }) => {
-  const { client } = usePage();
+  const page = usePage();
+  const { client } = page;
   const texts = useTexts("village");
   const feedback = createFeedback();
   collectAlbumItems();
@@ -36,6 +38,8 @@ export const AmongGuests = (props: { readonly website: string }) => {
       </h1>
       <p>{texts.keepPageOpen}</p>
       <Guests
+        page={page}
+        isBlocked={(name) => isBlockedName(client.view, name)}
         feedback={feedback}
         offer={
           <button

@@ -9,14 +9,14 @@ import { createEffect, createMemo, createSignal, type JSX, on, Show } from "soli
 import type { NeighbourView } from "../../../app/view/view.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
 import { gameResult, teaseResult } from "../../base/action-results.ts";
+import { activitiesIn } from "../../base/activity.ts";
 import { listConnectionWarnings } from "../../base/connection-status.ts";
-import { usePage } from "../../base/page-context.ts";
 import { listen, runAfter } from "../../base/scoped.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
 import type { CommandFeedback } from "../../components/feedback.tsx";
 import { PlainNamesIn } from "../../components/nara-name.tsx";
-import { createScenePlayer } from "../../features/scene/scene-player.ts";
+import { createScenePlayer, type ScenePage } from "../../features/scene/scene-player.ts";
 import { isAddressedTo, type News } from "../../features/scene/scenes.ts";
 import { touchReaction } from "../../features/scene/touch-rules.ts";
 import * as shown from "./shown-in-village.ts";
@@ -31,6 +31,9 @@ const feedbackMs = 10_000;
 const maxDrawn = 12;
 
 interface GuestsProps {
+  readonly page: ScenePage;
+  /** Returns whether the user has blocked a nara. A guest blocks nobody. */
+  isBlocked?(name: string): boolean;
   /**
    * The feedback to the user's actions. While it has a text, that text replaces the status line.
    */
@@ -45,10 +48,10 @@ interface GuestsProps {
 }
 
 export const Guests = (props: GuestsProps) => {
-  const { client, catalogue, creatures, now } = usePage();
-  const names = usePage().names.withoutNicknames();
+  const { page, feedback, isBlocked = () => false } = props;
+  const { client, catalogue, creatures, now } = page;
+  const names = page.names.withoutNicknames();
   const { village: texts, scene, touch, games } = catalogue;
-  const { feedback } = props;
   const { me } = client.view;
   const neighbours = createMemo(() => shown.neighboursIn(client.view));
   const [chosenName, setChosenName] = createSignal<string>();
@@ -75,6 +78,10 @@ export const Guests = (props: GuestsProps) => {
   };
   const startPlayer = () =>
     createScenePlayer({
+      page,
+      activities: () =>
+        activitiesIn(client.view.timeline, me.name).filter(({ actor }) => !isBlocked(actor)),
+      isBlocked,
       names,
       // Animate only the avatar and its name, so that the buttons do not move away from the
       // pointer.
@@ -128,7 +135,7 @@ export const Guests = (props: GuestsProps) => {
     partOf(name, "button")?.focus({ preventScroll: true });
     void actions.wave(name);
   };
-  const actions = createActions(feedback);
+  const actions = createActions(page, feedback);
   const canPlay = (name: string): boolean =>
     neighbours().some((nara) => nara.name === name && nara.supports.games !== "unsupported");
 
@@ -278,8 +285,8 @@ export const Guests = (props: GuestsProps) => {
 };
 
 /** Returns the actions that the user's nara can perform on another nara. */
-function createActions(feedback: CommandFeedback) {
-  const { scene, interactionResults, jokes, games } = usePage().catalogue;
+function createActions(page: ScenePage, feedback: CommandFeedback) {
+  const { scene, interactionResults, jokes, games } = page.catalogue;
   return {
     wave: (name: string) =>
       feedback.sendCommand(

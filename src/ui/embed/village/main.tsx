@@ -9,27 +9,24 @@
 
 import { createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
 import { render } from "solid-js/web";
+import type { Catalogue } from "../../../locales/catalogue.ts";
+import { loadVillageCatalogue } from "../../../locales/village-catalogue.ts";
 import type { Cancel } from "../../../nara/base/ports.ts";
 import { addressOf, decodeSubject } from "../../../shared/addresses.ts";
 import { scenerySvg } from "../../../shared/creature/scenery.ts";
 import { guestWorkerName } from "../../../worker/base/worker-names.ts";
+import workerUrl from "../../../worker/host/village-worker.ts?worker&url";
 import { connectToHost } from "../../../worker/page/connect.ts";
 import { applyAura } from "../../base/apply-aura.ts";
-import { useTexts } from "../../base/display-context.ts";
+import { DisplayContextProvider } from "../../base/display-context.ts";
 import { iframePathOf, subscribeToNara } from "../../base/embedding.ts";
 import { linkWithSecret } from "../../base/page-address.ts";
-import {
-  createPageContext,
-  type PageContext,
-  translateDocument,
-  usePage,
-} from "../../base/page-context.ts";
-import { PageProvider } from "../../base/page-provider.tsx";
 import { listen } from "../../base/scoped.ts";
 import { Boundary } from "../../components/boundary.tsx";
-import { type CommandFeedback, createFeedback } from "../../components/feedback.tsx";
+import { type CommandFeedback, createFeedbackFor } from "../../components/feedback.tsx";
 import { newLinkCode, sendSoul } from "../../features/devices/link-code.ts";
 import { followHostPage, languageOfFrame, observeMinHeight, postToHostPage } from "../host-page.ts";
+import { createGuestPage, type GuestPage } from "./guest-page.ts";
 import { Guests } from "./guests.tsx";
 import { hereText, neighboursIn } from "./shown-in-village.ts";
 
@@ -37,13 +34,12 @@ import { hereText, neighboursIn } from "./shown-in-village.ts";
 const waveMs = 4000;
 
 /** Shows this visitor's guest, and the guests of the other current visitors. */
-const Village = (props: { readonly name: string }) => {
-  const page = usePage();
+const Village = (props: { readonly page: GuestPage; readonly name: string }) => {
+  const { page } = props;
   const { client, flags } = page;
-  const { shownName } = page.names.withoutNicknames();
-  const texts = useTexts("village");
-  const common = useTexts("common");
-  const feedback = createFeedback();
+  const { shownName } = page.names;
+  const { village: texts, common } = page.catalogue;
+  const feedback = createFeedbackFor(client);
   const isHere = createMemo(() => client.host().status === "running");
   const guest = createGuestAdoption(page, feedback, isHere);
   const [isWaving, setWaving] = createSignal(false);
@@ -94,6 +90,7 @@ const Village = (props: { readonly name: string }) => {
           innerHTML={scenerySvg(client.view.me.aura, "auto")}
         />
         <Guests
+          page={page}
           feedback={feedback}
           isWaving={isWaving()}
           areOthersHidden={areOthersHidden()}
@@ -147,11 +144,7 @@ const Village = (props: { readonly name: string }) => {
  * 4. The iframe creates a new guest. Reusing the adopted nara would let anybody see when its owner
  *    visits the website.
  */
-function createGuestAdoption(
-  page: Pick<PageContext, "client" | "flags" | "catalogue">,
-  feedback: CommandFeedback,
-  isRunning: () => boolean,
-) {
+function createGuestAdoption(page: GuestPage, feedback: CommandFeedback, isRunning: () => boolean) {
   const { client, flags, catalogue } = page;
   const texts = catalogue.village;
   let stopNews: Cancel | undefined;
@@ -190,17 +183,21 @@ function createGuestAdoption(
 }
 
 const village = decodeSubject(location.pathname.split("/").at(-1) ?? "");
-void translateDocument(window, languageOfFrame(window)).then((catalogue) => {
-  const host = connectToHost(guestWorkerName(village), false, catalogue.language);
+void loadVillageCatalogue(languageOfFrame(window)).then((catalogue) => {
+  const worker = { url: workerUrl, name: guestWorkerName(village) };
+  const host = connectToHost(worker, false, catalogue.language);
+  document.documentElement.lang = catalogue.language;
   document.title = catalogue.embed.villageTitle;
-  render(
-    () => (
-      <PageProvider value={createPageContext(host, catalogue)}>
+  render(() => {
+    const page = createGuestPage(host, catalogue);
+    // Of the components here, only `Boundary` reads texts from the context, and those are loaded.
+    const display = { ...page, catalogue: catalogue as Catalogue };
+    return (
+      <DisplayContextProvider.Provider value={display}>
         <Boundary>
-          <Village name={village} />
+          <Village page={page} name={village} />
         </Boundary>
-      </PageProvider>
-    ),
-    document.body,
-  );
+      </DisplayContextProvider.Provider>
+    );
+  }, document.body);
 });

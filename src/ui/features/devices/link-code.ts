@@ -11,12 +11,13 @@
 
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
+import type { VillageCatalogue } from "../../../locales/village-catalogue.ts";
 import type { Result } from "../../../nara/base/result.ts";
 import { erasedMarker } from "../../../shared/server-contract.ts";
 import { fetchText, type TextResponse } from "../../../worker/base/own-server.ts";
 import { waitForPendingUpdate } from "../../../worker/page/app-updates.ts";
 import type { CommandResults } from "../../../worker/protocol.ts";
-import type { PageContext } from "../../base/page-context.ts";
+import type { NaraClient } from "../../base/nara-client.ts";
 
 /**
  * Returns the URL fragment, and removes it from the address bar and the tab's history. Waits first
@@ -86,7 +87,10 @@ const checksumOf = (values: readonly number[]): number =>
 const inGroups = (code: string): string => code.replace(/(.{3})(?=.)/g, "$1 ");
 
 export type UnwrappedNara = CommandResults["unwrapSoul"];
-type Page = Pick<PageContext, "client" | "catalogue">;
+interface Page {
+  readonly client: Pick<NaraClient, "request">;
+  readonly catalogue: Pick<VillageCatalogue, "devices">;
+}
 
 const pollIntervalMs = 1500;
 

@@ -8,12 +8,13 @@
 
 import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
 import type { NeighbourView } from "../../../app/view/view.ts";
-import { type Activity, listActivities } from "../../base/activity.ts";
+import type { VillageCatalogue } from "../../../locales/village-catalogue.ts";
+import type { GuestView } from "../../../worker/protocol.ts";
+import type { Activity } from "../../base/activity.ts";
 import { shownOnline } from "../../base/connection-status.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { isBlockedName } from "../../base/friend-names.ts";
 import type { NaraNames } from "../../base/names.ts";
-import { usePage } from "../../base/page-context.ts";
+import type { NaraClient } from "../../base/nara-client.ts";
+import type { PageContext } from "../../base/page-context.ts";
 import { listen } from "../../base/scoped.ts";
 import { withJoke } from "../../base/spoken-lines.ts";
 import { play, playFarAway } from "./plays.ts";
@@ -34,7 +35,21 @@ import {
 import { createStage, type Stage, type StageOptions } from "./stage.ts";
 import "./things.css";
 
+/** The part of the page context that both the app and a website's iframe have. */
+export interface ScenePage
+  extends Pick<PageContext, "creatures" | "names" | "now" | "recentLines" | "reducedMotion"> {
+  readonly client: NaraClient<GuestView>;
+  readonly catalogue: VillageCatalogue;
+}
+
 export interface ScenePlayerOptions {
+  readonly page: ScenePage;
+  /** Returns all activities, oldest first. Reactive. */
+  activities(): readonly Activity[];
+  /** Returns true if the neighbour must stay off the stage. */
+  isBlocked(name: string): boolean;
+  /** Returns when the user came back to the page after a long absence, if they did. */
+  returnedAtMs?(): number | undefined;
   /** Returns the options of the stage. Called before each scene. */
   stage(): Omit<StageOptions, "creatures" | "isReducedMotion" | "showNamesIn">;
   readonly names: NaraNames;
@@ -89,12 +104,12 @@ export interface ScenePlayerOptions {
 
 /** Creates a scene player, which runs until its Solid owner is disposed. */
 export const createScenePlayer = (options: ScenePlayerOptions) => {
-  const { absence, client, creatures, recentLines, reducedMotion } = usePage();
-  const { spoken } = useTexts("scene");
-  const jokes = useTexts("jokes");
+  const { catalogue, client, creatures, recentLines, reducedMotion } = options.page;
+  const { jokes } = catalogue;
+  const { spoken } = catalogue.scene;
   const jokeOf = (detail: string): string => withJoke(jokes, { action: "tease", detail });
   const { view } = client;
-  const { names, slotCount, idleAnimation, shownPartOf = (news) => news } = options;
+  const { names, isBlocked, slotCount, idleAnimation, shownPartOf = (news) => news } = options;
   const me = view.me.name;
   const queue = createSceneQueue({
     myName: me,
@@ -102,10 +117,9 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     maxCrowd: slotCount,
     isPerson: options.isPerson,
     isFriend: (name) => friends().includes(name),
-    visitStartMs: () => absence[0]()?.returnedAtMs ?? client.nowMs() - performance.now(),
+    visitStartMs: () => options.returnedAtMs?.() ?? client.nowMs() - performance.now(),
   });
   const [readNews, readTrends] = [createNewsReader(), createTrendReader()];
-  const isBlocked = (name: string): boolean => isBlockedName(view, name);
   const regulars = createMemo(() => options.regulars().filter(({ name }) => !isBlocked(name)));
   const friends = createMemo(() => options.friends?.().filter((name) => !isBlocked(name)) ?? []);
   const [cast, setCast] = createSignal<readonly PlacedNara[]>([]);
@@ -229,7 +243,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     [...cast(), ...castBefore].some((placed) => placed.name === name) || queue.hasNewsOf(name);
 
   const onStage = createMemo(() => cast().flatMap(({ name }) => neighbour(name) ?? []));
-  const activities = createMemo(() => listActivities(view));
+  const activities = createMemo(options.activities);
   createEffect(() => {
     const nowMs = client.nowMs();
     const found = [

@@ -10,6 +10,7 @@ import { type Mood, temperOf } from "../../../shared/creature/face.ts";
 import { listActivities } from "../../base/activity.ts";
 import { shownOnline } from "../../base/connection-status.ts";
 import { useTexts } from "../../base/display-context.ts";
+import { isBlockedName } from "../../base/friend-names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { runAfter } from "../../base/scoped.ts";
@@ -121,6 +122,10 @@ export const Scene = (props: SceneProps) => {
     ...new Set(byLatestLetter(view.friends.all).map(({ name }) => name)),
   ]);
   const { cast, neighbour, isActing } = createScenePlayer({
+    page: usePage(),
+    activities: () => listActivities(view),
+    isBlocked: (name) => isBlockedName(view, name),
+    returnedAtMs: () => absence[0]()?.returnedAtMs,
     names,
     stage: () => ({
       area: props.area,

@@ -1,0 +1,38 @@
+/** The state that the iframe of a website village has in place of the app's page context. */
+import type { VillageCatalogue } from "../../../locales/village-catalogue.ts";
+import { createCreatures } from "../../base/creatures.ts";
+import { createNames, type KnownNara, kindOfNeighbour } from "../../base/names.ts";
+import { createNaraClient, type NaraConnection } from "../../base/nara-client.ts";
+import { createClock, createPageFlags, type PageContext } from "../../base/page-context.ts";
+import { createPageStorage } from "../../base/page-storage.ts";
+import { createRecentLines } from "../../base/spoken-lines.ts";
+import type { ScenePage } from "../../features/scene/scene-player.ts";
+
+export interface GuestPage extends ScenePage, Pick<PageContext, "flags" | "appearanceOf"> {}
+
+/** Must be called under a Solid owner. */
+export function createGuestPage(host: NaraConnection, catalogue: VillageCatalogue): GuestPage {
+  const client: GuestPage["client"] = createNaraClient(host, catalogue.client);
+  const deviceNow = createClock(window);
+  /** Omits the nicknames, which a village never shows. */
+  const listNaras = (): readonly KnownNara[] => [
+    { name: client.view.me.name, kind: "me" },
+    ...client.view.neighbours.map((nara) => ({
+      name: nara.name,
+      publicKey: nara.publicKey,
+      kind: kindOfNeighbour(nara),
+    })),
+  ];
+  return {
+    client,
+    catalogue,
+    names: createNames(() => (client.host().status === "running" ? listNaras() : [])),
+    creatures: createCreatures(window),
+    appearanceOf: (name) =>
+      [client.view.me, ...client.view.neighbours].find((nara) => nara.name === name),
+    recentLines: createRecentLines(client.nowMs),
+    now: () => deviceNow() + client.clockOffsetMs(),
+    reducedMotion: matchMedia("(prefers-reduced-motion: reduce)").matches,
+    flags: createPageFlags(createPageStorage(window)),
+  };
+}
