@@ -1,7 +1,4 @@
-/**
- * The supported languages, each with the texts of the nara and its host. The worker bundles all of
- * them.
- */
+/** The supported languages, each with the texts of the nara and its host. */
 import * as english from "./en/nara.ts";
 import * as spanish from "./es/nara.ts";
 

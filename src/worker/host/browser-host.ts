@@ -21,7 +21,8 @@ import { trackStrangerPolicy } from "../storage/policy-tracker.ts";
 import { createRecoveryCookie, noRecoveryCookie } from "../storage/recovery-cookie.ts";
 import { createSoulStore } from "../storage/soul-store.ts";
 import { createHostStorage } from "../storage/storage.ts";
-import { createHost, createHostLanguage, type Host } from "./host.ts";
+import { createHost, type Host } from "./host.ts";
+import { createHostLanguage } from "./host-language.ts";
 import type { HostRuntime } from "./host-runtime.ts";
 
 type CreateRuntime = (deps: NaraFactoryDeps) => Promise<HostRuntime>;
@@ -85,7 +86,7 @@ type WorkerScope = Pick<WorkerGlobalScope, "addEventListener" | "crypto" | "navi
 };
 
 function createBrowserHost(scope: WorkerScope, createRuntime: CreateRuntime, locks: Locks): Host {
-  const { texts, chooseLanguage } = createHostLanguage((text) =>
+  const { texts, ...language } = createHostLanguage((text) =>
     logToConsole({ level: "warn", service: "host", text }),
   );
   const storage = createHostStorage(createIndexedDbStore(scope.name, () => void storage.check()));
@@ -121,7 +122,7 @@ function createBrowserHost(scope: WorkerScope, createRuntime: CreateRuntime, loc
   const host = createHost({
     ...shared,
     texts,
-    chooseLanguage,
+    ...language,
     workerName: scope.name,
     loadedAtMs: Date.now(),
     storage,

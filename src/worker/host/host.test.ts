@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import * as english from "../../locales/en/nara.ts";
+import * as spanish from "../../locales/es/nara.ts";
 import type { Language } from "../../locales/languages.ts";
 import { withDetail } from "../../nara/base/texts.ts";
 import { hostAcceptance } from "../testing/host-acceptance.ts";
@@ -14,7 +15,7 @@ import {
   type TestPage,
 } from "../testing/test-host.ts";
 import { createTestTabs } from "../testing/test-tabs.ts";
-import { createHostLanguage } from "./host.ts";
+import { createHostLanguage } from "./host-language.ts";
 
 hostAcceptance("shared", () => createTestHost());
 hostAcceptance("leading-tab", () => createTestTabs());
@@ -52,6 +53,14 @@ test("when a page in another language connects, the other pages get a new snapsh
   await host.pass(20);
   expect(stateOf(second)?.status).toBe("running");
   expect(first.received.slice(before).map(({ type }) => type)).toEqual(["state"]);
+});
+
+test("errors about the soul are translated at once, and the other texts after their download", async () => {
+  const { texts, chooseLanguage, onTranslated } = createHostLanguage(() => {});
+  chooseLanguage("es");
+  expect(texts()).toMatchObject({ host: spanish.host, quips: english.quips });
+  await new Promise<void>(onTranslated);
+  expect(texts().quips).toBe(spanish.quips);
 });
 
 test("the user sees an error without its technical detail, which is kept for the log and the library", () => {

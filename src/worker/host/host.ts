@@ -20,9 +20,8 @@
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import type { ServerTime } from "../../adapters/server-time.ts";
-import type { AppTexts } from "../../app/base/app-ports.ts";
 import { mergeDeltas, type NaraViewDelta } from "../../app/view/view-parts.ts";
-import { type Language, textsByLanguage } from "../../locales/languages.ts";
+import type { Language } from "../../locales/languages.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { wholeNumber } from "../../nara/base/schemas.ts";
@@ -37,12 +36,13 @@ import {
   type ToHost,
 } from "../messaging/messages.ts";
 import type { CapabilityTracker } from "../storage/capability-tracker.ts";
+import { type HostLanguage, translations } from "./host-language.ts";
 import type { HostRuntime } from "./host-runtime.ts";
 import { createNaraRunner, type NaraRunner } from "./nara-runner.ts";
 import type { NaraRunnerDeps } from "./runner-startup.ts";
 import { filterDelta, filterResult, filterTrace, filterView } from "./stranger-filter.ts";
 
-interface HostDeps extends NaraRunnerDeps, Pick<HostLanguage, "chooseLanguage"> {
+interface HostDeps extends NaraRunnerDeps, Omit<HostLanguage, "texts"> {
   /**
    * The offset between the device clock and the server's clock. Absent if the clock is not
    * corrected.
@@ -90,7 +90,7 @@ const messageSchema = v.union([
     // The invitation code comes from the page's URL. If it is too long, ignore it instead of
     // dropping the hello.
     invitation: v.fallback(v.optional(shortText), undefined),
-    language: v.picklist(Object.keys(textsByLanguage) as Language[]),
+    language: v.picklist(Object.keys(translations) as Language[]),
     copy: v.optional(
       v.object({
         naraId: shortText,
@@ -196,6 +196,7 @@ export function createHost(deps: HostDeps): Host {
     sendStateToAll();
     if (isFirstResponse && runner.nara().ok) void runner.enqueue(runner.restart);
   });
+  deps.onTranslated(sendStateToAll);
   deps.storage.onState(sendStateToAll);
   deps.capabilities.onChange(sendStateToAll);
 
@@ -250,7 +251,7 @@ export function createHost(deps: HostDeps): Host {
     outlivesPages = hello.outlivesPages;
     page.stopWatching();
     page.stopWatching = watchPage(page, hello.pageLock);
-    if (deps.chooseLanguage(hello.language)) sendStateToAll();
+    deps.chooseLanguage(hello.language);
     // Pages also say hello when they become visible, which is a good time to check whether the
     // browser has cleared the storage.
     if (runner.nara().ok) void deps.storage.check();
@@ -429,31 +430,6 @@ function createNaraCopies(clock: Clock, runner: NaraRunner, receivers: () => rea
       // incomplete.
       latest = copy;
       clock.after(minCopyIntervalMs, continueCopying);
-    },
-  };
-}
-
-interface HostLanguage {
-  texts(): AppTexts;
-  /** Switches the language, and returns whether it has changed. */
-  chooseLanguage(language: Language): boolean;
-}
-
-/**
- * Holds the current language of a host and its nara (docs/explanation/texts.md).
- *
- * @param logDetail receives the technical details of errors, which are hidden from the user
- */
-export function createHostLanguage(logDetail: (detail: string) => void): HostLanguage {
-  let chosen: Language = "en";
-  let texts = { ...textsByLanguage[chosen], logDetail };
-  return {
-    texts: (): AppTexts => texts,
-    chooseLanguage(language: Language): boolean {
-      const isChanged = language !== chosen;
-      chosen = language;
-      if (isChanged) texts = { ...textsByLanguage[chosen], logDetail };
-      return isChanged;
     },
   };
 }

@@ -9,7 +9,7 @@ import { createSoulStore, namedSoulOf } from "../storage/soul-store.ts";
 import { createHostStorage } from "../storage/storage.ts";
 import { createFakeNaras } from "../testing/fake-naras.ts";
 import { createProfile, hello } from "../testing/test-host.ts";
-import { createHostLanguage } from "./host.ts";
+import { createHostLanguage } from "./host-language.ts";
 import { createHostRuntime } from "./host-runtime.ts";
 import { createNaraRunner } from "./nara-runner.ts";
 import type { RunnerState } from "./runner-states.ts";

@@ -4,13 +4,15 @@
  */
 import { randomInt } from "node:crypto";
 import { vi } from "vitest";
+import { textsByLanguage } from "../../locales/languages.ts";
 import type { Result } from "../../nara/base/result.ts";
 import { buildId } from "../../shared/build-id.ts";
 import { createVirtualClock, type VirtualClock } from "../../simulation/virtual-clock.ts";
 import type { Locks } from "../base/locks.ts";
 import { mainWorkerName } from "../base/worker-names.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../host/commands.ts";
-import { createHost, createHostLanguage, type Host } from "../host/host.ts";
+import { createHost, type Host } from "../host/host.ts";
+import { createHostLanguage } from "../host/host-language.ts";
 import { createHostRuntime } from "../host/host-runtime.ts";
 import type { HostState, ToLink, ToPage } from "../messaging/messages.ts";
 import { type CapabilityTracker, trackCapabilities } from "../storage/capability-tracker.ts";
@@ -76,7 +78,10 @@ export function createTestHost(
   onClose: () => void = () => {},
 ): ConnectableTestHost {
   let closed = 0;
-  const language = createHostLanguage(() => {});
+  const language = createHostLanguage(
+    () => {},
+    async (chosen) => textsByLanguage[chosen],
+  );
   const storage = createHostStorage(profile.values);
   const host = createHost({
     ...language,
