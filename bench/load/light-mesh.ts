@@ -12,7 +12,7 @@
  * | zine | at the interval of newspapers | one or two neighbours, half of them bootstrap peers |
  * | tease | about every ten minutes | one neighbour |
  */
-import { maxBatchBytes } from "../../src/nara/base/limits.ts";
+import { maxBatchBytes, zineSpanNs } from "../../src/nara/base/limits.ts";
 import type { Cancel, MeshHandler, MeshResponse } from "../../src/nara/base/ports.ts";
 import { pick, shuffled } from "../../src/nara/base/random.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
@@ -43,7 +43,7 @@ import {
   respondToSync,
 } from "../../src/nara/sync/sync-request.ts";
 import { readSyncResponse } from "../../src/nara/sync/sync-response.ts";
-import { writeZine, zineSpanNs } from "../../src/nara/sync/zine.ts";
+import { writeZine } from "../../src/nara/sync/zine.ts";
 import { chattinessOf, type LightNara, othersOf, signedBy } from "./light-nara.ts";
 
 const requestLimits = { deadlineMs: 15_000, maxBodyBytes: maxBatchBytes };

@@ -6,12 +6,12 @@
 import { expect, test } from "vitest";
 import type { AppNara } from "../../src/app/app-nara.ts";
 import type { RecoveryView } from "../../src/app/view/view.ts";
+import { zineSpanNs } from "../../src/nara/base/limits.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { defaultPreferences } from "../../src/nara/identity/preferences.ts";
 import { listCheckpointsAbout } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
-import { zineSpanNs } from "../../src/nara/sync/zine.ts";
 import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";

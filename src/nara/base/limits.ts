@@ -151,3 +151,9 @@ export const minNeighboursForVote = 6;
  * every byte needs a six-character JSON escape.
  */
 export const maxNoteBytes = 8 * 1024;
+
+/**
+ * The maximum age of an event in an outgoing zine, and the maximum age of an incoming zine
+ * (docs/reference/protocol/events-and-ledger.md §7).
+ */
+export const zineSpanNs = 300_000_000_000n;

@@ -37,6 +37,20 @@ test("the slots are always sorted, whatever the order of additions and removals"
   }
 });
 
+test("a sorted run of earlier slots takes only a few comparisons per slot", () => {
+  let comparisons = 0;
+  const order = createSlotOrder((left, right) => {
+    comparisons++;
+    return left < right;
+  });
+  const slots = Array.from({ length: 6000 }, (_, slot) => slot);
+  for (const slot of slots.slice(3000)) order.add(slot);
+  comparisons = 0;
+  for (const slot of slots.slice(0, 3000)) order.add(slot);
+  expect([...order.toArray()]).toEqual(slots);
+  expect(comparisons / 3000).toBeLessThan(4);
+});
+
 test("a slot order can be emptied from the front and filled again", () => {
   const keys = Array.from({ length: 3000 }, (_, index) => (index * 7919) % 3000);
   const { order, sorted } = orderOf(keys);

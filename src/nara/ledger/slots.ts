@@ -99,6 +99,11 @@ const chunkLength = 512;
 export function createSlotOrder(isBefore: (left: number, right: number) => boolean) {
   /** Invariant: no chunk is empty. */
   const chunks: SlotChunk[] = [];
+  /**
+   * Finger search: the position after the last insertion. History arrives in sorted runs, so the
+   * next slot usually belongs there. The finger is only a hint, and is checked before each use.
+   */
+  const finger = { index: 0, position: 1 };
 
   /** Returns the index of the last chunk that begins at or before `slot`, or 0 if there is none. */
   const chunkFor = (slot: number): number => {
@@ -113,17 +118,32 @@ export function createSlotOrder(isBefore: (left: number, right: number) => boole
     chunk.slots[chunk.size++] = slot;
   };
 
-  const insert = (slot: number): void => {
-    let index = chunkFor(slot);
-    if (chunks[index]?.size === chunkLength) {
-      split(index);
-      index = chunkFor(slot);
-    }
+  /** Returns whether `slot` sorts between the finger's neighbours, in a chunk with space. */
+  const fitsAtFinger = (slot: number): boolean => {
+    const { index, position } = finger;
     const chunk = chunks[index];
+    if (chunk === undefined || chunk.size === chunkLength || position > chunk.size) return false;
+    const next = position < chunk.size ? slotAt(chunk, position) : slotAt(chunks[index + 1], 0);
+    return next !== noSlot && isBefore(slotAt(chunk, position - 1), slot) && isBefore(slot, next);
+  };
+
+  const moveFingerTo = (slot: number): void => {
+    finger.index = chunkFor(slot);
+    if (chunks[finger.index]?.size === chunkLength) {
+      split(finger.index);
+      finger.index = chunkFor(slot);
+    }
+    finger.position = positionIn(chunks[finger.index] ?? emptyChunk(), (other) =>
+      isBefore(slot, other),
+    );
+  };
+
+  const insert = (slot: number): void => {
+    if (!fitsAtFinger(slot)) moveFingerTo(slot);
+    const chunk = chunks[finger.index];
     if (chunk === undefined) return;
-    const position = positionIn(chunk, (other) => isBefore(slot, other));
-    chunk.slots.copyWithin(position + 1, position, chunk.size);
-    chunk.slots[position] = slot;
+    chunk.slots.copyWithin(finger.position + 1, finger.position, chunk.size);
+    chunk.slots[finger.position++] = slot;
     chunk.size++;
   };
 

@@ -4,7 +4,7 @@
  */
 
 import type { DropReason } from "../base/drops.ts";
-import { maxFutureNs, maxSyncEvents } from "../base/limits.ts";
+import { maxFutureNs, maxSyncEvents, zineSpanNs } from "../base/limits.ts";
 import { nsOfS, nsPerS } from "../base/nanoseconds.ts";
 import type { SignatureClaim } from "../base/ports.ts";
 import { err, ok, type Result } from "../base/result.ts";
@@ -43,11 +43,6 @@ export interface Zine extends EventList {
   /** Base64. */
   readonly signature: string;
 }
-
-/**
- * The maximum age of an event in an outgoing zine (§7), and the maximum age of an incoming zine.
- */
-export const zineSpanNs = 300_000_000_000n;
 
 /**
  * Returns the events that are within a zine's time window, in their given order. The window ends

@@ -7,6 +7,7 @@ import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import type { DropReason } from "../base/drops.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import { newSyncEvent, signSyncEvent } from "../events/sync-event.ts";
+import { alreadyChecked } from "../ledger/event-trust.ts";
 import { createLedger } from "../ledger/ledger.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createMeshNara, testIdentityNamed } from "../testing/mesh-nara.ts";
@@ -186,6 +187,31 @@ test("an event is dropped if its author's key changes during verification", asyn
     path: "direct",
   });
   expect(result).toEqual({ added: 0, dropped: new Map([["key_conflict", 1]]) });
+});
+
+test("a recent event is still known as second-hand after a long history has arrived", async () => {
+  const recent = event(20_000);
+  const ingestion = createIngestion({
+    me: "alice",
+    keyring: createKeyring({ name: "alice", id: "", publicKey: "" }, () => 0),
+    tierOf: () => "trusted",
+    verifier: {
+      verify: async (events) =>
+        events.map((one) => ({ proof: "proven", event: alreadyChecked(one) })),
+    },
+    ledger: createLedger({ capacity: 20_000 }),
+    personality: { agreeableness: 50, sociability: 50, chill: 50 },
+    clock: { nowNs: () => recent.tsNs, yieldToEventLoop: async () => {} },
+    countDrop: () => {},
+  });
+  await ingestion.ingest([recent], { path: "zine", from: "dave" });
+  for (const first of [0, 5000, 10_000]) {
+    const page = Array.from({ length: 5000 }, (_, index) => event(first + index));
+    expect(await ingestion.ingest(page, { path: "sync", from: "dave" })).toMatchObject({
+      added: 5000,
+    });
+  }
+  expect(ingestion.isSecondHand(recent.id)).toBe(true);
 });
 
 const limits = { events: 2, windowS: 300, subjects: 3 };

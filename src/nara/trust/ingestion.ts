@@ -17,7 +17,7 @@
  */
 import { BoundedMap } from "../base/bounded-map.ts";
 import type { DropError, DropReason } from "../base/drops.ts";
-import { maxBatchEvents } from "../base/limits.ts";
+import { maxBatchEvents, zineSpanNs } from "../base/limits.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
 import { type Clock, type ErasedNaras, noSharing, type Sharing } from "../base/ports.ts";
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
@@ -279,13 +279,12 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
 
   /**
    * Stores a verified event, or returns the reason for dropping it.
-   * @param senderKey the key that verified the list containing the event; undefined if the event
-   *   arrived on its own
+   * @param list the signed list that contains the event, if any
    */
   const addToLedger = (
     verified: VerificationResult,
     source: EventOrigin,
-    senderKey?: string,
+    list?: SignedList,
   ): DropReason | undefined => {
     if ("reason" in verified) {
       storeHearsay(verified, source);
@@ -295,7 +294,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
     if (isAboutErased(verified.event)) return "unknown_subject";
     // The ledger records a voucher only by name, so make sure that the name still belongs to the
     // key that signed the list.
-    if (verified.proof === "vouched" && senderKey !== keyring.keyOf(verified.voucher))
+    if (verified.proof === "vouched" && list?.senderKey !== keyring.keyOf(verified.voucher))
       return "key_conflict";
     const error =
       (verified.proof === "proven" ? pinProven(verified) : undefined) ??
@@ -322,7 +321,9 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
     const added = store(event, source, options);
     if (!added.ok) return added.error satisfies AddError;
     arrivals.set(event.id, source);
-    if ("from" in source && source.from !== event.emitter) secondHand.set(event.id, true);
+    // Older events cannot enter a zine, and a long history would displace those that can.
+    if (list !== undefined && list.from !== event.emitter && event.tsNs >= list.zineStartNs)
+      secondHand.set(event.id, true);
     // Use the unsigned id only if the event came from the plaza, because a peer that forwards an
     // event could have changed the id.
     const claimedId =
@@ -362,7 +363,11 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
     },
     async ingest(events, source, measure = <Output>(work: () => Output): Output => work()) {
       const dropped = new Map<DropReason, number>();
-      const senderKey = "from" in source ? keyring.keyOf(source.from) : undefined;
+      const zineStartNs = (clock?.nowNs() ?? 0n) - zineSpanNs;
+      const list =
+        "from" in source
+          ? { from: source.from, senderKey: keyring.keyOf(source.from), zineStartNs }
+          : undefined;
       let added = 0;
       const drop = (reason: DropReason, event: SyncEvent): void => {
         dropped.set(reason, (dropped.get(reason) ?? 0) + 1);
@@ -372,8 +377,8 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
        * Drops unwanted events just before their slice is verified, so that events that have been
        * stored in the meantime are not verified again.
        */
-      const withoutUnwanted = (list: readonly SyncEvent[]): readonly SyncEvent[] =>
-        list.filter((event) => {
+      const withoutUnwanted = (slice: readonly SyncEvent[]): readonly SyncEvent[] =>
+        slice.filter((event) => {
           const reason = unwantedReason(event);
           if (reason !== undefined) drop(reason, event);
           if (reason === "duplicate") noteClaimedId(event);
@@ -387,7 +392,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
           for (const [index, event] of slice.entries()) {
             const verified = results?.[index] ?? { reason: "invalid" };
             if ((index + 1) % addedAtOnce === 0) await clock?.yieldToEventLoop();
-            const reason = measure(() => addToLedger(verified, source, senderKey));
+            const reason = measure(() => addToLedger(verified, source, list));
             if (reason === undefined) added++;
             else drop(reason, event);
           }
@@ -420,6 +425,15 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
 }
 
 const proven: AddOptions = { proof: "proven" };
+
+/** What the events of a signed list have in common. */
+interface SignedList {
+  readonly from: string;
+  /** The key that verified the list. */
+  readonly senderKey: string | undefined;
+  /** The start of a zine's time window when the list arrived. */
+  readonly zineStartNs: bigint;
+}
 
 type AcceptedEvent = Exclude<VerificationResult, DropError>;
 type RejectedEvent = Extract<VerificationResult, DropError>;

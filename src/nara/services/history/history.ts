@@ -17,6 +17,7 @@
  * implementation.
  */
 
+import { zineSpanNs } from "../../base/limits.ts";
 import { createListeners } from "../../base/listeners.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
@@ -25,7 +26,6 @@ import { backoffMs, retry, sleep, waitAtMost } from "../../base/retry.ts";
 import { mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
 import { canReach, isOnline } from "../../neighbours/neighbour.ts";
 import { builtInService, type ServiceContext } from "../../runtime/service.ts";
-import { zineSpanNs } from "../../sync/zine.ts";
 import { countUnprovedCheckpoints } from "../../trust/checkpoint-proof.ts";
 import { type Presence, presenceService } from "../presence/presence.ts";
 import { createBootstrapClient } from "./bootstrap-client.ts";

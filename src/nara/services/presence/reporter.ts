@@ -8,6 +8,8 @@
  * bootstrap peers (trusted residents of its server) also signs none, because it would only
  * duplicate their reports.
  */
+
+import { zineSpanNs } from "../../base/limits.ts";
 import { nsOfS } from "../../base/nanoseconds.ts";
 import { observation } from "../../events/observation.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
@@ -20,7 +22,6 @@ import {
   reportsInLedger,
 } from "../../life/reports.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import { zineSpanNs } from "../../sync/zine.ts";
 
 /**
  * Limits the work per call of `report`. Each signature takes a millisecond, and one zine can
