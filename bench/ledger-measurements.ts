@@ -6,6 +6,7 @@ import { alreadyChecked, type CheckedEvent } from "../src/nara/ledger/event-trus
 import { createLedger, type Ledger } from "../src/nara/ledger/ledger.ts";
 import { addAll } from "./add-all.ts";
 import { decodeAgain, mixWithFakeSignatures } from "./event-mix.ts";
+import { durationMs, measureParsing, type ParseBaseline } from "./parse-baseline.ts";
 import { median } from "./report.ts";
 
 export interface LedgerSizes {
@@ -16,6 +17,7 @@ export interface LedgerSizes {
 }
 
 export interface LedgerMeasurements {
+  readonly parsing: ParseBaseline;
   readonly merges: MergeRates;
   readonly additions: AdditionCosts;
   readonly full: FullLedger;
@@ -23,8 +25,6 @@ export interface LedgerMeasurements {
 
 export interface MergeRates {
   readonly events: number;
-  /** Baseline: events per second that are inserted into a plain array and a map by id. */
-  readonly mapOnlyPerS: number;
   readonly mergedPerS: number;
   readonly duplicatesPerS: number;
 }
@@ -57,6 +57,7 @@ export function measureLedger({ capacity, merged }: LedgerSizes): LedgerMeasurem
   const mix = mixWithFakeSignatures({ seed: "ledger", count });
   const events = mix.events.map(alreadyChecked);
   return {
+    parsing: measureParsing(events),
     merges: measureMerges(events.slice(0, merged), capacity),
     additions: measureAdditions(events, capacity),
     full: measureFullLedger(events, capacity),
@@ -70,29 +71,15 @@ function measureMerges(events: readonly CheckedEvent[], capacity: number): Merge
     const fresh = decodeAgain(events).map(alreadyChecked);
     const ledger = createLedger({ capacity });
     return {
-      bare: perS(mergeIntoMapMs(fresh)),
       merged: perS(durationMs(() => addAll(ledger, fresh))),
       duplicates: perS(durationMs(() => addAll(ledger, copies))),
     };
   });
   return {
     events: events.length,
-    mapOnlyPerS: median(rates.map(({ bare }) => bare)),
     mergedPerS: median(rates.map((rate) => rate.merged)),
     duplicatesPerS: median(rates.map(({ duplicates }) => duplicates)),
   };
-}
-
-function mergeIntoMapMs(events: readonly CheckedEvent[]): number {
-  const list: CheckedEvent[] = [];
-  const byId = new Map<string, CheckedEvent>();
-  return durationMs(() => {
-    for (const event of events) {
-      if (byId.has(event.id)) continue;
-      byId.set(event.id, event);
-      list.push(event);
-    }
-  });
 }
 
 /**
@@ -143,10 +130,4 @@ function fill(ledger: Ledger, events: readonly CheckedEvent[]): number {
     return ledger.count() >= ledger.capacity;
   });
   return full + 1;
-}
-
-function durationMs(task: () => unknown): number {
-  const startMs = performance.now();
-  task();
-  return performance.now() - startMs;
 }

@@ -7,12 +7,15 @@ import { mixWithFakeSignatures } from "./event-mix.ts";
 import type { LedgerMeasurements } from "./ledger-measurements.ts";
 import { printMeasurement } from "./report.ts";
 
-const minMergesPerS = 250_000;
-const minDuplicatesPerS = 500_000;
+/** Minimum rates, relative to the rate of parsing (parse-baseline.ts). */
+const minMergeRatio = 0.7;
+const minDuplicateRatio = 1.5;
 /** Maximum ratio between the cost of an insertion into a large ledger and into a small ledger. */
 const maxLengthRatio = 1.5;
-const maxMeanUs = 50;
-const maxLongestMs = 10;
+/** Maximum mean cost of an insertion with eviction, relative to parsing one event. */
+const maxMeanRatio = 15;
+/** Maximum cost of the slowest such insertion, relative to parsing a page. */
+const maxLongestRatio = 0.7;
 const maxBytesPerEvent = 600;
 /**
  * The number of events that are added before the first heap measurement, so that JIT-compiled code
@@ -24,39 +27,42 @@ const warmUpEvents = 1000;
  */
 const surplus = 1.05;
 
-export function reportLedger(where: string, { merges, additions, full }: LedgerMeasurements): void {
-  for (const [name, value, budget] of [
-    [`merge of ${merges.events} events, not verified`, merges.mergedPerS, minMergesPerS],
-    ["merge of the same events again, all duplicates", merges.duplicatesPerS, minDuplicatesPerS],
+export function reportLedger(
+  where: string,
+  { parsing, merges, additions, full }: LedgerMeasurements,
+): void {
+  for (const [name, value, minRatio] of [
+    [`merge of ${merges.events} events, not verified`, merges.mergedPerS, minMergeRatio],
+    ["merge of the same events again, all duplicates", merges.duplicatesPerS, minDuplicateRatio],
   ] as const) {
     printMeasurement({
       name: `${name}, ${where}`,
       value,
       unit: "/s",
-      baseline: merges.mapOnlyPerS,
-      budget: { minRatio: budget / merges.mapOnlyPerS },
+      baseline: 1e6 / parsing.eventUs,
+      budget: { minRatio },
     });
   }
-  const ratio = additions.longUs / additions.shortUs;
   printMeasurement({
     name: `insertion into ${additions.long} events, compared with ${additions.short}, ${where}`,
     value: additions.longUs,
     unit: "µs",
     baseline: additions.shortUs,
-    ratio,
     budget: { maxRatio: maxLengthRatio },
   });
   printMeasurement({
     name: `insertion into a full ledger of ${full.stored}, ${where}`,
     value: full.meanUs,
     unit: "µs",
-    budget: { deadline: maxMeanUs },
+    baseline: parsing.eventUs,
+    budget: { maxRatio: maxMeanRatio },
   });
   printMeasurement({
     name: `slowest of ${full.additions} such insertions, ${where}`,
     value: full.longestMs,
     unit: "ms",
-    budget: { deadline: maxLongestMs },
+    baseline: parsing.pageMs,
+    budget: { maxRatio: maxLongestRatio },
   });
 }
 

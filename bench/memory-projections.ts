@@ -8,14 +8,15 @@ import type { AddedEvent, RemovedEvent } from "../src/nara/ledger/ledger.ts";
 import { createProjections } from "../src/nara/projections/projections.ts";
 import { createWatchedLives } from "../src/nara/testing/watched-lives.ts";
 import type { EventMix } from "./event-mix.ts";
+import { durationMs, measureParsing } from "./parse-baseline.ts";
 import { median, printMeasurement } from "./report.ts";
 
-/** Budget per event, for all projections together. */
-const perEventBudgetUs = 5;
-/** Budget for reading the lives of 500 naras, with 320 000 events. */
-const livesBudgetMs = 5;
-/** Budget for computing the clout of all naras: one animation frame. */
-const cloutBudgetMs = 16;
+/** Budget per event for all projections together, relative to parsing one event. */
+const maxEventRatio = 1.5;
+/** Budget for reading the lives of all naras, relative to parsing a page. */
+const maxLivesRatio = 0.3;
+/** Budget for computing the clout of all naras, relative to parsing a page. */
+const maxCloutRatio = 1;
 const evidenceMs = 600_000;
 const runs = 9;
 const rounds = 3;
@@ -37,19 +38,26 @@ export function reportProjections(mix: EventMix, nowNs: bigint): void {
     ["an added event, all projections", medianOf("addedUs")],
     ["a removed event, all projections", medianOf("removedUs")],
   ] as const) {
-    printMeasurement({ name, value, unit: "µs", budget: { deadline: perEventBudgetUs } });
+    printMeasurement({
+      name,
+      value,
+      unit: "µs",
+      baseline: medianOf("eventUs"),
+      budget: { maxRatio: maxEventRatio },
+    });
   }
   const crowd = `of ${mix.naras.length} at ${mix.events.length} events`;
-  for (const [name, value, budgetMs] of [
-    ["lives", medianOf("firstMs"), livesBudgetMs],
-    ["lives after a new event about each", medianOf("afterNewsMs"), livesBudgetMs],
-    ["clout", medianOf("cloutMs"), cloutBudgetMs],
+  for (const [name, value, maxRatio] of [
+    ["lives", medianOf("firstMs"), maxLivesRatio],
+    ["lives after a new event about each", medianOf("afterNewsMs"), maxLivesRatio],
+    ["clout", medianOf("cloutMs"), maxCloutRatio],
   ] as const) {
     printMeasurement({
       name: `${name} ${crowd}`,
       value,
       unit: "ms",
-      budget: { deadline: budgetMs },
+      baseline: medianOf("pageMs"),
+      budget: { maxRatio },
     });
   }
 }
@@ -81,6 +89,7 @@ function measure({ naras, events }: EventMix, nowNs: bigint) {
   };
 
   return {
+    ...measureParsing(events),
     addedUs: perEventUs(ledger.announceAdded),
     firstMs: livesOfAll(),
     afterNewsMs: median(Array.from({ length: runs }, livesAfterNews)),
@@ -95,12 +104,6 @@ const observer = {
   soulText: "3Zn5QMKZV7diReCnutkHXYYobgbh6zUwSmUHxDtGec7hipSRdz6M5bV",
   personality: { agreeableness: 50, sociability: 50, chill: 50 },
 };
-
-function durationMs(task: () => unknown): number {
-  const startMs = performance.now();
-  task();
-  return performance.now() - startMs;
-}
 
 /**
  * Creates a stub ledger that only notifies its listeners and stores nothing, so that the ledger's

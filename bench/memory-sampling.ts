@@ -9,11 +9,12 @@ import { createLedger } from "../src/nara/ledger/ledger.ts";
 import { sampleEvents } from "../src/nara/sync/sample.ts";
 import { addAll } from "./add-all.ts";
 import { mixWithFakeSignatures } from "./event-mix.ts";
+import { measureParsing } from "./parse-baseline.ts";
 import { median, printMeasurement } from "./report.ts";
 
 const sampleSize = 5000;
-/** The Go reference implementation takes this long with 320 000 events. */
-const budgetMs = 60;
+/** Budget relative to parsing a page, which has as many events as the sample. */
+const maxRatio = 4;
 const runs = 9;
 /**
  * Generate extra events, so that the ledger is still full after pings and always-sampled events are
@@ -54,6 +55,7 @@ function report(
     name: `sample of ${sampleSize} out of ${ledger.count()}, ${description}`,
     value: sampleMs,
     unit: "ms",
-    budget: { deadline: budgetMs },
+    baseline: measureParsing(events).pageMs,
+    budget: { maxRatio },
   });
 }

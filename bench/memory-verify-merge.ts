@@ -4,8 +4,11 @@ import type { VerifyMergeRates } from "./verify-merge-rates.ts";
 
 /** Decoding, hashing and merging may add 15 % to the time of verification. */
 const minShareOfRaw = 0.85;
-/** Maximum event loop delay, which is how long a page may have to wait for its nara's worker. */
-const maxLoopDelayMs = 50;
+/**
+ * Maximum event loop delay, relative to parsing a page at once. A browser tab may have to wait this
+ * long for its nara's worker.
+ */
+const maxLoopDelayRatio = 3.5;
 
 export function reportVerifyMerge(where: string, rates: VerifyMergeRates): void {
   printMeasurement({
@@ -20,7 +23,7 @@ export function reportVerifyMerge(where: string, rates: VerifyMergeRates): void 
     name: `maximum event loop delay, ${where}`,
     value: rates.loopDelayMs,
     unit: "ms",
-    baseline: rates.idleLoopDelayMs,
-    budget: { deadline: maxLoopDelayMs },
+    baseline: rates.parsePageMs,
+    budget: { maxRatio: maxLoopDelayRatio },
   });
 }

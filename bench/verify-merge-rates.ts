@@ -23,6 +23,7 @@ import { createIngestion } from "../src/nara/trust/ingestion.ts";
 import { createKeyring } from "../src/nara/trust/keyring.ts";
 import { maxEventLoopDelayMs } from "./event-loop-delay.ts";
 import { type EventMix, type MixedNara, mixWithRealSignatures } from "./event-mix.ts";
+import { measureParsing } from "./parse-baseline.ts";
 import { type RawClaim, rawClaims, rawVerify } from "./raw-verify.ts";
 import { median } from "./report.ts";
 
@@ -39,8 +40,8 @@ export interface VerifyMergeRates {
   readonly mergedToRaw: number;
   /** The maximum event loop delay during ingestion. */
   readonly loopDelayMs: number;
-  /** Baseline: the maximum event loop delay while this process is idle. */
-  readonly idleLoopDelayMs: number;
+  /** Baseline: the time for which `JSON.parse` blocks the event loop with one page. */
+  readonly parsePageMs: number;
 }
 
 const naras = 500;
@@ -59,11 +60,7 @@ export async function measureVerifyMerge(count: number): Promise<VerifyMergeRate
   const pages = pagesOf(mix);
   const rates = await measureRates(port, mix, pages);
   const loopDelayMs = await measureLoopDelay(port, mix.naras, pages);
-  const idleMs = (1000 * count) / rates.mergedPerS;
-  const idleLoopDelayMs = await maxEventLoopDelayMs(
-    () => new Promise((done) => setTimeout(done, idleMs)),
-  );
-  return { events: count, ...rates, loopDelayMs, idleLoopDelayMs };
+  return { events: count, ...rates, loopDelayMs, parsePageMs: measureParsing(mix.events).pageMs };
 }
 
 async function measureRates(port: Crypto, mix: EventMix, pages: readonly string[]) {
@@ -152,7 +149,7 @@ interface MergeRun {
   ingest(page: string): Promise<void>;
 }
 
-const clock = createSystemClock();
+const clock = { ...createSystemClock(), nowNs: () => untilNs };
 
 /**
  * Creates an ingestion pipeline with an empty ledger, and with the keys of all naras in its
@@ -166,7 +163,7 @@ function createMergeRun(port: Crypto, known: readonly MixedNara[]): MergeRun {
   let rejected = 0;
   const ingestion = createIngestion({
     verifier: createEventVerifier({
-      clock: { nowNs: () => untilNs },
+      clock,
       crypto: port,
       keyring,
       tierOf,
