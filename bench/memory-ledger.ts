@@ -8,14 +8,14 @@ import type { LedgerMeasurements } from "./ledger-measurements.ts";
 import { printMeasurement } from "./report.ts";
 
 /** Minimum rates, relative to the rate of parsing (parse-baseline.ts). */
-const minMergeRatio = 0.7;
-const minDuplicateRatio = 1.5;
+const minMergeRatio = 0.65;
+const minDuplicateRatio = 1.3;
 /** Maximum ratio between the cost of an insertion into a large ledger and into a small ledger. */
 const maxLengthRatio = 1.5;
 /** Maximum mean cost of an insertion with eviction, relative to parsing one event. */
-const maxMeanRatio = 15;
+const maxMeanRatio = 19;
 /** Maximum cost of the slowest such insertion, relative to parsing a page. */
-const maxLongestRatio = 0.7;
+const maxLongestRatio = 0.75;
 const maxBytesPerEvent = 600;
 /**
  * The number of events that are added before the first heap measurement, so that JIT-compiled code

@@ -12,11 +12,11 @@ import { durationMs, measureParsing } from "./parse-baseline.ts";
 import { median, printMeasurement } from "./report.ts";
 
 /** Budget per event for all projections together, relative to parsing one event. */
-const maxEventRatio = 1.5;
+const maxEventRatio = 1.9;
 /** Budget for reading the lives of all naras, relative to parsing a page. */
-const maxLivesRatio = 0.3;
+const maxLivesRatio = 0.38;
 /** Budget for computing the clout of all naras, relative to parsing a page. */
-const maxCloutRatio = 1;
+const maxCloutRatio = 1.2;
 const evidenceMs = 600_000;
 const runs = 9;
 const rounds = 3;

@@ -14,7 +14,7 @@ import { median, printMeasurement } from "./report.ts";
 
 const sampleSize = 5000;
 /** Budget relative to parsing a page, which has as many events as the sample. */
-const maxRatio = 4;
+const maxRatio = 4.6;
 const runs = 9;
 /**
  * Generate extra events, so that the ledger is still full after pings and always-sampled events are

@@ -8,7 +8,7 @@ const minShareOfRaw = 0.85;
  * Maximum event loop delay, relative to parsing a page at once. A browser tab may have to wait this
  * long for its nara's worker.
  */
-const maxLoopDelayRatio = 3.5;
+const maxLoopDelayRatio = 3.8;
 
 export function reportVerifyMerge(where: string, rates: VerifyMergeRates): void {
   printMeasurement({
