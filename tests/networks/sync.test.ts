@@ -52,6 +52,7 @@ async function startFriends(options: MemoryServerOptions = {}) {
   const faults: { upload?: ApiError; recovery?: ApiError; disk?: true } = {};
   const hooks: { afterUpload?: () => Promise<void> } = {};
   const cost = { written: 0, uploaded: 0, downloads: 0 };
+  const requests: string[] = [];
   const disk = createMemoryDevice();
   const write: DeviceStore["write"] = (entries) => {
     cost.written += JSON.stringify(entries).length;
@@ -60,6 +61,7 @@ async function startFriends(options: MemoryServerOptions = {}) {
   const wrapServer = (server: ServerApi): ServerApi => ({
     ...server,
     async request(method, params) {
+      requests.push(method);
       cost.uploaded += JSON.stringify(params).length;
       if (method === "sync.read") cost.downloads += 1;
       if (method === "sync.append" && faults.upload) return err(faults.upload);
@@ -72,7 +74,7 @@ async function startFriends(options: MemoryServerOptions = {}) {
   const openPhone = () => open("ana", { deviceStore: { ...disk, write }, wrapServer });
   const [phone, ben] = [await openPhone(), await open("ben")];
   await done(ben.acceptInvitation((await done(phone.invite())).code));
-  return { ...network, phone, ben, openPhone, faults, hooks, cost, disk };
+  return { ...network, phone, ben, openPhone, faults, hooks, cost, requests, disk };
 }
 
 test("nothing is uploaded until the user has created some data", async () => {
@@ -150,6 +152,28 @@ test.each(["wiped", "rolled back"])("a device repairs a server that was %s", asy
   await store.restore(fault === "wiped" ? [] : older);
   await close(await openPhone());
   expect(await lettersOf(await openLaptop())).toEqual(["one"]);
+});
+
+test("a device pulls once when it connects, and a letter then costs one upload", async () => {
+  const { phone, openPhone, close, write, requests } = await startFriends();
+  const takeSyncRequests = () => requests.splice(0).filter((method) => method.startsWith("sync."));
+  await close(phone);
+  takeSyncRequests();
+  const reopened = await openPhone();
+  expect(takeSyncRequests()).toEqual(["sync.list"]);
+  await write(reopened, "one");
+  expect(takeSyncRequests()).toEqual(["sync.append"]);
+});
+
+test("an upload reveals that the server has lost a segment while the device was connected", async () => {
+  const { phone, store, openLaptop, close, done } = await startFriends();
+  const [large, value] = [collection("large", v.string()), "x".repeat(30_000)];
+  const older = await store.snapshot();
+  await done(phone.runtime.apiOf(userDataService).update(({ set }) => set(large, "lost", value)));
+  await store.restore(older);
+  await done(phone.setPreferences({ nickname: "Ana" }));
+  await close(phone);
+  expect((await openLaptop()).runtime.apiOf(userDataService).get(large, "lost")).toBe(value);
 });
 
 test("a device downloads again only if one of its records is corrupt", async () => {

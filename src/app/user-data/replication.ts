@@ -9,6 +9,9 @@
  *   version. If the server loses that segment, the record becomes pending again.
  * - While sync is on, a segment is replaced only by a segment that contains all its live records.
  *
+ * The server lists its segments in response to each upload, so a device needs no pull between its
+ * own uploads, unless that list differs from what it expects.
+ *
  * A gap is a segment that this device cannot read. It may hold the only copy of its records, so it
  * stays on the server while the other segments sync. The device uploads a repair request for it,
  * and a device that has read it before replaces it.
@@ -229,6 +232,7 @@ export function createReplication(deps: ReplicationDeps) {
     const data = cipher.encrypt(JSON.stringify(content));
     const response = await server.request("sync.append", { id, data, replaces });
     if (!response.ok) return response;
+    listedIds = response.value.ids;
     addSegment(id, manifestOf(content));
     for (const replaced of replaces) removeSegment(replaced);
     await cacheManifests();
@@ -259,6 +263,10 @@ export function createReplication(deps: ReplicationDeps) {
         .filter((key) => pending.has(key));
       return keys.length === 0 ? ok(undefined) : upload(keys, []);
     },
+    /** Returns whether the server's latest list has exactly the segments that this device knows. */
+    matchesServer: () =>
+      new Set(listedIds).size === segments.size + gaps.size &&
+      listedIds.every((id) => segments.has(id) || gaps.has(id)),
     hasGaps: () => gaps.size > 0,
     /** Deletes the server's copy, except for the setting that tells other devices that sync is off. */
     async deleteCopy(): Promise<SyncResult> {

@@ -54,6 +54,8 @@ export function createBackgroundTask(
      * run succeeded.
      */
     run,
+    /** Resolves when the runs that have been requested so far have ended. */
+    settled: (): Promise<void> => mutex(() => {}),
     /** Prevents further runs. */
     stop() {
       isStopped = true;

@@ -25,7 +25,7 @@ import {
 } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
 import type { ApiCaller, RenewRegistration, SetAsideDeps } from "./handler.ts";
-import { renewSegments } from "./sync.ts";
+import { listSegments, renewSegments } from "./sync.ts";
 
 export interface RegistrarDeps extends SetAsideDeps, Pick<NameRegistry, "ownerOf"> {
   readonly store: Store;
@@ -62,8 +62,9 @@ export function createRegistrar(deps: RegistrarDeps): Registrar {
     if (await isRegistered()) return "stored";
     // A tunnel can outlast its reservation.
     if ((await ownerOf(name)) !== key) return "failed";
-    // The key may have older data from under another name, so the first renewal is due at once.
-    const renewedAtMs = msOf(clock.nowNs()) - limits.api.renewalMs;
+    // If the key has older data from under another name, the first renewal is due at once.
+    const older = await listSegments(store, key).catch(ignoreStoreError);
+    const renewedAtMs = msOf(clock.nowNs()) - (older?.length === 0 ? 0 : limits.api.renewalMs);
     const value = encodeJson({ key, village: await villageOf(name), renewedAtMs });
     const result = await quota.write("registrations", growthOf(undefined, value), () =>
       table.create(name, value),

@@ -85,11 +85,12 @@ export function createSyncHandlers(deps: SyncDeps): SyncHandlers {
         await Promise.all([main.delete(newKey), reserve.delete(newKey)]);
       return "failed";
     });
-    if (result === "stored") {
-      metrics.add("sync_bytes", data.length, "upload");
-      renewRegistration(caller);
-    }
-    return toWriteResponse(result);
+    const response = toWriteResponse(result);
+    if (!response.ok) return response;
+    metrics.add("sync_bytes", data.length, "upload");
+    renewRegistration(caller);
+    const others = segments.filter((segment) => segment.id !== id && !obsolete.has(segment.id));
+    return ok({ ids: [...others.map((segment) => segment.id), id] });
   };
 
   return {
@@ -132,7 +133,7 @@ export async function renewSegments(
  * Lists segments from both tables.
  * @param scope the key prefix: `OWNER` or `OWNER ID`
  */
-async function listSegments(store: Store, scope: string) {
+export async function listSegments(store: Store, scope: string) {
   const lists = segmentTables(store).map(async (table) =>
     (await table.list(`${scope} `)).map((key) => {
       const [, id = "", bytes] = key.split(" ");

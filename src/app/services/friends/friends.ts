@@ -151,11 +151,9 @@ export const friendsService = builtInService({
       start() {
         subscriptions = [
           server.onStateChange(onConnectionChange),
-          server.onMail(() => void mailReceiver.fetch().then(takePats)),
+          server.onMail(mailReceiver.fetch),
           userData.onChange(outbox.flush),
           userData.watch(friendships, remoteFriends.refresh),
-          // Restoring a backup can add friends whose mail is already waiting.
-          userData.watch(friendships, mailReceiver.fetch),
           nara.every(() => pollIntervalMs, poll),
         ];
         onConnectionChange();

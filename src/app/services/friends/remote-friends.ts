@@ -87,9 +87,12 @@ export function trackRemoteFriends(nara: FriendsContext): RemoteFriends {
     of: (card: NaraCard): RemoteFriend | undefined =>
       isOnlineHere(nara, card) ? undefined : remote.get(card.key),
     heardFrom(key: string): void {
-      if (remote.get(key)?.isOnline) return;
-      lookedUp.delete(key);
-      void task.run();
+      // A look-up in progress may find the friend online.
+      void task.settled().then(() => {
+        if (remote.get(key)?.isOnline) return;
+        lookedUp.delete(key);
+        void task.run();
+      });
     },
     refresh(): void {
       lookedUp.clear();

@@ -1,6 +1,7 @@
 /**
  * Synchronises the user data with its encrypted copy on the server (docs/explanation/sync.md). Sync
- * runs after each change, after each reconnect, and every five minutes.
+ * runs after each burst of changes, after each reconnect, and every five minutes. Every run checks
+ * the server's list of segments, which it gets either from an upload or from a pull.
  */
 
 import * as v from "valibot";
@@ -74,6 +75,8 @@ export interface SyncView {
  */
 export const wrappedSouls = collection("wrapped-souls", v.string());
 
+/** Changes within this time share an upload, such as a letter and its delivery states. */
+const batchMs = 500;
 const intervalMs = 300_000;
 /** The interval while a segment is unreadable, which may be temporary. */
 const gapIntervalMs = 30_000;
@@ -97,6 +100,7 @@ export const deviceSyncService = builtInService({
     let state: SyncState = "syncing";
     let syncedAtMs: number | undefined;
     let hasPulled = false;
+    let cancelBatch: Cancel | undefined;
     let unsubscribe: Cancel | undefined;
 
     const enter = (next: SyncState): void => {
@@ -121,10 +125,14 @@ export const deviceSyncService = builtInService({
       return result;
     };
 
-    const exchange = async (): Promise<SyncState> => {
-      const pulled = await replication.pull();
-      hasPulled = pulled.ok || pulled.error === "unsupported";
-      if (!pulled.ok) return stateAfter(pulled.error);
+    const closeBatch = (): void => {
+      cancelBatch?.();
+      cancelBatch = undefined;
+    };
+
+    const upload = async (): Promise<SyncState> => {
+      // The records that a pull has just merged need no run of their own.
+      closeBatch();
       const isOn = isEnabled();
       if (isOn === undefined) {
         const requested = await replication.requestRepairs();
@@ -138,7 +146,21 @@ export const deviceSyncService = builtInService({
       if (!pushed.ok) return stateAfter(pushed.error);
       if (!renewed.ok) return stateAfter(renewed.error);
       if (!isOn) return "off";
-      return replication.hasGaps() ? "incomplete" : "synced";
+      if (replication.hasGaps()) return "incomplete";
+      return cancelBatch === undefined ? "synced" : "syncing";
+    };
+
+    const exchange = async (): Promise<SyncState> => {
+      closeBatch();
+      // One device is connected at a time, so the copy has normally not changed since the last run.
+      if (hasPulled && state === "syncing" && isEnabled() && replication.hasPending()) {
+        const result = await upload();
+        if (replication.matchesServer()) return result;
+        hasPulled = false;
+      }
+      const pulled = await replication.pull();
+      hasPulled = pulled.ok || pulled.error === "unsupported";
+      return pulled.ok ? upload() : stateAfter(pulled.error);
     };
 
     const task = createBackgroundTask(
@@ -154,6 +176,13 @@ export const deviceSyncService = builtInService({
         return state === "incomplete" ? gapIntervalMs : intervalMs;
       },
     );
+
+    const ensurePulled = async (): Promise<boolean> => {
+      // A run that was waiting for the connection may be pulling already.
+      if (!hasPulled && server.state() === "connected") await task.settled();
+      if (!hasPulled) await task.run();
+      return hasPulled;
+    };
 
     const flush = async (): Promise<FlushResult> => {
       if (!(await task.run())) return "offline";
@@ -184,10 +213,7 @@ export const deviceSyncService = builtInService({
        * Pulls the server's copy unless that has happened on the current connection. Resolves to
        * whether the copy has been merged.
        */
-      async ensurePulled(): Promise<boolean> {
-        if (!hasPulled) await task.run();
-        return hasPulled;
-      },
+      ensurePulled,
       /** Returns whether the server's copy has been merged on the current connection. */
       hasPulled: (): boolean => hasPulled,
       /** Returns whether this device may lack records, because a segment is unreadable. */
@@ -206,18 +232,19 @@ export const deviceSyncService = builtInService({
         await userData.load();
         userData.onChange(() => {
           if (isEnabled() && (state === "synced" || state === "empty")) enter("syncing");
-          void task.run();
+          cancelBatch ??= nara.after(batchMs, task.run);
         });
         unsubscribe = server.onStateChange(() => {
           hasPulled = false;
           registered.clear();
-          void task.run();
+          void (server.state() === "connected" ? ensurePulled() : task.run());
         });
         void task.run();
       },
       async stop() {
         unsubscribe?.();
-        if (server.state() === "connected" && isEnabled() && replication.hasPending())
+        const hasChanges = cancelBatch !== undefined || (isEnabled() && replication.hasPending());
+        if (server.state() === "connected" && hasChanges)
           await waitAtMost(nara, flushTimeoutMs, task.run());
         task.stop();
       },
