@@ -2,10 +2,17 @@
  * Implements the `Crypto` port (Ed25519) for a Node process that runs many naras, with a shared
  * cache of valid signatures (docs/explanation/ed25519.md, "On a server").
  */
-import { createHash, createPrivateKey, createPublicKey, sign, verify } from "node:crypto";
+import {
+  createHash,
+  createPrivateKey,
+  createPublicKey,
+  type KeyObject,
+  sign,
+  verify,
+} from "node:crypto";
 import { BoundedMap } from "../../nara/base/bounded-map.ts";
 import type { Clock, Crypto, KeyPair, SignatureClaim } from "../../nara/base/ports.ts";
-import { createWebCrypto, verifyBatchSize } from "./web-crypto.ts";
+import { verifyBatchSize } from "./web-crypto.ts";
 
 /**
  * Capacity of the cache, which then takes about 2 MB. Sixty naras create this many signatures in a
@@ -14,7 +21,7 @@ import { createWebCrypto, verifyBatchSize } from "./web-crypto.ts";
 const maxCachedSignatures = 20_000;
 /** The DER prefix that turns a seed into a PKCS #8 private key (RFC 8410 §10.3). */
 const pkcs8Prefix = Buffer.from("302e020100300506032b657004220420", "hex");
-const publicKeyBytes = 32;
+const maxCachedKeys = 1024;
 
 /**
  * Creates a `Crypto` that all naras of a process share. They receive the same messages, so valid
@@ -65,36 +72,42 @@ export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
 }
 
 /**
- * Creates a `Crypto` that uses only Node's native code.
+ * Creates a `Crypto` on `node:crypto`, which agrees with Go even on corner cases. Lists of signatures
+ * are verified in Node's thread pool. A single one is verified on the main thread, because handing it
+ * over would cost that thread about as much.
  *
- * The WebCrypto adapter passes corner cases, such as points of small order, to a fallback. Here the
- * fallback is `node:crypto`. The browser's fallback (the noble library) is fifty times slower, so
- * an attacker could use such signatures to exhaust the server's CPU.
- *
- * @param clock used to yield to the event loop between batches
+ * @param clock used to yield to the event loop before each batch
  */
 export function createNodeCrypto(clock: Pick<Clock, "yieldToEventLoop">): Crypto {
-  const verifyCornerCases: Crypto["verify"] = async (claims) => {
-    const results: boolean[] = [];
-    for (let start = 0; start < claims.length; start += verifyBatchSize) {
-      if (start > 0) await clock.yieldToEventLoop();
-      results.push(
-        ...(await Promise.all(claims.slice(start, start + verifyBatchSize).map(isValid))),
-      );
-    }
-    return results;
+  const keys = new BoundedMap<string, KeyObject>(maxCachedKeys);
+  const importKey = (publicKey: Uint8Array): KeyObject => {
+    const x = Buffer.from(publicKey).toString("base64url");
+    const key =
+      keys.get(x) ?? createPublicKey({ key: { kty: "OKP", crv: "Ed25519", x }, format: "jwk" });
+    keys.set(x, key);
+    return key;
   };
-  return createWebCrypto(globalThis.crypto.subtle, { keyPair, verify: verifyCornerCases }, clock);
-}
 
-/** Verifies one signature in Node's thread pool. Resolves to false if Node rejects the key. */
-const isValid = ({ publicKey, message, signature }: SignatureClaim): Promise<boolean> =>
-  new Promise<boolean>((resolve) => {
-    const key = { kty: "OKP", crv: "Ed25519", x: Buffer.from(publicKey).toString("base64url") };
-    verify(null, message, { key, format: "jwk" }, signature, (_, result) =>
-      resolve(result === true),
-    );
-  }).catch(() => false);
+  return {
+    keyPair,
+    async verify(claims) {
+      /** Resolves to false if Node rejects the key. */
+      const isValid = ({ publicKey, message, signature }: SignatureClaim): Promise<boolean> =>
+        new Promise<boolean>((resolve) => {
+          const key = importKey(publicKey);
+          if (claims.length === 1) resolve(verify(null, message, key, signature));
+          else verify(null, message, key, signature, (_, result) => resolve(result === true));
+        }).catch(() => false);
+      const results: boolean[] = [];
+      for (let start = 0; start < claims.length; start += verifyBatchSize) {
+        await clock.yieldToEventLoop();
+        const batch = claims.slice(start, start + verifyBatchSize);
+        results.push(...(await Promise.all(batch.map(isValid))));
+      }
+      return results;
+    },
+  };
+}
 
 /**
  * Returns the cache key of a signature. The hash includes length prefixes, because a plain
@@ -113,9 +126,9 @@ function keyPair(seed: Uint8Array): KeyPair {
   const privateKey = createPrivateKey({ key, format: "der", type: "pkcs8" });
   // Wipe the seed, because Node allocates small buffers from a shared pool.
   key.fill(0);
-  const publicKeyInfo = createPublicKey(privateKey).export({ format: "der", type: "spki" });
+  const { x = "" } = createPublicKey(privateKey).export({ format: "jwk" });
   return {
-    publicKey: new Uint8Array(publicKeyInfo.subarray(-publicKeyBytes)),
+    publicKey: new Uint8Array(Buffer.from(x, "base64url")),
     sign: (message) => new Uint8Array(sign(null, message, privateKey)),
   };
 }
