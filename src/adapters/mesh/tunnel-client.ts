@@ -21,6 +21,7 @@ import type {
   MeshFailure,
   MeshHandler,
   MeshHeaders,
+  MeshHint,
   MeshRequest,
   MeshResponse,
   MeshTransport,
@@ -161,6 +162,8 @@ export function createTunnelClient(
   let address: string | undefined;
   let village = 0;
   let bootstrapPeers: readonly BootstrapPeer[] = [];
+  /** The addresses in the welcome, by name. Each saves one look-up, and later ones ask the relay. */
+  let welcomeHints = new Map<string | undefined, MeshHint>();
   let lastError: string | undefined = "the connection to the relay is not open yet";
   const changes = createListeners<void>();
   const serving = createHandlerSlot();
@@ -196,6 +199,7 @@ export function createTunnelClient(
         openedAtMs = clock.monotonicMs();
         tunnel = opened;
         ({ village, bootstrapPeers } = welcome);
+        welcomeHints = new Map(welcome.hints?.map((hint) => [hint.name, hint]));
         address = welcome.address || undefined;
         lastError = undefined;
         lastCloseReason = "lost";
@@ -243,7 +247,11 @@ export function createTunnelClient(
         await tunnel.request(toRequestHead(request, baseUrl), request.body, options),
       );
     },
-    hints: async (name) => (await fetchDirectory(directoryTarget(name))) ?? [],
+    async hints(name) {
+      const hint = welcomeHints.get(name);
+      welcomeHints.delete(name);
+      return hint ? [hint] : ((await fetchDirectory(directoryTarget(name))) ?? []);
+    },
     findOwners: (names) => fetchDirectory(ownersTarget(names)),
     setLastWill: (event) => void requestRelay("POST", lastWillPath, event),
     village: () => village || firstVillage,

@@ -83,6 +83,8 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
    * respond in order.
    */
   const pings: (() => void)[][] = [];
+  /** The subscriptions that were requested together, and will share one SUBSCRIBE packet. */
+  const subscriptions: { readonly filter: string; resolve(isGranted: boolean): void }[] = [];
   let firstError: unknown;
   let connectDeadline: ReturnType<typeof setTimeout> | undefined;
   let hasTimedOut = false;
@@ -156,6 +158,18 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
     destroy();
   };
 
+  const sendSubscriptions = (): void => {
+    const batch = subscriptions.splice(0);
+    const settle = (codes: readonly unknown[] = []): void => {
+      for (const [index, { resolve }] of batch.entries())
+        resolve(Number(codes[index]) < subscribeFailure);
+    };
+    const filters = batch.map(({ filter }) => filter);
+    if (client === undefined || state !== "open") settle();
+    else
+      client.subscribe(filters, { qos: 0 }, (_error, _grants, suback) => settle(suback?.granted));
+  };
+
   start().catch((error: unknown) => {
     firstError ??= error;
     return finish();
@@ -164,10 +178,8 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
   return {
     subscribe: (filter) =>
       new Promise((resolve) => {
-        if (client === undefined || state !== "open") return resolve(false);
-        client.subscribe(filter, { qos: 0 }, (error, granted) => {
-          resolve(error == null && granted?.[0] !== undefined && granted[0].qos < subscribeFailure);
-        });
+        if (state !== "open") return resolve(false);
+        if (subscriptions.push({ filter, resolve }) === 1) queueMicrotask(sendSubscriptions);
       }),
     ping: () =>
       new Promise((resolve) => {

@@ -13,7 +13,7 @@ import { LRUCache } from "lru-cache";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { type RelayContext, waitUntil } from "../base/context.ts";
-import { limits } from "../base/limits.ts";
+import { cacheCapacity, limits } from "../base/limits.ts";
 import type { QuotaHolder } from "../base/name-registry.ts";
 import {
   type IpRange,
@@ -260,7 +260,7 @@ export function createClientIps(deps: ClientIpsDeps): ClientIps {
   const secret = randomBytes(16);
   const totalMemory = { bytes: 0 };
   const connected = new Map<string, ClientIp>();
-  const idle = new LRUCache<string, ClientIp>({ max: limits.server.cacheEntries });
+  const idle = new LRUCache<string, ClientIp>(cacheCapacity);
   const clients = new Map<Socket, { readonly clientIp: ClientIp; readonly address: string }>();
 
   const newClientIp = (network: string, ownLimits: ClientIpLimits): ClientIp =>

@@ -220,7 +220,10 @@ function openConnection(socket: Socket, clientIp: ClientIp, transport: Transport
   return {
     connection,
     receive(bytes: Buffer, isBinary: boolean): void {
-      if (state === "open") connection.onMessage(bytes, isBinary);
+      if (state !== "open") return;
+      // A client that sends messages, and has nothing left to read, needs no ping.
+      if (buffered.unsent === 0) heartbeat.refresh();
+      connection.onMessage(bytes, isBinary);
     },
     countPartial: (bytes: number): void => count("partial", bytes),
     finish(): void {

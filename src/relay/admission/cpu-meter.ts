@@ -12,7 +12,7 @@
 import { promiseHooks } from "node:v8";
 
 export interface CpuMeter {
-  /** Runs a task, and calls `charge` after each of its synchronous steps. */
+  /** Runs a task, and calls `charge` after each uninterrupted step. */
   run(charge: (ms: number) => void, work: () => unknown): void;
   /** Extends the current task until `work` has settled. Does nothing outside a task. */
   extend(work: Promise<unknown>): void;
@@ -36,9 +36,20 @@ export function createCpuMeter(startStopwatch: Stopwatch): CpuMeter {
   let removeHooks: ReturnType<typeof promiseHooks.createHook> | undefined;
 
   const switchTo = (task: Task | undefined): void => {
+    const next = task !== undefined && task.references > 0 ? task : undefined;
+    if (next === step?.task) return;
     step?.task.charge(step.elapsedMs());
-    step =
-      task !== undefined && task.references > 0 ? { task, elapsedMs: startStopwatch() } : undefined;
+    step = next && { task: next, elapsedMs: startStopwatch() };
+  };
+
+  /**
+   * Consecutive continuations of a task are timed as one step. It ends with the continuation of
+   * another task, or with the microtask queue, after which Node runs its `nextTick` callbacks.
+   */
+  const beforeContinuation = (promise: OwnedPromise): void => {
+    const previous = step;
+    switchTo(promise[owner]);
+    if (previous === undefined && step !== undefined) process.nextTick(switchTo, undefined);
   };
 
   /** The hooks slow down all promises of the process, so they exist only while a task does. */
@@ -49,8 +60,7 @@ export function createCpuMeter(startStopwatch: Stopwatch): CpuMeter {
       init: (promise: OwnedPromise) => {
         if (step !== undefined) promise[owner] = step.task;
       },
-      before: (promise: OwnedPromise) => switchTo(promise[owner]),
-      after: () => switchTo(undefined),
+      before: beforeContinuation,
     });
   };
   const release = (task: Task): void => {

@@ -128,3 +128,6 @@ export const limits = {
     ttlMs: 7 * dayMs,
   },
 };
+
+/** The capacity of an `LRUCache`. Its option `max` would allocate all entries in advance. */
+export const cacheCapacity = { maxSize: limits.server.cacheEntries, sizeCalculation: () => 1 };

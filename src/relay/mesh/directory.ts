@@ -21,7 +21,7 @@ import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { heyThereTopic } from "../../nara/events/presence.ts";
 import { createPlazaConnection } from "../../nara/runtime/plaza-connection.ts";
 import type { RelayContext } from "../base/context.ts";
-import { limits } from "../base/limits.ts";
+import { cacheCapacity, limits } from "../base/limits.ts";
 import type { NameRegistry } from "../base/name-registry.ts";
 import { authorityOfMeshIp } from "../base/network-address.ts";
 import { maxPresenceEventBytes, type NaraKey, parsePresenceEvent } from "../plaza/last-wills.ts";
@@ -89,7 +89,7 @@ export function directoryFor(deps: DirectoryDeps, requester: NaraInVillage): Dir
   };
 
   const findOwner = async (name: string): Promise<readonly MeshHint[]> => {
-    const publicKey = await deps.names.ownerOf(name);
+    const publicKey = connected.byName.get(name)?.publicKey ?? (await deps.names.ownerOf(name));
     return publicKey === undefined ? [] : [{ name, publicKey, meshIp: insideDomain }];
   };
 
@@ -170,7 +170,7 @@ export function watchAnnouncements(
   };
   const createCache = () =>
     new LRUCache<string, Announcement>({
-      max: limits.server.cacheEntries,
+      ...cacheCapacity,
       ttl: limits.names.ttlMs,
       ttlAutopurge: true,
       dispose: (entry, _id, reason) =>

@@ -17,7 +17,7 @@ import { jsonUtf8 } from "../../nara/mesh/wire/http.ts";
 import { isMeshRequest } from "../../nara/mesh/wire/protocol.ts";
 import type { ClientIp, ClientIps } from "../admission/client-ips.ts";
 import type { RelayContext } from "../base/context.ts";
-import { limits } from "../base/limits.ts";
+import { cacheCapacity, limits } from "../base/limits.ts";
 import { type Authority, parseAuthority } from "../base/network-address.ts";
 import type { NaraKey } from "../plaza/last-wills.ts";
 import { createByteQueue } from "../tunnel/byte-queue.ts";
@@ -76,7 +76,7 @@ export function createEgress(deps: EgressDeps): Egress {
   const { clock, metrics, clientIps, allowed, announced } = deps;
   const { pingMs, successTtlMs, failureTtlMs } = limits.egress;
   /** The latest ping to each target. */
-  const pings = new LRUCache<string, Ping>({ max: limits.server.cacheEntries, ttl: successTtlMs });
+  const pings = new LRUCache<string, Ping>({ ...cacheCapacity, ttl: successTtlMs });
 
   const reject = (label: string, reason: CancelReason) => {
     metrics.countRejection(`egress: ${label}`);

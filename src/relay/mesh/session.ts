@@ -80,6 +80,7 @@ export interface TunnelAdmission {
 export interface TunnelApi {
   /** The ephemeral X25519 public key, for the welcome. */
   readonly sessionKey: Uint8Array;
+  /** Handles a request through the scheduler of the client IP. */
   serve(sequence: number, body: Uint8Array): Promise<ExchangeResult>;
   /** Called when the tunnel opens. The returned function is called when it closes. */
   attach(send: SendRequest): Cancel;
@@ -156,20 +157,8 @@ async function serveNara(
   const directory = deps.directoryOf(nara, bootstrapPeers);
   let lastWill: string | undefined;
 
-  /**
-   * Routes a request from the nara. The relay itself serves the server API, the last will and the
-   * directory of peers (§5).
-   */
-  const route: SendRequest = async (head, body, token) => {
-    if (head.authority !== relayAuthority) return routeToOthers(head, body, token);
-    const sequence = parseApiSequence(head);
-    if (sequence !== undefined) return api?.serve(sequence, body) ?? err("forbidden");
+  const serveDirectory: SendRequest = async (head) => {
     const [path, query = ""] = head.target.split("?");
-    if (head.method === "POST" && path === lastWillPath) {
-      if (body.length > maxPresenceEventBytes) return err("too large");
-      lastWill = fromUtf8(body);
-      return ok({ head: { status: 204, fields: [] }, body: new Uint8Array() });
-    }
     if (head.method !== "GET" || path !== directoryPath) return err("forbidden");
     const [wanted, owners] = [queryValue(query, "name"), queryValue(query, "owners")];
     if (wanted === "" && !clientIp.mayRequest(limits.cost.lookUp)) return err("busy");
@@ -181,6 +170,28 @@ async function serveNara(
     return ok(jsonResponse(utf8(encodeDirectory(found)), "application/json"));
   };
 
+  const storeLastWill = (body: Uint8Array): ExchangeResult => {
+    if (body.length > maxPresenceEventBytes) return err("too large");
+    lastWill = fromUtf8(body);
+    return ok({ head: { status: 204, fields: [] }, body: new Uint8Array() });
+  };
+
+  /**
+   * Routes a request from the nara. The relay itself serves the server API, the last will and the
+   * directory of peers (§5). Storing a last will costs less than scheduling it.
+   */
+  const route: SendRequest = async (head, body, token) => {
+    const schedule = (handle: SendRequest) =>
+      clientIp.run<ExchangeResult>(async () =>
+        token?.isCancelled ? err("gone") : handle(head, body, token),
+      );
+    if (head.authority !== relayAuthority) return schedule(routeToOthers);
+    const sequence = parseApiSequence(head);
+    if (sequence !== undefined) return api?.serve(sequence, body) ?? err("forbidden");
+    if (head.method === "POST" && head.target === lastWillPath) return storeLastWill(body);
+    return schedule(serveDirectory);
+  };
+
   await deps.connected.add({
     ...nara,
     clientIp,
@@ -190,10 +201,13 @@ async function serveNara(
       connection.close(code, reason);
     },
     welcome(address, leave) {
+      const hints = bootstrapPeers
+        .flatMap((peer) => deps.connected.byName.get(peer.name) ?? [])
+        .filter((peer) => peer.village === village);
       const send = openTunnel(
         deps,
         connection,
-        { address, village, bootstrapPeers, sessionKey: api?.sessionKey },
+        { address, village, bootstrapPeers, hints, sessionKey: api?.sessionKey },
         route,
       );
       if (send === undefined) return undefined;
@@ -206,8 +220,6 @@ async function serveNara(
       connection.onClose((reason) => {
         leave();
         detachApi?.();
-        // The nara may have withdrawn its last will in a request that is still queued. Read
-        // `lastWill` from the same queue, so that the withdrawal is handled first.
         clientIp.schedule(async () => {
           if (lastWill !== undefined)
             await lastWills.publishAfter(addressReservationMs, lastWill, nara);
@@ -293,11 +305,7 @@ function openTunnel(
     },
     async serve(head, body, token) {
       if (!clientIp.mayRequest()) return err("busy");
-      const scheduleRoute = () =>
-        clientIp.run<ExchangeResult>(async () =>
-          token.isCancelled ? err("gone") : route(head, body, token),
-        );
-      return chargeRequest(clientIp, body.length, token, scheduleRoute).catch(
+      return chargeRequest(clientIp, body.length, token, () => route(head, body, token)).catch(
         onUnavailable((): ExchangeResult => err("failed")),
       );
     },

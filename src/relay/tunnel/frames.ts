@@ -120,6 +120,10 @@ export function headLength(head: RequestHead | ResponseHead): number {
   return length;
 }
 
+/** Returns the size of a frame that holds a whole message. */
+export const messageLength = (head: RequestHead | ResponseHead, body: Uint8Array): number =>
+  headOffset + headLength(head) + body.length;
+
 /** Encodes a frame. The head of a request or response must have passed {@link validateHead}. */
 export function encodeFrame(frame: TunnelFrame): Uint8Array {
   switch (frame.type) {

@@ -111,6 +111,7 @@ test("a welcome must carry the nara's address, village, bootstrap peers and sess
     address: `${"x".repeat(250)}:7500`,
     village: 3,
     bootstrapPeers: new Array(8).fill(peer),
+    hints: new Array(8).fill({ ...peer, meshIp: "relay.example:7501" }),
     sessionKey: new Uint8Array(32).fill(9),
   };
   expect(parseWelcome(encodeWelcome(welcome))).toEqual({ ok: true, value: welcome });

@@ -12,6 +12,7 @@ import * as v from "valibot";
 import {
   type BootstrapPeer,
   type KeyPair,
+  type MeshHint,
   maxBootstrapPeers,
   type SignatureClaim,
 } from "../../nara/base/ports.ts";
@@ -137,6 +138,8 @@ export interface Welcome {
    * Residents of the nara's village, which the nara trusts by configuration. `guides` on the wire.
    */
   readonly bootstrapPeers: readonly BootstrapPeer[];
+  /** The addresses of the bootstrap peers that are connected to this relay. */
+  readonly hints?: readonly MeshHint[];
   /** The ephemeral X25519 key for the server API (relay-requests.ts), if the relay has that API. */
   readonly sessionKey: Uint8Array | undefined;
 }
@@ -175,12 +178,13 @@ const responseSchema = v.object({
   next: v.optional(v.pipe(v.array(v.string()), v.maxLength(maxNextNames)), []),
 });
 const villagePreferenceSchema = v.object({ village: wholeNumber(0), near: v.string() });
+const addressSchema = v.pipe(v.string(), v.maxLength(255));
 const welcomeSchema = v.object({
   ...versionSchema.entries,
-  address: v.pipe(v.string(), v.maxLength(255)),
+  address: addressSchema,
   village: wholeNumber(1),
   guides: v.pipe(
-    v.array(v.object({ name: v.string(), key: keySchema })),
+    v.array(v.object({ name: v.string(), key: keySchema, address: v.optional(addressSchema) })),
     v.maxLength(maxBootstrapPeers),
   ),
   session: v.nullable(v.pipe(base64Of(32), v.transform(decodeBase64), v.instance(Uint8Array))),
@@ -192,14 +196,24 @@ const parseMessage = <Value>(schema: v.GenericSchema<unknown, Value>, text: stri
 export const encodeChallenge = ({ nonce, host, timeMs }: Challenge): string =>
   JSON.stringify({ versions: [tunnelVersion], nonce: encodeBase64(nonce), host, time: timeMs });
 
-export const encodeWelcome = ({ address, village, bootstrapPeers, sessionKey }: Welcome): string =>
+export const encodeWelcome = ({
+  address,
+  village,
+  bootstrapPeers,
+  hints,
+  sessionKey,
+}: Welcome): string =>
   JSON.stringify({
     version: tunnelVersion,
     address,
     village,
     guides: bootstrapPeers
       .slice(0, maxBootstrapPeers)
-      .map(({ name, publicKey }) => ({ name, key: publicKey })),
+      .map(({ name, publicKey }) => ({
+        name,
+        key: publicKey,
+        address: hints?.find((hint) => hint.publicKey === publicKey)?.meshIp,
+      })),
     session: sessionKey ? encodeBase64(sessionKey) : null,
   });
 
@@ -294,6 +308,9 @@ export function parseWelcome(text: string): Result<Welcome> {
     address,
     village,
     bootstrapPeers: guides.map(({ name, key }) => ({ name, publicKey: key })),
+    hints: guides.flatMap(({ name, key, address: meshIp }) =>
+      meshIp ? { name, publicKey: key, meshIp } : [],
+    ),
     sessionKey: session ?? undefined,
   });
 }

@@ -84,6 +84,14 @@ test("a small message is one frame", async () => {
   expect(nara.unsent).toHaveLength(1);
 });
 
+test("a message that fits in a frame is split only if the socket is busy", () => {
+  const { nara } = createPair();
+  void nara.request(30_000);
+  expect(nara.unsent).toHaveLength(1);
+  void nara.request(30_000);
+  expect(nara.unsent).toHaveLength(3);
+});
+
 test("smaller bodies overtake a large one, which never fills the socket", async () => {
   const { nara, relay, roundTrip, deliver } = createPair();
   for (const length of [4 * mb, 100_000, 10]) void nara.request(length);

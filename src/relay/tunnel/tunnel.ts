@@ -21,6 +21,8 @@ import {
   headLength,
   type MessageFrame,
   maxChunkBytes,
+  maxFrameBytes,
+  messageLength,
   type RequestHead,
   type ResponseHead,
   type TunnelFrame,
@@ -28,7 +30,7 @@ import {
 } from "./frames.ts";
 
 export const tunnelLimits = {
-  /** A larger body is sent in chunks. */
+  /** A larger body is sent in chunks, unless it and the send buffer together fit in one frame. */
   inlineBodyBytes: 4 * 1024,
   unacknowledgedChunks: 8,
   requestBodyBytes: 4 * 1024 * 1024,
@@ -242,7 +244,8 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
 
   function sendMessage(exchange: Exchange, head: RequestHead | ResponseHead, whole: Uint8Array) {
     const { id } = exchange;
-    const isChunked = isLarge(whole);
+    const isChunked =
+      isLarge(whole) && socket.unsentBytes() + messageLength(head, whole) > maxFrameBytes;
     const body = isChunked ? noBytes : whole;
     const chunkedBytes = whole.length - body.length;
     if (isChunked) unsentBodies.set(exchange, whole);

@@ -10,6 +10,7 @@ import { waitAtMost } from "../../nara/base/retry.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { clientIpHeader } from "../../nara/mesh/wire/http.ts";
 import type { ClientIps } from "../../relay/admission/client-ips.ts";
+import { cacheCapacity } from "../../relay/base/limits.ts";
 import { authorityOfMeshIp } from "../../relay/base/network-address.ts";
 import type { NaraInVillage, OtherRelays } from "../../relay/mesh/connected-naras.ts";
 import { chargeRequest } from "../../relay/mesh/forwarding.ts";
@@ -25,7 +26,6 @@ import {
   type SendRequest,
   tunnelLimits,
 } from "../../relay/tunnel/tunnel.ts";
-import { limits } from "../base/limits.ts";
 import type { Bus } from "./bus.ts";
 
 export interface ClusterRelays extends OtherRelays {
@@ -54,7 +54,7 @@ const busTimeoutMs = 1000;
 export function createClusterRelays(deps: ClusterRelaysDeps): ClusterRelays {
   const { clock, bus } = deps;
   const relayId = randomUUID();
-  const seen = new LRUCache<string, true>({ max: limits.server.cacheEntries });
+  const seen = new LRUCache<string, true>(cacheCapacity);
   const arrivals = createListeners<NaraInVillage>();
   let inFlight = 0;
 

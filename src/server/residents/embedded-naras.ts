@@ -17,9 +17,8 @@ import { isGeneratedName, isValidPeerName } from "../../nara/identity/names.ts";
 import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
-import { dayMs } from "../../relay/base/limits.ts";
+import { cacheCapacity, dayMs } from "../../relay/base/limits.ts";
 import { firstVillage } from "../../relay/tunnel/handshake.ts";
-import { limits } from "../base/limits.ts";
 import type { Bus } from "../cluster/bus.ts";
 import { ignoreStoreError } from "../store/failures.ts";
 import { readAppearance } from "../store/records.ts";
@@ -161,7 +160,7 @@ function openAppearanceTable(table: Table) {
    * value is written again to renew its TTL.
    */
   const written = new LRUCache<string, string>({
-    max: limits.server.cacheEntries,
+    ...cacheCapacity,
     ttl: dayMs,
     ttlAutopurge: true,
   });

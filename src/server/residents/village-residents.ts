@@ -28,6 +28,7 @@ import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
 import type { Keyring } from "../../nara/trust/keyring.ts";
 import type { WebApi } from "../../nara/web-api/web-api.ts";
+import { cacheCapacity } from "../../relay/base/limits.ts";
 import type { NameRegistry } from "../../relay/base/name-registry.ts";
 import type { RelayPlaza } from "../../relay/plaza/plaza.ts";
 import { firstVillage } from "../../relay/tunnel/handshake.ts";
@@ -123,7 +124,7 @@ export async function prepareResidents(deps: VillageResidentsDeps) {
   const count = Math.min(residentCount, limits.village.residents);
   /** Caches the list of each village's residents, because every new tunnel needs that list. */
   const rosterCache = new LRUCache<number, Promise<Roster>>({
-    max: limits.server.cacheEntries,
+    ...cacheCapacity,
     ttl: limits.hosting.idleMs,
     ttlAutopurge: true,
     memoMethod: (village) => soulsOfVillage(deps, village, count, { claimName }).then(withKeys),

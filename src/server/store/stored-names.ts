@@ -7,14 +7,13 @@ import { LRUCache } from "lru-cache";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
-import { dayMs } from "../../relay/base/limits.ts";
+import { cacheCapacity, dayMs } from "../../relay/base/limits.ts";
 import type {
   ClaimResult,
   NameOwner,
   NameQuota,
   NameRegistry,
 } from "../../relay/base/name-registry.ts";
-import { limits } from "../base/limits.ts";
 import { dayOf } from "./capacity.ts";
 import { onStoreError } from "./failures.ts";
 import { readOwnerKey } from "./records.ts";
@@ -38,7 +37,7 @@ export function createStoredNames({ store, clock, residents = [] }: StoredNamesD
   const queues = createKeyQueues();
   /** Only skips redundant renewals. */
   const writtenOnDay = new LRUCache<string, number>({
-    max: limits.server.cacheEntries,
+    ...cacheCapacity,
     ttl: dayMs,
     ttlAutopurge: true,
   });
