@@ -49,6 +49,7 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
     identity: { soul },
     drops: { count: log.warn },
     keyring: { keyOf: (name: string) => neighbour(name)?.publicKey },
+    neighbourStore: { get: () => undefined },
     lives: { lifeOf: () => ({ online: "ONLINE" }) },
   } as unknown as ServiceContext;
 

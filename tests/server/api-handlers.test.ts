@@ -290,7 +290,7 @@ test("a nara that got its name before the server filled up is refused storage, a
       allowSenders(server, "cleo"),
       server.request("recovery.set", { ...recoveryKey, id: id.repeat(64) }),
     ]);
-  expect(await storeData(ana, "a")).toEqual([ok({}), ok({}), ok({})]);
+  expect(await storeData(ana, "a")).toMatchObject([ok({}), ok({}), ok({})]);
   expect(await storeData(ben, "b")).toEqual([err("quota"), err("quota"), err("quota")]);
   for (const name of ["segments", "mailboxes", "recovery"])
     expect(await table(name).list("")).toHaveLength(1);

@@ -230,15 +230,14 @@ test("at most 100 QoS 1 messages are in flight", async () => {
   expect(vote()).toBe(false);
 });
 
-test("a subscription is granted, rejected, or lost with the connection", async () => {
+test("subscriptions share a packet, and each is granted, rejected, or lost with the connection", async () => {
   const alice = await join();
   const granted = alice.link.subscribe("nara/plaza/howdy");
   const rejected = alice.link.subscribe("$SYS/#");
+  await alice.nextSent();
   const lost = alice.link.subscribe("nara/newspaper/#");
-  await Promise.resolve();
-  const ids = idsOf(alice, "subscribe");
-  alice.deliver({ cmd: "suback", messageId: ids[1]!, granted: [0x80] });
-  alice.deliver({ cmd: "suback", messageId: ids[0]!, granted: [0] });
+  await alice.nextSent();
+  alice.deliver({ cmd: "suback", messageId: idsOf(alice, "subscribe")[0]!, granted: [0, 0x80] });
   alice.disconnect();
   expect(await Promise.all([granted, rejected, lost])).toEqual([true, false, false]);
   expect(await alice.link.subscribe("nara/plaza/howdy")).toBe(false);
