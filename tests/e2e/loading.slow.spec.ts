@@ -61,7 +61,7 @@ test("the app and its lazy views recover from a cached bad response", async ({ p
   gateway.injectFault(app, faults["a captive portal page"]);
   await page.goto(gateway.url);
   await expect(heading(page)).toBeVisible();
-  await expect(page.getByRole("alert")).toContainText("Couldn't load");
+  await expect(page.getByRole("status")).toContainText("Couldn't load");
   await page.screenshot({ path: info.outputPath("failed.png") });
   gateway.clearFault();
   await naraNameOn(page);

@@ -51,6 +51,7 @@ async function start(root: HTMLElement): Promise<void> {
     findInvitationCode(location.hash),
   );
   const [nara, setNara] = createSignal(cachedPreview(lastAppearance));
+  const [appError, setAppError] = createSignal<string>();
   const [hostError, setHostError] = createSignal<string>();
   host.onMessage(
     (message) => message.type === "state" && setNara((shown) => nextPreview(shown, message.state)),
@@ -63,7 +64,7 @@ async function start(root: HTMLElement): Promise<void> {
     children(() => (
       <StartingScreen
         nara={nara()}
-        error={hostError()}
+        error={appError() ?? hostError()}
         texts={texts.firstScreen}
         creatures={creatures}
       />
@@ -79,7 +80,8 @@ async function start(root: HTMLElement): Promise<void> {
     });
   await new Promise<void>((resolve) => afterNextFrame(window, resolve));
   const app = await import("./app.tsx").catch((error) => void reportError(error));
-  // On this event, retry-failed-assets.ts tells the user, and reloads the page.
-  if (!app) dispatchEvent(new Event("nara-app-failed"));
-  else await app.renderApp(root, language, { host, installer, creatures, startingScreen });
+  if (app) return app.renderApp(root, language, { host, installer, creatures, startingScreen });
+  setAppError(texts.broken.notLoaded);
+  // On this event, retry-failed-assets.ts reloads the page as soon as that can succeed.
+  dispatchEvent(new Event("nara-app-failed"));
 }

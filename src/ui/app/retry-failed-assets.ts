@@ -48,6 +48,15 @@ export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["
     );
   };
 
+  const scheduleReload = (): void => {
+    // If this page load was already a reload, wait longer, to avoid a tight reload loop.
+    const [navigation] = performance.getEntriesByType(
+      "navigation",
+    ) as PerformanceNavigationTiming[];
+    if (navigation?.type === "reload") retryDelayMs = 15_000;
+    scheduleRetry(reloadWhenPossible);
+  };
+
   const restart = (): void => {
     if (isRestarting) return;
     isRestarting = true;
@@ -58,13 +67,8 @@ export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["
     const button = document.createElement("button");
     button.textContent = texts.reload;
     button.onclick = () => location.reload();
-    document.querySelector("#page > main")?.append(notice, button);
-    // If this page load was already a reload, wait longer, to avoid a tight reload loop.
-    const [navigation] = performance.getEntriesByType(
-      "navigation",
-    ) as PerformanceNavigationTiming[];
-    if (navigation?.type === "reload") retryDelayMs = 15_000;
-    scheduleRetry(reloadWhenPossible);
+    document.querySelector(".splash")?.append(notice, button);
+    scheduleReload();
   };
 
   const check = ({ target, type }: Event): void => {
@@ -83,8 +87,8 @@ export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["
     restart();
   }, timeoutMs);
   addEventListener("nara-app-failed", () => {
-    isRestarting = isOnlySlow = false;
-    restart();
+    isOnlySlow = false;
+    scheduleReload();
   });
   document.addEventListener("error", check, true);
   document.addEventListener("load", check, true);
