@@ -247,7 +247,9 @@ test.for(["stored", "restored", "newborn"])(
     const identity = known.value;
     const { name, id, personality } = identity;
     const aura = auraOf({ ...identity, uptimeS: 0 });
-    expect(states).toEqual([{ status: "starting", me: { name, id, personality, aura } }]);
+    expect(states).toEqual([
+      { status: "starting", me: { name, id, personality, aura, isNewborn: origin === "newborn" } },
+    ]);
     expect(id === alice.id).toBe(origin !== "newborn");
 
     unblock();
