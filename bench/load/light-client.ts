@@ -19,12 +19,14 @@ import type { LightNara } from "./light-nara.ts";
 import { startLightPresence } from "./light-presence.ts";
 import { startLightUser } from "./light-user.ts";
 import type { LightVillage } from "./light-village.ts";
+import type { VisitorSockets } from "./visitor-socket.ts";
 
-export interface LightClientDeps extends Pick<Ports, "clock" | "random" | "crypto"> {
+export interface LightClientDeps
+  extends Pick<Ports, "clock" | "random" | "crypto">,
+    VisitorSockets {
   /** The base URL of the server. */
   readonly server: string;
   readonly identity: Identity;
-  readonly WebSocket: typeof WebSocket;
   villageAt(number: number): LightVillage;
 }
 
@@ -45,7 +47,7 @@ export async function startLightClient(deps: LightClientDeps) {
     village: () => deps.villageAt(connection.mesh.village()),
     uptimeS: () => Math.floor((clock.monotonicMs() - startedMs) / 1000),
   };
-  const plaza = startLightPresence(nara);
+  const plaza = startLightPresence(nara, deps);
   startLightMesh(nara);
   return {
     user: await startLightUser(nara, deps.crypto),

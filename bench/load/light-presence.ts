@@ -40,10 +40,11 @@ import {
 } from "../../src/nara/services/presence/newspaper.ts";
 import { chattinessOf, type LightNara, othersOf, signedBy } from "./light-nara.ts";
 import type { LightGreeting, LightListener, LightNeighbour } from "./light-village.ts";
+import type { VisitorSockets } from "./visitor-socket.ts";
 
 const eventFilters = Object.values(eventKinds).flatMap(({ plaza }) => plaza?.filter ?? []);
 
-export function startLightPresence(nara: LightNara): PlazaConnection {
+export function startLightPresence(nara: LightNara, sockets: VisitorSockets): PlazaConnection {
   const { me, clock, random, mesh, village } = nara;
   let hasGreeted = false;
   let cancelHeartbeat: Cancel = () => {};
@@ -105,11 +106,12 @@ export function startLightPresence(nara: LightNara): PlazaConnection {
     },
   };
 
+  sockets.filterMessages(() => village().listeners.values().next().value === listener);
   const plaza = createPlazaConnection({
     ...nara,
     clientId: me.name,
     filters: [...eventFilters, howdyTopic, newspaperFilter, peerTopic(me.name)],
-    onFrame: (frame) => village().receive(listener, frame),
+    onFrame: (frame) => village().receive(frame),
     onSubscribeRejected: (filter) =>
       console.error(`The broker rejected the subscription to ${filter}.`),
   });

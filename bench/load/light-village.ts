@@ -36,11 +36,8 @@ export interface LightVillage {
   readonly neighbours: Map<string, LightNeighbour>;
   /** The clients that are connected to the plaza. */
   readonly listeners: Set<LightListener>;
-  /**
-   * Processes a plaza message if `listener` is the first of `listeners`. The other clients' copies
-   * are dropped.
-   */
-  receive(listener: LightListener, frame: PlazaFrame): void;
+  /** Processes a plaza message. Only the first of `listeners` passes its copy on. */
+  receive(frame: PlazaFrame): void;
   isFromPlaza(id: string): boolean;
   store(event: SyncEvent): void;
 }
@@ -72,9 +69,8 @@ export function createLightVillage(): LightVillage {
     store,
     printEvent: createEventPrinter(1024 * 1024, (name) => neighbours.get(name)?.id ?? ""),
     isFromPlaza: (id) => idsFromPlaza.has(id),
-    receive(listener, { topic, payload }) {
-      const [first] = listeners;
-      if (listener !== first || !topic.startsWith("nara/plaza/")) return;
+    receive({ topic, payload }) {
+      if (!topic.startsWith("nara/plaza/")) return;
       if (topic === howdyTopic) {
         const names = namesInHowdy(fromUtf8(payload));
         return void (names && greetings.get(names.to)?.answeredBy.add(names.from));

@@ -14,17 +14,32 @@ export interface VisitorSockets {
   readonly WebSocket: typeof WebSocket;
   /** Returns the bytes read at the TCP level, summed over all connections so far. */
   received(): ReceivedBytes;
+  /** Discards incoming plaza messages before they are parsed, whenever `isWanted` returns false. */
+  filterMessages(isWanted: () => boolean): void;
 }
+
+/** The first byte of a PUBLISH with QoS 0. The server sends one packet per WebSocket message. */
+const publishHeader = 0x30;
 
 /** @param index the zero-based number of the visitor, which determines its IP address */
 export function createVisitorSockets(index: number): VisitorSockets {
   const localAddress = `127.2.${Math.floor(index / 250)}.${1 + (index % 250)}`;
   const sockets = { plaza: [] as Socket[], tunnel: [] as Socket[] };
+  let wantsMessages = () => true;
   class VisitorSocket extends NodeWebSocket {
     constructor(url: string, protocols: string | string[]) {
       super(url, protocols, { localAddress });
       const ofKind = new URL(url).pathname === "/tunnel" ? sockets.tunnel : sockets.plaza;
       this.once("upgrade", ({ socket }) => ofKind.push(socket));
+    }
+
+    override emit(event: string | symbol, ...args: unknown[]): boolean {
+      const [data] = args;
+      const isPublish =
+        this.protocol === "mqtt" &&
+        data instanceof ArrayBuffer &&
+        new Uint8Array(data)[0] === publishHeader;
+      return (!isPublish || wantsMessages()) && super.emit(event, ...args);
     }
   }
   const bytesOf = (all: readonly Socket[]) =>
@@ -32,6 +47,9 @@ export function createVisitorSockets(index: number): VisitorSockets {
   return {
     // The cast is safe, because the `ws` class implements every WebSocket member that a nara uses.
     WebSocket: VisitorSocket as unknown as typeof WebSocket,
+    filterMessages(isWanted) {
+      wantsMessages = isWanted;
+    },
     received: () => ({ plaza: bytesOf(sockets.plaza), tunnel: bytesOf(sockets.tunnel) }),
   };
 }
