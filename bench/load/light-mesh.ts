@@ -6,7 +6,7 @@
  * | request | when | to |
  * |---|---|---|
  * | directory | when the tunnel opens | the relay |
- * | acquaintances | 8 s later, after another 30 s, then with doubling intervals | three bootstrap peers |
+ * | acquaintances | 8 s later, after another 30 s, then with doubling intervals | one bootstrap peer, or three if it has news |
  * | latest events and checkpoints | after 30 s | one bootstrap peer |
  * | ping | every 30 s | one neighbour |
  * | zine | at the interval of newspapers | one or two neighbours, half of them bootstrap peers |
@@ -18,6 +18,7 @@ import { pick, shuffled } from "../../src/nara/base/random.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { isHeartbeat } from "../../src/nara/events/social.ts";
 import { encodeSyncEvent, newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
+import { isInIsolatedVillage } from "../../src/nara/life/go-naras.ts";
 import { pingResponse } from "../../src/nara/mesh/endpoints/peer-info.ts";
 import { nameHeader, signRequest, signResponse } from "../../src/nara/mesh/wire/auth.ts";
 import {
@@ -34,6 +35,7 @@ import {
   receiverCount,
   trustedReceiverCount,
 } from "../../src/nara/services/gossip/gossip.ts";
+import { sameTimeWithinMs } from "../../src/nara/services/history/bootstrap-client.ts";
 import { jobs, latestFromOnePeer } from "../../src/nara/services/history/policy.ts";
 import type { PullJob } from "../../src/nara/services/history/pull.ts";
 import { runCoroutine } from "../../src/nara/sync/event-list.ts";
@@ -55,6 +57,8 @@ export function startLightMesh(nara: LightNara): void {
    * from the author, so this client's zines include them.
    */
   const zinePartners = new Set<string>();
+  const newsBeforeS = (Date.now() - sameTimeWithinMs) / 1000;
+  let hasPolled = false;
   let cancelPoll: Cancel = () => {};
 
   const bootstrapNames = () => shuffled(mesh.bootstrapPeers(), random).map(({ name }) => name);
@@ -79,12 +83,21 @@ export function startLightMesh(nara: LightNara): void {
   const resolveBootstrapPeer = async (name: string): Promise<void> => {
     const { neighbours } = village();
     for (const hint of (await mesh.hints?.(name)) ?? [])
-      neighbours.set(name, { id: "", sinceS: 0, ...neighbours.get(name), ...hint });
+      neighbours.set(name, {
+        id: "",
+        sinceS: Math.floor(Date.now() / 1000),
+        ...neighbours.get(name),
+        ...hint,
+      });
   };
   const pollAcquaintancesAfter = (delayMs: number, nextMs: number): void => {
     cancelPoll();
     cancelPoll = nara.after(delayMs, () => {
-      for (const name of bootstrapNames().slice(0, 3)) void sendTo(name, "/acquaintances");
+      // A real nara asks two more peers if the first reports uptime that it has not witnessed.
+      const hasNews = !hasPolled && othersOf(nara).some(({ sinceS }) => sinceS < newsBeforeS);
+      hasPolled = true;
+      for (const name of bootstrapNames().slice(0, hasNews ? 3 : 1))
+        void sendTo(name, "/acquaintances");
       pollAcquaintancesAfter(nextMs, Math.min(2 * nextMs, 600_000));
     });
   };
@@ -135,9 +148,9 @@ export function startLightMesh(nara: LightNara): void {
   const zineFor = (receiver: string): string => {
     const { ledger, isFromPlaza, printEvent } = village();
     // Selects the same events as services/gossip/gossip.ts.
-    const needsAll = !ledger
-      .targeting("social", receiver)
-      .some((event) => isHeartbeat(event.payload));
+    const needsAll =
+      !isInIsolatedVillage(mesh) &&
+      !ledger.targeting("social", receiver).some((event) => isHeartbeat(event.payload));
     const isPassedOn = ({ id, emitter, kind, payload }: SyncEvent): boolean =>
       (needsAll || (kind === "social" && !isHeartbeat(payload))) &&
       (isFromPlaza(id) || zinePartners.has(emitter));

@@ -31,7 +31,11 @@ import {
   howdyText,
   howdyTopic,
 } from "../../src/nara/services/presence/howdy.ts";
-import { enoughHowdys, planReply } from "../../src/nara/services/presence/howdy-responder.ts";
+import {
+  enoughHowdys,
+  newlyStartedS,
+  planReply,
+} from "../../src/nara/services/presence/howdy-responder.ts";
 import {
   encodeNewspaper,
   newspaperFilter,
@@ -47,6 +51,8 @@ const eventFilters = Object.values(eventKinds).flatMap(({ plaza }) => plaza?.fil
 export function startLightPresence(nara: LightNara, sockets: VisitorSockets): PlazaConnection {
   const { me, clock, random, mesh, village } = nara;
   let hasGreeted = false;
+  let laterHeyTheres = 0;
+  let cancelReply: Cancel = () => {};
   let cancelHeartbeat: Cancel = () => {};
 
   const sign = (text: string): string => encodeBase64(me.keyPair.sign(utf8(text)));
@@ -98,9 +104,13 @@ export function startLightPresence(nara: LightNara, sockets: VisitorSockets): Pl
   const listener: LightListener = {
     onGreeting(greeting) {
       if (greeting.target === me.name) return;
-      const plan = planReply({ onlineCount: village().neighbours.size, ageMs: 0 }, random);
+      const heyTheresBetween = nara.uptimeS() < newlyStartedS ? laterHeyTheres : undefined;
+      if (hasGreeted) laterHeyTheres += 1;
+      const onlineCount = village().neighbours.size;
+      const plan = planReply({ onlineCount, heyTheresBetween, ageMs: 0 }, random);
       const suppressAfter = Math.min(plan.suppressAfter, enoughHowdys);
-      nara.after(plan.delayMs, () => {
+      cancelReply();
+      cancelReply = nara.after(plan.delayMs, () => {
         if (hasGreeted && greeting.answeredBy.size < suppressAfter) sendHowdy(greeting);
       });
     },

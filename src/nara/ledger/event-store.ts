@@ -241,8 +241,11 @@ export function createEventStore(naras: KnownNaras): EventStore {
   };
 }
 
-/** Capacity of the string pool, which is more than a busy plaza needs. Must be a power of two. */
-const poolSize = 16_384;
+/**
+ * Capacities of the string pool, for a village and for more than a busy plaza. Both must be powers of
+ * two.
+ */
+const poolSize = { small: 1024, large: 16_384 };
 /**
  * Maximum length of an interned string. Ids and public keys have 44 characters, and longer strings
  * rarely repeat.
@@ -281,33 +284,36 @@ export function createStringInterner(): (event: SyncEvent) => void {
 
 /**
  * Returns a function that interns a string, using a direct-mapped cache. A colliding string
- * replaces the previous entry, so the pool never grows.
+ * replaces the previous entry. The pool starts small, because a server has hundreds of ledgers, and
+ * grows once, when it has missed more often than it has entries.
  */
 function createStringPool(): (text: string) => string {
-  const texts = new Array<string>(poolSize).fill("");
+  let texts = new Array<string>(poolSize.small).fill("");
+  let misses = 0;
   return (text) => {
     const { length } = text;
     if (length === 0 || length > maxLength) return text;
-    const index = poolIndexOf(text, length);
+    const index = poolHashOf(text, length) & (texts.length - 1);
     const known = texts[index];
     if (known === text) return known;
     texts[index] = text;
+    if (++misses === poolSize.small) texts = new Array<string>(poolSize.large).fill("");
     return text;
   };
 }
 
 /**
- * Hashes a string to a pool index. Uses mainly the last characters, because similar names often
+ * Hashes a string for the pool. Uses mainly the last characters, because similar names often
  * differ only there.
  */
-function poolIndexOf(text: string, length: number): number {
+function poolHashOf(text: string, length: number): number {
   const end = length - 1;
   let hash = length;
   hash = Math.imul(hash ^ text.charCodeAt(length >> 1), 0x9e3779b1);
   hash = Math.imul(hash ^ text.charCodeAt(end), 0x85ebca6b);
   hash = Math.imul(hash ^ text.charCodeAt(Math.max(0, end - 1)), 0xc2b2ae35);
   hash = Math.imul(hash ^ text.charCodeAt(Math.max(0, end - 2)), 0x27d4eb2f);
-  return (hash ^ (hash >>> 15)) & (poolSize - 1);
+  return hash ^ (hash >>> 15);
 }
 
 /**

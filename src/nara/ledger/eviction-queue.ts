@@ -101,10 +101,8 @@ export function createEvictionQueue(deps: EvictionDeps) {
     return leftOwner !== undefined && rightOwner !== undefined && leftOwner < rightOwner;
   };
 
-  /** The slots of each rank, sorted by owner (if the group has owners) and then by time. */
-  const orders = Array.from({ length: sizes.length * ranksPerGroup }, (_, rank) =>
-    createSlotOrder(hasOwners(groupOfRank(rank)) ? isBeforeByOwner : isBefore),
-  );
+  /** The slots of each rank in use, sorted by owner (if the group has owners) and then by time. */
+  const orders: (ReturnType<typeof createSlotOrder> | undefined)[] = [];
 
   /**
    * Computes the rank and the owner of an event. Only events in the newcomer groups have an owner.
@@ -148,7 +146,8 @@ export function createEvictionQueue(deps: EvictionDeps) {
     const { rank, owner } = classify(event, trust);
     ranks.set(slot, rank);
     if (owner !== undefined) owners.set(slot, owner);
-    orders[rank]?.add(slot);
+    orders[rank] ??= createSlotOrder(hasOwners(groupOfRank(rank)) ? isBeforeByOwner : isBefore);
+    orders[rank].add(slot);
     count(slot, 1);
   };
 

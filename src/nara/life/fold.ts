@@ -188,7 +188,7 @@ export function foldLife(
       transitionTo(item.summary);
       continue;
     }
-    transitionTo(applySilence(life, item.atMs, { ...context, timeoutMs: item.timeoutMs }));
+    transitionTo(applySilence(life, item.atMs, item.timeoutMs, context));
     const absenceMs = nextAbsenceMs(life, context);
     const isPresumedOnline =
       outlivesOurOutages(context.goNaraSinceMs, life.lastSeenMs) &&
@@ -199,7 +199,7 @@ export function foldLife(
     const next = applyEvidence(life, item, hasTimedOut, context);
     transitionTo(next, next.restarts > life.restarts ? next.restarts : 0);
   }
-  transitionTo(applySilence(life, context.nowMs, context));
+  transitionTo(applySilence(life, context.nowMs, context.timeoutMs, context));
   const hasTimedOut = isSilent(life, context.nowMs, context.timeoutMs);
   const uptimeMs = uptimeUntil(life, hasTimedOut ? graceEndMs(life, context) : context.nowMs);
   return { summary: life, uptimeMs, changes };
@@ -209,9 +209,14 @@ export function foldLife(
  * Marks a running nara as MISSING if it has timed out by `untilMs` while the observer was
  * connected.
  */
-function applySilence(life: LifeSummary, untilMs: number, context: FoldContext): LifeSummary {
+function applySilence(
+  life: LifeSummary,
+  untilMs: number,
+  timeoutMs: number,
+  context: FoldContext,
+): LifeSummary {
   if (!isRunning(life)) return life;
-  if (longestConnectedMs(context.offlineIntervals, life.lastSeenMs, untilMs) <= context.timeoutMs)
+  if (longestConnectedMs(context.offlineIntervals, life.lastSeenMs, untilMs) <= timeoutMs)
     return life;
   return { ...life, online: "MISSING", uptimeMs: uptimeUntil(life, graceEndMs(life, context)) };
 }
@@ -232,9 +237,15 @@ function applyEvidence(
   // evidence. Subtract the part of the grace period after this evidence, or it would count twice.
   const overlapMs = life.online === "MISSING" ? Math.max(0, graceEndMs(life, context) - atMs) : 0;
   const countedMs = uptimeUntil(life, hasTimedOut ? graceEndMs(life, context) : atMs) - overlapMs;
-  const seen = { ...life, lastSeenMs: atMs, uptimeMs: agreedUptimeMs ?? Math.max(0, countedMs) };
-  if (kind === "chau") return { ...seen, online: "OFFLINE" };
-  const online = { ...seen, online: "ONLINE" } as const;
+  const online: LifeSummary = {
+    online: "ONLINE",
+    startMs: life.startMs,
+    restarts: life.restarts,
+    lastRestartMs: life.lastRestartMs,
+    uptimeMs: agreedUptimeMs ?? Math.max(0, countedMs),
+    lastSeenMs: atMs,
+  };
+  if (kind === "chau") return { ...online, online: "OFFLINE" };
   // A signed event after a chau marks the nara as online again, without a restart. The chau may
   // have been a last will, which the server publishes when a nara loses its connection. A contact
   // after a chau is ignored, because the contact may have been sent before the chau.

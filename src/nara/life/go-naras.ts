@@ -16,6 +16,7 @@
  * | `isRunningGoNara` | no heartbeat, although one is overdue | do extra work for Go naras |
  */
 
+import type { MeshTransport } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { voterTolerance } from "../events/checkpoint.ts";
 import { isHeartbeat } from "../events/social.ts";
@@ -40,6 +41,13 @@ export interface ReportLookup extends Pick<PeerLookup, "mayBeGoNara"> {
 }
 
 // ── Who is a Go nara ──────────────────────────────────────────────────────────────────────────
+
+/**
+ * Returns whether a nara lives in a village that no Go nara can reach. That is true of all villages
+ * of a server but the first (docs/explanation/villages.md).
+ */
+export const isInIsolatedVillage = (mesh: Pick<MeshTransport, "village">): boolean =>
+  (mesh.village?.() ?? 1) > 1;
 
 /** Returns whether an event is a heartbeat, which shows that its author is not a Go nara. */
 export const isHeartbeatEvent = ({ kind, payload }: SyncEvent): boolean =>

@@ -71,6 +71,8 @@ export interface LifeInput {
 export interface Lives {
   /** Returns a nara's current life. All numbers are 0 for an unknown nara. */
   lifeOf(name: string): Life;
+  /** Returns a nara's current life in the form in which it is stored and sent. */
+  summaryOf(name: string): LifeSummary;
   /** Returns the input from which a nara's current life is computed. */
   inputOf(name: string): LifeInput;
   /**
@@ -378,6 +380,7 @@ export function createLives(deps: LivesDeps): Lives {
     inputOf,
     trustedEventsAbout,
     lifeOf: (name) => lifeFrom(foldNow(name, entryOf(name))),
+    summaryOf: (name) => foldNow(name, entryOf(name)).summary,
     onlineMinutesOf: (name) => Math.floor((tracked.get(name)?.folded.uptimeMs ?? 0) / 60_000),
     has: (name) => tracked.get(name) !== undefined,
     mayBeGoNara: (name) => entryOf(name).goNaraSinceMs !== undefined,

@@ -321,15 +321,16 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
     }
   };
 
-  /** Caches the last encoded zine, because the same zine is sent to several peers. */
-  let lastZine: { mine: readonly PrintedEvent[]; atS: bigint; text: string } | undefined;
+  /** Caches encoded zines by their contents, because the same zine is sent to several peers. */
+  const zines = new WeakMap<readonly PrintedEvent[], { atS: bigint; text: string }>();
   const zineOf = (mine: readonly PrintedEvent[]): string => {
     const nowNs = clock.nowNs();
     const atS = nowNs / nsPerS;
-    if (lastZine?.mine !== mine || lastZine.atS !== atS) {
-      lastZine = { mine, atS, text: writeZine(mine, me, nowNs) };
-    }
-    return lastZine.text;
+    const cached = zines.get(mine);
+    if (cached?.atS === atS) return cached.text;
+    const text = writeZine(mine, me, nowNs);
+    zines.set(mine, { atS, text });
+    return text;
   };
 
   const requestJson = async <Value>(

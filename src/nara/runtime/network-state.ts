@@ -4,6 +4,7 @@
  * state, restarts and uptime). The receiver and the emitter write this state. Services and the UI's
  * views read it.
  */
+
 import { BoundedMap } from "../base/bounded-map.ts";
 import { createDropCounters, type DropCounters, type DropReason } from "../base/drops.ts";
 import { createListeners, type ErrorLog, type Listeners } from "../base/listeners.ts";
@@ -12,6 +13,7 @@ import type { TierOf } from "../base/tiers.ts";
 import { namesIn, type SyncEvent } from "../events/sync-event.ts";
 import { createLedger, type Ledger, trimInSteps } from "../ledger/ledger.ts";
 import { heartbeatPeriodMs, livenessTtlMs } from "../life/fold.ts";
+import { isInIsolatedVillage } from "../life/go-naras.ts";
 import { createLives, type Lives } from "../life/lives.ts";
 import { createOfflineTracker, type OfflineTracker } from "../life/offline-tracker.ts";
 import { createPeerRegistry, type PeerRegistry } from "../mesh/peers.ts";
@@ -127,7 +129,14 @@ export function createNetworkState(
     canFetchReports: () => ports.mesh.address() !== undefined,
     timeoutMsFor,
   });
-  const trust: Trust = createTrust({ ...lives, me: me.name, clock, keyring, bootstrapPeers });
+  const trust: Trust = createTrust({
+    ...lives,
+    me: me.name,
+    clock,
+    keyring,
+    bootstrapPeers,
+    isIsolated: () => isInIsolatedVillage(ports.mesh),
+  });
   const eventListeners = createListeners<SyncEvent>(log);
   const ignoredTeases = createIgnoredTeases(me.name, eventListeners.notify);
   const erasureListeners = createListeners<string>(log);

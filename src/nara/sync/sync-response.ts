@@ -200,7 +200,7 @@ function createCachingPrinter(maxUnits: number): PrintEvent {
  * Forces V8 to flatten a string. V8 represents a concatenated string as a rope until a character is
  * read. For a typical event, the rope takes 1800 bytes, and the flat string 500.
  */
-function flattened(text: string): string {
+export function flattened(text: string): string {
   text.charCodeAt(0);
   return text;
 }

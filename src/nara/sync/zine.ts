@@ -25,6 +25,7 @@ import {
   readListMessage,
   signList,
 } from "./event-list.ts";
+import { flattened } from "./sync-response.ts";
 
 /** The wire format. Its events are already serialised as JSON. */
 export const zine = struct({
@@ -60,6 +61,9 @@ export interface PrintedEvent {
   readonly text: string;
 }
 
+/** Returns the events for a zine at a given time (Unix nanoseconds), oldest first. */
+export type ZineSelection = (nowNs: bigint) => readonly PrintedEvent[];
+
 /** The state of the nara that builds a zine. */
 export interface ZineAuthor {
   /** The nara's name. */
@@ -86,8 +90,7 @@ export const maxZineEvents = 1000;
 const maxZineUnits = 512 * 1024;
 
 /**
- * Returns a function that selects the events for a zine at a given time (Unix nanoseconds), oldest
- * first.
+ * Creates the selection of events for a zine.
  *
  * A zine contains the events of the last five minutes that this nara has signed or has received
  * directly from their authors.
@@ -103,7 +106,7 @@ const maxZineUnits = 512 * 1024;
 export function createZineContents(
   ledger: Pick<Ledger, "since" | "mayShare">,
   { me, isSecondHand, certainPresenceOf, recentReports }: ZineAuthor,
-): (nowNs: bigint) => readonly PrintedEvent[] {
+): ZineSelection {
   /** Caches the JSON of the previous zine's events, most of which are in the next zine too. */
   let printed = new Map<SyncEvent, string>();
   const isOwn = ({ emitter }: SyncEvent): boolean => emitter === me;
@@ -123,7 +126,7 @@ export function createZineContents(
     const texts = new Map<SyncEvent, string>();
     let units = 0;
     for (const event of [...newest.filter(isOwn), ...newest.filter((event) => !isOwn(event))]) {
-      const text = printed.get(event) ?? encodeSyncEvent(event);
+      const text = printed.get(event) ?? flattened(encodeSyncEvent(event));
       units += text.length;
       if (texts.size === maxZineEvents || units > maxZineUnits) break;
       texts.set(event, text);

@@ -9,7 +9,7 @@ import { isTrustedTier } from "../base/tiers.ts";
 import { canonicalBase64 } from "../codec/base64.ts";
 import { bool, convertedType, omitEmpty, safeInt, struct, text } from "../codec/go-types.ts";
 import type { LifeSummary } from "../life/fold.ts";
-import { foldInput, type Lives } from "../life/lives.ts";
+import type { Lives } from "../life/lives.ts";
 import { onlineState } from "../life/reports.ts";
 import type { IdOwner, Keyring } from "./keyring.ts";
 import type { Trust } from "./trust.ts";
@@ -40,7 +40,7 @@ export const listAcquaintances = ({ keyring, lives, trust }: AcquaintanceSource)
       publicKey: keyring.keyOf(name) ?? "",
       id: keyring.idOf(name),
       isTrusted: isTrustedTier(trust.tierOf(name)),
-      life: foldInput(lives.inputOf(name)).summary,
+      life: lives.summaryOf(name),
     }));
 
 /**

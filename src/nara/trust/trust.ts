@@ -17,6 +17,9 @@ import type { Keyring } from "./keyring.ts";
 /**
  * The rules that differ between three roles: a bootstrap peer, a nara that relies on bootstrap
  * peers, and a standalone nara. A "life" is a nara's online state, start time, restarts and uptime.
+ *
+ * In an isolated village, the bootstrap peers receive the same plaza messages, and no Go nara needs
+ * several witnesses. Only the first of them therefore signs reports and collects the history.
  */
 export interface BootstrapPolicy {
   /**
@@ -51,6 +54,11 @@ export interface BootstrapPolicy {
    */
   readonly teasesBrowserNaras: boolean;
   /**
+   * Whether the nara may reply to every hey_there of a burst. If false, it replies only to the
+   * latest, because the earlier newcomers overhear that howdy and the bootstrap peers greet them.
+   */
+  readonly greetsEveryNewcomer: boolean;
+  /**
    * Returns whether zines for a peer of this tier must forward events about the lives of other
    * naras (services/gossip/gossip.ts).
    */
@@ -65,6 +73,7 @@ const policies = {
     timesOutPeersUnderLoad: false,
     adoptsAllLives: true,
     teasesBrowserNaras: true,
+    greetsEveryNewcomer: true,
     gossipsLivesTo: () => true,
   },
   bootstrapPeer: {
@@ -74,6 +83,7 @@ const policies = {
     timesOutPeersUnderLoad: true,
     adoptsAllLives: false,
     teasesBrowserNaras: false,
+    greetsEveryNewcomer: true,
     gossipsLivesTo: (tier) => tier === "bootstrap",
   },
   bootstrapped: {
@@ -83,9 +93,20 @@ const policies = {
     timesOutPeersUnderLoad: false,
     adoptsAllLives: true,
     teasesBrowserNaras: true,
+    greetsEveryNewcomer: false,
     gossipsLivesTo: () => false,
   },
 } as const satisfies Record<string, BootstrapPolicy>;
+
+const firstIsolatedPeer: BootstrapPolicy = {
+  ...policies.bootstrapPeer,
+  gossipsLivesTo: () => false,
+};
+const otherIsolatedPeer: BootstrapPolicy = {
+  ...firstIsolatedPeer,
+  signsReports: false,
+  fetchesWholeHistory: false,
+};
 
 /** Assigns each nara a trust tier. */
 export interface Trust {
@@ -113,6 +134,8 @@ export interface TrustDeps {
   readonly clock: Pick<Clock, "monotonicMs">;
   readonly keyring: Pick<Keyring, "keyOf" | "pinnedAtMs" | "onKeyPinned">;
   bootstrapPeers(): readonly BootstrapPeer[];
+  /** See `isInIsolatedVillage`. */
+  isIsolated(): boolean;
   onlineMinutesOf(name: string): number;
 }
 
@@ -125,6 +148,7 @@ export function createTrust({
   clock,
   keyring,
   bootstrapPeers,
+  isIsolated,
   onlineMinutesOf,
 }: TrustDeps): Trust {
   let keysOfRecommended: ReadonlyMap<string, string> = new Map();
@@ -157,8 +181,11 @@ export function createTrust({
       onlineMinutesOf(b) - onlineMinutesOf(a),
     trustsEverybody: () => bootstrapPeers().length === 0 && isInInitialWindow(clock.monotonicMs()),
     policy() {
-      if (bootstrapPeers().length === 0) return policies.standalone;
-      return tierOf(me) === "bootstrap" ? policies.bootstrapPeer : policies.bootstrapped;
+      const [first] = bootstrapPeers();
+      if (first === undefined) return policies.standalone;
+      if (tierOf(me) !== "bootstrap") return policies.bootstrapped;
+      if (!isIsolated()) return policies.bootstrapPeer;
+      return first.name === me ? firstIsolatedPeer : otherIsolatedPeer;
     },
     setRecommended(naras) {
       keysOfRecommended = new Map(naras.map(({ name, publicKey }) => [name, publicKey]));

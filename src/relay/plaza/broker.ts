@@ -12,7 +12,7 @@ import { mqttPacket } from "../../adapters/commonjs.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { chunkOverheadBytes } from "../admission/connection.ts";
 import { limits } from "../base/limits.ts";
-import { filtersMatching, narrowFilter } from "./topics.ts";
+import { filtersMatching, narrowFilter, topicPatterns } from "./topics.ts";
 
 export interface PlazaMessage {
   readonly topic: string;
@@ -59,8 +59,11 @@ export interface Broker {
  * client that reads fast enough.
  */
 const sliceBudget = { ms: 10, bytes: limits.connection.queueBytes / 8 };
-/** How long new messages are batched after a slice has emptied the queue. */
-const batchDelayMs = 20;
+/**
+ * How long new messages are batched after a slice has emptied the queue. Newspapers are the most
+ * frequent messages and nobody replies to them, so they wait longer, or until another message is due.
+ */
+const batchDelayMs = { newspaper: 1000, other: 20 };
 
 export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
   const members = new Set<BrokerMember>();
@@ -68,12 +71,17 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
   const queue: PlazaMessage[] = [];
   let queuedBytes = 0;
   let cancelSlice: Cancel | undefined;
-  let batchUntilMs = clock.monotonicMs();
+  /** When the next slice is scheduled to start, or Infinity while the queue is empty. */
+  let nextSliceMs = Infinity;
+  let lastSliceMs = -Infinity;
 
-  const scheduleSlice = (delayMs: number): Cancel => {
-    if (delayMs > 0) return after(delayMs, deliverSlice);
-    const immediate = setImmediate(deliverSlice);
-    return () => clearImmediate(immediate);
+  /** Ensures that a slice starts no later than `dueMs`. */
+  const scheduleSlice = (dueMs: number): void => {
+    if (dueMs >= nextSliceMs) return;
+    cancelSlice?.();
+    nextSliceMs = dueMs;
+    const delayMs = dueMs - clock.monotonicMs();
+    cancelSlice = delayMs > 0 ? after(delayMs, deliverSlice) : immediately(deliverSlice);
   };
 
   const deliverSlice = (): void => {
@@ -88,9 +96,9 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
       ]);
       for (const recipient of new Set(recipients)) recipient.deliver(message);
     }
-    batchUntilMs = clock.monotonicMs() + batchDelayMs;
     cancelSlice?.();
-    cancelSlice = queue.length > 0 ? scheduleSlice(0) : undefined;
+    [lastSliceMs, nextSliceMs] = [clock.monotonicMs(), Infinity];
+    if (queue.length > 0) scheduleSlice(lastSliceMs);
   };
 
   return {
@@ -128,13 +136,20 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
       const message = createPlazaMessage(topic, payload);
       queuedBytes += sizeOf(message);
       queue.push(message);
-      cancelSlice ??= scheduleSlice(batchUntilMs - clock.monotonicMs());
+      const canWait =
+        filtersMatching(topic).includes(topicPatterns.newspaper) && queuedBytes < sliceBudget.bytes;
+      scheduleSlice(lastSliceMs + batchDelayMs[canWait ? "newspaper" : "other"]);
       return true;
     },
     flush() {
       while (queue.length > 0) deliverSlice();
     },
   };
+}
+
+function immediately(task: () => void): Cancel {
+  const immediate = setImmediate(task);
+  return () => clearImmediate(immediate);
 }
 
 export function createPlazaMessage(topic: string, payload: Uint8Array): PlazaMessage {

@@ -191,6 +191,8 @@ async function notifyWitnesses(
   target: string,
   witnesses: readonly string[],
 ): Promise<void> {
+  const others = witnesses.filter((witness) => witness !== target);
+  if (others.length === 0) return;
   const latest = newestFirst([
     ...runtime.ledger.about(target),
     ...runtime.ignoredTeases.all(),
@@ -198,7 +200,6 @@ async function notifyWitnesses(
     ({ kind, payload }) => kind === "social" && payload.actor === name && payload.target === target,
   );
   if (latest === undefined) return;
-  const others = witnesses.filter((witness) => witness !== target);
   await Promise.all(others.map((witness) => runtime.mesh.client.sendEvent(witness, latest)));
 }
 

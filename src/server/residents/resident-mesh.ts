@@ -82,7 +82,11 @@ export function createResidentRelay(deps: ResidentRelayDeps): ResidentRelay {
           return mesh.handleRequest;
         },
       });
-      return { ...mesh.transport, leave: () => void arrived.then(() => disconnect()) };
+      return {
+        ...mesh.transport,
+        village: () => resident.village,
+        leave: () => void arrived.then(() => disconnect()),
+      };
     },
     hasVisitor: (name) =>
       (relay.connected.byName.has(name) || otherRelays.hasSeen(name)) && !residentNames.has(name),

@@ -6,13 +6,14 @@
  */
 import { maxFrameBytes } from "../../base/limits.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
-import { encodeGo, float64, list, struct, text } from "../../codec/go-types.ts";
+import { encodeGo, float64, list, raw, struct, text } from "../../codec/go-types.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import { type Acquaintance, acquaintanceType } from "../../trust/acquaintances.ts";
 import { goJsonResponse, queryValue } from "../wire/http.ts";
 import type { CreateEndpoint, Endpoint, EndpointDeps } from "./endpoint.ts";
 
 export const acquaintancesResponse = struct({ naras: list(acquaintanceType) });
+const printedAcquaintances = struct({ naras: list(raw) });
 
 /**
  * The maximum size of all entries in one response, including separators. About 900 typical entries
@@ -47,17 +48,20 @@ export const acquaintancesEndpoint = (deps: EndpointDeps): Endpoint => ({
       .acquaintances()
       .filter(isWanted)
       .sort((a, b) => rankOf(a) - rankOf(b));
-    return goJsonResponse(acquaintancesResponse, { naras: firstThatFit(naras) });
+    return goJsonResponse(printedAcquaintances, { naras: printWhileFitting(naras) });
   },
 });
 
-function firstThatFit(entries: readonly Acquaintance[]): readonly Acquaintance[] {
+function printWhileFitting(entries: readonly Acquaintance[]): readonly string[] {
+  const printed: string[] = [];
   let bytes = 0;
-  for (const [index, entry] of entries.entries()) {
-    bytes += utf8Length(encodeGo(acquaintanceType, entry)) + 1;
-    if (bytes > maxEntriesBytes) return entries.slice(0, index);
+  for (const entry of entries) {
+    const json = encodeGo(acquaintanceType, entry);
+    bytes += utf8Length(json) + 1;
+    if (bytes > maxEntriesBytes) break;
+    printed.push(json);
   }
-  return entries;
+  return printed;
 }
 
 export const cloutResponse = struct({ naras: list(struct({ name: text, points: float64 })) });

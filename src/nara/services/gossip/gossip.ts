@@ -18,9 +18,11 @@ import { shuffled } from "../../base/random.ts";
 import { ok, type Result } from "../../base/result.ts";
 import { isTrustedTier } from "../../base/tiers.ts";
 import { isHeartbeat, social } from "../../events/social.ts";
+import type { SyncEvent } from "../../events/sync-event.ts";
 import {
   goPush,
   isHeartbeatEvent,
+  isInIsolatedVillage,
   maySendToGo,
   selectZineEventsForGo,
 } from "../../life/go-naras.ts";
@@ -30,7 +32,12 @@ import type { TransportMode } from "../../mesh/transport-mode.ts";
 import { newspaperIntervalS } from "../../neighbours/buzz.ts";
 import { reachableNeighbours } from "../../neighbours/neighbour.ts";
 import { builtInService } from "../../runtime/service.ts";
-import { createZineContents, ingestZine, type PrintedEvent } from "../../sync/zine.ts";
+import {
+  createZineContents,
+  ingestZine,
+  type PrintedEvent,
+  type ZineSelection,
+} from "../../sync/zine.ts";
 import { presenceService } from "../presence/presence.ts";
 import { createDiscovery } from "./discovery.ts";
 
@@ -110,6 +117,15 @@ export const gossipService = builtInService({
       recentReports: presence.recentReports,
     };
     const contentsAt = createZineContents(nara.ledger, author);
+    const isOwnOrInteraction = (event: SyncEvent): boolean =>
+      event.emitter === nara.me.name || (event.kind === "social" && !isHeartbeat(event.payload));
+    const interactionsAt = createZineContents(
+      {
+        mayShare: nara.ledger.mayShare,
+        since: (sinceNs) => nara.ledger.since(sinceNs).filter(isOwnOrInteraction),
+      },
+      author,
+    );
     const reportsForGo = () =>
       presence.recentReports().filter((event) => maySendToGo(event, nara.lives));
     const contentsForGoAt = createZineContents(
@@ -125,15 +141,14 @@ export const gossipService = builtInService({
       mode() !== "gossip" &&
       presence.neighbour(receiver)?.status.transportMode !== "gossip";
 
-    const isOwnOrInteraction = ({ event }: PrintedEvent): boolean =>
-      event.emitter === nara.me.name || (event.kind === "social" && !isHeartbeat(event.payload));
+    const selectionFor = (receiver: string): ZineSelection => {
+      if (nara.lives.mayBeGoNara(receiver) && !isInIsolatedVillage(nara.mesh))
+        return contentsForGoAt;
+      return needsOnlyInteractions(receiver) ? interactionsAt : contentsAt;
+    };
 
     /** Returns the events that a zine for `receiver` would contain now. */
-    const zineContents = (receiver: string, all?: readonly PrintedEvent[]) => {
-      if (nara.lives.mayBeGoNara(receiver)) return contentsForGoAt(nara.clock.nowNs());
-      const contents = all ?? contentsAt(nara.clock.nowNs());
-      return needsOnlyInteractions(receiver) ? contents.filter(isOwnOrInteraction) : contents;
-    };
+    const zineContents = (receiver: string) => selectionFor(receiver)(nara.clock.nowNs());
 
     const discovery = createDiscovery(nara, (name) => exchangeZine(name, zineContents(name)));
 
@@ -149,8 +164,6 @@ export const gossipService = builtInService({
     /** Sends a zine to a random selection of neighbours. Resolves when all exchanges have ended. */
     const sendZines = async (): Promise<void> => {
       if (mode() === "mqtt" || nara.mesh.address() === undefined) return;
-      const contents = contentsAt(nara.clock.nowNs());
-      if (contents.length === 0) return;
       const count = receiverCount(settings.memory.mode === "short", nara.random.fraction());
       const names = shuffled(reachableNeighbours(nara, presence), nara.random).map(
         ({ name }) => name,
@@ -162,7 +175,14 @@ export const gossipService = builtInService({
         .filter((name) => isTrustedTier(nara.trust.tierOf(name)))
         .slice(0, trustedCount);
       const receivers = [...new Set([...trusted, ...names])].slice(0, count);
-      await Promise.all(receivers.map((name) => exchangeZine(name, zineContents(name, contents))));
+      // Receivers of the same selection share one zine, which is then signed only once.
+      const exchanges = [...new Set(receivers.map(selectionFor))].flatMap((selection) => {
+        const contents = selection(nara.clock.nowNs());
+        return receivers
+          .filter((name) => contents.length > 0 && selectionFor(name) === selection)
+          .map((name) => exchangeZine(name, contents));
+      });
+      await Promise.all(exchanges);
     };
 
     let pushedIds = new Set<string>();

@@ -10,14 +10,15 @@
 import { msOf } from "../../base/nanoseconds.ts";
 import type { BootstrapPeer } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
+import { isAbsent, type LifeSummary } from "../../life/fold.ts";
 import { acquaintancesResponse } from "../../mesh/endpoints/resident-endpoints.ts";
 import { createItemGuard } from "../../runtime/item-guard.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { type Acquaintance, medianEntries, pinAcquaintance } from "../../trust/acquaintances.ts";
 
 /**
- * The number of bootstrap peers to query. With three, the median is correct even if one of them has
- * missed something.
+ * The number of bootstrap peers to query if the first one does not confirm what this nara believes.
+ * With three, the median is correct even if one of them has missed something.
  */
 const peersPerQuery = 3;
 /**
@@ -31,10 +32,10 @@ const maxPriorityNames = 10;
  */
 const syncOverlapMs = 1_800_000;
 /**
- * Start times that differ by less than this are considered equal, because observers meet a nara at
- * slightly different times.
+ * Start times and uptimes that differ by less than this are considered equal, because observers meet
+ * a nara at slightly different times.
  */
-const sameStartWithinMs = 60_000;
+export const sameTimeWithinMs = 60_000;
 
 export function createBootstrapClient(nara: ServiceContext) {
   const { me, keyring, lives, mesh, trust } = nara;
@@ -113,24 +114,27 @@ export function createBootstrapClient(nara: ServiceContext) {
   const shouldAdopt = ({ name, publicKey, life: { startMs } }: Acquaintance): boolean => {
     if (trust.policy().adoptsAllLives) return true;
     const { startTimeS } = lives.lifeOf(name);
-    const isEarlier = startTimeS === 0 || startMs < startTimeS * 1000 - sameStartWithinMs;
+    const isEarlier = startTimeS === 0 || startMs < startTimeS * 1000 - sameTimeWithinMs;
     const isSameNara = (keyring.keyOf(name) ?? publicKey) === publicKey;
     return isSameNara && startMs > 0 && isEarlier;
   };
 
   const fetchAcquaintances = async (): Promise<void> => {
-    const peers = shuffled(others(), nara.random).slice(0, peersPerQuery);
+    const [first, ...rest] = shuffled(others(), nara.random).slice(0, peersPerQuery);
+    if (first === undefined) return;
     const query = queryForUnlisted();
     const nowMs = msOf(nara.clock.nowNs());
     const since = `since=${Math.min(syncedAtMs ?? nowMs, nowMs) - syncOverlapMs}`;
     const recentQuery = query === undefined ? since : `${query}&${since}`;
-    const responses = await Promise.all(
-      peers.map((peer, index) =>
-        request(peer, index === 0 && syncedAtMs === undefined ? query : recentQuery),
-      ),
-    );
-    if (responses[0]?.length) syncedAtMs = nowMs;
-    const entries = medianEntries(responses.flat());
+    const response = await request(first, syncedAtMs === undefined ? query : recentQuery);
+    if (response.length > 0) syncedAtMs = nowMs;
+    const isConfirmed =
+      response.length > 0 &&
+      response.every(({ name, life }) => confirms(life, lives.summaryOf(name), nowMs));
+    const further = isConfirmed
+      ? []
+      : await Promise.all(rest.map((peer) => request(peer, recentQuery)));
+    const entries = medianEntries([...response, ...further.flat()]);
     if (entries.length === 0) return;
     listed = new Set(entries.map(({ name }) => name));
     trust.setRecommended(entries.filter(({ isTrusted }) => isTrusted));
@@ -150,6 +154,19 @@ export function createBootstrapClient(nara: ServiceContext) {
     /** Returns false while the relay has yet to confirm which key owns the name. */
     isChecked: (name: string) => !unchecked?.has(name),
   };
+}
+
+/** Returns whether a reported life would leave the believed one essentially unchanged. */
+function confirms(reported: LifeSummary, believed: LifeSummary, nowMs: number): boolean {
+  const uptimeMsOf = ({ online, uptimeMs, lastSeenMs }: LifeSummary): number =>
+    uptimeMs + (online === "ONLINE" ? nowMs - lastSeenMs : 0);
+  const isClose = (aMs: number, bMs: number): boolean => Math.abs(aMs - bMs) < sameTimeWithinMs;
+  return (
+    reported.restarts === believed.restarts &&
+    isAbsent(reported) === isAbsent(believed) &&
+    isClose(uptimeMsOf(reported), uptimeMsOf(believed)) &&
+    (believed.startMs === 0 || isClose(reported.startMs, believed.startMs))
+  );
 }
 
 /**

@@ -12,7 +12,12 @@ import type { Random } from "../../base/ports.ts";
 import { pick } from "../../base/random.ts";
 import { perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { copyText } from "../../codec/json-reader.ts";
-import { goHowdyMs, introducibleAmong, looksLikeGoNara } from "../../life/go-naras.ts";
+import {
+  goHowdyMs,
+  introducibleAmong,
+  isInIsolatedVillage,
+  looksLikeGoNara,
+} from "../../life/go-naras.ts";
 import { lifeRecordOf } from "../../neighbours/life-record.ts";
 import { hasSentStatus, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -27,7 +32,7 @@ const introductionDelayMs = 15_000;
  * A nara counts as newly started for this long. By then, all naras that started with it have
  * published a newspaper.
  */
-const newlyStartedS = 30;
+export const newlyStartedS = 30;
 /**
  * A newly started nara also replies to hey_theres that were sent just before its own, if too few
  * other naras do. This is the maximum number of such replies.
@@ -87,6 +92,8 @@ export function createHowdyResponder(
   let earlierGreetings: Greeting[] | undefined = [];
   /** The latency of the last received hey_there, or undefined before the first. */
   let lastAgeMs: number | undefined;
+  /** The author of the last received hey_there. */
+  let lastNewcomer: string | undefined;
 
   /** Returns the number of online naras whose Status is known, including this one. */
   const onlineCount = (): number => {
@@ -144,6 +151,7 @@ export function createHowdyResponder(
   };
 
   const replyUnlessSuppressed = (greeting: Greeting): void => {
+    if (greeting.target !== lastNewcomer && !nara.trust.policy().greetsEveryNewcomer) return;
     if (coordinator.arrivedHowdysFor(greeting) >= greeting.suppressAfter) return;
     if (!coordinator.isWanted(greeting, clock.monotonicMs())) return;
     budget.rate = perMinute(repliesPerMinute(onlineCount()));
@@ -234,6 +242,7 @@ export function createHowdyResponder(
       const nowMs = clock.monotonicMs();
       if (lastAgeMs === undefined && firstHeyThereMs !== undefined) scheduleEarlierReplies();
       lastAgeMs = ageMs;
+      lastNewcomer = target;
       const isEarlier = firstHeyThereMs === undefined || nowMs - ageMs < firstHeyThereMs;
       if (earlierGreetings !== undefined && isEarlier) {
         const greeting = coordinator.startGreeting(target, nowMs, tooFewHowdys, ageMs);
@@ -255,6 +264,7 @@ export function createHowdyResponder(
     introduceMyself(to: string): void {
       // Go naras learn a nara's id from its howdy, but never from its hey_there
       // (presence-and-life.md §2).
+      if (isInIsolatedVillage(nara.mesh)) return;
       if (laterHeyTheres === 0 && onlineCount() <= volunteerCount) introduceTo(to);
       // If many naras are online or arriving, wait: this nara will probably soon reply to a
       // hey_there, and that howdy carries its id too.
