@@ -172,6 +172,10 @@ export function createHowdyResponder(
     });
   };
 
+  /** An isolated village has so few bootstrap peers that all of them can greet every newcomer. */
+  const alwaysGreets = (): boolean =>
+    isInIsolatedVillage(nara.mesh) && nara.trust.tierOf(me.name) === "bootstrap";
+
   const yieldsToGoNaras = (target: string): boolean => {
     const known = neighbourhood.get(target);
     if (known === undefined || !hasSentStatus(known) || !looksLikeGoNara(nara, known)) return false;
@@ -254,10 +258,9 @@ export function createHowdyResponder(
       const isNewlyStarted = own.uptimeS() - Math.min(ageMs / 1000, newlyStartedS) < newlyStartedS;
       const heyTheresBetween = isNewlyStarted ? laterHeyTheres : undefined;
       laterHeyTheres += 1;
-      const { delayMs, suppressAfter } = planReply(
-        { onlineCount: onlineCount(), heyTheresBetween, ageMs },
-        random,
-      );
+      const { delayMs, suppressAfter } = alwaysGreets()
+        ? planFirstReply(random.fraction())
+        : planReply({ onlineCount: onlineCount(), heyTheresBetween, ageMs }, random);
       const greeting = coordinator.startGreeting(target, nowMs, suppressAfter, ageMs);
       scheduleReply(greeting, delayMs + (yieldsToGoNaras(target) ? goHowdyMs : 0));
     },
@@ -511,6 +514,11 @@ const maxRepliesPerMinute = 60;
 export const repliesPerMinute = (onlineCount: number): number =>
   Math.min(maxRepliesPerMinute, Math.max(1, totalRepliesPerMinute / onlineCount));
 
+const planFirstReply = (jitter: number): ReplyPlan => ({
+  delayMs: jitter * firstDelayMs,
+  suppressAfter: Number.POSITIVE_INFINITY,
+});
+
 /**
  * Decides when a nara replies to a hey_there, and how many other replies suppress its own. Each
  * nara draws a random rank, which assigns it to a group:
@@ -544,9 +552,7 @@ export function planReply(
   // Ranks are uniform in [0, onlineCount), so about n naras have a rank below n.
   const rank = heyTheresBetween ?? random.fraction() * onlineCount;
   const half = onlineCount <= volunteerCount ? onlineCount / 2 : 0;
-  if (!isNewlyStarted && rank < Math.max(firstCount, half)) {
-    return { delayMs: jitter * firstDelayMs, suppressAfter: Number.POSITIVE_INFINITY };
-  }
+  if (!isNewlyStarted && rank < Math.max(firstCount, half)) return planFirstReply(jitter);
   const isLate = ageMs > highLatencyMs;
   const volunteersByChance = isLate ? volunteerCountWhenLate : volunteerCount;
   const volunteersByOrder = isLate ? newVolunteerCountWhenLate : enoughForVolunteers;
