@@ -7,19 +7,19 @@ import type { CreatureAppearance } from "../../shared/creature/drawing.ts";
 import type { HostState } from "../../worker/protocol.ts";
 import type { LastAppearance } from "../base/last-appearance.ts";
 
-export interface Preview extends CreatureAppearance {
+export interface EarlyNara extends CreatureAppearance {
   readonly nickname?: string | undefined;
   readonly isNewborn?: boolean;
 }
 
 /** Returns the nara to show until the host has identified the stored soul. */
-export const cachedPreview = (last: LastAppearance | undefined): Preview | undefined =>
+export const cachedPreview = (last: LastAppearance | undefined): EarlyNara | undefined =>
   last?.id === undefined || last.personality === undefined
     ? undefined
     : { ...last, id: last.id, personality: last.personality };
 
 /** Returns the nara to show in place of `shown` once the host has reported its state. */
-export function nextPreview(shown: Preview | undefined, state: HostState): Preview | undefined {
+export function nextPreview(shown: EarlyNara | undefined, state: HostState): EarlyNara | undefined {
   if (state.status === "running") return state.view.me.id === shown?.id ? shown : undefined;
   if (state.status !== "starting") return undefined;
   if (state.me === undefined || state.me.id === shown?.id) return shown;

@@ -7,10 +7,10 @@ import type { Catalogue } from "../../locales/catalogue.ts";
 import { displayName } from "../../shared/display-name.ts";
 import { applyAura, setThemeColour } from "../base/apply-aura.ts";
 import type { Creatures } from "../base/creatures.ts";
-import type { Preview } from "./preview.ts";
+import type { EarlyNara } from "./preview.ts";
 
 interface StartingScreenProps {
-  readonly nara: Preview | undefined;
+  readonly nara: EarlyNara | undefined;
   readonly error: string | undefined;
   readonly texts: Catalogue["firstScreen"];
   readonly creatures: Creatures;
@@ -25,7 +25,7 @@ export const StartingScreen = (props: StartingScreenProps) => (
   </main>
 );
 
-const StartingNara = (props: StartingScreenProps & { readonly nara: Preview }) => {
+const StartingNara = (props: StartingScreenProps & { readonly nara: EarlyNara }) => {
   const { nara, texts, creatures } = props;
   const name = displayName(nara, "nobody");
   const element = (<span class="creature" aria-hidden="true" />) as HTMLElement;
