@@ -2,9 +2,12 @@
  * Locators and actions for the app's page. `name` is always a nara's full name, as used in URLs.
  * The page displays `shortName(name)` or a nickname instead, which `shownNameOn` returns.
  */
-import { expect, type Locator, type Page } from "@playwright/test";
+import { expect as baseExpect, type Locator, type Page } from "@playwright/test";
 import { isPage, viewAt } from "../../../src/shared/addresses.ts";
 import { publicName } from "../../../src/shared/display-name.ts";
+
+/** The timeout of playwright.config.ts, which benchmarks and scripts do not load. */
+const expect = baseExpect.configure({ timeout: 30_000 });
 
 /** Returns the display name of a nara that has neither a nickname nor a character. */
 export const shortName = (name: string): string => publicName({ name });
