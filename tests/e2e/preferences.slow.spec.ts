@@ -86,8 +86,8 @@ test("a nara's web API responds only while it is enabled", async ({ page, reques
   await panel.getByRole("checkbox", { name: /^Public web API/ }).check();
   await expect(panel.getByText(`Available at http://${await address.textContent()}`)).toBeVisible();
   expect(await axeViolationsOf(page)).toEqual([]);
+  await expect.poll(async () => (await request.get(narae)).status()).toBe(200);
   const response = await request.get(narae);
-  expect(response.status()).toBe(200);
   expect(await response.text()).toContain(`"${name}"`);
 
   await panel.getByRole("checkbox", { name: /^Public web API/ }).uncheck();

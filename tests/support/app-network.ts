@@ -1,7 +1,7 @@
 /** The in-memory network of network.ts, with naras that run the app on top of the protocol. */
 import { type AppNara, createAppNara } from "../../src/app/app-nara.ts";
 import type { AppPortsOptions } from "../../src/app/base/app-ports.ts";
-import { hpke } from "../../src/app/base/hpke.ts";
+import { type Hpke, hpke as realHpke } from "../../src/app/base/hpke.ts";
 import {
   createNetworkOf,
   type JoinOptions,
@@ -11,13 +11,24 @@ import {
 
 interface AppJoinOptions extends JoinOptions, Omit<AppPortsOptions, "device"> {
   readonly deviceStore?: AppPortsOptions["device"];
+  readonly hpke?: Hpke;
 }
 
 export type AppNetwork = Network<AppNara, AppJoinOptions>;
 
 export const createAppNetwork = (settings: NetworkSettings = {}): AppNetwork =>
   createNetworkOf(
-    (deps, { deviceStore, server, texts, hidesStrangers, onReplaced }: AppJoinOptions = {}) =>
+    (
+      deps,
+      {
+        deviceStore,
+        server,
+        texts,
+        hidesStrangers,
+        onReplaced,
+        hpke = realHpke,
+      }: AppJoinOptions = {},
+    ) =>
       createAppNara({
         hpke,
         ...deps,
