@@ -68,8 +68,10 @@ test("an embedded village adopts the website's dark mode, even if its translatio
   const isLoaded = page.waitForEvent("frameattached").then(async (frame) => {
     await frame.waitForURL(/village/);
   });
-  await page.route("**/assets/all-*.js", async (route) => {
-    await isLoaded;
+  let scripts = 0;
+  await page.route("**/assets/village-*.js", async (route) => {
+    // The first script is the entry point, and the second is the translation.
+    if (++scripts > 1) await isLoaded;
     await route.continue();
   });
   await page.goto(website.url);
