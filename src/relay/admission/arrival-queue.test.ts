@@ -5,7 +5,7 @@ import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { limits } from "../base/limits.ts";
 import { createArrivalQueue } from "./arrival-queue.ts";
 
-const { rate, minPerSecond, returnMs } = limits.arrivals;
+const { rate, returnMs } = limits.arrivals;
 
 /** Creates a queue whose timers are late by `loop.lagMs`, with clients that retry when told to. */
 function setUp(lagMs: number) {
@@ -39,7 +39,7 @@ test("a trickle is admitted at once, however slow the machine is", async () => {
   for (let count = 1; count <= 100; count++) {
     arrive(String(count));
     expect(admitted).toHaveLength(count);
-    await clock.advance(1000 / minPerSecond);
+    await clock.advance(1000 / rate.perSecond);
   }
 });
 
@@ -47,15 +47,15 @@ test.for([
   ["their own addresses", (index: number) => String(index)],
   ["one address", () => "school"],
 ] as const)(
-  "after a restart, naras at %s enter at the full rate, and their retries are spread out",
+  "after a restart, naras at %s enter at a rising rate, and their retries are spread out",
   async ([, networkOf]) => {
     const { clock, queue, admitted, retries, crowd } = setUp(0);
     crowd(1000, networkOf);
     expect(admitted).toHaveLength(rate.burst);
-    await clock.pass({ seconds: 1000 / rate.perSecond + 2 });
+    await clock.pass({ seconds: 45 });
     expect(admitted).toHaveLength(1000);
     for (const second of new Set(retries.map((retry) => retry.second)))
-      expect(retries.filter((retry) => retry.second === second).length).toBeLessThan(100);
+      expect(retries.filter((retry) => retry.second === second).length).toBeLessThan(200);
     await clock.pass({ minutes: 1 });
     expect([queue.length(), clock.nextDueMs()]).toEqual([0, undefined]);
   },
@@ -65,7 +65,7 @@ test("arrivals slow down while the event loop lags, and speed up afterwards", as
   const { clock, loop, admitted, crowd } = setUp(200);
   crowd(400);
   await clock.pass({ seconds: 20 });
-  expect(admitted.length).toBeCloseTo(rate.burst + 20 * minPerSecond, -1);
+  expect(admitted.length).toBeCloseTo(rate.burst + 20 * rate.perSecond, -1);
   loop.lagMs = 0;
   await clock.pass({ seconds: 30 });
   expect(admitted).toHaveLength(400);

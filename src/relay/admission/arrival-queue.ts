@@ -4,7 +4,7 @@
  *
  * Most of an arrival's cost comes in the seconds after its handshake, so the lag of the event loop
  * reacts too late to be a simple threshold. Instead, each arrival takes a token from a bucket whose
- * refill rate falls as the lag grows, but never to zero.
+ * refill rate starts at a minimum, rises slowly, and falls back quickly as the lag grows.
  *
  * Without a token, a connection is held briefly, and is then told when to retry. Its client IP keeps
  * its position in the queue meanwhile. Each token goes to the first client IP with a held
@@ -47,7 +47,7 @@ const smoothingMs = 1000;
 const retryMs = { min: 500, max: 30_000 };
 
 export function createArrivalQueue({ clock, random }: ArrivalQueueDeps): ArrivalQueue {
-  const { rate, minPerSecond, lagMs: maxLagMs, holdMs, returnMs } = limits.arrivals;
+  const { rate, maxPerSecond, increase, lagMs: maxLagMs, holdMs, returnMs } = limits.arrivals;
   const tokens = new TokenBucket(rate, clock);
   const queue = new Map<string, Position>();
   /** When each client IP's admitted connections closed. Each time entitles it to one return. */
@@ -80,7 +80,7 @@ export function createArrivalQueue({ clock, random }: ArrivalQueueDeps): Arrival
    */
   const defer = (arrival: PendingArrival, position: Position, rank: number): void => {
     const nowMs = clock.monotonicMs();
-    const spacingMs = 1000 / Math.min(rate.perSecond, 3 * tokens.rate.perSecond);
+    const spacingMs = 1000 / Math.min(maxPerSecond, 3 * tokens.rate.perSecond);
     const afterOwnMs = (position.retryAtMs ?? 0) + spacingMs - nowMs;
     const turnMs = Math.min(retryMs.max, Math.max(retryMs.min, rank * spacingMs, afterOwnMs));
     position.retryAtMs = nowMs + turnMs;
@@ -103,13 +103,17 @@ export function createArrivalQueue({ clock, random }: ArrivalQueueDeps): Arrival
   /** The lag is the lateness of a timer, which runs only while naras are arriving. */
   const scheduleTick = (): void => {
     isTicking = queue.size > 0 || tokens.available() < rate.burst;
-    if (!isTicking) return;
+    if (!isTicking) {
+      tokens.rate = rate;
+      return;
+    }
     const startMs = clock.monotonicMs();
     clock.after(tickMs, () => {
       const elapsedMs = clock.monotonicMs() - startMs;
       lagMs += (Math.max(0, elapsedMs - tickMs) - lagMs) * (1 - Math.exp(-elapsedMs / smoothingMs));
-      const perSecond = Math.max(minPerSecond, rate.perSecond * (1 - lagMs / maxLagMs));
-      tokens.rate = { ...rate, perSecond };
+      const raised = tokens.rate.perSecond + (increase * elapsedMs) / 1000;
+      const ceiling = maxPerSecond * (1 - lagMs / maxLagMs);
+      tokens.rate = { ...rate, perSecond: Math.max(rate.perSecond, Math.min(raised, ceiling)) };
       admitHeld();
       deferOverdue();
       scheduleTick();

@@ -87,12 +87,14 @@ export const limits = {
   },
   /** Admission control, per server. An arrival is a new tunnel, or a new guest of a website village. */
   arrivals: {
-    /** Rate limit for arrivals while the event loop does not lag. Further arrivals wait. */
-    rate: { perSecond: 40, burst: 25 },
-    /** Mean lag of the event loop at which the rate has fallen to its minimum. */
-    lagMs: 10,
-    /** Arrivals per second that are admitted whatever the lag. */
-    minPerSecond: 4,
+    /** Initial and minimum rate, which applies whatever the lag. Further arrivals wait. */
+    rate: { perSecond: 4, burst: 12 },
+    /** Growth of the rate per second, while naras keep arriving. */
+    increase: 1,
+    /** Highest rate, if the event loop does not lag at all. */
+    maxPerSecond: 50,
+    /** Mean lag of the event loop at which the rate has fallen back to its minimum. */
+    lagMs: 5,
     /** Time for which a waiting connection is held, before it is closed with a retry time. */
     holdMs: 2 * secondMs,
     /** Time within which a client IP may replace a closed connection without waiting. */
