@@ -141,13 +141,16 @@ test("a nara in another village has a profile and a link preview, receives pats,
   const friends = ben.getByRole("region", { name: "Friends" });
   await expect(friends).toContainText("in another village");
   await expect(friends.locator("[data-online]")).toHaveAttribute("data-online", "ONLINE");
-  await openView(ben, "/me");
-  await ben.getByText("Embed", { exact: true }).click();
-  await expect(ben.getByText("Visitors have patted your nara once.")).toBeVisible();
 
   await ana.goto(server.url);
   const onHill = ana.locator(`.hill [data-nara="${benName}"] .creature`);
   await expect(onHill).toHaveAttribute("data-mood", "awake");
   await ben.close({ runBeforeUnload: true });
   await expect(onHill).toHaveAttribute("data-mood", "asleep", { timeout: 120_000 });
+
+  // A nara collects its pats when it connects.
+  const back = await ben.context().newPage();
+  await back.goto(`${server.url}/me`);
+  await back.getByText("Embed", { exact: true }).click();
+  await expect(back.getByText("Visitors have patted your nara once.")).toBeVisible();
 });

@@ -207,13 +207,11 @@ export const encodeWelcome = ({
     version: tunnelVersion,
     address,
     village,
-    guides: bootstrapPeers
-      .slice(0, maxBootstrapPeers)
-      .map(({ name, publicKey }) => ({
-        name,
-        key: publicKey,
-        address: hints?.find((hint) => hint.publicKey === publicKey)?.meshIp,
-      })),
+    guides: bootstrapPeers.slice(0, maxBootstrapPeers).map(({ name, publicKey }) => ({
+      name,
+      key: publicKey,
+      address: hints?.find((hint) => hint.publicKey === publicKey)?.meshIp,
+    })),
     session: sessionKey ? encodeBase64(sessionKey) : null,
   });
 
