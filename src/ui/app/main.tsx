@@ -72,10 +72,13 @@ async function start(root: HTMLElement): Promise<void> {
   ) as HTMLElement;
   root.replaceChildren(startingScreen);
 
-  // Unless the nara is cached, it waits for the worker's script, which gets the whole bandwidth.
+  // Unless the nara is cached, it waits for the worker's requests, so leave the network to them.
   if (nara() === undefined)
     await new Promise((resolve) => {
-      host.onMessage(resolve);
+      host.onMessage((message) => {
+        if (message.type !== "state") return;
+        if (message.state.status !== "starting" || message.state.me) resolve(undefined);
+      });
       host.onError(resolve);
     });
   await new Promise<void>((resolve) => afterNextFrame(window, resolve));
