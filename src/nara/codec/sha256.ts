@@ -33,18 +33,16 @@ export type TextHasher = (text: string) => Uint8Array;
 const bufferUnits = 512;
 
 /**
- * Creates a hasher for many short strings. It reuses its state and its buffers, because allocating
+ * Creates a hasher for many short strings. It reuses its buffers, because allocating
  * them takes longer than hashing an event.
  */
 export function createTextHasher(): TextHasher {
-  const initial = noble.create();
-  const hash = noble.create();
   const buffer = new Uint8Array(3 * bufferUnits);
   const digest = new Uint8Array(noble.outputLen);
   return (text) => {
     const bytes =
       text.length > bufferUnits ? utf8(text) : buffer.subarray(0, utf8Into(text, buffer));
-    initial._cloneInto(hash).update(bytes).digestInto(digest);
+    noble.create().update(bytes).digestInto(digest);
     return digest;
   };
 }
