@@ -27,9 +27,10 @@ export interface LetterProbe {
 
 /** The first argument with which the load test's program runs as the probe. */
 export const probeArgument = "letter-probe";
-const meanIntervalMs = 300;
+/** Even at this interval, the probe writes as many letters as 300 visitors. */
+const meanIntervalMs = 1000;
 const warmUpMs = 10_000;
-const idleMs = 30_000;
+const idleMs = 40_000;
 
 /** Resolves when the idle latency has been measured. Later letters count towards the arrivals. */
 export async function startLetterProbe(server: string): Promise<LetterProbe> {

@@ -9,7 +9,7 @@
  * | acquaintances | 8 s later, after another 30 s, then with doubling intervals | one bootstrap peer, or three if it has news |
  * | latest events and checkpoints | after 30 s | one bootstrap peer |
  * | ping | every 30 s | one neighbour |
- * | zine | at the interval of newspapers | one or two neighbours, half of them bootstrap peers |
+ * | zine | after a minute, then depending on chattiness | one or two neighbours, half of them bootstrap peers |
  * | tease | about every ten minutes | one neighbour |
  */
 import { maxBatchBytes, zineSpanNs } from "../../src/nara/base/limits.ts";
@@ -46,7 +46,13 @@ import {
 } from "../../src/nara/sync/sync-request.ts";
 import { readSyncResponse } from "../../src/nara/sync/sync-response.ts";
 import { writeZine } from "../../src/nara/sync/zine.ts";
-import { chattinessOf, type LightNara, othersOf, signedBy } from "./light-nara.ts";
+import {
+  chattinessOf,
+  type LightNara,
+  othersOf,
+  settledChattiness,
+  signedBy,
+} from "./light-nara.ts";
 
 const requestLimits = { deadlineMs: 15_000, maxBodyBytes: maxBatchBytes };
 
@@ -107,7 +113,8 @@ export function startLightMesh(nara: LightNara): void {
    * events, which include the residents' observations, go into the village's shared ledger.
    */
   const recover = async (): Promise<void> => {
-    const [peer = ""] = bootstrapNames();
+    const [peer] = bootstrapNames();
+    if (peer === undefined) return void nara.after(30_000, () => void recover());
     const latest = [jobs.greetings(neighbourNames()), jobs.recent(), jobs.cloutOfAll()].map(
       latestFromOnePeer,
     );
@@ -169,6 +176,13 @@ export function startLightMesh(nara: LightNara): void {
     }
   };
 
+  const scheduleZines = (chattiness: number): void => {
+    nara.after(gossipIntervalMs(chattiness), () => {
+      scheduleZines(isInIsolatedVillage(mesh) ? settledChattiness : chattinessOf(nara));
+      if (mesh.address() !== undefined) sendZines();
+    });
+  };
+
   const respondTo = ({ target, headers, body }: Parameters<MeshHandler>[0]): MeshResponse => {
     const { ledger, printEvent } = village();
     switch (target) {
@@ -214,7 +228,5 @@ export function startLightMesh(nara: LightNara): void {
     () => void ping(),
   );
   nara.every(() => 1_200_000 * random.fraction(), tease);
-  nara.after(firstRoundDelayMs, () =>
-    nara.every(() => gossipIntervalMs(chattinessOf(nara)), sendZines),
-  );
+  nara.after(firstRoundDelayMs, () => scheduleZines(chattinessOf(nara)));
 }

@@ -23,5 +23,7 @@ export const signedBy = ({ me }: LightNara, event: SyncEvent): SyncEvent =>
 export const chattinessOf = (nara: LightNara): number =>
   chattiness({ buzz: 0, load: 0, booting: nara.uptimeS() < 125 });
 
+export const settledChattiness = chattiness({ buzz: 0, load: 0, booting: false });
+
 export const othersOf = ({ me, village }: LightNara): readonly LightNeighbour[] =>
   [...village().neighbours.values()].filter(({ name }) => name !== me.name);

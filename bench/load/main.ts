@@ -2,6 +2,7 @@
  * The load test: `npm run load -- --help`. It prints a progress line every minute, and a one-line
  * JSON summary at the end.
  */
+import { constants, setPriority } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createSystemClock } from "../../src/adapters/clock.ts";
 import { createNodeCrypto } from "../../src/adapters/crypto/server-crypto.ts";
@@ -26,6 +27,8 @@ async function runLoadTest(options: LoadOptions, servers: LoadedServers): Promis
   const { visitors, realNaras, minutes, fault } = options;
   console.log("Measuring the latency of letters on the idle server.");
   const probe = await startLetterProbe(servers.url);
+  // Real visitors have their own devices, so these must not take a core from the server or the probe.
+  setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
   console.log(
     `${visitors} visitors arrive within ${options.arrivalS} s. ${realNaras} are real naras. ` +
       `${visitors - realNaras} are light clients: they send what real ones send, correctly signed, ` +

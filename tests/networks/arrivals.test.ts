@@ -27,13 +27,14 @@ async function openVillage(village: number, plazaLatencyMs = 20) {
   return { ...network, join, residents };
 }
 
-/** Returns a function that counts the nara's queries to its bootstrap peers since its last call. */
-function countQueries(nara: Nara): () => number {
-  const queries: unknown[] = [];
+/** Returns a function that counts the nara's mesh requests of one kind since its last call. */
+function countRequests(nara: Nara, kind: string): () => number {
+  const requests: unknown[] = [];
   nara.trace((entry) => {
-    if (entry.type === "sent" && entry.message.kind === "acquaintances") queries.push(entry);
+    if (entry.type === "sent" && entry.message.kind === kind && !entry.message.isResponse)
+      requests.push(entry);
   });
-  return () => queries.splice(0).length;
+  return () => requests.splice(0).length;
 }
 
 test.for([20, 800])(
@@ -79,7 +80,7 @@ test.for([
 test("a nara asks three bootstrap peers for news, and one for a confirmation", async () => {
   const { clock, join } = await openVillage(2);
   await clock.pass({ minutes: 2 });
-  const queries = countQueries(join("ana"));
+  const queries = countRequests(join("ana"), "acquaintances");
   await clock.pass({ seconds: 20 });
   expect(queries()).toBe(3);
   await clock.pass({ seconds: 30 });
@@ -96,4 +97,17 @@ test.for([0, 1, 2])("bootstrap peer %i alone cannot change what a nara believes"
     await clock.pass({ seconds: 30 });
     expect(ana.neighbour("ben")?.life.restarts).toBe(0);
   }
+});
+
+test("in an isolated village, a booting nara sends its first zine as early, and then fewer", async () => {
+  const zinesIn = async (village: number) => {
+    const { clock, join } = await openVillage(village);
+    const zines = countRequests(join("ana"), "zine");
+    await clock.pass({ seconds: 65 });
+    expect(zines()).toBeGreaterThan(0);
+    await clock.pass({ seconds: 90 });
+    return zines();
+  };
+  expect(await zinesIn(2)).toBeLessThan(3);
+  expect(await zinesIn(1)).toBeGreaterThanOrEqual(3);
 });

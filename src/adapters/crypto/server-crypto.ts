@@ -72,9 +72,8 @@ export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
 }
 
 /**
- * Creates a `Crypto` on `node:crypto`, which agrees with Go even on corner cases. Lists of signatures
- * are verified in Node's thread pool. A single one is verified on the main thread, because handing it
- * over would cost that thread about as much.
+ * Creates a `Crypto` on `node:crypto`, which agrees with Go even on corner cases. Signatures are
+ * verified in Node's thread pool.
  *
  * @param clock used to yield to the event loop before each batch
  */
@@ -95,8 +94,7 @@ export function createNodeCrypto(clock: Pick<Clock, "yieldToEventLoop">): Crypto
       const isValid = ({ publicKey, message, signature }: SignatureClaim): Promise<boolean> =>
         new Promise<boolean>((resolve) => {
           const key = importKey(publicKey);
-          if (claims.length === 1) resolve(verify(null, message, key, signature));
-          else verify(null, message, key, signature, (_, result) => resolve(result === true));
+          verify(null, message, key, signature, (_, result) => resolve(result === true));
         }).catch(() => false);
       const results: boolean[] = [];
       for (let start = 0; start < claims.length; start += verifyBatchSize) {

@@ -42,9 +42,11 @@ interface ArrivalQueueDeps {
 }
 
 const tickMs = 20;
+/** Overdue connections are found by a pass over the whole queue, which is too slow for each tick. */
+const sweepMs = 250;
 /** The time constant of the lag's exponential moving average. */
 const smoothingMs = 1000;
-const retryMs = { min: 500, max: 30_000 };
+const retryMs = { min: 500, max: 60_000 };
 
 export function createArrivalQueue({ clock, random }: ArrivalQueueDeps): ArrivalQueue {
   const { rate, maxPerSecond, increase, lagMs: maxLagMs, holdMs, returnMs } = limits.arrivals;
@@ -53,6 +55,7 @@ export function createArrivalQueue({ clock, random }: ArrivalQueueDeps): Arrival
   /** When each client IP's admitted connections closed. Each time entitles it to one return. */
   const departures = new BoundedMap<string, number[]>(limits.server.cacheEntries);
   let lagMs = 0;
+  let nextSweepMs = 0;
   let isTicking = false;
 
   const recentDepartures = (network: string): number[] =>
@@ -75,12 +78,12 @@ export function createArrivalQueue({ clock, random }: ArrivalQueueDeps): Arrival
   };
 
   /**
-   * A client retries when its turn would come if the rate tripled. The retries are therefore few and
-   * spread out, and yet somebody is there when the lag ends.
+   * A client retries after two thirds of its expected wait. The retries are therefore few and spread
+   * out, and yet somebody is there if the rate rises.
    */
   const defer = (arrival: PendingArrival, position: Position, rank: number): void => {
     const nowMs = clock.monotonicMs();
-    const spacingMs = 1000 / Math.min(maxPerSecond, 3 * tokens.rate.perSecond);
+    const spacingMs = 1000 / Math.min(maxPerSecond, 1.5 * tokens.rate.perSecond);
     const afterOwnMs = (position.retryAtMs ?? 0) + spacingMs - nowMs;
     const turnMs = Math.min(retryMs.max, Math.max(retryMs.min, rank * spacingMs, afterOwnMs));
     position.retryAtMs = nowMs + turnMs;
@@ -89,6 +92,8 @@ export function createArrivalQueue({ clock, random }: ArrivalQueueDeps): Arrival
 
   const deferOverdue = (): void => {
     const nowMs = clock.monotonicMs();
+    if (nowMs < nextSweepMs) return;
+    nextSweepMs = nowMs + sweepMs;
     let rank = 0;
     queue.forEach((position, network) => {
       const { held } = position;

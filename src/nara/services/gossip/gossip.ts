@@ -185,6 +185,19 @@ export const gossipService = builtInService({
       await Promise.all(exchanges);
     };
 
+    /**
+     * A booting nara gossips at the highest rate, to fill its ledger. In an isolated village, the
+     * bootstrap peers have all the history, so only its first round comes early.
+     */
+    const scheduleRound = (chattiness: number): void => {
+      nara.after(gossipIntervalMs(chattiness), () => {
+        const { own } = presence;
+        const isInformed = isInIsolatedVillage(nara.mesh) && nara.mesh.bootstrapPeers().length > 0;
+        scheduleRound(isInformed ? own.settledChattiness() : own.chattiness());
+        if (maySendZines()) void sendZines();
+      });
+    };
+
     let pushedIds = new Set<string>();
 
     /**
@@ -226,14 +239,7 @@ export const gossipService = builtInService({
             counts = { ...counts, lastTease: { eventId: id, from: source.from } };
         });
         nara.every(() => goPush.periodMs, pushToGoNaras);
-        nara.after(firstRoundDelayMs, () => {
-          nara.every(
-            () => gossipIntervalMs(presence.own.chattiness()),
-            () => {
-              if (maySendZines()) void sendZines();
-            },
-          );
-        });
+        nara.after(firstRoundDelayMs, () => scheduleRound(presence.own.chattiness()));
       },
       stop: () =>
         new Promise<void>((resolve) => {

@@ -144,7 +144,8 @@ export function createHowdyResponder(
     const { target, mentioned } = greeting;
     const seq = coordinator.reply(greeting, clock.monotonicMs());
     if (seq === undefined) return;
-    const met = neighbourhood.all().filter(({ life }) => life.online !== undefined);
+    const candidates = alwaysGreets() ? [] : neighbourhood.all();
+    const met = candidates.filter(({ life }) => life.online !== undefined);
     const shortMemory = nara.settings.memory.mode === "short";
     const choice = { myName: me.name, target, mentioned, shortMemory };
     sendHowdy(target, seq, chooseNeighbours(introducibleAmong(met, nara), choice));
@@ -172,7 +173,10 @@ export function createHowdyResponder(
     });
   };
 
-  /** An isolated village has so few bootstrap peers that all of them can greet every newcomer. */
+  /**
+   * An isolated village has so few bootstrap peers that all of them can greet every newcomer. They
+   * leave it to the other howdys to recommend neighbours.
+   */
   const alwaysGreets = (): boolean =>
     isInIsolatedVillage(nara.mesh) && nara.trust.tierOf(me.name) === "bootstrap";
 

@@ -84,6 +84,8 @@ export interface OwnState {
   /** Returns the whole seconds since this nara started. */
   uptimeS(): number;
   chattiness(): number;
+  /** Returns the chattiness that this nara would have if it had finished booting. */
+  settledChattiness(): number;
   /** Returns whether the user's quiet hours are in effect. */
   isQuiet(): boolean;
   /** Returns the buzz as published in the Status. */
@@ -138,14 +140,15 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
   const uptimeS = (): number => Math.floor((clock.monotonicMs() - startedMs) / 1000);
   const booting = (): boolean => isBooting({ lastSeenS: announcedAtS, lastRestartS: startedS });
   const isQuietNow = (): boolean => isQuiet(settings.preferences, host.minuteOfDay());
-  const currentChattiness = (): number =>
+  const chattinessWhen = (isBoosted: boolean): number =>
     isQuietNow()
       ? quietChattiness
       : chattiness({
           buzz: statusBuzz,
           load: host.load() ?? unknownLoad,
-          booting: booting(),
+          booting: isBoosted,
         });
+  const currentChattiness = (): number => chattinessWhen(booting());
 
   const barrios = createBarrioCache(clock, nara.projections.roundTrips);
   const ownBarrio = (): Barrio =>
@@ -212,6 +215,7 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
       announcedAtS = nowS();
     },
     booting,
+    settledChattiness: () => chattinessWhen(false),
     uptimeS,
     chattiness: currentChattiness,
     isQuiet: isQuietNow,
