@@ -16,6 +16,7 @@ import {
 } from "../../src/nara/events/sync-event.ts";
 import { auraOf } from "../../src/nara/identity/aura.ts";
 import { memoryProfile } from "../../src/nara/identity/host.ts";
+import { isInIsolatedVillage } from "../../src/nara/life/go-naras.ts";
 import { newspaperIntervalS } from "../../src/nara/neighbours/buzz.ts";
 import { lifeRecordOf } from "../../src/nara/neighbours/life-record.ts";
 import { type NaraStatus, zeroStatus } from "../../src/nara/neighbours/status.ts";
@@ -109,7 +110,7 @@ export function startLightPresence(nara: LightNara, sockets: VisitorSockets): Pl
       const onlineCount = village().neighbours.size;
       const plan = planReply({ onlineCount, heyTheresBetween, ageMs: 0 }, random);
       const suppressAfter = Math.min(plan.suppressAfter, enoughHowdys);
-      cancelReply();
+      if (isInIsolatedVillage(mesh)) cancelReply();
       cancelReply = nara.after(plan.delayMs, () => {
         if (hasGreeted && greeting.answeredBy.size < suppressAfter) sendHowdy(greeting);
       });

@@ -9,7 +9,7 @@ import type { PlazaView } from "../app/view/view.ts";
  * |---|---|
  * | `UNREACHABLE` | No nara server accepted the connection at this URL |
  * | `TIMEOUT` | The server did not complete the handshake in time |
- * | `BUSY` | The server is busy, and the nara's turn did not come within the timeout |
+ * | `BUSY` | The server is busy, and the nara's turn did not come within `timeoutMs`. To try again, create a new nara |
  * | `REJECTED` | The server rejected the nara, for example because it is full. The message says why |
  * | `NAME_TAKEN` | Another nara owns the name. See {@link StartOptions.acceptNewName} |
  * | `INCOMPATIBLE` | The server uses another version of the protocol |

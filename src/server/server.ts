@@ -219,7 +219,7 @@ async function startComponents(
       ...otherRelays.gauges(),
       ...villages.gauges(),
       ...occupancy.gauges(),
-      waiting_clients: arrivals.length(),
+      waiting_client_ips: arrivals.length(),
       ready: describeOutages(outages()).length === 0 ? 1 : 0,
       daily_active_users: usage.get(tables.activeUsers.name)?.entries,
       pending_mail: usage.get(tables.mail.name)?.entries,

@@ -1,5 +1,8 @@
 /** What the page shows while it waits for its turn (docs/explanation/server.md). */
 import { expect, test } from "@playwright/test";
+import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
+import { createNara } from "../../src/library/node.ts";
+import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { busyReason } from "../../src/relay/tunnel/busy-reason.ts";
 import { neighbours, visit } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
@@ -16,6 +19,7 @@ test("the page says that the server is busy, and connects by itself", async ({ p
   await visit(page, proxy.url);
   const notices = page.locator("[role=status] > .notice");
   await expect(notices).toHaveText([busy]);
+  await expect(page.getByText("I already have a nara")).toBeVisible();
   proxy.forward();
   await expect(neighbours(page).first()).toBeVisible();
   await expect(notices).toHaveCount(0);
@@ -25,6 +29,20 @@ test("the page says that the server is busy, and connects by itself", async ({ p
   await expect(notices).toHaveText([busy]);
   proxy.forward();
   await expect(notices).toHaveCount(0);
+});
+
+test("a visitor who follows a shared link is told that the server is busy", async ({ page }) => {
+  const inviter = await createNara({ server: server.url, device: createMemoryDevice() });
+  await inviter.start();
+  const { code } = await unwrap(inviter.invite().finally(() => inviter.stop()));
+  await using proxy = await createTunnelProxy(server.url);
+  proxy.refuseWith(1013, busyReason(300));
+  for (const path of [`/accept#${code}`, `/nara/${inviter.name}`]) {
+    await page.goto(new URL(path, proxy.url).href);
+    await expect(page.getByRole("dialog")).toContainText(busy);
+  }
+  await page.goto(new URL("/network", proxy.url).href);
+  await expect(page.getByText("The server is busy.").first()).toBeVisible();
 });
 
 test("a website's guest says that the server is busy, and connects by itself", async ({ page }) => {

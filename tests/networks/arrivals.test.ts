@@ -87,15 +87,16 @@ test("a nara asks three bootstrap peers for news, and one for a confirmation", a
   expect(queries()).toBe(1);
 });
 
-test.for([0, 1, 2])("bootstrap peer %i alone cannot change what a nara believes", async (index) => {
+test("one bootstrap peer alone cannot change what naras believe", async () => {
   const { clock, join, residents } = await openVillage(2);
-  const [ana] = [join("ana"), join("ben")];
+  const observers = ["ana", "cleo", "dora"].map(join);
+  join("ben");
   await clock.pass({ seconds: 6 });
-  const lives = residents[index]?.runtime.lives;
+  const lives = residents[0]?.runtime.lives;
   lives?.restore("ben", { ...lives.summaryOf("ben"), restarts: 5 });
   for (let round = 0; round < 4; round++) {
     await clock.pass({ seconds: 30 });
-    expect(ana.neighbour("ben")?.life.restarts).toBe(0);
+    expect(observers.map((nara) => nara.neighbour("ben")?.life.restarts)).toEqual([0, 0, 0]);
   }
 });
 

@@ -21,7 +21,7 @@ test.for([
   const { code, reason } = await Promise.race(crowd.map(({ closed }) => closed));
   expect(code).toBe(1013);
   expect(parseBusyReason(reason ?? "")).toBeGreaterThan(0);
-  if (!("command" in overrides)) expect(await relay.metric("waiting_clients")).toBe(1);
+  if (!("command" in overrides)) expect(await relay.metric("waiting_client_ips")).toBe(1);
   await relay.join("alice");
   await joinPlaza(relay.server, "go", { at: "/mqtt", from: attacker });
 });

@@ -1,5 +1,5 @@
 /** What the built pages and their workers can download (docs/explanation/embedding.md). */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { expect, test } from "vitest";
 import * as texts from "../../src/locales/en/index.ts";
 
@@ -41,4 +41,12 @@ test.each([
     app: true,
     village: false,
   });
+});
+
+test("the first stage, which shows the nara, is a small part of the app", () => {
+  const html = readFileSync("dist/page/index.html", "utf8");
+  const files = ["nara-worker.js", ...(html.match(/assets\/[\w.-]+\.(?:js|css)/g) ?? [])];
+  const bytes = files.reduce((sum, file) => sum + statSync(`dist/page/${file}.br`).size, 0);
+  expect(files.length).toBeGreaterThan(2);
+  expect(bytes).toBeLessThan(80 * 1024);
 });

@@ -4,6 +4,7 @@ export const firstScreen = {
   starting: "Your nara is waking up…",
   /** Shown below the nara's name while it starts. */
   isStarting: "is waking up…",
+  isBeingBorn: "is on its way…",
   skipToContent: "Skip to content",
   navigation: "Main",
   pages: { home: "Home", neighbours: "Neighbours", post: "Post", network: "Network", me: "Me" },

@@ -3,6 +3,7 @@ import type * as english from "../en/startup.ts";
 export const firstScreen: typeof english.firstScreen = {
   starting: "Tu nara se está despertando…",
   isStarting: "se está despertando…",
+  isBeingBorn: "está en camino…",
   skipToContent: "Ir al contenido",
   navigation: "Principal",
   pages: { home: "Inicio", neighbours: "Vecinos", post: "Correo", network: "Red", me: "Yo" },

@@ -17,9 +17,6 @@ import type { Keyring } from "./keyring.ts";
 /**
  * The rules that differ between three roles: a bootstrap peer, a nara that relies on bootstrap
  * peers, and a standalone nara. A "life" is a nara's online state, start time, restarts and uptime.
- *
- * In an isolated village, the bootstrap peers receive the same plaza messages, and no Go nara needs
- * several witnesses. Only the first of them therefore signs reports and collects the history.
  */
 export interface BootstrapPolicy {
   /**
@@ -54,10 +51,15 @@ export interface BootstrapPolicy {
    */
   readonly teasesBrowserNaras: boolean;
   /**
-   * Whether the nara may reply to every hey_there of a burst. If false, it replies only to the
-   * latest, because the earlier newcomers overhear that howdy and the bootstrap peers greet them.
+   * The hey_theres to which the nara replies (services/presence/howdy-responder.ts).
+   *
+   * - `sampled`: any, unless enough other naras reply first.
+   * - `latest`: likewise, but only the last of a burst. The earlier newcomers overhear that howdy.
+   * - `all`: every one, at once. It leaves it to the other howdys to recommend neighbours.
    */
-  readonly greetsEveryNewcomer: boolean;
+  readonly howdyReplies: "sampled" | "latest" | "all";
+  /** Whether booting raises the rate of zines after the first, which fills the ledger sooner. */
+  readonly gossipsFasterWhileBooting: boolean;
   /**
    * Returns whether zines for a peer of this tier must forward events about the lives of other
    * naras (services/gossip/gossip.ts).
@@ -73,7 +75,8 @@ const policies = {
     timesOutPeersUnderLoad: false,
     adoptsAllLives: true,
     teasesBrowserNaras: true,
-    greetsEveryNewcomer: true,
+    howdyReplies: "sampled",
+    gossipsFasterWhileBooting: true,
     gossipsLivesTo: () => true,
   },
   bootstrapPeer: {
@@ -83,7 +86,8 @@ const policies = {
     timesOutPeersUnderLoad: true,
     adoptsAllLives: false,
     teasesBrowserNaras: false,
-    greetsEveryNewcomer: true,
+    howdyReplies: "sampled",
+    gossipsFasterWhileBooting: true,
     gossipsLivesTo: (tier) => tier === "bootstrap",
   },
   bootstrapped: {
@@ -93,20 +97,32 @@ const policies = {
     timesOutPeersUnderLoad: false,
     adoptsAllLives: true,
     teasesBrowserNaras: true,
-    greetsEveryNewcomer: false,
+    howdyReplies: "sampled",
+    gossipsFasterWhileBooting: true,
     gossipsLivesTo: () => false,
   },
 } as const satisfies Record<string, BootstrapPolicy>;
 
-const firstIsolatedPeer: BootstrapPolicy = {
+const isolatedBootstrapPeer: BootstrapPolicy = {
   ...policies.bootstrapPeer,
+  howdyReplies: "all",
+  gossipsFasterWhileBooting: false,
   gossipsLivesTo: () => false,
 };
-const otherIsolatedPeer: BootstrapPolicy = {
-  ...firstIsolatedPeer,
-  signsReports: false,
-  fetchesWholeHistory: false,
-};
+
+/**
+ * In an isolated village, the few bootstrap peers have witnessed everything on the same plaza, and
+ * no Go nara needs several witnesses. So only the first signs reports and collects the history.
+ */
+const isolatedPolicies = {
+  firstBootstrapPeer: isolatedBootstrapPeer,
+  otherBootstrapPeer: { ...isolatedBootstrapPeer, signsReports: false, fetchesWholeHistory: false },
+  bootstrapped: {
+    ...policies.bootstrapped,
+    howdyReplies: "latest",
+    gossipsFasterWhileBooting: false,
+  },
+} as const satisfies Record<string, BootstrapPolicy>;
 
 /** Assigns each nara a trust tier. */
 export interface Trust {
@@ -183,9 +199,12 @@ export function createTrust({
     policy() {
       const [first] = bootstrapPeers();
       if (first === undefined) return policies.standalone;
-      if (tierOf(me) !== "bootstrap") return policies.bootstrapped;
+      if (tierOf(me) !== "bootstrap")
+        return (isIsolated() ? isolatedPolicies : policies).bootstrapped;
       if (!isIsolated()) return policies.bootstrapPeer;
-      return first.name === me ? firstIsolatedPeer : otherIsolatedPeer;
+      return first.name === me
+        ? isolatedPolicies.firstBootstrapPeer
+        : isolatedPolicies.otherBootstrapPeer;
     },
     setRecommended(naras) {
       keysOfRecommended = new Map(naras.map(({ name, publicKey }) => [name, publicKey]));

@@ -52,7 +52,9 @@ test.for([
     const { clock, queue, admitted, retries, crowd } = setUp(0);
     crowd(1000, networkOf);
     expect(admitted).toHaveLength(rate.burst);
-    await clock.pass({ seconds: 45 });
+    await clock.pass({ seconds: 5 });
+    expect(admitted.length).toBeLessThan(50);
+    await clock.pass({ seconds: 40 });
     expect(admitted).toHaveLength(1000);
     for (const second of new Set(retries.map((retry) => retry.second)))
       expect(retries.filter((retry) => retry.second === second).length).toBeLessThan(200);

@@ -2,9 +2,7 @@
  * Admission control: paces the arrival of naras, so that a crowd does not slow down those who are
  * already connected (docs/explanation/server.md, Admission control).
  *
- * Most of an arrival's cost comes in the seconds after its handshake, so the lag of the event loop
- * reacts too late to be a simple threshold. Instead, each arrival takes a token from a bucket whose
- * refill rate starts at a minimum, rises slowly, and falls back quickly as the lag grows.
+ * Each arrival takes a token from a bucket, whose rate follows the load (arrival-rate.ts).
  *
  * Without a token, a connection is held briefly, and is then told when to retry. Its client IP keeps
  * its position in the queue meanwhile. Each token goes to the first client IP with a held
@@ -14,6 +12,7 @@ import { BoundedMap } from "../../nara/base/bounded-map.ts";
 import type { Cancel, Clock, Random } from "../../nara/base/ports.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { limits } from "../base/limits.ts";
+import { adjustArrivalRate, initialArrivalRate } from "./arrival-rate.ts";
 
 /** A new connection. The queue calls exactly one of these methods. */
 export interface PendingArrival {
@@ -44,17 +43,15 @@ interface ArrivalQueueDeps {
 const tickMs = 20;
 /** Overdue connections are found by a pass over the whole queue, which is too slow for each tick. */
 const sweepMs = 250;
-/** The time constant of the lag's exponential moving average. */
-const smoothingMs = 1000;
-const retryMs = { min: 500, max: 60_000 };
+const retryMs = { min: 500, max: 45_000 };
 
 export function createArrivalQueue({ clock, random }: ArrivalQueueDeps): ArrivalQueue {
-  const { rate, maxPerSecond, increase, lagMs: maxLagMs, holdMs, returnMs } = limits.arrivals;
+  const { rate, maxPerSecond, holdMs, returnMs } = limits.arrivals;
   const tokens = new TokenBucket(rate, clock);
   const queue = new Map<string, Position>();
   /** When each client IP's admitted connections closed. Each time entitles it to one return. */
   const departures = new BoundedMap<string, number[]>(limits.server.cacheEntries);
-  let lagMs = 0;
+  let current = initialArrivalRate;
   let nextSweepMs = 0;
   let isTicking = false;
 
@@ -78,12 +75,13 @@ export function createArrivalQueue({ clock, random }: ArrivalQueueDeps): Arrival
   };
 
   /**
-   * A client retries after two thirds of its expected wait. The retries are therefore few and spread
-   * out, and yet somebody is there if the rate rises.
+   * A client retries after two thirds of the shortest wait that the present lag allows, with jitter.
+   * The retries are therefore few and spread out, and yet somebody is there if the lag falls.
    */
   const defer = (arrival: PendingArrival, position: Position, rank: number): void => {
     const nowMs = clock.monotonicMs();
-    const spacingMs = 1000 / Math.min(maxPerSecond, 1.5 * tokens.rate.perSecond);
+    const spacingMs = 1000 / Math.min(maxPerSecond, 1.5 * current.ceilingPerSecond);
+    // The connections of one client IP share a rank, so they are spaced one after another.
     const afterOwnMs = (position.retryAtMs ?? 0) + spacingMs - nowMs;
     const turnMs = Math.min(retryMs.max, Math.max(retryMs.min, rank * spacingMs, afterOwnMs));
     position.retryAtMs = nowMs + turnMs;
@@ -109,16 +107,15 @@ export function createArrivalQueue({ clock, random }: ArrivalQueueDeps): Arrival
   const scheduleTick = (): void => {
     isTicking = queue.size > 0 || tokens.available() < rate.burst;
     if (!isTicking) {
+      current = initialArrivalRate;
       tokens.rate = rate;
       return;
     }
     const startMs = clock.monotonicMs();
     clock.after(tickMs, () => {
       const elapsedMs = clock.monotonicMs() - startMs;
-      lagMs += (Math.max(0, elapsedMs - tickMs) - lagMs) * (1 - Math.exp(-elapsedMs / smoothingMs));
-      const raised = tokens.rate.perSecond + (increase * elapsedMs) / 1000;
-      const ceiling = maxPerSecond * (1 - lagMs / maxLagMs);
-      tokens.rate = { ...rate, perSecond: Math.max(rate.perSecond, Math.min(raised, ceiling)) };
+      current = adjustArrivalRate(current, elapsedMs, Math.max(0, elapsedMs - tickMs));
+      tokens.rate = { ...rate, perSecond: current.perSecond };
       admitHeld();
       deferOverdue();
       scheduleTick();

@@ -89,8 +89,8 @@ export const limits = {
   arrivals: {
     /** Initial and minimum rate, which applies whatever the lag. Further arrivals wait. */
     rate: { perSecond: 4, burst: 12 },
-    /** Growth of the rate per second, while naras keep arriving. */
-    increase: 1,
+    /** Arrivals per second by which the rate grows each second, while naras keep arriving. */
+    increasePerSecond: 1,
     /** Highest rate, if the event loop does not lag at all. */
     maxPerSecond: 50,
     /** Mean lag of the event loop at which the rate has fallen back to its minimum. */

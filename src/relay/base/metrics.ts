@@ -6,7 +6,8 @@ export type TrafficCounter =
   | "ingress_response_bytes"
   | "internal_requests"
   | "egress_requests"
-  | "egress_bytes";
+  | "egress_bytes"
+  | "deferred_connections";
 
 export interface RelayMetrics {
   add(name: TrafficCounter, amount: number): void;

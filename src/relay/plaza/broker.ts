@@ -71,13 +71,13 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
   const queue: PlazaMessage[] = [];
   let queuedBytes = 0;
   let cancelSlice: Cancel | undefined;
-  /** When the next slice is scheduled to start, or Infinity while the queue is empty. */
-  let nextSliceMs = Infinity;
-  let lastSliceMs = -Infinity;
+  /** When the next slice is scheduled to start, or undefined while the queue is empty. */
+  let nextSliceMs: number | undefined;
+  let lastSliceMs = clock.monotonicMs() - batchDelayMs.newspaper;
 
   /** Ensures that a slice starts no later than `dueMs`. */
   const scheduleSlice = (dueMs: number): void => {
-    if (dueMs >= nextSliceMs) return;
+    if (nextSliceMs !== undefined && dueMs >= nextSliceMs) return;
     cancelSlice?.();
     nextSliceMs = dueMs;
     const delayMs = dueMs - clock.monotonicMs();
@@ -97,7 +97,7 @@ export function createBroker(clock: Pick<Clock, "monotonicMs">): Broker {
       for (const recipient of new Set(recipients)) recipient.deliver(message);
     }
     cancelSlice?.();
-    [lastSliceMs, nextSliceMs] = [clock.monotonicMs(), Infinity];
+    [lastSliceMs, nextSliceMs] = [clock.monotonicMs(), undefined];
     if (queue.length > 0) scheduleSlice(lastSliceMs);
   };
 

@@ -192,7 +192,7 @@ function createUpgrade({ rules, arrivals, admitTunnel, plazaAt, warn, metrics }:
         scheduleWhileOpen(clientIp, socket, enter);
       },
       defer(retryAfterMs) {
-        metrics.countRejection(serverBusy);
+        metrics.add("deferred_connections", 1);
         warn("limits", `${serverBusy}, so new connections have to wait`);
         scheduleWhileOpen(clientIp, socket, () => tryLater(busyReason(retryAfterMs)));
       },

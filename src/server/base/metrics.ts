@@ -22,6 +22,9 @@ export const counters = {
   },
   egress_requests: { help: "Completed outbound mesh requests to naras on other servers." },
   egress_bytes: { help: "Request and response body bytes of outbound mesh requests." },
+  deferred_connections: {
+    help: "Connections that were told to retry, because this server is busy.",
+  },
   rejections: { help: "Rejected connections, requests and messages.", label: "reason" },
   push_attempts: {
     help: "Push notification attempts, by result: accepted, expired, gone, rejected or transient.",
@@ -42,7 +45,7 @@ export const gauges = {
   pending_mail: "Undelivered letters, receipts, waves, game moves and friend requests.",
   ready: "1 if the plaza, the bus and the store are all available, otherwise 0.",
   tunnels: "Open tunnels: users' naras that are connected to this server's relay.",
-  waiting_clients: "Client IPs that are waiting to connect, because this server is busy.",
+  waiting_client_ips: "Client IPs that are waiting to connect, because this server is busy.",
   visitors: "Users' naras that are connected to any server of the cluster.",
   servers: "Reachable servers in the cluster, including this one.",
   residents: "Residents running on this server.",

@@ -21,7 +21,10 @@ export const StartingScreen = (props: StartingScreenProps) => (
     <Show when={props.nara} keyed fallback={<h1>{props.texts.starting}</h1>}>
       {(nara) => <StartingNara {...props} nara={nara} />}
     </Show>
-    <p role="status">{props.error ?? (props.nara && props.texts.isStarting)}</p>
+    <p role="status">
+      {props.error ??
+        (props.nara && props.texts[props.nara.isNewborn ? "isBeingBorn" : "isStarting"])}
+    </p>
   </main>
 );
 

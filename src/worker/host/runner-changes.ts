@@ -7,6 +7,7 @@
  */
 
 import type { AppTexts } from "../../app/base/app-ports.ts";
+import { awaitsConnection } from "../../app/base/server-api.ts";
 
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
@@ -194,7 +195,7 @@ export async function handleErasure(context: RunnerContext, old: Running): Promi
 
 export async function erase(context: RunnerContext, old: Running): Promise<Result<void>> {
   const { store, texts } = context;
-  if (old.villageVisit !== undefined || ["disconnected", "busy"].includes(old.nara.serverState()))
+  if (old.villageVisit !== undefined || awaitsConnection(old.nara.serverState()))
     return err(eraseUnavailableError(old.nara, texts()));
   if (old.nara.serverState() === "unsupported") return signOut(context);
   await suspend(context, "by-caller");

@@ -79,6 +79,7 @@ export const map = {
   details: "Details",
   unavailable: {
     offline: "Your nara is offline.",
+    busy: "The server is busy.",
     alone: "This needs neighbours, and none is online.",
     noMesh: "This needs direct connections (the mesh), and your nara has none.",
     noPlaza: "Votes are held on the plaza, and your nara isn't connected to it.",

@@ -77,6 +77,7 @@ export const map: typeof english.map = {
   details: "Detalles",
   unavailable: {
     offline: "Tu nara no tiene conexión.",
+    busy: "El servidor está ocupado.",
     alone: "Hacen falta vecinos, y no hay ninguno en línea.",
     noMesh: "Hacen falta conexiones directas (la malla), y tu nara no tiene ninguna.",
     noPlaza: "Se vota en la plaza, y tu nara no está conectado a ella.",

@@ -185,15 +185,11 @@ export const gossipService = builtInService({
       await Promise.all(exchanges);
     };
 
-    /**
-     * A booting nara gossips at the highest rate, to fill its ledger. In an isolated village, the
-     * bootstrap peers have all the history, so only its first round comes early.
-     */
     const scheduleRound = (chattiness: number): void => {
       nara.after(gossipIntervalMs(chattiness), () => {
         const { own } = presence;
-        const isInformed = isInIsolatedVillage(nara.mesh) && nara.mesh.bootstrapPeers().length > 0;
-        scheduleRound(isInformed ? own.settledChattiness() : own.chattiness());
+        const { gossipsFasterWhileBooting } = nara.trust.policy();
+        scheduleRound(gossipsFasterWhileBooting ? own.chattiness() : own.settledChattiness());
         if (maySendZines()) void sendZines();
       });
     };

@@ -95,6 +95,8 @@ export function createHowdyResponder(
   /** The author of the last received hey_there. */
   let lastNewcomer: string | undefined;
 
+  const replies = () => nara.trust.policy().howdyReplies;
+
   /** Returns the number of online naras whose Status is known, including this one. */
   const onlineCount = (): number => {
     const nowMs = clock.monotonicMs();
@@ -144,7 +146,7 @@ export function createHowdyResponder(
     const { target, mentioned } = greeting;
     const seq = coordinator.reply(greeting, clock.monotonicMs());
     if (seq === undefined) return;
-    const candidates = alwaysGreets() ? [] : neighbourhood.all();
+    const candidates = replies() === "all" ? [] : neighbourhood.all();
     const met = candidates.filter(({ life }) => life.online !== undefined);
     const shortMemory = nara.settings.memory.mode === "short";
     const choice = { myName: me.name, target, mentioned, shortMemory };
@@ -152,7 +154,7 @@ export function createHowdyResponder(
   };
 
   const replyUnlessSuppressed = (greeting: Greeting): void => {
-    if (greeting.target !== lastNewcomer && !nara.trust.policy().greetsEveryNewcomer) return;
+    if (replies() === "latest" && greeting.target !== lastNewcomer) return;
     if (coordinator.arrivedHowdysFor(greeting) >= greeting.suppressAfter) return;
     if (!coordinator.isWanted(greeting, clock.monotonicMs())) return;
     budget.rate = perMinute(repliesPerMinute(onlineCount()));
@@ -172,13 +174,6 @@ export function createHowdyResponder(
       else replyUnlessSuppressed(greeting);
     });
   };
-
-  /**
-   * An isolated village has so few bootstrap peers that all of them can greet every newcomer. They
-   * leave it to the other howdys to recommend neighbours.
-   */
-  const alwaysGreets = (): boolean =>
-    isInIsolatedVillage(nara.mesh) && nara.trust.tierOf(me.name) === "bootstrap";
 
   const yieldsToGoNaras = (target: string): boolean => {
     const known = neighbourhood.get(target);
@@ -262,9 +257,10 @@ export function createHowdyResponder(
       const isNewlyStarted = own.uptimeS() - Math.min(ageMs / 1000, newlyStartedS) < newlyStartedS;
       const heyTheresBetween = isNewlyStarted ? laterHeyTheres : undefined;
       laterHeyTheres += 1;
-      const { delayMs, suppressAfter } = alwaysGreets()
-        ? planFirstReply(random.fraction())
-        : planReply({ onlineCount: onlineCount(), heyTheresBetween, ageMs }, random);
+      const { delayMs, suppressAfter } =
+        replies() === "all"
+          ? planFirstReply(random.fraction())
+          : planReply({ onlineCount: onlineCount(), heyTheresBetween, ageMs }, random);
       const greeting = coordinator.startGreeting(target, nowMs, suppressAfter, ageMs);
       scheduleReply(greeting, delayMs + (yieldsToGoNaras(target) ? goHowdyMs : 0));
     },

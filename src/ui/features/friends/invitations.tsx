@@ -5,6 +5,7 @@ import { createEffect, createSignal, For, onCleanup, Show } from "solid-js";
 import type { FriendsView, InvitationView } from "../../../app/view/view.ts";
 import type { NaraView } from "../../../app/view/view-parts.ts";
 import { addressOf, findInvitationCode } from "../../../shared/addresses.ts";
+import { isServerBusy } from "../../base/connection-status.ts";
 import { useTexts } from "../../base/display-context.ts";
 import { subjectOf } from "../../base/friend-names.ts";
 import { Link, LinkButton, useViews } from "../../base/navigation.tsx";
@@ -164,6 +165,7 @@ export const Accept = () => {
   const { view } = usePage().client;
   const texts = useTexts("inviting");
   const { notConnected } = useTexts("commandErrors");
+  const { busy } = useTexts("notices");
   const location = useLocation();
   const [pasted, setPasted] = createSignal("");
   const code = () => findInvitationCode(pasted() || location.hash);
@@ -181,13 +183,14 @@ export const Accept = () => {
       },
     );
     const isConnecting = (): boolean => queryError() === notConnected;
+    const progress = () => (isConnecting() ? texts.connecting : texts.opening);
     const error = () => !isConnecting() && queryError();
     createEffect(() => error() && setFailed(true));
     runEvery(retryDelayMs, () => isConnecting() && setAttempt(attempt() + 1));
     return (
       <>
         <Show when={!error() && !value() && !view.ownName.refusal}>
-          <p role="status">{isConnecting() ? texts.connecting : texts.opening}</p>
+          <p role="status">{isServerBusy(view) ? busy : progress()}</p>
         </Show>
         <Show when={error()}>
           <p class="notice" role="alert">

@@ -123,8 +123,7 @@ export const SignInLink = () => {
   const { signIn } = useTexts("devices");
   // A device that has just signed in also has no user data until its first sync completes, so hide
   // the link while syncing.
-  const isNewborn = (): boolean =>
-    !sync.hasUserData && !["syncing", "waiting"].includes(sync.state);
+  const isNewborn = (): boolean => !sync.hasUserData && sync.state !== "syncing";
   return (
     <Show when={isNewborn()}>
       <p class="sign-in-offer">

@@ -8,7 +8,7 @@ import type { EmbeddedNara, FriendView } from "../../../app/view/view.ts";
 import { buzzLevel } from "../../../locales/formats.ts";
 import { isValidPeerName } from "../../../nara/identity/names.ts";
 import { isPersonalityKnown } from "../../base/appearance-cache.ts";
-import { shownOnline } from "../../base/connection-status.ts";
+import { isServerBusy, shownOnline } from "../../base/connection-status.ts";
 import { useTexts, withCharacter } from "../../base/display-context.ts";
 import { iframePathOf } from "../../base/embedding.ts";
 import {
@@ -142,7 +142,9 @@ export const Profile = (props: { readonly subject: string }) => {
     const word = common.buzz[buzzLevel(buzz)];
     return trend === "" ? word : `${word}, ${common.trend(trend, name())}`;
   };
+  const { busy } = useTexts("notices");
   const whereabouts = (): string => {
+    if (isServerBusy(client.view)) return busy;
     const remote = found();
     if (lookup() === "failed") return texts.searchFailed;
     if (remote === undefined) return elsewhere.loading ? texts.searching : texts.notMet;

@@ -28,7 +28,7 @@ export function unavailableReason(
   { view, checkpointAtMs, nowMs }: Situation,
   texts: ObstacleTexts,
 ): string | undefined {
-  if (isCutOff(view)) return texts.offline;
+  if (isCutOff(view)) return view.plaza.state === "waiting" ? texts.busy : texts.offline;
   const onlineCount = view.neighbours.filter(({ online }) => online === "ONLINE").length;
   if (onlineCount === 0) return texts.alone;
   if (action !== "checkpoint") {
