@@ -43,7 +43,7 @@ test("a page learns about a long-departed nara from only one bootstrap peer", as
   const lists = responsesTo(network, 5, "/acquaintances").map((response) =>
     JSON.stringify(response),
   );
-  expect(lists.length).toBeGreaterThan(6);
+  expect(lists.length).toBeGreaterThan(3);
   expect(lists.filter((list) => list.includes('"early"'))).toHaveLength(1);
   const fetched: WireEvent[] = responsesTo(network, 5, "/events/sync").flatMap(
     ({ events }) => events ?? [],

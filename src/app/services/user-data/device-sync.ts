@@ -232,6 +232,7 @@ export const deviceSyncService = builtInService({
         await userData.load();
         userData.onChange(() => {
           if (isEnabled() && (state === "synced" || state === "empty")) enter("syncing");
+          else nara.viewChanged();
           cancelBatch ??= nara.after(batchMs, task.run);
         });
         unsubscribe = server.onStateChange(() => {
