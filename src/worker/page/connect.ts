@@ -111,6 +111,12 @@ export function openWorker(
   mayBeStalled: boolean,
 ): WorkerPort {
   const url = mayBeStalled ? `${workerUrl}?again` : workerUrl;
+  // The worker's runtime imports the script under its plain URL, and would wait behind the stalled
+  // request in the HTTP cache. Replace that entry; a failure leads to another attempt.
+  if (mayBeStalled)
+    void fetch(workerUrl, { cache: "reload" })
+      .then((response) => response.blob())
+      .catch(() => {});
   const openOwn = (): WorkerPort => openDedicated(url, workerName);
   if (isStorageForbidden()) return openOwn();
   const shared = openShared(url, workerName);
