@@ -1,6 +1,5 @@
 /**
- * Measures the frame rate and the memory of the Network page with a full ledger on a busy plaza
- * (docs/how-to/benchmarks.md).
+ * Measures the frame rate and the memory of the Network page with a full ledger on a busy plaza.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Browser, Page } from "@playwright/test";

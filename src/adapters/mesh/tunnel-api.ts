@@ -1,5 +1,5 @@
 /**
- * The client of the server API (docs/reference/server-api.md). Requests travel through the nara's
+ * The client of the server API (docs/reference/tunnel.md §6). Requests travel through the nara's
  * tunnel, the WebSocket to the server's relay, and are encrypted with a per-connection key.
  */
 import { ed25519, x25519 } from "@noble/curves/ed25519.js";

@@ -1,5 +1,5 @@
 /**
- * The RPC API between a nara and its own server (docs/reference/server-api.md). Requests travel
+ * The RPC API between a nara and its own server (docs/reference/tunnel.md §6). Requests travel
  * through the nara's WebSocket tunnel, whose handshake authenticates the caller, so every method
  * acts on the caller's own data.
  *

@@ -89,8 +89,8 @@ export interface EventKind<
    */
   isPossible?(payload: Payload, eventNs: bigint): boolean;
   /**
-   * Resets the fields that no signature covers to their canonical values (§3, "Covered by
-   * neither"). May return the same object if nothing changes.
+   * Resets the fields that no signature covers to their canonical values (§3, "Unprotected
+   * fields"). May return the same object if nothing changes.
    *
    * @param eventNs the event's timestamp, in Unix nanoseconds
    */

@@ -192,9 +192,7 @@ function fnv1a32(bytes: Uint8Array): number {
   return hash >>> 0;
 }
 
-/**
- * Mixes the bits of a 32-bit integer (the function U in docs/reference/protocol/identity.md §5).
- */
+/** Mixes the bits of a 32-bit integer. */
 function mixBits(seed: number): number {
   let x = seed;
   x ^= x >>> 16;
@@ -230,9 +228,8 @@ const maxTries = 14;
 const chromaStep = 0.88;
 
 /**
- * Converts a tinted OKLCH colour to upper-case `#RRGGBB` (docs/reference/protocol/identity.md §5,
- * "Colour"). If the colour is outside the sRGB gamut, its chroma is reduced while the tint stays
- * unchanged.
+ * Converts a tinted OKLCH colour to upper-case `#RRGGBB`. If the colour is outside the sRGB gamut,
+ * its chroma is reduced while the tint stays unchanged.
  */
 function tintedHex(colour: OklchColour, tint: Tint): string {
   const angle = colour.hue * (Math.PI / 180);

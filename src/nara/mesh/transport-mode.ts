@@ -9,7 +9,7 @@
  * | hybrid | yes | yes | yes |
  *
  * A nara serves incoming requests in every mode (docs/reference/protocol/presence-and-life.md §1
- * Modes; docs/reference/protocol/events-and-ledger.md §7 Round).
+ * Modes; docs/reference/protocol/events-and-ledger.md §7, Gossip round).
  */
 import { createListeners, type ErrorLog } from "../base/listeners.ts";
 import type { Cancel } from "../base/ports.ts";

@@ -311,7 +311,7 @@ export function runtimeMessage<Payload>(
   };
 }
 
-/** Returns the version with which a payload is decoded. A missing one (0) means 1 (§3 "Receive"). */
+/** Returns the version with which a payload is decoded. A missing one (0) means 1 (§3). */
 export const payloadVersionOf = ({ version }: Pick<Message, "version">): number => version || 1;
 
 /**

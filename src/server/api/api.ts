@@ -1,6 +1,6 @@
 /**
  * Validates and dispatches requests to the server API, through which naras use mail, sync and
- * look-ups (docs/reference/server-api.md). It is independent of the transport.
+ * look-ups (docs/reference/tunnel.md §6). It is independent of the transport.
  */
 
 import * as v from "valibot";

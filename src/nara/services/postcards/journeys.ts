@@ -22,7 +22,7 @@ import { type PendingPostcard, type PostcardsView, shownHops } from "./postcards
 
 /**
  * The TTL of a pending journey, and the interval of the sweep that removes expired ones (§2,
- * Sweep).
+ * Receiving this notice).
  */
 export const journeyTimeoutMs = 300_000;
 export const journeySweepMs = 30_000;
@@ -36,7 +36,7 @@ const maxStarted = 100;
 const maxPending = 1000;
 /** The maximum length of a postcard's `seenBy` list. */
 const maxSightings = 20;
-/** The Go reference implementation crashes on shorter ids (§2, Weaknesses, Know and avoid). */
+/** The Go reference implementation crashes on shorter ids (Weaknesses, Crashes and hangs). */
 const minIdBytes = 8;
 /**
  * The size limit of a stamp: the emoji that each forwarding nara adds to a postcard. The stamps of

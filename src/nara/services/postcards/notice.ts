@@ -1,6 +1,6 @@
 /**
  * The completion notice, which announces on the plaza that a postcard has returned to its
- * originator (docs/reference/protocol/mesh-runtime-checkpoints.md §2, Hearing it; Weaknesses 6). A
+ * originator (docs/reference/protocol/mesh-runtime-checkpoints.md §2, Complete; Weaknesses 6). A
  * nara accepts a notice only for a postcard that it has forwarded.
  * Each nara that receives a postcard appends a signed entry (a hop). The originator's hop comes
  * last. It signs the same content as the notice, so the notice needs no signature of its own. That

@@ -234,7 +234,7 @@ const clusterWidthS = 60;
 /**
  * Returns the consensus start time. Groups similar votes into clusters, and takes the median of the
  * heaviest cluster with at least two votes, or else the heaviest single vote
- * (docs/reference/protocol/events-and-ledger.md §8, consensus.go).
+ * (docs/reference/protocol/events-and-ledger.md §8, Consensus).
  *
  * @returns Unix seconds, or undefined if there are no votes.
  */
@@ -267,7 +267,7 @@ const max = { voters: 20, subjects: 200 };
 
 /**
  * Collects the start times in howdys as votes (docs/reference/protocol/presence-and-life.md §2;
- * docs/reference/protocol/events-and-ledger.md §8, consensus.go). The start times are unsigned, so
+ * docs/reference/protocol/events-and-ledger.md §8, Consensus). The start times are unsigned, so
  * they are only a fallback for when no observation or checkpoint has a start time.
  */
 export function createStartTimeVotes() {
