@@ -1,6 +1,6 @@
 /**
  * Measures the CPU usage of a visible page without user input, with three passive residents on the
- * plaza (docs/explanation/battery.md). All browser processes are counted, and Chromium renders in
+ * plaza (docs/explanation/interface.md). All browser processes are counted, and Chromium renders in
  * software. The nara's idle animations and the residents' heartbeats are part of the measurement.
  */
 import { setTimeout as sleep } from "node:timers/promises";

@@ -1,6 +1,6 @@
 /**
  * Vite plugins and build helpers that make the page load quickly and recover from failed downloads
- * (docs/explanation/loading.md).
+ * (docs/explanation/browser.md).
  */
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, statSync } from "node:fs";

@@ -99,7 +99,7 @@ test("the limits page lists each limit with its comment", async () => {
 
   await expect(
     page("Limits of the server", "src/{relay,server}/base/limits.ts", [
-      "[How the server works](../explanation/server.md#one-way-to-limit) says what happens above a limit.",
+      "[The relay's design](../explanation/relay.md#resource-limits) says what happens above a limit.",
       "",
       row("limit", "value", "meaning"),
       "|---|---|---|",

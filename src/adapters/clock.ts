@@ -102,7 +102,7 @@ function createTaskRunner(): (task: () => void) => void {
 
 /**
  * The time that long tasks may use in one turn of the event loop. The app must handle a message
- * within 50 ms, and a message may wait for two slices (docs/explanation/ed25519.md).
+ * within 50 ms, and a message may wait for two slices.
  */
 const sliceMs = 8;
 

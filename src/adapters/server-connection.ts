@@ -260,7 +260,7 @@ export function delaySubscriptions(plaza: Plaza, wait: () => Promise<unknown>): 
 /**
  * Connects to a website village. A nara normally leaves its last will (a pre-signed chau) with the
  * relay. A website village has no relay, so its broker stores the last will, and publishes it if
- * the nara disconnects unexpectedly (docs/explanation/hosts.md).
+ * the nara disconnects unexpectedly (docs/explanation/browser.md).
  */
 export function connectOnWebsite(plaza: Plaza): ServerConnection {
   let link: PlazaLink | undefined;

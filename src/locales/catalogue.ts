@@ -1,6 +1,6 @@
 /**
  * Defines and loads the catalogue: all user-facing texts in one language
- * (docs/explanation/texts.md).
+ * (docs/how-to/translating.md).
  *
  * An entry is a string, or a function that builds one. A function with a `Part` type parameter
  * returns a list of strings and UI elements, so that each language decides where a link or a name

@@ -1,6 +1,5 @@
 /**
- * The route table: the URL path of every view of the page (docs/explanation/layout.md,
- * "Addresses").
+ * The route table: the URL path of every view of the page (docs/explanation/interface.md).
  *
  * A view is one screen or dialog. The page uses the table for routing. The server uses it to give
  * each view a title for link previews. The service worker uses it to serve the page offline.
@@ -81,7 +80,7 @@ export const decodeSubject = (encoded: string): string => {
 /**
  * Returns the path to which the recovery cookie is scoped, relative to the app's base URL. The
  * cookie restores a nara after the browser has evicted its storage. The path includes the port,
- * because cookies do not distinguish ports (docs/explanation/devices.md).
+ * because cookies do not distinguish ports (docs/explanation/user-data.md).
  */
 export const recoveryCookiePath = (page: {
   readonly protocol: string;

@@ -1,4 +1,4 @@
-/** Retries failed downloads (docs/explanation/loading.md). */
+/** Retries failed downloads (docs/explanation/browser.md). */
 import { retry } from "../nara/base/retry.ts";
 
 const clock = {

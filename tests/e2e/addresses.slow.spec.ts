@@ -1,6 +1,6 @@
 /**
- * Deep links: every view has a URL (docs/explanation/layout.md). A sheet is a view that opens as a
- * dialog.
+ * Deep links: every view has a URL (docs/explanation/interface.md). A sheet is a view that opens as
+ * a dialog.
  */
 import { expect, type Page, test } from "@playwright/test";
 import { firstNeighbourName, naraNameOn, visit, visitAfterBirth } from "./support/nara-page.ts";

@@ -1,6 +1,6 @@
 /**
- * Browser history: every view has a URL (docs/explanation/layout.md). A sheet is a view that opens
- * as a dialog.
+ * Browser history: every view has a URL (docs/explanation/interface.md). A sheet is a view that
+ * opens as a dialog.
  */
 import { expect, type Page, test } from "@playwright/test";
 import { firstNeighbourName, neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";

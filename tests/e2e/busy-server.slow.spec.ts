@@ -1,4 +1,4 @@
-/** What the page shows while it waits for its turn (docs/explanation/server.md). */
+/** What the page shows while it waits for its turn (docs/explanation/relay.md). */
 import { expect, test } from "@playwright/test";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { createNara } from "../../src/library/node.ts";

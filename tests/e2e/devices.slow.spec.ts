@@ -1,5 +1,5 @@
 /**
- * One nara on several devices, and its recovery (docs/explanation/devices.md). Each device is a
+ * One nara on several devices, and its recovery (docs/explanation/user-data.md). Each device is a
  * browser profile.
  */
 import { readFileSync } from "node:fs";

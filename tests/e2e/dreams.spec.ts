@@ -1,6 +1,6 @@
 /**
  * Dreams, the daily picture that a nara brings back, on Home and in the album
- * (docs/explanation/dreams.md).
+ * (docs/explanation/interface.md).
  */
 import { expect, test } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";

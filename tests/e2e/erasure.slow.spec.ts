@@ -1,4 +1,7 @@
-/** "Delete my nara", as the user, their other devices and a friend see it (docs/explanation/erasure.md). */
+/**
+ * "Delete my nara", as the user, their other devices and a friend see it
+ * (docs/explanation/server.md).
+ */
 import { readFile } from "node:fs/promises";
 import { expect, type Page, test } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";

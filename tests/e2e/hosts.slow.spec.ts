@@ -1,6 +1,6 @@
 /**
  * Leader election in browsers without SharedWorker: one tab hosts the nara for all tabs
- * (docs/explanation/hosts.md).
+ * (docs/explanation/browser.md).
  */
 import { expect, type Page, test } from "@playwright/test";
 import { startBroker, type TestBroker } from "./support/broker.ts";

@@ -1,4 +1,4 @@
-/** The page and its embeds in Spanish (docs/explanation/texts.md). */
+/** The page and its embeds in Spanish (docs/how-to/translating.md). */
 import { expect, test } from "@playwright/test";
 import { naraNameOn, shortName, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";

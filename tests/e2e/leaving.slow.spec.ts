@@ -1,6 +1,6 @@
 /**
  * A nara's chau is published when its page closes or its browser is killed
- * (docs/explanation/hosts.md).
+ * (docs/explanation/browser.md).
  */
 import { chromium, expect, test } from "@playwright/test";
 import { addressIsAnnounced } from "./support/announced-address.ts";

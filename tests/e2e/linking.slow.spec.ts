@@ -1,4 +1,4 @@
-/** Linking a second device, by link, QR code or typed code (docs/explanation/devices.md). */
+/** Linking a second device, by link, QR code or typed code (docs/explanation/user-data.md). */
 import { type Browser, chromium, expect, type Locator, type Page, test } from "@playwright/test";
 import { startBroker, type TestBroker } from "./support/broker.ts";
 import { continueAs, openSetting, shownCode, useHereButton } from "./support/devices.ts";

@@ -1,4 +1,4 @@
-/** The page shows its nara before the second stages have loaded (docs/explanation/loading.md). */
+/** The page shows its nara before the second stages have loaded (docs/explanation/browser.md). */
 import { expect, type Page, test } from "@playwright/test";
 import { faults, type Gateway, startGateway } from "./support/gateway.ts";
 import { naraNameOn, navigateTo, shortName, visit } from "./support/nara-page.ts";

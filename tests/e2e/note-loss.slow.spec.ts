@@ -1,6 +1,6 @@
 /**
  * The device stores the user's note even without confidants, and the page warns before a draft is
- * lost (docs/explanation/stash.md).
+ * lost (docs/explanation/events.md).
  */
 import { type Browser, expect, type Page, test } from "@playwright/test";
 import { expectUnloadPrompt, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";

@@ -1,4 +1,4 @@
-/** The installed app, a PWA (docs/explanation/phone-app.md). */
+/** The installed app, a PWA (docs/explanation/browser.md). */
 import { expect } from "@playwright/test";
 import { test, visitIsStored } from "./support/installable-browser.ts";
 import { visit, visitAfterBirth } from "./support/nara-page.ts";

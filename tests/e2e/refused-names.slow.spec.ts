@@ -1,4 +1,4 @@
-/** What the page does if the server does not grant its name (docs/explanation/names.md). */
+/** What the page does if the server does not grant its name (docs/explanation/relay.md). */
 import { expect, type Page, test } from "@playwright/test";
 import { nameRefusalReason } from "../../src/relay/tunnel/handshake.ts";
 import { takeName } from "../support/take-name.ts";

@@ -1,4 +1,4 @@
-/** The residents' presents and welcome postcards (docs/explanation/residents.md). */
+/** The residents' presents and welcome postcards (docs/explanation/interface.md). */
 import { expect, test } from "@playwright/test";
 import { postcards } from "../../src/locales/es/resident-lines.ts";
 import { withTarget } from "../../src/nara/events/quips.ts";

@@ -1,4 +1,4 @@
-/** A server with two public domains (docs/explanation/devices.md, "Several domains"). */
+/** A server with two public domains (docs/explanation/user-data.md, "Several domains"). */
 import { expect, type Page, test } from "@playwright/test";
 import encodeQR from "qr";
 import { addAuthenticator, continueAs, openSetting, shownCode } from "./support/devices.ts";

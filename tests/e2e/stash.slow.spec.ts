@@ -1,4 +1,4 @@
-/** A note that confidants store is recovered in another browser (docs/explanation/stash.md). */
+/** A note that confidants store is recovered in another browser (docs/explanation/events.md). */
 import { type Browser, expect, type Locator, type Page, test } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import {

@@ -1,4 +1,4 @@
-/** Pages update themselves to the build of their server (docs/explanation/updates.md). */
+/** Pages update themselves to the build of their server (docs/explanation/browser.md). */
 import { expect, type Page } from "@playwright/test";
 import { startFirefox } from "./engines/firefox.ts";
 import { nameOfNara, read } from "./engines/tab-actions.ts";

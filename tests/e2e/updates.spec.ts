@@ -1,4 +1,4 @@
-/** Pages update themselves to the build of their server (docs/explanation/updates.md). */
+/** Pages update themselves to the build of their server (docs/explanation/browser.md). */
 import { expect } from "@playwright/test";
 import { naraNameOn, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { appIsCached, test } from "./support/two-builds.ts";

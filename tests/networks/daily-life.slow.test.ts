@@ -1,6 +1,6 @@
 /**
  * Tests the actions that residents perform while visitors are online
- * (docs/explanation/residents.md).
+ * (docs/explanation/interface.md).
  */
 
 import { expect, test } from "vitest";

@@ -1,6 +1,6 @@
 /**
  * Tests the daily dream of a user who opens the page occasionally, on several devices
- * (docs/explanation/dreams.md).
+ * (docs/explanation/interface.md).
  */
 import { expect, test } from "vitest";
 import type { AppNara } from "../../src/app/app-nara.ts";

@@ -1,5 +1,5 @@
 /**
- * Tests the erasure of a nara under a virtual clock (docs/explanation/erasure.md).
+ * Tests the erasure of a nara under a virtual clock (docs/explanation/server.md).
  * tests/server/erasure.test.ts covers real servers.
  */
 import { expect, test } from "vitest";

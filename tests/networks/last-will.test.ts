@@ -1,6 +1,6 @@
 /**
  * Tests the last will: a pre-signed chau that the relay publishes when a nara disappears without
- * sending one (docs/explanation/hosts.md).
+ * sending one (docs/explanation/browser.md).
  */
 import { expect, test } from "vitest";
 import { utf8 } from "../../src/nara/codec/utf8.ts";

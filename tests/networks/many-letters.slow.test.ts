@@ -1,6 +1,6 @@
 /**
  * Tests letters and sync under fault injection: crashes, failed writes, lost requests and
- * responses, clock skew and rollbacks of the server's store (docs/explanation/sync.md).
+ * responses, clock skew and rollbacks of the server's store (docs/explanation/user-data.md).
  */
 import { expect, test } from "vitest";
 import type { DeviceStore } from "../../src/app/base/app-ports.ts";

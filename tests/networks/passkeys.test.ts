@@ -1,4 +1,4 @@
-/** Tests what a user's devices know about their passkeys (docs/explanation/devices.md). */
+/** Tests what a user's devices know about their passkeys (docs/explanation/user-data.md). */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";

@@ -1,4 +1,4 @@
-/** Tests the local copy of the note on the user's device (docs/explanation/stash.md). */
+/** Tests the local copy of the note on the user's device (docs/explanation/events.md). */
 
 import { expect, test } from "vitest";
 import type { AppNara } from "../../src/app/app-nara.ts";

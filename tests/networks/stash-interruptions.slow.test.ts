@@ -1,5 +1,5 @@
 /**
- * Tests that the note survives reloads and silent connection failures (docs/explanation/stash.md).
+ * Tests that the note survives reloads and silent connection failures (docs/explanation/events.md).
  */
 
 import { expect, test } from "vitest";

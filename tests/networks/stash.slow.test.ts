@@ -1,6 +1,6 @@
 /**
  * Tests how a nara replicates its note to three confidants and recovers it from them
- * (docs/explanation/stash.md).
+ * (docs/explanation/events.md).
  */
 
 import { assert, expect, test } from "vitest";

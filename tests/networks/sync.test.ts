@@ -1,4 +1,4 @@
-/** Tests the sync of user data between the devices of one user (docs/explanation/sync.md). */
+/** Tests the sync of user data between the devices of one user (docs/explanation/user-data.md). */
 
 import * as v from "valibot";
 import { expect, test } from "vitest";

@@ -1,6 +1,6 @@
 /**
  * Tests how residents welcome a visitor in its first minute, and which characters they play
- * (docs/explanation/residents.md).
+ * (docs/explanation/interface.md).
  */
 import { expect, test } from "vitest";
 import { postcards } from "../../src/locales/en/resident-lines.ts";

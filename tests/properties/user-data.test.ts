@@ -1,6 +1,6 @@
 /**
  * Checks that merging user data is commutative, associative and idempotent
- * (docs/explanation/sync.md).
+ * (docs/explanation/user-data.md).
  */
 import fc from "fast-check";
 import * as v from "valibot";

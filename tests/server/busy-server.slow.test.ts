@@ -1,4 +1,4 @@
-/** Admission control over real sockets (docs/explanation/server.md). */
+/** Admission control over real sockets (docs/explanation/relay.md). */
 import { expect, onTestFinished, test } from "vitest";
 import { createNara } from "../../src/library/node.ts";
 import { busyReason, parseBusyReason } from "../../src/relay/tunnel/busy-reason.ts";

@@ -1,4 +1,4 @@
-/** Tests how naras without a tunnel get their names (docs/explanation/names.md). */
+/** Tests how naras without a tunnel get their names (docs/explanation/relay.md). */
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { nsOfMs } from "../../src/nara/base/nanoseconds.ts";

@@ -1,5 +1,5 @@
 /**
- * Tests the server's numbered villages (docs/explanation/villages.md). For the villages of
+ * Tests the server's numbered villages (docs/explanation/server.md). For the villages of
  * websites, see websites.test.ts.
  */
 

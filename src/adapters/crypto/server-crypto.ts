@@ -1,6 +1,6 @@
 /**
  * Implements the `Crypto` port (Ed25519) for a Node process that runs many naras, with a shared
- * cache of valid signatures (docs/explanation/ed25519.md, "On a server").
+ * cache of valid signatures (docs/explanation/events.md).
  */
 import {
   createHash,

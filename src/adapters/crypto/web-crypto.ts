@@ -4,7 +4,7 @@
  *
  * All naras must accept the same signatures as the Go implementation. For corner cases (points of
  * small order and unreduced encodings), engines disagree with Go and even with their own earlier
- * versions. A slower fallback therefore verifies those signatures (docs/explanation/ed25519.md).
+ * versions. A slower fallback therefore verifies those signatures (docs/explanation/events.md).
  */
 
 import { equalBytes } from "@noble/ciphers/utils.js";
@@ -22,8 +22,7 @@ const maxCachedKeys = 1024;
 
 /**
  * The number of signatures to verify before yielding to the event loop. In Chromium's workers,
- * `subtle.verify` blocks for about 50 µs per signature, and awaiting its promise does not yield
- * (docs/explanation/ed25519.md).
+ * `subtle.verify` blocks for about 50 µs per signature, and awaiting its promise does not yield.
  */
 export const verifyBatchSize = 64;
 
@@ -188,7 +187,7 @@ interface Probe {
 /**
  * Test vectors that detect an engine which disagrees with Go: the two "mixed order A+1T R+1T" cases
  * of tests/vectors/ed25519.json. Go accepts only the first, whereas a cofactored verifier accepts
- * both (docs/explanation/ed25519.md).
+ * both (docs/explanation/events.md).
  */
 const probes: readonly Probe[] = [
   {

@@ -1,6 +1,6 @@
 /**
  * Implements the `Plaza` port for browsers: MQTT over the standard WebSocket API
- * (docs/explanation/hosts.md).
+ * (docs/explanation/browser.md).
  */
 
 import type { Duplex, Writable } from "node:stream";
@@ -107,7 +107,7 @@ export function createFailingPlaza(failure: PlazaClosed): Plaza {
 
 /**
  * Adapts a browser WebSocket to the stream interface that mqtt.js expects
- * (docs/explanation/hosts.md).
+ * (docs/explanation/browser.md).
  *
  * The stream that ships with mqtt.js defers writes with a timer. When the last page closes, the
  * browser may terminate the worker before that timer fires, and the nara's chau would be lost. This

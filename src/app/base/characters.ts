@@ -1,6 +1,6 @@
 /**
  * The seven fictional characters that the residents of a village play
- * (docs/explanation/residents.md). The first resident in the village's list plays the first
+ * (docs/explanation/interface.md). The first resident in the village's list plays the first
  * character, and so on.
  */
 export const characters = ["pim", "oda", "bram", "fen", "ivo", "lumi", "zuzu"] as const;

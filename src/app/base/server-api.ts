@@ -222,7 +222,7 @@ export const apiMethods = {
   },
 
   /**
-   * Erases the caller's data from the server (docs/explanation/erasure.md). The server then closes
+   * Erases the caller's data from the server (docs/explanation/server.md). The server then closes
    * the tunnel with `erasedReason`, possibly before the response arrives.
    */
   "nara.erase": { params: empty, result: empty },

@@ -1,6 +1,6 @@
 /**
  * A name is established once others may know the nara by it. If such a name is taken, only the user
- * may replace it (docs/explanation/names.md).
+ * may replace it (docs/explanation/relay.md).
  */
 import { ok, type Result } from "../../nara/base/result.ts";
 import { isGeneratedName } from "../../nara/identity/names.ts";

@@ -1,5 +1,5 @@
 /**
- * Sends the server what it needs for push notifications (docs/explanation/notifications.md): this
+ * Sends the server what it needs for push notifications (docs/explanation/friends.md): this
  * device's subscription, the user's quiet hours, and whether a page has focus. Quiet hours and
  * focus affect all of the user's devices, so a device without a subscription reports them too.
  */

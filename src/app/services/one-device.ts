@@ -1,6 +1,6 @@
 /**
  * Ensures that a soul runs on only one device: the device that opened it last. All others must stop
- * (docs/explanation/devices.md). An opening is one start of the soul on a device. Each device
+ * (docs/explanation/user-data.md). An opening is one start of the soul on a device. Each device
  * announces its opening on the plaza.
  *
  * | received message | what this device does |

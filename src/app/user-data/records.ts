@@ -1,7 +1,8 @@
 /**
  * User data is a last-writer-wins map of small records, which is a state-based CRDT: merging is
- * commutative, associative and idempotent (docs/explanation/sync.md). A deletion leaves a tombstone.
- * The device, the server's encrypted copy and the backup file all contain the same records.
+ * commutative, associative and idempotent (docs/explanation/user-data.md). A deletion leaves a
+ * tombstone. The device, the server's encrypted copy and the backup file all contain the same
+ * records.
  */
 import * as v from "valibot";
 import { sha256Hex } from "../../nara/codec/sha256.ts";

@@ -1,6 +1,6 @@
 /**
- * Replicates user data through the server (docs/explanation/sync.md). The server stores a set of
- * immutable, encrypted segments, each of which is a list of records. Merging is commutative, so
+ * Replicates user data through the server (docs/explanation/user-data.md). The server stores a set
+ * of immutable, encrypted segments, each of which is a list of records. Merging is commutative, so
  * segments need no order, and compaction needs no compare-and-swap. A record in a segment is live
  * if no newer version has been uploaded.
  *

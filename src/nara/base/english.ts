@@ -1,6 +1,6 @@
 /**
  * The words of the protocol: descriptions of events, quips and error messages. A host may replace
- * them with a translation (docs/explanation/texts.md).
+ * them with a translation (docs/how-to/translating.md).
  */
 
 /** Descriptions of events. Each event kind selects its text in its `describe` function. */

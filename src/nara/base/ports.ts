@@ -71,7 +71,7 @@ export interface SignatureClaim {
 /**
  * Ed25519 signing and verification. Every implementation must accept exactly the signatures that Go
  * accepts: cofactorless equation, S < L, and R compared as bytes
- * (docs/reference/protocol/identity.md §1, docs/explanation/ed25519.md).
+ * (docs/reference/protocol/identity.md §1, docs/explanation/events.md).
  */
 export interface Crypto {
   /** Derives a key pair from a 32-byte seed, which is the first part of a soul. */

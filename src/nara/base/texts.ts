@@ -1,6 +1,6 @@
 /**
  * Types and helpers for the localised, user-facing texts of a nara and of the program that runs it
- * (docs/explanation/texts.md).
+ * (docs/how-to/translating.md).
  */
 import * as english from "./english.ts";
 

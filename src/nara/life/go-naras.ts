@@ -44,7 +44,7 @@ export interface ReportLookup extends Pick<PeerLookup, "mayBeGoNara"> {
 
 /**
  * Returns whether a nara lives in a village that no Go nara can reach. That is true of all villages
- * of a server but the first (docs/explanation/villages.md).
+ * of a server but the first (docs/explanation/server.md).
  */
 export const isInIsolatedVillage = (mesh: Pick<MeshTransport, "village">): boolean =>
   (mesh.village?.() ?? 1) > 1;

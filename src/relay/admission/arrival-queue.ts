@@ -1,6 +1,6 @@
 /**
  * Admission control: paces the arrival of naras, so that a crowd does not slow down those who are
- * already connected (docs/explanation/server.md, Admission control).
+ * already connected (docs/explanation/relay.md, Admission control).
  *
  * Each arrival takes a token from a bucket, whose rate follows the load (arrival-rate.ts).
  *

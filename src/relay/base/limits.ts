@@ -1,5 +1,5 @@
 /**
- * The resource limits and rate limits of the relay (docs/explanation/server.md). Each limit
+ * The resource limits and rate limits of the relay (docs/explanation/relay.md). Each limit
  * is far above what a well-behaved nara needs. Field sizes of protocols and retry delays are
  * defined next to the code that uses them.
  *

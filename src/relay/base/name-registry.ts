@@ -1,6 +1,6 @@
 /**
  * The port that decides who owns a name, by trust on first use: a name belongs to the first key
- * that proves it, in all villages (docs/explanation/names.md). Caches, such as appearances and
+ * that proves it, in all villages (docs/explanation/relay.md). Caches, such as appearances and
  * announced addresses, have no say.
  */
 import type { NameRefusal } from "../tunnel/handshake.ts";

@@ -1,6 +1,6 @@
 /**
  * An in-memory MQTT message broker. It delivers each message to the members whose filters match its
- * topic, in order of arrival, and retains nothing (docs/explanation/server.md, The plaza).
+ * topic, in order of arrival, and retains nothing (docs/explanation/relay.md, The plaza).
  *
  * Fan-out costs CPU time for every subscriber, so messages are queued and delivered in short time
  * slices, between which the event loop does other work. Each slice costs one write per socket. To

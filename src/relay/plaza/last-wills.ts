@@ -1,6 +1,6 @@
 /**
  * Last wills. A nara can leave a signed chau with the server, which publishes it if the nara
- * disconnects without saying chau and does not come back in time (docs/explanation/hosts.md).
+ * disconnects without saying chau and does not come back in time (docs/explanation/browser.md).
  *
  * There is at most one pending last will per village, name and public key. With a `LastWillStorage`,
  * pending wills are still published if the server crashes and restarts.

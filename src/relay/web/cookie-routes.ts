@@ -1,6 +1,6 @@
 /**
- * The part of the recovery cookie's routes that needs no store (docs/explanation/devices.md). A page
- * reads the cookie before it creates a nara, and deletes it when its user signs out.
+ * The part of the recovery cookie's routes that needs no store (docs/explanation/user-data.md). A
+ * page reads the cookie before it creates a nara, and deletes it when its user signs out.
  */
 
 import { type Context, Hono } from "hono";

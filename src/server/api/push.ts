@@ -1,6 +1,6 @@
 /**
  * Sends Web Push notifications about new mail to all devices of a user who is not looking at the
- * page (docs/explanation/notifications.md).
+ * page (docs/explanation/friends.md).
  *
  * - At most one delivery runs per sender and device. Newer mail replaces the content of that
  *   delivery.

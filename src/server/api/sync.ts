@@ -1,7 +1,7 @@
 /**
- * The sync and recovery handlers of the server API (docs/explanation/sync.md). The server stores
- * user data as opaque encrypted segments, and souls that are wrapped (encrypted) with a recovery
- * key.
+ * The sync and recovery handlers of the server API (docs/explanation/user-data.md). The server
+ * stores user data as opaque encrypted segments, and souls that are wrapped (encrypted) with a
+ * recovery key.
  */
 
 import * as v from "valibot";

@@ -1,6 +1,6 @@
 /**
  * Erasure (the permanent deletion of a nara's data) in a running server
- * (docs/explanation/erasure.md).
+ * (docs/explanation/server.md).
  *
  * Each server holds all tombstones in memory, because every plaza message and every stored entry is
  * checked against them. It learns of new ones from the bus. It also reloads them periodically, to

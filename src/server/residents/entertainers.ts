@@ -1,6 +1,6 @@
 /**
  * Makes the residents of a village, the naras that the server runs itself, entertain its users with
- * waves, teases and postcards (docs/explanation/residents.md). `createWelcome` scripts a visitor's
+ * waves, teases and postcards (docs/explanation/interface.md). `createWelcome` scripts a visitor's
  * first minute, and `startDailyLife` provides the activity after that. Both follow these rules:
  *
  * - Only visitors are entertained. A visitor is a browser nara that uses this server.
@@ -246,7 +246,7 @@ const maxVisitors = 1000;
 
 /**
  * Creates the welcome: five scripted actions by residents in a visitor's first minute
- * (docs/explanation/residents.md). A returning visitor is not teased. An arrival is a hey_there, or
+ * (docs/explanation/interface.md). A returning visitor is not teased. An arrival is a hey_there, or
  * the wave with which a nara in a background tab signals that its user is back.
  */
 export function createWelcome(entertainers: Entertainers) {
@@ -363,7 +363,7 @@ const routine: readonly TurnAction[] = [
 /**
  * Starts the residents' background activity. While a visitor is online, a resident waves, teases,
  * or sends or replies to a postcard about every 30 s, so that the home screen has real events to
- * show (docs/explanation/residents.md). The rate applies to the whole village, regardless of the
+ * show (docs/explanation/interface.md). The rate applies to the whole village, regardless of the
  * number of visitors.
  *
  * @returns a function that stops the activity

@@ -311,7 +311,7 @@ const maxAgeNs = 120_000_000_000n;
  * After a restart of the server and its broker, Go naras reconnect up to 34 s later, and have
  * missed the residents' hey_theres. The last event that a Go nara has from each resident is then a
  * chau, so it would count every howdy and newspaper as another restart. The plaza therefore replays
- * these hey_theres on subscription (docs/explanation/trust-and-life.md).
+ * these hey_theres on subscription.
  */
 export function recentHeyTheres(
   topic: string,

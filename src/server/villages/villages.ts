@@ -1,5 +1,5 @@
 /**
- * Manages villages (docs/explanation/villages.md). A village is a shard of the network with its own
+ * Manages villages (docs/explanation/server.md). A village is a shard of the network with its own
  * plaza and its own residents, which are the naras that the server runs. Numbered villages hold the
  * server's users, and website villages hold guests, the visitors of a website that embeds nara.
  *
@@ -390,7 +390,7 @@ export function createVillages(deps: VillagesDeps): Villages {
   };
 }
 
-/** Assigns each nara to a village, and persists the assignment (docs/explanation/villages.md). */
+/** Assigns each nara to a village, and persists the assignment (docs/explanation/server.md). */
 export interface VillageAssignments {
   /**
    * Returns the village assigned to a nara. Returns undefined if there is no assignment, as for

@@ -26,7 +26,7 @@ const keyPattern = /^[0-9a-f]{64}$/;
 
 /**
  * Creates the routes that return wrapped souls to devices without a soul, and that manage the
- * recovery cookie (docs/explanation/devices.md). The cookie holds a recovery key, which passes
+ * recovery cookie (docs/explanation/user-data.md). The cookie holds a recovery key, which passes
  * through these handlers but is never stored or logged.
  *
  * | request | response |
@@ -81,7 +81,7 @@ const statusOfWrite = { stored: 201, exists: 409, full: 503, failed: 503 } as co
 
 /**
  * Creates the routes that link two devices: one device uploads its wrapped soul, and the other
- * downloads it (docs/explanation/devices.md). The id is the hash of a one-time code that both
+ * downloads it (docs/explanation/user-data.md). The id is the hash of a one-time code that both
  * devices know, and that the server never learns.
  *
  * | request | response |

@@ -1,6 +1,6 @@
 /**
  * Renders the creature that represents a nara as SVG, for the page, embeds, preview cards and
- * icons. All functions are pure (docs/explanation/creature.md).
+ * icons. All functions are pure (docs/explanation/interface.md).
  *
  * Invariants:
  * - All creatures hover over the same baseline.

@@ -119,7 +119,7 @@ const Screen = ({ startingScreen }: Pick<AppProps, "startingScreen">) => {
 
 /**
  * Reloads the page when a new build is available, and preserves the user's drafts and the nara's
- * ledger across the reload (docs/explanation/updates.md).
+ * ledger across the reload (docs/explanation/browser.md).
  */
 function setUpUpdates(page: PageContext): void {
   const { client, startQueue } = page;

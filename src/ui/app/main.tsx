@@ -1,6 +1,6 @@
 /**
  * The entry point and first stage of the app: connects to the host (the worker that runs the nara),
- * shows the nara, and then loads the rest of the page (docs/explanation/loading.md).
+ * shows the nara, and then loads the rest of the page (docs/explanation/browser.md).
  */
 import { children, createRoot, createSignal } from "solid-js";
 import { findInvitationCode, withDecodedHash } from "../../shared/addresses.ts";

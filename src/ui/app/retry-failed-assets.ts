@@ -3,7 +3,7 @@ import type { Language } from "../../locales/languages.ts";
 
 /**
  * Retries the document's style sheets and initial scripts, with exponential backoff, if their
- * download fails or hangs (docs/explanation/loading.md). The build inlines the source of this
+ * download fails or hangs (docs/explanation/browser.md). The build inlines the source of this
  * function into the HTML, so the function must not reference anything outside its own body.
  */
 export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["broken"]>>): void {

@@ -2,7 +2,7 @@
  * Builds the activity feed: what has happened around the user's nara, as typed records without
  * wording. This is the only module that interprets the timeline (the nara's recent events), the
  * postcards and the mail of friends. The animation on the home page, the diary and the album all
- * consume the feed (docs/explanation/living-scene.md).
+ * consume the feed (docs/explanation/interface.md).
  */
 import type { GameResult } from "../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 import type {

@@ -2,7 +2,7 @@
  * Animates the creatures (the SVG avatars of naras): they blink, look around, follow the pointer
  * and show moods.
  *
- * Every rendered frame costs battery (docs/explanation/battery.md), so frames are minimised:
+ * Every rendered frame costs battery (docs/explanation/interface.md), so frames are minimised:
  *
  * - Eyes jump instead of gliding, which takes one frame for each movement.
  * - While the user is idle, all creatures move on one shared timer tick, the beat. A beat costs one

@@ -1,5 +1,5 @@
 /**
- * The page's side of Web Push notifications (docs/explanation/notifications.md).
+ * The page's side of Web Push notifications (docs/explanation/friends.md).
  *
  * Notifications count as enabled while the nara has a push subscription for this device. Because
  * the nara holds this state, all tabs agree on it, and a different nara in the same browser starts

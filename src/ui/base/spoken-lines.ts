@@ -5,7 +5,7 @@
  * A tease carries only a key, which the page resolves to a joke in the page's language. The key is
  * either the topic of a resident's joke, or the number of a generic joke such as `joke-17`.
  * Residents with a character (a named persona) have their own lines, which are loaded lazily once
- * the nara has met a neighbour (docs/explanation/residents.md).
+ * the nara has met a neighbour (docs/explanation/interface.md).
  */
 import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
 import type { CharacterId } from "../../app/base/characters.ts";

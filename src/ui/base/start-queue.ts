@@ -1,7 +1,6 @@
 /**
  * A cooperative scheduler for the initial render. Each part of the page is rendered in a separate
- * event loop task, so that the browser can paint and handle input in between
- * (docs/explanation/loading.md).
+ * event loop task, so that the browser can paint and handle input in between.
  */
 
 /**

@@ -1,7 +1,7 @@
 /**
  * Error boundaries, so that one part of the page can fail without affecting the others. The
  * variants also defer rendering to a later task, or load their code lazily
- * (docs/explanation/loading.md).
+ * (docs/explanation/browser.md).
  */
 import {
   type Accessor,

@@ -1,4 +1,4 @@
-/** The notice that says why the server refuses the nara (docs/explanation/names.md). */
+/** The notice that says why the server refuses the nara (docs/explanation/relay.md). */
 
 import { Show } from "solid-js";
 import { refusalOf } from "../base/connection-status.ts";

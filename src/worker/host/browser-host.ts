@@ -1,5 +1,5 @@
 /**
- * Hosts a nara for its pages in a shared or a dedicated worker (docs/explanation/hosts.md). Both
+ * Hosts a nara for its pages in a shared or a dedicated worker (docs/explanation/browser.md). Both
  * kinds run the same script.
  */
 

@@ -1,7 +1,7 @@
 /**
- * Holds the current language of a host and its nara (docs/explanation/texts.md). The worker bundles
- * English, and of the other languages only the texts that it needs before its nara runs. It downloads
- * the rest, and uses English until they arrive.
+ * Holds the current language of a host and its nara (docs/how-to/translating.md). The worker
+ * bundles English, and of the other languages only the texts that it needs before its nara runs. It
+ * downloads the rest, and uses English until they arrive.
  */
 import type { AppTexts } from "../../app/base/app-ports.ts";
 import * as english from "../../locales/en/nara.ts";

@@ -1,7 +1,7 @@
 /**
  * The second stage of a host: the nara, and the parts of the host that depend on its code. The first
  * stage only selects the soul, and may import nothing but types from here
- * (docs/explanation/loading.md).
+ * (docs/explanation/browser.md).
  */
 import { unwrapSoul } from "../../app/base/ciphers.ts";
 import { inviterIn } from "../../app/services/friends/invitation.ts";

@@ -386,7 +386,7 @@ const idleRatio = 200;
 /**
  * Periodically sends the pages a copy of the nara's ledger and life (its start time, restarts and
  * uptime). If the host terminates unexpectedly, a page passes its copy to the next host, which
- * resumes the nara (docs/explanation/hosts.md).
+ * resumes the nara (docs/explanation/browser.md).
  *
  * @param receivers returns the pages that need copies. Copying pauses while there are none.
  */

@@ -1,6 +1,6 @@
 /**
  * The entry point of the worker that hosts the user's nara. It is the first of two stages
- * (docs/explanation/loading.md).
+ * (docs/explanation/browser.md).
  */
 import { startHost } from "./browser-host.ts";
 

@@ -1,7 +1,7 @@
 /**
  * Follows the server's decision about the nara's name, and tells the user about it. If the name is
  * taken, asks the host for another one, provided that the name was never established or that the
- * user has already replaced it elsewhere (docs/explanation/names.md).
+ * user has already replaced it elsewhere (docs/explanation/relay.md).
  */
 import type { TunnelClient } from "../../adapters/mesh/tunnel-client.ts";
 import { isProvisional, markEstablished } from "../../app/services/established-name.ts";

@@ -1,6 +1,6 @@
 /**
  * Emulates a SharedWorker by leader election, for browsers that have none
- * (docs/explanation/hosts.md).
+ * (docs/explanation/browser.md).
  *
  * The tab that holds a Web Lock is the leader, and runs the dedicated worker that all tabs use.
  * When the leader closes, the next tab acquires the lock and starts a new worker.

@@ -18,10 +18,10 @@
  * `hello`.
  *
  * While several pages are open, each receives a `copy` of the nara every minute, from which the
- * next host can resume (docs/explanation/hosts.md).
+ * next host can resume (docs/explanation/browser.md).
  *
  * `protocol` is the build id. Different builds exchange only `hello` and `welcome`, so `protocol`
- * and `loadedAtMs` must keep their meaning in all builds (docs/explanation/updates.md).
+ * and `loadedAtMs` must keep their meaning in all builds (docs/explanation/browser.md).
  */
 
 import type { TraceBatch } from "../../app/view/trace-view.ts";

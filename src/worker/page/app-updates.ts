@@ -1,5 +1,5 @@
 /**
- * The page's side of app updates (docs/explanation/updates.md). The page registers the service
+ * The page's side of app updates (docs/explanation/browser.md). The page registers the service
  * worker, and checks for new builds. A new service worker activates without waiting, and every page
  * then reloads.
  *

@@ -98,7 +98,7 @@ function requestPersistentStorage(): void {
 /**
  * Opens the worker that hosts the nara: a SharedWorker if possible, otherwise the worker of a tab
  * that is elected as leader, and otherwise a dedicated worker for this page
- * (docs/explanation/hosts.md).
+ * (docs/explanation/browser.md).
  *
  * @param wasUnresponsive true if the previous worker was unresponsive, possibly because its tab is
  *   frozen

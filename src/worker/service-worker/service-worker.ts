@@ -1,6 +1,6 @@
 /**
  * The service worker. It precaches and serves the whole app, so that the app opens offline, and so
- * that the page and its worker always come from the same build (docs/explanation/updates.md).
+ * that the page and its worker always come from the same build (docs/explanation/browser.md).
  *
  * A new build activates as soon as it is cached. It does not wait for open pages to close, because
  * a broken or frozen page would block the update.

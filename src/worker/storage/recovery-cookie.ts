@@ -1,6 +1,6 @@
 /**
  * The client for the recovery cookie, which restores the user's nara after the browser has evicted
- * IndexedDB (docs/explanation/devices.md). The cookie holds the key to an encrypted soul on the
+ * IndexedDB (docs/explanation/user-data.md). The cookie holds the key to an encrypted soul on the
  * server.
  *
  * The cookie is `HttpOnly`, so every operation is a request to the server

@@ -14,7 +14,7 @@ const helloOfLaterPage = {
   loadedAtMs: hello.loadedAtMs + 60_000,
 };
 
-/** The kinds of worker in which a host can run (docs/explanation/hosts.md). */
+/** The kinds of worker in which a host can run (docs/explanation/browser.md). */
 export type HostKind = "shared" | "leading-tab" | "single-page";
 
 export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): void {

@@ -1,6 +1,6 @@
 /**
  * The service worker caches only files that pass the build's integrity check
- * (docs/explanation/loading.md).
+ * (docs/explanation/browser.md).
  */
 import { expect, type Page, test } from "@playwright/test";
 import { faults, type Gateway, startGateway } from "../support/gateway.ts";

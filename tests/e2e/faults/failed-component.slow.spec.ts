@@ -1,6 +1,6 @@
 /**
  * Fault isolation in the page: a chunk that fails to load or a component that throws shows an error
- * and recovers, while the rest keeps working (docs/explanation/loading.md).
+ * and recovers, while the rest keeps working (docs/explanation/browser.md).
  */
 import { expect, type Page, test } from "@playwright/test";
 import { faults, type Gateway, startGateway } from "../support/gateway.ts";

@@ -1,10 +1,10 @@
 /**
  * Composes the dream of a day, as a pure function of the soul, the date and the user's history
- * (docs/explanation/dreams.md). A dream is a picture of the nara at a place, with companions and a
- * caption. Some places are unlocked by an occasion, such as a first game or a Sunday. Days are
- * counted from 1970-01-01 in the user's time zone.
- * A visit is a day on which the user opens the app. If a Sunday, full moon or birthday passes
- * without a visit, its place is still unlocked for one later dream.
+ * (docs/explanation/interface.md). A dream is a picture of the nara at a place, with companions and
+ * a caption. Some places are unlocked by an occasion, such as a first game or a Sunday. Days are
+ * counted from 1970-01-01 in the user's time zone. A visit is a day on which the user opens the
+ * app. If a Sunday, full moon or birthday passes without a visit, its place is still unlocked for
+ * one later dream.
  */
 
 import * as v from "valibot";

@@ -1,7 +1,7 @@
 /**
  * Creates one dream (a picture with a caption) on each day on which the user opens the app, and
- * stores it for the album (docs/explanation/dreams.md). The page reports each such visit, because
- * only the page knows the user's time zone and its own visibility. Days are counted from
+ * stores it for the album (docs/explanation/interface.md). The page reports each such visit,
+ * because only the page knows the user's time zone and its own visibility. Days are counted from
  * 1970-01-01.
  */
 

@@ -1,6 +1,6 @@
 /**
  * Tracks on how many days the user has met each character, and which presents the user has earned
- * that way (docs/explanation/residents.md). A character is one of the seven residents with a story.
+ * that way (docs/explanation/interface.md). A character is one of the seven residents with a story.
  * Each gives three presents, one for each part of the story.
  * Meetings and opened presents are grow-only sets (a CRDT). Meetings on different devices therefore
  * merge without conflict, and each day counts once.

@@ -1,6 +1,6 @@
 /**
  * Provides the `clout` view: the clout that this nara gives itself, and its rank among the other
- * naras (docs/explanation/layout.md, Clout).
+ * naras (docs/explanation/events.md, Clout).
  * The clout projection counts only the events currently in the ledger, which is empty after a
  * start. To avoid showing too low a value, the view follows the projection only after the missed
  * events have been fetched from a neighbour (services/history).

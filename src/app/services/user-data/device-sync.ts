@@ -1,7 +1,7 @@
 /**
- * Synchronises the user data with its encrypted copy on the server (docs/explanation/sync.md). Sync
- * runs after each burst of changes, after each reconnect, and every five minutes. Every run checks
- * the server's list of segments, which it gets either from an upload or from a pull.
+ * Synchronises the user data with its encrypted copy on the server (docs/explanation/user-data.md).
+ * Sync runs after each burst of changes, after each reconnect, and every five minutes. Every run
+ * checks the server's list of segments, which it gets either from an upload or from a pull.
  */
 
 import * as v from "valibot";

@@ -1,8 +1,8 @@
 /**
  * Manages the recovery keys with which a user can restore the soul: a cookie, a link, and passkeys
- * (docs/explanation/devices.md). Each key wraps (encrypts) a copy of the soul, and the sync service
- * uploads these copies to the server. The cookie key and the link key are derived from the soul
- * with HKDF, so they are the same on all of the user's devices.
+ * (docs/explanation/user-data.md). Each key wraps (encrypts) a copy of the soul, and the sync
+ * service uploads these copies to the server. The cookie key and the link key are derived from the
+ * soul with HKDF, so they are the same on all of the user's devices.
  */
 import { hkdf } from "@noble/hashes/hkdf.js";
 import { sha256 } from "@noble/hashes/sha2.js";

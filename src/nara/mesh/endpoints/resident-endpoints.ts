@@ -74,7 +74,7 @@ export const maxScores = 200;
 
 /**
  * Creates `/clout`, which returns the clout that this resident assigns to other naras. The web app
- * uses it to show what the residents think of each nara (docs/explanation/layout.md, Clout).
+ * uses it to show what the residents think of each nara (docs/explanation/events.md, Clout).
  * The reference has no such endpoint.
  */
 const cloutEndpoint = ({ clock, clout }: EndpointDeps): Endpoint => ({

@@ -54,7 +54,7 @@ export const meshRequests = {
   "/api/checkpoints/all": "GET",
   /** An extension that the reference does not have (docs/explanation/trust-and-life.md). */
   "/acquaintances": "GET",
-  /** An extension that the reference does not have (docs/explanation/layout.md, Clout). */
+  /** An extension that the reference does not have (docs/explanation/events.md, Clout). */
   "/clout": "GET",
   "/events/sync": "POST",
   "/gossip/zine": "POST",

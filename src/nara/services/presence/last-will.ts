@@ -1,7 +1,7 @@
 /**
  * Maintains this nara's last will: a signed chau that the relay (the part of the server that
  * forwards mesh requests) publishes if the nara disappears, for example because the browser quits
- * (docs/explanation/hosts.md).
+ * (docs/explanation/browser.md).
  */
 import type { Cancel } from "../../base/ports.ts";
 import { chau, chauPayload } from "../../events/presence.ts";

@@ -1,6 +1,6 @@
 /**
  * Link codes and recovery keys: the secrets with which a soul is wrapped (encrypted) for transfer
- * to another device (docs/explanation/devices.md). A link code works once, whereas a recovery key
+ * to another device (docs/explanation/user-data.md). A link code works once, whereas a recovery key
  * is long-lived.
  *
  * One device creates a link code and shows it as text and as a QR code, and the other device reads

@@ -1,6 +1,6 @@
 /**
  * The controls for making a nara available on another device: a passkey, a recovery link, or a
- * one-time link code (docs/explanation/devices.md). A passkey or a recovery link provides a
+ * one-time link code (docs/explanation/user-data.md). A passkey or a recovery link provides a
  * recovery key, which decrypts a copy of the soul on the server. Sync is the feature that stores
  * this copy, and the encrypted user data, on the server.
  */

@@ -1,7 +1,7 @@
 /**
  * Components that show a dream and let the user send it to a friend or share it as an image. A
  * dream is a picture with a caption, which the user's nara composes once a day
- * (docs/explanation/dreams.md). This module is lazy-loaded by load-dreams.tsx.
+ * (docs/explanation/interface.md). This module is lazy-loaded by load-dreams.tsx.
  */
 
 import { createMemo, createSignal, For, type JSX, onCleanup, Show } from "solid-js";

@@ -1,6 +1,6 @@
 /**
  * The part of the dreams feature that is in the initial bundle. A dream is a picture with a
- * caption, which the user's nara composes once a day (docs/explanation/dreams.md). This module
+ * caption, which the user's nara composes once a day (docs/explanation/interface.md). This module
  * lazy-loads the pictures and texts, and reports the user's visits to the nara.
  */
 import { createEffect, createMemo, on } from "solid-js";

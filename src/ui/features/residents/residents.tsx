@@ -1,6 +1,6 @@
 /**
  * The entry point of the residents feature. Each resident plays a fictional character, which gives
- * presents once the user has met it on enough days (docs/explanation/residents.md). This module
+ * presents once the user has met it on enough days (docs/explanation/interface.md). This module
  * records those meetings, and lazy-loads the components, drawings and stories (present-views.tsx).
  */
 import { createEffect, createMemo, Show } from "solid-js";

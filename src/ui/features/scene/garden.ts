@@ -1,7 +1,7 @@
 /**
  * The garden beside the user's nara. Its plant grows by one step on each day on which the user
  * visits, and flowers every third step. The garden is purely decorative, and the plant's age is
- * stored as user data (docs/explanation/living-scene.md).
+ * stored as user data.
  */
 import { disc, outlined, shape } from "../../../shared/creature/accessories.ts";
 

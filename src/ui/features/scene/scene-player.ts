@@ -1,6 +1,6 @@
 /**
  * Plays the nara's news as a sequence of scenes, and manages the cast. The Home page and the
- * village widget for other websites both use this player (docs/explanation/living-scene.md).
+ * village widget for other websites both use this player (docs/explanation/interface.md).
  * - News is an activity, such as a tease or a howdy, that can be animated.
  * - A scene is the animation of news, and the stage is the area in which it plays.
  * - The cast is the set of neighbours on the stage, each in a numbered slot.

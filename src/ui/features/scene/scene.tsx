@@ -2,7 +2,7 @@
  * The animated part of the Home page: the neighbours that stand on the hill around the user's nara,
  * the scenes in which they act out recent events, and the sentence that describes the current
  * scene. Between scenes, the nara plays idle animations, called habits
- * (docs/explanation/living-scene.md).
+ * (docs/explanation/interface.md).
  */
 
 import { createEffect, createMemo, createSignal, For, Match, Show, Switch } from "solid-js";

@@ -1,7 +1,7 @@
 /**
  * Defines the scenes: short animations in which the naras on the hill of the Home page act out an
  * activity. This module says which activities have a scene, how long it lasts, which sentence
- * describes it, and which neighbours stand on the hill (docs/explanation/living-scene.md).
+ * describes it, and which neighbours stand on the hill (docs/explanation/interface.md).
  */
 
 import type { Catalogue } from "../../../locales/catalogue.ts";

@@ -4,7 +4,7 @@
  * drawing of a nara, its "creature".
  *
  * All movements are scheduled up front with the Web Animations API, so little script runs while
- * they play (docs/explanation/living-scene.md). With reduced motion, every animation is paused at
+ * they play (docs/explanation/interface.md). With reduced motion, every animation is paused at
  * its midpoint, which yields one still picture.
  */
 

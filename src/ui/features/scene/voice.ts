@@ -1,6 +1,6 @@
 /**
  * Sound and vibration feedback of the user's nara when it is touched, teased or greeted. Both are
- * off until the user enables them (docs/explanation/living-scene.md).
+ * off until the user enables them.
  */
 
 import type { Temper } from "../../../shared/creature/face.ts";

@@ -250,7 +250,7 @@ const ThisDevice = () => {
   );
   /**
    * Stores the language and reloads, because the language is fixed for the lifetime of a page
-   * (docs/explanation/texts.md).
+   * (docs/how-to/translating.md).
    */
   const chooseLanguage = (chosen: Language): void => {
     if (storeLanguage(pageStorage, chosen)) location.reload();
