@@ -11,6 +11,7 @@ import {
   computeBuildId,
   inlineFileGuard,
   integrityOf,
+  markPages,
   precompress,
   repeatableImports,
   stageOf,
@@ -38,7 +39,12 @@ const serviceWorker = VitePWA({
     beforeBuildServiceWorker: ({ injectManifest, outDir }) => {
       injectManifest.manifestTransforms = [
         (files) => ({
-          manifest: files.map((file) => ({ ...file, integrity: integrityOf(outDir, file.url) })),
+          // Intermediaries rewrite HTML, so the service worker checks its build marker instead.
+          manifest: files.map((file) =>
+            file.url.endsWith(".html")
+              ? file
+              : { ...file, integrity: integrityOf(outDir, file.url) },
+          ),
         }),
       ];
     },
@@ -83,6 +89,7 @@ export default defineConfig({
     solid({ solid: { moduleName: "/src/ui/base/dom-guard.ts" } }),
     serviceWorker,
     inlineFileGuard(),
+    markPages(define.injectedBuildId),
     { ...repeatableImports(), applyToEnvironment: ({ name }) => name !== "ssr" },
     precompress(),
     lab,

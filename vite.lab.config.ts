@@ -5,9 +5,10 @@
 import { resolve } from "node:path";
 import { defineConfig, type Plugin } from "vite";
 import solid from "vite-plugin-solid";
-import { computeBuildId, repeatableImports } from "./scripts/loading-plugins.ts";
+import { computeBuildId, markPages, repeatableImports } from "./scripts/loading-plugins.ts";
 import { labPolicy, trailingSlashScript } from "./src/shared/lab-policy.ts";
 
+const buildId = computeBuildId();
 const appUrl = process.env.VITE_APP_URL;
 if (appUrl && !(/^https?:\/\//.test(appUrl) && URL.canParse(appUrl)))
   throw new Error(`VITE_APP_URL must be a URL such as https://nara.example, but is "${appUrl}".`);
@@ -28,14 +29,16 @@ const staticHosting: Plugin = {
 export default defineConfig({
   root: "src/ui/lab",
   base: "./",
+  publicDir: false,
   // Resolve absolute paths as the app's build and the development server do.
   resolve: { alias: { "/src": resolve("src") } },
   plugins: [
     solid({ solid: { moduleName: "/src/ui/base/dom-guard.ts" } }),
     staticHosting,
+    markPages(buildId),
     repeatableImports(),
   ],
-  define: { injectedBuildId: computeBuildId() },
+  define: { injectedBuildId: buildId },
   build: {
     outDir: resolve("dist/lab"),
     emptyOutDir: true,

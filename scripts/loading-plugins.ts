@@ -11,6 +11,7 @@ import { brotliCompress } from "node:zlib";
 import type { Plugin, Rolldown } from "vite";
 import { broken as en } from "../src/locales/en/startup.ts";
 import { broken as es } from "../src/locales/es/startup.ts";
+import { withBuildMarker } from "../src/shared/build-marker.ts";
 import { retryFailedAssets } from "../src/ui/app/retry-failed-assets.ts";
 
 /** Returns the Subresource Integrity hash of a file (https://www.w3.org/TR/sri/). */
@@ -121,6 +122,21 @@ export const inlineFileGuard = (): Plugin => ({
       "</title>",
       () => `</title>\n    <script>(${retryFailedAssets})(${JSON.stringify({ en, es })})</script>`,
     ),
+});
+
+/** Adds the build marker to each HTML page, including those that Vite only copies from public/. */
+export const markPages = (buildId: number): Plugin => ({
+  name: "mark-pages",
+  apply: "build",
+  transformIndexHtml: (html) => withBuildMarker(html, buildId),
+  async writeBundle({ dir = "" }) {
+    const { publicDir, build } = this.environment.config;
+    if (!publicDir || !build.copyPublicDir) return;
+    for (const name of readdirSync(publicDir).filter((name) => name.endsWith(".html"))) {
+      const html = readFileSync(join(publicDir, name), "utf8");
+      await writeFile(join(dir, name), withBuildMarker(html, buildId));
+    }
+  },
 });
 
 /**

@@ -38,7 +38,6 @@ export interface ServerTimeDeps extends Pick<Clock, "after"> {
  * one second.
  */
 const toleranceMs = 3000;
-const requestTimeoutMs = 10_000;
 const retryDelayMs = 5000;
 
 export function createServerTime({ device, fetchServerTime, after }: ServerTimeDeps): ServerTime {
@@ -96,17 +95,10 @@ export function createServerTime({ device, fetchServerTime, after }: ServerTimeD
 }
 
 /**
- * Returns the server's time in Unix milliseconds, from the `Date` header of a HEAD response with
- * any status. Returns undefined if the request fails. The header is truncated to whole seconds, so
- * 500 ms are added as the best estimate.
+ * Returns the time of a `Date` header in Unix milliseconds. The header is truncated to whole
+ * seconds, so 500 ms are added as the best estimate.
  */
-export async function fetchTime(
-  url: string,
-  onHeaders?: (headers: Headers) => void,
-): Promise<number | undefined> {
-  const signal = AbortSignal.timeout(requestTimeoutMs);
-  const response = await fetch(url, { method: "HEAD", cache: "no-store", signal }).catch(() => {});
-  if (response) onHeaders?.(response.headers);
-  const dateMs = Date.parse(response?.headers.get("date") ?? "");
+export function parseDateHeader(header: string | null): number | undefined {
+  const dateMs = Date.parse(header ?? "");
   return Number.isNaN(dateMs) ? undefined : dateMs + 500;
 }

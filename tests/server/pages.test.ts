@@ -8,6 +8,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
+import { readBuildMarker } from "../../src/shared/build-marker.ts";
 import { nowNs, residentsOf, serverForFile, signerNamed } from "./support/fixtures.ts";
 import { joinPlaza } from "./support/plaza-client.ts";
 import { buildFolder } from "./support/server.ts";
@@ -37,7 +38,7 @@ test.each(["/", "/neighbours", "/nara/alice", "/nara/alice/game", "/settings?x=1
     expect(text).toContain(script);
     expect(headers).toMatchObject({
       "content-type": expect.stringMatching(/^text\/html; charset=utf-8$/i),
-      "cache-control": "no-cache",
+      "cache-control": "no-cache, no-transform",
       "x-content-type-options": "nosniff",
       "referrer-policy": "no-referrer",
       "cross-origin-opener-policy": "same-origin",
@@ -110,7 +111,7 @@ test("a browser that accepts Brotli gets Brotli-compressed scripts", async () =>
 });
 
 test("the 404 page links to the app, and pages accept only GET and HEAD", async () => {
-  for (const path of ["/nothing", "/assets/old-12345678.js", "/assets/", "/mqtt", "/metrics"]) {
+  for (const path of ["/nothing", "/assets/old-12345678.js", "/assets/", "/metrics"]) {
     expect([path, await statusAt(server, path)]).toEqual([path, 404]);
   }
   expect((await fetchPath(server, "/nothing")).text).toContain('href="/"');
@@ -129,6 +130,32 @@ test.each([
   "/%",
 ])("the path %s reads no file", async (path) => {
   expect([400, 404]).toContain(await statusAt(server, path));
+});
+
+test.each(["/mqtt", "/mqtt?village=2", "/mqtt/blog.example", "/tunnel"])(
+  "%s explains that a request lacks the upgrade headers",
+  async (path) => {
+    expect(await fetchPath(server, path)).toMatchObject({
+      status: 426,
+      text: expect.stringContaining("Upgrade and Connection headers"),
+    });
+  },
+);
+
+test("all pages have the same build marker", async () => {
+  const markerAt = async (path: string) => readBuildMarker((await fetchPath(server, path)).text);
+  const buildId = await markerAt("/index.html");
+  expect(buildId).toBeDefined();
+  for (const path of ["/", "/lab/", "/embed/alice", "/village/blog.example"])
+    expect(await markerAt(path), path).toBe(buildId);
+});
+
+test("the server marks its rejections, so that pages do not mistake them for a login", async () => {
+  const headers = { origin: "https://evil.example" };
+  expect(await fetchPath(server, "/operator.json", { headers })).toMatchObject({
+    status: 403,
+    headers: { "nara-server": "1" },
+  });
 });
 
 test("no other path accepts a WebSocket", async () => {

@@ -144,6 +144,7 @@ test("7: the last will of a crashed page reaches the broker, at the latest on sh
 });
 
 test("9: it offers only the mesh, and sets no recovery cookie", async () => {
+  for (const path of ["/mqtt", "/tunnel"]) expect((await get(path)).status).toBe(426);
   expect((await get("/healthz")).headers["nara-capabilities"]).toBe("mesh");
   expect(await relay.openRawTunnel("fay")).toMatchObject({ session: null, guides: [] });
   const path = `/recovery/cookie/${relay.server.port}`;

@@ -12,6 +12,8 @@ export const plaza = {
   connecting: "Connecting…",
   connectedFor: (duration: string) => `Connected for ${duration}`,
   notConnected: (reason: string) => `Not connected: ${reason}.`,
+  webSocketsBlocked:
+    "The server responds, but a proxy or firewall blocks its WebSockets. If you run this site, make your reverse proxy forward the Upgrade and Connection headers.",
   village: (number: number) => `Your nara is in village ${number} on this server.`,
   another: "Custom plaza",
   addressHint: "An MQTT broker URL (wss://… or ws://…). Leave blank for the default.",

@@ -115,6 +115,10 @@ export const notices = {
   busy: "The server is busy. Your nara will connect automatically.",
   busyTryAgain: "The server is busy. Try again in a minute.",
   noConnection: "No connection.",
+  loginRequired: "This site needs you to log in again.",
+  logIn: "Log in",
+  updateFailing:
+    "Couldn't update the app. We'll keep trying. If this continues, pause your ad blocker or tell whoever runs this site.",
   refused: (untranslatedDetail: string) =>
     `The server refused the connection: ${untranslatedDetail.replace(/\.$/, "")}.`,
   /** `reason` also stands alone, as the error of an action that needs the server. */

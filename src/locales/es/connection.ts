@@ -10,6 +10,8 @@ export const plaza: typeof english.plaza = {
   connecting: "Conectando…",
   connectedFor: (duration) => `Conectado desde hace ${duration}`,
   notConnected: (reason) => `Sin conexión: ${reason}.`,
+  webSocketsBlocked:
+    "El servidor responde, pero un proxy o un cortafuegos bloquea sus WebSockets. Si administras este sitio, haz que tu proxy inverso reenvíe las cabeceras Upgrade y Connection.",
   village: (number) => `Tu nara está en la aldea ${number} de este servidor.`,
   another: "Plaza personalizada",
   addressHint:

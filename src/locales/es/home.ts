@@ -101,6 +101,10 @@ export const notices: typeof english.notices = {
   busy: "El servidor está ocupado. Tu nara se conectará automáticamente.",
   busyTryAgain: "El servidor está ocupado. Inténtalo en un minuto.",
   noConnection: "Sin conexión.",
+  loginRequired: "Este sitio necesita que vuelvas a identificarte.",
+  logIn: "Identificarse",
+  updateFailing:
+    "No se ha podido actualizar la app. Seguiremos intentándolo. Si continúa, pausa tu bloqueador de anuncios o avisa a quien administra este sitio.",
   refused: () =>
     "El servidor ha rechazado la conexión. Puede que haya demasiados naras aquí o en tu red.",
   nameRefused: {

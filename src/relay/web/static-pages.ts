@@ -104,10 +104,9 @@ const serve = (find: (name: string) => StaticFile | undefined, path?: string) =>
       if (file === undefined || !bytes) return null;
       header("etag", file.etag);
       header("content-length", String(bytes.length));
-      header(
-        "cache-control",
-        hashedName.test(name) ? "public, max-age=31536000, immutable" : "no-cache",
-      );
+      const caching = hashedName.test(name) ? "public, max-age=31536000, immutable" : "no-cache";
+      // A script that a CDN has minified would fail the service worker's integrity check.
+      header("cache-control", `${caching}, no-transform`);
       // Set `Vary` only for the plain file, because Hono adds it to compressed responses itself.
       header("vary", extension === undefined && file.gzipped ? "Accept-Encoding" : undefined);
       if (name.endsWith(".js")) header(embedderPolicy, "require-corp");

@@ -17,6 +17,7 @@ import {
   capabilitiesHeader,
   formatCapabilities,
 } from "../../shared/capabilities.ts";
+import { reconnectPath, serverHeader } from "../../shared/proxies.ts";
 import {
   type OperatorInfo,
   operatorPath,
@@ -102,12 +103,28 @@ export function createWebServer(deps: WebServerDeps): Server {
       // Reject absolute URLs, which could name a different host than the validated `Host` header.
       if (!request.url?.startsWith("/"))
         return rejectRequest(response, 400, "invalid request target");
+      if (isTunnelRequest(request) || deps.plazaAt(request) !== undefined)
+        return requireUpgrade(exchange, deps);
       exchanges.set(request, exchange);
       await listener(request, response);
     },
   });
+  server.prependListener("request", (_, response) => response.setHeader(serverHeader, "1"));
   if (certificate !== undefined) renewCertificate(server as HttpsServer, certificate, deps.log);
   return server;
+}
+
+const isTunnelRequest = (request: IncomingMessage): boolean => pathOf(request) === "/tunnel";
+
+/** Rejects a plain HTTP request for a WebSocket endpoint. */
+function requireUpgrade({ request, response }: HttpExchange, { warn }: WebServerDeps): void {
+  const remedy =
+    "A reverse proxy must use HTTP/1.1 and forward the Upgrade and Connection headers.";
+  // Proxies drop only hop-by-hop headers, so the key shows that the client did request an upgrade.
+  if ("sec-websocket-key" in request.headers)
+    warn("web", `a WebSocket handshake arrived without its upgrade headers. ${remedy}`);
+  // Omit the `Upgrade` response header: nginx would copy it into HTTP/2, where it is an error.
+  rejectRequest(response, 426, `This path accepts only WebSockets. ${remedy}`);
 }
 
 /** Health checks skip validation, because they use internal host names and reveal nothing. */
@@ -134,6 +151,8 @@ function createRoutes(deps: WebServerDeps): WebRoutes {
       : text(`${lines.join("\n")}\n`, 503, noStore);
   });
   routes.get(`/${operatorPath}`, ({ json }) => json(deps.operator, 200, noStore));
+  // Accept any method, because some login forms are posted to the URL that they protect.
+  routes.all(`/${reconnectPath}`, ({ body }) => body(null, 303, { ...noStore, location: "/" }));
   routes.route("/", deps.routes);
   routes.route("/", deps.pages);
   return routes.onError((error, { req }) => {
@@ -165,7 +184,7 @@ function createUpgrade({ rules, arrivals, admitTunnel, plazaAt, warn, metrics }:
     limitError?: string,
   ): void => {
     const { socket } = request;
-    const isTunnel = pathOf(request) === "/tunnel";
+    const isTunnel = isTunnelRequest(request);
     const plaza = plazaAt(request);
     if (!isTunnel && plaza === undefined) {
       warn("web", `rejected a WebSocket from ${clientIp.network}: the path of the plaza is /mqtt`);

@@ -9,7 +9,7 @@ import { render } from "solid-js/web";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 import { addressOf } from "../../shared/addresses.ts";
-import { collectLedger, followUpdates, onBeforeUpdate } from "../../worker/page/app-updates.ts";
+import { collectLedger, followUpdates, onSaveState } from "../../worker/page/app-updates.ts";
 import { applyAura, setThemeColour } from "../base/apply-aura.ts";
 import type { Creatures } from "../base/creatures.ts";
 import type { Installer } from "../base/installer.ts";
@@ -123,12 +123,14 @@ const Screen = ({ startingScreen }: Pick<AppProps, "startingScreen">) => {
  */
 function setUpUpdates(page: PageContext): void {
   const { client, startQueue } = page;
+  const [, setFailing] = page.isUpdateFailing;
   const isRunning = (): boolean => client.host().status === "running";
   const hasStarted = createMemo((before) => before || isRunning());
   const started = new Promise<void>((resolve) => createEffect(() => hasStarted() && resolve()));
 
   void followUpdates({
     firstScreenShown: started.then(() => new Promise((resolve) => startQueue.add("rest", resolve))),
+    setFailing,
     exportLedger: async () => {
       if (!isRunning()) return undefined;
       const exported = await client.request("exportEvents", []);
@@ -143,9 +145,9 @@ function setUpUpdates(page: PageContext): void {
 }
 
 /**
- * Restores the drafts that the previous build saved in session storage, and saves the current
- * drafts before the next update. Drafts of letters are not handled here, because they are always
- * persisted.
+ * Restores the drafts that the previous page saved in session storage, and saves the current
+ * drafts before an update or a login. Drafts of letters are not handled here, because they are
+ * always persisted.
  */
 function preserveDrafts({ client, ...page }: PageContext): void {
   const [note, setNote] = page.noteDraft;
@@ -160,7 +162,7 @@ function preserveDrafts({ client, ...page }: PageContext): void {
   setPostcard(read("postcard") ?? postcard());
   session.clearExcept([]);
 
-  onBeforeUpdate(() => {
+  onSaveState(() => {
     if (postcard() !== "") save("postcard", postcard());
     const draft = note();
     // Once the draft is in session storage, clear it from memory. A draft in memory would make the

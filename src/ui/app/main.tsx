@@ -13,11 +13,12 @@ import { readLastAppearance } from "../base/last-appearance.ts";
 import { isSignInAddress } from "../base/page-address.ts";
 import { preferredLanguage, startupTexts } from "../base/page-language.ts";
 import { createPageStorage } from "../base/page-storage.ts";
+import { takeUrlBeforeLogin } from "../base/proxy-login.ts";
 import { afterNextFrame } from "../base/start-queue.ts";
 import { cachedPreview, nextPreview } from "./preview.ts";
 import { StartingScreen } from "./starting-screen.tsx";
 
-const address = withDecodedHash(location.href);
+const address = withDecodedHash(takeUrlBeforeLogin() ?? location.href);
 if (address !== location.href) history.replaceState(history.state, "", address);
 
 // Created first, because the browser may fire `beforeinstallprompt` before the page is rendered.

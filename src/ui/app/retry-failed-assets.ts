@@ -18,6 +18,12 @@ export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["
     retryDelayMs = Math.min(1.5 * retryDelayMs, 60_000);
   };
 
+  type Asset = HTMLScriptElement | HTMLLinkElement;
+  const urlOf = (file: Asset): string => ("src" in file ? file.src : file.href);
+  /** CDNs and ad blockers inject files of their own, which the page's policy usually blocks. */
+  const isOurs = (url: string): boolean =>
+    url.startsWith(`${location.origin}/`) && url.includes("/assets/");
+
   const replaceStyles = (link: HTMLLinkElement): void => {
     const next = link.cloneNode() as HTMLLinkElement;
     next.href = `${link.href.split("?")[0]}?try=${Date.now()}`;
@@ -25,9 +31,9 @@ export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["
   };
 
   /** Downloads a script again. `cache: "reload"` also replaces a bad response in the HTTP cache. */
-  const download = async (file: HTMLScriptElement | HTMLLinkElement): Promise<void> => {
+  const download = async (url: string): Promise<void> => {
     const signal = AbortSignal.timeout(3 * timeoutMs);
-    const response = await fetch("src" in file ? file.src : file.href, { cache: "reload", signal });
+    const response = await fetch(url, { cache: "reload", signal });
     await response.blob();
     // A script is gone if the server has another build, which the reload will load.
     if (response.status !== 404 && !response.headers.get("content-type")?.includes("javascript"))
@@ -39,10 +45,8 @@ export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["
    * browser's error page.
    */
   const reloadWhenPossible = (): void => {
-    const files = document.querySelectorAll<HTMLScriptElement | HTMLLinkElement>(
-      "script[src], link[rel=modulepreload]",
-    );
-    Promise.all([...files].map(download)).then(
+    const files = document.querySelectorAll<Asset>("script[src], link[rel=modulepreload]");
+    Promise.all([...files].map(urlOf).filter(isOurs).map(download)).then(
       () => (isOnlySlow && hasStarted) || location.reload(),
       () => scheduleRetry(reloadWhenPossible),
     );
@@ -72,8 +76,9 @@ export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["
   };
 
   const check = ({ target, type }: Event): void => {
-    if (target instanceof HTMLScriptElement && target.type === "module" && type === "error")
-      restart();
+    if (!(target instanceof HTMLScriptElement || target instanceof HTMLLinkElement)) return;
+    if (!isOurs(urlOf(target))) return;
+    if (target instanceof HTMLScriptElement && type === "error") restart();
     if (!(target instanceof HTMLLinkElement && target.relList.contains("stylesheet"))) return;
     if (type === "error" || target.sheet?.cssRules.length === 0)
       scheduleRetry(() => replaceStyles(target));
@@ -94,7 +99,7 @@ export function retryFailedAssets(textsIn: Readonly<Record<Language, Catalogue["
   document.addEventListener("load", check, true);
   // A truncated script fires no `error` event on its element, but throws a `SyntaxError`.
   addEventListener("error", ({ error, filename }) => {
-    const isOurs = filename.startsWith(`${location.origin}/`);
-    if (error instanceof SyntaxError && isOurs && document.readyState !== "complete") restart();
+    if (error instanceof SyntaxError && isOurs(filename) && document.readyState !== "complete")
+      restart();
   });
 }

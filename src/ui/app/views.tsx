@@ -32,6 +32,7 @@ import { watchHiddenTime, waveOnReturn } from "../base/page-visibility.ts";
 import { dayOf } from "../base/time.ts";
 import { Boundary, createLazyComponent, Deferred } from "../components/boundary.tsx";
 import { Dialog } from "../components/layout.tsx";
+import { LoginNotice, UpdateNotice } from "../components/site-notices.tsx";
 import { reportVisits } from "../features/dreams/load-dreams.tsx";
 import { AuraSheet, Home } from "../features/home/home.tsx";
 import { WithNetworkPage } from "../features/network/load-network.ts";
@@ -249,6 +250,8 @@ export const Announcements = () => {
     <>
       <StorageNotice />
       <NameNotice />
+      <LoginNotice />
+      <UpdateNotice />
     </>
   );
 };

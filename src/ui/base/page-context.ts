@@ -32,6 +32,7 @@ import {
 import { withFriends, withoutHiddenNicknames } from "./neighbour-list.ts";
 import { createPageStorage, type PageStorage } from "./page-storage.ts";
 import type { Absence } from "./page-visibility.ts";
+import { type ProxyProblem, trackProxyProblem } from "./proxy-problem.ts";
 import { listen } from "./scoped.ts";
 import { createRecentLines, loadResidentLines, type RecentLines } from "./spoken-lines.ts";
 import { betweenFrames, createStartQueue, type StartQueue } from "./start-queue.ts";
@@ -60,6 +61,9 @@ export interface PageContext extends DisplayContext {
   readonly flags: PageFlags;
   readonly pageStorage: PageStorage;
   readonly installer: Installer;
+  /** How a proxy keeps the nara from its server, if it does. */
+  readonly proxyProblem: Accessor<ProxyProblem | undefined>;
+  readonly isUpdateFailing: Signal<boolean>;
   /**
    * The most recent long interval during which the page was hidden. Undefined if there was none.
    */
@@ -169,6 +173,8 @@ export const createPageContext = (
     flags,
     pageStorage,
     installer,
+    proxyProblem: trackProxyProblem(client),
+    isUpdateFailing: createSignal(false),
     absence: createSignal<Absence>(),
     noteDraft: createSignal<NoteDraft>(),
     postcardDraft: createSignal(""),

@@ -6,6 +6,7 @@ import { createEffect, type JSX, onCleanup, onMount, type ParentProps, Show } fr
 import { useTexts } from "../base/display-context.ts";
 import { useViews } from "../base/navigation.tsx";
 import { RefusalNotice } from "./refusal-notice.tsx";
+import { LoginNotice } from "./site-notices.tsx";
 
 interface DialogProps extends ParentProps {
   readonly title: JSX.Element;
@@ -78,6 +79,7 @@ export const Dialog = (props: DialogProps) => {
         </div>
         {/* A modal dialog covers the page's own notice. */}
         <Show when={!props.isPane}>
+          <LoginNotice />
           <RefusalNotice />
         </Show>
         {props.children}
@@ -176,7 +178,10 @@ export const CardScreen = (
 ) => (
   <main class="splash">
     <h1>{props.title}</h1>
-    <div class="splash-card">{props.children}</div>
+    <div class="splash-card">
+      <LoginNotice />
+      {props.children}
+    </div>
     {props.footer}
   </main>
 );

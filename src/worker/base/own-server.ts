@@ -3,6 +3,8 @@
  * server. The alternative is static hosting, which provides neither a plaza nor access to the mesh
  * (docs/how-to/hosting.md).
  */
+import { identifyResponder } from "../../shared/proxies.ts";
+import { operatorPath } from "../../shared/server-contract.ts";
 
 /**
  * The broker URL of a statically hosted page, set at build time. "" if a nara server serves the
@@ -18,26 +20,56 @@ export interface TextResponse {
   readonly text: string;
 }
 
+/** Dispatched on the global object whenever a login proxy intercepts a request. */
+export const loginRequiredEvent = "nara-login-required";
+
+export type RequestFailure = "login-required" | "unreachable";
+
 const timeoutMs = 8000;
 
 /**
- * Sends an uncached request. Resolves with undefined on a network error or a timeout.
+ * Sends an uncached request. The response may be a reverse proxy's, but never that of a login.
  * @param path relative to the app's base URL
  */
-export async function fetchText(
+export async function fetchFromSite(
   path: string,
   method = "GET",
   body?: string,
+): Promise<Response | RequestFailure> {
+  const response = await fetch(import.meta.env.BASE_URL + path, {
+    method,
+    body: body ?? null,
+    // Login proxies recognise background requests by these headers. Otherwise they start a new
+    // login, whose state cookie can replace that of the login in progress.
+    headers: { accept: "application/json", "x-requested-with": "XMLHttpRequest" },
+    cache: "no-store",
+    redirect: "manual",
+    signal: AbortSignal.timeout(timeoutMs),
+  }).catch(() => undefined);
+  if (response === undefined) return "unreachable";
+  if (identifyResponder(response) !== "login") return response;
+  dispatchEvent(new Event(loginRequiredEvent));
+  return "login-required";
+}
+
+/** Like {@link fetchFromSite}, but resolves with undefined unless the server itself responds. */
+export async function fetchText(
+  path: string,
+  method?: string,
+  body?: string,
 ): Promise<TextResponse | undefined> {
-  try {
-    const response = await fetch(import.meta.env.BASE_URL + path, {
-      method,
-      body: body ?? null,
-      cache: "no-store",
-      signal: AbortSignal.timeout(timeoutMs),
-    });
-    return { status: response.status, text: await response.text() };
-  } catch {
-    return undefined;
-  }
+  const response = await fetchFromSite(path, method, body);
+  if (typeof response === "string" || identifyResponder(response) !== "server") return undefined;
+  return response.text().then(
+    (text) => ({ status: response.status, text }),
+    () => undefined,
+  );
+}
+
+/** Checks whether HTTP requests reach the server. `/healthz` is often exempt from a login. */
+export async function probeServer(): Promise<"reachable" | RequestFailure> {
+  if (!hasServer) return "unreachable";
+  const response = await fetchFromSite(operatorPath, "HEAD");
+  if (typeof response === "string") return response;
+  return response.ok && identifyResponder(response) === "server" ? "reachable" : "unreachable";
 }

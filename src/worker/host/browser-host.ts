@@ -5,13 +5,13 @@
 
 import { after, createSystemClock, systemTime } from "../../adapters/clock.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
-import { createServerTime, fetchTime } from "../../adapters/server-time.ts";
+import { createServerTime, parseDateHeader } from "../../adapters/server-time.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { recoveryCookiePath } from "../../shared/addresses.ts";
 import { capabilitiesHeader } from "../../shared/capabilities.ts";
 import { strangerPolicyHeader } from "../../shared/server-contract.ts";
 import { chooseLocks, createNoopLocks, type Locks } from "../base/locks.ts";
-import { fetchText, hasServer } from "../base/own-server.ts";
+import { fetchFromSite, fetchText, hasServer } from "../base/own-server.ts";
 import { mainWorkerName } from "../base/worker-names.ts";
 import type { NaraFactoryDeps } from "../hosted-nara/browser-ports.ts";
 import { acceptOtherTabs, openBroadcastChannel } from "../messaging/leading-tab.ts";
@@ -92,11 +92,14 @@ function createBrowserHost(scope: WorkerScope, createRuntime: CreateRuntime, loc
   const storage = createHostStorage(createIndexedDbStore(scope.name, () => void storage.check()));
   const policy = trackStrangerPolicy(storage);
   const capabilities = trackCapabilities(storage, hasServer ? undefined : new Set());
-  const fetchServerTime = () =>
-    fetchTime("/healthz", (headers) => {
-      policy.update(headers.get(strangerPolicyHeader));
-      capabilities.update(headers.get(capabilitiesHeader));
-    });
+  const fetchServerTime = async (): Promise<number | undefined> => {
+    // Some proxies respond to this path themselves. Their clock is as good as the server's.
+    const response = await fetchFromSite("healthz", "HEAD");
+    if (typeof response === "string") return undefined;
+    policy.update(response.headers.get(strangerPolicyHeader));
+    capabilities.update(response.headers.get(capabilitiesHeader));
+    return parseDateHeader(response.headers.get("date"));
+  };
   const time = createServerTime({
     device: systemTime,
     after,

@@ -7,6 +7,8 @@
  * and the reloaded page collects it. `ToServiceWorker` calls the ledger `memories`.
  */
 import { retryDownload } from "../../shared/retry-download.ts";
+import { findHeldDownBuild } from "../base/last-update.ts";
+import { probeServer } from "../base/own-server.ts";
 import { updateChannel } from "../base/worker-names.ts";
 
 /**
@@ -19,7 +21,10 @@ export type ToServiceWorker =
   /** The service worker responds on the port that is transferred with this message. */
   | { readonly type: "collect-memories" };
 
-const beforeUpdateEvent = "nara-before-update";
+const saveStateEvent = "nara-save-state";
+
+/** With the backoff of `retryDownload`, this many attempts take 15 s. */
+const failuresUntilReported = 5;
 
 /**
  * Returns undefined where there is no service worker: on pages without HTTPS, and in `npm run dev`.
@@ -39,15 +44,14 @@ const findRegistration = async (): Promise<ServiceWorkerRegistration | undefined
 const post = (worker: ServiceWorker | null, message: ToServiceWorker): void =>
   worker?.postMessage(message);
 
-/**
- * Adds a listener that can save state before {@link reloadForUpdate} reloads the page. The listener
- * must be synchronous.
- */
-export const onBeforeUpdate = (listener: () => void): void =>
-  addEventListener(beforeUpdateEvent, listener);
+/** Adds a synchronous listener that saves state for the page that will replace this one. */
+export const onSaveState = (listener: () => void): void =>
+  addEventListener(saveStateEvent, listener);
+
+export const saveState = (): void => void dispatchEvent(new Event(saveStateEvent));
 
 export function reloadForUpdate(): void {
-  dispatchEvent(new Event(beforeUpdateEvent));
+  saveState();
   location.reload();
 }
 
@@ -62,6 +66,8 @@ export interface UpdateDeps {
    * collectLedger}.
    */
   exportLedger(): Promise<Blob | undefined>;
+  /** Reports whether updates keep failing although the server can be reached. */
+  setFailing(isFailing: boolean): void;
 }
 
 /** Keeps the page up to date with the server's build. Call it once per page. */
@@ -86,11 +92,19 @@ export async function followUpdates(deps: UpdateDeps): Promise<void> {
   });
   if (!isInstalled) await deps.firstScreenShown;
 
+  let failures = 0;
+  const attemptUpdate = async (): Promise<void> => {
+    const result = await installLatest(serviceWorkers).catch(() => "check-failed" as const);
+    const isStuck = result !== "done" && isInstalled && !(await isExpected(result));
+    failures = isStuck ? failures + 1 : 0;
+    deps.setFailing(failures >= failuresUntilReported);
+    if (result !== "done") throw new Error(`Failed to update the service worker: ${result}`);
+  };
   let attempts = new AbortController();
   const checkForUpdate = (): void => {
     attempts.abort();
     attempts = new AbortController();
-    void retryDownload(() => installLatest(serviceWorkers), attempts.signal);
+    void retryDownload(attemptUpdate, attempts.signal);
   };
   checkForUpdate();
   addEventListener("online", checkForUpdate);
@@ -128,22 +142,30 @@ export async function collectLedger(): Promise<Blob | undefined> {
   });
 }
 
+/** Returns whether an outage, an expired login or the hold-down time explains a failure. */
+const isExpected = async (failure: "check-failed" | "install-failed"): Promise<boolean> =>
+  failure === "check-failed"
+    ? (await probeServer()) !== "reachable"
+    : (await findHeldDownBuild()) !== undefined;
+
 /**
  * Installs the server's current build if it differs, and otherwise repairs the cache. Rejects if
- * the check or the install fails.
+ * the service worker's script cannot be loaded.
  */
-async function installLatest(serviceWorkers: ServiceWorkerContainer): Promise<void> {
+async function installLatest(
+  serviceWorkers: ServiceWorkerContainer,
+): Promise<"done" | "install-failed"> {
   // Register on every attempt, because the browser removes a registration whose first install
   // failed.
   const registration = await serviceWorkers.register(
     `${import.meta.env.BASE_URL}service-worker.js`,
   );
-  if (!navigator.onLine) return;
+  if (!navigator.onLine) return "done";
   if (registration.installing === null) await registration.update();
   const next = registration.installing;
-  if (next === null) return post(registration.active, { type: "store-missing" });
-  await reachState(next, ["installed", "redundant"]);
-  if (next.state === "redundant") throw new Error("Failed to install the service worker.");
+  if (next === null) post(registration.active, { type: "store-missing" });
+  else await reachState(next, ["installed", "redundant"]);
+  return next?.state === "redundant" ? "install-failed" : "done";
 }
 
 const reachState = (worker: ServiceWorker, states: readonly ServiceWorkerState[]): Promise<void> =>

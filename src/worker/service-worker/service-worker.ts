@@ -10,11 +10,16 @@ import {
   addPlugins,
   cleanupOutdatedCaches,
   getCacheKeyForURL,
+  matchPrecache,
   type PrecacheEntry,
   precacheAndRoute,
 } from "workbox-precaching";
-import { viewAt } from "../../shared/addresses.ts";
+import { type ViewName, viewAt } from "../../shared/addresses.ts";
 import { buildId } from "../../shared/build-id.ts";
+import { readBuildMarker } from "../../shared/build-marker.ts";
+import { identifyResponder } from "../../shared/proxies.ts";
+import { findHeldDownBuild, recordActivation } from "../base/last-update.ts";
+import { hasServer } from "../base/own-server.ts";
 import type { ToServiceWorker } from "../page/app-updates.ts";
 import { showNotifications } from "./notifications.ts";
 import { offlineLabPage } from "./offline-lab.ts";
@@ -29,26 +34,54 @@ const basePath = new URL(".", location.href).pathname;
 
 const files = [...self.__WB_MANIFEST];
 
+const viewNameAt = ({ pathname }: URL): ViewName | undefined =>
+  pathname.startsWith(basePath) ? viewAt(pathname.slice(basePath.length - 1))?.name : undefined;
+
+/** The views whose paths a login proxy may use too, as in `/?code=…` or `/sign-in?next=…`. */
+const viewsSharedWithLogins: readonly (ViewName | undefined)[] = ["home", "signIn"];
+const loginTimeoutMs = 5000;
+
+// The first listener that responds wins, so this one must precede that of the precache.
+self.addEventListener("fetch", (event) => {
+  const { request } = event;
+  if (request.mode !== "navigate" || request.method !== "GET") return;
+  const url = new URL(request.url);
+  if (url.pathname.replace(/\/$/, "") === `${basePath}lab`)
+    event.respondWith(fetch(request).catch(() => offlineLabPage(url)));
+  else if (hasServer && url.search !== "" && viewsSharedWithLogins.includes(viewNameAt(url)))
+    event.respondWith(serveLoginOrApp(request));
+});
+
+/** Lets a login proxy respond to a navigation. If none does in time, serves the cached app. */
+async function serveLoginOrApp(request: Request): Promise<Response> {
+  const fetched = fetch(request);
+  const response = await new Promise<Response | undefined>((resolve) => {
+    fetched.then(resolve, () => resolve(undefined));
+    setTimeout(resolve, loginTimeoutMs);
+  });
+  if (response && identifyResponder(response) === "login") return response;
+  return (await matchPrecache("index.html")) ?? fetched;
+}
+
 precacheAndRoute(files, {
   // The query string never affects which file is served.
   ignoreURLParametersMatching: [/./],
   // Serve index.html for the app's routes. Other paths, such as `/metrics`, go to the server.
-  urlManipulation: ({ url: { pathname } }) =>
-    pathname.startsWith(basePath) && viewAt(pathname.slice(basePath.length - 1)) !== undefined
-      ? [new URL("index.html", location.href)]
-      : [],
+  urlManipulation: ({ url }) =>
+    viewNameAt(url) === undefined ? [] : [new URL("index.html", location.href)],
 });
 cleanupOutdatedCaches();
 showNotifications(self);
 
-self.addEventListener("fetch", (event) => {
-  const url = new URL(event.request.url);
-  if (url.pathname.replace(/\/$/, "") === `${basePath}lab`)
-    event.respondWith(fetch(event.request).catch(() => offlineLabPage(url)));
-});
+/** Returns whether a download may be cached. `fetch` has checked the hash of all files but HTML. */
+const belongsToBuild = async (path: string, response: Response): Promise<boolean> =>
+  response.ok &&
+  (!path.endsWith(".html") || readBuildMarker(await response.clone().text()) === buildId);
 
 addPlugins([
   {
+    cacheWillUpdate: async ({ request, response }) =>
+      (await belongsToBuild(new URL(request.url).pathname, response)) ? response : undefined,
     // Called when a download fails, or fails its integrity check.
     async handlerDidError({ request, event }) {
       // Bypass the HTTP cache, which also replaces a bad response in it.
@@ -70,33 +103,13 @@ async function storeMissing(): Promise<void> {
     const key = getCacheKeyForURL(url) ?? url;
     if (await cache.match(key)) continue;
     const file = await fetch(url, { integrity }).catch(() => undefined);
-    if (file?.ok) await cache.put(key, file);
+    if (file && (await belongsToBuild(url, file))) await cache.put(key, file);
   }
 }
 
-/**
- * Hold-down time against flapping: a build that was just replaced cannot be reinstalled during this
- * period. In a rolling restart, the servers of a cluster offer two builds, and pages would
- * otherwise reload whenever they reach a server with the other build.
- */
-const holdDownMs = 5 * 60_000;
-/** The name of the cache that stores the `LastUpdate`, and the key of its only entry. */
-const lastUpdateKey = "last-update";
-
-/** The record of the last activation. Other builds read it, so fields may only be added. */
-interface LastUpdate {
-  readonly from: number | undefined;
-  readonly to: number;
-  readonly atMs: number;
-}
-
-const readLastUpdate = async (): Promise<LastUpdate | undefined> =>
-  (await caches.match(lastUpdateKey, { cacheName: lastUpdateKey }))?.json();
-
 async function install(): Promise<void> {
-  const last = await readLastUpdate();
   // The page retries a failed install, so an intentional rollback is only delayed.
-  if (last?.from === buildId && Math.abs(Date.now() - last.atMs) < holdDownMs)
+  if ((await findHeldDownBuild()) === buildId)
     throw new Error("Install postponed: this build was replaced within the hold-down time.");
   await self.skipWaiting();
   // Repeat `skipWaiting`, as a workaround for Chromium: if a page requests a file while the old
@@ -108,10 +121,7 @@ async function install(): Promise<void> {
 async function activate(): Promise<void> {
   // Claiming the clients makes them reload, because pages listen for `controllerchange`.
   await self.clients.claim();
-  const from = (await readLastUpdate())?.to;
-  if (from === buildId) return;
-  const update: LastUpdate = { from, to: buildId, atMs: Date.now() };
-  await (await caches.open(lastUpdateKey)).put(lastUpdateKey, new Response(JSON.stringify(update)));
+  await recordActivation(buildId);
 }
 
 self.addEventListener("install", (event) => event.waitUntil(install()));

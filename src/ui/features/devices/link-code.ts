@@ -14,7 +14,7 @@ import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { VillageCatalogue } from "../../../locales/village-catalogue.ts";
 import type { Result } from "../../../nara/base/result.ts";
 import { erasedMarker } from "../../../shared/server-contract.ts";
-import { fetchText, type TextResponse } from "../../../worker/base/own-server.ts";
+import { fetchText, probeServer, type TextResponse } from "../../../worker/base/own-server.ts";
 import { waitForPendingUpdate } from "../../../worker/page/app-updates.ts";
 import type { CommandResults } from "../../../worker/protocol.ts";
 import type { NaraClient } from "../../base/nara-client.ts";
@@ -22,12 +22,13 @@ import type { NaraClient } from "../../base/nara-client.ts";
 /**
  * Returns the URL fragment, and removes it from the address bar and the tab's history. Waits first
  * if an app update is about to reload the page. A link code works only once, so it must be left for
- * the reloaded page.
+ * the reloaded page. It is also left if the user has to log in at a proxy first.
  */
 export async function takeSecretFromAddress(): Promise<string> {
   const secret = location.hash;
-  await waitForPendingUpdate();
-  if (location.hash === secret) history.replaceState(history.state, "", location.pathname);
+  const [server] = await Promise.all([probeServer(), waitForPendingUpdate()]);
+  if (server !== "login-required" && location.hash === secret)
+    history.replaceState(history.state, "", location.pathname);
   return secret;
 }
 

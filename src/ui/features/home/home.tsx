@@ -97,7 +97,7 @@ export const Home = () => {
 
 /** Warns about a lost connection, a failed postcard, and a wrong clock. */
 const PlazaNotice = () => {
-  const { client, now } = usePage();
+  const { client, now, proxyProblem } = usePage();
   const texts = useTexts("notices");
   const offline = createMemo(() => {
     const { plaza } = client.view;
@@ -120,7 +120,13 @@ const PlazaNotice = () => {
         {(plaza) => (
           <p class="notice-more">
             {offlineText(texts, now(), plaza())}{" "}
-            <Show when={isOfflineByChoice(offline()) || client.settings().plazaUrl !== ""}>
+            <Show
+              when={
+                isOfflineByChoice(offline()) ||
+                client.settings().plazaUrl !== "" ||
+                proxyProblem() === "websockets-blocked"
+              }
+            >
               <Link view="settings" search="?network" class="link">
                 {texts.checkConnection}
               </Link>

@@ -3,6 +3,7 @@
 import { createSignal, Show } from "solid-js";
 import type { FriendView, NeighbourView } from "../../../app/view/view.ts";
 import type { Result } from "../../../nara/base/result.ts";
+import { fetchText } from "../../../worker/base/own-server.ts";
 import { teaseResult, waveResult } from "../../base/action-results.ts";
 import { useTexts } from "../../base/display-context.ts";
 import { iframePathOf } from "../../base/embedding.ts";
@@ -244,9 +245,10 @@ export const StrangerActions = (props: StrangerActionsProps) => {
    * visitor per day.
    */
   const sendPat = async (): Promise<Result<void>> => {
-    const request = fetch(`${iframePathOf(props.nara.name)}/pat`, { method: "POST" });
-    const response = await request.catch(() => undefined);
-    return response?.ok ? { ok: true, value: undefined } : { ok: false, error: notConnected };
+    const response = await fetchText(`${iframePathOf(props.nara.name).slice(1)}/pat`, "POST");
+    return response?.status === 204
+      ? { ok: true, value: undefined }
+      : { ok: false, error: notConnected };
   };
   const pat = () => {
     props.onPat();

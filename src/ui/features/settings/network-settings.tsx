@@ -58,7 +58,7 @@ export const NetworkSettings = (props: { readonly isRequested: boolean }) => {
  * because switching to another plaza discards the nara's events.
  */
 const Plaza = () => {
-  const { client, now, catalogue } = usePage();
+  const { client, now, catalogue, proxyProblem } = usePage();
   const { plaza: texts, common, notices } = catalogue;
   const { feedback, change } = createSettingChanges();
   const [url, setUrl] = createSignal(client.settings().plazaUrl);
@@ -78,6 +78,9 @@ const Plaza = () => {
       <p data-plaza={client.view.plaza.state}>
         <code translate="no">{client.view.plaza.address}</code> · {state()}
       </p>
+      <Show when={proxyProblem() === "websockets-blocked"}>
+        <p class="notice">{texts.webSocketsBlocked}</p>
+      </Show>
       <Show when={client.view.mesh.village > 1}>
         <p>{texts.village(client.view.mesh.village)}</p>
       </Show>
