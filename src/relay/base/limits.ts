@@ -3,8 +3,7 @@
  * is far above what a well-behaved nara needs. Field sizes of protocols and retry delays are
  * defined next to the code that uses them.
  *
- * docs/reference/limits.md is generated from this table, so each limit needs a comment of exactly
- * one line that is written for operators.
+ * docs/reference/limits.md refers operators to this table, so write its comments for them.
  */
 export const kb = 1024;
 export const mb = 1024 * kb;

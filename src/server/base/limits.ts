@@ -1,6 +1,5 @@
 /**
- * The limits of the full server: those of the relay, and those of hosting. As in the relay's table,
- * each limit needs a comment of exactly one line, for docs/reference/limits.md.
+ * The limits of the full server: those of the relay, and those of hosting.
  *
  * Terms used below:
  * - The store is the server's key-value database, and the bus carries messages between the servers

@@ -1,5 +1,5 @@
 /**
- * The server's Prometheus metrics. docs/reference/metrics.md is generated from the help texts. Each
+ * The server's Prometheus metrics. docs/reference/metrics.md is generated from their names. Each
  * server instance has its own registry, so that several can run in one process.
  */
 

@@ -1,7 +1,7 @@
 /**
  * The server's options, which include the relay's. Each row defines the command-line flag, the
- * environment variable, the configuration key, the entry in `--help` and in
- * docs/reference/options.md, the option of `startServer`, and the field in `Options`.
+ * environment variable, the configuration key, the entry in `--help`, the option of `startServer`,
+ * and the field in `Options`.
  */
 
 import * as v from "valibot";

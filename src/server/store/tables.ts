@@ -1,9 +1,6 @@
 /**
  * The catalogue of the store's tables, with their TTLs and capacities. Export, erasure and metrics
- * iterate over it.
- *
- * docs/reference/limits.md is generated from it, so each table needs a comment of exactly one line
- * that is written for operators.
+ * iterate over it, and docs/reference/limits.md refers operators to it.
  */
 
 import { dayMs, minuteMs, secondMs } from "../../relay/base/limits.ts";
