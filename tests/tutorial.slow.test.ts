@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { followTutorial } from "./support/follow-tutorial.ts";
 
-test("the guide's built-in service patches three source files and four text files, compiles with its card, and passes its test", () => {
+test("the guide's built-in service patches three source files and two text files, compiles with its card, and passes its test", () => {
   const folder = mkdtempSync(join(tmpdir(), "nara-tutorial-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const path of ["src", "tests", "bench", "scripts", "package.json", "tsconfig.json"]) {
@@ -14,7 +14,7 @@ test("the guide's built-in service patches three source files and four text file
   symlinkSync(resolve("node_modules"), join(folder, "node_modules"), "junction");
 
   const tutorial = readFileSync("docs/how-to/adding-a-service.md", "utf8");
-  expect(followTutorial(tutorial, folder)).toHaveLength(7);
+  expect(followTutorial(tutorial, folder)).toHaveLength(5);
 
   for (const command of ["npx tsc --checkers 1", "npx vitest run knocks"]) {
     const { status, stdout } = spawnSync(command, { cwd: folder, shell: true, encoding: "utf8" });
