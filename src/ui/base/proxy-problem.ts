@@ -39,10 +39,13 @@ export function trackProxyProblem(client: NaraClient): Accessor<ProxyProblem | u
 }
 
 /** Returns the endpoint that may be failing without an explanation from the server. */
-function findFailingEndpoint({ host, view, settings }: NaraClient): ProbeTarget | undefined {
+function findFailingEndpoint(client: NaraClient): ProbeTarget | undefined {
+  const { status } = client.host();
   // Reading the recovery cookie may have failed.
-  if (host().status === "no-nara") return "http";
-  if (host().status !== "running" || isServerBusy(view) || view.ownName.refusal) return undefined;
+  if (status === "no-nara") return "http";
+  if (status !== "running") return undefined;
+  const { view, settings } = client;
+  if (isServerBusy(view) || view.ownName.refusal) return undefined;
   const { plaza, mesh } = view;
   if (plaza.state === "connecting") return plaza.attempt > 1 ? "/mqtt" : undefined;
   if (plaza.state === "offline" && !isOfflineByChoice(plaza) && settings().plazaUrl === "")
