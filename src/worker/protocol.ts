@@ -32,7 +32,6 @@ export type { GuestView } from "./hosted-nara/guest-nara.ts";
 export type { PageView } from "./hosted-nara/hosted-nara.ts";
 export type { QueuedPostcard } from "./hosted-nara/outbox.ts";
 export type { HostState, ToHost, ToPage } from "./messaging/messages.ts";
-export { isEmptyNewborn } from "./messaging/messages.ts";
 export type { MemoryChoice, SettingChange, Settings } from "./storage/settings.ts";
 export type { StorageState } from "./storage/storage.ts";
 

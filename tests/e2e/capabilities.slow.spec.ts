@@ -55,7 +55,7 @@ test("a server that stores in memory promises nothing that a restart would undo"
   await expect(page.getByText("may bring it back later")).toBeVisible();
   await page.setViewportSize({ width: 390, height: 2000 });
   await deleteNara(page);
-  await expect(page.getByText("Use a recovery link")).toHaveCount(0);
+  await expect(page.getByText("Code or recovery link")).toHaveCount(0);
   await expect(page.getByText("Your nara has been deleted.")).toHaveCount(0);
 });
 

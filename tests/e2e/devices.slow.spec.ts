@@ -18,6 +18,7 @@ import {
   expectOwnName,
   openView,
   shortName,
+  timeline,
   visit,
   visitAfterBirth,
 } from "./support/nara-page.ts";
@@ -146,7 +147,7 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
     await inspect(phone, "newborn");
     await signIn.click();
     await button(phone, "Sign in with a passkey").click();
-    await expect(phone.getByRole("region", { name: "Nara found" })).not.toContainText("replaces");
+    await expect(phone.getByRole("region", { name: "Nara found" })).not.toContainText("replace");
     await inspect(phone, "found");
     await continueAs(phone, ana);
     expect(await exportData(phone)).toEqual(data);
@@ -174,7 +175,7 @@ test("signing out shows a warning, and clears all data in every tab", async ({ p
   await button(page, "Sign out anyway").click();
   await Promise.all(reloads);
   for (const tab of [page, otherTab])
-    await expect(tab.getByRole("heading", { name: "I already have a nara" })).toBeVisible();
+    await expect(tab.getByRole("heading", { name: "Sign in" })).toBeVisible();
   await inspect(page, "signed-out");
   const { cookies, origins } = await context.storageState({ indexedDB: true });
   expect(cookies).toEqual([]);
@@ -197,28 +198,36 @@ test("signing out shows a recovery link that the user may not have saved", async
   await inspect(page, "save-link");
 });
 
-test("linking discards a new nara without data, and turning sync off warns on both devices", async ({
+test("linking is confirmed on both devices and leaves no throwaway nara, and turning sync off warns on both devices", async ({
   page: phone,
   browser,
 }) => {
+  const name = await visitWithCookie(phone, url);
+  await openView(phone, "/");
   const laptop = await browser.newPage();
-  await visitAfterBirth(laptop, url);
+  const throwaway = await visitAfterBirth(laptop, url);
+  const rowsOn = (page: Page) => timeline(page).filter({ hasText: shortName(throwaway) });
+  await expect(rowsOn(phone).first()).toBeVisible();
+  const stored = JSON.stringify(await laptop.context().storageState({ indexedDB: true }));
+  const throwawaySoul = /"soul":"(\w+)"/.exec(stored)?.[1] ?? "";
   await laptop.reload();
   const signIn = laptop.getByRole("link", { name: "I already have a nara" });
   await signIn.click();
-  await laptop.getByText("Use another device").click();
 
-  const name = await visitAfterBirth(phone, url);
   await openSetting(phone, "Add a device");
   const code = await shownCode(phone);
   await expect(phone.getByText("Don't share it")).toBeVisible();
   await expect(phone.getByLabel("Code", { exact: true })).toHaveCount(0);
   await button(phone, "Enter a code instead").scrollIntoViewIfNeeded();
   await inspect(phone, "add-device");
-  await laptop.getByLabel("Code", { exact: true }).fill(code);
+  await laptop.getByLabel("Code or recovery link").fill(code);
   await button(laptop, "Continue").click();
+  await expect(button(laptop, "Continue as Ana")).toBeVisible();
   await continueAs(laptop, name);
-  await expect(useHereButton(phone)).toBeVisible();
+  await expect(laptop.getByText("You're signed in as Ana. Everything")).toBeInViewport();
+  await expect(phone.getByRole("heading", { name: "Device added" })).toBeVisible();
+  await inspect(phone, "device-added");
+  await expect(rowsOn(laptop)).toHaveCount(0);
   await expect(phone.getByText("Sync is off")).toHaveCount(0);
   await expect(signIn).toHaveCount(0);
   await openView(laptop, "/settings");
@@ -231,26 +240,81 @@ test("linking discards a new nara without data, and turning sync off warns on bo
   await expect(laptop.getByText("Bring back")).toHaveCount(0);
   await useHereButton(phone).click();
   await expect(laptop.getByText("each letter reaches only one device.")).toBeVisible();
+  await expect(laptop.getByText("Device added")).toHaveCount(0);
   await laptop.context().close();
+  await openView(phone, "/");
+  await expect(timeline(phone).first()).toBeVisible();
+  await expect(rowsOn(phone)).toHaveCount(0);
 
   await phone.goto(`${url}/sign-in#${code}`);
   await expect(phone.getByText("This code is wrong, used, expired")).toBeVisible();
+
+  // The server has erased the throwaway nara.
+  await phone.getByText("Use a backup file").click();
+  await phone.getByLabel("Or paste its contents").fill(throwawaySoul);
+  await button(phone, "Check").click();
+  await button(phone, `Continue as ${shortName(throwaway)}`).click();
+  await expect(phone.getByRole("heading", { name: "has been deleted" })).toBeVisible();
 });
 
-test("a recovery link asks for confirmation before it replaces a nara that has user data", async ({
+test("a stranger's recovery link with the user's nickname is shown as a different nara", async ({
   page,
   browser,
 }) => {
   const stranger = await browser.newPage();
-  await visitAfterBirth(stranger, url);
+  const impostor = await visitWithCookie(stranger, url);
   await openSetting(stranger, "Recovery");
   await button(stranger, "Show recovery link").click();
   const name = await visitWithCookie(page, url);
   await page.goto(await shownCode(stranger));
-  await expect(page.getByText(`It will replace ${name}`)).toBeVisible();
+  await expect(page.getByText("This is a different nara from Ana")).toBeVisible();
+  await expect(button(page, `Continue as Ana (${impostor})`)).toBeVisible();
+  await inspect(page, "impostor");
   await button(page, "Cancel").click();
   await expectOwnName(page, name);
   await stranger.context().close();
+});
+
+test("a fresh device offers one action for a link, a backup or a soul, and confirms it", async ({
+  page,
+  browser,
+}) => {
+  test.setTimeout(240_000);
+  const name = await visitWithCookie(page, url);
+  await openSetting(page, "Recovery");
+  await button(page, "Show recovery link").click();
+  const link = await shownCode(page);
+  const download = page.waitForEvent("download");
+  await button(page, "Save a backup").click();
+  const file = await (await download).path();
+  const [soul = "", userData] = readFileSync(file, "utf8").split("\n");
+  const openForm = async (device: Page): Promise<void> => {
+    await device.goto(`${url}/sign-in`);
+    await device.getByText("Use a backup file").click();
+  };
+  const paste = (text: string) => async (device: Page) => {
+    await openForm(device);
+    await device.getByLabel("Or paste its contents").fill(text);
+    await button(device, "Check").click();
+  };
+  const choose = (device: Page) =>
+    openForm(device).then(() => device.getByLabel("Backup file").setInputFiles(file));
+
+  for (const [way, begin, shown, confirmation] of [
+    ["link", (device: Page) => device.goto(link), "Ana", "Everything from"],
+    ["file", choose, "Ana", "Your backup has been restored."],
+    ["long-text", paste(soul.padEnd(2000) + userData), "Ana", "Your backup has been restored."],
+    ["soul", paste(soul), shortName(name), "Everything from"],
+  ] as const) {
+    const device = await browser.newPage();
+    await begin(device);
+    await expect(device.getByRole("button")).toHaveText([`Continue as ${shown}`, "Cancel"]);
+    await inspect(device, `${way}-found`);
+    await continueAs(device, name);
+    await expect(device.getByText(`You're signed in as Ana. ${confirmation}`)).toBeInViewport();
+    await inspect(device, `${way}-done`);
+    await device.context().close();
+  }
 });
 
 test("an embed on the same site neither sends nor uses the recovery cookie", async ({ page }) => {

@@ -84,7 +84,7 @@ test("deleting a nara clears all its tabs, and its other devices, links and frie
     await openSetting(friend, "I already have a nara");
     await friend.getByText("Use a backup file").click();
     await friend.locator("#soul-file").setInputFiles(backup);
-    await friend.locator(".found button.danger").click();
+    await friend.getByRole("button", { name: "Continue as" }).click();
     await expect(friend.getByRole("heading", { name: /has been deleted/ })).toBeVisible();
     await inspect(friend, "backup");
     await button(friend, `Bring back ${shortName(ben)}`).click();

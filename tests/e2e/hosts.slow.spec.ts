@@ -4,7 +4,7 @@
  */
 import { expect, type Page, test } from "@playwright/test";
 import { startBroker, type TestBroker } from "./support/broker.ts";
-import { shortName, timeline, visit, visitAfterBirth } from "./support/nara-page.ts";
+import { timeline, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let broker: TestBroker;
@@ -33,8 +33,11 @@ test("when the leader tab closes, another tab takes over the nara with its event
   const first = await context.newPage();
   const name = await visitAfterBirth(first, server.url);
   const neighbour = await browser.newPage();
-  const neighbourName = await visit(neighbour, server.url);
-  const diaryEntries = (tab: Page) => timeline(tab).filter({ hasText: shortName(neighbourName) });
+  await visitAfterBirth(neighbour, server.url);
+  // The diary omits a short visit by a nara without a nickname.
+  await neighbour.locator("#own-name").fill("Benita");
+  await neighbour.keyboard.press("Enter");
+  const diaryEntries = (tab: Page) => timeline(tab).filter({ hasText: "Benita" });
   await expect(diaryEntries(first)).not.toHaveCount(0);
   await neighbour.close({ runBeforeUnload: true });
 

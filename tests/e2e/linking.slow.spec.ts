@@ -51,8 +51,7 @@ test("either device can show the code, and the nara stays online", async ({ page
   // A computer without a camera shows a code, and the phone scans it.
   const desktop = await phoneBrowser.newPage();
   await desktop.goto(`${server.url}/sign-in`);
-  await desktop.getByText("Use another device").click();
-  await expect(desktop.getByLabel("Code", { exact: true })).toBeVisible();
+  await expect(desktop.getByLabel("Code or recovery link")).toBeVisible();
   await expect(qrCode(desktop)).toHaveCount(0);
   await desktop.getByRole("button", { name: "Show a code instead" }).click();
   showToCamera(cameraFile, await pixelsOf(qrCode(desktop)));
@@ -60,7 +59,7 @@ test("either device can show the code, and the nara stays online", async ({ page
   await phone.getByRole("button", { name: "Enter a code instead" }).click();
   await phone.getByRole("button", { name: "Scan" }).click();
   await continueAs(desktop, name);
-  await expect(useHereButton(phone)).toBeVisible();
+  await expect(phone.getByRole("heading", { name: "Device added" })).toBeVisible();
 
   expect(await lifeOf(name)).toMatchObject({ online: "ONLINE" });
   const chaus = broker
@@ -85,7 +84,7 @@ test("an installed app on an iPhone asks for the link code from Safari, and show
   await expect(app.getByText("Is your nara in Safari?")).toBeVisible();
   await expect(app.getByRole("button", { name: "Start with a new nara" })).toBeInViewport();
   await expect(qrCode(app)).toHaveCount(0);
-  await app.getByLabel("Code", { exact: true }).fill(await shownCode(safari));
+  await app.getByLabel("Code or recovery link").fill(await shownCode(safari));
   await app.getByRole("button", { name: "Continue" }).click();
   await continueAs(app, name);
   await expect(useHereButton(safari)).toBeVisible();

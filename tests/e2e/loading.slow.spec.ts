@@ -38,6 +38,7 @@ for (const width of [390, 1280]) {
     gateway.clearFault();
     await page.locator("[data-me]").waitFor();
     expect(await measure()).toEqual(before);
+    await expect(patButton(page)).toBeFocused();
   });
 }
 

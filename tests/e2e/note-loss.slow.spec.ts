@@ -28,7 +28,7 @@ async function moveToPhone(page: Page, browser: Browser): Promise<Page> {
   const code = await page.locator(".link-code code").textContent();
   const phone = await browser.newPage();
   await phone.goto(`${server.url}/sign-in#${code?.replaceAll(" ", "")}`);
-  await phone.getByRole("button", { name: `Continue as ${name}` }).click();
+  await phone.getByRole("button", { name: `Continue as ${shortName(name)}` }).click();
   return phone;
 }
 

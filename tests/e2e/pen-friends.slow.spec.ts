@@ -143,7 +143,7 @@ test("two users become friends, write across a server restart, play, and keep th
     await page.getByText("Add a device", { exact: true }).click();
     const code = await page.locator(".link-code code").textContent();
     await moved.goto(`${server.url}/sign-in#${code?.replaceAll(" ", "")}`);
-    await button(moved, `Continue as ${ana}`).click();
+    await moved.getByRole("button", { name: "Continue as" }).click();
     await expectOwnName(moved, ana);
   });
   await openView(moved, `/letters/${ben}`);
@@ -161,7 +161,7 @@ test("two users become friends, write across a server restart, play, and keep th
     await page.locator("summary").getByText("I already have a nara").click();
     await page.getByText("Use a backup file").click();
     await page.getByLabel("Backup file").setInputFiles(backup);
-    await button(page, `Restore ${ana}`).click();
+    await page.getByRole("button", { name: "Continue as" }).click();
     await expect(page.getByRole("dialog")).toHaveCount(0);
     await expectOwnName(page, ana);
     await openView(page, `/letters/${ben}`);

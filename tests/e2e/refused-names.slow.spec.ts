@@ -107,7 +107,7 @@ test("a backup from before a change of name follows it without asking", async ({
   await openSetting(laptop, "I already have a nara");
   await laptop.getByText("Use a backup file").click();
   await laptop.locator("#soul-file").setInputFiles(backup);
-  await laptop.locator(".found button.danger").click();
+  await laptop.getByRole("button", { name: "Continue as" }).click();
   await expectOwnName(laptop, name);
   await expect(notice(laptop)).toContainText("The name quiet-fern was taken");
 });

@@ -39,7 +39,6 @@ test("a backup restores a nara after its user has started over", async ({ page }
   await page.getByRole("link", { name: `Bring back ${shortName(name)}` }).click();
   await expect(page.getByRole("button", { name: `Bring back ${shortName(name)}` })).toBeVisible();
 
-  await expect(page.getByText("Restore a backup")).toHaveCount(0);
   await page.locator("summary").getByText("I already have a nara").click();
   await page.getByText("Use a backup file").click();
   await page.getByLabel("Backup file").setInputFiles({
@@ -47,7 +46,7 @@ test("a backup restores a nara after its user has started over", async ({ page }
     mimeType: "text/plain",
     buffer: await readFile(await backup.path()),
   });
-  await page.getByRole("button", { name: `Restore ${name}` }).click();
+  await page.getByRole("button", { name: `Continue as ${shortName(name)}` }).click();
   await expect.poll(() => naraNameOn(page)).toBe(name);
 });
 

@@ -92,7 +92,7 @@ test("a soul that is imported in another browser recovers its note", async ({ br
   await newSettings.getByLabel("Or paste its contents").fill(soul ?? "");
   await newSettings.getByRole("button", { name: "Check" }).click();
   await expect(newSettings.getByText("Your notebook has unsaved text")).toBeVisible();
-  await newSettings.getByRole("button", { name: `Restore ${first.name}` }).click();
+  await newSettings.getByRole("button", { name: "Continue as" }).click();
   await expect.poll(() => naraNameOn(second.page)).toBe(first.name);
   await expect(newSettings).toHaveCount(0);
 

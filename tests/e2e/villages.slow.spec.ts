@@ -306,7 +306,7 @@ test("a guest whose adoption is not confirmed stays on the website", async () =>
   const page = await visit();
   const name = await ownName(page);
   const home = await startAdoption(page);
-  await expect(home.getByRole("button", { name: `Keep ${name}` })).toBeVisible();
+  await expect(home.getByRole("button", { name: `Keep ${shortName(name)}` })).toBeVisible();
   await expect(home.getByRole("heading", { name: "Keep this nara" })).toBeVisible();
   await home.reload();
   await expect(home.getByText("Your nara didn't arrive.")).toBeVisible();
@@ -321,10 +321,13 @@ test("a visitor who adopts a guest is warned that the website can recognise it, 
   const name = await ownName(page);
   const home = await startAdoption(page);
   await expect(home.getByText("that site can still recognise it")).toBeVisible();
+  await expect(home.getByRole("button")).toHaveText([`Keep ${shortName(name)}`, "Cancel"]);
+  await home.screenshot({ path: test.info().outputPath("keep.png") });
   // Leave the website first, because the visitor may confirm long afterwards.
   await page.goto("about:blank");
-  await home.getByRole("button", { name: `Keep ${name}` }).click();
+  await home.getByRole("button", { name: `Keep ${shortName(name)}` }).click();
   await expectOwnName(home, name);
+  await expect(home.getByText(`${shortName(name)} has moved in`)).toBeVisible();
   await page.goto(website.url);
   await expect(
     iframeOn(page).getByText(`${shortName(name)} has moved to its own page`),
@@ -405,7 +408,7 @@ test("an adopted guest is also replaced if the browser denies storage to the ifr
   await page.goto(website.url);
   const name = await ownName(page);
   const home = await startAdoption(page);
-  await home.getByRole("button", { name: `Keep ${name}` }).click();
+  await home.getByRole("button", { name: `Keep ${shortName(name)}` }).click();
   await expectOwnName(home, name);
   await page.bringToFront();
   await expect(

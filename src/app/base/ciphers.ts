@@ -7,7 +7,8 @@ import * as v from "valibot";
 import type { Random } from "../../nara/base/ports.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { decodeBase64, encodeBase64 } from "../../nara/codec/base64.ts";
-import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { fromUtf8, utf8, utf8Length } from "../../nara/codec/utf8.ts";
+import { cleanNickname } from "../../nara/codec/written-text.ts";
 import { type Identity, identityOf } from "../../nara/identity/identity.ts";
 import { nonceLength, seal, symmetricKey, unseal } from "../../nara/identity/seal.ts";
 
@@ -43,26 +44,53 @@ export function createTextCipher(
   };
 }
 
-const contentSchema = v.object({ soul: v.string(), name: v.string() });
+/** The content of a wrapped soul. */
+export interface LabelledIdentity extends Identity {
+  /** Helps the user recognise the nara. It proves nothing, because anybody can wrap a soul. */
+  readonly nickname?: string | undefined;
+}
+
+const contentSchema = v.object({
+  soul: v.string(),
+  name: v.string(),
+  nickname: v.optional(v.pipe(v.string(), v.transform(cleanNickname))),
+});
+
+/** A longer nickname is omitted, so that a wrapped soul never exceeds `maxWrappedSoulBytes`. */
+const maxLabelBytes = 384;
+
+/** Returns the nickname as a wrapped soul carries it. */
+export const labelOf = (nickname: string | undefined): string | undefined =>
+  nickname && utf8Length(nickname) <= maxLabelBytes ? nickname : undefined;
 
 const cipherOf = (key: string, random: Random) =>
   createTextCipher(utf8(key), "nara:wrapped-soul:v1", random);
 
 /**
- * Encrypts a soul and its name, and returns base64. `key` is a recovery key, or the one-time code
+ * Encrypts a soul and its names, and returns base64. `key` is a recovery key, or the one-time code
  * that links a new device. The key must have high entropy, because no key stretching is applied.
  * The server stores the result under the SHA-256 hash of `key`. That hash does not reveal the
  * cipher key (docs/explanation/user-data.md).
  */
-export const wrapSoul = ({ soulText, name }: Identity, key: string, random: Random): string =>
-  cipherOf(key, random).encrypt(JSON.stringify({ soul: soulText, name }));
+export const wrapSoul = (
+  { soulText, name, nickname }: LabelledIdentity,
+  key: string,
+  random: Random,
+): string =>
+  cipherOf(key, random).encrypt(
+    JSON.stringify({ soul: soulText, name, nickname: labelOf(nickname) }),
+  );
 
 /**
  * Decrypts the output of {@link wrapSoul}. Returns undefined if the key is wrong or the data is
  * corrupt.
  */
-export function unwrapSoul(wrapped: string, key: string, random: Random): Identity | undefined {
+export function unwrapSoul(
+  wrapped: string,
+  key: string,
+  random: Random,
+): LabelledIdentity | undefined {
   const content = parseJsonAs(contentSchema, cipherOf(key, random).decrypt(wrapped));
   const identity = content && identityOf(content);
-  return identity?.ok ? identity.value : undefined;
+  return identity?.ok ? { ...identity.value, nickname: content?.nickname } : undefined;
 }

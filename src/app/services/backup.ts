@@ -6,8 +6,9 @@ import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import { type AppTexts, appPorts } from "../base/app-ports.ts";
-import { recordSchema } from "../user-data/records.ts";
+import { type DataRecord, recordKey, recordSchema } from "../user-data/records.ts";
 import { type UserData, userDataService } from "../user-data/user-data.ts";
+import { preferences } from "./user-data/preferences.ts";
 
 const snapshotSchema = v.object({ owner: v.string(), records: v.array(recordSchema) });
 
@@ -24,6 +25,13 @@ export function parseSnapshot(
   const snapshot = parseJsonAs(snapshotSchema, json);
   if (snapshot === undefined) return err(damagedBackup);
   return snapshot.owner === publicKey ? ok(snapshot) : err(foreignBackup);
+}
+
+/** Returns the nickname among the records of an export, if there is one. */
+export function findNickname(records: readonly DataRecord[]): string | undefined {
+  const record = records.find(({ key }) => key === recordKey(preferences, "nickname"));
+  const parsed = v.safeParse(preferences.schema, record?.value);
+  return parsed.success ? parsed.output.nickname : undefined;
 }
 
 /** Exports the user data of the nara with `publicKey`. Does not need a running nara. */

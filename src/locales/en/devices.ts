@@ -17,6 +17,7 @@ export const linkErrors = {
 export const devices = {
   code: {
     label: "Code",
+    orLink: "Code or recovery link",
     invalid: "That code doesn't look right. Check all 21 characters for typos.",
     enterInstead: "Enter a code instead",
     showInstead: "Show a code instead",
@@ -38,9 +39,11 @@ export const devices = {
     scanThere: "Scan this code with your other device to use your nara there too.",
     preparing: "Getting a code…",
     newCode: "Get a new code",
-    /** @param host where the QR code leads. Undefined if there is no QR code */
-    typeThere: (host: string | undefined) =>
-      `${host === undefined ? "Open this page" : `Or open ${host}`} on your other device, choose “I already have a nara” and enter this code:`,
+    typeThere: <Part>(address: Part) => [
+      "To type the code, open ",
+      address,
+      " on your other device:",
+    ],
     openHere: (host: string) => `Open ${host} on this device`,
     warning:
       "The code works once and expires in five minutes. Don't share it: anyone who has it can take your nara.",
@@ -65,13 +68,9 @@ export const devices = {
   signIn: {
     title: "I already have a nara",
     passkey: "Sign in with a passkey",
-    link: "Use a recovery link",
-    device: "Use another device",
     file: "Use a backup file",
-    pasteLink: "Paste your recovery link",
     openThere: "On your other device, go to Me › Settings › Add a device.",
     enterThere: "Choose “Enter a code instead” there, then scan or type this code:",
-    enterHere: "Then scan or type the code it shows.",
     stillInSafari:
       "Is your nara in Safari? Open it there, go to Me › Settings › Add a device, then copy the code and paste it here.",
     continue: "Continue",
@@ -79,10 +78,11 @@ export const devices = {
   },
   found: {
     title: "Nara found",
-    ready: (name: string) =>
-      `This is ${name}. Only continue if it's yours. If someone sent you this link or code, they could read everything you write.`,
+    caution:
+      "Only continue if this link, code or file is your own. Anyone can give a nara your name, and if someone sent you this one, they could read everything you write.",
+    same: "You're already using this nara here.",
     replaces: (name: string) =>
-      `It will replace ${name} on this device. You can bring it back in Settings.`,
+      `This is a different nara from ${name}, the one you use here. It will replace ${name}, which you can bring back in Settings with its friends and letters.`,
     accept: (name: string) => `Continue as ${name}`,
     cancel: "Cancel",
   },
@@ -94,9 +94,20 @@ export const devices = {
     title: "Keep this nara",
     nothingThere:
       "Your nara didn't arrive. Go back to the website and choose “Keep this nara” again.",
-    ready: (name: string) =>
-      `${name} is ready to move in. Only continue if you chose “Keep this nara” on a website yourself. Its name stays the same, so that site can still recognise it.`,
+    caution:
+      "Only continue if you chose “Keep this nara” on a website yourself. Its name stays the same, so that site can still recognise it.",
     accept: (name: string) => `Keep ${name}`,
+  },
+  signedIn: {
+    as: (name: string) => `You're signed in as ${name}.`,
+    adopted: (name: string) => `${name} has moved in, and is now your nara.`,
+    restored: "Your backup has been restored.",
+    data: {
+      here: "Everything from your online backup is here.",
+      pending: "Waiting for your online backup…",
+      partial: "Some things may be missing.",
+      none: "It has no online backup here. If friends or letters are missing, use a backup file.",
+    },
   },
   offer: {
     reason: "Make sure you can get your nara back if you lose this device.",
@@ -170,19 +181,21 @@ export const devices = {
   },
   noNara: {
     reasons: {
-      requested:
-        "A nara is a little creature that lives in your browser. It makes friends while you're here and dreams while you're away.",
       unavailable:
         "Can't reach the server. If you had a nara in this browser, it'll be back as soon as the connection is.",
       "not-found":
         "You had a nara in this browser, but its backup couldn't be found. Try again later, or sign in another way.",
       erased: "Your nara has been deleted.",
     },
+    newHere: "New here? A nara is a little creature that lives in your browser.",
     startAnew: "Start with a new nara",
   },
   otherDevice: {
     title: "Your nara is open on another device",
     explanation: (name: string) => `${name} can only be awake on one device at a time.`,
+    linkedTitle: "Device added",
+    linked: (name: string) =>
+      `${name} is now signed in on your other device too. It's awake on one device at a time: the one you opened last.`,
     syncOff: "Sync is off, so each letter reaches only one device.",
     useHere: "Use here",
   },

@@ -184,30 +184,24 @@ export const backup = {
   downloaded: (file: string) => `Downloaded ${file}.`,
   file: "Backup file",
   pasted: "Or paste its contents",
-  name: "Name",
-  nameHint: "Leave blank to use the name it was born with.",
+  name: "Custom name",
+  nameHint: "Leave blank unless it has a network name that you chose, like quiet-fern.",
   check: "Check",
   tooLarge: "That file is too big to be a backup. Choose another one.",
   nothingChosen: "Choose a backup file or paste its contents.",
-  whose: (name: string) => `This is ${name}.`,
   brokenBond: "It used to have a different name, so others may not recognise it.",
-  same: "You're already using this nara, so there's nothing to restore.",
-  replaces: (name: string) =>
-    `This replaces ${name}. You can bring it back in Settings, though its memories will be gone.`,
   onlySoul:
     "Your friends, letters, note and album couldn't be read, so this backup doesn't include them.",
   friendsStay:
     "Your friends, letters, note and album stay with your current nara. Back it up to keep them.",
   savePresent: (name: string) => `Save a backup of ${name}`,
-  confirm: (name: string) => `Restore ${name}`,
 };
 
 /** The screen that is shown when the stored nara cannot be read. */
 export const unreadable = {
   title: "Couldn't read your saved nara",
-  nothingChanges: "Nothing will change until you restore a backup or create a new nara.",
+  nothingChanges: "Nothing will change until you sign in or create a new nara.",
   stored: "Saved data",
-  importTitle: "Restore a backup",
   createTitle: "Or create a new nara",
   warning: "This overwrites the saved data. Copy it first in case you need it.",
   confirm: "Overwrite and create",

@@ -18,6 +18,7 @@ export const linkErrors = {
 export const devices: typeof english.devices = {
   code: {
     label: "Código",
+    orLink: "Código o enlace de recuperación",
     invalid: "El código no es correcto. Revisa sus 21 caracteres.",
     enterInstead: "Introducir un código",
     showInstead: "Mostrar un código",
@@ -39,8 +40,7 @@ export const devices: typeof english.devices = {
     scanThere: "Escanea este código con tu otro dispositivo para usar tu nara también allí.",
     preparing: "Generando un código…",
     newCode: "Generar otro código",
-    typeThere: (host) =>
-      `${host === undefined ? "Abre esta página" : `O abre ${host}`} en tu otro dispositivo, elige «Ya tengo un nara» y escribe este código:`,
+    typeThere: (address) => ["Para escribir el código, abre ", address, " en tu otro dispositivo:"],
     openHere: (host) => `Abrir ${host} en este dispositivo`,
     warning:
       "El código es de un solo uso y caduca en cinco minutos. No lo compartas: quien lo tenga puede quedarse con tu nara.",
@@ -65,13 +65,9 @@ export const devices: typeof english.devices = {
   signIn: {
     title: "Ya tengo un nara",
     passkey: "Iniciar sesión con llave de acceso",
-    link: "Usar un enlace de recuperación",
-    device: "Usar otro dispositivo",
     file: "Usar una copia de seguridad",
-    pasteLink: "Pega tu enlace de recuperación",
     openThere: "En tu otro dispositivo, ve a Yo › Ajustes › Añadir un dispositivo.",
     enterThere: "Elige allí «Introducir un código» y escanea o escribe este:",
-    enterHere: "Luego escanea o escribe el código que aparezca.",
     stillInSafari:
       "¿Tienes tu nara en Safari? Ábrelo allí, ve a Yo › Ajustes › Añadir un dispositivo, copia el código y pégalo aquí.",
     continue: "Continuar",
@@ -79,18 +75,31 @@ export const devices: typeof english.devices = {
   },
   found: {
     title: "Nara encontrado",
-    ready: (name) =>
-      `Es ${name}. Continúa solo si es tuyo. Si alguien te ha enviado este enlace o código, podría leer todo lo que escribas.`,
-    replaces: (name) => `Reemplazará a ${name} en este dispositivo. Puedes recuperarlo en Ajustes.`,
+    caution:
+      "Continúa solo si este enlace, código o archivo es tuyo. Cualquiera puede ponerle tu nombre a un nara y, si alguien te ha enviado este, podría leer todo lo que escribas.",
+    same: "Ya estás usando este nara aquí.",
+    replaces: (name) =>
+      `Este nara no es ${name}, el que usas aquí. Reemplazará a ${name}, que podrás recuperar en Ajustes con sus amigos y sus cartas.`,
     accept: (name) => `Continuar como ${name}`,
     cancel: "Cancelar",
   },
   adoption: {
     title: "Quédate con este nara",
     nothingThere: "Tu nara no ha llegado. Vuelve a la web y elige otra vez «Quedarme este nara».",
-    ready: (name) =>
-      `${name} ya puede mudarse aquí. Continúa solo si fuiste tú quien eligió «Quedarme este nara» en una web. Conservará su nombre, así que esa web podrá reconocerlo.`,
+    caution:
+      "Continúa solo si fuiste tú quien eligió «Quedarme este nara» en una web. Conservará su nombre, así que esa web podrá reconocerlo.",
     accept: (name) => `Quedarme con ${name}`,
+  },
+  signedIn: {
+    as: (name) => `Has iniciado sesión como ${name}.`,
+    adopted: (name) => `${name} se ha mudado aquí y ya es tu nara.`,
+    restored: "Tu copia de seguridad se ha restaurado.",
+    data: {
+      here: "Ya tienes aquí todo lo de tu copia en línea.",
+      pending: "Esperando tu copia en línea…",
+      partial: "Puede que falten algunas cosas.",
+      none: "No tiene copia en línea en este sitio. Si faltan amigos o cartas, usa una copia de seguridad.",
+    },
   },
   offer: {
     reason: "Asegúrate de poder recuperar a tu nara si pierdes este dispositivo.",
@@ -168,19 +177,21 @@ export const devices: typeof english.devices = {
   },
   noNara: {
     reasons: {
-      requested:
-        "Un nara es una criaturita que vive en tu navegador. Hace amigos cuando estás y sueña cuando te vas.",
       unavailable:
         "No se puede conectar con el servidor. Si tenías un nara en este navegador, volverá en cuanto haya conexión.",
       "not-found":
         "Tenías un nara en este navegador, pero no se encuentra su copia. Inténtalo más tarde o inicia sesión de otra forma.",
       erased: "Tu nara se ha eliminado.",
     },
+    newHere: "¿Es tu primera vez? Un nara es una criaturita que vive en tu navegador.",
     startAnew: "Empezar con un nara nuevo",
   },
   otherDevice: {
     title: "Tu nara está abierto en otro dispositivo",
     explanation: (name) => `${name} solo puede estar despierto en un dispositivo a la vez.`,
+    linkedTitle: "Dispositivo añadido",
+    linked: (name) =>
+      `${name} ya está también en tu otro dispositivo. Solo está despierto en uno a la vez: el último en el que lo abriste.`,
     syncOff: "La sincronización está desactivada. Cada carta llega a un solo dispositivo.",
     useHere: "Usar aquí",
   },

@@ -179,28 +179,22 @@ export const backup: typeof english.backup = {
   downloaded: (file) => `Se ha descargado ${file}.`,
   file: "Copia de seguridad",
   pasted: "O pega su contenido",
-  name: "Nombre",
-  nameHint: "Déjalo en blanco para usar el nombre con el que nació.",
+  name: "Nombre personalizado",
+  nameHint: "Déjalo en blanco, salvo que hayas elegido su nombre en la red, como quiet-fern.",
   check: "Comprobar",
   tooLarge: "Ese archivo es demasiado grande para ser una copia. Elige otro.",
   nothingChosen: "Elige una copia de seguridad o pega su contenido.",
-  whose: (name) => `Es ${name}.`,
   brokenBond: "Antes se llamaba de otra forma, así que puede que no lo reconozcan.",
-  same: "Ya estás usando este nara, así que no hay nada que restaurar.",
-  replaces: (name) =>
-    `Reemplazará a ${name}. Puedes recuperarlo en Ajustes, aunque perderá sus recuerdos.`,
   onlySoul: "La copia no incluye tus amigos, cartas, nota ni álbum, porque no se pudieron leer.",
   friendsStay:
     "Tus amigos, cartas, nota y álbum se quedan con tu nara actual. Guarda una copia para no perderlos.",
   savePresent: (name) => `Guardar una copia de ${name}`,
-  confirm: (name) => `Restaurar a ${name}`,
 };
 
 export const unreadable: typeof english.unreadable = {
   title: "No se pudo leer tu nara",
-  nothingChanges: "No cambiará nada hasta que restaures una copia o crees un nara nuevo.",
+  nothingChanges: "No cambiará nada hasta que inicies sesión o crees un nara nuevo.",
   stored: "Datos guardados",
-  importTitle: "Restaura una copia",
   createTitle: "O crea un nara nuevo",
   warning: "Se sobrescribirán los datos guardados. Cópialos antes, por si acaso.",
   confirm: "Sobrescribir y crear",

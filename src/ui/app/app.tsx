@@ -48,8 +48,27 @@ export async function renderApp(
   const catalogue = await translateDocument(window, language);
   // Yield, because evaluating the script and rendering would be one long task on a slow phone.
   await new Promise((resolve) => setTimeout(resolve));
+  retainFocus(root);
   root.replaceChildren();
   render(() => <App {...props} catalogue={catalogue} />, root);
+}
+
+/**
+ * The starting screen is remounted and then replaced while the app renders, which drops the focus.
+ * If its only control, the nara, had the focus, this function passes it on.
+ */
+function retainFocus(root: HTMLElement): void {
+  const screen = root.querySelector("main");
+  let hadFocus = screen?.contains(document.activeElement);
+  screen?.addEventListener("focusin", () => {
+    hadFocus = true;
+  });
+  const observer = new MutationObserver(() => {
+    if (hadFocus && document.activeElement === document.body)
+      root.querySelector<HTMLElement>(".pat")?.focus({ preventScroll: true });
+    if ((root.querySelector("main") ?? screen) !== screen) observer.disconnect();
+  });
+  observer.observe(root, { childList: true, subtree: true });
 }
 
 export const App = (props: AppProps) => {

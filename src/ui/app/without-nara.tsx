@@ -3,19 +3,31 @@
  * worker that runs the nara).
  */
 
-import { Match, onCleanup, type ParentProps, Show, Switch } from "solid-js";
+import {
+  type ComponentProps,
+  createResource,
+  Match,
+  onCleanup,
+  type ParentProps,
+  Show,
+  Switch,
+} from "solid-js";
 import type { HostState } from "../../worker/protocol.ts";
 import { useTexts } from "../base/display-context.ts";
-import { isIosApp } from "../base/installer.ts";
-import { homeHref, isKeepAddress, isSignInAddress } from "../base/page-address.ts";
+import {
+  hasSecretInAddress,
+  homeHref,
+  isKeepAddress,
+  isSignInAddress,
+} from "../base/page-address.ts";
 import { usePage } from "../base/page-context.ts";
 import { fetchReplacedNaras } from "../base/replaced-nara-list.ts";
 import { Fold } from "../components/controls.tsx";
 import { createFeedback, Feedback } from "../components/feedback.tsx";
 import { CardScreen } from "../components/layout.tsx";
+import { revokeCodes } from "../features/devices/link-code.ts";
 import { UnsavedText } from "../features/notebook/data-loss-warnings.tsx";
 import { saveBackup } from "../features/settings/backups.ts";
-import { ImportSoul } from "../features/settings/replace-nara.tsx";
 import { ReplacedNaras } from "../features/settings/replaced-naras.tsx";
 import { SignIn } from "../features/settings/sign-in.tsx";
 import { SignOut } from "../features/settings/sign-out.tsx";
@@ -46,36 +58,62 @@ export const WithoutNara = () => {
  * one elsewhere.
  */
 const NoNara = (props: Pick<Extract<HostState, { status: "no-nara" }>, "reason">) => {
-  const { noNara: texts, adoption, signIn } = useTexts("devices");
-  // Stay at the sign-in URL until a nara exists, because a reload at any other URL would create a
-  // new nara.
-  onCleanup(() => isSignInAddress() && history.replaceState({ sheets: 0 }, "", homeHref));
+  const { noNara: texts, adoption } = useTexts("devices");
+  const { views } = useTexts("titles");
+  const reason = () => (history.state?.isErased ? "erased" : props.reason);
+  const explanation = () => {
+    const current = reason();
+    return current === "requested" ? undefined : texts.reasons[current];
+  };
+  const title = isKeepAddress() ? adoption.title : views.signIn();
   return (
-    <CardScreen title={isKeepAddress() ? adoption.title : "nara"}>
-      <p role="status">{texts.reasons[history.state?.isErased ? "erased" : props.reason]}</p>
-      <NewNara>{texts.startAnew}</NewNara>
-      <Show when={!isKeepAddress()}>
-        <h2>{signIn.title}</h2>
-      </Show>
-      <SignIn isOnSameDevice={isIosApp(window)} />
+    <CardScreen title={reason() === "erased" ? "nara" : title}>
+      <Show when={explanation()}>{(text) => <p role="status">{text()}</p>}</Show>
+      <SignInToHome
+        alternative={
+          <>
+            <p class="help">{texts.newHere}</p>
+            <NewNara>{texts.startAnew}</NewNara>
+          </>
+        }
+      />
     </CardScreen>
   );
 };
 
-/** Shown while the nara is running on another device. Offers to take it over. */
+/** Signs in while there is no router, and leads to the home page. */
+const SignInToHome = (props: ComponentProps<typeof SignIn>) => {
+  // Stay at the sign-in URL until a nara exists, because a reload at any other URL would create a
+  // new nara.
+  onCleanup(() => isSignInAddress() && history.replaceState({ sheets: 0 }, "", homeHref));
+  return <SignIn {...props} />;
+};
+
+/**
+ * Shown while the nara is running on another device. Offers to take it over. If a link code of this
+ * page has been used, the takeover proves that linking has worked.
+ */
 const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff: boolean }) => {
-  const { shownName } = usePage().names;
+  const {
+    names,
+    sentCodes,
+    lastSignIn: [, setLastSignIn],
+  } = usePage();
   const { otherDevice: texts, signOut } = useTexts("devices");
   const feedback = createFeedback();
+  const name = (): string => names.shownName(props.name);
+  const [isLinked] = createResource([...sentCodes], revokeCodes);
+  sentCodes.clear();
+  setLastSignIn(undefined);
   return (
-    <CardScreen title={texts.title} footer={<UnsavedText />}>
-      <p>{texts.explanation(shownName(props.name))}</p>
+    <CardScreen title={isLinked() ? texts.linkedTitle : texts.title} footer={<UnsavedText />}>
+      <p role="status">{isLinked() ? texts.linked(name()) : texts.explanation(name())}</p>
       <Show when={props.isSyncOff}>
         <p class="notice">{texts.syncOff}</p>
       </Show>
       <button
         type="button"
-        class="primary"
+        classList={{ primary: !isLinked() }}
         disabled={feedback.busy()}
         onClick={() => void feedback.request("useHere", [])}
       >
@@ -95,7 +133,7 @@ const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff: boole
  */
 const Erased = (props: { readonly name: string }) => {
   const page = usePage();
-  const { erased: texts } = useTexts("devices");
+  const { erased: texts, signIn } = useTexts("devices");
   const feedback = createFeedback();
   const replaced = fetchReplacedNaras(page.client);
   return (
@@ -121,6 +159,9 @@ const Erased = (props: { readonly name: string }) => {
       </Show>
       <Feedback feedback={feedback} />
       <ReplacedNaras list={replaced} />
+      <Fold title={signIn.title} startsOpen={hasSecretInAddress()}>
+        <SignInToHome />
+      </Fold>
     </CardScreen>
   );
 };
@@ -152,8 +193,8 @@ const SoulUnreadable = (props: { readonly stored: string; readonly reason: strin
         <label for="stored-soul">{texts.stored}</label>
         <textarea translate="no" id="stored-soul" readonly rows="3" value={props.stored} />
       </Show>
-      <h2>{texts.importTitle}</h2>
-      <ImportSoul />
+      <h2>{useTexts("titles").views.signIn()}</h2>
+      <SignInToHome />
       <Fold title={texts.createTitle}>
         <p>{texts.warning}</p>
         <NewNara class="danger">{texts.confirm}</NewNara>

@@ -72,6 +72,22 @@ export interface PageContext extends DisplayContext {
   readonly noteDraft: Signal<NoteDraft | undefined>;
   /** Held here so that the draft survives navigation to other views. */
   readonly postcardDraft: Signal<string>;
+  /** The sign-in that the page confirms, until the user dismisses the notice. */
+  readonly lastSignIn: Signal<CompletedSignIn | undefined>;
+  /** The link codes that this page has uploaded the soul for, and that have not expired. */
+  readonly sentCodes: Set<string>;
+}
+
+/** Where a nara comes from: a website's embed, a backup with user data, or any bare soul. */
+export type SignInSource = "guest" | "backup" | "soul";
+
+export interface CompletedSignIn {
+  readonly naraId: string;
+  /** Shown until the nara's own data has arrived. */
+  readonly nickname: string | undefined;
+  readonly source: SignInSource;
+  /** Why the data of a backup could not be restored. */
+  readonly error: string | undefined;
 }
 
 /** Unsaved text in the notebook. */
@@ -178,6 +194,8 @@ export const createPageContext = (
     absence: createSignal<Absence>(),
     noteDraft: createSignal<NoteDraft>(),
     postcardDraft: createSignal(""),
+    lastSignIn: createSignal<CompletedSignIn>(),
+    sentCodes: new Set(),
   };
 };
 

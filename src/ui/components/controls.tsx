@@ -95,6 +95,7 @@ interface TextFieldProps {
   readonly value: string;
   readonly onInput: (value: string) => void;
   readonly hint?: string;
+  readonly maxLength?: number;
   /** A validation error, which is shown instead of the hint. */
   readonly error?: string | undefined;
   /** Buttons beside the field. */
@@ -111,7 +112,7 @@ export const TextField = (props: TextFieldProps) => {
           id={id}
           value={props.value}
           dir="auto"
-          maxlength="2000"
+          maxlength={props.maxLength ?? 2000}
           autocomplete="off"
           autocapitalize="none"
           spellcheck={false}

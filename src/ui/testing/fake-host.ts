@@ -90,6 +90,9 @@ export const createFakeHost = (first: HostState): FakeHost => {
           ...inspectedNara(typed.name || "velvet-otter-204"),
           bondValid: typed.name === "",
           same: typed.soul === soul,
+          soul: typed.soul,
+          nickname: undefined,
+          replaces: view.me.name,
         });
       },
       wrapSoul: () => ok(""),
@@ -146,7 +149,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
   };
 };
 
-const inspectedNara = (name: string): CommandResults["inspectSoul"] => {
+const inspectedNara = (name: string): CommandResults["previewRename"] => {
   const { id, aura, personality } = sampleAppearance(name.length);
   return { name, id, aura, personality, bondValid: true, same: false };
 };

@@ -4,6 +4,7 @@ import { createIdleNara } from "../../app/testing/idle-nara.ts";
 import * as english from "../../locales/en/nara.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
+import { unwrap } from "../../nara/testing/unwrap.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { eventFilesService } from "../hosted-nara/event-files.ts";
 import { outboxService } from "../hosted-nara/outbox.ts";
@@ -32,29 +33,50 @@ test("an unknown command is rejected", async () => {
   expect(result).toEqual(err("There is no command “dance”."));
 });
 
-test.each([
-  { state: "empty", hasUserData: false, steps: 0, replaced: 0 },
-  { state: "unsupported", hasUserData: false, steps: 0, replaced: 0 },
-  { state: "empty", hasUserData: false, steps: 1, replaced: 1 },
-  { state: "unsupported", hasUserData: true, steps: 0, replaced: 1 },
-  { state: "offline", hasUserData: false, steps: 0, replaced: 1 },
-] as const)(
-  "signing in discards only an empty newborn: %o",
-  async ({ steps, replaced, ...sync }) => {
+const { soulText: soul, name } = mintIdentity(new Uint8Array(32).fill(7));
+const sync = { state: "synced", isEnabled: true, hasUserData: true, syncedAtMs: 1 } as const;
+
+/** Signs in to another nara, and reports what has become of the current one. */
+async function signIn(host: ReturnType<typeof createTestHost>) {
+  const page = await openPage(host);
+  const [old] = host.naras.running();
+  const found = await unwrap(runCommand(host, page, "inspectSoul", [{ soul, name }]));
+  await unwrap(runCommand(host, page, "importSoul", [{ soul, name }]));
+  const archive = await unwrap(runCommand(host, page, "listReplacedNaras", []));
+  expect(found.replaces).toBe(archive[0]?.name);
+  return { archived: archive.length, lastCall: old?.calls.at(-1) };
+}
+
+test("signing in erases a nara that was only created by opening the page", async () => {
+  const host = createTestHost();
+  await openPage(host);
+  host.naras.first().change({ plant: { steps: 0 } });
+  expect(await signIn(host)).toEqual({ archived: 0, lastCall: "erase" });
+});
+
+test.each([{ plant: { steps: 1 } }, { plant: { steps: 0 }, sync }])(
+  "signing in archives a nara that was used: %o",
+  async (delta) => {
     const host = createTestHost();
-    const page = await openPage(host);
-    host.naras
-      .running()
-      .at(-1)
-      ?.change({ sync: { ...sync, isEnabled: true, syncedAtMs: undefined }, plant: { steps } });
-    const { soulText: soul, name } = mintIdentity(new Uint8Array(32).fill(7));
-    expect(await runCommand(host, page, "signIn", [{ soul, name }])).toEqual(ok(undefined));
-    expect(await runCommand(host, page, "listReplacedNaras", [])).toHaveProperty(
-      "value.length",
-      replaced,
-    );
+    await openPage(host);
+    host.naras.first().change(delta);
+    expect(await signIn(host)).toEqual({ archived: 1, lastCall: "stop" });
   },
 );
+
+test.each([
+  ["exportSoul", []],
+  ["exportBackup", [undefined]],
+  ["wrapSoul", ["code"]],
+  ["importSoul", [{ soul: mintIdentity(new Uint8Array(32)).soulText, name: "" }]],
+] as const)("after %s, signing in archives even an empty nara", async (command, input) => {
+  const host = createTestHost();
+  const page = await openPage(host);
+  host.naras.first().change({ plant: { steps: 0 } });
+  await unwrap(runCommand(host, page, command, input as never));
+  host.naras.running()[0]?.change({ plant: { steps: 0 } });
+  expect(await signIn(host)).toEqual({ archived: 1, lastCall: "stop" });
+});
 
 test("the souls that commit 844327d5 pinned never expire, even after switching between them", async () => {
   const { entries } = JSON.parse(readFileSync("tests/fixtures/844327d5/pinned-souls.json", "utf8"));

@@ -5,8 +5,8 @@
  */
 
 import * as v from "valibot";
-import { unwrapSoul } from "../../app/base/ciphers.ts";
-import { parseSnapshot } from "../../app/services/backup.ts";
+import { type LabelledIdentity, unwrapSoul } from "../../app/base/ciphers.ts";
+import { findNickname, parseSnapshot } from "../../app/services/backup.ts";
 import type { ServiceCommands } from "../../app/services/service-list.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { type Identity, identityOf, renamedIdentity } from "../../nara/identity/identity.ts";
@@ -14,12 +14,7 @@ import { command, shortText } from "../../nara/runtime/service-api.ts";
 import type { DeviceCommands } from "../hosted-nara/hosted-nara.ts";
 import type { NaraPreview } from "../messaging/messages.ts";
 import { settingChange } from "../storage/settings.ts";
-import {
-  isSameIdentity,
-  type NamedSoul,
-  namedSoulOf,
-  type ReplacedSoul,
-} from "../storage/soul-store.ts";
+import { isSameIdentity, namedSoulOf, type ReplacedSoul } from "../storage/soul-store.ts";
 import {
   copyForRename,
   deleteUserData,
@@ -28,7 +23,7 @@ import {
   summariseUserData,
   type UserDataSummary,
 } from "../storage/stored-user-data.ts";
-import { createCommonCommands, queuedCommandsOf } from "./dispatcher.ts";
+import { createCommonCommands, exportIdentity, queuedCommandsOf } from "./dispatcher.ts";
 import { type NaraRunner, previewOf } from "./nara-runner.ts";
 import type { NaraRunnerDeps } from "./runner-startup.ts";
 
@@ -55,6 +50,15 @@ export interface InspectedSoul extends NaraPreview {
   readonly same: boolean;
 }
 
+/** A nara that the user may sign in to. */
+export interface IncomingNara extends InspectedSoul {
+  readonly soul: string;
+  /** The nickname according to the link or file, which anybody can forge. */
+  readonly nickname: string | undefined;
+  /** The name of the current nara, if signing in would archive it. */
+  readonly replaces: string | undefined;
+}
+
 export interface ReplacedNara extends InspectedSoul {
   readonly summary: Result<UserDataSummary>;
   readonly replacedAtMs: number;
@@ -66,12 +70,15 @@ interface ArchiveEntry extends ReplacedSoul {
   readonly identity: Identity;
 }
 
-const soulSchema = v.object({ soul: shortText, name: shortText });
 /**
  * A backup to import. An empty `name` selects the name that is generated from the soul. `userData`
  * is the output of `exportUserData`.
  */
-const backupSchema = v.object({ ...soulSchema.entries, userData: v.optional(v.string()) });
+const backupSchema = v.object({
+  soul: shortText,
+  name: shortText,
+  userData: v.optional(v.string()),
+});
 type Backup = v.InferOutput<typeof backupSchema>;
 
 export type CommandDeps = StoredUserDataDeps & Pick<NaraRunnerDeps, "random" | "store">;
@@ -104,11 +111,49 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       : next;
   };
 
-  const validateBackup = ({ soul, name, userData }: Backup) => {
+  const validateBackup = ({ soul, name, userData }: Backup): Result<LabelledIdentity> => {
     const identity = identityOf({ soul: soul.trim(), name: name.trim() }, texts());
     if (!identity.ok || userData === undefined) return identity;
     const parsed = parseSnapshot(userData, deps.naraFactory.publicKeyOf(identity.value), texts());
-    return parsed.ok ? identity : parsed;
+    if (!parsed.ok) return parsed;
+    return ok({ ...identity.value, nickname: findNickname(parsed.value.records) });
+  };
+
+  /**
+   * Returns the current nara if it exists only because the user opened the page before signing in:
+   * its soul is unclaimed, and the user has neither made anything nor returned on a later day.
+   */
+  const findThrowaway = async (): Promise<Identity | undefined> => {
+    const [current, nara] = [runner.identity(), runner.nara()];
+    if (!current.ok || !nara.ok) return undefined;
+    if (!(await store.isUnclaimed(namedSoulOf(current.value)))) return undefined;
+    const isReadable = (await nara.value.userData.load()).ok && deps.storage.state() === "working";
+    const { sync, plant, outbox } = nara.value.view();
+    const isUnused = !sync.hasUserData && plant.steps === 0 && outbox.length === 0;
+    return isReadable && isUnused ? current.value : undefined;
+  };
+
+  const describeFound = async (found: LabelledIdentity): Promise<IncomingNara> => {
+    const [inspected, current] = [describeSoul(found), runner.identity()];
+    const archives = current.ok && !inspected.same && (await findThrowaway()) === undefined;
+    const stored = await summariseUserData(deps, found);
+    return {
+      ...inspected,
+      soul: found.soulText,
+      nickname: found.nickname ?? (stored.ok ? stored.value.nickname : undefined),
+      replaces: archives ? current.value.name : undefined,
+    };
+  };
+
+  const signIn = async (next: Identity): Promise<Result<void>> => {
+    const { publicKeyOf } = deps.naraFactory;
+    const throwaway = await findThrowaway();
+    if (throwaway === undefined || publicKeyOf(throwaway) === publicKeyOf(next))
+      return runner.changeIdentity(next);
+    const changed = await runner.changeIdentity(next, { disposal: "erase" });
+    // A failure leaves only records that the user has not made.
+    if (changed.ok) await deleteUserData(deps, throwaway);
+    return changed;
   };
 
   /**
@@ -177,8 +222,8 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       if (changed.ok && nara.ok) await nara.value.addCookieKey();
       return changed;
     }),
-    exportSoul: queued([], () => {
-      const current = runner.identity();
+    exportSoul: queued([], async () => {
+      const current = await exportIdentity(runner, deps);
       return current.ok ? ok(namedSoulOf(current.value)) : current;
     }),
     /**
@@ -187,32 +232,27 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
      */
     exportBackup: queued([v.optional(shortText)], async (id: string | undefined) => {
       if (id === undefined) {
-        const current = runner.identity();
+        const current = await exportIdentity(runner, deps);
         return current.ok ? ok(await backupOf(current.value)) : current;
       }
       const replaced = await findReplaced(id);
       return replaced.ok ? ok(await backupOf(replaced.value.identity)) : replaced;
     }),
     /** Validates and describes a backup, without importing it. */
-    inspectSoul: queued([backupSchema], (backup: Backup) => {
+    inspectSoul: queued([backupSchema], async (backup: Backup) => {
       const identity = validateBackup(backup);
-      return identity.ok ? ok(describeSoul(identity.value)) : identity;
+      return identity.ok ? ok(await describeFound(identity.value)) : identity;
     }),
-    /** Replaces the stored soul with that of a backup, and merges the backup's user data. */
+    /**
+     * Signs in to a nara, and merges its user data, if given. The current nara is archived, or erased
+     * if it is a throwaway.
+     */
     importSoul: queued([backupSchema], async (backup: Backup) => {
       const next = validateBackup(backup);
-      const changed = next.ok ? await runner.changeIdentity(next.value) : next;
+      const changed = next.ok ? await signIn(next.value) : next;
       if (!changed.ok || backup.userData === undefined) return changed;
       const nara = runner.nara();
       return nara.ok ? nara.value.importUserData(backup.userData) : nara;
-    }),
-    /**
-     * Replaces the stored soul. If the current nara is new and has no data, it is discarded instead
-     * of archived.
-     */
-    signIn: queued([soulSchema], (soul: NamedSoul) => {
-      const next = identityOf(soul, texts());
-      return next.ok ? runner.changeIdentity(next.value, { discardsNewborn: true }) : next;
     }),
     /** Lists the replaced naras, newest first. */
     listReplacedNaras: queued([], async (): Promise<Result<readonly ReplacedNara[]>> => {
@@ -245,10 +285,10 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       return deleted.ok ? store.removeReplaced(replaced.value) : deleted;
     }),
     /** Decrypts a soul with a link code or a recovery key, without storing it. */
-    unwrapSoul: queued([shortText, shortText], (key: string, wrappedSoul: string) => {
+    unwrapSoul: queued([shortText, shortText], async (key: string, wrappedSoul: string) => {
       const identity = unwrapSoul(wrappedSoul, key, random);
       if (identity === undefined) return err(texts().host.badWrappedSoul);
-      return ok({ ...describeSoul(identity), soul: identity.soulText });
+      return ok(await describeFound(identity));
     }),
     /** Gives the nara a generated name in place of one that is taken. */
     takeNextName: queued([], runner.takeNextName),

@@ -23,7 +23,7 @@ import {
   startSettings,
   validatePlazaUrl,
 } from "../hosted-nara/hosted-nara.ts";
-import { isEmptyNewborn, type NaraCopy } from "../messaging/messages.ts";
+import type { NaraCopy } from "../messaging/messages.ts";
 import type { SettingChange, Settings } from "../storage/settings.ts";
 import { isSameIdentity, namedSoulOf, type SoulStore } from "../storage/soul-store.ts";
 import type { RunnerMachine } from "./runner-machine.ts";
@@ -52,8 +52,8 @@ export interface RunnerContext extends NaraRunnerDeps {
 export interface ChangeIdentityOptions {
   /** The settings with which the next nara starts, in place of the current ones. */
   readonly settings?: Settings;
-  /** Discards the current nara instead of archiving it, if it is new and has no data. */
-  readonly discardsNewborn?: boolean;
+  /** What happens to the current nara. By default, it is archived on this device. */
+  readonly disposal?: "archive" | "erase";
 }
 
 type Running = StateOf<"running">;
@@ -63,7 +63,7 @@ const unsubscribeTimeoutMs = 3000;
 export async function changeIdentity(
   context: RunnerContext,
   next: Identity,
-  { settings, discardsNewborn }: ChangeIdentityOptions = {},
+  { settings, disposal }: ChangeIdentityOptions = {},
 ): Promise<Result<void>> {
   const { machine, texts } = context;
   const old = machine.state();
@@ -80,15 +80,12 @@ export async function changeIdentity(
   if (!(await machine.tryLock(lock))) return err(texts().host.closeOtherTab(next.name));
   const replaced = isSame ? undefined : current;
   // A guest is replaced once the app has adopted it. An embed could never remove an archived soul.
-  const isDiscarded =
-    villageOf(context.workerName) !== undefined ||
-    (discardsNewborn &&
-      old.status === "running" &&
-      context.storage.state() === "working" &&
-      isEmptyNewborn(old.nara.view()));
+  const isDiscarded = villageOf(context.workerName) !== undefined || disposal === "erase";
   const written = await replaceSoul(context, next, isDiscarded ? undefined : replaced, settings);
   if (!written.ok) return written;
-  await suspend(context, isSame ? "silent" : "chau");
+  // If the next soul could not be persisted, the old one returns after a reload, and must still work.
+  const mayErase = disposal === "erase" && context.storage.state() === "working";
+  await suspend(context, isSame ? "silent" : mayErase ? "erase" : "chau");
   // Delete the obsolete cookie. A failure can be ignored, because the new nara overwrites the
   // cookie when it first syncs its user data with the server.
   if (replaced !== undefined || (old.status === "no-nara" && old.reason === "not-found"))
@@ -111,7 +108,8 @@ export async function takeNextName(
   const identity = withNextName(old.identity, ownedName);
   if (identity === undefined) return err(context.texts().host.takenName(old.identity.name));
   await suspend(context);
-  await context.store.write(namedSoulOf(identity));
+  const isUnclaimed = await context.store.isUnclaimed(namedSoulOf(old.identity));
+  await context.store.write({ ...namedSoulOf(identity), ...(isUnclaimed && { isUnclaimed }) });
   return run(context, { identity, lock: old.lock });
 }
 

@@ -52,9 +52,10 @@ interface VillageVisit {
 
 /**
  * How a nara is stopped. `silent` and `after-sync` omit the chau, because the nara continues.
- * `by-caller` is for an erasure, which stops the nara itself.
+ * `erase` also asks the server to erase the nara, as a best effort. `by-caller` is for an erasure
+ * whose result matters, which stops the nara itself.
  */
-export type StopMode = "chau" | "silent" | "after-sync" | "by-caller";
+export type StopMode = "chau" | "silent" | "after-sync" | "erase" | "by-caller";
 
 /** A nara and the name of its lock. The lock is retained for as long as the state names it. */
 export interface Claim {

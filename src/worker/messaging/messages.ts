@@ -26,7 +26,7 @@
 
 import type { TraceBatch } from "../../app/view/trace-view.ts";
 import type { NaraAppearance } from "../../app/view/view.ts";
-import type { NaraView, NaraViewDelta } from "../../app/view/view-parts.ts";
+import type { NaraViewDelta } from "../../app/view/view-parts.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Result } from "../../nara/base/result.ts";
 import type { EarlierLife } from "../../nara/runtime/settings.ts";
@@ -191,13 +191,3 @@ export type HostState =
   | { readonly status: "elsewhere"; readonly name: string }
   /** Another device has opened the same soul more recently, and is running the nara. */
   | { readonly status: "on-other-device"; readonly name: string; readonly isSyncOff: boolean };
-
-/**
- * Returns whether a nara can be discarded without loss: it has no user data, locally or on the
- * server, and the user has opened it on only one day. `plant.steps` counts the days on which the
- * user has returned.
- */
-export const isEmptyNewborn = ({ sync, plant }: NaraView): boolean =>
-  !sync.hasUserData &&
-  (sync.state === "empty" || sync.state === "unsupported") &&
-  plant.steps === 0;

@@ -192,6 +192,7 @@ test("a device that has learned of an erasure never runs the nara again, and can
 test("restoring the backup of an erased nara does not lose the current one", async () => {
   const { host, page } = await open();
   const current = host.naras.first().identity;
+  host.naras.first().change({ plant: { steps: 1 } });
   await runCommand(host, page, "importSoul", [{ soul: alice.soulText, name: alice.name }]);
   host.naras.running()[0]?.eraseElsewhere();
   await host.pass(20);

@@ -17,7 +17,7 @@ export const shownCode = async (page: Page): Promise<string> =>
   ((await page.locator(".link-code code").textContent()) ?? "").replaceAll(" ", "");
 
 export async function continueAs(page: Page, name: string): Promise<void> {
-  await page.getByRole("button", { name: `Continue as ${name}` }).click();
+  await page.getByRole("button", { name: "Continue as" }).click();
   await expectOwnName(page, name);
 }
 

@@ -13,10 +13,11 @@ import { sha256Hex } from "../../../nara/codec/sha256.ts";
 import { utf8 } from "../../../nara/codec/utf8.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";
-import { wrapSoul } from "../../base/ciphers.ts";
+import { labelOf, unwrapSoul, wrapSoul } from "../../base/ciphers.ts";
 import { collection } from "../../user-data/records.ts";
 import { userDataService } from "../../user-data/user-data.ts";
 import { wrappedSouls } from "./device-sync.ts";
+import { preferences } from "./preferences.ts";
 
 export interface RecoveryKeysView {
   /**
@@ -65,15 +66,31 @@ export const recoveryKeysService = builtInService({
       };
     };
 
+    const nickname = () => userData.get(preferences, "nickname")?.nickname;
+    const wrap = (key: string): string =>
+      wrapSoul({ ...identity, nickname: nickname() }, key, nara.random);
+
+    /**
+     * Updates the nickname that the recovery link shows. A passkey retains the nickname that it was
+     * created with, because its key is not stored. A failure is retried at the next start.
+     */
+    const relabelLink = (): void =>
+      void userData.update((transaction) => {
+        const wrapped = userData.get(wrappedSouls, linkId);
+        if (wrapped && unwrapSoul(wrapped, linkKey, nara.random)?.nickname !== labelOf(nickname()))
+          transaction.set(wrappedSouls, linkId, wrap(linkKey));
+      });
+
     const addKey = (key: string, passkeyDomain?: string) =>
       userData.transact((transaction) => {
         const id = sha256Hex(key);
         if (userData.get(wrappedSouls, id) === undefined)
-          transaction.set(wrappedSouls, id, wrapSoul(identity, key, nara.random));
+          transaction.set(wrappedSouls, id, wrap(key));
         if (passkeyDomain !== undefined) transaction.set(passkeyDomains, id, passkeyDomain);
         return ok(key);
       });
 
+    userData.watch(preferences, relabelLink);
     userData.watch(wrappedSouls, () => nara.viewChanged());
     userData.watch(passkeyDomains, () => nara.viewChanged());
     userData.watch(closedOffers, () => nara.viewChanged());

@@ -12,7 +12,7 @@ import { usePage } from "../../base/page-context.ts";
 import { TextField } from "../../components/controls.tsx";
 import { type CommandFeedback, Feedback } from "../../components/feedback.tsx";
 import { CopyButton } from "../../components/share.tsx";
-import { parseLinkCode } from "./link-code.ts";
+import { parseLinkCode, parseRecoveryKey } from "./link-code.ts";
 import "./devices.css";
 
 interface EnterOrShowCodeProps {
@@ -94,6 +94,8 @@ export const LoopbackNotice = () => {
 
 interface CodeFormProps {
   readonly button: string;
+  /** Whether a recovery link is accepted too. `onCode` then receives its key. */
+  readonly acceptsRecoveryLink?: boolean;
   readonly feedback: CommandFeedback;
   readonly onCode: (code: string) => void;
 }
@@ -103,12 +105,14 @@ export const CodeForm = (props: CodeFormProps) => {
   const texts = useTexts("devices");
   const [typed, setTyped] = createSignal("");
   const [isScanning, setScanning] = createSignal(false);
+  const parse = (text: string): string | undefined =>
+    parseLinkCode(text) ?? (props.acceptsRecoveryLink ? parseRecoveryKey(text) : undefined);
 
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
-    const code = parseLinkCode(typed());
+    const code = parse(typed());
     if (code !== undefined) props.onCode(code);
-    else props.feedback.show(texts.code.invalid);
+    else props.feedback.show(typed().includes("/") ? texts.errors.badLink : texts.code.invalid);
   };
   const useScanned = (code: string): void => {
     setScanning(false);
@@ -118,8 +122,12 @@ export const CodeForm = (props: CodeFormProps) => {
 
   return (
     <form onSubmit={submit} novalidate>
-      <TextField label={texts.code.label} value={typed()} onInput={setTyped}>
-        <button type="submit" disabled={props.feedback.busy()}>
+      <TextField
+        label={props.acceptsRecoveryLink ? texts.code.orLink : texts.code.label}
+        value={typed()}
+        onInput={setTyped}
+      >
+        <button type="submit" class="primary" disabled={props.feedback.busy()}>
           {props.button}
         </button>
         {/* `navigator.mediaDevices` is undefined on pages without HTTPS. */}
@@ -135,6 +143,7 @@ export const CodeForm = (props: CodeFormProps) => {
       </TextField>
       <Show when={isScanning()}>
         <CodeScanner
+          parse={parse}
           onCode={useScanned}
           onError={(message) => {
             setScanning(false);
@@ -148,6 +157,7 @@ export const CodeForm = (props: CodeFormProps) => {
 };
 
 interface CodeScannerProps {
+  readonly parse: (scanned: string) => string | undefined;
   readonly onCode: (code: string) => void;
   /** Called with a user-facing message if the camera cannot be used. */
   readonly onError: (message: string) => void;
@@ -170,7 +180,7 @@ const CodeScanner = (props: CodeScannerProps) => {
     const detector = new BarcodeDetector();
     while (isOpen) {
       const [found] = await detector.detect(video).catch(() => []);
-      const code = found && parseLinkCode(found.rawValue);
+      const code = found && props.parse(found.rawValue);
       if (isOpen && code !== undefined) return props.onCode(code);
       await new Promise((resolve) => setTimeout(resolve, scanIntervalMs));
     }

@@ -124,6 +124,15 @@ export async function receiveSoul(
 }
 
 /**
+ * Invalidates codes that this device has sent, and that have not expired. Returns whether another
+ * device had used one of them.
+ */
+export async function revokeCodes(codes: readonly string[]): Promise<boolean> {
+  const responses = await Promise.all(codes.map((code) => fetchText(`rendezvous/${idOf(code)}`)));
+  return responses.some((response) => response?.status === 204);
+}
+
+/**
  * Downloads and unwraps the soul that belongs to a recovery key, which comes from a passkey or a
  * recovery link.
  */

@@ -59,14 +59,14 @@ export async function createRecoveryLink(
  * prompt on the home page.
  */
 export const RecoveryOptions = () => {
-  const { client } = usePage();
+  const { client, names } = usePage();
   const { recovery: texts, errors } = useTexts("devices");
   const feedback = createFeedback();
   const [hasPasskeySupport] = createResource(canUsePasskeys);
   const [link, setLink] = createSignal<string>();
 
   const addPasskey = async (): Promise<Result<string>> => {
-    const key = await createPasskey(client.view.me.name, errors);
+    const key = await createPasskey(names.shownName(client.view.me.name), errors);
     return key.ok
       ? syncRecoveryKey(client, await client.request("addPasskey", [key.value, location.hostname]))
       : key;
@@ -221,7 +221,11 @@ export const AddDevice = () => {
     // Adding a recovery key starts sync, in case sync has not started yet.
     const started = await page.client.request("addCookieKey", []);
     setSynced(started.ok && (await page.client.request("syncNow", [])).ok);
-    return sendSoul(page, linkCode);
+    const sent = await sendSoul(page, linkCode);
+    if (sent.ok) page.sentCodes.add(linkCode);
+    // The code stays valid after this component is unmounted.
+    setTimeout(() => page.sentCodes.delete(linkCode), codeTtlMs);
+    return sent;
   };
   const showCode = async (): Promise<void> => {
     const text = newLinkCode();
@@ -263,7 +267,7 @@ export const AddDevice = () => {
       >
         {({ text, link }) => (
           <ShownCode code={text} scanned={canPhoneOpenLink ? link.href : undefined}>
-            {texts.typeThere(canPhoneOpenLink ? link.host : undefined)}
+            {texts.typeThere(<b translate="no">{link.host + link.pathname}</b>)}
           </ShownCode>
         )}
       </Show>

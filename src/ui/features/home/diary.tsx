@@ -22,6 +22,7 @@ import { Time } from "../../components/time.tsx";
 import { activitiesFromAlbum, albumItemsOf, useAlbum } from "../post/album-items.ts";
 import { writerOnCard } from "../post/letters/unread-letters.tsx";
 import { buildStories, letterStoryId, type Story, sortByImportance } from "./diary-stories.ts";
+import { withoutPassersBy } from "./passers-by.ts";
 
 const latestCount = 3;
 const storiesPerDay = 8;
@@ -132,7 +133,10 @@ export const useStories = (): Accessor<readonly DiaryStory[]> => {
       ({ atMs }) => client.nowMs() - atMs < maxAlbumItemAgeMs,
     );
     const stories = buildStories(
-      [...activitiesFromAlbum(albumItems, myName), ...listActivities(view, lastVisit()?.news)],
+      [
+        ...activitiesFromAlbum(albumItems, myName),
+        ...withoutPassersBy(listActivities(view, lastVisit()?.news), view.neighbours, names.kindOf),
+      ],
       {
         catalogue,
         myName,

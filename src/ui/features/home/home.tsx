@@ -17,6 +17,7 @@ import { Dialog } from "../../components/layout.tsx";
 import { Requests } from "../friends/requests.tsx";
 import { LetterCard } from "../post/letters/unread-letters.tsx";
 import { PresentAtDoor } from "../residents/residents.tsx";
+import { SignInNotice } from "../settings/sign-in-notice.tsx";
 import { CloutCard } from "./clout-card.tsx";
 import { Diary } from "./diary.tsx";
 import { createBirthSteps, Hero } from "./hero.tsx";
@@ -64,6 +65,7 @@ export const Home = () => {
             <CloutCard />
           </div>
           <div class="notices">
+            <SignInNotice />
             <LetterCard />
             <PresentAtDoor />
             <PlazaNotice />

@@ -120,12 +120,13 @@ export const RecoveryOffer = () => {
  */
 export const SignInLink = () => {
   const { sync } = usePage().client.view;
+  const [lastSignIn] = usePage().lastSignIn;
   const { signIn } = useTexts("devices");
   // A device that has just signed in also has no user data until its first sync completes, so hide
   // the link while syncing.
   const isNewborn = (): boolean => !sync.hasUserData && sync.state !== "syncing";
   return (
-    <Show when={isNewborn()}>
+    <Show when={isNewborn() && !lastSignIn()}>
       <p class="sign-in-offer">
         <Link view="signIn" class="link">
           {signIn.title}

@@ -35,10 +35,7 @@ export const soulFileName = (name: string): string => `${name}.soul.txt`;
 
 export interface BackupFile {
   readonly soul: string;
-  /**
-   * The initial text of the form's name field. If it stays empty, the name is generated from the
-   * soul.
-   */
+  /** If empty, the name is generated from the soul. */
   readonly name: string;
   readonly userData?: string | undefined;
 }

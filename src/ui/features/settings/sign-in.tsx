@@ -4,18 +4,21 @@
  * embed on another website created for the user.
  */
 
-import { createResource, createSignal, Match, onCleanup, onMount, Show, Switch } from "solid-js";
+import { createResource, createSignal, type JSX, onCleanup, onMount, Show } from "solid-js";
 import type { Result } from "../../../nara/base/result.ts";
-import { isEmptyNewborn } from "../../../worker/protocol.ts";
 import { useTexts } from "../../base/display-context.ts";
-import { iframePathOf, subscribeToNara } from "../../base/embedding.ts";
+import { isIosApp } from "../../base/installer.ts";
 import { useViews } from "../../base/navigation.tsx";
 import { hasSecretInAddress, isKeepAddress } from "../../base/page-address.ts";
 import { usePage } from "../../base/page-context.ts";
 import { listen } from "../../base/scoped.ts";
-import { Fold, GuardedButton, TextField } from "../../components/controls.tsx";
-import { Creature } from "../../components/creature.tsx";
-import { type CommandFeedback, createFeedback, Feedback } from "../../components/feedback.tsx";
+import { Fold, TextField } from "../../components/controls.tsx";
+import {
+  type CommandFeedback,
+  createFeedback,
+  ErrorFeedback,
+  Feedback,
+} from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { CodeForm, EnterOrShowCode, ShownCode } from "../devices/codes.tsx";
 import {
@@ -28,15 +31,12 @@ import {
   type UnwrappedNara,
 } from "../devices/link-code.ts";
 import { canUsePasskeys, readPasskey } from "../devices/recovery-options.tsx";
-import { FriendsStayWarning, NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
-import { ImportSoul } from "./replace-nara.tsx";
+import { type BackupFile, maxSoulFileBytes, readSoulFile } from "./backups.ts";
+import { ConfirmNara, type SignInCandidate } from "./confirm-nara.tsx";
 
 interface SignInProps {
-  /**
-   * Set if the nara is probably in another browser on this device. The code field is then shown
-   * first, because a device cannot scan its own screen.
-   */
-  readonly isOnSameDevice?: boolean;
+  /** Another way to continue, which is hidden while a nara is being fetched or confirmed. */
+  readonly alternative?: JSX.Element;
   readonly onDone?: () => void;
 }
 
@@ -50,7 +50,7 @@ export const SignIn = (props: SignInProps) => {
   const page = usePage();
   const { signIn: texts, adoption, errors } = useTexts("devices");
   const isAdoptingGuest = isKeepAddress();
-  const [found, setFound] = createSignal<UnwrappedNara>();
+  const [found, setFound] = createSignal<SignInCandidate>();
   const [hasPasskeySupport] = createResource(canUsePasskeys);
   const feedback = createFeedback();
   const onDone = (): void => props.onDone?.();
@@ -88,29 +88,12 @@ export const SignIn = (props: SignInProps) => {
   // page.
   listen(window, "hashchange", readAddress);
 
-  const EnterLink = () => {
-    const status = createFeedback();
-    const [typed, setTyped] = createSignal("");
-    const submit = (event: SubmitEvent): void => {
-      event.preventDefault();
-      void search(status, findBySecret(typed()));
-    };
-    return (
-      <form onSubmit={submit}>
-        <TextField label={texts.pasteLink} value={typed()} onInput={setTyped}>
-          <button type="submit" disabled={status.busy()}>
-            {texts.continue}
-          </button>
-        </TextField>
-        <Feedback feedback={status} />
-      </form>
-    );
-  };
   const EnterCode = () => {
     const status = createFeedback();
     return (
       <CodeForm
         button={texts.continue}
+        acceptsRecoveryLink={!page.client.lacks("sync")}
         feedback={status}
         onCode={(code) => void search(status, findBySecret(code))}
       />
@@ -135,72 +118,108 @@ export const SignIn = (props: SignInProps) => {
       </>
     );
   };
-  const Restore = () => (
-    <ImportSoul
-      currentName={page.client.host().status === "running" ? page.client.view.me.name : undefined}
-      onDone={onDone}
-    />
+  const Passkey = () => {
+    const status = createFeedback();
+    return (
+      <>
+        <button
+          type="button"
+          disabled={status.busy()}
+          onClick={() => void search(status, findByPasskey())}
+        >
+          {texts.passkey}
+        </button>
+        <ErrorFeedback feedback={status} />
+      </>
+    );
+  };
+  const Methods = () => (
+    <Show when={!page.client.lacks("linking")} fallback={<BackupForm onFound={setFound} />}>
+      <p>{isIosApp(window) ? texts.stillInSafari : texts.openThere}</p>
+      <EnterOrShowCode initial="enter" enter={<EnterCode />} show={<ShowCode />} />
+      <Show when={hasPasskeySupport() && !page.client.lacks("sync")}>
+        <Passkey />
+      </Show>
+      <div class="group">
+        <Fold title={texts.file}>
+          <BackupForm onFound={setFound} />
+        </Fold>
+      </div>
+    </Show>
+  );
+  const Search = () => (
+    <>
+      <Show when={feedback.text()}>
+        <Feedback feedback={feedback} />
+      </Show>
+      <Show when={!feedback.busy()}>
+        <Show when={!isAdoptingGuest}>
+          <Methods />
+        </Show>
+        {props.alternative}
+      </Show>
+    </>
   );
 
   return (
-    <Switch fallback={<Restore />}>
-      <Match when={found()} keyed>
-        {(nara) => (
-          <ConfirmNara
-            nara={nara}
-            isAdoptingGuest={isAdoptingGuest}
-            onDone={onDone}
-            onCancel={() => {
-              setFound(undefined);
-              onDone();
-            }}
-          />
-        )}
-      </Match>
-      <Match when={isAdoptingGuest}>
-        <Feedback feedback={feedback} />
-      </Match>
-      <Match when={!page.client.lacks("linking")}>
-        <Show when={props.isOnSameDevice}>
-          <p>{texts.stillInSafari}</p>
-          <EnterCode />
-        </Show>
-        <Show when={hasPasskeySupport() && !page.client.lacks("sync")}>
-          <button
-            type="button"
-            class="primary"
-            disabled={feedback.busy()}
-            onClick={() => void search(feedback, findByPasskey())}
-          >
-            {texts.passkey}
-          </button>
-        </Show>
-        <Feedback feedback={feedback} />
-        <div class="group">
-          <Show when={!page.client.lacks("sync")}>
-            <Fold title={texts.link}>
-              <EnterLink />
-            </Fold>
-          </Show>
-          <Fold title={texts.device}>
-            <p>{texts.openThere}</p>
-            <EnterOrShowCode
-              initial="enter"
-              enter={
-                <>
-                  <p>{texts.enterHere}</p>
-                  <EnterCode />
-                </>
-              }
-              show={<ShowCode />}
-            />
-          </Fold>
-          <Fold title={texts.file}>
-            <Restore />
-          </Fold>
-        </div>
-      </Match>
-    </Switch>
+    <Show when={found()} keyed fallback={<Search />}>
+      {(nara) => (
+        <ConfirmNara
+          nara={nara}
+          source={isAdoptingGuest ? "guest" : nara.userData === undefined ? "soul" : "backup"}
+          onDone={onDone}
+          onCancel={() => {
+            setFound(undefined);
+            onDone();
+          }}
+        />
+      )}
+    </Show>
+  );
+};
+
+/** Reads a backup file or its pasted contents, which may be a soul alone. */
+const BackupForm = (props: { readonly onFound: (nara: SignInCandidate) => void }) => {
+  const texts = useTexts("backup");
+  const [pasted, setPasted] = createSignal("");
+  const [name, setName] = createSignal("");
+  const feedback = createFeedback();
+  const inspect = async (backup: BackupFile): Promise<void> => {
+    if (backup.soul === "") return feedback.show(texts.nothingChosen);
+    const found = await feedback.request("inspectSoul", [
+      { ...backup, name: name() || backup.name },
+    ]);
+    if (found.ok) props.onFound({ ...found.value, userData: backup.userData });
+  };
+  const readFile = async (file: File | undefined): Promise<void> => {
+    if (file === undefined) return;
+    if (file.size > maxSoulFileBytes) return feedback.show(texts.tooLarge);
+    await inspect(readSoulFile(file.name, await file.text()));
+  };
+  const submit = (event: SubmitEvent): void => {
+    event.preventDefault();
+    void inspect(readSoulFile("", pasted()));
+  };
+  return (
+    <form onSubmit={submit}>
+      <label for="soul-file">{texts.file}</label>
+      <input
+        id="soul-file"
+        type="file"
+        accept=".txt,text/plain"
+        onChange={({ currentTarget }) => void readFile(currentTarget.files?.[0])}
+      />
+      <TextField
+        label={texts.pasted}
+        value={pasted()}
+        maxLength={maxSoulFileBytes}
+        onInput={setPasted}
+      />
+      <TextField label={texts.name} hint={texts.nameHint} value={name()} onInput={setName}>
+        <button type="submit">{texts.check}</button>
+      </TextField>
+      <Feedback feedback={feedback} />
+    </form>
   );
 };
 
@@ -208,83 +227,11 @@ export const SignInSheet = () => {
   const texts = useTexts("devices");
   const { open } = useViews();
   return (
-    <Dialog id="sign-in" title={isKeepAddress() ? texts.adoption.title : texts.signIn.title}>
+    <Dialog
+      id="sign-in"
+      title={isKeepAddress() ? texts.adoption.title : useTexts("titles").views.signIn()}
+    >
       <SignIn onDone={() => open("home")} />
     </Dialog>
   );
 };
-
-interface ConfirmNaraProps {
-  readonly nara: UnwrappedNara;
-  /** Whether the nara is a guest from a website's embed. */
-  readonly isAdoptingGuest: boolean;
-  readonly onDone: () => void;
-  readonly onCancel: () => void;
-}
-
-/**
- * Shows the nara that was found, and asks for confirmation before signing in. The confirmation is
- * required because any website can open a sign-in link to a nara that the website controls.
- */
-const ConfirmNara = ({ nara, isAdoptingGuest, onDone, onCancel }: ConfirmNaraProps) => {
-  const { client, flags } = usePage();
-  const texts = useTexts("devices");
-  const prompt = isAdoptingGuest ? texts.adoption : texts.found;
-  const feedback = createFeedback();
-  /**
-   * Returns the name of the nara that signing in would replace. Returns undefined if there is none,
-   * or if it is a new nara without user data.
-   */
-  const replacedName = (): string | undefined => {
-    const host = client.host();
-    if (nara.same) return undefined;
-    if (host.status !== "running") return "name" in host ? host.name : undefined;
-    return isEmptyNewborn(client.view) ? undefined : client.view.me.name;
-  };
-
-  const accept = async (): Promise<void> => {
-    const { soul, name } = nara;
-    const command = isAdoptingGuest ? "importSoul" : "signIn";
-    flags.set("birth-shown", true);
-    flags.set("name-asked", !isAdoptingGuest);
-    if (!(await feedback.request(command, [{ soul, name }])).ok) return;
-    if (isAdoptingGuest) letServerRemember(name);
-    onDone();
-  };
-
-  return (
-    <section class="found" aria-label={texts.found.title}>
-      <Creature appearance={nara} />
-      <p role="status">{prompt.ready(nara.name)}</p>
-      <Show when={replacedName()}>
-        {(name) => (
-          <>
-            <p class="notice">{texts.found.replaces(name())}</p>
-            <FriendsStayWarning />
-          </>
-        )}
-      </Show>
-      <NoteLossWarning />
-      <p class="buttons">
-        <GuardedButton isBusy={feedback.busy()} onClick={() => void accept()}>
-          {prompt.accept(nara.name)}
-        </GuardedButton>
-        <button type="button" onClick={onCancel}>
-          {texts.found.cancel}
-        </button>
-      </p>
-      <Feedback feedback={feedback} />
-    </section>
-  );
-};
-
-/**
- * Makes the server remember an adopted guest. The website's embed may ask the server weeks later
- * whether its guest was adopted (embed/village/main.tsx). The server persists only naras that a
- * client has requested, so this function subscribes to the nara until the server knows its aura.
- */
-function letServerRemember(name: string): void {
-  const stop = subscribeToNara(iframePathOf(name), (nara) => {
-    if (nara !== null && nara.aura.primary !== "") stop();
-  });
-}

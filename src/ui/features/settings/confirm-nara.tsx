@@ -1,0 +1,102 @@
+/**
+ * The last step of every sign-in: shows the nara that was found, and asks for confirmation.
+ *
+ * Any website can open a sign-in link to a nara that it controls, and can give that nara the user's
+ * nickname. The prompt therefore asks where the link came from, and says if the nara differs from
+ * the one on this device, which the host decides by comparing souls.
+ */
+
+import { onMount, Show } from "solid-js";
+import { useTexts } from "../../base/display-context.ts";
+import { iframePathOf, subscribeToNara } from "../../base/embedding.ts";
+import { LinkButton } from "../../base/navigation.tsx";
+import { type SignInSource, usePage } from "../../base/page-context.ts";
+import { GuardedButton } from "../../components/controls.tsx";
+import { Creature } from "../../components/creature.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
+import type { UnwrappedNara } from "../devices/link-code.ts";
+import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
+import { saveBackup } from "./backups.ts";
+
+export interface SignInCandidate extends UnwrappedNara {
+  /** The user data of a backup file. */
+  readonly userData?: string | undefined;
+}
+
+interface ConfirmNaraProps {
+  readonly nara: SignInCandidate;
+  readonly source: SignInSource;
+  readonly onDone: () => void;
+  readonly onCancel: () => void;
+}
+
+export const ConfirmNara = ({ nara, source, onDone, onCancel }: ConfirmNaraProps) => {
+  const page = usePage();
+  const { client, flags, names } = page;
+  const { found: texts, adoption } = useTexts("devices");
+  const backup = useTexts("backup");
+  const [, setLastSignIn] = page.lastSignIn;
+  const feedback = createFeedback();
+  const prompt = source === "guest" ? adoption : texts;
+  const { soul, name, userData, replaces } = nara;
+  // Guests have no nicknames, so this one would be forged.
+  const nickname = source === "guest" ? undefined : nara.nickname;
+  // Beside another nara, an ambiguous nickname is followed by the real name.
+  const shownName = (replaces === undefined ? names.bareName : names.shownName)({ name, nickname });
+
+  const accept = async (): Promise<void> => {
+    flags.set("birth-shown", true);
+    flags.set("name-asked", source !== "guest");
+    if (source !== "guest") flags.set("introduced", true);
+    const result = await feedback.request("importSoul", [{ soul, name, userData }]);
+    const error = result.ok ? undefined : result.error;
+    // The nara may be running although its backup could not be merged.
+    if (client.host().status === "running" && client.view.me.id === nara.id)
+      setLastSignIn({ naraId: nara.id, nickname, source, error });
+    if (!result.ok) return;
+    if (source === "guest") letServerRemember(name);
+    onDone();
+  };
+
+  let section!: HTMLElement;
+  // The control that had the focus has just been removed.
+  onMount(() => section.focus());
+  return (
+    <section class="found candidate" aria-label={texts.title} tabindex="-1" ref={section}>
+      <Creature appearance={nara} />
+      <p class="candidate-name" translate="no">
+        <bdi>{names.bareName({ name, nickname })}</bdi> <small>{name}</small>
+      </p>
+      <p role="status">
+        {nara.same ? texts.same : prompt.caution} {nara.bondValid || backup.brokenBond}
+      </p>
+      <Show when={replaces && names.shownName(replaces)}>
+        {(currentName) => (
+          <p class="notice">
+            {texts.replaces(currentName())}{" "}
+            <LinkButton onClick={() => saveBackup(page, feedback)}>
+              {backup.savePresent(currentName())}
+            </LinkButton>
+          </p>
+        )}
+      </Show>
+      <NoteLossWarning />
+      <GuardedButton isBusy={feedback.busy()} onClick={() => void accept()}>
+        {prompt.accept(shownName)}
+      </GuardedButton>
+      <LinkButton onClick={onCancel}>{texts.cancel}</LinkButton>
+      <Feedback feedback={feedback} />
+    </section>
+  );
+};
+
+/**
+ * Makes the server remember an adopted guest. The website's embed may ask the server weeks later
+ * whether its guest was adopted (embed/village/main.tsx). The server persists only naras that a
+ * client has requested, so this function subscribes to the nara until the server knows its aura.
+ */
+function letServerRemember(name: string): void {
+  const stop = subscribeToNara(iframePathOf(name), (nara) => {
+    if (nara !== null && nara.aura.primary !== "") stop();
+  });
+}

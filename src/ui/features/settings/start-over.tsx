@@ -1,0 +1,78 @@
+/** The form that replaces the current nara with a new one. The old one stays (replaced-naras.tsx). */
+
+import { createSignal, onMount, Show } from "solid-js";
+import type { CommandResults } from "../../../worker/protocol.ts";
+import { useTexts } from "../../base/display-context.ts";
+import { useViews } from "../../base/navigation.tsx";
+import { usePage } from "../../base/page-context.ts";
+import { TextField } from "../../components/controls.tsx";
+import { Creature } from "../../components/creature.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
+import { FriendsStayWarning, NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
+import { nameError } from "./settings-input.ts";
+
+/**
+ * Replaces the current nara with a new nara under a name that the user chooses, after showing a
+ * preview. The appearance, the personality and the key derive from the name, so all of them change.
+ */
+export const StartOver = () => {
+  const { client, flags } = usePage();
+  const { open } = useViews();
+  const texts = useTexts("name");
+  const [name, setName] = createSignal("");
+  const [error, setError] = createSignal<string>();
+  const [next, setNext] = createSignal<CommandResults["previewRename"]>();
+  const feedback = createFeedback();
+  const edit = (typed: string): void => {
+    setName(typed);
+    setError(undefined);
+    setNext(undefined);
+  };
+  const preview = async (event: SubmitEvent): Promise<void> => {
+    event.preventDefault();
+    if (setError(nameError(texts, name())) !== undefined) return;
+    const result = await feedback.request("previewRename", [name()]);
+    if (result.ok) setNext(result.value);
+  };
+  const startOver = async (): Promise<void> => {
+    // Make the home page play the birth animation for the new nara.
+    flags.set("birth-shown", false);
+    const result = await feedback.request("rename", [name()]);
+    if (!result.ok) return void flags.set("birth-shown", true);
+    open("home");
+  };
+  return (
+    <form onSubmit={preview}>
+      <p>{texts.whatChanges}</p>
+      <p>{client.lacks("sync") ? texts.whatStaysWithoutSync : texts.whatStays}</p>
+      <TextField
+        label={texts.newName}
+        value={name()}
+        onInput={edit}
+        hint={texts.newNameHint}
+        error={error()}
+      >
+        <button type="submit">{texts.preview}</button>
+      </TextField>
+      <Show when={next()}>
+        {(after) => (
+          <div class="found" ref={(box) => onMount(() => box.scrollIntoView({ block: "nearest" }))}>
+            <Creature appearance={after()} />
+            <p>{texts.undoHint}</p>
+            <NoteLossWarning />
+            <FriendsStayWarning />
+            <button
+              type="button"
+              class="danger"
+              disabled={feedback.busy() || after().same}
+              onClick={startOver}
+            >
+              {texts.startOverAs(after().name)}
+            </button>
+          </div>
+        )}
+      </Show>
+      <Feedback feedback={feedback} />
+    </form>
+  );
+};
