@@ -1,23 +1,23 @@
 /**
  * Takes the screenshots for the documents, the web app manifest and link previews. It starts the built
- * server, and acts out two days in the life of three friends:
+ * server, and acts out a morning in the life of three friends:
  *
  *     npm run build && node scripts/run.mjs scripts/take-screenshots.ts
  *
  * The page uses system fonts, so install Roboto, Palatino (or P052) and an emoji font. The friends
- * have fixed souls, but the residents and the dream vary, so review the images before committing.
+ * have fixed souls, but the residents and their traffic vary, so review the images before committing.
  */
 import { writeFileSync } from "node:fs";
 import { chromium, type Page } from "@playwright/test";
 import { mintIdentity } from "../src/nara/identity/identity.ts";
-import { returnAfterDays } from "../tests/e2e/support/calendar.ts";
 import { ensureChromium } from "../tests/e2e/support/chromium.ts";
 import { exposeWorkerPort, sendCommand } from "../tests/e2e/support/commands.ts";
-import { openView } from "../tests/e2e/support/nara-page.ts";
+import { naraNameOn, navigateTo, openView } from "../tests/e2e/support/nara-page.ts";
 import { startServerOf } from "../tests/e2e/support/server.ts";
 import { storeSoul } from "../tests/e2e/support/souls.ts";
 
 const phone = { width: 390, height: 844 };
+const desktop = { width: 1280, height: phone.height };
 /** The time zone in which it is now 10 a.m. In `Etc/GMT+N`, N counts the hours behind UTC. */
 const hoursBehindUtc = ((new Date().getUTCHours() + 4) % 24) - 14;
 const timezoneId = `Etc/GMT${hoursBehindUtc < 0 ? "" : "+"}${hoursBehindUtc}`;
@@ -32,30 +32,21 @@ try {
     await mochi.getByRole("button", { name: offer }).waitFor();
     await mochi.getByRole("button", { name: "No thanks" }).click();
   }
-  await writeLetter(ben, "Are we still on for Friday?");
-  await mochi.getByRole("link", { name: "A letter from" }).click();
-  await mochi.getByRole("button", { name: "Tap to open" }).click();
-  await writeLetter(mochi, "Yes! Eight o'clock. I'll bring soup.");
-  await mochi.goto(server.url);
-  await mochi.locator(".hill > li").first().waitFor();
+  const ana = await openNara("Ana", 5);
+  await befriend(mochi, ana);
+  // The nap removes its offer from Home.
+  await sendCommand(mochi, "takeNap", []);
+  await sendCommand(mochi, "dismissDream", []);
+  const network = await captureNetwork(mochi, ben, ana);
 
-  await returnAfterDays(mochi, 1);
-  const dreamRegion = mochi.getByRole("region", { name: "Today's dream" });
-  await dreamRegion.getByRole("img").waitFor();
-  const dream = await capture(mochi, "png", 2);
-  await dreamRegion.getByRole("button", { name: "Send to" }).click();
-  await dreamRegion.getByText("On its way").waitFor();
-  await dreamRegion.getByRole("button", { name: /^Good/ }).click();
-  await dreamRegion.waitFor({ state: "hidden" });
-  await mochi.getByRole("button", { name: "Open", exact: true }).click();
-  await mochi.getByRole("button", { name: /^Thanks, / }).click();
-
-  await befriend(mochi, await openNara("Ana", 5));
+  await mochi.setViewportSize(phone);
+  await navigateTo(mochi, "Home");
   await mochi.getByRole("link", { name: "Ana, on the hill" }).waitFor();
   const bubble = mochi.locator(".thing[data-kind=words]", { hasText: "a letter" });
-  await Promise.all([writeLetter(ben, "I had the same dream!"), bubble.waitFor()]);
+  await Promise.all([writeLetter(ben, "Are we still on for Friday?"), bubble.waitFor()]);
   const home = await capture(mochi, "png", 2);
   writeFileSync("public/install/narrow.webp", await capture(mochi, "webp", 1));
+  await saveSideBySide("docs/screenshots.webp", home, network);
   // A speech bubble does not follow its speaker when the window is resized.
   await bubble.waitFor({ state: "detached" });
   await mochi.setViewportSize({ width: 1280, height: 800 });
@@ -63,12 +54,6 @@ try {
   // The link preview shows only the hill, at 1200 × 630 pixels.
   await mochi.setViewportSize({ width: 1000, height: 800 });
   writeFileSync("public/install/link-preview.jpg", await capture(mochi, "jpeg", 1.2, 525));
-
-  await mochi.setViewportSize(phone);
-  await mochi.getByRole("link", { name: "A letter from" }).click();
-  await mochi.getByRole("button", { name: "Tap to open" }).waitFor();
-  const letters = await capture(mochi, "png", 2);
-  await saveSideBySide("docs/screenshots.webp", [home, dream, letters]);
 
   const lab = await browser.newPage({
     viewport: { width: 1440, height: 900 },
@@ -82,6 +67,29 @@ try {
 } finally {
   await browser.close();
   await server.stop();
+}
+
+/** Captures the Network page while a tease and a stash are in transit. */
+async function captureNetwork(page: Page, teaser: Page, teased: Page): Promise<Buffer> {
+  await page.setViewportSize(desktop);
+  await navigateTo(page, "Network");
+  // Let the residents welcome everybody, and gossip fill the ledger.
+  await page.waitForTimeout(75_000);
+  await sendCommand(page, "sendPostcard", ["greetings from the hill"]);
+  const status = page.locator(".map-status");
+  await status.getByText("Your postcard came home").waitFor();
+  await status.getByRole("button", { name: "Close" }).click();
+  const [ownName, teasedName] = [await naraNameOn(page), await naraNameOn(teased)];
+  await sendCommand(teased, "wave", [ownName]);
+  await sendCommand(teaser, "tease", [ownName]);
+  await page.locator(".log-row", { hasText: "Ben teases" }).first().getByRole("button").click();
+  await page.locator(".sky-signal[data-type=remark]").first().waitFor({ state: "detached" });
+  await Promise.all([
+    page.locator(".sky-signal", { hasText: "teases Ana" }).waitFor(),
+    sendCommand(teaser, "tease", [teasedName]),
+    sendCommand(page, "writeNote", ["water the fern"]),
+  ]);
+  return capture(page, "png", 2);
 }
 
 /** Opens a phone-sized page. `seed` determines the nara's shape and colours. */
@@ -146,16 +154,16 @@ async function capture(
   return Buffer.from(data, "base64");
 }
 
-/** Arranges phone screenshots on a transparent background, which suits light and dark themes. */
-async function saveSideBySide(path: string, screenshots: readonly Buffer[]): Promise<void> {
+/** Arranges two screenshots on a transparent background, which suits light and dark themes. */
+async function saveSideBySide(path: string, onPhone: Buffer, onDesktop: Buffer): Promise<void> {
   const gap = 28;
-  const width = screenshots.length * (phone.width + gap) - gap;
+  const width = phone.width + gap + desktop.width;
   const page = await browser.newPage({ viewport: { ...phone, width } });
   await page.setContent(`
     <style>
       body { display: flex; gap: ${gap}px; margin: 0 }
-      img { width: ${phone.width}px; border-radius: 28px; outline: 1px solid #0003; outline-offset: -1px }
+      img { height: ${phone.height}px; border-radius: 28px; outline: 1px solid #0003; outline-offset: -1px }
     </style>
-    ${screenshots.map((png) => `<img src="data:image/png;base64,${png.toString("base64")}">`).join("")}`);
+    ${[onPhone, onDesktop].map((png) => `<img src="data:image/png;base64,${png.toString("base64")}">`).join("")}`);
   writeFileSync(path, await capture(page, "webp", 1.5));
 }

@@ -38,8 +38,4 @@ test("a new user is offered a nap, and sends the dream to a friend", async ({ pa
   await expect(conversation.getByRole("img", { name: title })).toBeVisible();
   await expect(conversation).toContainText(caption);
   await ben.context().close();
-
-  // The album also has the welcome postcard that a resident sent in the first minute.
-  await openView(page, "/album");
-  await expect(page.locator(".postcard-thumbnail")).toHaveText([/Ana/]);
 });

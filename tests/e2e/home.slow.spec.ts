@@ -1,7 +1,7 @@
 /** The layout of Home, and the creature on it. */
 import { expect, type Locator, test } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
-import { openView, skipNamePrompt, visitAfterBirth } from "./support/nara-page.ts";
+import { navigateTo, openView, skipNamePrompt, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 
 const server = serverForAllTests("--residents", "3");
@@ -28,8 +28,9 @@ for (const viewport of [
     await skipNamePrompt(page);
     await page.reload();
     await expect(page.locator(".install-offer")).toBeAttached();
-    const events = page.locator(".latest-events").getByRole("listitem");
-    await expect(events).toHaveCount(3, { timeout: 60_000 });
+    const events = page.locator(".diary").getByRole("listitem");
+    await expect(events.nth(2)).toBeVisible({ timeout: 60_000 });
+    await expect(page.locator(".diary")).toHaveText(/^Today/);
     const elements = [
       page.getByRole("button", { name: /^Pat / }),
       page.getByRole("heading", { level: 1 }),
@@ -37,7 +38,8 @@ for (const viewport of [
       page.getByRole("link", { name: /^Clout/ }),
       // Match any offer, because the offer of a nap replaces the install offer after 30 s.
       page.locator(".offers"),
-      page.locator(".latest-events"),
+      events.first(),
+      events.nth(2),
       page.getByRole("navigation"),
     ];
     for (const element of elements) await expect(element).toBeInViewport({ ratio: 0.99 });
@@ -59,6 +61,18 @@ for (const viewport of [
     expect(await axeViolationsOf(page)).toEqual([]);
   });
 }
+
+test("Help says what nara is, and credits the original", async ({ page }) => {
+  await visitAfterBirth(page, server.url);
+  await navigateTo(page, "Me");
+  await page.getByRole("main").getByRole("link", { name: "Help" }).click();
+  await expect(page.getByRole("dialog")).toContainText("A distributed system with a hazy memory");
+  await expect(page.getByRole("link", { name: "eljojo/nara" })).toHaveAttribute(
+    "href",
+    "https://github.com/eljojo/nara",
+  );
+  expect(await axeViolationsOf(page)).toEqual([]);
+});
 
 test.describe("with animations", () => {
   test.use({ reducedMotion: "no-preference" });

@@ -54,9 +54,10 @@ test("a letter to an offline friend is stored, and is shown first when the frien
   await expect(back.locator(".thing[data-kind=words]", { hasText: "a letter" })).toBeVisible();
   await expect(back.getByRole("link", { name: "Post 1 unread letter" })).toBeVisible();
   await expect(back.locator("html")).toHaveAttribute("data-badge", "1");
-  await expect(
-    back.getByRole("list", { name: "Latest events" }).getByRole("listitem"),
-  ).toContainText([`${shortName(benName)} teases you`, `${shortName(benName)} said yes`]);
+  await expect(back.getByRole("region", { name: "Diary" }).getByRole("listitem")).toContainText([
+    `${shortName(benName)} teases you`,
+    `${shortName(benName)} said yes`,
+  ]);
   expect(await axeViolationsOf(back)).toEqual([]);
   await expect(bensLetters).toHaveText([/Delivered/]);
   await ben.keyboard.press("Escape");

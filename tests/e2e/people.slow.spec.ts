@@ -31,7 +31,7 @@ async function openNara(browser: Browser, name: string, nickname: string): Promi
 }
 
 const latestEvents = (page: Page) =>
-  page.getByRole("list", { name: "Latest events" }).getByRole("listitem");
+  page.getByRole("region", { name: "Diary" }).getByRole("listitem");
 
 test("users are listed before residents, by their nicknames", async ({ browser }) => {
   const mochi = await openNara(browser, "zebra-1", "Mochi");
@@ -56,7 +56,7 @@ test("users are listed before residents, by their nicknames", async ({ browser }
   const first = latestEvents(mochi).first();
   await expect(first).toContainText("Ben teases you", { timeout: 60_000 });
   await expect(first).not.toContainText("unprompted");
-  await expect(latestEvents(mochi)).toHaveCount(3);
+  await expect(latestEvents(mochi).nth(2)).toBeVisible();
   await first.getByRole("link").click();
   await expect(mochi.getByRole("dialog", { name: "Ben zebra-2" })).toBeVisible();
 });

@@ -3,7 +3,7 @@ import { expect, test } from "@playwright/test";
 import { postcards } from "../../src/locales/es/resident-lines.ts";
 import { withTarget } from "../../src/nara/events/quips.ts";
 import { axeViolationsOf } from "./support/axe.ts";
-import { exposeWorkerPort, sendCommand } from "./support/commands.ts";
+import { exposeWorkerPort, newPhone, sendCommand } from "./support/commands.ts";
 import { navigateTo, openView, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
@@ -56,6 +56,39 @@ test("on the second day Pim leaves a present, which stays on Pim's profile", asy
   await expect(profile).toContainText("You two are on nodding terms");
   await expect(profile.getByRole("region", { name: "From Pim" })).toContainText("second-best");
   expect(await axeViolationsOf(page)).toEqual([]);
+});
+
+test("a character who does not live in the village posts its present", async ({ page }) => {
+  await visit(page, server.url);
+  for (const day of [1, 2, 3, 4, 5]) await sendCommand(page, "meetResidents", [day]);
+  for (const giver of ["pim", "oda", "bram"] as const)
+    await sendCommand(page, "openPresent", [giver]);
+  await expect(page.getByText("Fen sent you a parcel")).toBeVisible();
+  await page.getByRole("button", { name: "Open", exact: true }).click();
+  await expect(page.getByRole("region", { name: "From Fen" })).toContainText("I coach a snail");
+});
+
+test("a welcome stays out of the album, and only an impostor can be reported", async ({
+  page,
+  browser,
+}) => {
+  await visit(page, server.url);
+  await openView(page, "/post");
+  await expect(page.locator(".traveller")).toBeVisible({ timeout: 45_000 });
+  const report = page.getByRole("link", { name: /report$/i });
+  await expect(report).toHaveCount(0);
+  await navigateTo(page, "Neighbours");
+  await page.getByRole("region", { name: "Residents" }).getByRole("link", { name: "Pim" }).click();
+  await expect(page.getByRole("button", { name: "Block" })).toBeVisible();
+  await expect(report).toHaveCount(0);
+  expect(await sendCommand(page, "listAlbumItems", [])).toEqual([]);
+
+  const impostor = await newPhone(browser);
+  const name = await visit(impostor, server.url);
+  await sendCommand(impostor, "setPreferences", [{ nickname: "Pim" }]);
+  await openView(page, `/nara/${name}`);
+  await expect(report).toBeVisible();
+  await impostor.context().close();
 });
 
 test.describe("in Spanish", () => {

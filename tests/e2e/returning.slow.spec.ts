@@ -74,7 +74,7 @@ test("a returning user sees on Home what happened during the absence", async ({ 
   await skipNamePrompt(page);
   // A resident teases every newcomer.
   const tease = page
-    .getByRole("list", { name: "Latest events" })
+    .getByRole("region", { name: "Diary" })
     .getByRole("link", { name: "teases you" })
     .first();
   await expect(tease).toBeVisible({ timeout: 40_000 });

@@ -66,7 +66,7 @@ test("at 200 % text size, a phone shows the joke of a tease in the diary", async
   await doubleTextSize(page);
   await visitAfterBirth(page, server.url);
   // A resident teases every newcomer.
-  const joke = page.locator(".latest-events li", { hasText: "teases you" });
+  const joke = page.locator(".diary li", { hasText: "teases you" }).first();
   await expect(joke.getByText(/“.+”/)).toBeVisible({ timeout: 60_000 });
   expect(await axeViolationsOf(page)).toEqual([]);
 });
@@ -94,8 +94,6 @@ test("the first visit explains what a nara is, and the next visit offers to inst
   expect(offer!.y + offer!.height).toBeLessThanOrEqual(diary!.y);
   await navigateTo(page, "Post");
   await expect(page.getByRole("button", { name: "Install" })).toHaveCount(0);
-  await navigateTo(page, "Home");
-  await page.getByRole("button", { name: "No thanks" }).click();
   await page.getByRole("link", { name: "Me", exact: true }).click();
   await expect(page.getByRole("button", { name: "Install" })).toBeVisible();
 });

@@ -4,6 +4,7 @@
  */
 import { expect, test } from "vitest";
 import type { AppNara } from "../../src/app/app-nara.ts";
+import { characters } from "../../src/app/base/characters.ts";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { startPostNetwork } from "../support/post-network.ts";
 
@@ -115,11 +116,10 @@ test("each of 30 daily visits adds a new item, and nothing is lost after two wee
    */
   const collect = async (day: number): Promise<number> => {
     const ana = await visit("ana", day);
-    const { neighbours, dreams } = ana.view();
+    const { dreams } = ana.view();
     if (dreams.today.state === "nap") await done(ana.takeNap());
-    const met = neighbours.flatMap(({ character }) => character ?? []);
-    await done(ana.meetResidents(day, met));
-    for (const character of met) await done(ana.openPresent(character));
+    await done(ana.meetResidents(day));
+    for (const character of characters) await done(ana.openPresent(character));
     await done(ana.dismissDream());
 
     const items = [
@@ -143,8 +143,8 @@ test("each of 30 daily visits adds a new item, and nothing is lost after two wee
     await clock.sleep({ hours: 24 });
   }
   expect(Math.min(...gains)).toBe(1);
-  // The album has 30 dreams, and three presents from each of the two residents.
-  expect(album.size).toBe(30 + 6);
+  // The album has 30 dreams, and all presents, although the village has only two residents.
+  expect(album.size).toBe(30 + 21);
 
   await clock.sleep({ hours: 14 * 24 });
   expect(await collect(firstDay + 44)).toBe(1);

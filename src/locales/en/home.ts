@@ -52,7 +52,7 @@ const neighbours = (count: number): string => `${common.countInWords(count)} nei
 /** The diary, a list of recent activity. Each line must fit into one row on a phone. */
 export const diary = {
   title: "Diary",
-  latest: "Latest events",
+  missedNews: "In case you missed it",
   today: "Today",
   yesterday: "Yesterday",
   earlierDay: dates.dateWithWeekday,

@@ -10,6 +10,7 @@ export const presents = {
   hint: (giver: string) => `from ${giver}`,
   from: (giver: string) => `From ${giver}`,
   atDoor: <Part>(giver: Part) => [giver, " left something at your door"],
+  byPost: <Part>(giver: Part) => [giver, " sent you a parcel from across the hill"],
   open: "Open",
   inAlbum: "It's in your album now.",
   thank: (giver: string) => `Thanks, ${giver}`,

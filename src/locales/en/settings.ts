@@ -67,6 +67,16 @@ export const about = {
         "Your nara goes to sleep and dreams about its day. Each day you come back, there's a new dream for your album. Stay away as long as you like: you won't miss anything.",
     },
   ],
+  origin: {
+    question: "What is nara, really?",
+    answer:
+      "A distributed system with a hazy memory. Each creature is a node, and yours runs in this browser. Naras pass on what they see, forget some of it and form their own opinions, so none of them knows the whole story.",
+    credit: <Part>(original: Part) => [
+      "The idea and the protocol come from the original, ",
+      original,
+      ".",
+    ],
+  },
   neighbours: {
     question: "Are the neighbours real people?",
     answer: "The ones with a coloured name tag are.",

@@ -48,7 +48,7 @@ const neighbours = (count: number): string => `${common.countInWords(count)} vec
 
 export const diary: typeof english.diary = {
   title: "Diario",
-  latest: "Lo último",
+  missedNews: "Por si te lo perdiste",
   today: "Hoy",
   yesterday: "Ayer",
   earlierDay: (ms) => dates.dateWithWeekday(ms).replace(/^./, (first) => first.toUpperCase()),

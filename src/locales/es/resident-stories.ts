@@ -6,6 +6,7 @@ export const presents: typeof english.presents = {
   hint: (giver) => `de ${giver}`,
   from: (giver) => `De parte de ${giver}`,
   atDoor: (giver) => [giver, " te ha dejado algo en la puerta"],
+  byPost: (giver) => [giver, " te manda un paquete desde el otro lado de la colina"],
   open: "Abrir",
   inAlbum: "Ya está en tu álbum.",
   thank: (giver) => `Gracias, ${giver}`,

@@ -64,6 +64,12 @@ export const about: typeof english.about = {
         "Tu nara se duerme y sueña con lo que ha vivido. Cada día que vuelvas tendrás un sueño nuevo para tu álbum. Tarda lo que quieras: no te pierdes nada.",
     },
   ],
+  origin: {
+    question: "¿Qué es nara, en realidad?",
+    answer:
+      "Un sistema distribuido con una memoria borrosa. Cada criatura es un nodo, y el tuyo funciona en este navegador. Los naras se cuentan lo que ven, olvidan una parte y se forman su propia opinión, así que ninguno conoce toda la historia.",
+    credit: (original) => ["La idea y el protocolo vienen del proyecto original, ", original, "."],
+  },
   neighbours: {
     question: "¿Los vecinos son personas de verdad?",
     answer: "Los que llevan el nombre en una etiqueta de color, sí.",

@@ -42,8 +42,8 @@ export interface PageContext extends DisplayContext {
   readonly client: NaraClient;
   /** The naras that earlier visits have cached. */
   readonly rememberedNaras: readonly RememberedNara[];
-  /** Returns a stable id for the template of a character's postcard, if it has one. */
-  identifyPostcard(card: WrittenPostcard): string | undefined;
+  /** Returns a stable id for a postcard with a character's news, which the album collects. */
+  identifyNews(card: WrittenPostcard): string | undefined;
   /**
    * The lines that naras have said recently. Held here because the home page's components are
    * rebuilt on each navigation to Home.
@@ -56,7 +56,9 @@ export interface PageContext extends DisplayContext {
    * Makes a resident of another village known to `names` and `appearanceOf`, in place of the
    * previous one. The description must come from the server.
    */
-  introduceResident(resident: CreatureAppearance): void;
+  introduceResident(resident: DistantResident): void;
+  /** Returns the resident that was introduced last. */
+  distantResident(): DistantResident | undefined;
   /** Boolean flags that persist between visits. */
   readonly flags: PageFlags;
   readonly pageStorage: PageStorage;
@@ -116,6 +118,7 @@ export type PageFlag =
   | "name-asked"
   | "introduced"
   | "trend-explained"
+  /** Home has offered installation, and does not offer it again. */
   | "install-offer-closed"
   | "notifications-offered"
   /**
@@ -135,6 +138,9 @@ export type PageFlag =
   | "vibration"
   /** Creatures are drawn without eyes, as in the Go reference implementation. */
   | "without-eyes";
+
+/** A resident of another village, as the server describes it. */
+type DistantResident = CreatureAppearance & { readonly publicKey?: string | undefined };
 
 export const PageContextProvider = createContext<PageContext>();
 
@@ -156,7 +162,7 @@ export const createPageContext = (
   const client = createNaraClient(host, catalogue.client, ({ neighbours, friends }) =>
     withoutHiddenNicknames(withCachedAppearance(withFriends(neighbours, friends)), friends),
   );
-  const [distantResident, introduceResident] = createSignal<CreatureAppearance>();
+  const [distantResident, introduceResident] = createSignal<DistantResident>();
   const absent = createMemo(() => [distantResident() ?? [], remembered].flat());
   const names = createNames(
     createMemo<readonly KnownNara[]>(
@@ -165,7 +171,7 @@ export const createPageContext = (
       lastAppearance ? [{ ...lastAppearance, kind: "me" }] : [],
     ),
   );
-  const { jokes, identifyPostcard } = loadResidentLines(
+  const { jokes, identifyNews } = loadResidentLines(
     client,
     catalogue,
     names,
@@ -176,8 +182,9 @@ export const createPageContext = (
     names,
     rememberedNaras: remembered,
     catalogue: { ...catalogue, jokes },
-    identifyPostcard,
+    identifyNews,
     introduceResident,
+    distantResident,
     creatures,
     appearanceOf: (name) =>
       [client.view.me, ...client.view.neighbours, ...absent()].find((nara) => nara.name === name),

@@ -7,7 +7,7 @@ import * as spanish from "../../locales/es/resident-lines.ts";
 import * as spanishScene from "../../locales/es/scene.ts";
 import { jokeKeyOfReason } from "../../nara/events/gestures.ts";
 import { withTarget } from "../../nara/events/quips.ts";
-import { createRecentLines, translatePostcard, withJoke } from "./spoken-lines.ts";
+import { createRecentLines, findNewsId, translatePostcard, withJoke } from "./spoken-lines.ts";
 
 const shownName = (name: string): string => (name === "salty-donut-996" ? "Ana $&" : name);
 
@@ -24,6 +24,16 @@ test.each(characters)("each postcard of %s is translated, and uses the shown nam
     const expected = spanish.postcards[character][occasion];
     expect(shown).toEqual(expected.map((template) => withTarget(template, "Ana $&")));
     expect(shown.every((text) => text.includes("Ana"))).toBe(occasion !== "news");
+  }
+});
+
+test.each(characters)("the album collects the news of %s, but no welcome", (character) => {
+  for (const lines of [english, spanish]) {
+    const { welcome, welcomeBack, news } = lines.postcards[character];
+    const ids = [...welcome, ...welcomeBack, ...news].flatMap(
+      (template) => findNewsId(lines, character, withTarget(template, "Ana")) ?? [],
+    );
+    expect(ids).toEqual(news.map((_, index) => `${character} news ${index}`));
   }
 });
 

@@ -79,19 +79,24 @@ export function loadResidentLines(
         return lines()?.[1].jokes;
       },
     },
-    /**
-     * Returns a stable id for the template from which a character wrote this postcard. Returns
-     * undefined if the text matches no template, or if the postcard welcomes a nara other than the
-     * user's.
-     */
-    identifyPostcard({ from, message }: WrittenPostcard): string | undefined {
+    identifyNews({ from, message }: WrittenPostcard): string | undefined {
       const [character, translated] = [characterOf(from), lines()?.[1]];
-      const found = character && translated && findPostcard(translated, character, message);
-      if (!found || (found.occasion !== "news" && found.name !== shownName(client.view.me.name)))
-        return undefined;
-      return `${character} ${found.occasion} ${found.index}`;
+      return character && translated && findNewsId(translated, character, message);
     },
   };
+}
+
+/**
+ * Returns a stable id for the news on a character's postcard. Returns undefined for any other text,
+ * such as a welcome.
+ */
+export function findNewsId(
+  lines: Lines,
+  character: CharacterId,
+  message: string,
+): string | undefined {
+  const found = findPostcard(lines, character, message);
+  return found?.occasion === "news" ? `${character} news ${found.index}` : undefined;
 }
 
 /**

@@ -140,7 +140,7 @@ test("a rename atomically copies the preferences, the album and the sync setting
 test("a rename copies the whole album, including dreams, presents and residents' postcards", async () => {
   const { host, page, view } = await openBrowser(storedProfile());
   await runCommand(host, page, "beginVisit", [30_000]);
-  await runCommand(host, page, "meetResidents", [30_000, ["pim"]]);
+  await runCommand(host, page, "meetResidents", [30_000]);
   await runCommand(host, page, "openPresent", ["pim"]);
   const readAlbum = async () => ({
     items: await runCommand(host, page, "listAlbumItems", []),

@@ -1,7 +1,8 @@
 /**
- * Tracks on how many days the user has met each character, and which presents the user has earned
- * that way (docs/explanation/interface.md). A character is one of the seven residents with a story.
- * Each gives three presents, one for each part of the story.
+ * Tracks on how many days the user has met the residents, and which presents the user has earned
+ * that way (docs/explanation/interface.md). Each of the seven characters gives three presents, one
+ * for each part of its story. A village may have fewer than seven residents, so a meeting counts
+ * for all characters, and the absent ones post their presents.
  * Meetings and opened presents are grow-only sets (a CRDT). Meetings on different devices therefore
  * merge without conflict, and each day counts once.
  */
@@ -44,7 +45,7 @@ export type StoryPart = (typeof storyParts)[number];
 
 /**
  * The number of days with a meeting that each present requires. All values are distinct, so a user
- * who meets every character daily gets at most one present a day.
+ * who visits daily gets at most one present a day.
  */
 const dueAtDays: Readonly<Record<CharacterId, readonly [number, number, number]>> = {
   pim: [2, 7, 21],
@@ -72,9 +73,9 @@ export const presentsService = builtInService({
     userData.watch(meetings, nara.viewChanged);
     userData.watch(openedPresents, nara.viewChanged);
 
-    const meetResidents = (day: number, met: readonly CharacterId[]) =>
+    const meetResidents = (day: number) =>
       userData.update((transaction) => {
-        for (const id of met) {
+        for (const id of characters) {
           const { presents } = viewCharacter(userData, id);
           // The fixed timestamp 0 makes all devices create identical records.
           if (presents.some(({ state }) => state === "not-due"))
@@ -99,11 +100,11 @@ export const presentsService = builtInService({
       },
       commands: {
         /**
-         * Records that the user met these characters on a day (days since 1970-01-01 in the user's
+         * Records that the user met a resident on a day (days since 1970-01-01 in the user's
          * time zone). Idempotent.
          */
         meetResidents: command({
-          takes: [v.pipe(v.number(), v.integer()), v.array(v.picklist(characters))],
+          takes: [v.pipe(v.number(), v.integer())],
           sends: false,
           run: meetResidents,
         }),

@@ -1,8 +1,4 @@
-/**
- * The diary on the Home page: a list of stories, each a row about something that has happened. The
- * top section shows the three most important stories, or more if there is more unread news from
- * friends. The other stories follow, grouped by day.
- */
+/** The diary on the Home page: a list of stories, each a row about something that has happened. */
 
 import { type Accessor, createEffect, createMemo, For, Show } from "solid-js";
 import { roundedAgeMs } from "../../../locales/formats.ts";
@@ -21,33 +17,48 @@ import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
 import { activitiesFromAlbum, albumItemsOf, useAlbum } from "../post/album-items.ts";
 import { writerOnCard } from "../post/letters/unread-letters.tsx";
+import {
+  type DiarySection,
+  type DiaryStory,
+  groupIntoSections,
+  latestFirst,
+} from "./diary-sections.ts";
 import { buildStories, letterStoryId, type Story, sortByImportance } from "./diary-stories.ts";
 import { withoutPassersBy } from "./passers-by.ts";
 
-const latestCount = 3;
-const storiesPerDay = 8;
 /** Album items older than this are left out, to keep the diary short. */
 const maxAlbumItemAgeMs = 7 * dayMs;
 
 export const Diary = () => {
   const texts = useTexts("diary");
-  const { view } = usePage().client;
+  const { client, now } = usePage();
   const all = useStories();
   const stories = createMemo(() => {
     // Omit the letter that the Home page already announces on a separate card.
-    const writer = writerOnCard(view.friends);
+    const writer = writerOnCard(client.view.friends);
     const onCard = writer && letterStoryId(writer.key);
     return all().filter(({ id }) => id !== onCard);
   });
-  const topCount = () => Math.max(latestCount, stories().filter(({ isPinned }) => isPinned).length);
+  const today = createMemo(() => dayOf(now()));
+  const sections = createMemo(() => groupIntoSections(stories(), today()));
+  const storiesIn = (section: DiarySection) => sections().get(section) ?? [];
+  const titleOf = (section: DiarySection): string => {
+    if (section === "missed") return texts.missedNews;
+    if (section === today()) return texts.today;
+    if (section === today() - 1) return texts.yesterday;
+    return texts.earlierDay(storiesIn(section)[0]?.atMs ?? now());
+  };
   markNewsRead();
   return (
     <section class="diary" aria-label={texts.title}>
-      {/* This section reserves the height of three rows, to avoid a layout shift. */}
-      <div class="latest-events">
-        <Stories stories={stories().slice(0, topCount())} label={texts.latest} />
-      </div>
-      <Days stories={stories().slice(topCount())} />
+      <For each={[...sections().keys()]}>
+        {(section) => (
+          <>
+            <h2 class="diary-day">{titleOf(section)}</h2>
+            <Stories stories={storiesIn(section)} label={titleOf(section)} />
+          </>
+        )}
+      </For>
     </section>
   );
 };
@@ -69,46 +80,6 @@ function markNewsRead(): void {
       void request("markRead", [key, "others"]);
     if (pats.some(({ isRead }) => !isRead)) void request("markPatsRead", []);
   });
-}
-
-const Days = (props: { readonly stories: readonly DiaryStory[] }) => {
-  const { now } = usePage();
-  const texts = useTexts("diary");
-  const today = createMemo(() => dayOf(now()));
-  const titleOf = (atMs: number): string => {
-    if (dayOf(atMs) === today()) return texts.today;
-    return dayOf(atMs) === today() - 1 ? texts.yesterday : texts.earlierDay(atMs);
-  };
-  const earlier = createMemo(() => props.stories);
-  const titles = createMemo(() => [
-    ...new Set(latestFirst(earlier()).map(({ atMs }) => titleOf(atMs))),
-  ]);
-  const storiesOn = (title: string): readonly Story[] =>
-    latestFirst(
-      earlier()
-        .filter(({ atMs }) => titleOf(atMs) === title)
-        .slice(0, storiesPerDay),
-    );
-  return (
-    <For each={titles()}>
-      {(title) => (
-        <>
-          <h2 class="diary-day">{title}</h2>
-          <Stories stories={storiesOn(title)} label={title} />
-        </>
-      )}
-    </For>
-  );
-};
-
-export const latestFirst = (stories: readonly Story[]): readonly Story[] =>
-  stories.toSorted((a, b) => b.atMs - a.atMs);
-
-export interface DiaryStory extends Story {
-  /** True if the story happened while the user was away. */
-  readonly isMissed?: boolean;
-  /** True if the story is unread or needs an action. Pinned stories come before all others. */
-  readonly isPinned?: boolean;
 }
 
 /** Returns an accessor for all stories, the most important first. */

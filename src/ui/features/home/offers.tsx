@@ -13,7 +13,7 @@ import {
   createResource,
   createSignal,
   Match,
-  onMount,
+  onCleanup,
   Show,
   Switch,
 } from "solid-js";
@@ -22,7 +22,7 @@ import { canSync, countPasskeysHere } from "../../base/nara-client.ts";
 import { Link, LinkButton, useViews } from "../../base/navigation.tsx";
 import { useNotifications } from "../../base/notifications.ts";
 import { type PageContext, usePage } from "../../base/page-context.ts";
-import { runAfter, runEvery } from "../../base/scoped.ts";
+import { runAfter } from "../../base/scoped.ts";
 import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
 import { WithDreamViews } from "../dreams/load-dreams.tsx";
 
@@ -30,7 +30,6 @@ import { WithDreamViews } from "../dreams/load-dreams.tsx";
 export const NotificationOffer = () => {
   const { client, flags } = usePage();
   const texts = useTexts("notifications");
-  const { showHow } = useTexts("install");
   const { isOn, obstacle, turnOn } = useNotifications();
   const feedback = createFeedback();
   const isOffered = (): boolean =>
@@ -38,17 +37,11 @@ export const NotificationOffer = () => {
     client.view.notifications.serverKey !== undefined &&
     !flags.has("notifications-offered") &&
     !isOn() &&
-    (obstacle() === undefined || obstacle() === "not-installed" || feedback.hasFailed());
+    (obstacle() === undefined || feedback.hasFailed());
   return (
     <Show when={isOffered()}>
       <p class="notice">
         <Switch>
-          <Match when={obstacle() === "not-installed"}>
-            {texts.obstacles["not-installed"]}{" "}
-            <Link view="me" class="link">
-              {showHow}
-            </Link>
-          </Match>
           <Match when={obstacle() === "denied"}>
             <span role="alert">{texts.obstacles.denied}</span>
           </Match>
@@ -231,48 +224,51 @@ export const NapOfferSlot = (props: { readonly onSleepChange: (isAsleep: boolean
  * that the offer does not compete with the hints for new users (scene/scene.tsx).
  */
 const installOfferDelayMs = 120_000;
-/**
- * The offer is hidden after this time, unless it is hovered or focused. The user can still install
- * the app from the Me page.
- */
-const installOfferDurationMs = 60_000;
 
 /**
- * Offers to install the page as an app, two minutes into the first visit or immediately on later
- * visits.
+ * Offers to install the page as an app: two minutes into the first visit, on a later visit, or as
+ * soon as notifications about a friend require it. Once the user has seen the offer and left Home,
+ * only the Me page offers installation.
  */
 export const InstallOffer = () => {
-  const { flags, installer, lastAppearance } = usePage();
+  const { catalogue, client, flags, installer, lastAppearance } = usePage();
   const texts = useTexts("install");
-  const [isOffered, setOffered] = createSignal(false);
-  onMount(() => {
-    if (flags.has("install-offer-closed")) return;
-    const delayMs = lastAppearance === undefined ? installOfferDelayMs - performance.now() : 0;
-    runAfter(delayMs, () => setOffered(true));
-  });
-  const close = (): void => {
-    flags.set("install-offer-closed", true);
-    setOffered(false);
-  };
-  const isShown = (): boolean => isOffered() && installer.way() !== "no";
-  createEffect(() => {
-    if (!isShown()) return;
-    runEvery(installOfferDurationMs, () => {
-      const isInUse = document.querySelector(".install-offer:is(:hover, :focus-within)") !== null;
-      if (!isInUse && document.visibilityState === "visible") setOffered(false);
+  const { isSheetOpen } = useViews();
+  const { obstacle } = useNotifications();
+  const [isOpen, setOpen] = createSignal(!flags.has("install-offer-closed"));
+  const [isDue, setDue] = createSignal(lastAppearance !== undefined);
+  runAfter(installOfferDelayMs - performance.now(), () => setDue(true));
+  const enablesNotifications = (): boolean =>
+    client.view.friends.all.length > 0 && obstacle() === "not-installed";
+
+  const markSeen = () => flags.set("install-offer-closed", true);
+  /** Other notices and dialogs hide the offer, so rendering it does not mean that it was seen. */
+  const markWhenVisible = (offer: HTMLElement): void =>
+    createEffect(() => {
+      if (isSheetOpen()) return;
+      const observer = new IntersectionObserver(
+        (entries) => entries.some(({ isIntersecting }) => isIntersecting) && markSeen(),
+      );
+      observer.observe(offer);
+      onCleanup(() => observer.disconnect());
     });
-  });
+  const decline = (): void => {
+    markSeen();
+    setOpen(false);
+  };
   return (
-    <Show when={isShown()}>
-      <div class="install-offer">
+    <Show when={isOpen() && installer.way() !== "no" && (isDue() || enablesNotifications())}>
+      <div class="install-offer" ref={markWhenVisible}>
         <p class="notice">
           <Show when={installer.way() === "ios"} fallback={<HowToInstall />}>
-            {texts.offer}{" "}
+            {enablesNotifications()
+              ? catalogue.notifications.obstacles["not-installed"]
+              : texts.offer}{" "}
             <Link view="me" class="link">
               {texts.showHow}
             </Link>
           </Show>{" "}
-          <LinkButton onClick={close}>{texts.decline}</LinkButton>
+          <LinkButton onClick={decline}>{texts.decline}</LinkButton>
         </p>
       </div>
     </Show>

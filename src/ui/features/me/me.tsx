@@ -83,10 +83,27 @@ export const Me = () => {
 export const About = () => {
   const { offers, lacks } = usePage().client;
   const texts = useTexts("about");
-  const { neighbours, privacy } = texts;
+  const { origin, neighbours, privacy } = texts;
   return (
     <Dialog id="about" title={useTexts("titles").views.about()}>
       <p class="story-line">{lacks("mesh") ? texts.whatItIsWithoutMesh : texts.whatItIs}</p>
+      <section class="field">
+        <h3>{origin.question}</h3>
+        <p>{origin.answer}</p>
+        <p>
+          {origin.credit(
+            <a
+              href="https://github.com/eljojo/nara"
+              target="_blank"
+              rel="noopener noreferrer"
+              translate="no"
+            >
+              eljojo/nara
+            </a>,
+          )}
+        </p>
+        <LabLink />
+      </section>
       <For each={texts.questions}>
         {({ question, answer }) => (
           <section class="field">
@@ -100,7 +117,6 @@ export const About = () => {
         <p>
           {neighbours.answer} {offers("residents") && neighbours.residents} {neighbours.programs}
         </p>
-        <LabLink />
       </section>
       <section class="field">
         <h3>{privacy.question}</h3>

@@ -11,6 +11,7 @@ import { Link, LinkButton } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
+import { isReportable, type ReportSubject } from "./reportable.ts";
 import "./moderation.css";
 
 /**
@@ -74,41 +75,55 @@ export const UnreachableNotice = (props: { readonly nara: NamedKey }) => {
   );
 };
 
-/** A link to the report dialog. Renders nothing if the deployment takes no reports. */
-export const ReportProfileLink = (props: { readonly nara: NamedKey }) => (
-  <Show when={!usePage().client.lacks("reports")}>
-    <Link view="report" subject={props.nara.name} search={toSearch(props.nara)} class="button">
-      {useTexts("moderation").report}
-    </Link>
-  </Show>
-);
+function useReportable(): (subject: ReportSubject) => boolean {
+  const { client, distantResident } = usePage();
+  return (subject) =>
+    isReportable(subject, [client.view.neighbours, distantResident() ?? []].flat());
+}
+
+/** A link to the report dialog. Renders nothing for a resident, or if the server takes no reports. */
+export const ReportProfileLink = (props: { readonly nara: NamedKey }) => {
+  const { client, catalogue } = usePage();
+  const canReport = useReportable();
+  return (
+    <Show when={!client.lacks("reports") && canReport(props.nara)}>
+      <Link view="report" subject={props.nara.name} search={toSearch(props.nara)} class="button">
+        {catalogue.moderation.report}
+      </Link>
+    </Show>
+  );
+};
 
 /**
- * A flag icon beside a letter or a postcard, which opens the report dialog.
+ * A flag icon beside a letter or a postcard, which opens the report dialog. Renders nothing if a
+ * resident is the author.
  * @param props.item identifies the letter or the postcard
  */
 export const FlagLink = (props: {
-  readonly nara: NamedKey;
+  readonly nara: ReportSubject;
   readonly item:
     | { readonly letter: string }
     | { readonly postcard: string; readonly folded?: "yes" };
 }) => {
   const { client, catalogue } = usePage();
+  const canReport = useReportable();
   const label = (): string =>
     client.lacks("reports") ? catalogue.friendship.block : catalogue.moderation.blockOrReport;
   return (
-    <Link
-      view="report"
-      subject={props.nara.name}
-      search={toSearch(props.nara, props.item)}
-      class="flag-link"
-      label={label()}
-    >
-      <svg viewBox="0 0 16 16" aria-hidden="true">
-        <title>{label()}</title>
-        <path d="M3.500 14V2.500h9l-2 3.250 2 3.250h-9" />
-      </svg>
-    </Link>
+    <Show when={canReport(props.nara)}>
+      <Link
+        view="report"
+        subject={props.nara.name}
+        search={toSearch(props.nara, props.item)}
+        class="flag-link"
+        label={label()}
+      >
+        <svg viewBox="0 0 16 16" aria-hidden="true">
+          <title>{label()}</title>
+          <path d="M3.500 14V2.500h9l-2 3.250 2 3.250h-9" />
+        </svg>
+      </Link>
+    </Show>
   );
 };
 
@@ -156,8 +171,11 @@ export const ReportSheet = (props: { readonly name: string }) => {
   // The name is not reactive, because blocking the nara hides its nickname.
   const shownName = names.shownName(props.name);
   const titles = useTexts("titles");
-  const title = (): string =>
-    (client.lacks("reports") ? titles.block : titles.views.report)(shownName);
+  const canReport = useReportable();
+  const hasForm = (): boolean =>
+    !client.lacks("reports") &&
+    (nara === undefined || canReport({ ...nara, role: isOnlyForwarded ? "forwarder" : "author" }));
+  const title = (): string => (hasForm() ? titles.views.report : titles.block)(shownName);
 
   return (
     <Dialog id="report" title={title()}>
@@ -168,7 +186,7 @@ export const ReportSheet = (props: { readonly name: string }) => {
           <Show when={isOnlyForwarded}>
             <p class="notice">{texts.onlyForwarded}</p>
           </Show>
-          <Show when={!client.lacks("reports") && item.state === "ready"}>
+          <Show when={hasForm() && item.state === "ready"}>
             <Show when={item()} fallback={<p>{texts.gone}</p>}>
               {(found) => <ReportForm nara={nara} item={found()} />}
             </Show>

@@ -27,6 +27,7 @@ import {
   fromReturnedCard,
   listActivities,
 } from "../../base/activity.ts";
+import { relationTo } from "../../base/friend-names.ts";
 import { usePage } from "../../base/page-context.ts";
 import { createQuery } from "../../base/query.ts";
 import { findRepliedCardId, firstCharacter } from "./journey.ts";
@@ -108,6 +109,13 @@ export const albumItemsFromActivities = (
     // postcard's text.
     return cardId === undefined ? [] : createStampItem(cardId, activity.atMs, "", reply, view);
   });
+
+/** Returns whether the village has an opponent for a game that the album would collect. */
+export const canCollectGame = (view: Pick<NaraView, "neighbours" | "friends">): boolean =>
+  view.neighbours.some(
+    ({ supports, publicKey }) =>
+      supports.games === "supported" && relationTo(view, publicKey) === "stranger",
+  );
 
 /**
  * Reconstructs activities from the album's games and postcards. The original activities are held
@@ -262,13 +270,13 @@ export function useAlbum() {
  * @returns an accessor for the error of the latest save, which is undefined after a success.
  */
 export const collectAlbumItems = (): Accessor<string | undefined> => {
-  const { client, identifyPostcard } = usePage();
+  const { client, identifyNews } = usePage();
   const [error, setError] = createSignal<string>();
   const { view } = client;
   const activities = createMemo(() => listActivities(view));
   const fromResidents = () =>
     view.postcards.carriedCards.flatMap((card) => {
-      const id = identifyPostcard(card);
+      const id = identifyNews(card);
       return id === undefined ? [] : createResidentPostcardItem(id, card, view);
     });
   /** Returns a string that changes whenever there may be a new item. */

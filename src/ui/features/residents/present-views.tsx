@@ -113,8 +113,8 @@ export const CharacterStory = (props: WithStories & { readonly character: Charac
 };
 
 /**
- * Renders the album's section of presents. It covers every character that the user has met,
- * including characters that are not in the current village.
+ * Renders the album's section of presents, from the first meeting on. A deployment without
+ * residents shows only the presents that the user has already earned.
  */
 export const PresentSlots = (props: WithStories) => {
   const { view, lacks } = usePage().client;
@@ -163,7 +163,7 @@ interface ParcelProps extends WithStories {
 
 /** Shows the unopened present that became due first, with a button to open it. */
 const Parcel = (props: ParcelProps) => {
-  const { client } = usePage();
+  const { client, rememberedNaras } = usePage();
   const { presents, stories } = props.texts;
   const feedback = createFeedback();
   const waiting = () =>
@@ -171,8 +171,12 @@ const Parcel = (props: ParcelProps) => {
       .flatMap((giver) => giver.presents.map((present) => ({ giver, ...present })))
       .filter(({ state }) => state === "waiting")
       .sort((a, b) => a.dueAtDays - b.dueAtDays)[0];
-  const residentName = (id: CharacterId): string | undefined =>
-    client.view.neighbours.find(({ character }) => character === id)?.name;
+  /** The resident who plays the giver, if this village has one. */
+  const resident = () =>
+    [...client.view.neighbours, ...rememberedNaras].find(
+      ({ character }) => character === waiting()?.giver.id,
+    );
+  const arrival = () => (resident() ? presents.atDoor : presents.byPost);
   const open = async (present: Present): Promise<void> => {
     if (feedback.busy()) return;
     const saved = await feedback.request("openPresent", [present.giver.id]);
@@ -182,9 +186,18 @@ const Parcel = (props: ParcelProps) => {
     <Show when={waiting()}>
       {(present) => (
         <div class="present-card parcel">
-          <Face name={residentName(present().giver.id)} size={44} />
+          <Show
+            when={resident()}
+            fallback={
+              <span class="posted-parcel" aria-hidden="true">
+                📦
+              </span>
+            }
+          >
+            {(nara) => <Face name={nara().name} size={44} />}
+          </Show>
           <div>
-            <p>{presents.atDoor(<b translate="no">{present().giver.name}</b>)}</p>
+            <p>{arrival()(<b translate="no">{present().giver.name}</b>)}</p>
             <p class="help">{stories[present().giver.id][present().part].teaser}</p>
             <ErrorFeedback feedback={feedback} />
           </div>

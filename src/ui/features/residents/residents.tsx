@@ -24,7 +24,7 @@ export const WithPresentViews = createLazyComponent(async (language) => {
   return { ...views, texts };
 });
 
-/** Records a meeting with each character that is online while the page is visible. */
+/** Records a meeting if any character is online while the page is visible. */
 export function recordMeetings(today: () => number): void {
   const { view, request } = usePage().client;
   const isVisible = createPageVisibility(document);
@@ -32,17 +32,17 @@ export function recordMeetings(today: () => number): void {
     () => ({
       naraId: view.me.id,
       day: today(),
-      met: view.neighbours.flatMap((nara) =>
-        nara.character && isVisible() && shownOnline(nara, view) === "ONLINE" ? nara.character : [],
-      ),
+      hasMet:
+        isVisible() &&
+        view.neighbours.some((nara) => nara.character && shownOnline(nara, view) === "ONLINE"),
     }),
     undefined,
     { equals: (before, after) => JSON.stringify(before) === JSON.stringify(after) },
   );
   createEffect(() => {
-    const { day, met } = meeting();
+    const { day, hasMet } = meeting();
     // Errors are ignored here, because the page has a general notice for storage failures.
-    if (met.length > 0) void request("meetResidents", [day, met]);
+    if (hasMet) void request("meetResidents", [day]);
   });
 }
 

@@ -27,7 +27,13 @@ import { attainablePlaces } from "../../dreams/attainable-places.ts";
 import type { DreamViews } from "../../dreams/dream-views.tsx";
 import { WithDreamViews } from "../../dreams/load-dreams.tsx";
 import { WithPresentViews } from "../../residents/residents.tsx";
-import { type AlbumItem, collectAlbumItems, postcardOf, useAlbum } from "../album-items.ts";
+import {
+  type AlbumItem,
+  canCollectGame,
+  collectAlbumItems,
+  postcardOf,
+  useAlbum,
+} from "../album-items.ts";
 import {
   type CardTexts,
   type DrawingStyle,
@@ -48,9 +54,6 @@ export const AlbumSheet = () => {
   const error = collectAlbumItems();
   const postcards = () => album.items().filter(isPostcard);
   const keepsakes = () => album.items().filter((item) => !isPostcard(item));
-  const hasOpponent = (): boolean =>
-    view.friends.all.length > 0 ||
-    view.neighbours.some(({ supports }) => supports.games === "supported");
 
   return (
     <Dialog id="album" class="album" title={texts.title}>
@@ -62,7 +65,7 @@ export const AlbumSheet = () => {
       <ItemSection title={texts.postcards} items={postcards()} canCollect={!lacks("mesh")}>
         <Link view="post">{texts.postcardHint}</Link>
       </ItemSection>
-      <ItemSection title={texts.keepsakes} items={keepsakes()} canCollect={hasOpponent()}>
+      <ItemSection title={texts.keepsakes} items={keepsakes()} canCollect={canCollectGame(view)}>
         <Link view="neighbours">{texts.keepsakeHint}</Link>
       </ItemSection>
     </Dialog>

@@ -1,0 +1,58 @@
+import { expect, test } from "vitest";
+import { dayOf } from "../../base/time.ts";
+import { type DiaryStory, groupIntoSections } from "./diary-sections.ts";
+
+const noon = new Date(2026, 5, 10, 12).getTime();
+const today = dayOf(noon);
+
+const story = (id: string, hoursAgo: number, more?: Partial<DiaryStory>): DiaryStory => ({
+  id,
+  atMs: noon - hoursAgo * 3_600_000,
+  naras: [],
+  text: id,
+  detail: "",
+  link: { view: "me" },
+  isAboutMe: true,
+  isByUser: true,
+  ...more,
+});
+
+/** Returns the headings and the rows, from top to bottom. */
+const read = (...stories: DiaryStory[]) =>
+  [...groupIntoSections(stories, today)].flatMap(([section, rows]) => [
+    section,
+    ...rows.map(({ id }) => id),
+  ]);
+
+test("each day's heading comes before all of its rows, even the most important ones", () => {
+  expect(
+    read(
+      story("a", 5, { isPinned: true }),
+      story("b", 20),
+      story("c", 4),
+      story("d", 2),
+      story("e", 1),
+    ),
+  ).toEqual([today, "a", "c", "e", "d", today - 1, "b"]);
+});
+
+test("unread and missed news of earlier days stay on top, under their own heading", () => {
+  expect(
+    read(
+      story("letter", 70, { isPinned: true }),
+      story("wave", 20, { isMissed: true }),
+      story("start", 0),
+    ),
+  ).toEqual(["missed", "letter", "wave", today, "start"]);
+});
+
+test("a story that is dated tomorrow counts as today's", () => {
+  expect(read(story("early", -13))).toEqual([today, "early"]);
+});
+
+test("a busy day is shortened, but keeps every pinned story", () => {
+  const many = (isPinned: boolean) =>
+    Array.from({ length: 20 }, (_, index) => story(`${index}`, 1, { isPinned }));
+  expect(read(...many(false))).toHaveLength(1 + 11);
+  expect(read(...many(true))).toHaveLength(1 + 20);
+});
