@@ -12,12 +12,16 @@ import { chromium, type Page } from "@playwright/test";
 import { mintIdentity } from "../src/nara/identity/identity.ts";
 import { ensureChromium } from "../tests/e2e/support/chromium.ts";
 import { exposeWorkerPort, sendCommand } from "../tests/e2e/support/commands.ts";
-import { naraNameOn, navigateTo, openView } from "../tests/e2e/support/nara-page.ts";
+import { navigateTo, openView } from "../tests/e2e/support/nara-page.ts";
 import { startServerOf } from "../tests/e2e/support/server.ts";
 import { storeSoul } from "../tests/e2e/support/souls.ts";
 
 const phone = { width: 390, height: 844 };
 const desktop = { width: 1280, height: phone.height };
+/** A seed determines a nara's shape and colours. */
+const seeds = { Mochi: 23, Ben: 17, Ana: 5 };
+type Nickname = keyof typeof seeds;
+const identityOf = (nickname: Nickname) => mintIdentity(new Uint8Array(32).fill(seeds[nickname]));
 /** The time zone in which it is now 10 a.m. In `Etc/GMT+N`, N counts the hours behind UTC. */
 const hoursBehindUtc = ((new Date().getUTCHours() + 4) % 24) - 14;
 const timezoneId = `Etc/GMT${hoursBehindUtc < 0 ? "" : "+"}${hoursBehindUtc}`;
@@ -25,14 +29,14 @@ const timezoneId = `Etc/GMT${hoursBehindUtc < 0 ? "" : "+"}${hoursBehindUtc}`;
 const server = await startServerOf("dist", "--passive-residents");
 const browser = await chromium.launch({ executablePath: ensureChromium() });
 try {
-  const mochi = await openNara("Mochi", 23);
-  const ben = await openNara("Ben", 17);
+  const mochi = await openNara("Mochi");
+  const ben = await openNara("Ben");
   await befriend(mochi, ben);
   for (const offer of ["Yes, notify me", "Set up recovery"]) {
     await mochi.getByRole("button", { name: offer }).waitFor();
     await mochi.getByRole("button", { name: "No thanks" }).click();
   }
-  const ana = await openNara("Ana", 5);
+  const ana = await openNara("Ana");
   await befriend(mochi, ana);
   // The nap removes its offer from Home.
   await sendCommand(mochi, "takeNap", []);
@@ -70,30 +74,35 @@ try {
 }
 
 /** Captures the Network page while a tease and a stash are in transit. */
-async function captureNetwork(page: Page, teaser: Page, teased: Page): Promise<Buffer> {
+async function captureNetwork(page: Page, ben: Page, ana: Page): Promise<Buffer> {
   await page.setViewportSize(desktop);
   await navigateTo(page, "Network");
-  // Let the residents welcome everybody, and gossip fill the ledger.
-  await page.waitForTimeout(75_000);
+  await page.getByText("mesh · 9 peers").waitFor();
   await sendCommand(page, "sendPostcard", ["greetings from the hill"]);
   const status = page.locator(".map-status");
   await status.getByText("Your postcard came home").waitFor();
   await status.getByRole("button", { name: "Close" }).click();
-  const [ownName, teasedName] = [await naraNameOn(page), await naraNameOn(teased)];
-  await sendCommand(teased, "wave", [ownName]);
-  await sendCommand(teaser, "tease", [ownName]);
-  await page.locator(".log-row", { hasText: "Ben teases" }).first().getByRole("button").click();
-  await page.locator(".sky-signal[data-type=remark]").first().waitFor({ state: "detached" });
-  await Promise.all([
-    page.locator(".sky-signal", { hasText: "teases Ana" }).waitFor(),
-    sendCommand(teaser, "tease", [teasedName]),
-    sendCommand(page, "writeNote", ["water the fern"]),
-  ]);
-  return capture(page, "png", 2);
+  // Let the residents welcome everybody, and gossip fill the ledger.
+  await page.waitForTimeout(75_000);
+  await sendCommand(page, "tease", [identityOf("Ben").name]);
+  await sendCommand(ben, "wave", [identityOf("Mochi").name]);
+  await sendCommand(ana, "wave", [identityOf("Mochi").name]);
+  await sendCommand(ben, "tease", [identityOf("Mochi").name]);
+  await page.locator(".log-row button", { hasText: "Ben teases" }).first().click();
+  await page.locator(".sky-signal", { hasText: "teases Mochi" }).waitFor({ state: "detached" });
+  // The map shows a message only briefly, so pause the page's timers. The nara keeps running.
+  await page.clock.pauseAt(Date.now() + 5000);
+  await sendCommand(ana, "tease", [identityOf("Mochi").name]);
+  await sendCommand(page, "writeNote", ["water the fern"]);
+  await page.waitForTimeout(2000);
+  await page.clock.runFor(300);
+  const screenshot = await capture(page, "png", 2);
+  await page.clock.resume();
+  return screenshot;
 }
 
-/** Opens a phone-sized page. `seed` determines the nara's shape and colours. */
-async function openNara(nickname: string, seed: number): Promise<Page> {
+/** Opens a phone-sized page. */
+async function openNara(nickname: Nickname): Promise<Page> {
   const context = await browser.newContext({
     viewport: phone,
     deviceScaleFactor: 2,
@@ -103,13 +112,15 @@ async function openNara(nickname: string, seed: number): Promise<Page> {
     timezoneId,
   });
   context.setDefaultTimeout(60_000);
+  await context.clock.install();
   await exposeWorkerPort(context);
   const page = await context.newPage();
-  const { soulText: soul, name } = mintIdentity(new Uint8Array(32).fill(seed));
+  const { soulText: soul, name } = identityOf(nickname);
   await storeSoul(page, server.url, { soul, name });
   await page.goto(server.url);
   await page.locator("[data-me]").first().waitFor();
-  await sendCommand(page, "setPreferences", [{ nickname }]);
+  // A trend would add a hat, which the speech bubble covers.
+  await sendCommand(page, "setPreferences", [{ nickname, followsTrends: false }]);
   return page;
 }
 
