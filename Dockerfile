@@ -1,6 +1,6 @@
 # docker build --tag nara-tab .
 # docker run --publish 8080:8080 --volume nara-tab:/var/lib/nara-tab nara-tab
-FROM node:lts-slim AS build
+FROM node:24-slim AS build
 WORKDIR /opt/nara-tab
 COPY package.json package-lock.json ./
 RUN npm ci
@@ -9,7 +9,7 @@ RUN npm run build
 # Remove the development dependencies, but keep the optional peer dependency for preview images.
 RUN npm pkg delete devDependencies overrides peerDependenciesMeta && npm prune
 
-FROM node:lts-slim
+FROM node:24-slim
 COPY --from=build /opt/nara-tab/package.json /opt/nara-tab/
 COPY --from=build /opt/nara-tab/node_modules /opt/nara-tab/node_modules
 COPY --from=build /opt/nara-tab/dist /opt/nara-tab/dist

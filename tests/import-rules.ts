@@ -142,6 +142,7 @@ export const orderedFolders: Readonly<Record<string, readonly string[]>> = {
     "residents",
     "admin",
     "web",
+    "doctor",
     "",
   ],
   "src/worker/": [

@@ -29,6 +29,13 @@ jobs:
           name: test-results-node-${{ matrix.node }}
           path: test-results
 
+  image:
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v5
+      - run: scripts/test-image.sh docker
+
   macos:
     runs-on: macos-latest
     timeout-minutes: 15

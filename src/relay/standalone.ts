@@ -35,7 +35,7 @@ export function startStandaloneRelay(
     const clock = createClosableClock();
     atStop(clock.close);
     const context = { ...createRelayContext(log, clock), blocklist: emptyBlocklist };
-    const pages = createStaticPages(unwrapOrThrow(loadBuiltPage(pageFolder)));
+    const builtPage = unwrapOrThrow(loadBuiltPage(pageFolder));
     const { certificateFiles } = options;
     const certificate = certificateFiles && unwrapOrThrow(readCertificate(certificateFiles));
 
@@ -69,12 +69,18 @@ export function startStandaloneRelay(
     const web = createWebServer({
       ...shared,
       arrivals: createArrivalQueue(context),
-      pages,
+      pages: createStaticPages(builtPage),
       certificate,
       routes: createNoRecoveryRoutes(),
       capabilities: new Set(["mesh"]),
       strangers: defaultStrangerPolicy,
       operator: {},
+      diagnostics: {
+        ...options,
+        builtPage,
+        findStorageKind: async () => "none",
+        openProbeAddress: relay.openProbeAddress,
+      },
       validate: ({ headers }) => rules.validatePageRequest(headers),
       plazaAt: (request) =>
         pathOf(request) === "/mqtt" ? { admit: plaza.admit, audience: "visitors" } : undefined,

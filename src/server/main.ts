@@ -3,8 +3,8 @@ import process from "node:process";
 import type { ProcessPorts } from "./run.ts";
 
 /**
- * The entry point of the `nara-tab` command, which runs the full server or, as `nara-tab relay`,
- * only the relay. Both are imported dynamically, so that the relay loads none of the server's code.
+ * The entry point of the `nara-tab` command, which runs the full server, only the relay, or the
+ * doctor. Each is imported dynamically, so that the relay loads none of the server's code.
  */
 
 /**
@@ -43,6 +43,10 @@ const [command, ...args] = ports.args;
 if (command === "relay") {
   const { runRelay } = await import("../relay/run.ts");
   await runRelay({ ...ports, args });
+} else if (command === "doctor") {
+  const { runDoctor } = await import("./doctor/doctor.ts");
+  const code = await runDoctor({ ...ports, args });
+  process.stdout.write("", () => process.exit(code));
 } else {
   const [{ run }, { launchServer }] = await Promise.all([
     import("./run.ts"),

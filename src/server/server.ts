@@ -47,6 +47,7 @@ import { bootstrapPeerOf, prepareResidents } from "./residents/village-residents
 import { createDailyQuota, watchCapacity } from "./store/capacity.ts";
 import { onStoreError } from "./store/failures.ts";
 import { ensureFormat } from "./store/format.ts";
+import { findStorageKind } from "./store/storage-kind.ts";
 import { createStoredNames } from "./store/stored-names.ts";
 import { tables } from "./store/tables.ts";
 import { createTunnelHooks } from "./tunnel-hooks.ts";
@@ -259,6 +260,12 @@ async function startComponents(
       contact: options.contact,
       termsUrl: options.termsUrl,
       domains: findDomains(publicUrl),
+    },
+    diagnostics: {
+      ...options,
+      builtPage,
+      findStorageKind: () => findStorageKind(store, options.dataDir),
+      openProbeAddress: relay.openProbeAddress,
     },
     admitTunnel: (connection, dialled) => relay.serveTunnel(connection, dialled, hooks),
     outages,

@@ -24,7 +24,7 @@ export const nginxUpgrade = `
   proxy_set_header Upgrade $http_upgrade;
   proxy_set_header Connection upgrade;`;
 
-/** @param site the contents of the `server` block */
+/** @param site the contents of the `server` block, which may use the cache zone `all` */
 export async function startNginx(site: string, port?: number): Promise<ReverseProxy> {
   const temporaryPaths = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
   return startProxy("nginx", port ?? (await freePort()), {
@@ -36,6 +36,7 @@ export async function startNginx(site: string, port?: number): Promise<ReversePr
       events {}
       http {
         access_log off;
+        proxy_cache_path cache keys_zone=all:1m;
         ${temporaryPaths.map((name) => `${name}_temp_path ${name};`).join("\n")}
         server {
           listen 127.0.0.1:${port};

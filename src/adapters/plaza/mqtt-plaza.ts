@@ -16,7 +16,7 @@ import { createSystemRandom } from "../random.ts";
  * The default of the reference implementation's MQTT library
  * (docs/reference/protocol/presence-and-life.md §1).
  */
-const keepAliveS = 30;
+export const keepAliveS = 30;
 const connectTimeoutMs = 10_000;
 /**
  * Timeout for a graceful close, in case the broker never acknowledges the last messages or never

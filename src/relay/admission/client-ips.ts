@@ -388,7 +388,7 @@ const ignore = (): void => {};
  * Returns the remote address without IPv4 mapping or zone, or undefined if the socket is already
  * closed.
  */
-const peerOf = ({ remoteAddress }: Socket): string | undefined =>
+export const peerOf = ({ remoteAddress }: Socket): string | undefined =>
   remoteAddress?.replace(/^::ffff:(?=.*\.)|%.*$/g, "");
 
 const suggestProxy = (address: string): string =>
@@ -399,21 +399,25 @@ const suggestProxy = (address: string): string =>
  * left can be spoofed by the client. If the header names no client, it returns the proxy's address,
  * so that such requests are limited too.
  */
-function findForwardedClient(
+export function findForwardedClient(
   proxy: string,
   forwardedFor: string,
   trusted: readonly IpRange[],
 ): string {
   let address = proxy;
   for (const entry of forwardedFor.split(",").reverse()) {
-    // Some proxies append the port, or the zone of an IPv6 address.
-    const bare = entry.trim().replace(/^\[(.*)\](:\d+)?$|^([\d.]+):\d+$/, "$1$3");
-    const next = normaliseIp(bare.replace(/%.*$/, ""));
+    const next = parseForwardedEntry(entry);
     if (next === undefined) break;
     address = next;
     if (!isInRanges(address, trusted)) break;
   }
   return address;
+}
+
+export function parseForwardedEntry(entry: string): string | undefined {
+  // Some proxies append the port, or the zone of an IPv6 address.
+  const bare = entry.trim().replace(/^\[(.*)\](:\d+)?$|^([\d.]+):\d+$/, "$1$3");
+  return normaliseIp(bare.replace(/%.*$/, ""));
 }
 
 /** Reads the soft limit on open files from /proc. `process.report` has it too, but takes 80 ms. */

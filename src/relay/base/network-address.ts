@@ -51,6 +51,14 @@ const globalRanges = parseIpRanges("0.0.0.0/0", "2000::/3");
 export const isPublic = (address: string): boolean =>
   parseIp(address)?.range() === "unicast" && isInRanges(address, globalRanges);
 
+export const addressScopes = ["loopback", "private", "public", "reserved"] as const;
+
+export function scopeOf(address: string): (typeof addressScopes)[number] {
+  if (isInRanges(address, loopbackRanges)) return "loopback";
+  if (isInRanges(address, privateRanges)) return "private";
+  return isPublic(address) ? "public" : "reserved";
+}
+
 /** Returns the canonical notation of an IP address, or undefined if the text is not one. */
 export const normaliseIp = (address: string): string | undefined => parseIp(address)?.toString();
 

@@ -8,7 +8,7 @@
  */
 
 import type { BootstrapPeer, ErasedNaras } from "../../nara/base/ports.ts";
-import { err } from "../../nara/base/result.ts";
+import { err, type Result } from "../../nara/base/result.ts";
 import { meshPort, privateDomain } from "../../nara/mesh/wire/protocol.ts";
 import type { Blocklist } from "../admission/blocklist.ts";
 import type { ClientIp, ClientIps } from "../admission/client-ips.ts";
@@ -40,6 +40,7 @@ import { type Directory, directoryFor, watchAnnouncements } from "./directory.ts
 import { createEgress } from "./egress.ts";
 import { createEgressHint, type EgressList, publicAddressFilterOf } from "./egress-policy.ts";
 import { createIngress } from "./ingress.ts";
+import { createProbeAddress, withProbeResponse } from "./probe-address.ts";
 import { createRoutes, type Routes } from "./routes.ts";
 import { startSession, type TunnelHooks } from "./session.ts";
 
@@ -79,6 +80,8 @@ export interface Relay {
   routeFrom(nara: NaraInVillage, clientIp: ClientIp): SendRequest;
   /** Returns the peers that a connected nara can discover. */
   directoryOf(requester: NaraInVillage, bootstrapPeers: readonly BootstrapPeer[]): Directory;
+  /** Briefly opens a mesh address at which the relay responds to `meshProbe`. */
+  openProbeAddress(): Promise<Result<string>>;
   /** Forgets the announced addresses of these naras. */
   forget(erased: ErasedNaras): void;
   /** Returns the current values of the relay's gauges, by metric name. */
@@ -104,7 +107,11 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
   const { clock, metrics, blocklist, clientIps, plaza, names } = deps;
   const { addressing } = settings;
   const announced = watchAnnouncements(deps, plaza, plaza.lastWills.cancel);
-  const addresses = createAddresses(deps, settings, (...request) => routes.fromOutside(...request));
+  const addresses = createAddresses(
+    deps,
+    settings,
+    withProbeResponse((...request) => routes.fromOutside(...request)),
+  );
   // External naras can only be in the first village, so the naras of other villages need no public
   // address.
   const inside = createHostAddresses(insideDomain, meshPort);
@@ -156,6 +163,7 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
     connected,
     routeFrom: routes.fromNara,
     directoryOf,
+    openProbeAddress: createProbeAddress(addresses, clientIps.residents),
     forget: announced.forget,
     gauges: () => ({
       tunnels: tunnelledNaras().length,

@@ -35,7 +35,7 @@ const tunnelVersion = 2;
  * The same tolerance as for signed mesh requests
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
  */
-const maxClockSkewMs = 30_000;
+export const maxClockSkewMs = 30_000;
 /** The maximum time between a challenge and its response. */
 export const handshakeTimeoutMs = 10_000;
 /** How long the relay reserves a nara's mesh address after its tunnel has closed. */
@@ -162,7 +162,7 @@ const base64Of = (byteCount: number) =>
 /** Signed fields must not contain line breaks, which are the separators in the signed text. */
 const singleLine = v.regex(/^[^\n\r]*$/);
 
-const challengeSchema = v.object({
+export const challengeSchema = v.object({
   versions: v.array(v.unknown()),
   nonce: base64Of(nonceBytes),
   host: v.string(),

@@ -22,6 +22,8 @@ export interface BuiltPage {
   readonly indexHtml: string;
   /** The CSP sources for scripts, with the hash of the one inline script (retry-failed-assets.ts). */
   readonly scriptSrc: string[];
+  /** The ETag of each file, by its name. */
+  readonly etags: Readonly<Record<string, string>>;
   fileNamed(name: string): StaticFile | undefined;
 }
 
@@ -47,7 +49,7 @@ export interface StaticFile {
 export const builtPageFolder = join(dirname(fileURLToPath(import.meta.url)), "..", "page");
 
 /** Matches files with a content hash in their name, which can be cached forever. */
-const hashedName = /^(lab\/)?assets\/[^/]+-[A-Za-z0-9_-]{8,}\.[a-z0-9]+$/;
+export const hashedName = /^(lab\/)?assets\/[^/]+-[A-Za-z0-9_-]{8,}\.[a-z0-9]+$/;
 /**
  * Scripts need this header, because an iframe with a Cross-Origin-Embedder-Policy may only start
  * workers whose script has the header too.
@@ -62,7 +64,8 @@ export function loadBuiltPage(folder: string): Result<BuiltPage> {
   const files = new Map(readFiles(folder));
   const script = /<script>(.*?)<\/script>/s.exec(indexHtml)?.[1] ?? "";
   const scriptSrc = [self, `'sha256-${createHash("sha256").update(script).digest("base64")}'`];
-  return ok({ indexHtml, scriptSrc, fileNamed: (name) => files.get(name) });
+  const etags = Object.fromEntries([...files].map(([name, file]) => [name, file.etag]));
+  return ok({ indexHtml, scriptSrc, etags, fileNamed: (name) => files.get(name) });
 }
 
 export function createStaticPages(built: BuiltPage, hooks?: StaticPageHooks): Hono {
@@ -157,15 +160,17 @@ function readBrotliCopy(path: string, plain: Uint8Array): StaticFile["brotli"] {
 
 export function toStaticFile(bytes: Uint8Array<ArrayBuffer>): StaticFile {
   const gzipped = new Uint8Array(gzipSync(bytes, { level: 9 }));
-  const hash = createHash("sha256").update(bytes).digest("base64url").slice(0, 22);
   // Skip gzip for small files, which fit in one packet anyway, and for already compressed formats.
   const isSmaller = bytes.length > 1024 && gzipped.length < 0.9 * bytes.length;
   return {
     plain: bytes,
     gzipped: isSmaller ? gzipped : undefined,
-    etag: `W/"${hash}"`,
+    etag: etagOf(bytes),
   };
 }
+
+export const etagOf = (bytes: Uint8Array): string =>
+  `W/"${createHash("sha256").update(bytes).digest("base64url").slice(0, 22)}"`;
 
 export const self = "'self'";
 export const none = "'none'";

@@ -48,6 +48,7 @@ import type { PlazaSettings, RelayPlaza } from "../plaza/plaza.ts";
 import { busyReason, serverBusy } from "../tunnel/busy-reason.ts";
 import { maxFrameBytes } from "../tunnel/frames.ts";
 import { storeFailureReason, tunnelProtocol } from "../tunnel/handshake.ts";
+import { createDiagnosticsRoute, type DiagnosticsDeps, repeatNonce } from "./diagnostics.ts";
 import { errorPage } from "./static-pages.ts";
 import type { WebRoutes } from "./web-routes.ts";
 
@@ -61,6 +62,7 @@ export interface WebServerDeps extends RelayContext {
   readonly capabilities: Capabilities;
   readonly strangers: StrangerPolicy;
   readonly operator: OperatorInfo;
+  readonly diagnostics: DiagnosticsDeps;
   /** If set, the server uses HTTPS. */
   readonly certificate: Certificate | undefined;
   /** Returns the plaza that a WebSocket URL selects, or undefined if it selects none. */
@@ -105,6 +107,7 @@ export function createWebServer(deps: WebServerDeps): Server {
         return rejectRequest(response, 400, "invalid request target");
       if (isTunnelRequest(request) || deps.plazaAt(request) !== undefined)
         return requireUpgrade(exchange, deps);
+      repeatNonce(exchange);
       exchanges.set(request, exchange);
       await listener(request, response);
     },
@@ -153,6 +156,7 @@ function createRoutes(deps: WebServerDeps): WebRoutes {
   routes.get(`/${operatorPath}`, ({ json }) => json(deps.operator, 200, noStore));
   // Accept any method, because some login forms are posted to the URL that they protect.
   routes.all(`/${reconnectPath}`, ({ body }) => body(null, 303, { ...noStore, location: "/" }));
+  routes.route("/", createDiagnosticsRoute(deps.clock, deps.diagnostics));
   routes.route("/", deps.routes);
   routes.route("/", deps.pages);
   return routes.onError((error, { req }) => {

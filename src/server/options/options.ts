@@ -105,6 +105,7 @@ function helpText(): string {
   return [
     "Usage: nara-tab [options]",
     "       nara-tab relay [options]  (only the relay; see nara-tab relay --help)",
+    "       nara-tab doctor URL       (check a deployment; see nara-tab doctor --help)",
     "       npm start -- [options]    (from a source checkout)",
     "",
     "Serves the nara web app, an MQTT broker (the plaza) and a relay for HTTP between naras (the mesh).",

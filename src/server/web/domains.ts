@@ -20,7 +20,7 @@ export function findDomains([main, ...others]: readonly string[]): Domains | und
 
 const isHttps = (origin: string): boolean => origin.startsWith("https:");
 
-function isPublicOrigin(origin: string): boolean {
+export function isPublicOrigin(origin: string): boolean {
   const host = hostOfUrl(new URL(origin));
   return isIP(host) === 0 ? !privateName.test(host) : isPublic(host);
 }

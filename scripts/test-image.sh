@@ -1,0 +1,101 @@
+#!/usr/bin/env bash
+# Tests the image: builds it, starts it, runs the doctor, and checks that its data survives when the
+# container is replaced.
+#
+#   scripts/test-image.sh docker    uses Docker on Linux, as the CI workflow does
+#   scripts/test-image.sh local     follows the Dockerfile in a temporary folder, without a container
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+port=${TEST_PORT:-18080}
+url=http://127.0.0.1:$port
+# Unlike /tmp, /var/tmp is never a RAM disk, which the doctor would reject.
+work=$(mktemp -d /var/tmp/nara-tab-image.XXXXXX)
+
+case "${1:-}" in
+docker)
+  name=nara-tab-test-$$
+  build() { docker build --tag "$name" .; }
+  start() {
+    docker run --detach --name "$name" --publish "127.0.0.1:$port:8080" --health-interval 2s \
+      --volume "$name:/var/lib/nara-tab" --env "NARA_TAB_PUBLIC_URL=$url" "$name"
+  }
+  is_healthy() { [ "$(docker inspect --format '{{.State.Health.Status}}' "$name")" = healthy ]; }
+  logs() { docker logs "$name" 2>&1; }
+  admin() { docker exec "$name" nara-tab "$@"; }
+  doctor() { docker run --rm --network host "$name" doctor "$url"; }
+  stop() { docker stop --time 30 "$name" && [ "$(docker wait "$name")" = 0 ] && docker rm "$name"; }
+  clean_up() {
+    docker rm --force "$name"
+    docker volume rm "$name"
+    docker image rm "$name"
+  }
+  ;;
+local)
+  main=$work/image/dist/server/main.js
+  pid=
+  build() {
+    mkdir "$work/build" "$work/image" "$work/volume"
+    tar --create --exclude-from .dockerignore . | tar --extract --directory "$work/build"
+    (cd "$work/build" && bash -euxc "$(sed -n 's/^RUN \(npm .*\)/(\1)/p' Dockerfile)")
+    sed -n 's|^COPY --from=build /opt/nara-tab/\([^ ]*\) .*|\1|p' Dockerfile |
+      while read -r path; do mv "$work/build/$path" "$work/image"; done
+    rm -rf "$work/build"
+    chmod +x "$main"
+  }
+  start() {
+    (cd "$work/volume" && PORT=$port NARA_TAB_PUBLIC_URL=$url exec node "$main" --host 127.0.0.1) \
+      >"$work/log" 2>&1 &
+    pid=$!
+  }
+  is_healthy() {
+    PORT=$port node --eval "$(sed -n 's/.*"--eval", "\(.*\)"]$/\1/p' Dockerfile)" 2>/dev/null
+  }
+  logs() { cat "$work/log"; }
+  admin() { (cd "$work/volume" && "$main" "$@"); }
+  doctor() { node "$main" doctor "$url"; }
+  stop() { kill "$pid" && wait "$pid" && pid=; }
+  clean_up() { [ -z "$pid" ] || stop; }
+  ;;
+*)
+  rmdir "$work"
+  echo "Usage: $0 docker|local" >&2
+  exit 2
+  ;;
+esac
+trap 'clean_up >/dev/null 2>&1 || true; rm -rf "$work"' EXIT
+
+fail() {
+  logs || true
+  echo "Failed: $1" >&2
+  exit 1
+}
+request() { curl --fail --silent --show-error --max-time 30 "$@"; }
+residents() { logs | grep '^ *residents '; }
+start_and_check() {
+  start
+  local deadline=$((SECONDS + 60))
+  until is_healthy && residents; do
+    [ "$SECONDS" -lt "$deadline" ] || fail "the server did not become healthy"
+    sleep 1
+  done
+  doctor || fail "the doctor found a fault"
+}
+
+build
+start_and_check
+first_residents=$(residents)
+upload=$url/rendezvous/$(printf '%064d' 1)
+request --request PUT --data survivor "$upload" || fail "the server stores nothing"
+admin block 192.0.2.0/24 || fail "administration commands do not work"
+# Preview images need the optional native dependency, which pruning must keep.
+[ "$(request --output /dev/null --write-out '%{content_type}' "$url/card/alice.png")" = image/png ] ||
+  fail "the server renders no preview images"
+stop || fail "the server did not shut down cleanly"
+
+start_and_check
+[ "$(residents)" = "$first_residents" ] || fail "the residents have changed"
+[ "$(request "$upload")" = survivor ] || fail "the upload is lost"
+[[ "$(admin block)" = *192.0.2.0/24* ]] || fail "the block is lost"
+stop || fail "the server did not shut down cleanly"
+echo "All steps have passed ($1)."
