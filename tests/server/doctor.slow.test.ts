@@ -1,6 +1,7 @@
 /** `nara-tab doctor` against a correct server behind real, mostly misconfigured proxies. */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { freePort } from "../e2e/support/free-port.ts";
 import {
   nginxProxyPass,
   nginxUpgrade,
@@ -8,6 +9,7 @@ import {
   startCaddy,
   startNginx,
 } from "../support/reverse-proxies.ts";
+import { writeTestCertificate } from "./support/certificate.ts";
 import { doctor, folderOnDisk } from "./support/doctor.ts";
 import { type StartedServer, startServer } from "./support/server.ts";
 
@@ -88,6 +90,18 @@ test.each<[string, string, RegExp]>([
   const { code, output } = await doctor([await nginx(site), "--quick"]);
   expect(output).toMatch(expected);
   expect(code, output).toBe(expected.source.includes("FAIL") ? 1 : 0);
+});
+
+test("event streams get through nginx over TLS, unless it insists on buffering", async () => {
+  const { certFile, keyFile } = writeTestCertificate(folder.path);
+  const check = async (extra: string) => {
+    const address = `127.0.0.1:${await freePort()}`;
+    const tls = `listen ${address} ssl; ssl_certificate ${certFile}; ssl_certificate_key ${keyFile};`;
+    await nginx(tls + forward(extra));
+    return (await doctor([`https://${address}`, "--quick"])).output;
+  };
+  expect(await check("")).toContain("ok embeds");
+  expect(await check("proxy_ignore_headers X-Accel-Buffering;")).toMatch(/FAIL embeds .*buffering/);
 });
 
 test("a short timeout fails", async () => {

@@ -135,7 +135,11 @@ export function openEventStream(response: ServerResponse, clientIp: ClientIp): C
   const { socket } = response.req;
   // Disable the idle timeout, because there may be no event for a long time.
   socket.setTimeout(0);
-  response.writeHead(200, { "content-type": "text/event-stream; charset=utf-8" });
+  response.writeHead(200, {
+    "content-type": "text/event-stream; charset=utf-8",
+    // Over TLS, nginx would otherwise hold the events back until its buffer is full.
+    "x-accel-buffering": "no",
+  });
   const { connection, finish } = openConnection(socket, clientIp, {
     write: (data, onWritten) => response.write(data, onWritten),
     end: () => response.end(),
