@@ -38,9 +38,17 @@ for (const width of [390, 1280]) {
     gateway.clearFault();
     await page.locator("[data-me]").waitFor();
     expect(await measure()).toEqual(before);
-    await expect(patButton(page)).toBeFocused();
   });
 }
+
+test("the nara retains the keyboard focus when the app takes over", async ({ page }) => {
+  await page.route(app, async (route) => {
+    await patButton(page).focus();
+    await route.continue();
+  });
+  await visit(page, server.url);
+  await expect(patButton(page)).toBeFocused();
+});
 
 for (const host of ["SharedWorker", "leading tab"]) {
   test(`two tabs get one nara from a ${host} whose runtime fails to load at first`, async ({
