@@ -94,7 +94,9 @@ test("one button greets another guest, who is listed before the residents", asyn
   const name = await ownName(ana);
   await expect(iframeOn(ben).getByRole("listitem").nth(1)).toContainText(shortName(name));
   await iframeOn(ben).getByRole("button", { name: "Say hello" }).click();
-  await expect(iframeOn(ana).getByRole("status")).toContainText("waves at you");
+  await expect(iframeOn(ana).getByRole("status")).toContainText(
+    `${shortName(await ownName(ben))} waves at you`,
+  );
   await expect(
     iframeOn(ben).getByRole("button", { name: shortName(name), pressed: true }),
   ).toBeFocused();
@@ -119,7 +121,9 @@ test("a guest waves at another guest", async () => {
   await choose(ben, ana);
   await iframeOn(ben).getByRole("button", { name: "Wave" }).click();
   await expect(iframeOn(ben).getByRole("status")).toContainText("you wave at");
-  await expect(iframeOn(ana).getByRole("status")).toContainText("waves at you");
+  await expect(iframeOn(ana).getByRole("status")).toContainText(
+    `${shortName(await ownName(ben))} waves at you`,
+  );
 });
 
 test("the embed snippet reserves the village's space, so that loading causes no layout shift", async () => {

@@ -19,9 +19,10 @@ test("two guests of a website meet, and one teases the other", async ({ browser 
   };
   const [teaser, teased] = [await visit(), await visit()];
   const name = (await teased.locator("li.me").getAttribute("data-nara")) ?? "";
+  const teaserName = (await teaser.locator("li.me").getAttribute("data-nara")) ?? "";
   await teaser.getByRole("button", { name: shortName(name) }).click();
   await teaser.getByRole("button", { name: "Tease" }).click();
-  await expect(teased.getByRole("status")).toContainText("teases you");
+  await expect(teased.getByRole("status")).toContainText(`${shortName(teaserName)} teases you`);
   await Promise.all(browser.contexts().map((context) => context.close()));
   website.stop();
 });

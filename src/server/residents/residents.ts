@@ -23,6 +23,7 @@ import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { limits } from "../base/limits.ts";
 import type { VillageResidents } from "../villages/villages.ts";
+import { type GuestWelcomeDeps, startGuestWelcome } from "./guest-welcome.ts";
 
 export interface ResidentsDeps
   extends Pick<Ports, "clock" | "random" | "crypto" | "plaza" | "log"> {
@@ -166,7 +167,7 @@ const bytesPerMessage = 2 * 1024;
  * certain amount of data.
  */
 export function startWebsiteResidents(
-  deps: Pick<ResidentsDeps, "clock" | "random" | "crypto" | "log" | "create">,
+  deps: Pick<ResidentsDeps, "clock" | "random" | "crypto" | "log" | "create"> & GuestWelcomeDeps,
   plaza: Plaza,
 ): VillageResidents {
   /** The current generation of residents, or undefined after `stop`. */
@@ -192,11 +193,13 @@ export function startWebsiteResidents(
   };
 
   current = start();
+  const stopWelcome = startGuestWelcome(deps, () => current?.joined() ?? []);
   return {
     joined: current.allJoined,
     // Always say chau, even if another server takes over the village. That server creates its own
     // residents, so these ones are really leaving.
     async stop() {
+      stopWelcome();
       const last = current;
       current = undefined;
       await Promise.all([previousStopped, last?.stop()]);

@@ -121,6 +121,7 @@ export async function prepareResidents(deps: VillageResidentsDeps) {
     has: (_name, publicKey) => publicKey !== undefined && erasures.hasKey(publicKey),
   };
   const createOnWebsite = factoryOf({ ...deps, erasures: erasedGuests }, websiteMemory);
+  const isQuietNow = (): boolean => isQuiet(options.preferences, minuteOfDay());
   const count = Math.min(residentCount, limits.village.residents);
   /** Caches the list of each village's residents, because every new tunnel needs that list. */
   const rosterCache = new LRUCache<number, Promise<Roster>>({
@@ -149,7 +150,7 @@ export async function prepareResidents(deps: VillageResidentsDeps) {
 
   const start = async (village: VillageId, plaza: RelayPlaza): Promise<VillageResidents> => {
     if (typeof village === "string")
-      return startWebsiteResidents({ ...deps, create: createOnWebsite }, plaza);
+      return startWebsiteResidents({ ...deps, create: createOnWebsite, isQuiet: isQuietNow }, plaza);
     const isFirst = village === firstVillage;
     const roster = await rosterOf(village);
     const run = runVillage(deps, village, plaza, roster, isFirst ? joinsInFirst.notify : undefined);
