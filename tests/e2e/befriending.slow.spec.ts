@@ -1,9 +1,8 @@
 /** How two users become friends in the page, interact, and block or remove each other. */
 import { type Browser, expect, type Page, test } from "@playwright/test";
-import decodeQR from "qr/decode.js";
 import { axeViolationsOf } from "./support/axe.ts";
 import { navigateTo, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";
-import { pixelsOf } from "./support/qr-codes.ts";
+import { scanScreen } from "./support/qr-codes.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;
@@ -83,7 +82,9 @@ test("at an address that a phone can open, the invitation has a QR code", async 
   const ana = await newPhone(browser);
   await ana.goto(`${url}/invite`);
   const link = await linkField(ana).inputValue();
-  expect(decodeQR(await pixelsOf(qrCode(ana)))).toBe(link);
+  expect(await scanScreen(qrCode(ana))).toBe(link);
+  await ana.emulateMedia({ colorScheme: "dark", forcedColors: "active" });
+  expect(await scanScreen(qrCode(ana))).toBe(link);
   await expect(ana.getByText("only works on this computer")).toHaveCount(0);
 });
 

@@ -1,6 +1,8 @@
-/** Shows the QR code of one page to the fake camera of another browser. */
+/** Scans the QR code of a page, or shows it to the fake camera of another browser. */
 import { writeFileSync } from "node:fs";
+import { createCanvas, loadImage } from "@napi-rs/canvas";
 import type { Locator } from "@playwright/test";
+import decodeQR from "qr/decode.js";
 
 /** An image with four bytes (RGBA) per pixel. */
 export interface Pixels {
@@ -11,6 +13,14 @@ export interface Pixels {
 
 /** The camera's resolution. */
 const camera = { width: 640, height: 480 };
+
+/** Decodes a QR code as it appears on the screen. */
+export async function scanScreen(code: Locator): Promise<string> {
+  const image = await loadImage(await code.screenshot());
+  const context = createCanvas(image.width, image.height).getContext("2d");
+  context.drawImage(image, 0, 0);
+  return decodeQR(context.getImageData(0, 0, image.width, image.height));
+}
 
 /** Returns the pixels of a square image, scaled to fit the camera's resolution. */
 export async function pixelsOf(image: Locator): Promise<Pixels> {

@@ -59,7 +59,7 @@ export const ShownCode = (props: ShownCodeProps) => {
   return (
     <figure class="link-code">
       <Show when={props.scanned}>
-        {(scanned) => <img src={qrCodeOf(scanned())} alt={texts.code.picture} />}
+        {(scanned) => <QrCode text={scanned()} label={texts.code.picture} />}
       </Show>
       <figcaption>
         {props.children}
@@ -70,8 +70,14 @@ export const ShownCode = (props: ShownCodeProps) => {
   );
 };
 
-export const qrCodeOf = (text: string): string =>
-  `data:image/svg+xml,${encodeURIComponent(encodeQR(text, "svg", { border: 4 }))}`;
+/** The image is opaque, because forced colours would replace a white CSS background. */
+export const QrCode = (props: { readonly text: string; readonly label: string }) => (
+  <img
+    class="qr-code"
+    src={encodeQR(props.text, "data-url", { border: 4, scale: 4 })}
+    alt={props.label}
+  />
+);
 
 const loopbackHost = /^(127\.[\d.]+|\[::1\]|(.+\.)?localhost)$/;
 

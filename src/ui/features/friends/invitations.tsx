@@ -17,7 +17,7 @@ import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { CopyButton, ShareLink } from "../../components/share.tsx";
-import { isOnLoopback, LoopbackNotice, qrCodeOf } from "../devices/codes.tsx";
+import { isOnLoopback, LoopbackNotice, QrCode } from "../devices/codes.tsx";
 import { CardName } from "./requests.tsx";
 import "./friends.css";
 import { linkTo } from "../../base/page-address.ts";
@@ -123,7 +123,7 @@ export const Invite = () => {
                 {texts.send}
               </ShareLink>
               <Show when={!isOnLoopback()} fallback={<LoopbackNotice />}>
-                <img class="qr-code" src={qrCodeOf(link())} alt={texts.qrCode} />
+                <QrCode text={link()} label={texts.qrCode} />
               </Show>
               <div class="field-row">
                 <input
