@@ -72,6 +72,14 @@ test("oEmbed returns an iframe for the link to a nara", async () => {
   });
 });
 
+test("the iframe fills the editor's column", async () => {
+  const url = "https://nara.example/nara/alice";
+  const known = await (await requestOembed({ url, maxwidth: "720", maxheight: "1000" })).json();
+  expect(known.html).toContain('width="720" height="240" style="max-width:100%"');
+  const unknown = await (await requestOembed({ url })).json();
+  expect(unknown.html).toContain('style="width:100%"');
+});
+
 test("the iframe respects maxwidth and maxheight", async () => {
   const url = "https://nara.example/nara/alice";
   const small = await (await requestOembed({ url, maxwidth: "280", maxheight: "200" })).json();

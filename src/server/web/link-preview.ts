@@ -99,8 +99,14 @@ export async function handleOembed(
   }
   const title = await findShownName(name);
   const path = encodeURIComponent(name);
-  const width = atMost(query.get("maxwidth"), iframeSize.width);
-  const height = atMost(query.get("maxheight"), iframeSize.height);
+  // The iframe fills the column. Editors that strip its style pass the column's width as `maxwidth`.
+  const maxWidth = parsePixels(query.get("maxwidth"));
+  const width = maxWidth ?? iframeSize.width;
+  const style = maxWidth === undefined ? "width:100%" : "max-width:100%";
+  const height = Math.min(
+    parsePixels(query.get("maxheight")) ?? iframeSize.height,
+    iframeSize.height,
+  );
   return Response.json(
     {
       version: "1.0",
@@ -110,10 +116,10 @@ export async function handleOembed(
       provider_url: origin,
       width,
       height,
-      // WordPress strips all other attributes, and hides an iframe that comes with a blockquote.
+      // WordPress hides an iframe that comes with a blockquote.
       html:
         `<iframe src="${escapeHtml(`${origin}/embed/${path}`)}" title="${escapeHtml(title)}" ` +
-        `width="${width}" height="${height}" frameborder="0" ` +
+        `width="${width}" height="${height}" style="${style}" frameborder="0" ` +
         `sandbox="allow-scripts allow-popups allow-popups-to-escape-sandbox"></iframe>`,
       thumbnail_url: `${origin}/card/${path}.png`,
       thumbnail_width: cardPixels.width,
@@ -132,5 +138,5 @@ function nameAt(address: string, origin: string): string | undefined {
   return view?.name === "nara" ? viewInPreview(view).subject : undefined;
 }
 
-const atMost = (limit: string | null, wanted: number): number =>
-  /^[1-9]\d{0,5}$/.test(limit ?? "") ? Math.min(Number(limit), wanted) : wanted;
+const parsePixels = (text: string | null): number | undefined =>
+  /^[1-9]\d{0,5}$/.test(text ?? "") ? Number(text) : undefined;

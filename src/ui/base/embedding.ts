@@ -19,6 +19,9 @@ export const iframePathOf = (name: string): string => `/embed/${encodeURICompone
 export const withLanguage = (address: string, language: Language): string =>
   `${address}#${language}`;
 
+/** Reserves the element's space until the script has loaded, which prevents a layout shift. */
+const placeholderStyle = "display:grid;min-height:240px;text-align:center";
+
 /**
  * Returns the HTML snippet that embeds one nara. Browsers load the small SVG as its fallback, and
  * feed readers that lack `<picture>` load the PNG.
@@ -30,7 +33,7 @@ export const withLanguage = (address: string, language: Language): string =>
 export const naraSnippet = (name: string, origin: string, label = name): string => {
   const subject = encodeURIComponent(name);
   return [
-    `<nara-embed nara="${escapeHtml(name)}"><a href="${origin}${addressOf("nara", name)}">`,
+    `<nara-embed nara="${escapeHtml(name)}" style="${placeholderStyle}"><a href="${origin}${addressOf("nara", name)}">`,
     `<picture><source type="image/svg+xml" srcset="${origin}/card/${subject}.svg">`,
     `<img src="${origin}/card/${subject}.png" width="320" height="240" style="max-width:100%;height:auto;vertical-align:bottom" alt="${escapeHtml(label)}"></picture></a></nara-embed>`,
     scriptOf(origin),
@@ -39,11 +42,10 @@ export const naraSnippet = (name: string, origin: string, label = name): string 
 
 /**
  * Returns the HTML snippet that embeds a website's village, in which each visitor of the website
- * appears as a nara. The inline style reserves the space until the script has loaded, and the link
- * is the fallback if the script fails.
+ * appears as a nara. The link is the fallback if the script fails.
  */
 export const villageLine = (origin: string, linkText: string): string =>
-  `<nara-embed style="display:grid;min-height:240px"><a href="${origin}/">${escapeHtml(linkText)}</a></nara-embed>${scriptOf(origin)}`;
+  `<nara-embed style="${placeholderStyle}"><a href="${origin}/">${escapeHtml(linkText)}</a></nara-embed>${scriptOf(origin)}`;
 
 const scriptOf = (origin: string): string => `<script src="${origin}/embed.js" async></script>`;
 

@@ -96,7 +96,6 @@ export const EmbedOffer = (props: ParentProps<{ readonly name: string }>) => {
           src={withLanguage(iframePathOf(props.name), language)}
           title={texts.preview(names.shownName(props.name))}
           loading="lazy"
-          width="320"
           height="240"
         />
         {props.children}

@@ -27,15 +27,15 @@ const maxHeight = 1000;
 const initialTimeoutMs = 10_000;
 
 /**
- * The element's styles. The embedding page can override the size. The iframe overlays the fallback
- * content, so revealing the iframe causes no layout shift.
+ * The element's styles. It fills its column, unless the embedding page sets a size. The iframe
+ * overlays the fallback content, so revealing the iframe causes no layout shift.
  *
  * The iframe's `color` is never visible, and serves to detect the embedding page's colour scheme:
  * `light-dark()` resolves to black or white, and the transition fires `transitionend` when the
  * scheme changes.
  */
 const styles = `
-:host { display: inline-grid; width: 320px; max-width: 100%; min-height: 240px; vertical-align: bottom }
+:host { display: grid; width: 100%; max-width: 100%; min-height: 240px; text-align: center }
 slot, iframe { display: block; grid-area: 1 / 1; min-width: 0 }
 iframe { width: 100%; height: 100%; border: 0; border-radius: 16px; color: light-dark(#000, #fff); transition: color 1ms }
 `;
@@ -44,6 +44,15 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
   static readonly observedAttributes = ["nara", "village", "lang"];
   readonly #content = document.createElement("slot");
   readonly #frame = document.createElement("iframe");
+  /**
+   * Inserts the iframe once the element is on the screen. `loading="lazy"` loads it several screens
+   * earlier, so the residents' welcome would be over before the reader gets there.
+   */
+  readonly #lazyLoader = new IntersectionObserver((entries) => {
+    if (!entries.at(-1)?.isIntersecting) return;
+    this.#lazyLoader.disconnect();
+    this.#content.after(this.#frame);
+  });
   #address: string | undefined;
   #frameOrigin: string | undefined;
   #news = "";
@@ -59,7 +68,6 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     const sheet = new CSSStyleSheet();
     sheet.replaceSync(styles);
     root.adoptedStyleSheets = [sheet];
-    this.#frame.loading = "lazy";
     for (const event of ["load", "transitionend"]) {
       this.#frame.addEventListener(event, () => this.#postToFrame(false));
     }
@@ -96,6 +104,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
     if (this.#address === href) return;
     this.#address = href;
     this.#setVisible(false);
+    this.#lazyLoader.disconnect();
     this.#frame.remove();
     this.#news = "";
     this.#hasReceivedMessage = false;
@@ -109,7 +118,7 @@ class NaraEmbed extends HTMLElement implements NaraEmbedElement {
       `allow-scripts allow-popups allow-popups-to-escape-sandbox${nara === null ? " allow-same-origin" : ""}`,
     );
     this.#frame.src = href;
-    this.#content.after(this.#frame);
+    this.#lazyLoader.observe(this);
   }
 
   /**
