@@ -18,7 +18,10 @@ interface Guest {
   readonly arrivedAtNs: bigint | undefined;
 }
 
-type Action = (actor: Nara, names: { guest: string; partner: string }) => Promise<Result<unknown>>;
+type WelcomeStep = (
+  actor: Nara,
+  names: { guest: string; partner: string },
+) => Promise<Result<unknown>>;
 
 const pollIntervalMs = 3000;
 /**
@@ -28,7 +31,7 @@ const pollIntervalMs = 3000;
 const maxGuests = 3;
 
 /** The actions by their delay, a multiple of the poll interval. The page plays the howdys first. */
-const script: ReadonlyMap<number, Action> = new Map<number, Action>([
+const script: ReadonlyMap<number, WelcomeStep> = new Map<number, WelcomeStep>([
   [3000, (actor, { guest }) => actor.wave(guest)],
   [15_000, (actor, { guest }) => actor.tease(guest, "random")],
   [30_000, (actor, { partner }) => actor.tease(partner, "random")],
@@ -52,7 +55,7 @@ export function startGuestWelcome(
   let elapsedMs = 0;
 
   /** Tries one resident after the other, because each has its own cooldowns. */
-  const perform = async (action: Action, guest: string): Promise<void> => {
+  const perform = async (action: WelcomeStep, guest: string): Promise<void> => {
     const actors = shuffled(residents(), random);
     for (const actor of actors) {
       const partner = actors.find((other) => other !== actor)?.name ?? guest;

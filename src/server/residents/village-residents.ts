@@ -150,7 +150,10 @@ export async function prepareResidents(deps: VillageResidentsDeps) {
 
   const start = async (village: VillageId, plaza: RelayPlaza): Promise<VillageResidents> => {
     if (typeof village === "string")
-      return startWebsiteResidents({ ...deps, create: createOnWebsite, isQuiet: isQuietNow }, plaza);
+      return startWebsiteResidents(
+        { ...deps, create: createOnWebsite, isQuiet: isQuietNow },
+        plaza,
+      );
     const isFirst = village === firstVillage;
     const roster = await rosterOf(village);
     const run = runVillage(deps, village, plaza, roster, isFirst ? joinsInFirst.notify : undefined);
