@@ -48,9 +48,9 @@ export function reportForwarding(
     return (fromCdn[0] ?? entries[0]) === address ? "forwarded" : "untrusted-hop";
   };
   const [route, scope] = [findRoute(), scopeOf(address)];
-  const isHarmless =
+  const mayRevealAddress =
     route === "direct" || route === "forwarded" || scope === "loopback" || scope === "reserved";
-  return { route, scope, entries: entries.length, ...(isHarmless && { address }) };
+  return { route, scope, entries: entries.length, ...(mayRevealAddress && { address }) };
 }
 
 const parseAddresses = (list: string): readonly string[] =>

@@ -94,7 +94,7 @@ export function createDiagnosticsRoute(clock: Clock, deps: DiagnosticsDeps): Web
 }
 
 /** The format is strict, because a shared cache may serve the header to other clients. */
-export function repeatNonce({ request, response }: HttpExchange): void {
+export function echoNonce({ request, response }: HttpExchange): void {
   const nonce = request.headers[nonceHeader];
   if (typeof nonce === "string" && /^[0-9a-f-]{36}$/.test(nonce))
     response.setHeader(nonceHeader, nonce);

@@ -48,7 +48,7 @@ import type { PlazaSettings, RelayPlaza } from "../plaza/plaza.ts";
 import { busyReason, serverBusy } from "../tunnel/busy-reason.ts";
 import { maxFrameBytes } from "../tunnel/frames.ts";
 import { storeFailureReason, tunnelProtocol } from "../tunnel/handshake.ts";
-import { createDiagnosticsRoute, type DiagnosticsDeps, repeatNonce } from "./diagnostics.ts";
+import { createDiagnosticsRoute, type DiagnosticsDeps, echoNonce } from "./diagnostics.ts";
 import { errorPage } from "./static-pages.ts";
 import type { WebRoutes } from "./web-routes.ts";
 
@@ -107,7 +107,7 @@ export function createWebServer(deps: WebServerDeps): Server {
         return rejectRequest(response, 400, "invalid request target");
       if (isTunnelRequest(request) || deps.plazaAt(request) !== undefined)
         return requireUpgrade(exchange, deps);
-      repeatNonce(exchange);
+      echoNonce(exchange);
       exchanges.set(request, exchange);
       await listener(request, response);
     },

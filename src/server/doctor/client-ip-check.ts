@@ -72,10 +72,8 @@ export function judgeClientIp(evidence: ClientIpEvidence): Verdict {
 
   // Only NAT on the way to the internet explains a different address. A private one may also be the
   // gateway of a container network, through which only this machine arrives.
-  if (
-    address !== localAddress &&
-    !(scope === "public" && isPublic(remoteAddress) && !isPublic(localAddress))
-  )
+  const isExplainedByNat = scope === "public" && isPublic(remoteAddress) && !isPublic(localAddress);
+  if (address !== localAddress && !isExplainedByNat)
     return scope === "loopback"
       ? fail(`${sees} instead of ${localAddress}, ${shared}. ${chainRemedy}`)
       : warn(

@@ -19,6 +19,7 @@ import {
   capabilitiesHeader,
   parseCapabilities,
 } from "../../shared/capabilities.ts";
+import { serverHeader } from "../../shared/proxies.ts";
 import { isPublicOrigin } from "../web/domains.ts";
 import {
   createProbeClient,
@@ -194,21 +195,22 @@ function certificateRemedy(code = ""): string | undefined {
 function explainNoDiagnostics(result: ProbeResult, health: ProbeResponse): string {
   if (!result.ok) return explainResult(result);
   const { status, headers } = result.value;
+  // A second "?" means that our URL is only a parameter of another, as in a redirect to a login.
   if (headers.location?.includes(`${diagnosticsPath}?`) && !/\?.*\?/.test(headers.location))
     return `Requests are redirected to ${headers.location.split(diagnosticsPath)[0] || "themselves"}. Check that URL instead, or remove the redirect. If it is a redirect loop, make the CDN connect to your proxy over HTTPS.`;
   if (status !== 200 && status !== 404) return explainResult(result);
   if (capabilitiesHeader in health.headers)
     return `/healthz works, but ${diagnosticsPath} does not (status ${status}). Make the proxy forward all paths, and use the doctor of the server's version. ${loginRemedy}`;
-  return `The response (status ${status}) is not from a nara-tab server. Make the proxy forward all paths to it, unchanged and without a sub-path. ${loginRemedy}`;
+  return `The response (status ${status}) is not from a nara-tab server of this version. Make the proxy forward all paths to it, unchanged and without a sub-path. ${loginRemedy}`;
 }
 
 async function checkReadiness(client: ProbeClient): Promise<Verdict | undefined> {
   const result = await client.request("/readyz");
   if (result.ok && result.value.status === 200) return undefined;
-  const outages = result.ok ? String(result.value.body).match(/^the \w+ is unavailable$/gm) : null;
-  return outages === null
-    ? warn(`Its readiness is unknown. /readyz: ${explainResult(result)}`)
-    : fail(`It is not ready: ${outages.join(", ")}. Its log names the cause.`);
+  if (!result.ok || result.value.status !== 503 || !(serverHeader in result.value.headers))
+    return warn(`Its readiness is unknown. /readyz: ${explainResult(result)}`);
+  const outages = String(result.value.body).trim().split("\n");
+  return fail(`It is not ready: ${outages.join(", ")}. Its log names the cause.`);
 }
 
 const loadBalancerSamples = 6;

@@ -27,6 +27,7 @@ const otherPage = fail(
 
 export async function checkFiles({ client, diagnostics }: Deployment): Promise<Verdict> {
   const files = Object.keys(diagnostics.files).map((name) => `/${name}`);
+  if (files.length === 0) return fail("The server has no files of the app. Run npm run build.");
   const index = await client.request("/index.html");
   const findings = await pLimit(connections).map([...views, ...files], async (path) => {
     // CDNs inject scripts only into what looks like a navigation.

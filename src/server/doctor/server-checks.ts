@@ -24,6 +24,8 @@ export async function checkPublicUrl({
   const remedy = `Set --public-url ${origin}`;
   if (mainUrl === origin) return pass(`--public-url is ${origin}.`);
   if (isOriginListed) return pass(`--public-url lists ${origin}. Links lead to ${mainUrl}.`);
+  if (mainUrl !== undefined && diagnostics.nonce === undefined)
+    return skip("Not checked, because the proxy drops query strings.");
   if (mainUrl !== undefined)
     return fail(
       `--public-url is ${mainUrl}, so links lead there. ${remedy}, or check that URL instead.`,

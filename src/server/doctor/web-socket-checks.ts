@@ -8,7 +8,7 @@ import { mqttPacket } from "../../adapters/commonjs.ts";
 import { keepAliveS } from "../../adapters/plaza/mqtt-plaza.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
-import { kb } from "../../relay/base/limits.ts";
+import { kb, limits } from "../../relay/base/limits.ts";
 import { parseBusyReason } from "../../relay/tunnel/busy-reason.ts";
 import { challengeSchema, tunnelProtocol } from "../../relay/tunnel/handshake.ts";
 import { serverHeader } from "../../shared/proxies.ts";
@@ -42,7 +42,8 @@ export async function checkPlaza(deployment: Deployment): Promise<Verdict> {
     messageId: 1,
     unsubscriptions: ["x".repeat(2 * kb)],
   };
-  const reply = await exchange(socket.value, ...Array.from({ length: 127 }, () => packet));
+  const length = Math.floor(limits.connection.packetBytes / mqttPacket.generate(packet).length);
+  const reply = await exchange(socket.value, ...Array.from({ length }, () => packet));
   socket.value.close();
   return reply.ok
     ? pass("The WebSocket at /mqtt works.")
