@@ -198,18 +198,16 @@ test("signing out shows a recovery link that the user may not have saved", async
   await inspect(page, "save-link");
 });
 
-test("linking is confirmed on both devices and leaves no throwaway nara, and turning sync off warns on both devices", async ({
+test("linking is confirmed on both devices and the unused nara stays out of sight, and turning sync off warns on both devices", async ({
   page: phone,
   browser,
 }) => {
   const name = await visitWithCookie(phone, url);
   await openView(phone, "/");
   const laptop = await browser.newPage();
-  const throwaway = await visitAfterBirth(laptop, url);
-  const rowsOn = (page: Page) => timeline(page).filter({ hasText: shortName(throwaway) });
+  const unused = await visitAfterBirth(laptop, url);
+  const rowsOn = (page: Page) => timeline(page).filter({ hasText: shortName(unused) });
   await expect(rowsOn(phone).first()).toBeVisible();
-  const stored = JSON.stringify(await laptop.context().storageState({ indexedDB: true }));
-  const throwawaySoul = /"soul":"(\w+)"/.exec(stored)?.[1] ?? "";
   await laptop.reload();
   const signIn = laptop.getByRole("link", { name: "I already have a nara" });
   await signIn.click();
@@ -228,6 +226,7 @@ test("linking is confirmed on both devices and leaves no throwaway nara, and tur
   await expect(phone.getByRole("heading", { name: "Device added" })).toBeVisible();
   await inspect(phone, "device-added");
   await expect(rowsOn(laptop)).toHaveCount(0);
+  await expect(laptop.getByText("Bring back")).toHaveCount(0);
   await expect(phone.getByText("Sync is off")).toHaveCount(0);
   await expect(signIn).toHaveCount(0);
   await openView(laptop, "/settings");
@@ -237,7 +236,7 @@ test("linking is confirmed on both devices and leaves no throwaway nara, and tur
   await expect(sync).toContainText("Each letter will reach only one of them");
   await button(laptop, "Turn off and delete").click();
   await expect(sync).toContainText("Everything stays on this device.");
-  await expect(laptop.getByText("Bring back")).toHaveCount(0);
+  await expect(laptop.getByText("Replaced naras")).toBeVisible();
   await useHereButton(phone).click();
   await expect(laptop.getByText("each letter reaches only one device.")).toBeVisible();
   await expect(laptop.getByText("Device added")).toHaveCount(0);
@@ -248,13 +247,6 @@ test("linking is confirmed on both devices and leaves no throwaway nara, and tur
 
   await phone.goto(`${url}/sign-in#${code}`);
   await expect(phone.getByText("This code is wrong, used, expired")).toBeVisible();
-
-  // The server has erased the throwaway nara.
-  await phone.getByText("Use a backup file").click();
-  await phone.getByLabel("Or paste its contents").fill(throwawaySoul);
-  await button(phone, "Check").click();
-  await button(phone, `Continue as ${shortName(throwaway)}`).click();
-  await expect(phone.getByRole("heading", { name: "has been deleted" })).toBeVisible();
 });
 
 test("a stranger's recovery link with the user's nickname is shown as a different nara", async ({

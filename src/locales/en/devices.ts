@@ -95,7 +95,7 @@ export const devices = {
     nothingThere:
       "Your nara didn't arrive. Go back to the website and choose “Keep this nara” again.",
     caution:
-      "Only continue if you chose “Keep this nara” on a website yourself. Its name stays the same, so that site can still recognise it.",
+      "Only continue if you chose “Keep this nara” on a website that you trust. Someone who fakes this link could read everything you write. The name stays the same, so that site can still recognise it.",
     accept: (name: string) => `Keep ${name}`,
   },
   signedIn: {

@@ -36,46 +36,23 @@ test("an unknown command is rejected", async () => {
 const { soulText: soul, name } = mintIdentity(new Uint8Array(32).fill(7));
 const sync = { state: "synced", isEnabled: true, hasUserData: true, syncedAtMs: 1 } as const;
 
-/** Signs in to another nara, and reports what has become of the current one. */
-async function signIn(host: ReturnType<typeof createTestHost>) {
+// Even an unused nara may matter, for example because its user has embedded it in a website.
+test.each([
+  { delta: { plant: { steps: 0 } }, warns: false },
+  { delta: { plant: { steps: 1 } }, warns: true },
+  { delta: { plant: { steps: 0 }, sync }, warns: true },
+])("signing in archives any nara, and warns about a used one: %o", async ({ delta, warns }) => {
+  const host = createTestHost();
   const page = await openPage(host);
-  const [old] = host.naras.running();
+  const old = host.naras.first();
+  old.change(delta);
   const found = await unwrap(runCommand(host, page, "inspectSoul", [{ soul, name }]));
+  expect(found.replaces).toBe(warns ? old.identity.name : undefined);
+
   await unwrap(runCommand(host, page, "importSoul", [{ soul, name }]));
   const archive = await unwrap(runCommand(host, page, "listReplacedNaras", []));
-  expect(found.replaces).toBe(archive[0]?.name);
-  return { archived: archive.length, lastCall: old?.calls.at(-1) };
-}
-
-test("signing in erases a nara that was only created by opening the page", async () => {
-  const host = createTestHost();
-  await openPage(host);
-  host.naras.first().change({ plant: { steps: 0 } });
-  expect(await signIn(host)).toEqual({ archived: 0, lastCall: "erase" });
-});
-
-test.each([{ plant: { steps: 1 } }, { plant: { steps: 0 }, sync }])(
-  "signing in archives a nara that was used: %o",
-  async (delta) => {
-    const host = createTestHost();
-    await openPage(host);
-    host.naras.first().change(delta);
-    expect(await signIn(host)).toEqual({ archived: 1, lastCall: "stop" });
-  },
-);
-
-test.each([
-  ["exportSoul", []],
-  ["exportBackup", [undefined]],
-  ["wrapSoul", ["code"]],
-  ["importSoul", [{ soul: mintIdentity(new Uint8Array(32)).soulText, name: "" }]],
-] as const)("after %s, signing in archives even an empty nara", async (command, input) => {
-  const host = createTestHost();
-  const page = await openPage(host);
-  host.naras.first().change({ plant: { steps: 0 } });
-  await unwrap(runCommand(host, page, command, input as never));
-  host.naras.running()[0]?.change({ plant: { steps: 0 } });
-  expect(await signIn(host)).toEqual({ archived: 1, lastCall: "stop" });
+  expect(archive).toMatchObject([{ name: old.identity.name }]);
+  expect(old.calls).toEqual(["start", "stop"]);
 });
 
 test("the souls that commit 844327d5 pinned never expire, even after switching between them", async () => {

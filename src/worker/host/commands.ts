@@ -23,7 +23,7 @@ import {
   summariseUserData,
   type UserDataSummary,
 } from "../storage/stored-user-data.ts";
-import { createCommonCommands, exportIdentity, queuedCommandsOf } from "./dispatcher.ts";
+import { createCommonCommands, queuedCommandsOf } from "./dispatcher.ts";
 import { type NaraRunner, previewOf } from "./nara-runner.ts";
 import type { NaraRunnerDeps } from "./runner-startup.ts";
 
@@ -55,7 +55,7 @@ export interface IncomingNara extends InspectedSoul {
   readonly soul: string;
   /** The nickname according to the link or file, which anybody can forge. */
   readonly nickname: string | undefined;
-  /** The name of the current nara, if signing in would archive it. */
+  /** The name of the current nara, if it is a different one and has been used. */
   readonly replaces: string | undefined;
 }
 
@@ -119,41 +119,24 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
     return ok({ ...identity.value, nickname: findNickname(parsed.value.records) });
   };
 
-  /**
-   * Returns the current nara if it exists only because the user opened the page before signing in:
-   * its soul is unclaimed, and the user has neither made anything nor returned on a later day.
-   */
-  const findThrowaway = async (): Promise<Identity | undefined> => {
-    const [current, nara] = [runner.identity(), runner.nara()];
-    if (!current.ok || !nara.ok) return undefined;
-    if (!(await store.isUnclaimed(namedSoulOf(current.value)))) return undefined;
-    const isReadable = (await nara.value.userData.load()).ok && deps.storage.state() === "working";
+  /** Returns whether the user has neither made anything with this nara nor returned to it. */
+  const isCurrentUnused = async (): Promise<boolean> => {
+    const nara = runner.nara();
+    if (!nara.ok || !(await nara.value.userData.load()).ok) return false;
     const { sync, plant, outbox } = nara.value.view();
-    const isUnused = !sync.hasUserData && plant.steps === 0 && outbox.length === 0;
-    return isReadable && isUnused ? current.value : undefined;
+    return !sync.hasUserData && plant.steps === 0 && outbox.length === 0;
   };
 
   const describeFound = async (found: LabelledIdentity): Promise<IncomingNara> => {
     const [inspected, current] = [describeSoul(found), runner.identity()];
-    const archives = current.ok && !inspected.same && (await findThrowaway()) === undefined;
+    const replacesUsed = current.ok && !inspected.same && !(await isCurrentUnused());
     const stored = await summariseUserData(deps, found);
     return {
       ...inspected,
       soul: found.soulText,
       nickname: found.nickname ?? (stored.ok ? stored.value.nickname : undefined),
-      replaces: archives ? current.value.name : undefined,
+      replaces: replacesUsed ? current.value.name : undefined,
     };
-  };
-
-  const signIn = async (next: Identity): Promise<Result<void>> => {
-    const { publicKeyOf } = deps.naraFactory;
-    const throwaway = await findThrowaway();
-    if (throwaway === undefined || publicKeyOf(throwaway) === publicKeyOf(next))
-      return runner.changeIdentity(next);
-    const changed = await runner.changeIdentity(next, { disposal: "erase" });
-    // A failure leaves only records that the user has not made.
-    if (changed.ok) await deleteUserData(deps, throwaway);
-    return changed;
   };
 
   /**
@@ -222,8 +205,8 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       if (changed.ok && nara.ok) await nara.value.addCookieKey();
       return changed;
     }),
-    exportSoul: queued([], async () => {
-      const current = await exportIdentity(runner, deps);
+    exportSoul: queued([], () => {
+      const current = runner.identity();
       return current.ok ? ok(namedSoulOf(current.value)) : current;
     }),
     /**
@@ -232,7 +215,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
      */
     exportBackup: queued([v.optional(shortText)], async (id: string | undefined) => {
       if (id === undefined) {
-        const current = await exportIdentity(runner, deps);
+        const current = runner.identity();
         return current.ok ? ok(await backupOf(current.value)) : current;
       }
       const replaced = await findReplaced(id);
@@ -243,13 +226,10 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       const identity = validateBackup(backup);
       return identity.ok ? ok(await describeFound(identity.value)) : identity;
     }),
-    /**
-     * Signs in to a nara, and merges its user data, if given. The current nara is archived, or erased
-     * if it is a throwaway.
-     */
+    /** Signs in to a nara, and merges its user data, if given. The current nara is archived. */
     importSoul: queued([backupSchema], async (backup: Backup) => {
       const next = validateBackup(backup);
-      const changed = next.ok ? await signIn(next.value) : next;
+      const changed = next.ok ? await runner.changeIdentity(next.value) : next;
       if (!changed.ok || backup.userData === undefined) return changed;
       const nara = runner.nara();
       return nara.ok ? nara.value.importUserData(backup.userData) : nara;

@@ -1,7 +1,7 @@
 /** Runs the commands that pages send: those of the host, and those of the nara's services. */
 import { wrapSoul } from "../../app/base/ciphers.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { type Identity, mintIdentity } from "../../nara/identity/identity.ts";
+import { mintIdentity } from "../../nara/identity/identity.ts";
 import {
   checkedCommands,
   command,
@@ -10,11 +10,10 @@ import {
   shortText,
 } from "../../nara/runtime/service-api.ts";
 import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
-import { namedSoulOf } from "../storage/soul-store.ts";
 import type { NaraRunner } from "./nara-runner.ts";
 import type { NaraRunnerDeps } from "./runner-startup.ts";
 
-type DispatcherDeps = Pick<NaraRunnerDeps, "random" | "store" | "texts">;
+type DispatcherDeps = Pick<NaraRunnerDeps, "random" | "texts">;
 type MaybeAsync<Output> = Result<Output> | Promise<Result<Output>>;
 
 /**
@@ -70,18 +69,6 @@ export const queuedCommandsOf =
         (await runner.enqueue(async () => run(...args))) ?? err(texts().host.error),
     });
 
-/** Returns the current identity for use outside this device, and records that it is claimed. */
-export async function exportIdentity(
-  runner: NaraRunner,
-  { store }: DispatcherDeps,
-): Promise<Result<Identity>> {
-  const current = runner.identity();
-  if (!current.ok) return current;
-  const soul = namedSoulOf(current.value);
-  if (await store.isUnclaimed(soul)) await store.write(soul);
-  return current;
-}
-
 /** Creates the commands of every host. A guest's host has no others. */
 export function createCommonCommands(runner: NaraRunner, deps: DispatcherDeps) {
   const { random } = deps;
@@ -93,8 +80,8 @@ export function createCommonCommands(runner: NaraRunner, deps: DispatcherDeps) {
      * Encrypts the soul for transfer to another device. `key` is the link code that the user enters
      * there.
      */
-    wrapSoul: queued([shortText], async (key: string) => {
-      const [current, nara] = [await exportIdentity(runner, deps), runner.nara()];
+    wrapSoul: queued([shortText], (key: string) => {
+      const [current, nara] = [runner.identity(), runner.nara()];
       // A guest's view has no preferences.
       const nickname = nara.ok ? nara.value.view().preferences?.nickname : undefined;
       return current.ok ? ok(wrapSoul({ ...current.value, nickname }, key, random)) : current;

@@ -36,7 +36,6 @@ test("the first run creates and stores a soul, and the next run uses it", async 
   expect(storedSoul).toEqual({
     soul: first.naras.first().identity.soulText,
     name: first.naras.first().identity.name,
-    isUnclaimed: true,
   });
   expect(first.naras.first().identity.bondValid).toBe(true);
 
@@ -359,7 +358,7 @@ test("a soul can be exported and imported, even with surrounding whitespace", as
   expect(host.naras.all).toEqual([before]);
   await runCommand(host, page, "importSoul", [{ soul, name: "zorro" }]);
   expect(host.naras.running().map((nara) => nara.identity.name)).toEqual(["zorro"]);
-  expect(before.calls).toEqual(["start", "erase"]);
+  expect(before.calls).toEqual(["start", "stop"]);
   expect(await runCommand(host, page, "inspectSoul", [{ soul, name: "zorro" }])).toMatchObject({
     value: { same: true },
   });

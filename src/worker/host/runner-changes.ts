@@ -52,8 +52,6 @@ export interface RunnerContext extends NaraRunnerDeps {
 export interface ChangeIdentityOptions {
   /** The settings with which the next nara starts, in place of the current ones. */
   readonly settings?: Settings;
-  /** What happens to the current nara. By default, it is archived on this device. */
-  readonly disposal?: "archive" | "erase";
 }
 
 type Running = StateOf<"running">;
@@ -63,7 +61,7 @@ const unsubscribeTimeoutMs = 3000;
 export async function changeIdentity(
   context: RunnerContext,
   next: Identity,
-  { settings, disposal }: ChangeIdentityOptions = {},
+  { settings }: ChangeIdentityOptions = {},
 ): Promise<Result<void>> {
   const { machine, texts } = context;
   const old = machine.state();
@@ -80,12 +78,10 @@ export async function changeIdentity(
   if (!(await machine.tryLock(lock))) return err(texts().host.closeOtherTab(next.name));
   const replaced = isSame ? undefined : current;
   // A guest is replaced once the app has adopted it. An embed could never remove an archived soul.
-  const isDiscarded = villageOf(context.workerName) !== undefined || disposal === "erase";
+  const isDiscarded = villageOf(context.workerName) !== undefined;
   const written = await replaceSoul(context, next, isDiscarded ? undefined : replaced, settings);
   if (!written.ok) return written;
-  // If the next soul could not be persisted, the old one returns after a reload, and must still work.
-  const mayErase = disposal === "erase" && context.storage.state() === "working";
-  await suspend(context, isSame ? "silent" : mayErase ? "erase" : "chau");
+  await suspend(context, isSame ? "silent" : "chau");
   // Delete the obsolete cookie. A failure can be ignored, because the new nara overwrites the
   // cookie when it first syncs its user data with the server.
   if (replaced !== undefined || (old.status === "no-nara" && old.reason === "not-found"))
@@ -108,8 +104,7 @@ export async function takeNextName(
   const identity = withNextName(old.identity, ownedName);
   if (identity === undefined) return err(context.texts().host.takenName(old.identity.name));
   await suspend(context);
-  const isUnclaimed = await context.store.isUnclaimed(namedSoulOf(old.identity));
-  await context.store.write({ ...namedSoulOf(identity), ...(isUnclaimed && { isUnclaimed }) });
+  await context.store.write(namedSoulOf(identity));
   return run(context, { identity, lock: old.lock });
 }
 

@@ -132,9 +132,9 @@ export function createRunnerMachine(
 async function stopNara(nara: HostedNara, stopMode: StopMode, clock: Clock): Promise<void> {
   if (stopMode === "by-caller") return;
   if (stopMode === "after-sync") await waitAtMost(clock, finalSyncTimeoutMs, nara.syncNow());
-  const stop = (): Promise<unknown> => {
-    if (stopMode === "silent" || stopMode === "after-sync") return nara.stopWithoutChau();
-    return stopMode === "erase" && nara.serverState() === "connected" ? nara.erase() : nara.stop();
-  };
-  await waitAtMost(clock, stopTimeoutMs, stop());
+  await waitAtMost(
+    clock,
+    stopTimeoutMs,
+    stopMode === "chau" ? nara.stop() : nara.stopWithoutChau(),
+  );
 }

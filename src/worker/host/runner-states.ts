@@ -52,10 +52,9 @@ interface VillageVisit {
 
 /**
  * How a nara is stopped. `silent` and `after-sync` omit the chau, because the nara continues.
- * `erase` also asks the server to erase the nara, as a best effort. `by-caller` is for an erasure
- * whose result matters, which stops the nara itself.
+ * `by-caller` is for an erasure, which stops the nara itself.
  */
-export type StopMode = "chau" | "silent" | "after-sync" | "erase" | "by-caller";
+export type StopMode = "chau" | "silent" | "after-sync" | "by-caller";
 
 /** A nara and the name of its lock. The lock is retained for as long as the state names it. */
 export interface Claim {

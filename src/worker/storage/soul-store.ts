@@ -19,13 +19,6 @@ export interface NamedSoul {
   readonly name: string;
 }
 
-/**
- * A soul that this device has minted without being asked, and that has never been exported. No other
- * copy of it can exist.
- */
-type UnclaimedSoul = v.InferOutput<typeof unclaimedSoul>;
-const unclaimedSoul = v.object({ ...namedSoul.entries, isUnclaimed: v.literal(true) });
-
 export type StoredSoul =
   | { readonly status: "none" }
   /** The value has the right shape. The soul's text is not validated yet. */
@@ -61,11 +54,9 @@ const replacedSoul = v.object({
  */
 export interface SoulStore {
   read(): Promise<StoredSoul>;
-  write(soul: NamedSoul | UnclaimedSoul): Promise<void>;
+  write(soul: NamedSoul): Promise<void>;
   /** Writes the soul only if none is stored. Atomic across tabs. */
-  writeIfNone(soul: NamedSoul | UnclaimedSoul): Promise<Result<void>>;
-  /** Returns whether the stored soul is this one, and is known to be unclaimed. */
-  isUnclaimed(soul: NamedSoul): Promise<boolean>;
+  writeIfNone(soul: NamedSoul): Promise<Result<void>>;
   /** Returns the valid replaced souls, newest first. */
   readReplaced(): Promise<Result<readonly ReplacedSoul[]>>;
   /** Archives a soul. Atomic across tabs. */
@@ -93,11 +84,6 @@ export function createSoulStore(storage: HostStorage, texts: () => AppTexts): So
     writeIfNone: (soul: NamedSoul) =>
       asResult(
         storage.update(soulKey, (existing) => (existing === undefined ? { ...soul } : existing)),
-      ),
-    isUnclaimed: (soul: NamedSoul) =>
-      storage.get(soulKey).then(
-        (stored) => v.is(unclaimedSoul, stored) && isSameSoul(stored, soul),
-        () => false,
       ),
     readReplaced: () => asResult(storage.get(replacedSoulsKey).then(parseReplacedSouls)),
     addReplaced: (soul: ReplacedSoul) =>
@@ -159,7 +145,7 @@ export async function loadIdentity(
   let minted: Identity | undefined;
   if (read.status === "none") {
     minted = mintIdentity(random.bytes(32));
-    await store.writeIfNone({ ...namedSoulOf(minted), isUnclaimed: true });
+    await store.writeIfNone(namedSoulOf(minted));
     // Read again, because another tab may have won the race to store its soul.
     read = await store.read();
   }

@@ -44,16 +44,25 @@ export const ConfirmNara = ({ nara, source, onDone, onCancel }: ConfirmNaraProps
   // Beside another nara, an ambiguous nickname is followed by the real name.
   const shownName = (replaces === undefined ? names.bareName : names.shownName)({ name, nickname });
 
+  /** An unused nara can be brought back in Settings, but is not worth a notice on Home. */
+  const dismissUndoNotice = async (unusedName: string | undefined): Promise<void> => {
+    const archive = await client.request("listReplacedNaras", []);
+    const unused = archive.ok ? archive.value.find(({ name }) => name === unusedName) : undefined;
+    if (unused !== undefined) flags.set(`undo-notice-closed-${unused.replacedAtMs}`, true);
+  };
+
   const accept = async (): Promise<void> => {
     flags.set("birth-shown", true);
     flags.set("name-asked", source !== "guest");
     if (source !== "guest") flags.set("introduced", true);
+    const previousName = client.host().status === "running" ? client.view.me.name : undefined;
     const result = await feedback.request("importSoul", [{ soul, name, userData }]);
     const error = result.ok ? undefined : result.error;
     // The nara may be running although its backup could not be merged.
     if (client.host().status === "running" && client.view.me.id === nara.id)
       setLastSignIn({ naraId: nara.id, nickname, source, error });
     if (!result.ok) return;
+    if (replaces === undefined) await dismissUndoNotice(previousName);
     if (source === "guest") letServerRemember(name);
     onDone();
   };
