@@ -36,7 +36,7 @@ test("on the second day Pim leaves a present, which stays on Pim's profile", asy
   await pim.click();
   await expect(profile).toContainText("You two have only just met");
   await expect(profile.locator("progress")).toHaveJSProperty("value", 1);
-  await expect(profile).not.toContainText("You've met on");
+  await expect(profile).not.toContainText("You've dropped by on");
   await page.keyboard.press("Escape");
 
   await navigateTo(page, "Home");

@@ -23,7 +23,7 @@ export const closeness = {
     close: "You two are good neighbours",
     old: "You two go way back",
   },
-  daysMet: (days: number) => `You've met on ${days} days.`,
+  daysMet: (days: number) => `You've dropped by on ${days} days.`,
   soon: (name: string) => `${name} seems about to tell you something.`,
   later: (name: string) => `${name} opens up a little with each day you drop by.`,
   complete: (name: string) => `${name} has told you the whole story.`,

@@ -19,7 +19,7 @@ export const closeness: typeof english.closeness = {
     close: "Ya hay confianza",
     old: "Amistad de toda la vida",
   },
-  daysMet: (days) => `Te ha visto ${days} días.`,
+  daysMet: (days) => `Has venido ${days} días.`,
   soon: (name) => `Parece que ${name} quiere contarte algo.`,
   later: (name) => `${name} se suelta un poco más cada día que vienes.`,
   complete: (name) => `${name} ya te ha contado toda su historia.`,

@@ -82,10 +82,17 @@ export const isNotableOwnIdea = (
   kindOf: NaraNames["kindOf"],
 ): boolean => isOwnIdea && !["resident", "program"].includes(kindOf(actor));
 
+/** Both fields come from the server, so no nara can claim to be a resident. */
+export const isResident = ({
+  character,
+  isBootstrapPeer = false,
+}: Partial<Pick<NeighbourView, "character" | "isBootstrapPeer">>): boolean =>
+  isBootstrapPeer || character !== undefined;
+
 export const kindOfNeighbour = (
   nara: Pick<NeighbourView, "isBootstrapPeer" | "character" | "flair" | "version">,
 ): NaraKind => {
-  if (nara.isBootstrapPeer || nara.character !== undefined) return "resident";
+  if (isResident(nara)) return "resident";
   // A Go nara that has just started sends a Status with a version, but without a flair.
   if (nara.flair === "" && nara.version === "") return "unknown";
   return nara.flair.includes(browserBadge) ? "person" : "program";

@@ -43,7 +43,7 @@ export interface PageContext extends DisplayContext {
   /** The naras that earlier visits have cached. */
   readonly rememberedNaras: readonly RememberedNara[];
   /** Returns a stable id for a postcard with a character's news, which the album collects. */
-  identifyNews(card: WrittenPostcard): string | undefined;
+  collectibleIdOf(card: WrittenPostcard): string | undefined;
   /**
    * The lines that naras have said recently. Held here because the home page's components are
    * rebuilt on each navigation to Home.
@@ -171,7 +171,7 @@ export const createPageContext = (
       lastAppearance ? [{ ...lastAppearance, kind: "me" }] : [],
     ),
   );
-  const { jokes, identifyNews } = loadResidentLines(
+  const { jokes, collectibleIdOf } = loadResidentLines(
     client,
     catalogue,
     names,
@@ -182,7 +182,7 @@ export const createPageContext = (
     names,
     rememberedNaras: remembered,
     catalogue: { ...catalogue, jokes },
-    identifyNews,
+    collectibleIdOf,
     introduceResident,
     distantResident,
     creatures,

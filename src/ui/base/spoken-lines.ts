@@ -79,7 +79,7 @@ export function loadResidentLines(
         return lines()?.[1].jokes;
       },
     },
-    identifyNews({ from, message }: WrittenPostcard): string | undefined {
+    collectibleIdOf({ from, message }: WrittenPostcard): string | undefined {
       const [character, translated] = [characterOf(from), lines()?.[1]];
       return character && translated && findNewsId(translated, character, message);
     },

@@ -25,7 +25,7 @@ export function withoutPassersBy(
     if (known?.nickname || known?.online === "ONLINE") return false;
     const own = activities.filter(({ actor, target }) => actor === name || target === name);
     const arrivedAtMs = known?.firstSeenAtMs || (own[0]?.atMs ?? leftAtMs);
-    return leftAtMs - arrivedAtMs < maxStayMs && !own.some(isDealingWithUser);
+    return leftAtMs - arrivedAtMs < maxStayMs && !own.some(isUserInteraction);
   };
   const names = new Set<string | undefined>(
     activities.filter(isPasserBy).map(({ actor }) => actor),
@@ -34,7 +34,7 @@ export function withoutPassersBy(
 }
 
 /** Returns whether an activity involves the user's nara, and was a person's choice. */
-function isDealingWithUser(activity: Activity): boolean {
+function isUserInteraction(activity: Activity): boolean {
   if (!activity.isMine) return false;
   if (activity.type === "tease") return !activity.isOwnIdea;
   return (

@@ -1,11 +1,11 @@
 /** Decides who can be reported. Residents cannot, because the operator runs them. */
 import type { NeighbourView, PostcardSigner } from "../../../app/view/view.ts";
+import { isResident } from "../../base/names.ts";
 
 /** The owner of a profile, the author of a letter, or the signer of a postcard. */
 export type ReportSubject = Pick<PostcardSigner, "name" | "key"> &
   Partial<Pick<PostcardSigner, "role">>;
 
-/** `character` and `isBootstrapPeer` come from the server, so no nara can claim them. */
 interface PossibleResident extends Partial<Pick<NeighbourView, "character" | "isBootstrapPeer">> {
   readonly name: string;
   readonly publicKey?: string | undefined;
@@ -21,6 +21,3 @@ export const isReportable = (
 ): boolean =>
   role === "forwarder" ||
   !naras.some((nara) => nara.name === name && nara.publicKey === key && isResident(nara));
-
-const isResident = ({ character, isBootstrapPeer = false }: PossibleResident): boolean =>
-  isBootstrapPeer || character !== undefined;

@@ -270,13 +270,13 @@ export function useAlbum() {
  * @returns an accessor for the error of the latest save, which is undefined after a success.
  */
 export const collectAlbumItems = (): Accessor<string | undefined> => {
-  const { client, identifyNews } = usePage();
+  const { client, collectibleIdOf } = usePage();
   const [error, setError] = createSignal<string>();
   const { view } = client;
   const activities = createMemo(() => listActivities(view));
   const fromResidents = () =>
     view.postcards.carriedCards.flatMap((card) => {
-      const id = identifyNews(card);
+      const id = collectibleIdOf(card);
       return id === undefined ? [] : createResidentPostcardItem(id, card, view);
     });
   /** Returns a string that changes whenever there may be a new item. */

@@ -1,7 +1,7 @@
 /**
  * Components for the residents' presents, on the Home page, on a resident's profile and in the
  * album. Each resident plays a fictional character, which gives the user three presents. A present
- * becomes due when the user has met the character on a certain number of days, and comes with one
+ * becomes due when the user has met any resident on a certain number of days, and comes with one
  * part of the character's story (docs/explanation/interface.md).
  */
 import { createMemo, createSignal, For, Show } from "solid-js";

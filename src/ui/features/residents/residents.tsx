@@ -1,7 +1,8 @@
 /**
  * The entry point of the residents feature. Each resident plays a fictional character, which gives
- * presents once the user has met it on enough days (docs/explanation/interface.md). This module
- * records those meetings, and lazy-loads the components, drawings and stories (present-views.tsx).
+ * presents once the user has met any resident on enough days (docs/explanation/interface.md). This
+ * module records those meetings, and lazy-loads the components, drawings and stories
+ * (present-views.tsx).
  */
 import { createEffect, createMemo, Show } from "solid-js";
 import type { Language } from "../../../locales/languages.ts";
