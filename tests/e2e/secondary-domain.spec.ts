@@ -1,9 +1,9 @@
 /** A server with two public domains (docs/explanation/user-data.md, "Several domains"). */
 import { expect, type Page, test } from "@playwright/test";
-import encodeQR from "qr";
 import { addAuthenticator, continueAs, openSetting, shownCode } from "./support/devices.ts";
 import { freePort } from "./support/free-port.ts";
 import { openView, visitAfterBirth } from "./support/nara-page.ts";
+import { scanScreen } from "./support/qr-codes.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer | undefined;
@@ -56,8 +56,7 @@ test("a user takes their nara to the main domain, where their passkey does not c
     await mainAddress(page).getByText("Add a device", { exact: true }).click();
     await expect(page.getByText("Add a device", { exact: true })).toHaveCount(1);
     const link = `${main}/sign-in#${await shownCode(page)}`;
-    const qrCode = await mainAddress(page).getByRole("img").getAttribute("src");
-    expect(qrCode).toContain(encodeURIComponent(encodeQR(link, "svg", { border: 4 })));
+    expect(await scanScreen(mainAddress(page).getByRole("img"))).toBe(link);
     await expect(page.getByRole("link", { name: "on this device" })).toHaveAttribute("href", link);
     await page.goto(link);
     await continueAs(page, name);
