@@ -90,6 +90,8 @@ for (const [engineName, startEngine] of Object.entries(engines)) {
   test(`the lab runs an experiment and replays its link in ${engineName}`, async ({
     launchOptions,
   }) => {
+    // The experiment is simulated twice.
+    test.slow();
     const server = await startServer("--residents", "0");
     const engine = await startEngine(launchOptions);
     try {

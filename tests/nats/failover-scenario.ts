@@ -38,6 +38,7 @@ export interface FailoverScenario {
 }
 
 const residentCount = 3;
+const anyColour = expect.stringMatching(/^#/);
 const within = <Value>(seconds: number, check: () => Value | Promise<Value>) =>
   vi.waitFor(check, { timeout: seconds * 1000, interval: 200 });
 
@@ -169,8 +170,11 @@ export function describeFailover({
   test("both servers serve the card and the news stream of each nara", async () => {
     for (const { server } of relays)
       for (const nara of [naras[0], naras.at(-1)]) {
-        const news = { publicKey: keyOf(nara), isOnline: true };
-        expect(await newsOf(server, nara?.name ?? "")).toMatchObject(news);
+        // A card needs the aura, which arrives with the first newspaper, after the hey_there.
+        const news = { publicKey: keyOf(nara), isOnline: true, aura: { primary: anyColour } };
+        await within(60, async () =>
+          expect(await newsOf(server, nara?.name ?? "")).toMatchObject(news),
+        );
         expect(await statusAt(server, `/card/${nara?.name}.png`)).toBe(200);
       }
   });
