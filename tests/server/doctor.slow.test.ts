@@ -1,6 +1,7 @@
-/** `nara-tab doctor` against a correct server behind real, mostly misconfigured proxies. */
+/** `nara-tab doctor` against a server behind real, mostly misconfigured proxies. */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { startBroker } from "../e2e/support/broker.ts";
 import { freePort } from "../e2e/support/free-port.ts";
 import {
   nginxProxyPass,
@@ -121,6 +122,16 @@ test("independent servers behind one load balancer fail", async () => {
   const upstreams = `${server.url} ${await urlOf(startServer())}`;
   const url = await urlOf(startCaddy(`reverse_proxy ${upstreams} {\nlb_policy round_robin\n}`));
   expect((await doctor([url, "--quick"])).output).toMatch(/FAIL server .*--nats/);
+});
+
+test("a server that has lost its broker fails", async () => {
+  const broker = await startBroker();
+  const url = await urlOf(startServer(["--plaza", broker.url]));
+  await broker.stop();
+  await expect
+    .poll(async () => (await fetch(`${url}/readyz`)).status, { timeout: 30_000 })
+    .toBe(503);
+  expect((await doctor([url, "--quick"])).output).toMatch(/FAIL server .*not ready.*plaza/);
 });
 
 test("a login proxy is named, and passes with a session", async () => {
