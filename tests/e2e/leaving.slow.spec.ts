@@ -59,4 +59,7 @@ test("a neighbour whose browser was killed goes offline, because the relay publi
   // The relay publishes the last will after a reconnect grace period of 30 s.
   await expect.poll(chaus, { timeout: 60_000 }).toHaveLength(1);
   await expect(neighbour).toContainText("asleep");
+  // It had no nickname and stayed only briefly, so it is listed apart from the people.
+  await expect(page.getByRole("heading", { name: "Passers-by" })).toBeVisible();
+  await expect(page.getByText("No one else is visiting right now.")).toBeVisible();
 });

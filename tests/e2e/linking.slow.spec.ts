@@ -84,7 +84,10 @@ test("an installed app on an iPhone asks for the link code from Safari, and show
   await expect(app.getByText("Is your nara in Safari?")).toBeVisible();
   await expect(app.getByRole("button", { name: "Start with a new nara" })).toBeInViewport();
   await expect(qrCode(app)).toHaveCount(0);
-  await app.getByLabel("Code or recovery link").fill(await shownCode(safari));
+  const field = app.getByLabel("Code or recovery link");
+  await field.fill(await shownCode(safari));
+  const hiddenPixels = await field.evaluate((input) => input.scrollWidth - input.clientWidth);
+  expect(hiddenPixels).toBe(0);
   await app.getByRole("button", { name: "Continue" }).click();
   await continueAs(app, name);
   await expect(useHereButton(safari)).toBeVisible();

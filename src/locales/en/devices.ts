@@ -79,7 +79,7 @@ export const devices = {
   found: {
     title: "Nara found",
     caution:
-      "Only continue if this link, code or file is your own. Anyone can give a nara your name, and if someone sent you this one, they could read everything you write.",
+      "Only continue if this link, code or file is your own. If someone sent it to you, they could read everything you write, even if the name looks right.",
     same: "You're already using this nara here.",
     replaces: (name: string) =>
       `This is a different nara from ${name}, the one you use here. It will replace ${name}, which you can bring back in Settings with its friends and letters.`,

@@ -21,6 +21,7 @@ export const neighbours = {
     unknown: { title: "New faces", help: "They haven't introduced themselves yet." },
     resident: { title: "Residents", help: "They live here all year round." },
     program: { title: "Other naras", help: "They run on their own, with no one at the keyboard." },
+    passerBy: { title: "Passers-by", help: "They had a quick look and left." },
   },
   interests: {
     pim: "collects stones",

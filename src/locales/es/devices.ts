@@ -76,7 +76,7 @@ export const devices: typeof english.devices = {
   found: {
     title: "Nara encontrado",
     caution:
-      "Continúa solo si este enlace, código o archivo es tuyo. Cualquiera puede ponerle tu nombre a un nara y, si alguien te ha enviado este, podría leer todo lo que escribas.",
+      "Continúa solo si este enlace, código o archivo es tuyo. Si te lo ha enviado alguien, podría leer todo lo que escribas, aunque el nombre coincida.",
     same: "Ya estás usando este nara aquí.",
     replaces: (name) =>
       `Este nara no es ${name}, el que usas aquí. Reemplazará a ${name}, que podrás recuperar en Ajustes con sus amigos y sus cartas.`,

@@ -14,6 +14,7 @@ export const neighbours: typeof english.neighbours = {
     unknown: { title: "Caras nuevas", help: "Aún no se han presentado." },
     resident: { title: "Residentes", help: "Viven aquí todo el año." },
     program: { title: "Otros naras", help: "Funcionan solos, sin nadie al teclado." },
+    passerBy: { title: "De paso", help: "Echaron un vistazo y se fueron." },
   },
   interests: {
     pim: "colecciona piedras",

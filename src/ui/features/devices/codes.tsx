@@ -127,7 +127,7 @@ export const CodeForm = (props: CodeFormProps) => {
   };
 
   return (
-    <form onSubmit={submit} novalidate>
+    <form class="code-entry" onSubmit={submit} novalidate>
       <TextField
         label={props.acceptsRecoveryLink ? texts.code.orLink : texts.code.label}
         value={typed()}

@@ -24,7 +24,7 @@ const read = (...stories: DiaryStory[]) =>
     ...rows.map(({ id }) => id),
   ]);
 
-test("each day's heading comes before all of its rows, even the most important ones", () => {
+test("each day has its heading, then its pinned rows, and then the others from the latest on", () => {
   expect(
     read(
       story("a", 5, { isPinned: true }),
@@ -33,7 +33,7 @@ test("each day's heading comes before all of its rows, even the most important o
       story("d", 2),
       story("e", 1),
     ),
-  ).toEqual([today, "a", "c", "e", "d", today - 1, "b"]);
+  ).toEqual([today, "a", "e", "d", "c", today - 1, "b"]);
 });
 
 test("unread and missed news of earlier days stay on top, under their own heading", () => {

@@ -12,13 +12,14 @@ export interface DiaryStory extends Story {
 /** A day, or `missed` for the personal news of earlier days, which today's rows would bury. */
 export type DiarySection = number | "missed";
 
-/** This many of the most important stories lead their sections, as do all pinned stories. */
+/** Missed news leads its section if it is among this many of the most important stories. */
 const leadingCount = 3;
 /** The number of stories that a section shows after its leading ones. */
-const furtherCount = 8;
+const furtherCount = 11;
 
 /**
  * Returns the non-empty sections in display order: `missed`, and then the days from today backwards.
+ * Pinned stories and missed personal news lead their section. All other rows are in order of time.
  *
  * @param stories the most important first
  */
@@ -26,13 +27,13 @@ export function groupIntoSections(
   stories: readonly DiaryStory[],
   today: number,
 ): ReadonlyMap<DiarySection, readonly DiaryStory[]> {
-  const leading = new Set(stories.filter(({ isPinned }, rank) => isPinned || rank < leadingCount));
+  const leading = new Set(
+    stories.filter((story, rank) => story.isPinned || (isMissedNews(story) && rank < leadingCount)),
+  );
   // Another nara's clock may be ahead, so a story can be dated tomorrow.
   const dayOfStory = ({ atMs }: Story): number => Math.min(dayOf(atMs), today);
   const sectionOf = (story: DiaryStory): DiarySection =>
-    leading.has(story) && isPersonalNews(story) && dayOfStory(story) < today
-      ? "missed"
-      : dayOfStory(story);
+    leading.has(story) && dayOfStory(story) < today ? "missed" : dayOfStory(story);
   const sections = new Map<DiarySection, readonly DiaryStory[]>();
   for (const section of ["missed" as const, ...new Set(latestFirst(stories).map(dayOfStory))]) {
     const all = stories.filter((story) => sectionOf(story) === section);
@@ -49,5 +50,5 @@ export function groupIntoSections(
 export const latestFirst = (stories: readonly Story[]): readonly Story[] =>
   stories.toSorted((a, b) => b.atMs - a.atMs);
 
-const isPersonalNews = ({ isPinned, isMissed = false, isAboutMe, isByUser }: DiaryStory): boolean =>
-  isPinned || (isMissed && isAboutMe && isByUser);
+const isMissedNews = ({ isMissed = false, isAboutMe, isByUser }: DiaryStory): boolean =>
+  isMissed && isAboutMe && isByUser;

@@ -9,6 +9,7 @@ import { findFriend } from "../../base/friend-names.ts";
 import { Link, useViews } from "../../base/navigation.tsx";
 import { usePage } from "../../base/page-context.ts";
 import { createPageVisibility } from "../../base/page-visibility.ts";
+import { withoutPassersBy } from "../../base/passers-by.ts";
 import { createQuery } from "../../base/query.ts";
 import { dayMs, dayOf } from "../../base/time.ts";
 import { Rows } from "../../components/boundary.tsx";
@@ -24,7 +25,6 @@ import {
   latestFirst,
 } from "./diary-sections.ts";
 import { buildStories, letterStoryId, type Story, sortByImportance } from "./diary-stories.ts";
-import { withoutPassersBy } from "./passers-by.ts";
 
 /** Album items older than this are left out, to keep the diary short. */
 const maxAlbumItemAgeMs = 7 * dayMs;

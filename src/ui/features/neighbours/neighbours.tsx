@@ -14,6 +14,7 @@ import {
 } from "solid-js";
 import type { FriendView, NeighbourView } from "../../../app/view/view.ts";
 import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
+import { listActivities } from "../../base/activity.ts";
 import {
   isCutOff,
   isServerBusy,
@@ -26,6 +27,7 @@ import { matchesSearch } from "../../base/names.ts";
 import { Link } from "../../base/navigation.tsx";
 import { asNeighbour, sortNeighbours } from "../../base/neighbour-list.ts";
 import { usePage } from "../../base/page-context.ts";
+import { findPassersBy } from "../../base/passers-by.ts";
 import { createQuery } from "../../base/query.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
@@ -66,8 +68,15 @@ export const Neighbours = () => {
     if (isCutOff(view)) return isServerBusy(view) ? busy : texts.cutOff;
     return view.neighbours.length === 0 ? texts.none : texts.areOnline(online, found().length);
   };
-  const kindOf = (name: string) =>
-    view.friends.all.some((friend) => friend.name === name) ? "friend" : names.kindOf(name);
+  const passersBy = createMemo(() =>
+    findPassersBy(listActivities(view), view.neighbours, names.kindOf),
+  );
+  const kindOf = (name: string) => {
+    if (view.friends.all.some((friend) => friend.name === name)) return "friend";
+    return passersBy().has(name) ? "passerBy" : names.kindOf(name);
+  };
+  const hasPeople = (): boolean =>
+    found().some(({ name }) => names.isPerson(name) && kindOf(name) !== "passerBy");
   const ofKind = (kind: string) => found().filter(({ name }) => kindOf(name) === kind);
   const InviteButton = () => (
     <div class="buttons">
@@ -113,16 +122,12 @@ export const Neighbours = () => {
       >
         <LastVisit />
       </Show>
-      <Show
-        when={
-          !found().some(({ name }) => names.isPerson(name)) && words() === "" && !isCutOff(view)
-        }
-      >
+      <Show when={!hasPeople() && words() === "" && !isCutOff(view)}>
         <PageSection {...texts.kinds.person} help={texts.noPeople}>
           <InviteButton />
         </PageSection>
       </Show>
-      <For each={["person", "unknown", "resident", "program"] as const}>
+      <For each={["person", "unknown", "resident", "program", "passerBy"] as const}>
         {(kind) => (
           <Show when={ofKind(kind).length > 0}>
             <PageSection {...texts.kinds[kind]}>

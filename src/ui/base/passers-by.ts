@@ -1,24 +1,25 @@
 /**
- * Keeps passers-by out of the diary. Opening the page creates a nara, so everybody who only takes a
- * look, or who then signs in to their own nara, would otherwise leave rows about a stranger.
+ * Recognises passers-by. Opening the page creates a nara, so everybody who only takes a look, or
+ * who then signs in to their own nara, leaves a stranger behind. The diary omits these naras, and
+ * the list of neighbours shows them last.
  */
-import type { NeighbourView } from "../../../app/view/view.ts";
-import type { Activity } from "../../base/activity.ts";
-import type { NaraKind } from "../../base/names.ts";
+import type { NeighbourView } from "../../app/view/view.ts";
+import type { Activity } from "./activity.ts";
+import type { NaraKind } from "./names.ts";
 
 const maxStayMs = 15 * 60_000;
 
 /**
- * Omits all activities that involve a passer-by: a visitor without a nickname who has left within
- * minutes of first appearing, and has had no dealings with the user.
+ * Returns the names of the passers-by: visitors without a nickname who have left within minutes of
+ * first appearing, and have had no dealings with the user.
  *
  * @param activities oldest first
  */
-export function withoutPassersBy(
+export function findPassersBy(
   activities: readonly Activity[],
   neighbours: readonly Pick<NeighbourView, "name" | "nickname" | "online" | "firstSeenAtMs">[],
   kindOf: (name: string) => NaraKind,
-): readonly Activity[] {
+): ReadonlySet<string> {
   const isPasserBy = ({ type, actor: name, atMs: leftAtMs }: Activity): boolean => {
     if (type !== "goodbye" || !["person", "unknown"].includes(kindOf(name))) return false;
     const known = neighbours.find((nara) => nara.name === name);
@@ -27,9 +28,14 @@ export function withoutPassersBy(
     const arrivedAtMs = known?.firstSeenAtMs || (own[0]?.atMs ?? leftAtMs);
     return leftAtMs - arrivedAtMs < maxStayMs && !own.some(isUserInteraction);
   };
-  const names = new Set<string | undefined>(
-    activities.filter(isPasserBy).map(({ actor }) => actor),
-  );
+  return new Set(activities.filter(isPasserBy).map(({ actor }) => actor));
+}
+
+/** Omits all activities that involve a passer-by. */
+export function withoutPassersBy(
+  ...[activities, neighbours, kindOf]: Parameters<typeof findPassersBy>
+): readonly Activity[] {
+  const names: ReadonlySet<string | undefined> = findPassersBy(activities, neighbours, kindOf);
   return activities.filter(({ actor, target }) => !names.has(actor) && !names.has(target));
 }
 
