@@ -10,6 +10,7 @@ import { onMount, Show } from "solid-js";
 import { useTexts } from "../../base/display-context.ts";
 import { iframePathOf, subscribeToNara } from "../../base/embedding.ts";
 import { LinkButton } from "../../base/navigation.tsx";
+import { currentAddress } from "../../base/page-address.ts";
 import { type SignInSource, usePage } from "../../base/page-context.ts";
 import { GuardedButton } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
@@ -55,6 +56,7 @@ export const ConfirmNara = ({ nara, source, onDone, onCancel }: ConfirmNaraProps
     flags.set("birth-shown", true);
     flags.set("name-asked", source !== "guest");
     if (source !== "guest") flags.set("introduced", true);
+    const address = currentAddress();
     const previousName = client.host().status === "running" ? client.view.me.name : undefined;
     const result = await feedback.request("importSoul", [{ soul, name, userData }]);
     const error = result.ok ? undefined : result.error;
@@ -64,7 +66,8 @@ export const ConfirmNara = ({ nara, source, onDone, onCancel }: ConfirmNaraProps
     if (!result.ok) return;
     if (replaces === undefined) await dismissUndoNotice(previousName);
     if (source === "guest") letServerRemember(name);
-    onDone();
+    // The nara appears before the import ends, so the user may already have opened another view.
+    if (currentAddress() === address) onDone();
   };
 
   let section!: HTMLElement;
