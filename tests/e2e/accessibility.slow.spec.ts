@@ -168,11 +168,12 @@ test.describe("with one resident", () => {
     }
     const people = page.getByRole("region", { name: "People" }).getByRole("listitem");
     await expect(people).toHaveCount(2, { timeout: 60_000 });
-    // The list sorts offline naras after online naras, so the first one moves when it leaves.
+    // A visitor who leaves this soon moves to another section.
     const leaver = await firstNeighbourName(page);
     await neighbourLink(page, leaver).focus();
     await visitors.get(leaver)?.goto("about:blank");
-    await expect(people.last()).toContainText(shortName(leaver), { timeout: 90_000 });
+    const passersBy = page.getByRole("region", { name: "Passers-by" });
+    await expect(passersBy).toContainText(shortName(leaver), { timeout: 90_000 });
     await expect(neighbourLink(page, leaver)).toBeFocused();
     for (const visitorPage of visitors.values()) await visitorPage.close();
   });

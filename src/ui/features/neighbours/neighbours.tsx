@@ -78,6 +78,7 @@ export const Neighbours = () => {
   const hasPeople = (): boolean =>
     found().some(({ name }) => names.isPerson(name) && kindOf(name) !== "passerBy");
   const ofKind = (kind: string) => found().filter(({ name }) => kindOf(name) === kind);
+  keepFocus(() => found().map(({ name }) => kindOf(name)));
   const InviteButton = () => (
     <div class="buttons">
       <Link view="invite" class="button">
@@ -144,7 +145,7 @@ const Cards = (props: { readonly neighbours: readonly NeighbourView[] }) => {
   const { view } = usePage().client;
   const texts = useTexts("neighbours");
   return (
-    <ul class="neighbour-cards" ref={keepFocus(() => props.neighbours)}>
+    <ul class="neighbour-cards">
       <Rows each={props.neighbours}>
         {(neighbour) => (
           <Card
@@ -232,20 +233,22 @@ export const OnlineStatus = (props: {
 };
 
 /**
- * Restores the focus after a list has been reordered, because browsers blur an element that is
- * moved in the DOM.
+ * Restores the focus after a card has moved within its section or to another one, because browsers
+ * blur an element that is moved in the DOM or replaced.
  *
- * @returns a callback for the `ref` of the list
+ * @param layout changes whenever cards may move
  */
-const keepFocus =
-  (items: () => unknown) =>
-  (list: HTMLElement): void => {
-    let focused: HTMLElement | null = null;
-    // `createComputed` runs before the DOM is updated, and `createEffect` runs afterwards.
-    createComputed(
-      on(items, () => {
-        focused = list.querySelector(":focus");
-      }),
-    );
-    createEffect(on(items, () => focused?.focus({ preventScroll: true })));
+function keepFocus(layout: () => unknown): void {
+  const links = () => [...document.querySelectorAll<HTMLAnchorElement>(".neighbour-cards a")];
+  let focusedHref: string | undefined;
+  const remember = (): void => {
+    focusedHref = links().find((link) => link === document.activeElement)?.href;
   };
+  const restore = (): void => {
+    const link = links().find(({ href }) => href === focusedHref);
+    link?.focus({ preventScroll: true });
+  };
+  // `createComputed` runs before the DOM is updated, and `createEffect` runs afterwards.
+  createComputed(on(layout, remember));
+  createEffect(on(layout, restore));
+}
