@@ -22,7 +22,7 @@ WORKDIR /var/lib/nara-tab
 VOLUME /var/lib/nara-tab
 # Run as the user "node". The UID is numeric so that Kubernetes can verify runAsNonRoot.
 USER 1000:1000
-# When PORT is set, the server listens only on that port, on all interfaces.
+# When PORT is set, the server listens on that port, on all interfaces, and opens no MQTT port.
 ENV PORT=8080
 EXPOSE 8080
 HEALTHCHECK --start-period=20s \

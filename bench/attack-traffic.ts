@@ -15,12 +15,13 @@ import { createSystemRandom } from "../src/adapters/random.ts";
 import { utf8 } from "../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../src/nara/events/sync-event.ts";
 import { signRequest } from "../src/nara/mesh/wire/auth.ts";
+import { authorizationOf } from "../src/relay/mesh/addresses.ts";
 
 export interface AttackTarget {
   readonly httpPort: number;
   readonly mqttPort: number;
-  /** Relay ports of the naras that are reachable over the mesh. */
-  readonly meshPorts: readonly number[];
+  /** The addresses of the naras that are reachable over the mesh. */
+  readonly meshAddresses: readonly string[];
   /** Names of the naras that are online. */
   readonly names: readonly string[];
 }
@@ -86,9 +87,10 @@ export function startAttacks(target: AttackTarget): RunningAttacks {
   });
   repeat("a request body in one-byte chunks", 500, () => {
     if (open.size > maxOpenConnections) return;
-    const socket = openConnection(randomItem(target.meshPorts));
+    const { port, username } = new URL(`http://${randomItem(target.meshAddresses)}`);
+    const socket = openConnection(Number(port));
     socket.write(
-      "POST /gossip/zine HTTP/1.1\r\nHost: localhost\r\nContent-Length: 4000000\r\n\r\n",
+      `POST /gossip/zine HTTP/1.1\r\nHost: localhost\r\nAuthorization: ${authorizationOf(username)}\r\nContent-Length: 4000000\r\n\r\n`,
     );
     sendByteByByte(socket);
   });
@@ -138,10 +140,8 @@ export function startAttacks(target: AttackTarget): RunningAttacks {
     const [method, path] = ["POST", "/events/sync"];
     const body = JSON.stringify({ from: name, mode: "sample", sample_size: 5000 });
     const headers = signRequest({ name, keyPair }, clock.nowNs(), { method, path });
-    const outgoing = request({
+    const outgoing = request(`http://${randomItem(target.meshAddresses)}`, {
       agent,
-      host: "127.0.0.1",
-      port: randomItem(target.meshPorts),
       method,
       path,
       headers: { ...Object.fromEntries(headers), "content-length": body.length },
@@ -194,9 +194,8 @@ function createHostileNara({ httpPort, mqttPort }: AttackTarget, successes: stri
   plaza.resume();
   plaza.write(connectAs(name));
   const requestOwnWebPage = (): void => {
-    const [host, port] = client.address()?.split(":") ?? [];
-    if (host === undefined || port === undefined) return;
-    const outgoing = request({ host, port, path: "/" });
+    if (client.address() === undefined) return;
+    const outgoing = request(`http://${client.address()}/`);
     outgoing.on("error", () => {});
     outgoing.on("response", (response) => {
       response.resume();

@@ -6,6 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Browser } from "@playwright/test";
 import { visitAfterBirth } from "../tests/e2e/support/nara-page.ts";
 import { listenToPlaza, type PlazaMessage } from "../tests/e2e/support/plaza-listener.ts";
+import { publicMesh } from "../tests/server/support/server.ts";
 import { maxPageLoadMs, reportAttackTests } from "./attack-tests.ts";
 import { type RunningAttacks, startAttacks } from "./attack-traffic.ts";
 import { type BuiltServer, resourcesOf, startBuiltServer } from "./built-server.ts";
@@ -37,7 +38,7 @@ export async function run({ isSmall, minutes }: BenchOptions): Promise<void> {
   const size = isSmall ? small : full;
   const schedule = minutes === undefined ? size : { ...size, attackMs: minutes * 60_000 };
   const server = await startBuiltServer(
-    ["--residents", String(residents)],
+    ["--residents", String(residents), ...(await publicMesh())],
     [`--max-old-space-size=${heapMegabytes}`],
   );
   await withChromium((browser) => measure(server, browser, schedule)).finally(server.stop);
@@ -62,9 +63,7 @@ async function measure(server: BuiltServer, browser: Browser, schedule: Schedule
     httpPort: server.port,
     mqttPort: server.mqttPort,
     names,
-    meshPorts: [...addresses.values()]
-      .filter((address) => address !== "")
-      .map((address) => Number(address.split(":").at(-1))),
+    meshAddresses: [...addresses.values()].filter((address) => address !== ""),
   });
   const pageLoadMs = await measurePageLoads(server, schedule.attackMs).finally(attacks.stop);
   await sleep(schedule.recoverMs);

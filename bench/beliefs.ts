@@ -47,7 +47,7 @@ export async function run(options: BenchOptions): Promise<void> {
     String(firstApi),
     "--allow-egress",
     "127.0.0.0/8",
-    ...(options.plaza === undefined ? [] : ["--plaza", options.plaza]),
+    ...(options.plaza === undefined ? [] : ["--plaza", options.plaza, "--mesh-host", "127.0.0.1"]),
   ]);
   const residentApis = Array.from(
     { length: residentCount },
@@ -119,7 +119,7 @@ async function openPage({ pageUrl, presences }: Network, profile: BrowserContext
 async function openWebApi(page: Page): Promise<string> {
   await openView(page, "/settings?network");
   await page.getByLabel("Public web API").check();
-  return new URL((await page.locator(".web-api code").textContent()) ?? "").origin;
+  return ((await page.locator(".web-api code").textContent()) ?? "").replace("/narae.json", "");
 }
 
 /**

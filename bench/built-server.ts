@@ -1,7 +1,7 @@
 /** Starts the built server (dist/server) as a child process, on free loopback ports. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import buildIfNeeded from "../tests/e2e/support/build-if-needed.ts";
-import { firstOfFreePorts, freePort } from "../tests/e2e/support/free-port.ts";
+import { freePort } from "../tests/e2e/support/free-port.ts";
 import { type Program, startProgram } from "../tests/e2e/support/program.ts";
 import { temporaryDataDir } from "../tests/support/temporary-data-dir.ts";
 
@@ -29,8 +29,6 @@ export async function startBuiltServer(
     `${checkout}/dist/server/main.js`,
     "--port",
     String(port),
-    "--mesh-ports",
-    await freePortRange(200),
     ...(options.includes("--plaza") ? [] : ["--plaza-tcp", String(mqttPort)]),
     ...options,
   ];
@@ -46,12 +44,6 @@ export async function startBuiltServer(
     return { ...server, port, url, mqttPort, mqttUrl, startAgain };
   };
   return startAgain();
-}
-
-/** Returns a range of `count` free ports, in the format of `--mesh-ports`. */
-export async function freePortRange(count: number): Promise<string> {
-  const first = await firstOfFreePorts(count);
-  return `${first}-${first + count - 1}`;
 }
 
 /**

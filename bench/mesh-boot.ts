@@ -21,7 +21,6 @@ import type { Nara } from "../src/nara/nara.ts";
 import { historyService } from "../src/nara/services/history/history.ts";
 import { storesEvent } from "../src/nara/trust/personality-filter.ts";
 import { createResidentNara } from "../src/server/residents/node-host.ts";
-import { freePortRange } from "./built-server.ts";
 import { mixWithRealSignatures } from "./event-mix.ts";
 import { serveParent, startProcess, startServerWith } from "./mesh-processes.ts";
 import { rawClaims, rawVerify } from "./raw-verify.ts";
@@ -57,7 +56,7 @@ export async function serveResidents(isSmall: boolean): Promise<void> {
   const mix = { seed: "boot", count: mixed, naras: authors, untilNs, only: isShareable };
   const { events } = await mixWithRealSignatures(mix);
   const naras: Nara[] = [];
-  const options = [`--residents=${residents}`, `--mesh-ports=${await freePortRange(100)}`];
+  const options = [`--residents=${residents}`];
   const port = await startServerWith(options, {
     createResident: (identity, ports) => {
       const nara = createResidentNara({ identity, ports, memory: residentMemory });

@@ -14,7 +14,7 @@ import { createIdentity } from "../src/nara/identity/identity.ts";
 import { bindSoul } from "../src/nara/identity/soul.ts";
 import { limits } from "../src/server/base/limits.ts";
 import { createResidentNara } from "../src/server/residents/node-host.ts";
-import { freePortRange } from "./built-server.ts";
+import { publicMesh } from "../tests/server/support/server.ts";
 import { createKeepAliveAgent, sendAsFastAsPossible, sendAtRate } from "./mesh-load.ts";
 import {
   type ChildProcess,
@@ -92,9 +92,8 @@ export async function reportRelay(isSmall: boolean): Promise<void> {
 }
 
 /** Runs the relay's server in this child process. */
-export async function serveRelay(isSmall: boolean): Promise<void> {
-  const range = await freePortRange(isSmall ? 250 : 2500);
-  const port = await startServerWith(["--residents=0", `--mesh-ports=${range}`], {
+export async function serveRelay(): Promise<void> {
+  const port = await startServerWith(["--residents=0", ...(await publicMesh())], {
     clientIpLimits,
     createResident: (identity, ports) => createResidentNara({ identity, ports }),
   });

@@ -15,7 +15,7 @@ export function run(options: BenchOptions): Promise<void> {
 
 /** The entry point of a child process that `startProcess` has forked (mesh-processes.ts). */
 export function serve(role: string, { isSmall }: BenchOptions): Promise<void> {
-  if (role === "relay") return serveRelay(isSmall);
+  if (role === "relay") return serveRelay();
   if (role === "residents") return serveResidents(isSmall);
   if (role === "direct") return serveDirectly();
   if (role === "socket") return serveThroughSocket();

@@ -18,6 +18,13 @@ groups:
           summary: "{{ $labels.instance }} is not ready: its MQTT broker, message bus or storage is unavailable."
           description: "GET /readyz lists the unavailable components."
 
+      - alert: NaraTabMeshWithdrawn
+        expr: nara_relay_mesh_state{state="withdrawn"} == 1
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} is cut off from outside naras, and has withdrawn its mesh addresses."
+          description: "The log and `nara-tab doctor` name the failing direction and its likely causes."
+
       - alert: NaraTabTableNearlyFull
         expr: max by (job, table) (nara_relay_store_usage_ratio) > 0.8
         for: 10m

@@ -51,6 +51,7 @@ const page = await createServer({
       "/healthz": target,
       "/rendezvous": target,
       "/recovery/": target,
+      "/naras/": target,
       "/card": target,
       "/operator.json": target,
       "/embed": target,

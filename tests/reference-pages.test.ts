@@ -12,6 +12,7 @@ import {
   gauges,
   metricPrefix,
   otherMetrics,
+  statusGauges,
   tableGauges,
 } from "../src/server/base/metrics.ts";
 import { defaultMaxUsers, tables } from "../src/server/store/tables.ts";
@@ -45,6 +46,7 @@ test("the limits page states the current values", async () => {
 test("the metrics page lists each metric with its label", async () => {
   const names = [
     ...Object.keys({ ...gauges, ...otherMetrics }),
+    ...Object.entries(statusGauges).map(([name, { labelNames }]) => `${name}{${labelNames}}`),
     ...Object.keys(tableGauges).map((name) => `${name}{table}`),
     ...Object.entries<{ help: string; label?: string }>(counters).map(([name, { label }]) =>
       label ? `${name}_total{${label}}` : `${name}_total`,

@@ -29,7 +29,7 @@ test.for(["data folder", "export"])(
     const folder = mkdtempSync(join(tmpdir(), "nara-"));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     const [dataDir, exportEvents] = [join(folder, "data"), join(folder, "events")];
-    const ports = { port: 0, plazaTcp: "off", meshPorts: "off" };
+    const ports = { port: 0, plazaTcp: "off" };
     const parsed = parseProgramOptions({ ...ports, residents: 2, dataDir, exportEvents });
     if (!parsed.ok) throw new Error(parsed.error);
     const options = parsed.value;

@@ -1,11 +1,12 @@
 /**
  * The mesh traffic of a light client (light-client.ts): the requests that it sends, and its
  * responses. The schedule was measured on real naras in a village of 25. Bootstrap peers are the
- * server's residents.
+ * server's residents. The mesh is private, so a client announces no address, and looks up those of
+ * its neighbours.
  *
  * | request | when | to |
  * |---|---|---|
- * | directory | when the tunnel opens | the relay |
+ * | directory | once for each neighbour | the relay |
  * | acquaintances | 8 s later, after another 30 s, then with doubling intervals | one bootstrap peer, or three if it has news |
  * | latest events and checkpoints | after 30 s | one bootstrap peer |
  * | ping | every 30 s | one neighbour |
@@ -63,6 +64,8 @@ export function startLightMesh(nara: LightNara): void {
    * from the author, so this client's zines include them.
    */
   const zinePartners = new Set<string>();
+  /** The private addresses of the neighbours, by name. Undefined while the look-up is pending. */
+  const addresses = new Map<string, string | undefined>();
   const newsBeforeS = (Date.now() - sameTimeWithinMs) / 1000;
   let hasPolled = false;
   let cancelPoll: Cancel = () => {};
@@ -75,7 +78,7 @@ export function startLightMesh(nara: LightNara): void {
    * failed.
    */
   const sendTo = async (name: string, path: MeshPath, body = "") => {
-    const address = village().neighbours.get(name)?.meshIp;
+    const address = addresses.get(name);
     if (!address) return undefined;
     const method = meshRequests[path] ?? "POST";
     const headers = new Map(
@@ -86,15 +89,18 @@ export function startLightMesh(nara: LightNara): void {
     return response.ok && response.value.status === 200 ? response.value.body : undefined;
   };
 
-  const resolveBootstrapPeer = async (name: string): Promise<void> => {
+  const locate = async (name: string): Promise<void> => {
+    if (name === me.name || addresses.has(name) || mesh.unreachableReason() !== undefined) return;
+    addresses.set(name, undefined);
+    const [hint] = (await mesh.hints?.(name)) ?? [];
+    if (hint === undefined) return void addresses.delete(name);
+    addresses.set(name, hint.meshIp);
     const { neighbours } = village();
-    for (const hint of (await mesh.hints?.(name)) ?? [])
-      neighbours.set(name, {
-        id: "",
-        sinceS: Math.floor(Date.now() / 1000),
-        ...neighbours.get(name),
-        ...hint,
-      });
+    if (!neighbours.has(name))
+      neighbours.set(name, { ...hint, meshIp: "", id: "", sinceS: Math.floor(Date.now() / 1000) });
+  };
+  const locateNeighbours = (): void => {
+    for (const name of [...bootstrapNames(), ...village().neighbours.keys()]) void locate(name);
   };
   const pollAcquaintancesAfter = (delayMs: number, nextMs: number): void => {
     cancelPoll();
@@ -187,7 +193,7 @@ export function startLightMesh(nara: LightNara): void {
     const { ledger, printEvent } = village();
     switch (target) {
       case "/ping": {
-        const endpoint = { mesh_ip: mesh.address() ?? "", public_key: me.publicKey };
+        const endpoint = { mesh_ip: "", public_key: me.publicKey };
         return goJsonResponse(pingResponse, { from: me.name, ...endpoint, t: clock.nowNs() });
       }
       case "/gossip/zine": {
@@ -218,10 +224,12 @@ export function startLightMesh(nara: LightNara): void {
   });
   mesh.onChange(() => {
     if (mesh.unreachableReason() !== undefined) return;
-    for (const name of bootstrapNames()) void resolveBootstrapPeer(name);
+    locateNeighbours();
     pollAcquaintancesAfter(8000, 30_000);
     nara.after(8000, () => void mesh.findOwners?.(neighbourNames().slice(0, 16)));
   });
+  // A real nara does this for each message of a neighbour, which most light clients do not decode.
+  nara.every(() => 5000, locateNeighbours);
   nara.after(30_000, () => void recover());
   nara.every(
     () => pingPeriodMs,

@@ -79,7 +79,7 @@ export function startLightPresence(nara: LightNara, sockets: VisitorSockets): Pl
     publish(newspaperTopic(me.name), encodeNewspaper({ from: me.name, statusText, signature }));
   };
   const sendHeyThere = (): void => {
-    const payload = heyTherePayload({ ...me, meshIp: mesh.address() ?? "" });
+    const payload = heyTherePayload({ ...me, meshIp: "" });
     publishEvent(newSyncEvent("hey-there", clock.nowNs(), payload));
     if (hasGreeted) return;
     hasGreeted = true;
@@ -145,7 +145,7 @@ const lifeOf = (neighbour: LightNeighbour | undefined) => {
 };
 
 function statusOf(nara: LightNara): NaraStatus {
-  const { me, mesh, random } = nara;
+  const { me, random } = nara;
   const { ledger } = nara.village();
   const { mode, budgetMb, maxEvents } = memoryProfile("short");
   const uptimeS = nara.uptimeS();
@@ -158,8 +158,6 @@ function statusOf(nara: LightNara): NaraStatus {
     licensePlate: "🍧",
     flair: "🔮🌸👶🪟",
     aura: auraOf({ ...me, uptimeS }),
-    meshEnabled: true,
-    meshIp: mesh.address() ?? "",
     transportMode: "hybrid",
     memoryMode: mode,
     memoryBudgetMb: budgetMb,

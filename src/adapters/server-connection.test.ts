@@ -41,7 +41,7 @@ async function connect(address: string | undefined) {
   };
   await clock.pass({ seconds: 4 });
   const welcomeTo = async (assigned: number): Promise<void> => {
-    [address, village, lastCloseReason] = ["relay.example:7500", assigned, "lost"];
+    [address, village, lastCloseReason] = ["alice@relay.example", assigned, "lost"];
     changes.notify();
     await clock.pass({ seconds: 1 });
   };
@@ -94,7 +94,7 @@ test.for([
 );
 
 test("a nara that has already received a welcome does not wait", async () => {
-  expect((await connect("relay.example:7500")).noticed).toEqual(["open"]);
+  expect((await connect("alice@relay.example")).noticed).toEqual(["open"]);
 });
 
 test("a new nara never falls back to the first village while the server is busy", async () => {
@@ -108,7 +108,7 @@ test("a new nara never falls back to the first village while the server is busy"
 });
 
 test("a returning nara waits for a busy server, but rejoins its plaza before it is missed", async () => {
-  const { clock, link, noticed, closeTunnel, reconnect } = await connect("relay.example:7500");
+  const { clock, link, noticed, closeTunnel, reconnect } = await connect("alice@relay.example");
   void link.close();
   await clock.pass({ seconds: 1 });
   await closeTunnel("busy");

@@ -19,7 +19,7 @@ import { validateSharedOptions } from "./options.ts";
  *
  * - The server holds its data in memory, and offers no sync, notifications or abuse reports, unless
  *   you set `dataDir` or `nats`.
- * - It opens no MQTT or mesh ports, unless you set `plaza`, `plazaTcp`, `meshPorts` or `meshDomain`.
+ * - It opens no MQTT port, unless you set `plazaTcp`.
  */
 export interface NaraServerOptions extends CommandLineOptions {
   /** Custom services, which every resident of every village runs. */
@@ -107,18 +107,11 @@ export async function startServer(options: NaraServerOptions = {}): Promise<Nara
   return { url, plazaAddresses, residents, webApis, stop, [Symbol.asyncDispose]: stop };
 }
 
-/** Avoids the command's default ports, so that several servers can run side by side. */
-function withDefaults(options: CommandLineOptions): CommandLineOptions {
-  const hasAny = (...names: (keyof CommandLineOptions)[]): boolean =>
-    names.some((name) => options[name] !== undefined);
-  return {
-    ...options,
-    ...(!hasAny("plaza", "plazaTcp", "meshPorts", "meshDomain") && {
-      plazaTcp: "off",
-      meshPorts: "off",
-    }),
-  };
-}
+/** Avoids the command's default MQTT port, so that several servers can run side by side. */
+const withDefaults = (options: CommandLineOptions): CommandLineOptions => ({
+  ...options,
+  plazaTcp: options.plazaTcp ?? "off",
+});
 
 /** Replaces the flags in a message, such as `--data-dir`, with the names that the caller uses. */
 const withOptionNames = (message: string): string =>

@@ -2,10 +2,12 @@
  * Wires a nara's services to its HTTP handlers: the mesh router for peers, and the optional web API
  * for tools and dashboards.
  */
+
 import type { KeyPair, MeshHandler, MeshRequest, Ports } from "./base/ports.ts";
 import type { CreateEndpoint, MeshNeighbour } from "./mesh/endpoints/endpoint.ts";
 import { createWorkBudget, type WorkBudget } from "./mesh/endpoints/work-budget.ts";
 import { createMeshRouter } from "./mesh/router.ts";
+import { isPrivateAddress } from "./mesh/wire/protocol.ts";
 import type { Neighbour } from "./neighbours/neighbour.ts";
 import type { Runtime } from "./runtime/runtime.ts";
 import type { NaraSettings } from "./runtime/settings.ts";
@@ -54,7 +56,7 @@ export function createNaraRequests(
   });
   const toMeshNeighbour = ({ name, life }: Neighbour): MeshNeighbour => ({
     name,
-    meshIp: mesh.peers.addressesOf(name)[0],
+    meshIp: mesh.peers.addressesOf(name).find((address) => !isPrivateAddress(address)),
     isOnline: life.online === "ONLINE",
   });
 
@@ -69,7 +71,7 @@ export function createNaraRequests(
     clout: projections.clout,
     extraEndpoints,
     ingestion,
-    meshIp: mesh.address,
+    meshIp: mesh.announcedAddress,
     hasSaidChau: presence.hasLeft,
     coordinates: coordinates.place,
     neighbour(name) {

@@ -14,6 +14,7 @@ import { createRequestRules } from "./admission/request-rules.ts";
 import { createClosableClock, createRelayContext } from "./base/context.ts";
 import { limits } from "./base/limits.ts";
 import { createMemoryNames, createNameQuotas } from "./base/memory-names.ts";
+import { withProvisionalNames } from "./base/provisional-names.ts";
 import { startInOrder, unwrapOrThrow } from "./base/startup.ts";
 import { createRelay } from "./mesh/relay.ts";
 import type { RelayOptions } from "./options/options.ts";
@@ -39,30 +40,29 @@ export function startStandaloneRelay(
     const { certificateFiles } = options;
     const certificate = certificateFiles && unwrapOrThrow(readCertificate(certificateFiles));
 
-    // Admission.
+    // Admission and names.
     const clientIps = createClientIps({ ...context, trustedProxies: options.trustProxy });
     atStop(clientIps.closeAll);
     const rules = createRequestRules({ ...options, ...context, usesTls: Boolean(certificate) });
-    const names = createMemoryNames(clock);
+    const uplink = unwrapOrThrow(await openUplink(context, options));
+    const names = withProvisionalNames(createMemoryNames(clock), uplink);
     const shared = { ...context, clientIps, rules, names, quotaOf: createNameQuotas(clock) };
 
     // The plaza.
-    const uplink = unwrapOrThrow(await openUplink(context, options));
     const plaza = createPlaza(shared, {
       label: "the plaza",
       limits: limits.plaza,
       audience: "visitors",
+      mayHaveGoNaras: true,
       uplink,
     });
     atStop(plaza.stop);
 
     // The mesh.
     const { lastWills } = plaza;
-    const relay = createRelay(
-      { ...shared, plaza, onArrival: lastWills.cancel },
-      { ...options, addressing: options.mesh },
-    );
+    const relay = createRelay({ ...shared, plaza, uplink, onArrival: lastWills.cancel }, options);
     atStop(relay.stop);
+    unwrapOrThrow(await relay.listen());
     const admit = async () => ({ village: firstVillage, lastWills, bootstrapPeers: [] });
 
     // The HTTP port.
@@ -79,12 +79,13 @@ export function startStandaloneRelay(
         ...options,
         builtPage,
         findStorageKind: async () => "none",
-        openProbeAddress: relay.openProbeAddress,
+        relayStatus: relay.status,
       },
       validate: ({ headers }) => rules.validatePageRequest(headers),
       plazaAt: (request) =>
         pathOf(request) === "/mqtt" ? { admit: plaza.admit, audience: "visitors" } : undefined,
       admitTunnel: (connection, host) => relay.serveTunnel(connection, host, { admit }),
+      forwardToNara: relay.forwardToNara,
       outages: () => ({ plaza: plaza.outageReason() }),
     });
     atStop(() => web.close());

@@ -184,6 +184,7 @@ test("with --lan, the banner has the address for phones, its QR code, and what n
     {
       host: "0.0.0.0",
       publicUrl: [],
+      endpoint: undefined,
       lanAddresses: ["192.168.1.20", "10.0.0.7"],
       logFormat: "text",
     },

@@ -16,6 +16,7 @@ import { hostAndPort, listenOn, readCertificate } from "../relay/admission/http-
 import { createRequestRules } from "../relay/admission/request-rules.ts";
 import { createClosableClock } from "../relay/base/context.ts";
 import { quotaPerHolder } from "../relay/base/name-registry.ts";
+import { withProvisionalNames } from "../relay/base/provisional-names.ts";
 import { type AtStop, startInOrder, unwrapOrThrow } from "../relay/base/startup.ts";
 import type { NaraInVillage } from "../relay/mesh/connected-naras.ts";
 import { publicAddressFilterOf, resolveHost } from "../relay/mesh/egress-policy.ts";
@@ -100,7 +101,7 @@ async function startComponents(
   atStop: AtStop,
 ): Promise<Omit<RunningServer, "stop">> {
   const { options, log, pageFolder, clientIpLimits, createResident } = deps;
-  const { host, publicUrl, embedOn, certificateFiles, mesh } = options;
+  const { host, publicUrl, embedOn, certificateFiles } = options;
   const clock = createClosableClock();
   atStop(clock.close);
   const context = createContext(log, clock);
@@ -126,7 +127,6 @@ async function startComponents(
   const { identities } = first;
   const capabilities = capabilitiesOf(options, store, identities.length);
   const bootstrapPeers = identities.map((identity) => bootstrapPeerOf(context.crypto, identity));
-  const names = createStoredNames({ store, clock, residents: bootstrapPeers });
 
   // Access control and rate limits.
   const blocklist = await openBlocklist({ store, bus, log }, options);
@@ -140,10 +140,12 @@ async function startComponents(
   const quotaOf = quotaPerHolder(({ onQuotaExceeded }) =>
     createDailyQuota(clock, limits.daily, { ...storeSize, onExceeded: onQuotaExceeded }),
   );
-  const shared = { ...context, store, bus, blocklist, erasures, names, quotaOf, clientIps, rules };
 
-  // Villages, each with its own plaza.
+  // Names, and villages, each with its own plaza.
   const uplink = unwrapOrThrow(await openUplink(context, options));
+  const storedNames = createStoredNames({ store, clock, residents: bootstrapPeers });
+  const names = withProvisionalNames(storedNames, uplink);
+  const shared = { ...context, store, bus, blocklist, erasures, names, quotaOf, clientIps, rules };
   const villages = createVillages({
     ...shared,
     leases,
@@ -164,7 +166,7 @@ async function startComponents(
   const sendPush = createPushEgress({
     ...shared,
     allowed: options.allowEgress,
-    publicAddressFilter: publicAddressFilterOf(context.clock, { ...options, addressing: mesh }),
+    publicAddressFilter: publicAddressFilterOf(context.clock, options),
     resolve: resolveHost,
   });
   const notifier = capabilities.has("push")
@@ -176,10 +178,11 @@ async function startComponents(
   const otherRelays = createClusterRelays(shared);
   const onArrival = (nara: NaraInVillage) => villages.plazaOf(nara.village)?.lastWills.cancel(nara);
   const relay = createRelay(
-    { ...shared, plaza: villages.first, otherRelays, onArrival },
-    { ...options, addressing: mesh },
+    { ...shared, plaza: villages.first, uplink, otherRelays, onArrival },
+    options,
   );
-  for (const cache of [relay, otherRelays]) erasures.onChange(() => cache.forget(erasures));
+  for (const cache of [relay, otherRelays, names, villages.first])
+    erasures.onChange(() => cache.forget(erasures));
   atStop(relay.stop);
   const api = createApi({
     ...shared,
@@ -225,7 +228,7 @@ async function startComponents(
       daily_active_users: usage.get(tables.activeUsers.name)?.entries,
       pending_mail: usage.get(tables.mail.name)?.entries,
     };
-    return { gauges, tables: usage };
+    return { gauges, tables: usage, relay: relay.status() };
   };
   if (options.metrics) context.metrics.watchProcess();
   atStop(watchCapacity(context, store));
@@ -265,9 +268,10 @@ async function startComponents(
       ...options,
       builtPage,
       findStorageKind: () => findStorageKind(store, options.dataDir),
-      openProbeAddress: relay.openProbeAddress,
+      relayStatus: relay.status,
     },
     admitTunnel: (connection, dialled) => relay.serveTunnel(connection, dialled, hooks),
+    forwardToNara: relay.forwardToNara,
     outages,
   });
   const listen = async (server: Server, port: number, optionToChange: string) => {
@@ -275,9 +279,8 @@ async function startComponents(
     return unwrapOrThrow(await listenOn(server, { host, port, optionToChange }));
   };
   const port = await listen(web, options.port, "--port");
-  const tcp = createTcpServer(clientIps, (client) =>
-    villages.first.admit(client, residents.recentMessagesOn),
-  );
+  unwrapOrThrow(await relay.listen());
+  const tcp = createTcpServer(clientIps, (client) => villages.first.admit(client, residents));
   const tcpPort =
     options.plazaTcp === undefined
       ? undefined

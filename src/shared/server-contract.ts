@@ -74,3 +74,6 @@ export interface PushPayload {
   readonly toKey: string;
   readonly language: string;
 }
+
+/** `/naras/LABEL/…` reaches a nara of the first village, such as its web API, on the main port. */
+export const narasPath = "naras";

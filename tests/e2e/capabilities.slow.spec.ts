@@ -16,8 +16,8 @@ async function deleteNara(page: Page): Promise<void> {
   await expect(page.getByRole("button", { name: "Start with a new nara" })).toBeVisible();
 }
 
-test("without mesh ports, postcards, recovery and deletion all work", async ({ page, browser }) => {
-  server = await startServer("--residents", "2", "--mesh-ports", "off", "--plaza-tcp", "0");
+test("in a private mesh, postcards, recovery and deletion all work", async ({ page, browser }) => {
+  server = await startServer("--residents", "2", "--plaza-tcp", "0");
   await visitAfterBirth(page, server.url);
   await expect(neighbours(page)).toHaveCount(2);
   await openView(page, "/post");

@@ -1,6 +1,6 @@
 import { expect, type Page, test } from "@playwright/test";
-import { addressIsAnnounced } from "./support/announced-address.ts";
 import { axeViolationsOf } from "./support/axe.ts";
+import { meshIsJoined } from "./support/joined-mesh.ts";
 import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startServer } from "./support/server.ts";
@@ -31,13 +31,7 @@ const sampleCard = (page: Page, durationMs: number) =>
   }, durationMs);
 
 test("clout survives closing the page, and the clout sheet shows the rank", async ({ page }) => {
-  const server = await startServer(
-    "--residents",
-    String(residents),
-    "--passive-residents",
-    "--mesh-host",
-    "127.0.0.1",
-  );
+  const server = await startServer("--residents", String(residents), "--passive-residents");
   const plaza = await listenToPlaza(server.plazaUrl);
   try {
     // Use a sociable soul, because a reserved nara awards no clout for postcards.
@@ -46,7 +40,7 @@ test("clout survives closing the page, and the clout sheet shows the rank", asyn
     const name = await visitAfterBirth(page, server.url);
     const card = page.getByRole("link", { name: /^Clout/ });
     await expect(card).toHaveText("Clout 0");
-    await addressIsAnnounced(plaza.messages, name);
+    await meshIsJoined(server.url, plaza.messages, name);
     await openView(page, "/post?text=hello");
     await page.getByRole("button", { name: "Send" }).click();
     await navigateTo(page, "Home");

@@ -4,7 +4,9 @@
 import { expect, test } from "@playwright/test";
 import { compareBeliefs, noMistakes, type Presence } from "../../bench/belief-mistakes.ts";
 import { firstOfFreePorts } from "./support/free-port.ts";
+import { meshIsJoined } from "./support/joined-mesh.ts";
 import { visit } from "./support/nara-page.ts";
+import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startServer } from "./support/server.ts";
 
 const residentCount = 7;
@@ -31,12 +33,13 @@ test("within ten minutes, the residents of a new server agree on online states, 
       presences.set(name, { sinceS, untilS: undefined });
       return { name, sinceS, context };
     };
+    const plaza = await listenToPlaza(server.plazaUrl);
     const page = await open();
     const visitor = await open();
     const visitorAt = (api: string) => beliefAt(api, visitor.name);
     // Wait for the tunnel, because a nara registers its last will with the relay only once the
     // tunnel is open.
-    await expect.poll(() => meshAddressAt(apis[0] ?? "", visitor.name)).toBeTruthy();
+    await meshIsJoined(server.url, plaza.messages, visitor.name).finally(plaza.close);
     await visitor.context.close();
     presences.set(visitor.name, { sinceS: visitor.sinceS, untilS: Date.now() / 1000 });
 
@@ -80,9 +83,4 @@ async function checkpointsAt(
   api: string,
 ): Promise<readonly { start_time: number; total_uptime: number; as_of_time: number }[]> {
   return (await (await fetch(`${api}/api/inspector/checkpoints`)).json()).checkpoints ?? [];
-}
-
-async function meshAddressAt(api: string, name: string): Promise<string | undefined> {
-  const response = await fetch(`${api}/profile/${name}.json`);
-  return response.ok ? (await response.json()).mesh_ip : undefined;
 }

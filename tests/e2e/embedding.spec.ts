@@ -15,7 +15,7 @@ let name: string;
 test.use({ reducedMotion: "no-preference" });
 
 test.beforeAll(async () => {
-  server = await startServer("--residents", "1", "--mesh-ports", "off");
+  server = await startServer("--residents", "1");
   name = /residents +(\S+)/.exec(server.output())?.[1] ?? "";
   website = await startWebsite();
 });

@@ -13,7 +13,7 @@ let website: Website;
 let nara: string;
 
 test.beforeEach(async () => {
-  server = await startServer("--residents", "1", "--mesh-ports", "off");
+  server = await startServer("--residents", "1");
   nara = /residents +(\S+)/.exec(server.output())?.[1] ?? "";
   website = await startWebsite();
 });

@@ -9,7 +9,7 @@ let website: Website;
 
 test.describe.configure({ mode: "default" });
 test.beforeAll(async () => {
-  server = await startServer("--residents", "0", "--mesh-ports", "off");
+  server = await startServer("--residents", "0");
   website = await startWebsite();
 });
 test.afterAll(async () => {

@@ -3,8 +3,8 @@
  * (docs/explanation/browser.md).
  */
 import { chromium, expect, test } from "@playwright/test";
-import { addressIsAnnounced } from "./support/announced-address.ts";
 import { startBroker, type TestBroker } from "./support/broker.ts";
+import { meshIsJoined } from "./support/joined-mesh.ts";
 import { neighbourNamed, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 
@@ -47,7 +47,7 @@ test("a neighbour whose browser was killed goes offline, because the relay publi
   const name = await visit(await connection.newPage(), server.url);
   // Wait for the tunnel, because a nara registers its last will with the relay only once the tunnel
   // is open.
-  await addressIsAnnounced(broker.published, name);
+  await meshIsJoined(server.url, broker.published, name);
   await page.getByRole("link", { name: "Neighbours", exact: true }).click();
   const neighbour = neighbourNamed(page, name);
   await expect(neighbour).toHaveCount(1);

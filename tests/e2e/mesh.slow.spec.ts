@@ -1,6 +1,6 @@
 /** Pages use the mesh through the server's relay (docs/reference/server.md). */
 import { type Browser, expect, type Page, test } from "@playwright/test";
-import { addressIsAnnounced } from "./support/announced-address.ts";
+import { meshIsJoined } from "./support/joined-mesh.ts";
 import {
   missedEventsAreFetched,
   neighbourNamed,
@@ -52,7 +52,7 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
   test.setTimeout(300_000);
   const [me, you] = ["guest-1", "guest-2"];
   const [here, there] = [await openNara(browser, me), await openNara(browser, you)];
-  for (const name of [me, you]) await addressIsAnnounced(plaza.messages, name);
+  for (const name of [me, you]) await meshIsJoined(server.url, plaza.messages, name);
   await expect(neighbourNamed(here, you)).toHaveCount(1);
   await expect(neighbourNamed(there, me)).toHaveCount(1);
 

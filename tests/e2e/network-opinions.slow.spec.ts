@@ -1,7 +1,7 @@
 import { expect, test } from "@playwright/test";
-import { addressIsAnnounced } from "./support/announced-address.ts";
 import { axeViolationsOf } from "./support/axe.ts";
 import { firstOfFreePorts } from "./support/free-port.ts";
+import { meshIsJoined } from "./support/joined-mesh.ts";
 import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startServer } from "./support/server.ts";
@@ -25,16 +25,14 @@ const fetchReports = (firstPort: number) =>
 test("Home and the grid show what the residents really think", async ({ page }) => {
   const apiPort = await firstOfFreePorts(residents);
   const server = await startServer(
-    ...`--residents ${residents} --passive-residents --mesh-host 127.0.0.1 --api ${apiPort}`.split(
-      " ",
-    ),
+    ...`--residents ${residents} --passive-residents --api ${apiPort}`.split(" "),
   );
   const plaza = await listenToPlaza(server.plazaUrl);
   try {
     const soul = findSoul("guest-1", ({ sociability, chill }) => sociability > 50 && chill < 50);
     await storeSoul(page, server.url, soul);
     const me = await visitAfterBirth(page, server.url);
-    await addressIsAnnounced(plaza.messages, me);
+    await meshIsJoined(server.url, plaza.messages, me);
     await openView(page, "/post?text=hello");
     await page.getByRole("button", { name: "Send" }).click();
     await navigateTo(page, "Home");

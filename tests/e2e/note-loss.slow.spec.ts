@@ -47,7 +47,7 @@ test("a note without confidants persists until the next visit, and is then sent 
   await page.context().close();
   await server.stop();
   const port = new URL(server.url).port;
-  server = await startServer("--port", port, "--residents", "3", "--mesh-host", "127.0.0.1");
+  server = await startServer("--port", port, "--residents", "3");
 
   const nextVisit = await browser.newPage({ storageState });
   await nextVisit.goto(`${server.url}/notebook`);

@@ -1,9 +1,9 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "@playwright/test";
-import { addressIsAnnounced } from "./support/announced-address.ts";
 import { freePort } from "./support/free-port.ts";
 import { archive, installPackage, runIn, version } from "./support/installed-package.ts";
+import { meshIsJoined } from "./support/joined-mesh.ts";
 import { navigateTo, neighbours, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startProgram } from "./support/program.ts";
@@ -30,7 +30,7 @@ test("with only PORT set, the installed server delivers a postcard, and exits to
   expect(server.output()).toContain(`Open ${url}/`);
   const plaza = await listenToPlaza(`ws://127.0.0.1:${PORT}/mqtt`);
   try {
-    await addressIsAnnounced(plaza.messages, await visitAfterBirth(page, url));
+    await meshIsJoined(url, plaza.messages, await visitAfterBirth(page, url));
     await page.getByRole("link", { name: "Neighbours", exact: true }).click();
     await expect(neighbours(page)).toHaveCount(7, { timeout: 60_000 });
     await navigateTo(page, "Post");

@@ -1,6 +1,6 @@
 import { type Browser, expect, type Locator, type Page, test } from "@playwright/test";
-import { addressIsAnnounced } from "./support/announced-address.ts";
 import { axeViolationsOf } from "./support/axe.ts";
+import { meshIsJoined } from "./support/joined-mesh.ts";
 import { neighbours, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza, type PlazaListener } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
@@ -15,13 +15,7 @@ let server: TestServer;
 let plaza: PlazaListener;
 
 async function open(residents: number): Promise<void> {
-  server = await startServer(
-    "--residents",
-    String(residents),
-    "--passive-residents",
-    "--mesh-host",
-    "127.0.0.1",
-  );
+  server = await startServer("--residents", String(residents), "--passive-residents");
   plaza = await listenToPlaza(server.plazaUrl);
 }
 
@@ -59,7 +53,7 @@ test("a postcard travels through residents and another page, and returns with al
   const alice = await openNara(browser);
   const bob = await openNara(browser);
   for (const { page, name } of [alice, bob]) {
-    await addressIsAnnounced(plaza.messages, name);
+    await meshIsJoined(server.url, plaza.messages, name);
     await expect(neighbours(page)).toHaveCount(4, { timeout: discoveryTimeoutMs });
   }
 

@@ -79,12 +79,12 @@ test("a nara's web API responds only while it is enabled", async ({ page, reques
   const name = await visitAfterBirth(page, server.url);
   const panel = await openSheet(page, "/settings?network");
   const address = panel.getByRole("region", { name: "Mesh" }).locator("code").first();
-  await expect(address).toHaveText(/^127\.0\.0\.1:\d+$/);
-  const narae = `http://${await address.textContent()}/narae.json`;
+  await expect(address).toHaveText(`${name}@private-mesh.invalid`);
+  const narae = `${server.url}/naras/${name}/narae.json`;
   expect((await request.get(narae)).status()).toBe(404);
 
   await panel.getByRole("checkbox", { name: /^Public web API/ }).check();
-  await expect(panel.getByText(`Available at http://${await address.textContent()}`)).toBeVisible();
+  await expect(panel.getByText(`Available at ${narae}`)).toBeVisible();
   expect(await axeViolationsOf(page)).toEqual([]);
   await expect.poll(async () => (await request.get(narae)).status()).toBe(200);
   const response = await request.get(narae);

@@ -1,7 +1,7 @@
 /** Real pages behind `nara-tab relay`. */
 import { expect, test } from "@playwright/test";
-import { addressIsAnnounced } from "./support/announced-address.ts";
 import { openSetting } from "./support/devices.ts";
+import { meshIsJoined } from "./support/joined-mesh.ts";
 import { neighbourNamed, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startRelayCommand, type TestServer } from "./support/server.ts";
@@ -19,7 +19,7 @@ test("two pages meet and exchange a postcard", async ({ page, browser }) => {
   const alice = await visitAfterBirth(page, relay.url);
   await using other = await browser.newPage();
   const bob = await visitAfterBirth(other, relay.url);
-  for (const name of [alice, bob]) await addressIsAnnounced(plaza.messages, name);
+  for (const name of [alice, bob]) await meshIsJoined(relay.url, plaza.messages, name);
   await plaza.close();
   await expect(neighbourNamed(page, bob)).toBeVisible({ timeout: 60_000 });
   await expect(neighbourNamed(other, alice)).toBeVisible({ timeout: 60_000 });

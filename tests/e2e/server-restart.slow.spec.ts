@@ -6,7 +6,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, type Page, test } from "@playwright/test";
-import { addressIsAnnounced } from "./support/announced-address.ts";
+import { meshIsJoined } from "./support/joined-mesh.ts";
 import {
   navigateTo,
   neighbourLink,
@@ -32,7 +32,7 @@ let server: TestServer;
 
 const start = async (...options: string[]): Promise<void> => {
   server = await startServer(
-    ...["--residents", String(residents), "--passive-residents", "--mesh-host", "127.0.0.1"],
+    ...["--residents", String(residents), "--passive-residents"],
     ...["--data-dir", folder, ...options],
   );
 };
@@ -65,7 +65,7 @@ async function cloutOn(page: Page): Promise<number> {
 async function earnClout(page: Page): Promise<number> {
   const plaza = await listenToPlaza(server.plazaUrl);
   await storeSoul(page, server.url, soul);
-  await addressIsAnnounced(plaza.messages, await visitAfterBirth(page, server.url));
+  await meshIsJoined(server.url, plaza.messages, await visitAfterBirth(page, server.url));
   await plaza.close();
   expect(await cloutOn(page)).toBe(0);
   await openView(page, "/post?text=hello");

@@ -12,7 +12,7 @@ import { startServer, type TestServer } from "./support/server.ts";
 
 let server: TestServer;
 
-const residents = ["--residents", "3", "--passive-residents", "--mesh-host", "127.0.0.1"];
+const residents = ["--residents", "3", "--passive-residents"];
 
 test.beforeEach(async () => {
   server = await startServer(...residents);

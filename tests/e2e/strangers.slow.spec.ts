@@ -12,9 +12,7 @@ test.afterEach(() => server.stop());
 test("a stranger's nickname and postcard text are hidden, and friend requests are not offered", async ({
   browser,
 }) => {
-  server = await startServer(
-    ..."--strangers hidden --residents 2 --passive-residents --mesh-host 127.0.0.1".split(" "),
-  );
+  server = await startServer(..."--strangers hidden --residents 2 --passive-residents".split(" "));
   const [ana, mallory] = [await browser.newPage(), await browser.newPage()];
   const anaName = await visitAfterBirth(ana, server.url);
   const malloryName = await visitAfterBirth(mallory, server.url);

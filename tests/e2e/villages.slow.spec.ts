@@ -31,7 +31,7 @@ test.beforeAll(async ({ launchOptions }) => {
   browser = await chromium.launch({ ...launchOptions, args });
 });
 test.beforeEach(async () => {
-  server = await startServer("--residents", "1", "--mesh-ports", "off");
+  server = await startServer("--residents", "1");
   website.html = `<script src="${server.url}/embed.js" async></script>`;
 });
 test.afterEach(async () => {

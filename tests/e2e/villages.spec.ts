@@ -7,7 +7,7 @@ import { shortName } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 import { startWebsite } from "./support/website.ts";
 
-const server = serverForAllTests("--residents", "1", "--mesh-ports", "off");
+const server = serverForAllTests("--residents", "1");
 
 test("two guests of a website meet, and one teases the other", async ({ browser }) => {
   const website = await startWebsite();

@@ -76,7 +76,7 @@ export function describeFailover({
         "--village-size",
         `${villageSize}`,
       ],
-      { without: ["--plaza-tcp", "--mesh-ports"] },
+      { without: ["--plaza-tcp"] },
     );
   const metricPerServer = (metric: string) =>
     Promise.all(relays.map((relay) => relay.metric(metric)));

@@ -21,7 +21,7 @@ const eventually = <Value>(check: () => Value | Promise<Value>) =>
 
 async function startWith(data: readonly string[]) {
   const options = [...data, "--residents", "2", "--village-size", "1"];
-  const relay = await startRelay(options, { without: ["--plaza-tcp", "--mesh-ports"] });
+  const relay = await startRelay(options, { without: ["--plaza-tcp"] });
   onTestFinished(relay.stop);
   return relay;
 }

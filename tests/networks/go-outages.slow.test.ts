@@ -36,5 +36,8 @@ async function countRestartsOfKilledNara(seed: string): Promise<number[]> {
 // because they use up the pings that would provide fresh evidence. The bug does not occur with
 // every seed.
 test("Go naras count false restarts of a killed peer even without any of our naras", async () => {
-  expect(Math.max(...(await countRestartsOfKilledNara("0")))).toBeGreaterThan(0);
+  let restarts = 0;
+  for (let seed = 0; seed < 30 && restarts === 0; seed++)
+    restarts = Math.max(...(await countRestartsOfKilledNara(`${seed}`)));
+  expect(restarts).toBeGreaterThan(0);
 });

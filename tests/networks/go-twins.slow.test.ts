@@ -7,8 +7,9 @@ const timeout = 900_000;
 
 for (const goCount of [6, 18, 40])
   for (const residents of [[], ["alice", "bob", "carol"]])
-    test(
-      `${goCount} Go naras agree as well as their twins while pages and ${residents.length} residents come, go and crash`,
-      { timeout },
-      () => expectNoHarm({ goCount, residents, script: comingsAndGoings }),
-    );
+    for (const setup of ["default", "tailnet"] as const)
+      test(
+        `${setup} setup: ${goCount} Go naras agree as well as their twins while pages and ${residents.length} residents come, go and crash`,
+        { timeout },
+        () => expectNoHarm({ goCount, setup, residents, script: comingsAndGoings }),
+      );

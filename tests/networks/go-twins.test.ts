@@ -2,5 +2,7 @@
 import { test } from "vitest";
 import { expectNoHarm, shortVisit } from "../support/go-twins.ts";
 
-test("six Go naras agree as well as their twins after a page has visited for two minutes", () =>
-  expectNoHarm({ goCount: 6, residents: [], script: shortVisit }));
+test.each(["default", "tailnet"] as const)(
+  "%s setup: six Go naras agree as well as their twins after a page has visited for two minutes",
+  (setup) => expectNoHarm({ goCount: 6, setup, residents: [], script: shortVisit }),
+);

@@ -1,7 +1,6 @@
 /** Tests basic mesh requests between naras that have met on the plaza. */
 
 import { expect, test } from "vitest";
-import { meshPort, privateDomain } from "../../src/nara/mesh/wire/protocol.ts";
 import { createAppNetwork } from "../support/app-network.ts";
 
 test("two naras that met on the plaza can exchange authenticated requests", async () => {
@@ -43,31 +42,4 @@ test("duplicate events are not shown as dropped, and pings are not in the timeli
   expect(alice?.view().drops).toEqual([]);
   expect(alice?.runtime.ledger.countsByKind().get("ping")).toBeGreaterThan(0);
   expect(alice?.view().timeline.map(({ kind }) => kind)).not.toContain("ping");
-});
-
-test("members of a private mesh reach each other, and have no address for outsiders", async () => {
-  const network = createAppNetwork();
-  const joinPrivately = (name: string) => {
-    const meshIp = `${name}.${privateDomain}:${meshPort}`;
-    const nara = network.join(name, { meshIp });
-    network.mesh.list({ name, meshIp, publicKey: nara.runtime.me.publicKey });
-    return nara;
-  };
-  const outsider = network.join("gopher", { meshIp: "100.64.0.9" });
-  joinPrivately("bob");
-  await network.clock.advance(20_000);
-  const alice = joinPrivately("alice");
-  await network.clock.advance(20_000);
-  void alice.sendPostcard("hello");
-  await network.clock.advance(120_000);
-
-  expect(alice.view().postcards.home).toHaveLength(1);
-  expect(outsider.view().neighbours).toMatchObject([{ online: "ONLINE" }, { online: "ONLINE" }]);
-  expect(JSON.stringify(network.published("nara/"))).not.toContain(privateDomain);
-  expect(network.published("nara/newspaper", "alice")[0]).toMatchObject({
-    Status: { MeshEnabled: false },
-  });
-  expect(network.mesh.traffic.filter(({ baseUrl }) => !baseUrl.includes(privateDomain))).toEqual(
-    [],
-  );
 });

@@ -107,7 +107,8 @@ test("each attempt is counted with its result", async () => {
   const { write, clock, metrics } = await start({ status: 502 });
   await write();
   await clock.pass({ minutes: 10 });
-  const text = await metrics.text({ gauges: {}, tables: new Map() });
+  const relay = { mesh: "private", outbound: "unknown", inbound: "unknown" } as const;
+  const text = await metrics.text({ gauges: {}, relay, tables: new Map() });
   expect(text).toContain('push_attempts_total{result="transient"} 1');
   expect(text).toContain('push_attempts_total{result="accepted"} 1');
 });

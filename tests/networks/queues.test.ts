@@ -83,7 +83,8 @@ test("a full page of unreadable mail is skipped and reported, until its sender r
   const reopened = await open("ana");
   expect([await letters(reopened, carl), setAsideBy(reopened)]).toEqual([["hello"], 10]);
   expect(warn).toHaveBeenCalledWith("mail", expect.stringContaining("set aside"));
-  expect(await metrics.text({ gauges: {}, tables: new Map() })).toContain('{queue="mail"}');
+  const relay = { mesh: "private", outbound: "unknown", inbound: "unknown" } as const;
+  expect(await metrics.text({ gauges: {}, relay, tables: new Map() })).toContain('{queue="mail"}');
   await open("ben");
   expect(await letters(reopened, ben)).toEqual(texts);
 });

@@ -26,6 +26,7 @@ import {
   startRelay,
   until,
 } from "./support/relay.ts";
+import { publicMesh } from "./support/server.ts";
 
 const newFolder = foldersForFile();
 
@@ -36,7 +37,7 @@ async function start(...settings: Parameters<typeof startRelay>) {
 }
 
 test("the recipient is notified of new mail, and nobody else can forge the notification", async () => {
-  const relay = await start([], inProcess);
+  const relay = await start(await publicMesh(), inProcess);
   const [alice, bob, onMail] = [await relay.join("alice"), await relay.join("bob"), vi.fn()];
   bob.server.onMail(onMail);
   const { method, target, fields } = mailNotificationHead;

@@ -15,7 +15,7 @@ import { inProcess } from "./support/in-process.ts";
 import { keyOf, startRelay } from "./support/relay.ts";
 
 test.each([
-  ["--residents 1 --mesh-ports off", []],
+  ["--residents 1", []],
   ["--residents 1 --sync off", ["sync"]],
   ["--residents 1 --data-dir off", ["sync", "push", "reports", "erasure"]],
   ["--residents 1 --read-only", ["residents"]],

@@ -77,7 +77,7 @@ test("with PORT the server opens only that port, and accepts any host name behin
   const { first } = await freeRange();
   const server = await serverForTest("--host 127.0.0.1 --metrics", {
     env: { PORT: String(first) },
-    without: ["--port", "--plaza-tcp", "--mesh-ports"],
+    without: ["--port", "--plaza-tcp"],
   });
   expect([server.port, server.mqttPort]).toEqual([first, Number.NaN]);
   const host = "app.platform.example";
@@ -96,7 +96,7 @@ test("--lan prints an address for phones, or says that there is no network", asy
     .filter(({ family, internal }) => family === "IPv4" && !internal);
   if (addresses.length === 0)
     return expect(await startupErrorOf("--lan", inProcess)).toContain("--lan");
-  const server = await serverForTest("--lan --plaza-tcp off --mesh-ports off", inProcess);
+  const server = await serverForTest("--lan --plaza-tcp off", inProcess);
   const urls = addresses.map(({ address }) => `http://${address}:${server.port}/`);
   expect(urls.filter((url) => !server.stdout().includes(url))).toEqual([]);
   expect(server.stdout()).toContain("█");

@@ -5,7 +5,7 @@ import { freePort } from "../e2e/support/free-port.ts";
 import { writeTestCertificate } from "./support/certificate.ts";
 import { doctor, folderOnDisk } from "./support/doctor.ts";
 import { inProcess } from "./support/in-process.ts";
-import { runServer, type StartOptions, startServer } from "./support/server.ts";
+import { publicMesh, runServer, type StartOptions, startServer } from "./support/server.ts";
 
 async function start(options: readonly string[], overrides: StartOptions = {}) {
   const server = await startServer(options, { ...inProcess, ...overrides });
@@ -27,25 +27,29 @@ test("a correct server passes, and stores no user", async () => {
   const before = await readUsage();
   const { code, output } = await doctor([url]);
   expect(code, output).toBe(0);
-  for (const check of ["plaza", "tunnel", "files", "caching", "embeds", "client IP", "mesh"])
+  for (const check of ["plaza", "tunnel", "files", "caching", "embeds", "client IP"])
     expect(output).toContain(`ok ${check}`);
+  expect(output).toMatch(/skip broker .*built-in.*\nskip mesh .*private/);
   expect(before).toContain("registrations");
   expect(await readUsage()).toBe(before);
 });
 
-test("an empty relay passes, including its mesh address", async () => {
-  const mesh = ["--mesh-domain", "mesh.localhost", "--mesh-port", String(await freePort())];
-  const { url } = await start(mesh, { command: "relay" });
+test("an empty relay passes, but its mesh is not known to work", async () => {
+  const broker = await start([]);
+  const { url } = await start(
+    [...(await publicMesh()), "--plaza", `tcp://127.0.0.1:${broker.mqttPort}`],
+    { command: "relay" },
+  );
   const { code, output } = await doctor([url]);
   expect(code, output).toBe(0);
-  expect(output).toMatch(/skip storage.*\nok mesh/);
+  expect(output).toMatch(/skip storage.*\nok broker.*\nwarn mesh .*this machine.*Not known yet/);
 });
 
 test("one run names several faults", async () => {
   const { certFile, keyFile } = writeTestCertificate(createFolder().path);
   const { url } = await start([
     ...["--tls-cert", certFile, "--tls-key", keyFile, "--public-url", "https://other.example"],
-    ...["--data-dir", "off", "--trust-proxy", "0.0.0.0/0", "--mesh-host", "127.0.0.9", "--metrics"],
+    ...["--data-dir", "off", "--trust-proxy", "0.0.0.0/0", "--metrics"],
   ]);
   const clock = createSystemClock({ wallMs: () => Date.now() + 3_600_000, monotonicMs: Date.now });
   const { code, output } = await doctor([`${url}/app/`], clock);
@@ -58,7 +62,6 @@ test("one run names several faults", async () => {
     /FAIL client IP .*forge/,
     /FAIL clock .*behind/,
     /FAIL storage .*memory/,
-    /FAIL mesh 127\.0\.0\.9/,
   ])
     expect(output).toMatch(line);
 });
@@ -70,14 +73,12 @@ test("no check passes if the server is down", async () => {
   expect(output).not.toMatch(/^ok/m);
 });
 
-test("the diagnostics reveal no path or secondary URL, share one port, and notice deleted data", async () => {
+test("the diagnostics reveal no path or secondary URL, and notice deleted data", async () => {
   const folder = createFolder();
   const urls = "https://nara.example,https://secret.example";
   const { url } = await start(["--data-dir", folder.path, "--public-url", urls]);
   const read = async () => (await fetch(`${url}/diagnostics`)).json();
-  const all = await Promise.all(Array.from({ length: 5 }, read));
-  expect(JSON.stringify(all)).not.toMatch(/secret\.example|nara-doctor-/);
-  expect(new Set(all.map(({ mesh }) => mesh.value)).size).toBe(1);
+  expect(JSON.stringify(await read())).not.toMatch(/secret\.example|nara-doctor-/);
   folder.remove();
   expect(await read()).toMatchObject({ storage: "unwritable" });
 });

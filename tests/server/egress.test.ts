@@ -18,10 +18,9 @@ import {
   startRelay,
   until,
 } from "./support/relay.ts";
-import { freeRange } from "./support/server.ts";
+import { publicMesh } from "./support/server.ts";
 
 const forbidden = "unreachable: the relay does not allow this address";
-const noPorts = ["--mesh-ports", "off", "--plaza-tcp", "off"];
 const words = (list: string): string[] => list.trim().split(/\s+/);
 const atMeshPort = (host: string): string =>
   host.includes(":") ? `[${host}]:7433` : `${host}:7433`;
@@ -41,7 +40,7 @@ const joinAsNewNara = async ({ task }: { task: { id: string } }) => {
 describe("with public addresses", () => {
   const folder = mkdtempSync(join(tmpdir(), "nara-egress-"));
   const log = join(folder, "log");
-  const logged = (kind: "connect" | "lookup"): string[] =>
+  const logged = (kind: "connect" | "listen" | "lookup"): string[] =>
     readFileSync(log, "utf8").match(new RegExp(`(?<=^${kind} ).*`, "gm")) ?? [];
   const names = {
     "relay.example": ["9.9.9.9", "2600:9999::1"],
@@ -65,8 +64,10 @@ describe("with public addresses", () => {
    */
   let internet: Awaited<ReturnType<typeof startHttpPeer>>;
   const pingResponses = new Map<string, string>();
-  const startOnFakeInternet = (options: readonly string[]) => {
-    const networks = ["8.8.8.8/24", "2600:1f18::7/64"];
+  const startOnFakeInternet = (
+    options: readonly string[],
+    networks = ["8.8.8.8/24", "2600:1f18::7/64"],
+  ) => {
     const laterNames = { "changing.example": ["10.0.0.1"] };
     return startRelay(options, {
       env: {
@@ -91,7 +92,6 @@ describe("with public addresses", () => {
       );
     });
     relay = await startOnFakeInternet([
-      ...noPorts,
       ...["--public-url", "https://relay.example,https://1.0.0.1,https://[2600::2]:8443"],
       "--allow-egress",
       "listed.example:7433,10.2.0.0/16,192.168.1.9",
@@ -205,17 +205,44 @@ describe("with public addresses", () => {
     expect(logged("connect")).toEqual([]);
   });
 
-  test.each([
-    ["--mesh-host", "mesh.example", "9.9.8.8", "--mesh-ports"],
-    ["--mesh-domain", "mesh.example", "9.9.8.8", "--mesh-port"],
-  ])("the public address of %s is blocked", async (option, value, own, portOption) => {
-    const { first, last } = await freeRange();
-    const ports = portOption === "--mesh-port" ? `${first}` : `${first}-${last}`;
-    const other = await forThisTest(startOnFakeInternet([option, value, portOption, ports]));
+  test("the public address of --mesh-host is blocked", async () => {
+    const own = "9.9.8.8";
+    const other = await forThisTest(startOnFakeInternet(["--mesh-host", "mesh.example"]));
     await announce([`${own}:9000`, "11.0.1.1:9000"], other);
     const caller = await other.join("mallory");
     await expectForbidden([`${own}:9000`], caller);
     expect(await caller.fetchText("11.0.1.1:9000")).toBe("200 hello");
+  });
+
+  test("an allowed host in the label does not unlock a forbidden host", async () => {
+    await announce(["listed@10.3.0.1:7433"]);
+    await expectForbidden(["listed@10.3.0.1:7433", "listed@169.254.169.254:80"]);
+    const eve = await relay.openRawTunnel("eve");
+    const authorities =
+      words(`listed.example@10.3.0.1 listed.example:7433@10.3.0.1 192.168.1.9@${internet.address}
+      a@192.168.1.9@10.3.0.1 @10.3.0.1`);
+    eve.sendFrames(
+      ...authorities.map((authority, index) =>
+        requestFrame(2 * index + 1, { method: "GET", authority, target: "/ping", fields: [] }),
+      ),
+    );
+    await until(
+      () => eve.frames.filter(({ type }) => type === "cancel").length === authorities.length,
+    );
+    expect(logged("connect")).toEqual([]);
+  });
+
+  test("--tailnet binds only the mesh to the tailnet, and allows only port 7433 there", async () => {
+    const other = await forThisTest(
+      startOnFakeInternet(["--tailnet"], ["100.64.0.8/32", "fd7a:115c:a1e0::8/128"]),
+    );
+    const caller = await other.join("mallory");
+    expect([caller.address, logged("listen")]).toEqual(["mallory@100.64.0.8", ["100.64.0.8 7433"]]);
+    const others = words("100.64.0.9:80 100.64.0.9:7434 100.64.0.8:8080 10.0.0.9:7433");
+    await announce(others, other);
+    await expectForbidden(others, caller);
+    for (const address of ["100.64.0.9:7433", "lisa@100.127.0.1:7433"])
+      expect(await caller.fetchText(address), address).toBe("200 hello");
   });
 
   test("the relay connects to the address that it validated, which prevents DNS rebinding", async () => {
@@ -271,12 +298,16 @@ test.each([
 ])(
   "the first blocked request to %s logs the hint %s, and later ones log nothing",
   async (address, hint) => {
-    const { first, last } = await freeRange();
-    const own = await forThisTest(startRelay(["--mesh-ports", `${first}-${last}`]));
+    const own = await forThisTest(startRelay(await publicMesh()));
     const alice = await own.join("alice");
     // The first two get no hint, because the option would not help with a metadata address or with a
     // nara of this server that has left.
-    for (const to of ["169.254.169.254:80", `127.0.0.1:${last}`, address, "10.0.0.7:7433"]) {
+    for (const to of [
+      "169.254.169.254:80",
+      alice.address.replace("alice@", "bob@"),
+      address,
+      "10.0.0.7:7433",
+    ]) {
       expect(await alice.fetchText(to)).not.toMatch(/^200/);
     }
     await own.stop();
@@ -290,7 +321,7 @@ describe("with --allow-egress 127.0.0.1", () => {
   const startPeerRespondingWith = (response: string) =>
     forThisTest(startRawPeer((socket) => socket.end(response, "latin1")));
   beforeAll(async () => {
-    relay = await startRelay([...noPorts, "--allow-egress", "127.0.0.1"]);
+    relay = await startRelay(["--allow-egress", "127.0.0.1"]);
   });
   beforeEach(joinAsNewNara);
   afterAll(() => relay.stop());

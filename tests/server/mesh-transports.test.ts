@@ -28,7 +28,7 @@ meshAcceptance("two tunnels of one relay", async () => {
 
 // The transports of residents exist only inside the server process, so this server runs in-process.
 meshAcceptance("two residents of one relay", async () => {
-  const line = "--port 0 --plaza-tcp off --mesh-ports off --data-dir off --residents 2";
+  const line = "--port 0 --plaza-tcp off --data-dir off --residents 2";
   const parsed = parseOptions(line.split(" "), {});
   if (!parsed.ok || parsed.value.type !== "run") throw new Error("wrong options");
   const meshes: MeshTransport[] = [];

@@ -3,22 +3,41 @@
  * are protected from the responses.
  */
 import { randomBytes } from "node:crypto";
-import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
+import { Server } from "node:net";
+import {
+  afterAll,
+  beforeAll,
+  beforeEach,
+  describe,
+  expect,
+  onTestFinished,
+  test,
+  vi,
+} from "vitest";
 import type { MeshRequest, MeshResponse } from "../../src/nara/base/ports.ts";
 import { inProcess } from "./support/in-process.ts";
 import {
+  headersFor,
   httpRequest,
   type JoinedNara,
+  pingResponseOf,
   type RunningRelay,
   sendRaw,
   startRelay,
   until,
 } from "./support/relay.ts";
-import { freeRange } from "./support/server.ts";
+import { publicMesh } from "./support/server.ts";
+
+const dataOnly = {
+  "content-security-policy": "sandbox; default-src 'none'",
+  "x-content-type-options": "nosniff",
+  "cross-origin-resource-policy": "same-origin",
+  "cache-control": "no-store",
+};
 
 describe("kinds of addresses", () => {
-  async function startWithTwoNaras(line: string) {
-    const relay = await startRelay(line.split(" "), inProcess);
+  async function startWithTwoNaras(options: readonly string[]) {
+    const relay = await startRelay(options, inProcess);
     onTestFinished(relay.stop);
     const [alice, bob] = [await relay.join("alice"), await relay.join("bob")];
     expect([await alice.fetchText(bob.address), await bob.fetchText(alice.address)]).toEqual([
@@ -33,58 +52,70 @@ describe("kinds of addresses", () => {
     return { relay, alice, bob };
   }
 
-  test("--mesh-ports gives each nara a port at the name of --mesh-host", async () => {
-    const { first, last } = await freeRange();
-    const { alice, bob } = await startWithTwoNaras(
-      `--mesh-ports ${first}-${last} --mesh-host relay.test`,
-    );
-    for (const [name, { address }] of Object.entries({ alice, bob })) {
-      const [host, port] = address.split(":");
-      expect([host, first <= Number(port) && Number(port) <= last]).toEqual(["relay.test", true]);
-      expect((await httpRequest(`127.0.0.1:${port}`, { headers: { host: address } })).text).toBe(
-        name,
-      );
+  test("by default, addresses are private, and nothing listens for the mesh", async () => {
+    const listen = vi.spyOn(Server.prototype, "listen");
+    onTestFinished(() => listen.mockRestore());
+    const { relay, alice } = await startWithTwoNaras([]);
+    expect(alice.address).toBe("alice@private-mesh.invalid");
+    const ports = listen.mock.results.flatMap(({ value }) => value.address()?.port ?? []);
+    expect(new Set(ports)).toEqual(new Set([relay.server.port, relay.server.mqttPort]));
+  });
+
+  test("with --mesh-host, all naras share one port, and the label selects the nara", async () => {
+    const options = await publicMesh();
+    const { relay, alice } = await startWithTwoNaras(options);
+    const endpoint = `127.0.0.1:${options.at(-1)}`;
+    expect(alice.address).toBe(`alice@${endpoint}`);
+    for (const name of ["alice", "bob", "carol"])
+      expect((await httpRequest(`${name}@${endpoint}`)).text).toBe(name);
+    for (const name of ["Alice", "zoë"])
+      expect((await httpRequest((await relay.join(name)).address)).text).toBe(name);
+    expect((await httpRequest(`nobody@${endpoint}`)).status).toBe(503);
+    expect(await alice.fetchText("bob@private-mesh.invalid")).toBe("200 bob");
+    expect(relay.server.stderr()).toMatch(/only for naras on this machine.*cannot ping/s);
+  });
+
+  test("the naras of two relays call each other by label", async () => {
+    const start = async () =>
+      startWithTwoNaras([...(await publicMesh()), "--allow-egress", "127.0.0.1"]);
+    const [here, there] = [await start(), await start()];
+    for (const [name, from, to] of [
+      ["dora", here, there],
+      ["emil", here, there],
+      ["fay", there, here],
+    ] as const) {
+      const body = Buffer.from(pingResponseOf(name));
+      const { address } = await to.relay.join(name, {
+        handler: async () => ({ status: 200, headers: new Map(), body }),
+      });
+      expect(await from.alice.fetchText(address)).toBe(`200 ${body}`);
     }
   });
 
-  test("a nara has the same port after a restart", async () => {
-    const { first, last } = await freeRange();
-    const addressAfterStart = async (): Promise<string> => {
-      const relay = await startRelay(["--mesh-ports", `${first}-${last}`], inProcess);
-      return relay
-        .join("alice")
-        .then(({ address }) => address)
-        .finally(relay.stop);
-    };
-    expect(await addressAfterStart()).toBe(await addressAfterStart());
-  });
+  test("in a private mesh, /naras/LABEL/ reaches a nara, but not with credentials or from another site", async () => {
+    const { relay } = await startWithTwoNaras([]);
+    const handler = vi.fn(async ({ target }: MeshRequest) => ({
+      status: 200,
+      headers: new Map([["set-cookie", "a=b"]]),
+      body: Buffer.from(target),
+    }));
+    await relay.join("dora", { handler });
+    const get = (headers = {}, path = "/naras/dora/narae.json?a=%20") =>
+      httpRequest(relay.address, { path, headers });
+    const response = await get({ cookie: "a=b", authorization: `Basic ${btoa("alice:secret")}` });
+    expect(response).toMatchObject({ text: "/narae.json?a=%20", headers: dataOnly });
+    expect(response.headers).not.toHaveProperty("set-cookie");
+    expect([...handler.mock.calls[0]![0].headers.keys()]).toEqual(["x-nara-source"]);
 
-  test("a nara for which no port is free is told to retry later", async () => {
-    const { first } = await freeRange();
-    const relay = await startRelay(["--mesh-ports", `${first}-${first}`], inProcess);
-    onTestFinished(relay.stop);
-    await relay.join("alice");
-    expect((await relay.handshake("bob")).outcome).toMatch(/^4503 \w/);
-  });
-
-  test("without ports, naras have addresses that work inside the server", async () => {
-    const { alice } = await startWithTwoNaras("--mesh-ports off --plaza-tcp off");
-    expect(alice.address).toBe("alice.nara-tab.invalid:7433");
-  });
-
-  test("with --mesh-domain, the Host header selects the nara", async () => {
-    const { first: port } = await freeRange();
-    const { relay, alice } = await startWithTwoNaras(
-      `--mesh-domain relay.test --mesh-port ${port}`,
-    );
-    const requestHost = (host: string) => httpRequest(`127.0.0.1:${port}`, { headers: { host } });
-    expect(alice.address).toBe(`alice.relay.test:${port}`);
-    expect((await requestHost(alice.address)).text).toBe("alice");
-    expect((await requestHost(`BOB.relay.test:${port}:7433`)).text).toBe("bob");
-    for (const host of ["nobody.relay.test", "alice.evil.example", "127.0.0.1"]) {
-      expect((await requestHost(host)).status, host).toBe(421);
-    }
-    expect((await relay.handshake("no_host")).outcome).toMatch(/^1008 \w/);
+    const refused = await Promise.all([
+      get({ origin: "https://evil.example" }),
+      get({ "sec-fetch-site": "cross-site", "sec-fetch-dest": "iframe" }),
+      get({ host: "evil.example" }),
+      get({}, "/naras/../dora/"),
+      get({}, "/naras/nobody/"),
+    ]);
+    expect(refused.map(({ status }) => status)).toEqual([403, 403, 421, 421, 503]);
+    expect(handler).toHaveBeenCalledOnce();
   });
 });
 
@@ -97,6 +128,7 @@ describe("requests", () => {
   let responseOverrides: Partial<MeshResponse>;
   beforeAll(async () => {
     relay = await startRelay([
+      ...(await publicMesh()),
       "--residents",
       "1",
       "--api",
@@ -119,13 +151,7 @@ describe("requests", () => {
   });
   afterAll(() => relay.stop());
 
-  const dataOnly = {
-    "content-security-policy": "sandbox; default-src 'none'",
-    "x-content-type-options": "nosniff",
-    "cross-origin-resource-policy": "same-origin",
-    "cache-control": "no-store",
-  };
-  const post = "POST /dm HTTP/1.1\r\nHost: localhost\r\n";
+  const post = `POST /dm HTTP/1.1\r\n${headersFor("alice")}`;
   const lastHeaders = () => Object.fromEntries(received.at(-1)?.headers ?? []);
   const zoeInBytes = Buffer.from("zoë").toString("latin1");
 
@@ -147,7 +173,7 @@ describe("requests", () => {
       };
       const dropped = {
         cookie: "a",
-        authorization: "b",
+        authorization: `Basic ${btoa("alice:secret")}`,
         "x-forwarded-for": "1.2.3.4",
         te: "trailers",
       };
@@ -191,6 +217,19 @@ describe("requests", () => {
         "zoë",
       ]);
       expect(body.equals(response.value.body)).toBe(true);
+    },
+  );
+
+  test.each([undefined, "Bearer alice", "Basic !", `Basic ${btoa(":alice")}`])(
+    "a request with the authorization %s has no label, and no nara responds",
+    async (authorization) => {
+      const headers = authorization === undefined ? {} : { authorization };
+      const response = await httpRequest(alice.address.replace("alice@", ""), {
+        path: "/ping",
+        headers,
+      });
+      expect(response).toMatchObject({ status: 421, text: expect.stringContaining("no nara") });
+      expect(received).toEqual([]);
     },
   );
 
@@ -245,7 +284,7 @@ describe("requests", () => {
 
   test("a resident serves external and tunnelled requests, including those to its web API", async () => {
     const [resident] = bob.client.bootstrapPeers();
-    const address = (await bob.client.hints?.(resident?.name))?.[0]?.meshIp ?? "";
+    const address = bob.address.replace("bob@", `${resident?.name}@`);
     const ping = { from: resident?.name, public_key: resident?.publicKey };
     expect(JSON.parse((await httpRequest(address, { path: "/ping" })).text)).toMatchObject(ping);
     expect(JSON.parse((await bob.fetchText(address, { target: "/ping" })).slice(4))).toMatchObject(
@@ -262,10 +301,9 @@ describe("requests", () => {
     expect(unsigned.status).toBe(401);
   });
 
-  test("/metrics counts tunnels, addresses, requests, bytes and rejections", async () => {
+  test("/metrics counts tunnels, requests, bytes and rejections", async () => {
     const names = [
       "tunnels",
-      "addresses",
       "ingress_requests_total",
       "ingress_request_bytes_total",
       "ingress_response_bytes_total",
@@ -287,9 +325,9 @@ describe("requests", () => {
 
   test.each([
     [200, { host: "localhost:1" }],
-    [200, { host: "127.0.0.1:7500:7433" }],
+    [200, { host: "127.0.0.1:9000:7433" }],
     [421, { host: "evil.example" }],
-    [421, { host: "evil.example:7500:7433" }],
+    [421, { host: "evil.example:9000:7433" }],
     [200, { host: "localhost:1", origin: "http://localhost:1" }],
     [200, { origin: "https://friend.example", "sec-fetch-site": "cross-site" }],
     [403, { origin: "https://evil.example" }],
@@ -389,7 +427,7 @@ describe("requests", () => {
     async (rest) => {
       const response = await sendRaw(
         alice.address,
-        `${post}${rest}GET /secret HTTP/1.1\r\nHost: localhost\r\n\r\n`,
+        `${post}${rest}GET /secret HTTP/1.1\r\n${headersFor("alice")}\r\n`,
       );
       expect(response).toMatch(/^HTTP\/1.1 4\d\d/);
       expect(received).toEqual([]);

@@ -32,7 +32,13 @@ import {
 } from "./support/fixtures.ts";
 import { chatTopic, joinPlaza } from "./support/plaza-client.ts";
 import { type RunningRelay, startRelay } from "./support/relay.ts";
-import { buildFolder, freeRange, type StartedServer, type StartOptions } from "./support/server.ts";
+import {
+  buildFolder,
+  freeRange,
+  publicMesh,
+  type StartedServer,
+  type StartOptions,
+} from "./support/server.ts";
 import { fetchPath, newsOf, statusAt } from "./support/web-client.ts";
 
 const newFolder = foldersForFile();
@@ -221,9 +227,10 @@ describe.concurrent.each(["plaza", "bus"] as const)("the %s", (component) => {
 
 test.concurrent("on an external broker, residents welcome their own server's visitor and leave other naras alone", async (context) => {
   const dump = join(newFolder(), "dump");
-  const elsewhere = await relayFor(context, "--allow-egress 127.0.0.1");
+  const openMesh = async () => `${(await publicMesh()).join(" ")} --allow-egress 127.0.0.1`;
+  const elsewhere = await relayFor(context, await openMesh());
   const plaza = `--plaza mqtt://127.0.0.1:${elsewhere.server.mqttPort}`;
-  const line = `${plaza} --residents 4 --allow-egress 127.0.0.1 --export-events ${dump}`;
+  const line = `${plaza} --residents 4 ${await openMesh()} --export-events ${dump}`;
   const { server } = await relayFor(context, line);
   const residents = residentsOf(server);
   for (const name of residents)
@@ -302,8 +309,7 @@ test.concurrent.for(["SIGTERM", "SIGKILL"] as const)(
 );
 
 test("a school class of 100 behind one IP address uses the page, the plaza, tunnels and a village at once", async (context) => {
-  const { first } = await freeRange();
-  const relay = await relayFor(context, `--mesh-domain school.test --mesh-port ${first}`);
+  const relay = await relayFor(context, "");
   const from = "127.1.0.1";
   const files = Object.keys(filesIn(join(buildFolder, "page"))).filter(
     (name) => !name.endsWith(".br"),

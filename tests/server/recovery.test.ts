@@ -2,14 +2,14 @@
 import { afterAll, expect, test } from "vitest";
 import { sha256Hex } from "../../src/nara/codec/sha256.ts";
 import { httpRequest, startRelay } from "./support/relay.ts";
+import { publicMesh } from "./support/server.ts";
 import { fetchPath, type HttpOptions, statusAt } from "./support/web-client.ts";
 
 const relay = await startRelay([
   "--verbose",
   "--public-url",
   "https://nara.example",
-  "--mesh-host",
-  "127.0.0.1",
+  ...(await publicMesh()),
 ]);
 afterAll(relay.stop);
 const alice = await relay.join("alice");
@@ -76,7 +76,7 @@ test.each([
     );
 });
 
-test("a nara on a mesh port of the same host neither receives nor sets cookies", async () => {
+test("a nara on the mesh port of the same host neither receives nor sets cookies", async () => {
   const mallory = await relay.join("mallory", {
     handler: async ({ headers }) => ({
       status: 200,

@@ -8,12 +8,20 @@ import type { WebSocket } from "ws";
 import { limits } from "../../src/server/base/limits.ts";
 import { attacker, startWithBystander } from "./support/bystander.ts";
 import { startRawPeer } from "./support/peers.ts";
-import { dial, httpRequest, readToEnd, requestFrame, startRelay, until } from "./support/relay.ts";
+import {
+  dial,
+  headersFor,
+  httpRequest,
+  readToEnd,
+  requestFrame,
+  startRelay,
+  until,
+} from "./support/relay.ts";
 
 const times = <Value>(count: number, make: (index: number) => Value): Value[] =>
   Array.from({ length: count }, (_, index) => make(index));
-const get = "GET /ping HTTP/1.1\r\nHost: localhost\r\n\r\n";
-const post = "POST /dm HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n";
+const get = (label: string) => `GET /ping HTTP/1.1\r\n${headersFor(label)}\r\n`;
+const post = (label: string) => `POST /dm HTTP/1.1\r\n${headersFor(label)}Connection: close\r\n`;
 const oneByteChunks = `Transfer-Encoding: chunked\r\n\r\n${"1\r\nx\r\n".repeat(100_000)}0\r\n\r\n`;
 
 /** Resolves when the bytes have been flushed, or the connection has failed. */
@@ -32,15 +40,18 @@ test("requests that arrive byte by byte do not affect others, and a short one is
   const { address } = await relay.join("bob");
   const slow = dial(address, "127.0.0.3");
   const response = readToEnd(slow);
-  await writeByteByByte(slow, `${post}Content-Length: 5\r\n\r\nhello`);
+  await writeByteByByte(slow, `${post("bob")}Content-Length: 5\r\n\r\nhello`);
   expect(await response).toMatch(/^HTTP\/1.1 200 /);
   const sockets = times(8, () => dial(address, attacker));
   await expectServiceDuring(
     Promise.all(
       sockets.map((socket, index) =>
         index % 2 === 0
-          ? writeByteByByte(socket, `${post}Content-Length: 4000000\r\n\r\n${"x".repeat(1_500)}`)
-          : Promise.all([write(socket, post + oneByteChunks), readToEnd(socket)]),
+          ? writeByteByByte(
+              socket,
+              `${post("bob")}Content-Length: 4000000\r\n\r\n${"x".repeat(1_500)}`,
+            )
+          : Promise.all([write(socket, post("bob") + oneByteChunks), readToEnd(socket)]),
       ),
     ),
   );
@@ -83,8 +94,7 @@ test("a flood of tunnels with new names does not affect others, and leaks no fil
   await expectServiceDuring(openTunnels());
   for (const socket of sockets) socket.terminate();
   await until(async () => (await relay.metric("tunnels")) === 1);
-  // The port of a disconnected nara stays reserved for a while, and holds one file descriptor.
-  await until(async () => openFiles() <= before + (await relay.metric("addresses")));
+  await until(() => openFiles() <= before);
 });
 
 test("a flood of connections and requests to a nara does not lock out its other clients", async () => {
@@ -93,7 +103,9 @@ test("a flood of connections and requests to a nara does not lock out its other 
   const sockets = times(600, () => dial(alice.address, attacker));
   await expectServiceDuring(
     Promise.all(
-      sockets.map((socket, index) => write(socket, index % 2 === 0 ? post : get.repeat(100))),
+      sockets.map((socket, index) =>
+        write(socket, index % 2 === 0 ? post("alice") : get("alice").repeat(100)),
+      ),
     ),
   );
   for (const socket of sockets) socket.destroy();
@@ -107,7 +119,7 @@ test("large requests to a nara that does not read cannot exhaust the memory", as
   const body = Buffer.alloc(4_000_000);
   const sockets = times(200, () => dial(deaf.address, attacker));
   for (const socket of sockets) {
-    socket.write(`${post}Content-Length: ${body.length}\r\n\r\n`);
+    socket.write(`${post("mallory")}Content-Length: ${body.length}\r\n\r\n`);
     socket.write(body);
   }
   await expectServiceDuring(
@@ -139,7 +151,7 @@ test("a request and its partial response count as buffered memory, which is free
   expect(held).toBeGreaterThan(2 * 160_000);
 
   const sockets = times(10, () => dial(deaf.address, attacker));
-  for (const socket of sockets) socket.write(get);
+  for (const socket of sockets) socket.write(get("mallory"));
   await until(() => requests().length === 11);
   expect(await relay.metric("buffered_bytes")).toBeGreaterThan(held + 160_000);
   for (const socket of sockets) socket.destroy();
@@ -149,7 +161,7 @@ test("a request and its partial response count as buffered memory, which is free
 });
 
 test("requests that pile up at a slow nara are rejected before their client IP loses a tunnel", async () => {
-  const relay = await startRelay(["--mesh-ports", "off", "--plaza-tcp", "off"]);
+  const relay = await startRelay();
   onTestFinished(relay.stop);
   const from = "127.1.0.1";
   const slow = await relay.openRawTunnel("slow", { from: "127.1.0.2" });
@@ -209,7 +221,7 @@ test("clients that do not read cannot exhaust the memory, and do not affect the 
   const response = { status: 200, headers: new Map(), body: new Uint8Array(12_000_000) };
   const bob = await relay.join("bob", { handler: async () => response });
   const sockets = times(16, () => dial(bob.address, attacker).pause());
-  await Promise.all(sockets.map((socket) => write(socket, get)));
+  await Promise.all(sockets.map((socket) => write(socket, get("bob"))));
   await expectServiceDuring(until(() => relay.server.stderr().includes(attacker)));
   await until(async () => (await relay.metric("mesh_requests_in_flight")) === 0);
   expect(await relay.metric("buffered_bytes")).toBeLessThan(limits.clientIp.memoryBytes);

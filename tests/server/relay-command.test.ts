@@ -76,7 +76,7 @@ test("it relays without permission to write files, and shuts down cleanly", asyn
   onTestFinished(own.stop);
   const [alice, bob] = [await own.join("alice"), await own.join("bob")];
   expect(await alice.fetchText(bob.address)).toBe("200 bob");
-  expect((await httpRequest(alice.address)).text).toBe("alice");
+  expect((await httpRequest(own.address, { path: "/naras/alice/" })).text).toBe("alice");
   const { closed } = await own.openRawTunnel("carol");
   expect([await own.server.stop(), own.server.stderr()]).toEqual([0, ""]);
   expect(await closed).toBe("1001 the relay is shutting down");
@@ -138,7 +138,9 @@ test("7: the last will of a crashed page reaches the broker, at the latest on sh
   alice.sendFrames(requestFrame(1, head, utf8(chau)));
   await until(() => alice.frames.length);
   alice.socket.terminate();
-  await until(async () => (await httpRequest(alice.address)).status === 503);
+  await until(
+    async () => (await httpRequest(own.address, { path: "/naras/alice/" })).status === 503,
+  );
   await own.server.stop();
   await gopher.waitForMessage(chau);
 });

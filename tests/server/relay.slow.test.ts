@@ -8,6 +8,7 @@ import { startRawPeer } from "./support/peers.ts";
 import {
   chauOf,
   dial,
+  headersFor,
   heyThereOf,
   httpRequest,
   pingResponseOf,
@@ -15,12 +16,12 @@ import {
   startRelay,
   until,
 } from "./support/relay.ts";
-import { freeRange } from "./support/server.ts";
+import { publicMesh } from "./support/server.ts";
 
 test.concurrent("the relay publishes the last will of a nara that does not reconnect, and no other", async ({
   onTestFinished,
 }) => {
-  const relay = await startRelay();
+  const relay = await startRelay(await publicMesh());
   onTestFinished(relay.stop);
   const plaza = await relay.connectToPlaza();
   onTestFinished(() => plaza.endAsync(true));
@@ -55,7 +56,7 @@ test.concurrent("idle and half-open connections time out, and their file descrip
   const before = openFiles();
   deaf.socket.pause();
   const unanswered = relay.connectRaw(attacker);
-  const post = "POST /dm HTTP/1.1\r\nHost: localhost\r\n";
+  const post = `POST /dm HTTP/1.1\r\n${headersFor("alice")}`;
   const upgrade = `GET /tunnel HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Protocol: nara-tunnel\r\nSec-WebSocket-Key: ${"A".repeat(22)}==\r\n`;
   const sockets = [
     ...[
@@ -118,14 +119,14 @@ test.concurrent("a resident sends requests to a tunnelled nara after its hey_the
       return { status: 200, headers: new Map(), body: Buffer.from(pingResponseOf("alice")) };
     },
   });
-  await relay.publishHeyThere(heyThereOf("alice", alice.address));
+  await relay.publishHeyThere(heyThereOf("alice", ""));
   const resident = alice.client.bootstrapPeers()[0]?.name ?? "";
   await until(() => callers.includes(resident), 150_000);
 });
 
 async function startTwoServers(
   { onTestFinished }: TestContext,
-  optionsOf = async (): Promise<string[]> => [],
+  optionsOf = async (): Promise<readonly string[]> => [],
 ) {
   const nats = await startNatsServer();
   onTestFinished(nats.stop);
@@ -150,6 +151,8 @@ test.concurrent("naras on two servers reach each other over the bus, until one s
   expect([response.value.status, response.value.headers.get("x-nara-name")]).toEqual([403, "zoë"]);
   expect(body.equals(response.value.body)).toBe(true);
   expect(await bob.fetchText(alice.address)).toBe("200 alice");
+  expect(await alice.client.hints?.("bob")).toMatchObject([{ meshIp: "bob@private-mesh.invalid" }]);
+  expect((await httpRequest(there.address, { path: "/naras/alice/" })).text).toBe("alice");
   await there.stop();
   expect(await alice.fetchText(bob.address)).toMatch(/^unreachable/);
   expect(await alice.fetchText((await here.join("carol")).address)).toBe("200 carol");
@@ -165,24 +168,19 @@ test.concurrent("a name belongs to one key on both servers, and its nara can mov
   expect(await bob.fetchText(moved.address)).toBe("200 alice");
 });
 
-test.concurrent("with --mesh-domain, each server accepts requests for the naras of both", async (context) => {
-  const ports: number[] = [];
-  const { here, there } = await startTwoServers(context, async () => {
-    ports.push((await freeRange()).first);
-    return ["--mesh-domain", "relay.test", "--mesh-port", `${ports.at(-1)}`];
-  });
-  // A server opens the port when its first nara needs it.
-  await here.join("bob");
-  await there.join("alice");
-  for (const port of ports) {
-    expect(
-      (await httpRequest(`127.0.0.1:${port}`, { headers: { host: "alice.relay.test" } })).text,
-    ).toBe("alice");
-  }
+test.concurrent("with --mesh-host, a nara is reachable at the mesh port of each server, and at its private address", async (context) => {
+  const { here, there } = await startTwoServers(context, publicMesh);
+  const [bob, alice] = [await here.join("bob"), await there.join("alice")];
+  const publicAddresses = [alice.address, bob.address.replace("bob@", "alice@")];
+  for (const address of publicAddresses)
+    expect((await httpRequest(address)).text, address).toBe("alice");
+  for (const address of [...publicAddresses, "alice@private-mesh.invalid"])
+    expect(await bob.fetchText(address), address).toBe("200 alice");
+  expect(await here.metric("egress_requests_total")).toBe(0);
 });
 
 test.concurrent("without NATS each server still serves its own naras, and new names wait until NATS recovers", async (context) => {
-  const { nats, here, there } = await startTwoServers(context);
+  const { nats, here, there } = await startTwoServers(context, publicMesh);
   const [alice, bob, carol] = [
     await here.join("alice"),
     await here.join("bob"),

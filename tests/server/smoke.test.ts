@@ -7,9 +7,10 @@ import { createServer } from "node:http";
 import { expect, onTestFinished, test } from "vitest";
 import { listen } from "../../src/adapters/plaza/testing/test-broker.ts";
 import { httpRequest, pingResponseOf, startRelay } from "./support/relay.ts";
+import { publicMesh } from "./support/server.ts";
 
 test("the built server serves the page, the plaza and the relay, and stops cleanly", async () => {
-  const relay = await startRelay(["--allow-egress", "127.0.0.1"]);
+  const relay = await startRelay([...(await publicMesh()), "--allow-egress", "127.0.0.1"]);
   onTestFinished(relay.stop);
   expect(await httpRequest(relay.address)).toMatchObject({
     status: 200,

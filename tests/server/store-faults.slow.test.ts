@@ -25,9 +25,8 @@ import { append, newId, readSegments } from "./support/api.ts";
 import { foldersForFile, residentsOf } from "./support/fixtures.ts";
 import { inProcessOn } from "./support/in-process.ts";
 import { chauOf, keyOf, startRelay, until } from "./support/relay.ts";
-import { freeRange, runServer } from "./support/server.ts";
+import { runServer } from "./support/server.ts";
 
-const { first, last } = await freeRange();
 /** The folder stays empty, but without one the residents would not persist their state. */
 const dataDir = foldersForFile()();
 const villagePreference = { village: 0, near: "" };
@@ -42,8 +41,7 @@ function createHost() {
   return {
     store,
     bus,
-    startAndStop: () =>
-      runServer(["--residents", "1", "--mesh-ports", `${first}-${last}`], overrides),
+    startAndStop: () => runServer(["--residents", "1"], overrides),
     async start(...options: string[]) {
       const relay = await startRelay(["--data-dir", dataDir, ...options], overrides);
       onTestFinished(relay.stop);

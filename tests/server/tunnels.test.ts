@@ -14,10 +14,14 @@ import {
   startRelay,
   until,
 } from "./support/relay.ts";
+import { publicMesh } from "./support/server.ts";
 
 let relay: RunningRelay;
 beforeAll(async () => {
-  relay = await startRelay(["--residents", "2", "--passive-residents"], inProcess);
+  relay = await startRelay(
+    [...(await publicMesh()), "--residents", "2", "--passive-residents"],
+    inProcess,
+  );
   await until(async () => (await relay.metric("residents")) === 2);
 });
 afterAll(() => relay.stop());
@@ -30,7 +34,7 @@ test("each challenge has a fresh nonce, the requested host and the time", async 
   const [first, second] = await Promise.all(
     [1, 2].map(async () => JSON.parse(await relay.connectRaw("127.0.0.2").challenge)),
   );
-  expect(first).toMatchObject({ versions: [2], host: relay.address });
+  expect(first).toMatchObject({ versions: [3], host: relay.address });
   expect(Buffer.from(first.nonce, "base64")).toHaveLength(32);
   expect(first.nonce).not.toBe(second.nonce);
   expect(Math.abs(first.time - Date.now())).toBeLessThan(30_000);
@@ -39,8 +43,8 @@ test("each challenge has a fresh nonce, the requested host and the time", async 
 test("the welcome has an address, and lists the residents as bootstrap peers", async () => {
   const welcome = await relay.openRawTunnel("alice");
   expect(welcome).toMatchObject({
-    version: 2,
-    address: expect.stringMatching(/^127\.0\.0\.1:\d+$/),
+    version: 3,
+    address: expect.stringMatching(/^alice@127\.0\.0\.1:\d+$/),
   });
   expect(welcome.guides).toHaveLength(2);
   expect(welcome.socket).toMatchObject({ protocol: "nara-tunnel", extensions: "" });
@@ -142,7 +146,7 @@ test("announcing the name of a known nara neither locks it out nor hides it", as
   await relay.announce({ later: "10.0.0.10:7433" });
   const { client } = await relay.join("emil");
   expect(await client.hints?.("dora")).toEqual([
-    { name: "dora", publicKey: keyOf("dora"), meshIp: dora.address },
+    { name: "dora", publicKey: keyOf("dora"), meshIp: "dora@private-mesh.invalid" },
   ]);
   expect((await relay.join("dora")).address).toBe(dora.address);
 });
@@ -156,7 +160,7 @@ test("a second tunnel with the same key replaces the first and takes over its ad
 });
 
 test("the directory lists tunnels, residents and announced naras, but not the requester or naras that have left", async () => {
-  const own = await startRelay(["--residents", "1"], inProcess);
+  const own = await startRelay([...(await publicMesh()), "--residents", "1"], inProcess);
   onTestFinished(own.stop);
   await until(() => own.metric("residents"));
   const [alice, bob, carol] = [
@@ -171,7 +175,7 @@ test("the directory lists tunnels, residents and announced naras, but not the re
   // "far".
   await expect.poll(() => bob.client.hints?.("far"), { interval: 500 }).toHaveLength(1);
   const listed = await alice.client.hints?.();
-  const bobsHint = { name: "bob", publicKey: keyOf("bob"), meshIp: bob.address };
+  const bobsHint = { name: "bob", publicKey: keyOf("bob"), meshIp: "bob@private-mesh.invalid" };
   expect(listed).toHaveLength(3);
   expect(listed).toContainEqual(bobsHint);
   expect(listed).toContainEqual(expect.objectContaining(alice.client.bootstrapPeers()[0]));

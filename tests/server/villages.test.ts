@@ -10,6 +10,7 @@ import { eventually, foldersForFile, residentsOf } from "./support/fixtures.ts";
 import { inProcess } from "./support/in-process.ts";
 import { chatTopic, joinPlaza } from "./support/plaza-client.ts";
 import { heyThereOf, httpRequest, keyOf, type RunningRelay, startRelay } from "./support/relay.ts";
+import { publicMesh } from "./support/server.ts";
 
 const newFolder = foldersForFile();
 const anywhere = { villagePreference: { village: 0, near: "" } };
@@ -36,11 +37,12 @@ async function villagesOf(relay: RunningRelay, names: readonly string[], setting
 }
 
 test.concurrent("naras fill one village after the other, and a free slot goes to the next newcomer", async (context) => {
-  const relay = await relayFor(context, "--village-size 3");
+  const relay = await relayFor(context, `--village-size 3 ${(await publicMesh()).join(" ")}`);
   const names = Array.from({ length: 8 }, (_, index) => `nara-${index}`);
   const tunnels = await Promise.all(names.map((name) => relay.openRawTunnel(name, anywhere)));
   expect(tunnels.map(({ village }) => village).sort()).toEqual([1, 1, 1, 2, 2, 2, 3, 3]);
-  expect(await relay.metric("addresses"), "only the first village has ports").toBe(3);
+  for (const { village, address } of tunnels)
+    expect(address).toContain(village === 1 ? "@127.0.0.1:" : "@private-mesh.invalid");
 
   tunnels.find(({ village }) => village === 1)?.socket.close();
   await eventually(async () => expect(await relay.metric("tunnels")).toBe(7));

@@ -5,7 +5,9 @@
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { hostname } from "node:os";
-import { expect, test } from "vitest";
+import { createServer, type TlsOptions } from "node:tls";
+import { expect, onTestFinished, test } from "vitest";
+import { listen } from "../../src/adapters/plaza/testing/test-broker.ts";
 import { tunnelProtocol } from "../../src/relay/tunnel/handshake.ts";
 import { writeTestCertificate } from "./support/certificate.ts";
 import {
@@ -169,6 +171,39 @@ test("with a certificate, the whole HTTP port uses TLS, and --plaza verifies the
   expect(await startupErrorOf(plaza, inProcess)).toContain("certificate");
   await joinPlaza(await serverForTest(`${plaza} --plaza-insecure`, inProcess), "bob");
 });
+
+async function startTlsListener(options: TlsOptions = {}) {
+  const { certFile, keyFile } = writeTestCertificate(newFolder());
+  const listener = createServer({
+    cert: readFileSync(certFile),
+    key: readFileSync(keyFile),
+    ...options,
+  });
+  onTestFinished(() => void listener.close());
+  return { port: await listen(listener), certFile };
+}
+
+test("if we refuse the broker's certificate, the error says so, with the remedy", async () => {
+  const { port, certFile } = await startTlsListener();
+  expect(await startupErrorOf(`--plaza tls://127.0.0.1:${port}`, inProcess)).toMatch(
+    /nara-tab refused the certificate.*NODE_EXTRA_CA_CERTS.*--plaza-insecure/,
+  );
+  const env = { NODE_EXTRA_CA_CERTS: certFile };
+  expect(await startupErrorOf(`--plaza tls://localhost:${port}`, { env })).toMatch(
+    /nara-tab refused the certificate.*Use the host name/,
+  );
+});
+
+test.each(["TLSv1.2", "TLSv1.3"] as const)(
+  "if a broker with %s requires a client certificate, the error says that it refused us",
+  async (maxVersion) => {
+    const { port } = await startTlsListener({ requestCert: true, maxVersion });
+    for (const scheme of ["ssl", "wss"])
+      expect(
+        await startupErrorOf(`--plaza ${scheme}://127.0.0.1:${port} --plaza-insecure`, inProcess),
+      ).toMatch(/the broker at .* refused our TLS handshake.*client certificate/);
+  },
+);
 
 test("a missing certificate or a mismatched key is rejected with the file name", async () => {
   const [{ certFile }, { keyFile }] = [

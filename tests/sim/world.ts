@@ -8,6 +8,7 @@ import { type MemoryMode, memoryProfile } from "../../src/nara/identity/host.ts"
 import { residentEndpoints } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara } from "../../src/nara/nara.ts";
 import type { CheckpointSchedule } from "../../src/nara/runtime/settings.ts";
+import { labelOfName, privateAddressOf } from "../../src/relay/mesh/addresses.ts";
 import type { LinkQuality } from "../../src/simulation/network-conditions.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createSimulatedNara, type SimulatedNara } from "../../src/simulation/simulated-nara.ts";
@@ -62,6 +63,8 @@ export interface World extends Simulation {
 
 export interface SimulatedNaraOptions {
   readonly hasMeshAddress?: boolean;
+  /** Whether that address is private, so that others must look it up at the relay. */
+  readonly isPrivate?: boolean;
   readonly memory?: MemoryMode;
   /**
    * The peers that the nara trusts by configuration, normally the residents of its server. Default:
@@ -130,7 +133,10 @@ export function createWorld(settings: WorldSettings): World {
 
   const addNara = (name: string, options: SimulatedNaraOptions = {}): SimulatedNara => {
     const { hasMeshAddress = true, bootstrapPeers = [] } = options;
-    const meshIp = hasMeshAddress ? `100.64.${byName.size >> 8}.${byName.size & 255}` : undefined;
+    const address = options.isPrivate
+      ? privateAddressOf(labelOfName(name))
+      : `100.64.${byName.size >> 8}.${byName.size & 255}`;
+    const meshIp = hasMeshAddress ? address : undefined;
     const memory = memoryProfile(options.memory ?? (hasMeshAddress ? "medium" : "short"));
     const nara = createSimulatedNara(simulation, {
       name,
@@ -156,6 +162,8 @@ export function createWorld(settings: WorldSettings): World {
           },
         }),
     });
+    if (options.isPrivate && meshIp !== undefined)
+      simulation.mesh.list({ name, meshIp, publicKey: nara.publicKey });
     byName.set(name, nara);
     return nara;
   };

@@ -1,7 +1,8 @@
 /**
  * The twin experiment for promise 7 of docs/explanation/threat-model.md. Two identical networks of
  * modelled Go naras follow the same script, but our naras visit only one of them. Its Go naras must
- * agree about each other at least as well as their twins.
+ * agree about each other at least as well as their twins. Links are reliable here, so that the
+ * comparison can be exact. flaky-twins.ts has unreliable ones.
  */
 import { expect } from "vitest";
 import { nsOfS, secondsOf } from "../../src/nara/base/nanoseconds.ts";
@@ -11,9 +12,11 @@ import { approves } from "./go-nara/checkpoints.ts";
 import { type GoNara, startGoNara } from "./go-nara/go-nara.ts";
 import type { Tailnet } from "./go-nara/process.ts";
 import { createServer } from "./restartable-server.ts";
+import type { RelaySetup } from "./simulated-relay.ts";
 
 export interface Experiment {
   readonly goCount: number;
+  readonly setup: RelaySetup;
   readonly residents: readonly string[];
   readonly script: (twin: Twin) => Promise<void>;
   readonly seed?: string;
@@ -70,10 +73,12 @@ export async function comingsAndGoings(twin: Twin): Promise<void> {
   if (frank === undefined) return;
   const agreed = latestCheckpointOf(frank.runtime.ledger, frank.name)?.payload.observation;
   expect.soft(uptimeS).toBeGreaterThan(17 * 60);
+  expect.soft(frank.life().restarts).toBe(0);
+  // A private nara exchanges no zines with Go naras, and the uptime that they vote for is inexact.
+  if (server?.relay.status().mesh === "private") return;
   expect
     .soft(Math.abs(Number(agreed?.total_uptime) - uptimeS), "checkpoint error")
     .toBeLessThanOrEqual(60);
-  expect.soft(frank.life().restarts).toBe(0);
 }
 
 export async function expectNoHarm(experiment: Experiment): Promise<void> {
@@ -87,10 +92,10 @@ export async function expectNoHarm(experiment: Experiment): Promise<void> {
 
 /** Runs the script on one network, and returns the worst disagreement among its Go naras. */
 async function runTwin(
-  { goCount, residents, script, seed = "" }: Experiment,
+  { goCount, residents, script, setup, seed = "" }: Experiment,
   role: "untouched" | "visited",
 ) {
-  const server = createServer({ names: residents, hasBootstrapPeers: false, seed });
+  const server = createServer({ names: residents, hasBootstrapPeers: false, setup, seed });
   const { clock, network } = server;
   const nowS = () => BigInt(secondsOf(clock.nowNs()));
   const tailnet: Tailnet = new Map();

@@ -25,7 +25,7 @@ const toleranceS = 60;
  */
 export async function startMixedNetwork(brokerKind: BrokerKind, seed = "") {
   const hasBootstrapPeers = brokerKind === "built-in";
-  const server = createServer({ names: residentNames, hasBootstrapPeers, seed });
+  const server = createServer({ names: residentNames, hasBootstrapPeers, seed, setup: "tailnet" });
   const { clock, network } = server;
   const tailnet: Tailnet = new Map();
   const goNaras = new Map<string, GoNara>();

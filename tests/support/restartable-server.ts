@@ -5,6 +5,7 @@
 import type { Plaza, PlazaLink } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { Nara } from "../../src/nara/nara.ts";
+import { labelOfName, privateAddressOf } from "../../src/relay/mesh/addresses.ts";
 import {
   openResidentState,
   type ResidentState,
@@ -14,6 +15,7 @@ import { tables } from "../../src/server/store/tables.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { withFaults } from "./faulty-store.ts";
 import { createNetwork, seedOf } from "./network.ts";
+import { createSimulatedRelay, type RelaySetup } from "./simulated-relay.ts";
 
 export const fourNames = ["alice", "bob", "carol", "dave"];
 
@@ -26,6 +28,7 @@ export interface ServerOptions {
    */
   readonly hasBootstrapPeers?: boolean;
   readonly isInCluster?: boolean;
+  readonly setup?: RelaySetup;
   /** Seeds the random number generators of all naras. */
   readonly seed?: string;
 }
@@ -42,11 +45,8 @@ export function createServer(options: ServerOptions = {}) {
       return { name, publicKey: encodeBase64(publicKey) };
     });
   const logged: string[] = [];
-  /**
-   * Returns a mesh address with a port, as a relay assigns. Go naras can send requests to such an
-   * address, but cannot ping it.
-   */
-  const addressOf = (name: string): string => `${name}.server.test:8080`;
+  const relay = createSimulatedRelay(network, options.setup ?? "default");
+  const addressOf = (name: string): string => privateAddressOf(labelOfName(name));
   const addresses = new Set(names.map(addressOf));
   let residentState: ResidentState | undefined;
   let residents: Nara[] = [];
@@ -72,6 +72,7 @@ export function createServer(options: ServerOptions = {}) {
     advanceWhile(Promise.all(residents.map((resident) => resident.stop())), 3000);
   const disconnect = (): Promise<void> => {
     isUp = false;
+    relay.stop();
     if (hasBootstrapPeers) broker.down();
     addresses.forEach(mesh.unplug);
     return advanceWhile(Promise.all(links.splice(0).map((link) => link.close())));
@@ -79,6 +80,7 @@ export function createServer(options: ServerOptions = {}) {
 
   return {
     network,
+    relay,
     clock,
     broker,
     crypto,
@@ -93,15 +95,15 @@ export function createServer(options: ServerOptions = {}) {
       residentState = openResidentState({ isInCluster, store, clock, log, residents: keys });
       isUp = true;
       broker.up();
+      relay.start();
       addresses.forEach(mesh.plugIn);
       residents = [];
       runs += 1;
       for (const name of names.slice(0, joining)) {
-        const resident = network.join(name, {
+        const resident = relay.join(name, {
           seed: `${name} ${souls}`,
           device: `${name} ${runs}${seed}`,
           plaza,
-          meshIp: addressOf(name),
           bootstrapPeers: hasBootstrapPeers ? keys : [],
           checkpointSchedule: "early",
           startsLater: true,
@@ -123,12 +125,9 @@ export function createServer(options: ServerOptions = {}) {
     openPage(name: string): Nara {
       addresses.add(addressOf(name));
       if (isUp) mesh.plugIn(addressOf(name));
-      return network.join(name, {
+      return relay.join(name, {
         device: `${name}${seed}`,
         plaza,
-        meshIp: addressOf(name),
-        // Like the real tunnel, the transport keeps its address while the relay is down.
-        wrapMesh: (transport) => ({ ...transport, address: () => addressOf(name) }),
         bootstrapPeers: hasBootstrapPeers ? keysOf("soul") : [],
       });
     },

@@ -25,7 +25,12 @@ test("two browsers with the same soul displace each other's tunnels at most abou
       send: (data: unknown) => {
         if (typeof data !== "string") return;
         opened += 1;
-        const welcome = { address: "relay.example:7500", village: 1, bootstrapPeers: [] };
+        const welcome = {
+          address: "alice@relay.example",
+          relay: { mesh: "public", outbound: "ok", inbound: "unknown" } as const,
+          village: 1,
+          bootstrapPeers: [],
+        };
         deliver(encodeWelcome({ ...welcome, sessionKey: new Uint8Array(32).fill(9) }));
         clock.after(100, () => {
           const closed = { code: 1008, reason: "opened again elsewhere" };

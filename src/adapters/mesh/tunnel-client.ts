@@ -7,8 +7,7 @@
  * contains the mesh address, the nara's village, and the list of bootstrap peers. Those are the
  * server's residents, which the nara trusts.
  *
- * A lost tunnel reconnects with exponential backoff. The relay reserves the address in the
- * meantime, for a limited time.
+ * A lost tunnel reconnects with exponential backoff. The nara keeps its address in the meantime.
  */
 
 import type { ServerApi } from "../../app/base/server-api.ts";
@@ -46,9 +45,11 @@ import {
   otherVersionReason,
   parseNameRefusal,
   parseOwnedName,
+  parseTunnelStatus,
   parseWelcome,
   respondToChallenge,
   type TunnelIdentity,
+  type TunnelStatus,
   tunnelProtocol,
   type VillagePreference,
   type Welcome,
@@ -98,7 +99,6 @@ export type TunnelCloseReason = "lost" | "busy" | "overloaded" | "rejected";
 const closeReasonByCode: Readonly<Record<number, TunnelCloseReason>> = {
   1013: "overloaded",
   1008: "rejected",
-  4503: "rejected",
 };
 
 export interface TunnelClientOptions {
@@ -159,7 +159,7 @@ export function createTunnelClient(
 ): TunnelClient & { readonly server: ServerApi } {
   const { clock, random } = settings;
   let tunnel: Tunnel | undefined;
-  let address: string | undefined;
+  let status: TunnelStatus | undefined;
   let village = 0;
   let bootstrapPeers: readonly BootstrapPeer[] = [];
   /** The addresses in the welcome, by name. Each saves one look-up, and later ones ask the relay. */
@@ -200,10 +200,14 @@ export function createTunnelClient(
         tunnel = opened;
         ({ village, bootstrapPeers } = welcome);
         welcomeHints = new Map(welcome.hints?.map((hint) => [hint.name, hint]));
-        address = welcome.address || undefined;
+        status = welcome;
         lastError = undefined;
         lastCloseReason = "lost";
         api.onOpen(opened, welcome.sessionKey);
+        changes.notify();
+      },
+      onStatus: (next) => {
+        status = next;
         changes.notify();
       },
       onClosed: (reason, code = 0) => {
@@ -257,7 +261,8 @@ export function createTunnelClient(
     village: () => village || firstVillage,
     bootstrapPeers: () => bootstrapPeers,
     serve: (handler) => serving.serve(limitInFlight(handler)),
-    address: () => address,
+    address: () => status?.address || undefined,
+    relayStatus: () => tunnel && status?.relay,
     unreachableReason: () => lastError,
     isDisplaced: () => lastError === displacedReason,
     isErased: () => lastError === erasedReason,
@@ -285,6 +290,7 @@ interface TunnelAttempt {
   readonly villagePreference: VillagePreference | undefined;
   readonly serve: SendRequest;
   onOpen(tunnel: Tunnel, welcome: Welcome): void;
+  onStatus(status: TunnelStatus): void;
   /**
    * Called exactly once.
    * @param code the WebSocket close code, if the relay sent one
@@ -354,8 +360,12 @@ function openTunnel(
       step = "welcome";
       return socket.send(response.value);
     }
+    if (step === "open") {
+      const status = parseTunnelStatus(text);
+      return status ? attempt.onStatus(status) : close("the relay sent an invalid status");
+    }
     const welcome = parseWelcome(text);
-    if (step !== "welcome" || !welcome.ok) return close("the relay sent an invalid welcome");
+    if (!welcome.ok) return close("the relay sent an invalid welcome");
     onWelcome(welcome.value);
   };
   socket.addEventListener("message", ({ data }: MessageEvent<unknown>) => {

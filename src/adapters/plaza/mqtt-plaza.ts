@@ -334,16 +334,25 @@ export function describeMqttError(error: unknown, { unreachable }: Texts = engli
  * @param address the broker's URL, without credentials
  */
 export function describeNodeSocketError(error: unknown, address: string): string {
-  const { code } = readErrorFields(error);
+  const { code, message = "" } = readErrorFields(error);
   if (typeof code === "string") {
     const known = networkReasons[code];
     if (known !== undefined) return `${known} ${address}`;
-    if (/CERT|SELF_SIGNED|ISSUER|ALTNAME|^ERR_TLS/.test(code)) {
-      return `the certificate of ${address} is not valid (${code})`;
-    }
+    // An alert comes from the other side (RFC 8446 §6). During a write, Node reports it as EPROTO.
+    if (/^ERR_SSL_.*ALERT_/.test(code) || /SSL routines.* alert /.test(message))
+      return `the broker at ${address} refused our TLS handshake (${code}). If it requires a client certificate, ask its owner for a password instead`;
+    if (/CERT|SELF_SIGNED|ISSUER|ALTNAME|UNABLE_TO_VERIFY|^ERR_TLS/.test(code))
+      return `nara-tab refused the certificate of ${address} (${code}). ${certificateRemedy(code)}, or skip the check with --plaza-insecure, as Go naras do`;
     if (code === "EPROTO" || code.startsWith("ERR_SSL")) return `${address} does not support TLS`;
   }
   return describeMqttError(error);
+}
+
+function certificateRemedy(code: string): string {
+  if (code.includes("ALTNAME")) return "Use the host name that the certificate is for";
+  if (/EXPIRED|NOT_YET_VALID/.test(code))
+    return "Check this machine's clock, have the certificate renewed";
+  return "Name the PEM file of its CA in NODE_EXTRA_CA_CERTS";
 }
 
 /** Returns the message for a WebSocket upgrade that failed with this HTTP status. */

@@ -11,6 +11,13 @@ const defaultPorts: Readonly<Record<PlazaScheme, number>> = {
   wss: 443,
 };
 
+/** The spellings of the reference's `-mqtt-host`. */
+const aliases: Readonly<Record<string, string>> = {
+  "tcp:": "mqtt:",
+  "tls:": "mqtts:",
+  "ssl:": "mqtts:",
+};
+
 /** A parsed broker URL. */
 export interface PlazaUrl {
   readonly scheme: PlazaScheme;
@@ -38,7 +45,8 @@ export function parsePlazaUrl(
 ): Result<PlazaUrl> {
   const prefixes = schemes.map((scheme) => `${scheme}://`).join(" or ");
   const parsed = parseUrlWithCredentials(text);
-  const scheme = schemes.find((name) => parsed?.url.protocol === `${name}:`);
+  const protocol = parsed && (aliases[parsed.url.protocol] ?? parsed.url.protocol);
+  const scheme = schemes.find((name) => protocol === `${name}:`);
   if (parsed === undefined || scheme === undefined)
     return err(`the address must begin with ${prefixes}, followed by HOST or HOST:PORT`);
   const { url, user, password } = parsed;

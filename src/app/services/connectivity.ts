@@ -3,6 +3,7 @@
  * currently unavailable.
  */
 
+import type { RelayStatus } from "../../nara/base/ports.ts";
 import type { TransportChoice, TransportMode } from "../../nara/mesh/transport-mode.ts";
 import { reachableNeighbours } from "../../nara/neighbours/neighbour.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
@@ -12,8 +13,10 @@ import { presenceService } from "../../nara/services/presence/presence.ts";
 
 /** The state of the mesh connection. */
 export interface MeshView {
-  /** This nara's mesh address, as announced in its hey_there. Undefined if it has none. */
+  /** This nara's mesh address, which may be private. Undefined if it has none. */
   readonly address: string | undefined;
+  /** How the relay is connected to outside naras. Undefined without a connection to it. */
+  readonly relay?: RelayStatus | undefined;
   /**
    * The number of this nara's village on its server. It is 1 until the nara first gets an address.
    */
@@ -27,7 +30,7 @@ export interface MeshView {
   readonly mode: TransportMode;
   /** The features that are unavailable because of the transport mode or a missing address. */
   readonly missing: readonly MeshAbility[];
-  /** The number of online neighbours that this nara can call. */
+  /** The number of online neighbours for which this nara has a usable address. */
   readonly peers: number;
   readonly zines: ZineCounts;
   /** The progress of fetching missed events from neighbours, or null if no recovery is running. */
@@ -77,6 +80,7 @@ export const connectivityService = builtInService({
 
     const view = (): MeshView => ({
       address: mesh.address(),
+      relay: mesh.relayStatus?.(),
       village: mesh.village(),
       error: errorText(),
       chosen: transport.chosen(),

@@ -27,7 +27,17 @@ export const mesh = {
   introduction:
     "Peer-to-peer connections for zines, event sync and postcards. A relay accepts incoming requests for a nara in a browser.",
   address: "Address",
-  peers: "Reachable peers",
+  states: {
+    private: "The mesh is private. Outside naras, such as Go naras, meet yours only on the plaza.",
+    public: "Your nara announces its address to outside naras, such as Go naras.",
+    withdrawn:
+      "The connection to outside naras is failing, so your nara has withdrawn its public address. It still reaches the naras of this server.",
+  },
+  broker: "The broker returns our messages",
+  outbound: "Outside naras answer us",
+  inbound: "Outside naras call us",
+  health: { ok: "Yes", failing: "No", unknown: "Not known yet" },
+  peers: "Peers with an address",
   zinesSent: "Zines sent",
   zinesReceived: "Zines received",
   missing: {
@@ -58,6 +68,7 @@ export const privacy = {
     meaning: "Anyone can see who it knows and what it remembers",
   },
   notOpenYet: "The web API will be available once your nara has a mesh address.",
+  onlyInFirstVillage: "Available only in the server's first village.",
   openAt: <Part>(url: Part) => ["Available at ", url],
 };
 

@@ -26,7 +26,18 @@ export const mesh: typeof english.mesh = {
   introduction:
     "Conexiones directas para fanzines, eventos y postales. Un relay recibe las peticiones dirigidas a un nara en un navegador.",
   address: "Dirección",
-  peers: "Naras accesibles",
+  states: {
+    private:
+      "La malla es privada. Los naras externos, como los de Go, solo ven al tuyo en la plaza.",
+    public: "Tu nara anuncia su dirección a los naras externos, como los de Go.",
+    withdrawn:
+      "La conexión con los naras externos falla, así que tu nara ha retirado su dirección pública. Sigue llegando a los naras de este servidor.",
+  },
+  broker: "El broker devuelve nuestros mensajes",
+  outbound: "Los naras externos nos responden",
+  inbound: "Los naras externos nos llaman",
+  health: { ok: "Sí", failing: "No", unknown: "Aún no se sabe" },
+  peers: "Naras con dirección",
   zinesSent: "Fanzines enviados",
   zinesReceived: "Fanzines recibidos",
   missing: {
@@ -57,6 +68,7 @@ export const privacy: typeof english.privacy = {
     meaning: "Cualquiera puede ver a quién conoce y qué recuerda",
   },
   notOpenYet: "La API web estará disponible cuando tu nara tenga dirección en la malla.",
+  onlyInFirstVillage: "Solo está disponible en la primera aldea del servidor.",
   openAt: (url) => ["Disponible en ", url],
 };
 

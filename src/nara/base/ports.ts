@@ -362,6 +362,21 @@ export interface BootstrapPeer {
 /** Maximum number of bootstrap peers that a relay announces. */
 export const maxBootstrapPeers = 8;
 
+/** What is known about a round trip. Without recent evidence either way, it is `unknown`. */
+export type Health = "unknown" | "ok" | "failing";
+
+/** How a relay is connected to outside naras, which are those of other servers and Go naras. */
+export interface RelayStatus {
+  /** Its naras announce their addresses only while the mesh is `public`. */
+  readonly mesh: "private" | "public" | "withdrawn";
+  /** Whether its messages come back from the external broker. Absent with the built-in broker. */
+  readonly broker?: Health | undefined;
+  /** Whether outside naras respond to its requests. */
+  readonly outbound: Health;
+  /** Whether outside naras send requests to its naras. */
+  readonly inbound: Health;
+}
+
 /**
  * Carries HTTP between a nara and its peers: in memory, through a relay's tunnel, or over the
  * nara's own socket (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
@@ -380,6 +395,8 @@ export interface MeshTransport {
    * there is no relay.
    */
   readonly village?: () => number;
+  /** Returns the relay's status, or undefined without a connection. Absent if there is no tunnel. */
+  readonly relayStatus?: () => RelayStatus | undefined;
   /** Returns this nara's bootstrap peers. Absent if it has none. */
   readonly bootstrapPeers?: () => readonly BootstrapPeer[];
   /**
@@ -417,8 +434,8 @@ export interface MeshTransport {
   /** Returns a human-readable reason why peers cannot reach this nara, or undefined if they can. */
   unreachableReason(): string | undefined;
   /**
-   * Calls `listener` whenever `address`, `unreachableReason`, `village` or `bootstrapPeers`
-   * changes, until the returned function is called.
+   * Calls `listener` whenever `address`, `unreachableReason`, `village`, `relayStatus` or
+   * `bootstrapPeers` changes, until the returned function is called.
    */
   onChange(listener: () => void): () => void;
 }

@@ -20,7 +20,7 @@ export interface Mesh {
   readonly client: MeshClient;
   /** The addresses of other naras. */
   readonly peers: PeerRegistry;
-  /** In a private mesh, adds the address of a peer to `peers`. Otherwise does nothing. */
+  /** Adds the private address of a peer on this nara's server to `peers`, if it has no other. */
   locate(name: string): Promise<void>;
   /** Looks up a nara's key over the mesh, and resolves with whether that succeeded. */
   resolveKey(name: string, candidate?: MeshHint): Promise<boolean>;
@@ -30,6 +30,7 @@ export interface Mesh {
   /** See `MeshTransport`. */
   readonly setLastWill: MeshTransport["setLastWill"];
   readonly findOwners: MeshTransport["findOwners"];
+  readonly relayStatus: MeshTransport["relayStatus"];
   /** Returns the number of this nara's village on its server; 1 if there is no relay. */
   village(): number;
   /** Returns the address at which peers reach this nara (`MeshIP`), if it has one. */
@@ -75,6 +76,7 @@ export function createMesh(deps: MeshDeps): Mesh {
     bootstrapPeers: transport.bootstrapPeers ?? (() => []),
     setLastWill: transport.setLastWill,
     findOwners: transport.findOwners,
+    relayStatus: transport.relayStatus,
     village: transport.village ?? (() => 1),
     address: transport.address,
     announcedAddress: () =>

@@ -15,8 +15,8 @@ import { isPrivateAddress } from "./wire/protocol.ts";
 /** The mesh addresses of other naras, both proven and hinted. */
 export interface PeerRegistry {
   /**
-   * Sets the proven address of a peer. A missing or empty `meshIp` removes it, unless it is
-   * private, and therefore never announced.
+   * Sets the proven address of a peer. A missing or empty `meshIp` removes it. A private address is
+   * never announced, so it yields only to another address that this nara can use.
    */
   setProven(name: string, meshIp: string | undefined): void;
   /** Records an address that a third party has reported, replacing any earlier hint. */
@@ -32,6 +32,7 @@ export interface PeerRegistry {
   countMiss(name: string, meshIp: string): void;
   /** Returns the addresses to try, the proven address first. */
   addressesOf(name: string): readonly string[];
+  /** Returns whether the peer has a proven address that this nara can use. */
   isProven(name: string): boolean;
   forget(name: string): void;
   readonly size: number;
@@ -69,11 +70,13 @@ export function createPeerRegistry(
   };
 
   const peerOf = (name: string): Peer => peers.get(name) ?? { misses: 0 };
+  const isUsable = (address: string | undefined): address is string =>
+    address !== undefined && (isPrivateAddress(address) || !isPrivateAddress(ownAddress()));
 
   return {
     setProven(name, meshIp) {
       const proven = meshIp || undefined;
-      if (proven === undefined && isPrivateAddress(peerOf(name).proven)) return;
+      if (isPrivateAddress(peerOf(name).proven) && !isUsable(proven)) return;
       if (proven !== undefined && proven.length > maxFieldBytes) return;
       const { hinted, misses } = peerOf(name);
       store(name, { proven, hinted: hinted === proven ? undefined : hinted, misses });
@@ -95,10 +98,9 @@ export function createPeerRegistry(
     },
     addressesOf(name) {
       const { proven, hinted } = peerOf(name);
-      const known = [proven, hinted].filter((address) => address !== undefined);
-      return isPrivateAddress(ownAddress()) ? known.filter(isPrivateAddress) : known;
+      return [proven, hinted].filter(isUsable);
     },
-    isProven: (name) => peerOf(name).proven !== undefined,
+    isProven: (name) => isUsable(peerOf(name).proven),
     forget: (name) => peers.delete(name),
     get size() {
       return peers.size;

@@ -110,9 +110,13 @@ export function createNetworkState(
 
   const timeoutMsFor = (name: string): number => {
     if (ports.mesh.address() === undefined) return silenceTimeoutMs.unreachable;
-    const modes = [settings.transport.mode(), neighbourStore.get(name)?.status.transportMode];
+    const neighbour = neighbourStore.get(name);
+    const modes = [settings.transport.mode(), neighbour?.status.transportMode];
     if (modes.includes("gossip")) return silenceTimeoutMs.gossipOnly;
-    return canReach({ keyring, mesh: { peers } }, name)
+    // After a restart, some residents learn a peer's address before its first message, and others
+    // after it. They must all judge the silence before that message alike.
+    const isUnheard = neighbour !== undefined && neighbour.life.online === undefined;
+    return isUnheard || canReach({ keyring, mesh: { peers } }, name)
       ? silenceTimeoutMs.reachable
       : silenceTimeoutMs.unreachable;
   };

@@ -19,11 +19,6 @@ export const closeCode = {
   policy: 1008,
   restart: 1012,
   tryLater: 1013,
-  /**
-   * Application-specific: the server has no mesh address for the nara. The nara can still use the
-   * plaza.
-   */
-  noAddress: 4503,
 } as const;
 
 export interface Connection {

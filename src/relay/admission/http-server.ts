@@ -32,7 +32,7 @@ export interface HttpExchange {
 
 export interface HttpServerDeps {
   readonly clientIps: ClientIps;
-  readonly maxBodyBytes: number;
+  maxBodyBytes(request: IncomingMessage): number;
   /** If set, the server uses HTTPS. */
   readonly tls?: SecureContextOptions | undefined;
   validate(request: IncomingMessage): AccessError | undefined;
@@ -90,7 +90,7 @@ export function createHttpServer(deps: HttpServerDeps): Server {
     if (limit !== undefined) return rejectRequest(response, 429, limit);
     const error = deps.validate(request);
     if (error !== undefined) return rejectRequest(response, error.status, error.message);
-    readBody(response, deps.maxBodyBytes, holdUntilClosed(clientIp, response), (body) => {
+    readBody(response, deps.maxBodyBytes(request), holdUntilClosed(clientIp, response), (body) => {
       const scheduleHandler = (): void =>
         scheduleWhileOpen(clientIp, socket, () =>
           deps.handle({ request, response, body, clientIp }),
@@ -215,8 +215,8 @@ export interface ListenOptions {
   readonly host: string;
   /** 0 selects any free port. */
   readonly port: number;
-  /** The command-line option to suggest if the port cannot be opened. */
-  readonly optionToChange: string;
+  /** The command-line option to suggest if the port cannot be opened, if another port will do. */
+  readonly optionToChange: string | undefined;
 }
 
 /** Starts listening. Resolves with the port, or with an error message for the operator. */
@@ -247,11 +247,12 @@ function listenErrorText(
   error: NodeJS.ErrnoException,
   { host, port, optionToChange }: ListenOptions,
 ): string {
+  const remedy = optionToChange && `choose another with ${optionToChange}`;
   switch (error.code) {
     case "EADDRINUSE":
-      return `port ${port} on ${host} is already in use: choose another with ${optionToChange}`;
+      return `port ${port} on ${host} is already in use: ${remedy ?? "stop the program that uses it"}`;
     case "EACCES":
-      return `permission denied for port ${port}: choose another with ${optionToChange}`;
+      return `permission denied for port ${port}: ${remedy ?? "use a port above 1023"}`;
     case "EADDRNOTAVAIL":
     case "ENOTFOUND":
     case "EAI_AGAIN":

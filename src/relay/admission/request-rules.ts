@@ -40,10 +40,6 @@ export interface RequestRules {
    */
   validatePageRequest(headers: IncomingHttpHeaders): AccessError | undefined;
   /**
-   * Validates only `Origin` and `Sec-Fetch-Site`, for callers that validate `Host` themselves.
-   */
-  validateCrossSite(headers: IncomingHttpHeaders): AccessError | undefined;
-  /**
    * Returns the `host:port` that a nara has connected to. The nara signs this value to
    * authenticate its WebSocket. The host must belong to this server, unless the server does not
    * know its own address. Otherwise a malicious server could obtain a signature from one of its
@@ -152,7 +148,6 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
       counted(validateHost(headers) ?? validateCrossSite(headers)),
     validatePageRequest: (headers: IncomingHttpHeaders) =>
       counted(validateHost(headers, true) ?? validateOrigin(headers)),
-    validateCrossSite: (headers: IncomingHttpHeaders) => counted(validateCrossSite(headers)),
     requestedHost: ({
       host = "",
       origin = "",
@@ -256,8 +251,10 @@ const thisMachine: MachineNames = {
 };
 
 /** Returns the addresses of all of this machine's network interfaces. */
-export const interfaceAddresses = (): readonly NetworkInterfaceInfo[] =>
-  Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
+export const interfaceAddresses = (): readonly (NetworkInterfaceInfo & { name: string })[] =>
+  Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) =>
+    addresses.map((address) => ({ ...address, name })),
+  );
 
 const normaliseHost = (host: string): string | undefined =>
   parseHost(isIP(host) === 6 ? `[${host}]` : host)?.host;

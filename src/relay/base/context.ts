@@ -39,11 +39,10 @@ export function createRelayContext(log: Log, clock: Clock = createSystemClock())
 }
 
 /**
- * Creates a system clock whose `close` cancels all pending timers and ignores new ones, so that a
+ * Creates a clock whose `close` cancels all pending timers and ignores new ones, so that a
  * stopped server does not keep the process alive. Unlike `scopeClock`, it catches no exceptions.
  */
-export function createClosableClock(): Clock & { close(): void } {
-  const clock = createSystemClock();
+export function createClosableClock(clock: Clock = createSystemClock()): Clock & { close(): void } {
   const pending = new Set<Cancel>();
   let isClosed = false;
   return {

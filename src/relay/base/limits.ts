@@ -30,7 +30,7 @@ export const limits = {
     cpuMs: { perSecond: 300, burst: 600 },
     /** CPU time for handling HTTP, mesh and API requests. Above it, the client IP's further requests are delayed. */
     handlerMs: { perSecond: 400, burst: 3000 },
-    /** Maximum share of each shared pool: mesh addresses, plaza connections, link codes, `--max-users` and in-memory tables. */
+    /** Maximum share of each shared pool: plaza connections, link codes, `--max-users` and in-memory tables. */
     share: 0.75,
     /** Slots of each pool that a client IP may hold even if they exceed its share. */
     minSlots: 16,
@@ -45,6 +45,8 @@ export const limits = {
     tlsHandshake: 10,
     /** Verifying a signature, for a tunnel handshake or a last will. */
     proof: 20,
+    /** Checking the sender of a plaza message in the first village. */
+    statement: 3,
     /** A look-up of naras or of a stored secret, or the first request to an external address. */
     lookUp: 20,
     /** One attempt to send a push notification, charged to the sender of the mail. */
@@ -77,7 +79,7 @@ export const limits = {
     maxMemoryBytes: 640 * mb,
     /** Entries in each in-memory cache, such as those of idle client IPs and of announced naras. */
     cacheEntries: 20_000,
-    /** Rate limit for the hey_there messages whose signature the relay verifies. */
+    /** Rate limit for the presence messages whose signature the relay verifies. */
     heyTheres: { perSecond: 200, burst: 2000 },
     /** Rate limit for log warnings that clients can trigger. */
     warnings: { perSecond: 0.1, burst: 20 },

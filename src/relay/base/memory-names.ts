@@ -61,6 +61,8 @@ export function createMemoryNames(
       if (ageOf(reservation) >= dayMs) reserve(nara, payer);
       return "granted";
     },
+    transfer: async (fromKey, nara) =>
+      reservations.peek(nara.name)?.publicKey === fromKey && reserve(nara, "server") === "granted",
     ownerOf: async (name) => reservations.peek(name)?.publicKey,
   };
 }

@@ -47,6 +47,8 @@ export interface NameRegistry {
    * @param payer `"server"` for residents, which neither a quota nor the capacity keeps out
    */
   claim(nara: NameOwner, payer: NameQuota | "server"): Promise<ClaimResult>;
+  /** Gives a name to `nara` if `fromKey` still owns it, and resolves with whether it did. */
+  transfer(fromKey: string, nara: NameOwner): Promise<boolean>;
   /** Returns the owner's key, or undefined if the name is free. Rejects if it cannot tell. */
   ownerOf(name: string): Promise<string | undefined>;
 }

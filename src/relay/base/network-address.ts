@@ -5,7 +5,6 @@
 import { isIP } from "node:net";
 import type { IPv4, IPv6 } from "ipaddr.js";
 import { ipaddr } from "../../adapters/commonjs.ts";
-import { meshUrl } from "../../nara/mesh/wire/protocol.ts";
 
 type IpAddress = IPv4 | IPv6;
 
@@ -45,6 +44,8 @@ export const privateRanges = parseIpRanges(
   "169.254.0.0/16",
   "fc00::/7",
 );
+/** The range from which a tailnet assigns IPv4 addresses. */
+export const tailnetRanges = parseIpRanges("100.64.0.0/10");
 const globalRanges = parseIpRanges("0.0.0.0/0", "2000::/3");
 
 /** Returns whether an address is globally routable: in none of IANA's special-purpose ranges. */
@@ -105,10 +106,6 @@ export function parseAuthority(
   if (port === 0) return undefined;
   return { host: hostOfUrl(url), port, text: `${url.hostname}:${port}` };
 }
-
-/** Returns the host and port of the mesh address that a nara announces in its `MeshIP` field. */
-export const authorityOfMeshIp = (meshIp: string): Authority | undefined =>
-  parseAuthority(meshUrl(meshIp).replace(/^http:\/\//, ""));
 
 /**
  * Returns the host name of a URL in the form that sockets need: IPv6 addresses without brackets.

@@ -1,234 +1,78 @@
 /**
- * Allocates mesh addresses, at which the relay accepts HTTP requests on behalf of its naras
- * (docs/reference/server.md, The mesh). In the first two modes, any nara can reach these addresses,
- * including Go naras.
+ * Mesh addresses (docs/reference/server.md, The mesh). All naras of a relay share one host and
+ * port, so an address has the form `LABEL@HOST`. A Go nara builds a URL from it, and sends the label
+ * as the user name of Basic authorization. The label only routes a request, and is no credential.
  *
- * | mode | example address | listeners |
+ * | address | example | reachable by |
  * |---|---|---|
- * | ports | `relay.example:7512` | One port per nara |
- * | hosts | `alice.relay.example` | One shared port, routed by the `Host` header |
- * | inside | `alice.nara-tab.invalid:7433` | None. Only naras of this server or cluster can reach the address |
- * | private | `alice.private-mesh.invalid:7433` | None. Like `inside`, but naras do not announce the address |
- *
- * The relay is the server's reverse proxy for naras in browsers, and a tunnel is a nara's WebSocket
- * connection to the relay. Go naras are naras that run the reference implementation.
+ * | private | `alice@private-mesh.invalid` | The naras of the same village, on any server of the cluster |
+ * | public | `alice@100.64.0.8` | Outside naras too. It exists only in the first village |
  */
-import type { Server } from "node:http";
-import type { Cancel, Clock } from "../../nara/base/ports.ts";
-import { err, ok, type Result } from "../../nara/base/result.ts";
-import { hash64 } from "../../nara/codec/hash-id.ts";
-import { utf8 } from "../../nara/codec/utf8.ts";
-import { isValidOwnName } from "../../nara/identity/names.ts";
-import { meshPort } from "../../nara/mesh/wire/protocol.ts";
-import { type ClientIp, limitMessages } from "../admission/client-ips.ts";
-import { closeCode } from "../admission/connection.ts";
-import { listenOn } from "../admission/http-server.ts";
-import { addressReservationMs } from "../tunnel/handshake.ts";
+import { hashId } from "../../nara/codec/hash-id.ts";
+import { meshPort, privateHost } from "../../nara/mesh/wire/protocol.ts";
+import { type Authority, parseAuthority, scopeOf } from "../base/network-address.ts";
 
-export type Addressing =
-  | { readonly mode: "ports"; readonly range: PortRange }
-  | { readonly mode: "hosts"; readonly domain: string; readonly port: number }
-  | { readonly mode: "inside" }
-  | { readonly mode: "private" };
-
-/** The WebSocket close code and reason with which a tunnel is rejected or closed. */
-export type TunnelError = readonly [code: number, reason: string];
-
-export interface MeshAddresses {
-  /**
-   * Allocates an address, preferring the one that the nara had before. Must not be called
-   * concurrently for the same name.
-   */
-  take(name: string, clientIp: ClientIp): Promise<Result<string, TunnelError>>;
-  /** Marks the address of a disconnected nara as reusable. */
-  release(name: string): void;
-  /** Returns the name of the nara that has, or recently had, an address. The port is optional. */
-  nameAt(authority: string): string | undefined;
-  /** Returns the form of an address on which all relays of a cluster agree. */
-  canonical(authority: string): string;
-  count(): number;
-  /** Closes all listeners. */
-  stop(): void;
-}
-
-/** The `.invalid` TLD never resolves (RFC 6761 §6.4), so requests from outside fail immediately. */
-export const insideDomain = "nara-tab.invalid";
-
-/**
- * Creates the allocator for the modes `hosts`, `inside` and `private`.
- *
- * @param listener the shared HTTP server in `hosts` mode. It starts listening when the first
- *   address is allocated. If that fails, the next allocation retries
- */
-export function createHostAddresses(
-  domain: string,
-  port: number,
-  listener?: { readonly host: string; readonly server: Server },
-): MeshAddresses {
-  const names = new Set<string>();
-  let listening: Promise<Result<number>> | undefined;
-  return {
-    async take(name) {
-      if (!isValidOwnName(name)) {
-        const reason = `${name} is not a valid DNS label: only a-z, 0-9 and - are allowed`;
-        return err([closeCode.policy, reason]);
-      }
-      if (listener !== undefined) {
-        listening ??= listenOn(listener.server, {
-          ...listener,
-          port,
-          optionToChange: "--mesh-port",
-        });
-        const opened = await listening;
-        if (!opened.ok) listening = undefined;
-        if (!opened.ok) return err([closeCode.noAddress, opened.error]);
-      }
-      names.add(name);
-      // Omit the default port, because Go naras append `:7433` to every address that they ping,
-      // even if it already has a port.
-      const isPortImplied = listener !== undefined && port === meshPort;
-      return ok(isPortImplied ? `${name}.${domain}` : `${name}.${domain}:${port}`);
-    },
-    release: (name) => void names.delete(name),
-    nameAt(authority) {
-      const [, name, host, givenPort = port] =
-        /^([^.]+)\.([^:]+)(?::(\d+))?$/.exec(authority) ?? [];
-      return host === domain && Number(givenPort) === port ? name : undefined;
-    },
-    // Strip the port, because the servers behind one domain may listen on different ports.
-    canonical(authority) {
-      const [host = ""] = authority.toLowerCase().split(":");
-      return host.endsWith(`.${domain}`) ? host : authority;
-    },
-    count: () => names.size,
-    stop: () => void listener?.server.close(),
-  };
-}
-
-export interface PortRange {
-  readonly first: number;
-  readonly last: number;
-}
-
-interface PortAddressesOptions {
-  readonly range: PortRange;
-  /** The bind address. */
+/** Where outside naras reach this relay. */
+export interface PublicEndpoint {
+  /** An IPv4 address or a DNS name, in lower case. */
   readonly host: string;
-  /** The public host name of this machine, which appears in the allocated addresses. */
-  readonly announcedHost: string;
-  readonly clock: Pick<Clock, "after">;
-  /** Creates the listener for one nara. */
-  createServer(name: string): Server;
-}
-
-interface PortReservation {
   readonly port: number;
-  /** Undefined while the listener is closed. */
-  server?: Server | undefined;
-  /**
-   * A clean-up function. While the nara is connected, it releases the quota slot of the nara's
-   * client IP. After the nara has disconnected, it cancels the timer that closes the listener.
-   */
-  end: Cancel;
 }
 
-const optionToChange = "--mesh-ports";
+/** A parsed mesh address. Egress rules see only its authority. */
+export interface MeshAddress {
+  /** Undefined for a nara that has a host of its own, such as a Go nara. */
+  readonly label: string | undefined;
+  readonly authority: Authority;
+  /** The normalised address, with its port. */
+  readonly text: string;
+}
 
 /**
- * Creates the allocator for the mode `ports`, in which each nara has its own port and listener.
- * After a nara disconnects, its listener closes after a grace period, but its port stays reserved
- * until the range has no unused port left.
+ * Returns the label of a nara: its name if that is safe in any part of a URL, and otherwise a hash.
+ * Only a hash contains `_`, so no name can take the label of another.
  */
-export function createPortAddresses(options: PortAddressesOptions): MeshAddresses {
-  const { range, host, announcedHost, clock, createServer } = options;
-  const portCount = range.last - range.first + 1;
-  const heldPorts = new Map<string, PortReservation>();
-  const usedPorts = new Set<number>();
-  /** The names of disconnected naras that still have a reserved port, in order of disconnection. */
-  const disconnected = new Set<string>();
-  /** Maps the address of each open listener to the name of its nara. */
-  const names = new Map<string, string>();
-  let isStopped = false;
+export const labelOfName = (name: string): string =>
+  /^[a-z0-9-]+$/.test(name) ? name : `_${hashId(name)}`;
 
-  const authoritiesOf = ({ port }: PortReservation): readonly string[] => [
-    `${announcedHost.toLowerCase()}:${port}`,
-    `${host}:${port}`,
-  ];
-  const closeListener = (held: PortReservation): void => {
-    for (const authority of authoritiesOf(held)) names.delete(authority);
-    held.server?.close();
-    held.server = undefined;
-  };
-  const forget = (name: string): void => {
-    const held = heldPorts.get(name);
-    if (held === undefined) return;
-    held.end();
-    closeListener(held);
-    heldPorts.delete(name);
-    usedPorts.delete(held.port);
-    disconnected.delete(name);
-  };
-  /**
-   * Finds a free port by linear probing from a hash of the name, so most naras get the same port
-   * again after a server restart. If none is free, evicts the nara that has been disconnected
-   * longest.
-   */
-  const allocatePort = (name: string, failed: ReadonlySet<number>): PortReservation | undefined => {
-    const offset = Number(hash64(utf8(name)) % BigInt(portCount));
-    for (let step = 0; step < portCount; step++) {
-      const port = range.first + ((offset + step) % portCount);
-      if (!usedPorts.has(port) && !failed.has(port)) return { port, end: () => {} };
-    }
-    const [oldest] = disconnected;
-    if (oldest === undefined) return undefined;
-    forget(oldest);
-    return allocatePort(name, failed);
-  };
-  const listen = async (name: string, held: PortReservation): Promise<boolean> => {
-    if (held.server !== undefined) return true;
-    held.server = createServer(name);
-    const opened = await listenOn(held.server, { host, port: held.port, optionToChange });
-    if (!opened.ok || isStopped) return false;
-    for (const authority of authoritiesOf(held)) names.set(authority, name);
-    return true;
-  };
+export const isLabel = (text: string): boolean => /^[\w-]{1,63}$/.test(text);
 
-  return {
-    async take(name, clientIp) {
-      const releaseSlot = clientIp.acquireSlot("mesh addresses", portCount);
-      if (releaseSlot === undefined) return err([closeCode.noAddress, limitMessages.slots]);
-      /** Ports on which listening failed, for example because another program uses them. */
-      const failed = new Set<number>();
-      while (!isStopped) {
-        const held = heldPorts.get(name) ?? allocatePort(name, failed);
-        if (held === undefined) break;
-        held.end();
-        disconnected.delete(name);
-        heldPorts.set(name, held);
-        usedPorts.add(held.port);
-        if (await listen(name, held)) {
-          held.end = releaseSlot;
-          return ok(`${announcedHost}:${held.port}`);
-        }
-        failed.add(held.port);
-        forget(name);
-      }
-      releaseSlot();
-      return err([closeCode.noAddress, `no mesh address is available: extend ${optionToChange}`]);
-    },
-    release(name) {
-      const held = heldPorts.get(name);
-      if (held === undefined) return;
-      held.end();
-      held.end = clock.after(addressReservationMs, () => closeListener(held));
-      disconnected.add(name);
-    },
-    nameAt: (authority) => names.get(authority),
-    canonical: (authority) => authority,
-    count: () => new Set(names.values()).size,
-    stop() {
-      isStopped = true;
-      for (const { server } of heldPorts.values()) server?.close();
-    },
-  };
+export const privateAddressOf = (label: string): string => `${label}@${privateHost}`;
+
+/** The default port is omitted, because Go naras append it to every address that they ping. */
+export const publicAddressOf = (label: string, { host, port }: PublicEndpoint): string =>
+  port === meshPort ? `${label}@${host}` : `${label}@${host}:${port}`;
+
+/** Parses `[LABEL@]HOST[:PORT]`. Returns undefined if the address is empty or invalid. */
+export function parseMeshAddress(text: string): MeshAddress | undefined {
+  const [, label, host = ""] = /^(?:([^@]*)@)?([^@]+)$/.exec(text) ?? [];
+  const authority = parseAuthority(host.includes(":") ? host : `${host}:${meshPort}`);
+  if (authority === undefined || (label !== undefined && !isLabel(label))) return undefined;
+  return { label, authority, text: label ? `${label}@${authority.text}` : authority.text };
+}
+
+/** Returns whether an address is private, or leads to this relay's own listener. */
+export const isOwnAddress = (
+  { authority }: MeshAddress,
+  own: PublicEndpoint | undefined,
+): boolean =>
+  authority.host === privateHost || (authority.host === own?.host && authority.port === own.port);
+
+/** Returns the `Authorization` header that carries a label (RFC 7617). */
+export const authorizationOf = (label: string): string => `Basic ${btoa(`${label}:`)}`;
+
+/** Returns the user name in an `Authorization` header, or "" if it has none. */
+export function userOfAuthorization(header = ""): string {
+  const [, credentials = ""] = /^basic +(\S+)$/i.exec(header) ?? [];
+  return Buffer.from(credentials, "base64").toString("latin1").split(":", 1)[0] ?? "";
+}
+
+export const isLoopbackHost = (host: string): boolean =>
+  /(^|\.)localhost$/.test(host) || scopeOf(host) === "loopback";
+
+/** Returns a sentence for each way in which an endpoint can harm Go naras. */
+export function warningsAboutEndpoint({ host, port }: PublicEndpoint): readonly string[] {
+  const loopback = `--mesh-host ${host} works only for naras on this machine. Go naras elsewhere lose their pings and postcards there.`;
+  const otherPort = `Go naras cannot ping --mesh-port ${port}, and stop pinging each other while they try. Among them, use port ${meshPort}.`;
+  return [...(isLoopbackHost(host) ? [loopback] : []), ...(port === meshPort ? [] : [otherPort])];
 }

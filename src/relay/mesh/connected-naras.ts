@@ -9,15 +9,28 @@
  * connection to the relay.
  */
 
-import type { Cancel, MeshHint } from "../../nara/base/ports.ts";
+import type { Cancel, MeshHint, RelayStatus } from "../../nara/base/ports.ts";
 import { err } from "../../nara/base/result.ts";
 import type { ClientIp } from "../admission/client-ips.ts";
 import { closeCode } from "../admission/connection.ts";
 import type { NaraKey } from "../plaza/last-wills.ts";
 import type { RequestHead } from "../tunnel/frames.ts";
-import { displacedReason, nameRefusalReason } from "../tunnel/handshake.ts";
+import {
+  displacedReason,
+  firstVillage,
+  nameRefusalReason,
+  type TunnelStatus,
+} from "../tunnel/handshake.ts";
 import type { ExchangeResult, SendRequest } from "../tunnel/tunnel.ts";
-import type { MeshAddresses, TunnelError } from "./addresses.ts";
+import {
+  labelOfName,
+  type PublicEndpoint,
+  privateAddressOf,
+  publicAddressOf,
+} from "./addresses.ts";
+
+/** The WebSocket close code and reason with which a tunnel is rejected or closed. */
+export type TunnelError = readonly [code: number, reason: string];
 
 export interface NaraInVillage extends NaraKey {
   readonly village: number;
@@ -32,20 +45,24 @@ export interface ConnectingNara extends NaraInVillage {
    * @returns a function that sends a request to the nara, or undefined if it has already
    *   disconnected
    */
-  welcome(address: string, leave: () => void): SendRequest | undefined;
+  welcome(status: TunnelStatus, leave: () => void): SendRequest | undefined;
+  /** Tells the nara that its address or the status of the relay has changed. */
+  update(status: TunnelStatus): void;
   /** Disconnects the nara with a close code and a reason. */
   dismiss(...error: TunnelError): void;
 }
 
+/** Its `meshIp` is the private address, which never changes. */
 export interface ConnectedNara
   extends MeshHint,
-    Pick<ConnectingNara, "village" | "clientIp" | "dismiss"> {
+    Pick<ConnectingNara, "village" | "clientIp" | "update" | "dismiss"> {
   readonly send: SendRequest;
 }
 
 export interface ConnectedNaras {
   /** The naras that are connected to this process. */
   readonly byName: ReadonlyMap<string, ConnectedNara>;
+  readonly byLabel: ReadonlyMap<string, ConnectedNara>;
   /** Looks up a connected nara in a village, on any server of the cluster. */
   find(village: number, name: string): Promise<MeshHint | undefined>;
   /**
@@ -53,9 +70,11 @@ export interface ConnectedNaras {
    * must already have reserved the nara's name (`NameRegistry`).
    */
   add(nara: ConnectingNara): Promise<void>;
+  /** Tells every nara the current status of the relay, and the address that follows from it. */
+  updateAll(): void;
 }
 
-/** The hook through which several relays act as one. Its addresses are in canonical form. */
+/** The hook through which several relays act as one. */
 export interface OtherRelays {
   /** Tells the other relays that a nara is connecting here. */
   announceArrival(nara: NaraInVillage): void;
@@ -63,7 +82,7 @@ export interface OtherRelays {
   /** Lets the other relays find a nara and send requests to it, from `ready` until `cancel`. */
   expose(
     nara: NaraInVillage & MeshHint,
-    address: string,
+    addresses: readonly string[],
     send: SendRequest,
   ): { readonly ready: Promise<unknown>; cancel(): void };
   find(village: number, name: string): Promise<MeshHint | undefined>;
@@ -78,16 +97,29 @@ export interface OtherRelays {
 
 interface ConnectedNarasDeps {
   readonly otherRelays?: OtherRelays | undefined;
-  addressesIn(village: number): MeshAddresses;
+  readonly endpoint: PublicEndpoint | undefined;
+  status(): RelayStatus;
   /** Called when a nara connects to any server of the cluster. */
   onArrival(nara: NaraInVillage): void;
 }
 
+const privateStatus: RelayStatus = { mesh: "private", outbound: "unknown", inbound: "unknown" };
+
 export function createConnectedNaras(deps: ConnectedNarasDeps): ConnectedNaras {
-  const { otherRelays } = deps;
+  const { otherRelays, endpoint } = deps;
   const byName = new Map<string, ConnectedNara>();
+  const byLabel = new Map<string, ConnectedNara>();
   /** A mutex per name, which serialises concurrent connections under the same name. */
   const arrivals = new Map<string, Promise<unknown>>();
+
+  /** Outside naras can only be in the first village, so the other villages are always private. */
+  const findPublicAddress = ({ name, village }: NaraInVillage): string | undefined =>
+    village === firstVillage ? endpoint && publicAddressOf(labelOfName(name), endpoint) : undefined;
+  const statusOf = (nara: NaraInVillage): TunnelStatus => {
+    const relay = nara.village === firstVillage ? deps.status() : privateStatus;
+    const announced = relay.mesh === "public" ? findPublicAddress(nara) : undefined;
+    return { relay, address: announced ?? privateAddressOf(labelOfName(nara.name)) };
+  };
 
   const dismissEarlier = (nara: NaraInVillage): void => {
     const earlier = byName.get(nara.name);
@@ -97,45 +129,48 @@ export function createConnectedNaras(deps: ConnectedNarasDeps): ConnectedNaras {
   otherRelays?.onArrival(dismissEarlier);
 
   const arrive = async (nara: ConnectingNara): Promise<void> => {
-    const { name, publicKey, village, clientIp, dismiss } = nara;
-    const addresses = deps.addressesIn(village);
+    const { name, publicKey, village, clientIp, update, dismiss } = nara;
     dismissEarlier(nara);
     if (byName.has(name)) return dismiss(...nameTakenError(name));
     otherRelays?.announceArrival(nara);
-    const address = await addresses.take(name, clientIp);
-    if (!address.ok) return dismiss(...address.error);
-    const meshIp = address.value;
+    const label = labelOfName(name);
+    const meshIp = privateAddressOf(label);
+    const addresses = [meshIp, findPublicAddress(nara)].filter((address) => address !== undefined);
     let hasLeft = false;
     let sendToNara: SendRequest | undefined;
     const send: SendRequest = async (...request) => sendToNara?.(...request) ?? err("unreachable");
-    const exposed = otherRelays?.expose({ ...nara, meshIp }, addresses.canonical(meshIp), send);
+    const exposed = otherRelays?.expose({ ...nara, meshIp }, addresses, send);
     const leave = (): void => {
       if (hasLeft) return;
       hasLeft = true;
       byName.delete(name);
+      byLabel.delete(label);
       exposed?.cancel();
-      addresses.release(name);
     };
     await exposed?.ready;
-    sendToNara = nara.welcome(meshIp, leave);
+    sendToNara = nara.welcome(statusOf(nara), leave);
     if (sendToNara === undefined) return leave();
     const dismissAndLeave: ConnectedNara["dismiss"] = (...error) => {
       dismiss(...error);
       leave();
     };
-    byName.set(name, {
+    const connected = {
       name,
       publicKey,
       meshIp,
       village,
       clientIp,
       send: sendToNara,
+      update,
       dismiss: dismissAndLeave,
-    });
+    };
+    byName.set(name, connected);
+    byLabel.set(label, connected);
   };
 
   return {
     byName,
+    byLabel,
     async find(village: number, name: string): Promise<MeshHint | undefined> {
       const here = byName.get(name);
       return here?.village === village ? here : otherRelays?.find(village, name);
@@ -145,6 +180,9 @@ export function createConnectedNaras(deps: ConnectedNarasDeps): ConnectedNaras {
       arrivals.set(nara.name, arrived);
       await arrived;
       if (arrivals.get(nara.name) === arrived) arrivals.delete(nara.name);
+    },
+    updateAll() {
+      for (const nara of byName.values()) nara.update(statusOf(nara));
     },
   };
 }

@@ -1,7 +1,6 @@
 /**
  * Peer discovery through the relay (docs/reference/tunnel.md §5). The directory lists the naras
- * that are connected to the relay, and the naras that have announced a mesh address in a hey_there
- * on the plaza.
+ * that are connected to the relay, and the naras that have announced a mesh address on the plaza.
  *
  * The relay is the server's reverse proxy for naras that cannot accept connections, such as those
  * in browsers.
@@ -17,17 +16,16 @@ import type {
 } from "../../nara/base/ports.ts";
 import { shuffled } from "../../nara/base/random.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
-import { fromUtf8 } from "../../nara/codec/utf8.ts";
-import { heyThereTopic } from "../../nara/events/presence.ts";
+import { privateHost } from "../../nara/mesh/wire/protocol.ts";
 import { createPlazaConnection } from "../../nara/runtime/plaza-connection.ts";
 import type { RelayContext } from "../base/context.ts";
-import { cacheCapacity, limits } from "../base/limits.ts";
+import { cacheCapacity, limits, minuteMs } from "../base/limits.ts";
 import type { NameRegistry } from "../base/name-registry.ts";
-import { authorityOfMeshIp } from "../base/network-address.ts";
-import { maxPresenceEventBytes, type NaraKey, parsePresenceEvent } from "../plaza/last-wills.ts";
+import type { NaraKey } from "../plaza/last-wills.ts";
+import { isSignedBy, type Presence, presenceFilters, readStatement } from "../plaza/statements.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import { maxListedNaras } from "../tunnel/relay-requests.ts";
-import { insideDomain } from "./addresses.ts";
+import { parseMeshAddress } from "./addresses.ts";
 import type { ConnectedNaras, NaraInVillage } from "./connected-naras.ts";
 
 /** The directory as seen by one nara. */
@@ -90,7 +88,7 @@ export function directoryFor(deps: DirectoryDeps, requester: NaraInVillage): Dir
 
   const findOwner = async (name: string): Promise<readonly MeshHint[]> => {
     const publicKey = connected.byName.get(name)?.publicKey ?? (await deps.names.ownerOf(name));
-    return publicKey === undefined ? [] : [{ name, publicKey, meshIp: insideDomain }];
+    return publicKey === undefined ? [] : [{ name, publicKey, meshIp: privateHost }];
   };
 
   return {
@@ -117,8 +115,9 @@ export function directoryFor(deps: DirectoryDeps, requester: NaraInVillage): Dir
 }
 
 /**
- * The mesh addresses from verified hey_theres (docs/reference/protocol/presence-and-life.md §2),
- * normalised by `parseAuthority`.
+ * The mesh addresses from verified presence messages (docs/reference/protocol/presence-and-life.md
+ * §2), normalised by `parseMeshAddress`. Howdys and newspapers can be replayed, so their address
+ * counts only for a nara whose hey_there was sent before this relay joined the plaza.
  *
  * Anybody can announce any name and address under a new key. Announcements are therefore stored per
  * key, and naras that have responded at their address move to a separate LRU cache, so that a flood
@@ -138,6 +137,8 @@ export interface Announcements {
    * each group.
    */
   all(): Iterable<MeshHint>;
+  /** Returns those of `all` that have been heard recently, and have not said chau since. */
+  online(): readonly MeshHint[];
   forget(erased: ErasedNaras): void;
   count(): number;
   isConnected(): boolean;
@@ -146,14 +147,19 @@ export interface Announcements {
 
 interface Announcement extends NaraKey {
   meshIp: string | undefined;
-  tsNs: bigint;
+  heyThereAtNs?: bigint | undefined;
+  /** The monotonic time of its latest message. Undefined after its chau. */
+  heardAtMs?: number | undefined;
 }
 
-const hasAddress = (nara: Announcement | MeshHint | undefined): nara is MeshHint =>
+/** A nara publishes a newspaper at least every five minutes (presence-and-life.md §2). */
+const onlineTtlMs = 6 * minuteMs;
+
+const hasAddress = <Nara extends Announcement>(nara: Nara | undefined): nara is Nara & MeshHint =>
   nara?.meshIp !== undefined;
 
 /**
- * Subscribes to the hey_theres on a plaza, and records their addresses.
+ * Subscribes to the presence messages on a plaza, and records their addresses.
  *
  * @param onHeyThere called for each new hey_there with a valid signature
  */
@@ -184,35 +190,56 @@ export function watchAnnouncements(
    * Stores an announcement. A nara without an address is stored too, so that a later key
    * cannot list its own address under that name.
    */
-  const record = (nara: NaraKey, meshIp: string | undefined, tsNs: bigint) => {
-    const cache = confirmed.has(idOf(nara)) ? confirmed : unconfirmed;
-    const entry = find(nara) ?? { ...nara, meshIp: undefined, tsNs };
+  const record = ({ name, publicKey }: NaraKey, announced: string): Announcement => {
+    const meshIp = parseMeshAddress(announced)?.text;
+    const entry = find({ name, publicKey }) ?? { name, publicKey, meshIp: undefined };
+    const cache = confirmed.has(idOf(entry)) ? confirmed : unconfirmed;
     if (entry.meshIp !== undefined) byAddress.remove(entry.meshIp, entry);
-    cache.set(idOf(nara), Object.assign(entry, { meshIp, tsNs }));
+    cache.set(idOf(entry), Object.assign(entry, { meshIp, heardAtMs: clock.monotonicMs() }));
     byName.add(entry.name, entry);
     if (meshIp !== undefined) byAddress.add(meshIp, entry);
+    return entry;
   };
 
-  const onFrame = async ({ payload }: PlazaFrame): Promise<void> => {
-    if (payload.length > maxPresenceEventBytes) return;
-    const presence = parsePresenceEvent(fromUtf8(payload), clock.nowNs());
-    if (presence?.event.kind !== "hey-there") return;
-    const { event, author, claim } = presence;
-    const isNewer = (): boolean => event.tsNs > (find(author)?.tsNs ?? 0n);
-    if (!isNewer() || !verifications.take(1)) return;
-    const [isValid] = await crypto.verify([claim()]);
-    // A newer hey_there may have been verified in the meantime.
-    if (isValid !== true || !isNewer()) return;
-    record(author, authorityOfMeshIp(event.payload.MeshIP)?.text, event.tsNs);
-    onHeyThere(author);
+  const isNews = ({ author, kind, meshIp, tsNs = 0n }: Presence): boolean =>
+    kind === "hey-there" || kind === "chau"
+      ? tsNs > (find(author)?.heyThereAtNs ?? 0n)
+      : meshIp !== "" || hasAddress(find(author));
+
+  const apply = ({ author, kind, meshIp, tsNs }: Presence): void => {
+    const known = find(author);
+    if (kind === "hey-there") {
+      record(author, meshIp).heyThereAtNs = tsNs;
+      onHeyThere(author);
+    } else if (kind === "chau") {
+      if (known !== undefined) known.heardAtMs = undefined;
+    } else if (known?.heyThereAtNs === undefined) record(author, meshIp);
+    else record(author, known.meshIp ?? "");
   };
+
+  const onFrame = async ({ topic, payload }: PlazaFrame): Promise<void> => {
+    const statement = readStatement(topic, payload, clock.nowNs());
+    if (!statement.ok || statement.value?.presence === undefined) return;
+    const { presence } = statement.value;
+    if (!isNews(presence) || !verifications.take(1)) return;
+    const isValid = await isSignedBy(crypto, statement.value, presence.author.publicKey);
+    // A newer hey_there may have been verified in the meantime.
+    if (isValid && isNews(presence)) apply(presence);
+  };
+
+  function* all() {
+    for (const cache of [confirmed, unconfirmed])
+      for (const entry of cache.values()) if (hasAddress(entry)) yield entry;
+  }
+  const isOnline = ({ heardAtMs }: Announcement): boolean =>
+    heardAtMs !== undefined && clock.monotonicMs() - heardAtMs < onlineTtlMs;
 
   const connection = createPlazaConnection({
     plaza,
     clock,
     random,
     clientId: "nara-relay",
-    filters: [heyThereTopic],
+    filters: presenceFilters,
     onFrame: (frame) => void onFrame(frame),
     onSubscribeRejected: () => {},
   });
@@ -229,10 +256,8 @@ export function watchAnnouncements(
     },
     find,
     firstNamed: (name) => byName.get(name).values().next().value,
-    *all() {
-      for (const cache of [confirmed, unconfirmed])
-        for (const entry of cache.values()) if (hasAddress(entry)) yield entry;
-    },
+    all,
+    online: () => [...all()].filter(isOnline),
     forget(erased) {
       for (const cache of [confirmed, unconfirmed]) {
         for (const announcement of [...cache.values()]) {

@@ -37,17 +37,11 @@ test("the server's own networks and public addresses are denied, and refreshed a
 });
 
 test("the server's public hosts follow from its options, with or without a port", () => {
-  const ports = { mode: "ports", range: { first: 7500, last: 7999 } } as const;
-  const hosts = { mode: "hosts", domain: "relay.example", port: 7433 } as const;
-  expect(publicHostsOf({ meshHost: undefined, addressing: ports })).toEqual([]);
-  expect(publicHostsOf({ meshHost: "Nara.example", addressing: ports })).toEqual(["nara.example"]);
-  expect(publicHostsOf({ meshHost: "[2600::1]", addressing: ports })).toEqual(["2600::1"]);
+  expect(publicHostsOf({ meshHost: undefined })).toEqual([]);
+  expect(publicHostsOf({ meshHost: "Nara.example" })).toEqual(["nara.example"]);
+  expect(publicHostsOf({ meshHost: "[2600::1]" })).toEqual(["2600::1"]);
   const publicUrl = ["https://nara.example", "https://[2600::2]:8443"];
-  expect(publicHostsOf({ meshHost: undefined, publicUrl, addressing: ports })).toEqual([
-    "nara.example",
-    "2600::2",
-  ]);
-  expect(publicHostsOf({ meshHost: undefined, addressing: hosts })).toContain("relay.example");
+  expect(publicHostsOf({ meshHost: undefined, publicUrl })).toEqual(["nara.example", "2600::2"]);
 });
 
 test("allowlisted hosts are resolved by the system resolver", async () => {

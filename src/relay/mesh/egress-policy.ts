@@ -20,7 +20,6 @@ import {
   parseIpRanges,
   privateRanges,
 } from "../base/network-address.ts";
-import type { Addressing } from "./addresses.ts";
 
 export interface EgressList {
   /** `host:port` entries, normalised by `parseAuthority`. */
@@ -151,24 +150,18 @@ export const publicAddressFilterOf = (
     publicHosts: publicHostsOf(settings),
   });
 
-/**
- * Returns the host names under which this server is reachable from outside. In `hosts` mode, where
- * each nara has its own subdomain, one sample subdomain stands for the wildcard DNS record.
- */
+/** Returns the host names under which this server is reachable from outside. */
 export function publicHostsOf({
   meshHost,
   publicUrl = [],
-  addressing,
 }: {
   readonly meshHost: string | undefined;
   readonly publicUrl?: readonly string[] | undefined;
-  readonly addressing: Addressing;
 }): readonly string[] {
   const authority = meshHost === undefined ? undefined : parseAuthority(meshHost);
   return [
     ...(authority === undefined ? [] : [authority.host]),
     ...publicUrl.map((url) => new URL(url).hostname.replace(/^\[(.*)\]$/, "$1")),
-    ...(addressing.mode === "hosts" ? [addressing.domain, `nara.${addressing.domain}`] : []),
   ];
 }
 
@@ -184,21 +177,14 @@ export type EgressHint = (target: Authority) => void;
 /**
  * Creates a callback that logs, once, that naras at loopback and private addresses need
  * `--allow-egress`.
- *
- * @param addressing this server's address mode, used to recognise its own mesh ports
  */
-export function createEgressHint(log: Log, addressing: Addressing): EgressHint {
-  const mayBeOurs = ({ port }: Authority): boolean =>
-    addressing.mode === "ports" && addressing.range.first <= port && port <= addressing.range.last;
+export function createEgressHint(log: Log): EgressHint {
   let isLogged = false;
-  return (target) => {
-    const { host, text } = target;
+  return ({ host, text }) => {
     const isLoopback = isInRanges(host, loopbackRanges);
     // Never suggest a link-local address, because that is where cloud metadata services listen.
     const isPrivate = isInRanges(host, privateRanges) && !host.startsWith("169.254.");
-    // A port in this server's own range probably belongs to one of its naras that has disconnected.
-    // `--allow-egress` would not help then.
-    if (isLogged || !(isLoopback || isPrivate) || mayBeOurs(target)) return;
+    if (isLogged || !(isLoopback || isPrivate)) return;
     isLogged = true;
     log({
       level: "warn",

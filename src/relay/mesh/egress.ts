@@ -14,11 +14,11 @@ import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { pingResponse } from "../../nara/mesh/endpoints/peer-info.ts";
 import { jsonUtf8 } from "../../nara/mesh/wire/http.ts";
-import { isMeshRequest } from "../../nara/mesh/wire/protocol.ts";
+import { isMeshRequest, meshPort } from "../../nara/mesh/wire/protocol.ts";
 import type { ClientIp, ClientIps } from "../admission/client-ips.ts";
 import type { RelayContext } from "../base/context.ts";
 import { cacheCapacity, limits } from "../base/limits.ts";
-import { type Authority, parseAuthority } from "../base/network-address.ts";
+import { type Authority, isInRanges, tailnetRanges } from "../base/network-address.ts";
 import type { NaraKey } from "../plaza/last-wills.ts";
 import { createByteQueue } from "../tunnel/byte-queue.ts";
 import { type CancelReason, type RequestHead, validateHead } from "../tunnel/frames.ts";
@@ -28,6 +28,12 @@ import {
   type TunnelResponse,
   tunnelLimits,
 } from "../tunnel/tunnel.ts";
+import {
+  authorizationOf,
+  type MeshAddress,
+  type PublicEndpoint,
+  parseMeshAddress,
+} from "./addresses.ts";
 import type { Announcements } from "./directory.ts";
 import {
   type EgressHint,
@@ -44,6 +50,11 @@ interface EgressDeps extends Pick<RelayContext, "clock" | "metrics"> {
   readonly announced: Pick<Announcements, "has" | "isAt" | "confirm">;
   readonly publicAddressFilter: PublicAddressFilter;
   readonly hint: EgressHint;
+  readonly endpoint: PublicEndpoint | undefined;
+  /** Whether the allowlist also covers the mesh port of all hosts in the tailnet. */
+  readonly tailnet: boolean;
+  /** Called for each response of a nara. */
+  onResponse(): void;
 }
 
 interface PingedNara extends NaraKey {
@@ -68,7 +79,7 @@ const maxPingResponseBytes = 4 * 1024;
  * addresses naras may call):
  *
  * 1. The request must be part of the mesh protocol (`isMeshRequest`).
- * 2. The target must be announced in a verified hey_there, or be on the operator's allowlist.
+ * 2. The target must be announced in a signed message, or be on the operator's allowlist.
  * 3. The target's IP addresses must be public, or be on the allowlist.
  * 4. The announced nara must respond to the server's own `/ping` at that address.
  */
@@ -82,23 +93,26 @@ export function createEgress(deps: EgressDeps): Egress {
     metrics.countRejection(`egress: ${label}`);
     return err(reason);
   };
-  const isListed = (target: Authority, address: string) => isOnList(allowed, target, address);
+  const isListed = (target: Authority, address: string): boolean =>
+    isOnList(allowed, target, address) ||
+    (deps.tailnet && target.port === meshPort && isInRanges(address, tailnetRanges));
 
   /** Checks rules 1 and 2, and returns the parsed target. */
-  const targetOf = (head: RequestHead, body: Uint8Array): Result<Authority, CancelReason> => {
+  const targetOf = (head: RequestHead, body: Uint8Array): Result<MeshAddress, CancelReason> => {
     if (!isMeshRequest(head.method, head.target)) return reject("not a mesh request", "forbidden");
-    const target = parseAuthority(head.authority);
+    const target = parseMeshAddress(head.authority);
     if (target === undefined) return reject("invalid address", "unreachable");
     // Some servers ignore the body of a GET and parse it as the next request (request smuggling).
     if (head.method === "GET" && body.length > 0) return reject("GET with a body", "failed");
-    if (isListed(target, target.host)) return ok(target);
+    const { authority } = target;
+    if (isListed(authority, authority.host)) return ok(target);
     if (!announced.has(target.text)) {
-      // The target may be a legitimate nara that sent its hey_there before this server started, so
-      // suggest `--allow-egress` in the log.
-      deps.hint(target);
+      // The target may be a legitimate nara that does not use the plaza, so suggest
+      // `--allow-egress` in the log.
+      deps.hint(authority);
       return reject("target not announced", "forbidden");
     }
-    return isSystemPort(target.port) ? reject("forbidden port", "forbidden") : ok(target);
+    return isSystemPort(authority.port) ? reject("forbidden port", "forbidden") : ok(target);
   };
 
   /** Checks rule 3, and returns the IP address to connect to. */
@@ -108,6 +122,9 @@ export function createEgress(deps: EgressDeps): Egress {
     const addresses = isIP(host) === 0 ? await resolveHost(host, isTrusted) : [host];
     const [first] = addresses;
     if (first === undefined) return reject("unknown host", "unreachable");
+    // A request to our own listener under another name would pass for traffic with outside naras.
+    if (first === deps.endpoint?.host && target.port === deps.endpoint.port)
+      return reject("forbidden address", "forbidden");
     const unlisted = addresses.filter((address) => !isListed(target, address));
     // Reject the host if any of its addresses is denied, because such a mix indicates an attack.
     if (unlisted.length === 0 || unlisted.every(await deps.publicAddressFilter())) return ok(first);
@@ -116,12 +133,12 @@ export function createEgress(deps: EgressDeps): Egress {
   };
 
   const ping = async (
-    authority: Authority,
+    target: MeshAddress,
     address: string,
     caller: ClientIp,
   ): Promise<PingedNara | undefined> => {
     const response = await requestOverHttp(clientIps, {
-      authority,
+      ...destinationOf(target),
       address,
       method: "GET",
       target: "/ping",
@@ -139,14 +156,15 @@ export function createEgress(deps: EgressDeps): Egress {
    * new ping was sent.
    */
   const checkNara = async (
-    target: Authority,
+    target: MeshAddress,
     address: string,
     clientIp: ClientIp,
   ): Promise<Result<Uint8Array | undefined, CancelReason>> => {
     // An allowlisted target needs no hey_there, because naras in gossip-only mode (without a plaza)
     // send none.
     const isExpected = (nara: NaraKey | undefined): boolean =>
-      nara !== undefined && (isListed(target, address) || announced.isAt(target.text, nara));
+      nara !== undefined &&
+      (isListed(target.authority, address) || announced.isAt(target.text, nara));
     const noNara = () => reject("ping check failed", "unreachable");
     const key = `${target.text} ${address}`;
     const last = pings.get(key);
@@ -167,7 +185,7 @@ export function createEgress(deps: EgressDeps): Egress {
   return async (clientIp, head, body, token) => {
     const target = targetOf(head, body);
     if (!target.ok) return target;
-    const address = await addressOf(target.value);
+    const address = await addressOf(target.value.authority);
     if (!address.ok) return address;
     const pinged = await checkNara(target.value, address.value, clientIp);
     if (!pinged.ok) return pinged;
@@ -181,17 +199,23 @@ export function createEgress(deps: EgressDeps): Egress {
             body,
             caller: clientIp,
             onProgress: token?.onProgress,
-            authority: target.value,
+            ...destinationOf(target.value),
             address: address.value,
             timeoutMs: tunnelLimits.exchangeTimeoutMs,
             maxResponseBytes: maxBatchBytes,
           });
     if (!response.ok) return reject(response.error, response.error);
+    deps.onResponse();
     metrics.add("egress_requests", 1);
     metrics.add("egress_bytes", body.length + response.value.body.length);
     return response;
   };
 }
+
+const destinationOf = ({ label, authority }: MeshAddress) => ({
+  authority,
+  ownHeaders: label === undefined ? {} : { authorization: authorizationOf(label) },
+});
 
 export const jsonResponse = (body: Uint8Array, type = jsonUtf8): TunnelResponse => ({
   head: { status: 200, fields: [["content-type", type]] },

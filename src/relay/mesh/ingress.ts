@@ -1,10 +1,13 @@
 /**
- * The HTTP server behind a mesh address. It forwards requests from outside to the nara that owns
- * the address, and returns the response with its signed parts unchanged. Node's strict HTTP parser
- * rejects the ambiguous requests that enable request smuggling.
+ * Forwards HTTP requests to the relay's naras, and returns each response with its signed parts
+ * unchanged. Node's strict HTTP parser rejects the ambiguous requests that enable request smuggling.
+ *
+ * On the mesh port, the `Authorization` header selects the nara (addresses.ts). Browsers cannot send
+ * that, so on the main port, the path `/naras/LABEL/…` does.
  */
 import type { IncomingMessage, OutgoingHttpHeaders, Server } from "node:http";
-import { type ClientIp, type ClientIps, limitMessages } from "../admission/client-ips.ts";
+import { narasPath } from "../../shared/server-contract.ts";
+import { type ClientIps, limitMessages } from "../admission/client-ips.ts";
 import {
   createHttpServer,
   dataOnlyHeaders,
@@ -21,26 +24,16 @@ import {
   type ResponseHead,
   validateHead,
 } from "../tunnel/frames.ts";
-import {
-  type CancelToken,
-  type ExchangeResult,
-  type SendRequest,
-  signalCancel,
-  type TunnelResponse,
-} from "../tunnel/tunnel.ts";
+import { type CancelToken, signalCancel, type TunnelResponse } from "../tunnel/tunnel.ts";
+import { isLabel, userOfAuthorization } from "./addresses.ts";
 import { chargeRequest, fieldsFromRaw, forwardedFields } from "./forwarding.ts";
+import type { Routes } from "./routes.ts";
 
 interface IngressDeps {
   readonly clientIps: ClientIps;
   readonly metrics: RelayMetrics;
-  readonly validateHeaders: RequestRules["validate"];
-  /**
-   * Forwards a request to its nara. Resolves with undefined if no nara has the requested address.
-   */
-  forward(
-    clientIp: ClientIp,
-    ...request: Parameters<SendRequest>
-  ): Promise<ExchangeResult | undefined>;
+  readonly rules: Pick<RequestRules, "validate">;
+  readonly forward: Routes["fromOutside"];
 }
 
 const statusOfCancel: Readonly<Record<CancelReason, number>> = {
@@ -53,38 +46,61 @@ const statusOfCancel: Readonly<Record<CancelReason, number>> = {
   unreachable: 503,
 };
 
-/** Creates the HTTP server for a mesh address. The caller must call `listen` on it. */
-export const createIngress = (deps: IngressDeps): Server =>
+/**
+ * Creates the HTTP server for the mesh port. The caller must call `listen` on it.
+ *
+ * @param onCall called for each request that says that it is from a nara
+ */
+export const createMeshServer = (deps: IngressDeps, onCall: () => void): Server =>
   createHttpServer({
     clientIps: deps.clientIps,
-    maxBodyBytes: limits.connection.bodyBytes,
-    validate(request) {
-      const { headers } = request;
-      const host = hostOf(request);
-      return deps.validateHeaders(host === headers.host ? headers : { ...headers, host });
+    maxBodyBytes: () => limits.connection.bodyBytes,
+    validate: (request) => deps.rules.validate({ ...request.headers, host: hostOf(request) }),
+    handle(exchange) {
+      const { headers, url: target = "" } = exchange.request;
+      const label = userOfAuthorization(headers.authorization);
+      if (isLabel(label) && ("x-nara-name" in headers || "x-nara-from" in headers)) onCall();
+      return forwardExchange(deps, exchange, { label, target });
     },
-    handle: (exchange) => handleRequest(deps, exchange),
   });
 
-async function handleRequest(deps: IngressDeps, exchange: HttpExchange): Promise<void> {
+/** The nara that a request is for, and the request target as that nara sees it. */
+export interface Recipient {
+  /** Not validated. */
+  readonly label: string;
+  readonly target: string;
+}
+
+/** Returns the recipient of a request on the main port, or undefined if it is not for a nara. */
+export function recipientInPath({ url = "" }: IncomingMessage): Recipient | undefined {
+  const [, root, label = "", target = ""] = /^\/([^/]+)\/([^/]+)(\/.*)$/.exec(url) ?? [];
+  return root === narasPath ? { label, target } : undefined;
+}
+
+export async function forwardExchange(
+  deps: IngressDeps,
+  exchange: HttpExchange,
+  { label, target }: Recipient,
+): Promise<void> {
   const { request, response, body, clientIp } = exchange;
   const reject = (status: number, reason: string): void => {
     deps.metrics.countRejection(reason);
     rejectRequest(response, status, reason);
   };
-  const { method = "", url: target = "", rawHeaders } = request;
+  const { method = "", rawHeaders } = request;
   const fields = fieldsFromRaw(rawHeaders);
   const head = { method, target, authority: hostOf(request), fields: forwardedFields(fields) };
   const hasTwoHosts = fields.filter(([name]) => name === "host").length > 1;
   const error = hasTwoHosts ? "duplicate header" : validateHead(head);
   if (error !== undefined) return reject(400, error);
+  // Go's discovery calls the bare host, and would take any response for a nara at that address.
+  if (!isLabel(label)) return reject(421, "no nara has this address");
 
   const token: CancelToken = { isCancelled: false };
   response.on("close", () => signalCancel(token));
   const result = await chargeRequest(clientIp, body.length, token, () =>
-    deps.forward(clientIp, head, body, token),
+    deps.forward(label, clientIp, head, body, token),
   );
-  if (result === undefined) return reject(421, "no nara has this address");
   if (!result.ok) {
     const reason =
       result.error === "unreachable" ? "this nara is offline" : `upstream error: ${result.error}`;

@@ -4,30 +4,26 @@
  * (docs/reference/server.md, The mesh). This file wires the relay's components together.
  *
  * A tunnel is the WebSocket over which a nara in a browser sends and receives mesh requests.
- * External naras are those that are connected to no server of this cluster.
+ * Outside naras are those that are connected to no server of this cluster.
  */
 
-import type { BootstrapPeer, ErasedNaras } from "../../nara/base/ports.ts";
-import { err, type Result } from "../../nara/base/result.ts";
-import { meshPort, privateDomain } from "../../nara/mesh/wire/protocol.ts";
+import type { BootstrapPeer, ErasedNaras, RelayStatus } from "../../nara/base/ports.ts";
+import { ok, type Result } from "../../nara/base/result.ts";
 import type { Blocklist } from "../admission/blocklist.ts";
 import type { ClientIp, ClientIps } from "../admission/client-ips.ts";
 import { type Connection, closeCode } from "../admission/connection.ts";
+import { type HttpExchange, listenOn } from "../admission/http-server.ts";
 import type { RequestRules } from "../admission/request-rules.ts";
 import { type RelayContext, waitUntil } from "../base/context.ts";
 import { onUnavailable } from "../base/failures.ts";
 import { dayMs } from "../base/limits.ts";
-import type { NameRegistry, QuotaOf } from "../base/name-registry.ts";
+import type { QuotaOf } from "../base/name-registry.ts";
+import type { ProvisionalNames } from "../base/provisional-names.ts";
 import type { RelayPlaza } from "../plaza/plaza.ts";
-import { firstVillage, storeFailureReason } from "../tunnel/handshake.ts";
+import type { BrokerUplink } from "../plaza/uplink.ts";
+import { storeFailureReason } from "../tunnel/handshake.ts";
 import type { SendRequest } from "../tunnel/tunnel.ts";
-import {
-  type Addressing,
-  createHostAddresses,
-  createPortAddresses,
-  insideDomain,
-  type MeshAddresses,
-} from "./addresses.ts";
+import { type PublicEndpoint, warningsAboutEndpoint } from "./addresses.ts";
 import {
   type ConnectedNara,
   type ConnectedNaras,
@@ -39,31 +35,34 @@ import {
 import { type Directory, directoryFor, watchAnnouncements } from "./directory.ts";
 import { createEgress } from "./egress.ts";
 import { createEgressHint, type EgressList, publicAddressFilterOf } from "./egress-policy.ts";
-import { createIngress } from "./ingress.ts";
-import { createProbeAddress, withProbeResponse } from "./probe-address.ts";
-import { createRoutes, type Routes } from "./routes.ts";
+import { createMeshServer, forwardExchange, type Recipient } from "./ingress.ts";
+import { surveyPlaza, watchOutsideMesh } from "./outside-mesh.ts";
+import { createRoutes } from "./routes.ts";
 import { startSession, type TunnelHooks } from "./session.ts";
 
 export interface RelayDeps extends RelayContext {
   readonly clientIps: ClientIps;
   readonly rules: RequestRules;
   readonly blocklist: Blocklist;
-  readonly names: NameRegistry;
+  readonly names: ProvisionalNames;
   readonly quotaOf: QuotaOf;
-  /** The plaza of the first village, on which external naras announce their addresses. */
+  /** The plaza of the first village, on which outside naras announce their addresses. */
   readonly plaza: RelayPlaza;
+  /** The connection of that plaza to an external broker, if it has one. */
+  readonly uplink: BrokerUplink | undefined;
   readonly otherRelays?: OtherRelays;
   /** Called when a nara connects to this relay, or to one of `otherRelays`. */
   onArrival(nara: NaraInVillage): void;
 }
 
 export interface RelaySettings {
-  /** The bind address. */
-  readonly host: string;
-  /** The public host name of this machine. Defaults to the bind address. */
+  /** Undefined if the mesh is private. */
+  readonly endpoint: PublicEndpoint | undefined;
+  /** The local address on which the endpoint listens. */
+  readonly meshBindHost: string;
+  readonly tailnet: boolean;
   readonly meshHost: string | undefined;
   readonly publicUrl: readonly string[];
-  readonly addressing: Addressing;
   readonly allowEgress: EgressList;
 }
 
@@ -80,8 +79,11 @@ export interface Relay {
   routeFrom(nara: NaraInVillage, clientIp: ClientIp): SendRequest;
   /** Returns the peers that a connected nara can discover. */
   directoryOf(requester: NaraInVillage, bootstrapPeers: readonly BootstrapPeer[]): Directory;
-  /** Briefly opens a mesh address at which the relay responds to `meshProbe`. */
-  openProbeAddress(): Promise<Result<string>>;
+  /** Opens the mesh port, unless the mesh is private. An error is a message for the operator. */
+  listen(): Promise<Result<unknown>>;
+  /** Forwards a request that has arrived on the main port. */
+  forwardToNara(exchange: HttpExchange, recipient: Recipient): Promise<void>;
+  status(): RelayStatus;
   /** Forgets the announced addresses of these naras. */
   forget(erased: ErasedNaras): void;
   /** Returns the current values of the relay's gauges, by metric name. */
@@ -95,7 +97,6 @@ type RelayGauge =
   | "residents"
   | "mesh_requests_in_flight"
   | "buffered_bytes"
-  | "addresses"
   | "announcements"
   | "plaza_connected";
 
@@ -105,28 +106,36 @@ const drainMs = 1000;
 
 export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
   const { clock, metrics, blocklist, clientIps, plaza, names } = deps;
-  const { addressing } = settings;
+  const { endpoint } = settings;
   const announced = watchAnnouncements(deps, plaza, plaza.lastWills.cancel);
-  const addresses = createAddresses(
-    deps,
-    settings,
-    withProbeResponse((...request) => routes.fromOutside(...request)),
-  );
-  // External naras can only be in the first village, so the naras of other villages need no public
-  // address.
-  const inside = createHostAddresses(insideDomain, meshPort);
-  const addressesIn = (village: number) => (village === firstVillage ? addresses : inside);
-  const connected = createConnectedNaras({ ...deps, addressesIn });
+  const status = (): RelayStatus => ({ ...outside.status(), broker: deps.uplink?.health() });
+  const connected = createConnectedNaras({ ...deps, endpoint, status });
   const tunnelledNaras = () =>
     [...connected.byName.values()].filter(({ clientIp }) => clientIp !== clientIps.residents);
   const egress = createEgress({
     ...deps,
+    endpoint,
+    tailnet: settings.tailnet,
     announced,
     allowed: settings.allowEgress,
-    hint: createEgressHint(deps.log, addressing),
+    hint: createEgressHint(deps.log),
     publicAddressFilter: publicAddressFilterOf(clock, settings),
+    onResponse: () => outside.recordTraffic("outbound"),
   });
-  const routes = createRoutes({ ...deps, egress, connected, addressesIn });
+  const routes = createRoutes({ ...deps, egress, connected, endpoint });
+  const outside = watchOutsideMesh({
+    ...deps,
+    ...surveyPlaza(deps, announced, connected, endpoint),
+    endpoint,
+    ping(authority) {
+      const head = { method: "GET", authority, target: "/ping", fields: [] };
+      void egress(clientIps.residents, head, new Uint8Array());
+    },
+  });
+  outside.onChange(connected.updateAll);
+  deps.uplink?.onHealthChange(connected.updateAll);
+  const ingress = { ...deps, forward: routes.fromOutside };
+  const meshServer = createMeshServer(ingress, () => outside.recordTraffic("inbound"));
   const directoryOf: Relay["directoryOf"] = (requester, bootstrapPeers) =>
     directoryFor({ ...deps, connected, announced, bootstrapPeers }, requester);
   let isStopping = false;
@@ -135,6 +144,7 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
     for (const { name, publicKey, dismiss } of tunnelledNaras())
       if (blocklist.hasNara(name, publicKey)) dismiss(closeCode.policy, blocklist.reason);
   });
+  names.onTransfer((name) => connected.byName.get(name)?.dismiss(...nameTakenError(name)));
   const renewName = async (nara: ConnectedNara): Promise<void> => {
     const payer = nara.clientIp === clientIps.residents ? "server" : deps.quotaOf(nara.clientIp);
     if ((await names.claim(nara, payer)) === "taken") nara.dismiss(...nameTakenError(nara.name));
@@ -163,65 +173,31 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
     connected,
     routeFrom: routes.fromNara,
     directoryOf,
-    openProbeAddress: createProbeAddress(addresses, clientIps.residents),
+    async listen() {
+      if (endpoint === undefined) return ok(undefined);
+      for (const text of warningsAboutEndpoint(endpoint))
+        deps.log({ level: "warn", service: "mesh", text });
+      const { meshBindHost: host } = settings;
+      return listenOn(meshServer, { host, port: endpoint.port, optionToChange: undefined });
+    },
+    forwardToNara: (exchange, recipient) => forwardExchange(ingress, exchange, recipient),
+    status,
     forget: announced.forget,
     gauges: () => ({
       tunnels: tunnelledNaras().length,
       residents: connected.byName.size - tunnelledNaras().length,
       mesh_requests_in_flight: routes.inFlight(),
       buffered_bytes: clientIps.heldBytes(),
-      addresses: addresses.count(),
       announcements: announced.count(),
       plaza_connected: announced.isConnected() ? 1 : 0,
     }),
     async stop() {
       isStopping = true;
       clearInterval(renewal);
-      addresses.stop();
+      meshServer.close();
       await waitUntil(clock, drainMs, () => routes.inFlight() === 0);
       for (const { dismiss } of tunnelledNaras()) dismiss(closeCode.goingAway, goingAwayText);
       await announced.stop();
     },
   };
-}
-
-function createAddresses(
-  { clock, clientIps, metrics, rules }: RelayDeps,
-  { addressing, host, meshHost }: RelaySettings,
-  forward: Routes["fromOutside"],
-): MeshAddresses {
-  if (addressing.mode === "inside") return createHostAddresses(insideDomain, meshPort);
-  if (addressing.mode === "private") return createHostAddresses(privateDomain, meshPort);
-  if (addressing.mode === "hosts") {
-    const server = createIngress({
-      clientIps,
-      metrics,
-      // Skip the usual host allowlist, because in this mode the `Host` header selects the nara.
-      validateHeaders: rules.validateCrossSite,
-      async forward(clientIp, head, ...rest) {
-        const name = addresses.nameAt(head.authority.toLowerCase());
-        return name === undefined ? undefined : forward(name, clientIp, head, ...rest);
-      },
-    });
-    const addresses = createHostAddresses(addressing.domain, addressing.port, { host, server });
-    return addresses;
-  }
-  return createPortAddresses({
-    range: addressing.range,
-    host,
-    announcedHost: meshHost ?? hostOfBindAddress(host),
-    clock,
-    createServer: (name) =>
-      createIngress({
-        clientIps,
-        metrics,
-        validateHeaders: rules.validate,
-        forward: async (...request) => (await forward(name, ...request)) ?? err("unreachable"),
-      }),
-  });
-}
-
-function hostOfBindAddress(host: string): string {
-  if (host === "0.0.0.0" || host === "::") return "localhost";
-  return host.includes(":") ? `[${host}]` : host;
 }

@@ -14,22 +14,24 @@ import type { RelayContext } from "../base/context.ts";
 import { fromFieldText, type RequestHead } from "../tunnel/frames.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import type { CancelToken, ExchangeResult, SendRequest } from "../tunnel/tunnel.ts";
-import type { MeshAddresses } from "./addresses.ts";
+import {
+  isOwnAddress,
+  type PublicEndpoint,
+  parseMeshAddress,
+  privateAddressOf,
+} from "./addresses.ts";
 import type { ConnectedNaras, NaraInVillage, OtherRelays } from "./connected-naras.ts";
 import { type Egress, forwardedFields, isForwarded } from "./forwarding.ts";
 
 export interface Routes {
   /** Returns the number of requests in flight. */
   inFlight(): number;
-  /**
-   * Routes an external request to the nara with this name. Resolves with undefined if it is not
-   * connected.
-   */
+  /** Routes an HTTP client's request to the nara of the first village that has this label. */
   fromOutside(
-    name: string,
+    label: string,
     clientIp: ClientIp,
     ...request: Parameters<SendRequest>
-  ): Promise<ExchangeResult | undefined>;
+  ): Promise<ExchangeResult>;
   /** Returns the function through which a nara of this server sends its requests. */
   fromNara(nara: NaraInVillage, clientIp: ClientIp): SendRequest;
 }
@@ -38,18 +40,22 @@ interface RoutesDeps extends Pick<RelayContext, "clock" | "metrics"> {
   readonly otherRelays?: OtherRelays | undefined;
   readonly blocklist: Blocklist;
   readonly egress: Egress;
-  readonly connected: Pick<ConnectedNaras, "byName">;
-  addressesIn(village: number): Pick<MeshAddresses, "nameAt" | "canonical">;
+  readonly connected: Pick<ConnectedNaras, "byLabel">;
+  readonly endpoint: PublicEndpoint | undefined;
 }
 
 export function createRoutes(deps: RoutesDeps): Routes {
   const { clock, metrics, otherRelays, blocklist } = deps;
   let inFlight = 0;
 
-  /** Forwards a request within the cluster. Resolves with undefined if no server has the target. */
+  /**
+   * Forwards a request within the cluster. Resolves with undefined if no server has the target.
+   *
+   * @param label the target's label, or undefined if its address has the host of another server
+   */
   const forwardInCluster = (
     village: number,
-    name: string | undefined,
+    label: string | undefined,
     clientIp: ClientIp,
     { method, authority, target, fields }: RequestHead,
     body: Uint8Array,
@@ -60,9 +66,9 @@ export function createRoutes(deps: RoutesDeps): Routes {
     const forwarded = fields.filter(([field]) => isForwarded(field) && field !== clientIpHeader);
     forwarded.push([clientIpHeader, clientIp.code]);
     const head = { method, authority, target, fields: forwarded };
-    const here = name === undefined ? undefined : deps.connected.byName.get(name);
+    const here = label === undefined ? undefined : deps.connected.byLabel.get(label);
     if (here?.village === village) return here.send(head, body, token);
-    const address = deps.addressesIn(village).canonical(authority);
+    const address = label === undefined ? authority : privateAddressOf(label);
     return otherRelays?.forward(village, address, head, body) ?? Promise.resolve(undefined);
   };
 
@@ -70,17 +76,17 @@ export function createRoutes(deps: RoutesDeps): Routes {
    * Runs a request with the checks that all routes share: the blocklist, metrics and the response
    * header allowlist.
    */
-  const runRequest = async <Output extends ExchangeResult | undefined>(
+  const runRequest = async (
     head: RequestHead,
-    send: () => Promise<Output>,
-  ): Promise<Output | ExchangeResult> => {
+    send: () => Promise<ExchangeResult | undefined>,
+  ): Promise<ExchangeResult> => {
     const caller = head.fields.find(([field]) => field === "x-nara-name")?.[1];
     if (caller !== undefined && blocklist.hasNara(fromFieldText(caller))) return err("forbidden");
     const beganMs = clock.monotonicMs();
     inFlight += 1;
-    const result = await send();
+    const result = (await send()) ?? err("unreachable");
     inFlight -= 1;
-    if (!result?.ok) return result;
+    if (!result.ok) return result;
     metrics.observeMs(clock.monotonicMs() - beganMs);
     const { status, fields } = result.value.head;
     return ok({ head: { status, fields: forwardedFields(fields) }, body: result.value.body });
@@ -88,20 +94,19 @@ export function createRoutes(deps: RoutesDeps): Routes {
 
   return {
     inFlight: () => inFlight,
-    fromOutside: (
-      name: string,
-      clientIp: ClientIp,
-      ...[head, body, token]: Parameters<SendRequest>
-    ) => runRequest(head, () => forwardInCluster(firstVillage, name, clientIp, head, body, token)),
+    fromOutside: (label, clientIp, head, body, token) =>
+      runRequest(head, () => forwardInCluster(firstVillage, label, clientIp, head, body, token)),
     fromNara:
       ({ village }: NaraInVillage, clientIp: ClientIp): SendRequest =>
       (head, body, token) =>
         runRequest(head, async () => {
-          const target = deps.addressesIn(village).nameAt(head.authority.toLowerCase());
-          const relayed = await forwardInCluster(village, target, clientIp, head, body, token);
+          const target = parseMeshAddress(head.authority);
+          const isOwn = target !== undefined && isOwnAddress(target, deps.endpoint);
+          const label = isOwn ? target.label : undefined;
+          const relayed = await forwardInCluster(village, label, clientIp, head, body, token);
           if (relayed?.ok) metrics.add("internal_requests", 1);
           if (relayed !== undefined) return relayed;
-          const isOutside = target === undefined && village === firstVillage;
+          const isOutside = !isOwn && village === firstVillage;
           return isOutside ? deps.egress(clientIp, head, body, token) : err("unreachable");
         }),
   };

@@ -26,16 +26,17 @@ import { limits } from "../base/limits.ts";
 import type { NameRegistry, QuotaOf } from "../base/name-registry.ts";
 import { type LastWills, maxPresenceEventBytes, type NaraKey } from "../plaza/last-wills.ts";
 import {
-  addressReservationMs,
   type Challenge,
   type ChallengeResponse,
   encodeChallenge,
+  encodeTunnelStatus,
   encodeWelcome,
   handshakeTimeoutMs,
   maxHandshakeBytes,
   nameRefusalReason,
   parseChallengeResponse,
   renamedReason,
+  tunnelGraceMs,
   type Welcome,
 } from "../tunnel/handshake.ts";
 import {
@@ -200,14 +201,15 @@ async function serveNara(
       lastWill = undefined;
       connection.close(code, reason);
     },
-    welcome(address, leave) {
+    update: (status) => connection.send(encodeTunnelStatus(status)),
+    welcome(status, leave) {
       const hints = bootstrapPeers
         .flatMap((peer) => deps.connected.byName.get(peer.name) ?? [])
         .filter((peer) => peer.village === village);
       const send = openTunnel(
         deps,
         connection,
-        { address, village, bootstrapPeers, hints, sessionKey: api?.sessionKey },
+        { ...status, village, bootstrapPeers, hints, sessionKey: api?.sessionKey },
         route,
       );
       if (send === undefined) return undefined;
@@ -215,14 +217,13 @@ async function serveNara(
       log({
         level: "info",
         service: "mesh",
-        text: `${name} connected at ${address}, in village ${village}`,
+        text: `${name} connected at ${status.address}, in village ${village}`,
       });
       connection.onClose((reason) => {
         leave();
         detachApi?.();
         clientIp.schedule(async () => {
-          if (lastWill !== undefined)
-            await lastWills.publishAfter(addressReservationMs, lastWill, nara);
+          if (lastWill !== undefined) await lastWills.publishAfter(tunnelGraceMs, lastWill, nara);
         });
         if (deps.hooks.isErased?.(nara)) return;
         void deps.names.claim(nara, deps.quotaOf(clientIp));

@@ -5,7 +5,12 @@ import { parsePlazaUrl } from "../../adapters/plaza/plaza-url.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { meshPort } from "../../nara/mesh/wire/protocol.ts";
 import { logFormats } from "../base/context.ts";
-import { loopbackRanges, parseIpRanges, privateRanges } from "../base/network-address.ts";
+import {
+  loopbackRanges,
+  parseAuthority,
+  parseIpRanges,
+  privateRanges,
+} from "../base/network-address.ts";
 import { parseEgressList } from "../mesh/egress-policy.ts";
 import {
   anyText,
@@ -13,7 +18,6 @@ import {
   highestPort,
   listOf,
   type OptionTable,
-  off,
   onOrOff,
   origins,
   parsedBy,
@@ -28,25 +32,16 @@ const networks = parsedBy((text) => {
   return ranges.length === 0 ? err(error) : ok(ranges);
 });
 
-const portRange = v.pipe(
+/** Go naras cannot ping an address with a colon, which rules out IPv6 addresses. */
+const meshHost = v.pipe(
   v.string(),
-  v.regex(/^\d{1,5}-\d{1,5}$/, "must be a port range such as 7500-7999, or off"),
-  v.transform((text) => {
-    const [first = 0, last = 0] = text.split("-").map(Number);
-    return { first, last };
-  }),
+  v.toLowerCase(),
+  // A mesh address has at most 255 characters, including a label of 63 and the port.
   v.check(
-    ({ first, last }) => first >= 1 && first <= last && last <= highestPort,
-    "must be a port range such as 7500-7999, or off",
+    (text) => /^[a-z0-9.-]{1,180}$/.test(text) && parseAuthority(text)?.host === text,
+    "must be an IPv4 address or a host name, without a port",
   ),
-);
-
-const domain = v.pipe(
-  v.string(),
-  v.regex(/^(?!-)[a-z0-9-]+(\.[a-z0-9-]+)*$/, "must be a domain such as relay.example"),
-  // A host name has at most 253 characters (RFC 1035 §2.3.4). The domain must leave space for a
-  // nara's name (up to 63 characters) and a dot.
-  v.maxLength(180, "must be a domain such as relay.example"),
+  v.notValue("0.0.0.0", "must be the address at which other naras reach this machine"),
 );
 
 export const relayOptionTable = {
@@ -123,7 +118,7 @@ export const relayOptionTable = {
     value: "URL",
     defaultValue: "",
     isList: true,
-    help: "external MQTT broker to use instead of the built-in one (mqtt, mqtts, ws or wss); comma-separated for failover",
+    help: "external MQTT broker to use instead of the built-in one (mqtt or tcp; mqtts, tls or ssl; ws; wss); comma-separated for failover",
     summary: "external MQTT broker (default: built in)",
     schema: listOf(parsedBy(parsePlazaUrl), beforeUrl),
   },
@@ -147,32 +142,24 @@ export const relayOptionTable = {
     summary: "do not verify that broker's certificate",
     schema: onOrOff,
   },
-  "mesh-ports": {
-    value: "FIRST-LAST|off",
-    defaultValue: "7500-7999",
-    platformDefault: "off",
-    conflictsWith: ["mesh-domain"],
-    help: "port range for inbound mesh requests, one port per nara; off: open no mesh ports",
-    summary: "one inbound port per nara",
-    schema: v.union([off, portRange], "must be a port range such as 7500-7999, or off"),
+  tailnet: {
+    conflictsWith: ["mesh-host"],
+    help: "join the mesh of this machine's tailnet: accept mesh requests at its tailnet address, and allow requests to the naras there",
+    summary: "join the mesh of this machine's tailnet",
+    schema: onOrOff,
   },
   "mesh-host": {
     value: "HOST",
-    help: "host name to advertise in mesh addresses (default: the host of --public-url or --host)",
-    summary: "host name in mesh addresses",
-    schema: v.pipe(v.string(), v.regex(/^[A-Za-z0-9.-]{1,253}$/, "must be a host name")),
-  },
-  "mesh-domain": {
-    value: "DOMAIN",
-    help: "serve each nara at NAME.DOMAIN on one shared port, instead of one port per nara; requires wildcard DNS",
-    summary: "serve each nara at NAME.DOMAIN instead",
-    schema: domain,
+    help: "IPv4 address or host name at which outside naras reach this server; without it or --tailnet, the mesh is private",
+    summary: "announce NAME@HOST (default: a private mesh)",
+    schema: meshHost,
   },
   "mesh-port": {
+    requires: "mesh-host",
     value: "PORT",
     defaultValue: String(meshPort),
-    help: "shared port for --mesh-domain; Go naras can ping only the default port",
-    summary: "port for --mesh-domain",
+    help: "port for --mesh-host; Go naras can ping only the default port",
+    summary: "port for --mesh-host",
     schema: wholeNumber(1, highestPort),
   },
   "allow-egress": {

@@ -1,9 +1,11 @@
 /** The configuration of the relay: its parsed options, and the settings that derive from them. */
 
+import { isIPv4 } from "node:net";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { CertificateFiles } from "../admission/http-server.ts";
 import { interfaceAddresses } from "../admission/request-rules.ts";
-import type { Addressing } from "../mesh/addresses.ts";
+import { isInRanges, parseIpRanges, tailnetRanges } from "../base/network-address.ts";
+import { isLoopbackHost, type PublicEndpoint } from "../mesh/addresses.ts";
 import type { Environment } from "./given-options.ts";
 import type { OptionValues } from "./option-row.ts";
 import { relayOptionTable } from "./option-table.ts";
@@ -31,12 +33,14 @@ export interface RelayOptions extends RelayValues {
    * set) without `--public-url`.
    */
   readonly isAddressUnknown: boolean;
-  /** This server's host names according to `--host`, `--mesh-host` and `--mesh-domain`. */
+  /** This server's host names according to `--host` and `--mesh-host`. */
   readonly ownHosts: readonly string[];
   /** Undefined if the server uses plain HTTP. */
   readonly certificateFiles: CertificateFiles | undefined;
-  /** How the server allocates mesh addresses to its naras. */
-  readonly mesh: Addressing;
+  /** Where outside naras reach this server. Undefined if the mesh is private. */
+  readonly endpoint: PublicEndpoint | undefined;
+  /** The local address on which that endpoint listens. It is independent of `--host`. */
+  readonly meshBindHost: string;
 }
 
 const parser: OptionParser<typeof relayOptionTable, RelayOptions> = {
@@ -63,11 +67,9 @@ export const parseRelayOptions = (
 ): Result<ParsedCommand<RelayOptions>> =>
   parseCommand(parser, args, environment, interfaceAddresses());
 
-/** @param plazaTcp the port on which Go naras can reach the built-in broker, if there is one */
 export function deriveRelayOptions(
   values: RelayValues,
   { addresses, isOnPlatform }: HostMachine,
-  plazaTcp?: number,
 ): Result<RelayOptions> {
   const lanAddresses = values.lan ? lanAddressesOf(addresses) : [];
   if (values.lan && lanAddresses.length === 0)
@@ -76,41 +78,50 @@ export function deriveRelayOptions(
     );
   const { publicUrl, tlsCert: certFile, tlsKey: keyFile } = values;
   const host = values.lan ? "0.0.0.0" : values.host;
-  const meshHost = values.meshHost ?? meshHostOf(host, publicUrl) ?? lanAddresses[0];
+  const meshHost = values.tailnet ? findTailnetAddress(addresses) : values.meshHost;
+  if (values.tailnet && meshHost === undefined) return err(noTailnetError);
   return ok({
     ...values,
     host,
     lanAddresses,
     meshHost,
     isAddressUnknown: isOnPlatform && publicUrl.length === 0,
-    ownHosts: [host, meshHost, values.meshDomain].filter((name) => name !== undefined),
+    ownHosts: [host, meshHost].filter((name) => name !== undefined),
     certificateFiles: certFile && keyFile ? { certFile, keyFile } : undefined,
     plaza: values.plaza.map((url) => ({
       ...url,
       user: values.plazaUser ?? url.user,
       password: values.plazaPass ?? url.password,
     })),
-    mesh: addressingFrom(values, plazaTcp),
+    endpoint: meshHost === undefined ? undefined : { host: meshHost, port: values.meshPort },
+    meshBindHost: bindHostOf(meshHost ?? host, addresses),
   });
 }
 
-function addressingFrom(values: RelayValues, plazaTcp: number | undefined): Addressing {
-  const { meshPort: port, meshDomain: domain, meshPorts: range } = values;
-  if (domain !== undefined) return { mode: "hosts", domain, port };
-  if (range !== undefined) return { mode: "ports", range };
-  // Without mesh ports, Go naras cannot reach any address, so they must not learn one.
-  const mayMeetGoNaras = values.plaza.length > 0 || plazaTcp !== undefined;
-  return { mode: mayMeetGoNaras ? "private" : "inside" };
-}
+const noTailnetError =
+  '--tailnet found no tailnet interface on this machine. Start tailscaled, and run "tailscale up". ' +
+  "Userspace mode (--tun=userspace-networking) is not supported. " +
+  "In Docker, use --network host, or the network of a Tailscale container with TS_USERSPACE=false";
+
+const tailnetIpv6Ranges = parseIpRanges("fd7a:115c:a1e0::/48");
 
 /**
- * Returns the host name of the first public URL, as the default for `--mesh-host`. Returns
- * undefined if the server is bound to loopback, because the mesh ports are then unreachable under
- * that name.
+ * Returns this machine's IPv4 address in a tailnet. Providers and other VPNs use the same range, so
+ * the interface must also have Tailscale's name, or one of its IPv6 addresses.
  */
-function meshHostOf(host: string, [publicUrl]: readonly string[]): string | undefined {
-  const isLocal = /^(127\.|::1$|localhost$)/.test(host);
-  return publicUrl === undefined || isLocal ? undefined : new URL(publicUrl).hostname;
+function findTailnetAddress(addresses: readonly MachineAddress[]): string | undefined {
+  const isTailscale = (name: string): boolean =>
+    /^tailscale/i.test(name) ||
+    addresses.some((other) => other.name === name && isInRanges(other.address, tailnetIpv6Ranges));
+  return addresses.find(
+    ({ name, address }) => isInRanges(address, tailnetRanges) && isTailscale(name),
+  )?.address;
+}
+
+/** A DNS name, or the public address of a NAT, may lead to any interface. */
+function bindHostOf(meshHost: string, addresses: readonly MachineAddress[]): string {
+  if (isLoopbackHost(meshHost)) return isIPv4(meshHost) ? meshHost : "127.0.0.1";
+  return addresses.some(({ address }) => address === meshHost) ? meshHost : "0.0.0.0";
 }
 
 /**

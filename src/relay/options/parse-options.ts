@@ -27,13 +27,17 @@ export interface OptionParser<Table extends OptionTable, Parsed> extends OptionS
 }
 
 export interface HostMachine {
-  /** The addresses of the network interfaces, for `--lan`. */
+  /** The addresses of the network interfaces, for `--lan` and `--tailnet`. */
   readonly addresses: readonly MachineAddress[];
   /** Whether the environment variable `PORT` is set, as in containers and on hosting platforms. */
   readonly isOnPlatform: boolean;
 }
 
-export type MachineAddress = Pick<NetworkInterfaceInfo, "address" | "family" | "internal">;
+export interface MachineAddress
+  extends Pick<NetworkInterfaceInfo, "address" | "family" | "internal"> {
+  /** The name of the interface, such as `eth0`. */
+  readonly name: string;
+}
 
 export interface RunRequest<Parsed> {
   readonly type: "run";

@@ -41,6 +41,8 @@ import {
 } from "./mqtt-packets.ts";
 import { mayPublish, maySubscribe } from "./topics.ts";
 
+export type PublishResult = MqttError | undefined;
+
 /** The operations that a session needs from its plaza. */
 export interface SessionHost extends Pick<Broker, "join"> {
   /** Returns why the plaza is unavailable, or undefined if it is available. */
@@ -50,8 +52,8 @@ export interface SessionHost extends Pick<Broker, "join"> {
    * @param name the client id if it is a valid nara name, otherwise undefined
    */
   onConnected(name: string | undefined): void;
-  /** Publishes a message. Returns an error if the message was dropped. */
-  publish(topic: string, payload: Buffer, qos: PlazaQos): MqttError | undefined;
+  /** Publishes a message, in the order of the calls. The result is an error if it was dropped. */
+  publish(topic: string, payload: Buffer, qos: PlazaQos): PublishResult | Promise<PublishResult>;
   setLastWill(chau: Buffer): void;
   /** Returns the messages to replay to a client that subscribes to exactly this filter. */
   recentMessagesOn(filter: string): readonly string[];
@@ -137,19 +139,23 @@ export function startClientSession(connection: Connection, host: SessionHost): v
   const publish = ({ topic, payload, qos, messageId = 0 }: IPublishPacket) => {
     if (qos === 2) return disconnect({ code: "qosNotSupported", reason: "QoS 2 is not supported" });
     const bytes = typeof payload === "string" ? Buffer.from(payload) : payload;
-    let error: MqttError | undefined;
+    let result: PublishResult | Promise<PublishResult>;
     if (topic === lastWillTopic) host.setLastWill(bytes);
-    else if (mayPublish(topic)) error = host.publish(topic, bytes, qos);
+    else if (mayPublish(topic)) result = host.publish(topic, bytes, qos);
     else {
-      error = { code: "notAuthorized", reason: "topic not allowed" };
+      result = { code: "notAuthorized", reason: "topic not allowed" };
       // Only an MQTT 5 PUBACK can carry an error. In all other cases, disconnect so that the client
       // notices its mistake.
       if (!isMqtt5 || qos === 0)
-        return disconnect({ ...error, reason: `topic not allowed: ${quote(topic)}` });
+        return disconnect({ ...result, reason: `topic not allowed: ${quote(topic)}` });
     }
-    if (error !== undefined) host.onRejected(`a message to ${quote(topic)}`, error.reason);
-    if (qos === 1)
-      send({ cmd: "puback", messageId, reasonCode: reasonCode[error?.code ?? "success"] });
+    const acknowledge = (error: PublishResult): void => {
+      if (error !== undefined) host.onRejected(`a message to ${quote(topic)}`, error.reason);
+      if (qos === 1)
+        send({ cmd: "puback", messageId, reasonCode: reasonCode[error?.code ?? "success"] });
+    };
+    if (result instanceof Promise) void result.then(acknowledge);
+    else acknowledge(result);
   };
 
   const subscribe = (

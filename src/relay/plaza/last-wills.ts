@@ -55,6 +55,8 @@ export interface LastWillStorage {
 
 export interface LastWillsDeps extends Pick<RelayContext, "clock" | "crypto"> {
   readonly storage?: LastWillStorage | undefined;
+  /** A further check, besides that of the signature. */
+  readonly mayPublish?: ((chau: Uint8Array) => Promise<boolean>) | undefined;
   publish(chau: Uint8Array): void;
 }
 
@@ -104,6 +106,7 @@ export function createLastWills(deps: LastWillsDeps): LastWills {
   const schedule = async (delayMs: number, text: string, owner?: NaraKey): Promise<void> => {
     const chau = parseChau(text);
     if (chau === undefined || keyOf(owner ?? chau.author) !== keyOf(chau.author)) return;
+    if (deps.mayPublish && !(await deps.mayPublish(utf8(text)))) return;
     if (!(await isValidAndNewer(chau)) || pending.size >= limits.server.connections) return;
     cancel(chau.author);
     pending.set(keyOf(chau.author), {

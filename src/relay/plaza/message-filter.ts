@@ -32,7 +32,7 @@ import { type EventPayload, eventKinds } from "../../nara/events/sync-event.ts";
 import { type Coordinate, coordinatesOnWire } from "../../nara/identity/barrio.ts";
 import { highestBuzz, lowestBuzz } from "../../nara/neighbours/buzz.ts";
 import { readLedgerRequest } from "../../nara/sync/legacy-ledger.ts";
-import { topicPatterns } from "./topics.ts";
+import { patternOf, topicPatterns } from "./topics.ts";
 
 /** Go naras log the first 8 bytes of an id, and panic if the id is shorter. */
 const minIdBytes = 8;
@@ -80,7 +80,8 @@ const neighboursOnce: typeof neighbours = {
  * Any other error means that the message exceeds this server's decoding limits, and cannot be
  * inspected.
  */
-const isUnreadable = (error: string): boolean => error === "malformed" || error === "mistyped";
+export const isUnreadable = (error: string): boolean =>
+  error === "malformed" || error === "mistyped";
 
 /**
  * Creates a predicate that returns true if a JSON message is harmful. It decodes only the fields of
@@ -151,8 +152,7 @@ const checks: ReadonlyMap<string, (json: string) => boolean> = new Map([
  * | ledger request from a name that is invalid in a topic | Publishes its response to that topic, and is disconnected |
  */
 export function harmsGoNaras(topic: string, payload: Buffer): boolean {
-  const withoutName = topic.replace(/^(nara\/[^/]+\/)[^/]+/, "$1+");
-  const isHarmful = checks.get(topic) ?? checks.get(withoutName);
+  const isHarmful = checks.get(patternOf(topic) ?? topic);
   return isHarmful?.(payload.toString("utf8")) ?? false;
 }
 

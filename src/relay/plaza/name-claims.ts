@@ -1,20 +1,20 @@
 /**
  * Reserves the names of naras that have no tunnel, such as Go naras and the guests of websites.
- * Their proof is a hey_there, whose signature covers both the name and the key.
+ * A client's proof is a hey_there, whose signature covers both the name and the key. A nara on an
+ * external broker may have sent that before we came, so its howdys and newspapers count too.
  */
 
-import { BoundedMap } from "../../nara/base/bounded-map.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
-import { hashId } from "../../nara/codec/hash-id.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { heyThereTopic } from "../../nara/events/presence.ts";
 import type { ClientIp } from "../admission/client-ips.ts";
 import type { RelayContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { NameOwner, NameRegistry, QuotaOf } from "../base/name-registry.ts";
+import type { ProvisionalNames } from "../base/provisional-names.ts";
 import { maxPresenceEventBytes, parsePresenceEvent } from "./last-wills.ts";
+import { isSignedBy, type Statement } from "./statements.ts";
 
 export interface NameClaimsDeps extends Pick<RelayContext, "clock" | "crypto"> {
   readonly names: Pick<NameRegistry, "claim">;
@@ -50,41 +50,22 @@ export function claimNamesOfClient(
   };
 }
 
-/** Reserves the names of the naras on an external broker. */
-interface BrokerNameClaims {
-  /** Handles a message from the broker. */
-  readonly receive: MessageListener;
-  /** Records a message of one of our clients, so that the broker does not pay for its echo. */
-  expectEcho(topic: string, payload: Uint8Array): void;
-}
-
-/** An external broker does not reveal its clients, so they share one quota. */
+/**
+ * Returns a listener for the statements of outside naras, which must not get our own echoes. An
+ * external broker does not reveal its clients, so they share one quota.
+ */
 export function claimNamesOfBroker(
-  deps: NameClaimsDeps & Pick<RelayContext, "warn">,
-): BrokerNameClaims {
+  deps: Pick<RelayContext, "crypto" | "warn"> & Pick<NameClaimsDeps, "quotaOf">,
+  names: Pick<ProvisionalNames, "claimForOutsider">,
+): (statement: Statement) => Promise<void> {
   const quota = deps.quotaOf({
     onQuotaExceeded: () =>
       deps.warn("plaza", "too many new naras on the broker, so their names are not reserved"),
   });
-  const verifications = new TokenBucket(limits.server.heyTheres, deps.clock);
-  /** The hashes of our clients' latest hey_theres. */
-  const echoes = new BoundedMap<string, true>(limits.server.cacheEntries);
-  let pending = 0;
-  const isCandidate = (topic: string, payload: Uint8Array): boolean =>
-    topic === heyThereTopic && payload.length <= maxPresenceEventBytes;
-
-  return {
-    expectEcho(topic, payload) {
-      if (isCandidate(topic, payload)) echoes.set(hashId(fromUtf8(payload)), true);
-    },
-    async receive(topic, payload) {
-      if (!isCandidate(topic, payload) || pending >= limits.server.heyTheres.burst) return;
-      if (echoes.has(hashId(fromUtf8(payload)))) return;
-      pending += 1;
-      const author = verifications.take(1) && (await verifyAuthor(deps, payload));
-      if (author) await deps.names.claim(author, quota);
-      pending -= 1;
-    },
+  return async (statement) => {
+    const author = statement.presence?.author;
+    if (author && (await isSignedBy(deps.crypto, statement, author.publicKey)))
+      await names.claimForOutsider(author, quota);
   };
 }
 

@@ -5,26 +5,40 @@
  * through the uplink before it is delivered.
  *
  * A client's message is dropped if its client IP exceeds the rate limit, if its sender is blocked
- * or erased, if it would harm naras that run the reference implementation (message-filter.ts), or
- * if it exceeds the rate limit for ledger requests to one nara.
+ * or erased, if it would harm naras that run the reference implementation (message-filter.ts), if
+ * it impersonates a nara (identity-guard.ts), or if it exceeds the rate limit for ledger requests to
+ * one nara.
  *
  * A last will is a signed chau that a client leaves with the server, to be published if the client
  * disappears.
  */
 
 import { LRUCache } from "lru-cache";
+import pLimit from "p-limit";
 import { lastWillTopic, leftReason } from "../../adapters/plaza/mqtt-plaza.ts";
-import type { Plaza, PlazaAttempt, PlazaLink } from "../../nara/base/ports.ts";
+import type {
+  ErasedNaras,
+  Plaza,
+  PlazaAttempt,
+  PlazaLink,
+  PlazaQos,
+} from "../../nara/base/ports.ts";
+import { waitAtMost } from "../../nara/base/retry.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { chauTopic } from "../../nara/events/presence.ts";
 import type { Blocklist } from "../admission/blocklist.ts";
 import { limitMessages } from "../admission/client-ips.ts";
 import { type Connection, closeCode } from "../admission/connection.ts";
-import type { RelayContext } from "../base/context.ts";
+import { waitUntil } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { createBroker } from "./broker.ts";
-import { type SessionHost, startClientSession } from "./client-session.ts";
+import { type PublishResult, type SessionHost, startClientSession } from "./client-session.ts";
+import {
+  createPlazaIdentities,
+  type PlazaIdentitiesDeps,
+  pendingMessageBytes,
+} from "./identities.ts";
 import {
   createLastWills,
   type LastWillStorage,
@@ -33,25 +47,29 @@ import {
   reconnectGraceMs,
 } from "./last-wills.ts";
 import { harmsGoNaras, sendersOf } from "./message-filter.ts";
-import { claimNamesOfBroker, claimNamesOfClient, type NameClaimsDeps } from "./name-claims.ts";
+import { claimNamesOfClient } from "./name-claims.ts";
 import type { Uplink } from "./uplink.ts";
 
 /** A plaza that accepts MQTT clients. Naras in this process use it as their `Plaza` port. */
 export interface RelayPlaza extends Plaza {
   /** Serves an MQTT client, or closes its connection if a limit is reached. */
-  admit(connection: Connection, recentMessagesOn?: SessionHost["recentMessagesOn"]): void;
+  admit(connection: Connection, tcp?: TcpEntrance): void;
   readonly lastWills: LastWills;
   /** Returns the unauthenticated name of each client, or undefined for a client without one. */
   clientNames(): readonly (string | undefined)[];
   /** Returns why the plaza is unavailable, or undefined if it is available. */
   outageReason(): string | undefined;
+  forget(erased: ErasedNaras): void;
   /** Delivers all queued messages and pending last wills. Call it before a shutdown. */
   flush(): Promise<void>;
   /** Flushes the plaza, and then disconnects all clients and the uplink. */
   stop(): Promise<void>;
 }
 
-export interface PlazaDeps extends RelayContext, NameClaimsDeps {
+/** Given for the clients of the MQTT port, through which Go naras join. */
+type TcpEntrance = Pick<SessionHost, "recentMessagesOn">;
+
+export interface PlazaDeps extends PlazaIdentitiesDeps {
   readonly blocklist: Blocklist;
 }
 
@@ -61,6 +79,8 @@ export interface PlazaSettings {
   readonly limits: Pick<typeof limits.plaza, "clients" | "eventRequests">;
   /** Visitors also have a tunnel to the relay, whereas guests use only the plaza. */
   readonly audience: "visitors" | "guests";
+  /** Go naras do not verify who is speaking, so the plaza does that for them. */
+  readonly mayHaveGoNaras: boolean;
   readonly uplink: Uplink | undefined;
   readonly willStorage?: LastWillStorage;
   /** Returns whether to drop a message without logging its senders, which are names and keys. */
@@ -78,6 +98,9 @@ interface PlazaClient {
 }
 
 const goingAwayText = "the server is shutting down";
+/** How long a shutdown waits for the messages that are being checked, such as chaus. */
+const drainMs = 200;
+const maxClaimWaitMs = 1000;
 
 export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaza {
   const { clock, log, warn, metrics, blocklist } = deps;
@@ -88,27 +111,31 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
   const ledgerRequestBuckets = new LRUCache<string, TokenBucket>({
     maxSize: limits.server.cacheEntries,
   });
+  const identities = settings.mayHaveGoNaras ? createPlazaIdentities(deps, uplink) : undefined;
+  let uncheckedMessages = 0;
   let isStopped = false;
 
   const outageReason = (): string | undefined =>
     isStopped ? goingAwayText : uplink?.outageReason();
-  const publish: Uplink["publish"] = (topic, payload, qos, network) =>
-    uplink?.publish(topic, payload, qos, network) ?? broker.publish(topic, payload);
+  const publish: Uplink["publish"] = (topic, payload, qos, network) => {
+    const isSent = uplink?.publish(topic, payload, qos, network) ?? broker.publish(topic, payload);
+    if (isSent) identities?.recordSent(topic, payload);
+    return isSent;
+  };
   const lastWills = createLastWills({
     ...deps,
     storage: settings.willStorage,
+    mayPublish: identities?.mayPublishLastWill,
     publish: (chau) => publish(chauTopic, chau, 0),
   });
 
-  // A bridge has no addresses. Its messages come from servers that have claimed the names already.
-  const brokerClaims = uplink?.addresses.length ? claimNamesOfBroker(deps) : undefined;
   uplink?.onFrame(({ topic, payload, retained }) => {
     if (retained || payload.length > limits.connection.packetBytes) return;
     if (topic === lastWillTopic)
       return void lastWills.cancelIfSuperseded(fromUtf8(payload), () => true);
     const senders = sendersOf(payload);
     if (blocklist.hasNara(...senders) || isFromErased(topic, senders)) return;
-    void brokerClaims?.receive(topic, payload);
+    identities?.observeUplink(topic, payload);
     broker.publish(topic, payload);
   });
   uplink?.onOutage((reason) => {
@@ -130,10 +157,45 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
     return bucket.take(1);
   };
 
-  const admit = (
-    connection: Connection,
-    recentMessagesOn: SessionHost["recentMessagesOn"] = () => [],
-  ) => {
+  /** Returns the last steps of publishing for one client, which may have to wait for the store. */
+  const publisherFor = (connection: Connection, tcp?: TcpEntrance): SessionHost["publish"] => {
+    const { clientIp } = connection;
+    const claimName = claimNamesOfClient(deps, clientIp);
+    const filter = identities?.filterFor(connection, tcp ? "tcp" : "web-socket");
+    const serialQueue = pLimit(1);
+    const send = (topic: string, payload: Uint8Array, qos: PlazaQos): PublishResult => {
+      if (!isWithinLedgerRequestLimit(topic))
+        return { code: "quotaExceeded", reason: "rate limit for ledger requests exceeded" };
+      return publish(topic, payload, qos, clientIp.network)
+        ? undefined
+        : { code: "quotaExceeded", reason: "the plaza's queue is full" };
+    };
+    return (topic, view, qos) => {
+      if (filter === undefined) {
+        void claimName(topic, view);
+        return send(topic, view, qos);
+      }
+      // Copy the payload, because it may be a view that pins a much larger buffer.
+      const payload = Buffer.from(view);
+      const hold = clientIp.hold();
+      if (!hold(payload.length + pendingMessageBytes) || !clientIp.hasSpareMemory()) {
+        hold(0);
+        return { code: "quotaExceeded", reason: limitMessages.memory };
+      }
+      uncheckedMessages += 1;
+      return serialQueue(async () => {
+        // Claim first, so that a new name is bound to this connection. A slow write may finish later.
+        await waitAtMost(clock, maxClaimWaitMs, claimName(topic, payload));
+        const filtered = await filter(topic, payload);
+        return filtered.ok ? send(topic, filtered.value, qos) : filtered.error;
+      }).finally(() => {
+        uncheckedMessages -= 1;
+        hold(0);
+      });
+    };
+  };
+
+  const admit = (connection: Connection, tcp?: TcpEntrance) => {
     const { clientIp } = connection;
     if (clients.size >= maxClients) {
       warn("plaza", `${settings.label} has reached its limit of ${maxClients} clients`);
@@ -148,7 +210,7 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
      * block.
      */
     const offender = (): string => `${client.name ?? "a client"} at ${clientIp.network}`;
-    const claimName = claimNamesOfClient(deps, clientIp);
+    const publishForClient = publisherFor(connection, tcp);
     clients.set(connection, client);
     connection.onClose((reason) => {
       clients.delete(connection);
@@ -162,7 +224,7 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
     startClientSession(connection, {
       join: broker.join,
       outageReason,
-      recentMessagesOn,
+      recentMessagesOn: tcp?.recentMessagesOn ?? (() => []),
       onRejected(action, reason) {
         metrics.countRejection(reason);
         warn("plaza", `rejected ${action} from ${offender()}: ${reason}`);
@@ -195,13 +257,7 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
         if (senders.length > 1 && payload.length <= maxPresenceEventBytes) client.senders = senders;
         if (harmsGoNaras(topic, payload))
           return { code: "payloadFormatInvalid", reason: "message is unsafe for Go naras" };
-        if (!isWithinLedgerRequestLimit(topic))
-          return { code: "quotaExceeded", reason: "rate limit for ledger requests exceeded" };
-        void claimName(topic, payload);
-        if (!publish(topic, payload, qos, clientIp.network))
-          return { code: "quotaExceeded", reason: "the plaza's queue is full" };
-        brokerClaims?.expectEcho(topic, payload);
-        return undefined;
+        return publishForClient(topic, payload, qos);
       },
       setLastWill(chau) {
         // An empty or oversized message withdraws the last will.
@@ -239,12 +295,16 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
     });
     return {
       subscribe: async (filter) => membership.subscribe(filter),
-      publish: (...message) => isOpen && publish(...message),
+      publish(topic, payload, qos) {
+        identities?.observeResident(topic, payload);
+        return isOpen && publish(topic, payload, qos);
+      },
       close: async () => close(leftReason),
     };
   };
 
   const flush = async (): Promise<void> => {
+    await waitUntil(clock, drainMs, () => uncheckedMessages === 0);
     await lastWills.flush();
     broker.flush();
   };
@@ -258,6 +318,7 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
     lastWills,
     clientNames: () => [...clients.values()].map(({ name }) => name),
     outageReason,
+    forget: (erased) => identities?.forget(erased),
     flush,
     async stop() {
       await flush();

@@ -21,6 +21,14 @@ export const topicPatterns = {
   opening: "nara/opening/+",
 } as const;
 
+/** Returns the entry of `topicPatterns` that matches a topic. Names are not validated. */
+export function patternOf(topic: string): string | undefined {
+  const withoutName = topic.replace(/^(nara\/[^/]+\/)[^/]+/, "$1+");
+  return Object.values(topicPatterns).find(
+    (pattern) => pattern === topic || pattern === withoutName,
+  );
+}
+
 const topics = Object.values(topicPatterns).map((pattern) => pattern.split("/"));
 
 /** The maximum number of levels in a topic that naras use. */

@@ -7,9 +7,9 @@
  *
  * | state | meaning |
  * |---|---|
- * | open | Connected to a broker that responds to pings |
+ * | open | Connected to a broker that responds to pings, and returns our messages |
  * | failover | Trying each address once, starting with the next one. Local naras stay connected |
- * | down | No address responded. Local naras are disconnected with the reason, and retries continue |
+ * | down | No address works. Local naras are disconnected with the reason, and retries continue |
  * | stopped | The server is shutting down |
  */
 
@@ -17,10 +17,11 @@ import { createNodePlaza } from "../../adapters/plaza/mqtt-node.ts";
 import { newClientId } from "../../adapters/plaza/mqtt-plaza.ts";
 import type { PlazaUrl } from "../../adapters/plaza/plaza-url.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
-import type { Cancel, PlazaFrame, PlazaLink, PlazaQos } from "../../nara/base/ports.ts";
+import type { Cancel, Health, PlazaFrame, PlazaLink, PlazaQos } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { sleep } from "../../nara/base/retry.ts";
-import type { RelayContext } from "../base/context.ts";
+import { utf8 } from "../../nara/codec/utf8.ts";
+import { createClosableClock, type RelayContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 
 export interface Uplink {
@@ -40,6 +41,15 @@ export interface Uplink {
   outageReason(): string | undefined;
   /** Sends the queued messages, and disconnects. */
   stop(): Promise<void>;
+}
+
+/** The uplink to an external broker. */
+export interface BrokerUplink extends Uplink {
+  /** Returns whether our messages come back from the broker. */
+  health(): Health;
+  onHealthChange(listener: () => void): Cancel;
+  /** Returns the time since the connection first worked, which is 0 until then. */
+  joinedForMs(): number;
 }
 
 export interface ExternalBroker {
@@ -63,93 +73,75 @@ interface OpenLink {
 const retryDelayMs = 1000;
 /** The timeout for connecting to a broker, and for each ping. */
 const responseTimeoutMs = 4000;
+/**
+ * A broker whose ACL denies a topic drops its messages silently, so the uplink publishes probes and
+ * expects them back. A busy broker may drop one too, so an open link tolerates two losses in a row.
+ */
+const echo = { periodMs: 10_000, timeoutMs: 35_000 };
+
+export const noEchoRemedy = "Its ACL must allow reading and writing nara/#";
+const noEchoReason = `our messages do not come back from the broker. ${noEchoRemedy}`;
+
+const healthOfState = {
+  open: "ok",
+  failover: "unknown",
+  stopped: "unknown",
+  down: "failing",
+} as const;
 
 /**
  * Connects to an external broker, and reconnects with failover from then on. Returns an error if no
- * broker is reachable at startup, and undefined if none is configured.
+ * broker is reachable at startup, and undefined if none is configured. With a broker that drops our
+ * messages, the uplink starts in the state `down`.
  */
 export async function openUplink(
   { clock, log }: Pick<RelayContext, "clock" | "log">,
   { plaza: urls, plazaInsecure }: ExternalBroker,
-): Promise<Result<Uplink | undefined>> {
+): Promise<Result<BrokerUplink | undefined>> {
   if (urls.length === 0) return ok(undefined);
   const frames = createListeners<PlazaFrame>();
   const outages = createListeners<string>();
   const warn = (text: string): void => log({ level: "warn", service: "plaza", text });
   let state: UplinkState = { status: "failover" };
   const isIn = (wanted: UplinkState["status"]): boolean => state.status === wanted;
+  const healthChanges = createListeners<void>();
+  const enter = (next: UplinkState): void => {
+    const hasChanged = !isIn(next.status);
+    state = next;
+    if (hasChanged) healthChanges.notify();
+  };
+  let joinedAtMs: number | undefined;
   let attempts = 0;
   const latestAddress = () => urls[(attempts - 1) % urls.length]?.address;
-
-  const connect = ({ address, query, user, password }: PlazaUrl): Promise<Result<OpenLink>> =>
-    new Promise((resolve) => {
-      const plaza = createNodePlaza({
-        url: address + query,
-        user,
-        password,
-        rejectUnauthorized: !plazaInsecure,
-      });
-      if (!plaza.ok) return resolve(plaza);
-      let end = (reason: string): void => resolve(err(reason));
-      const abort = (reason: string): void => {
-        stopTimer();
-        end(reason);
-        void link.close();
-      };
-      const startTimeout = () =>
-        clock.after(responseTimeoutMs, () => abort(`timeout waiting for ${address}`));
-      const ping = async (): Promise<void> => {
-        stopTimer = startTimeout();
-        await link.ping?.();
-        stopTimer();
-        stopTimer = clock.after(2 * retryDelayMs, () => void ping());
-      };
-      const subscribe = async (): Promise<void> => {
-        if (!(await link.subscribe("nara/#")))
-          return abort("the broker rejected the subscription to nara/#");
-        stopTimer();
-        const ended = new Promise<string>((onEnded) => {
-          end = onEnded;
-        });
-        resolve(ok({ link, ended }));
-        void ping();
-      };
-      let stopTimer = startTimeout();
-      const link = plaza.value.connect({
-        clientId: newClientId("nara-tab"),
-        onOpen: () => void subscribe(),
-        onFrame: frames.notify,
-        onClosed: ({ reason }) => abort(reason),
-      });
-    });
 
   /** Tries each address once, round-robin. If all fail, returns the last error. */
   const connectToAny = async (): Promise<Result<OpenLink>> => {
     let opened: Result<OpenLink> = err("no address");
     for (let remaining = urls.length; remaining > 0 && !opened.ok; remaining--) {
       const url = urls[attempts++ % urls.length];
-      if (url !== undefined) opened = await connect(url);
+      if (url !== undefined) opened = await openLink(clock, url, plazaInsecure, frames.notify);
     }
     return opened;
   };
 
-  const stayConnected = async (first: OpenLink): Promise<void> => {
-    for (let opened: Result<OpenLink> = ok(first); ; opened = await connectToAny()) {
+  const stayConnected = async (first: Result<OpenLink>): Promise<void> => {
+    for (let opened = first; ; opened = await connectToAny()) {
       if (isIn("stopped")) return opened.ok ? opened.value.link.close() : undefined;
       // Start the retry delay now, to avoid a tight loop if a broker closes every connection
       // immediately.
       const retryDelay = sleep(clock, retryDelayMs);
       if (opened.ok) {
-        if (opened.value !== first) warn(`reconnected to the broker at ${latestAddress()}`);
+        if (opened !== first) warn(`reconnected to the broker at ${latestAddress()}`);
         const { link } = opened.value;
-        state = { status: "open", link, sender: createSendQueue(link) };
+        joinedAtMs ??= clock.monotonicMs();
+        enter({ status: "open", link, sender: createSendQueue(link) });
         const reason = await opened.value.ended;
         if (isIn("stopped")) return;
         warn(`connection to ${latestAddress()} lost, reconnecting: ${reason}`);
-        state = { status: "failover" };
+        enter({ status: "failover" });
       } else {
-        if (!isIn("down")) warn(`no broker is reachable, retrying: ${opened.error}`);
-        state = { status: "down", reason: opened.error };
+        if (!isIn("down")) warn(`no broker works, retrying: ${opened.error}`);
+        enter({ status: "down", reason: opened.error });
         outages.notify(opened.error);
       }
       await retryDelay;
@@ -158,19 +150,22 @@ export async function openUplink(
 
   const addresses = urls.map(({ address }) => address);
   const first = await connectToAny();
-  if (!first.ok) {
+  if (!first.ok && first.error !== noEchoReason) {
     // Most socket errors already contain the address.
     const list = addresses.join(", ");
     const where = first.error.includes(list) ? "" : ` at ${list}`;
     return err(`failed to connect to the broker${where}: ${first.error}`);
   }
-  void stayConnected(first.value);
+  void stayConnected(first);
   return ok({
     addresses,
     publish: (...message) => state.status === "open" && state.sender.publish(...message),
     onFrame: frames.add,
     onOutage: outages.add,
     outageReason: () => (state.status === "down" ? state.reason : undefined),
+    health: () => healthOfState[state.status],
+    onHealthChange: healthChanges.add,
+    joinedForMs: () => (joinedAtMs === undefined ? 0 : clock.monotonicMs() - joinedAtMs),
     async stop() {
       const last = state;
       state = { status: "stopped" };
@@ -180,6 +175,68 @@ export async function openUplink(
     },
   });
 }
+
+/** Connects to one broker, and resolves when the first probe has come back. */
+const openLink = (
+  clock: RelayContext["clock"],
+  { address, query, user, password }: PlazaUrl,
+  isInsecure: boolean,
+  onFrame: (frame: PlazaFrame) => void,
+): Promise<Result<OpenLink>> =>
+  new Promise((resolve) => {
+    const url = address + query;
+    const plaza = createNodePlaza({ url, user, password, rejectUnauthorized: !isInsecure });
+    if (!plaza.ok) return resolve(plaza);
+    const clientId = newClientId("nara-tab");
+    // Every broker for naras must allow this topic, but no nara subscribes to it.
+    const probeTopic = `nara/ledger/${clientId}/response`;
+    const timers = createClosableClock(clock);
+    let end: (reason: string) => void;
+    const ended = new Promise<string>((onEnded) => {
+      end = onEnded;
+    });
+    const abort = (reason: string): void => {
+      timers.close();
+      resolve(err(reason));
+      end(reason);
+      void link.close();
+    };
+    const startTimeout = () =>
+      timers.after(responseTimeoutMs, () => abort(`timeout waiting for ${address}`));
+    /** Cancels the timeout of the handshake, and later that of the next echo. */
+    let stopWaiting = startTimeout();
+    const resetProbeTimeout = (withinMs: number): void => {
+      stopWaiting();
+      stopWaiting = timers.after(withinMs, () => abort(noEchoReason));
+    };
+    const ping = async (): Promise<void> => {
+      const stopTimeout = startTimeout();
+      await link.ping?.();
+      stopTimeout();
+      timers.after(2 * retryDelayMs, () => void ping());
+    };
+    const probe = (): void => {
+      link.publish(probeTopic, utf8("{}"), 0);
+      timers.after(echo.periodMs, probe);
+    };
+    const subscribe = async (): Promise<void> => {
+      if (!(await link.subscribe("nara/#")))
+        return abort("the broker rejected the subscription to nara/#");
+      void ping();
+      resetProbeTimeout(responseTimeoutMs);
+      probe();
+    };
+    const link = plaza.value.connect({
+      clientId,
+      onOpen: () => void subscribe(),
+      onFrame(frame) {
+        if (frame.topic !== probeTopic) return onFrame(frame);
+        resetProbeTimeout(echo.timeoutMs);
+        resolve(ok({ link, ended }));
+      },
+      onClosed: ({ reason }) => abort(reason),
+    });
+  });
 
 type SendQueue = ReturnType<typeof createSendQueue>;
 type OutgoingMessage = Parameters<Uplink["publish"]>;

@@ -3,6 +3,7 @@
 import encodeQR from "qr";
 import { hostAndPort } from "../admission/http-server.ts";
 import { jsonLine } from "../base/context.ts";
+import { publicAddressOf } from "../mesh/addresses.ts";
 import type { RelayOptions } from "../options/options.ts";
 
 export interface RelayAddresses {
@@ -47,14 +48,17 @@ export function addressesOf(
 /** Returns the text that is printed after startup. */
 export function banner(
   { url, plazaAddresses }: RelayAddresses,
-  options: Pick<RelayOptions, "host" | "publicUrl" | "lanAddresses" | "logFormat">,
+  options: Pick<RelayOptions, "host" | "publicUrl" | "lanAddresses" | "logFormat" | "endpoint">,
   { program, lines = [], fields }: BannerDetails,
 ): string {
   const running = `The ${program} is running`;
+  const mesh = options.endpoint
+    ? `${publicAddressOf("NAME", options.endpoint)} (not known yet whether outside naras reach it)`
+    : "private (to include outside naras, use --tailnet or --mesh-host)";
   if (options.logFormat === "json")
     return jsonLine(
       { level: "info", service: "server", text: `${running}.` },
-      { url, plazaAddresses, ...fields },
+      { url, plazaAddresses, mesh, ...fields },
     );
   const [publicUrl] = options.publicUrl;
   const where = ["0.0.0.0", "::"].includes(options.host) ? " on all interfaces" : "";
@@ -66,6 +70,7 @@ export function banner(
     "",
     ...linesForPhones(options.lanAddresses.map((address) => withHost(url, address))),
     `plaza      ${plazaAddresses.join("  ")}`,
+    `mesh       ${mesh}`,
     ...lines,
     "",
     "Press Ctrl+C to stop.",

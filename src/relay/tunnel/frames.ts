@@ -26,7 +26,7 @@ export type HeadFields = readonly (readonly [name: string, value: string])[];
 
 export interface RequestHead {
   readonly method: string;
-  /** The `host:port` of the receiver, as in HTTP/2's `:authority`. May be empty. */
+  /** The receiver's `host:port` or `label@host:port`. May be empty. */
   readonly authority: string;
   /** Path and query, as in the request line of HTTP. */
   readonly target: string;
@@ -87,7 +87,7 @@ const fieldNamePattern = /^[!#$%&'*+.^_`|~0-9a-z-]{1,255}$/;
 const fieldValuePattern =
   /^(?:[\x21-\x7e\x80-\xff](?:[\t\x20-\x7e\x80-\xff]*[\x21-\x7e\x80-\xff])?)?$/;
 const targetPattern = /^\/[\x21-\x7e\x80-\xff]*$/;
-const authorityPattern = /^[A-Za-z0-9._:[\]-]{0,255}$/;
+const authorityPattern = /^[A-Za-z0-9._:@[\]-]{0,255}$/;
 
 /**
  * Returns an error message if a head is invalid, otherwise undefined. A valid head contains no line

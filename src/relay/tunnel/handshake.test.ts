@@ -91,7 +91,7 @@ test("invalid handshake messages are rejected without throwing", () => {
   const texts = fc.oneof(
     fc.string(),
     fc.json(),
-    fc.json().map((text) => `{"version":2,"name":${text},"id":${text},"key":${text}}`),
+    fc.json().map((text) => `{"version":3,"name":${text},"id":${text},"key":${text}}`),
   );
   fc.assert(
     fc.property(texts, (text) => {
@@ -100,7 +100,7 @@ test("invalid handshake messages are rejected without throwing", () => {
       expect(parseWelcome(text).ok).toBe(false);
     }),
   );
-  expect(parseChallengeResponse(`{"version":2${" ".repeat(5_000)}}`, challenge, nowMs).ok).toBe(
+  expect(parseChallengeResponse(`{"version":3${" ".repeat(5_000)}}`, challenge, nowMs).ok).toBe(
     false,
   );
 });
@@ -108,16 +108,17 @@ test("invalid handshake messages are rejected without throwing", () => {
 test("a welcome must carry the nara's address, village, bootstrap peers and session key", () => {
   const peer = { name: "\u{20000}".repeat(63), publicKey: encodeBase64(alice.keyPair.publicKey) };
   const welcome = {
-    address: `${"x".repeat(250)}:7500`,
+    address: `${"x".repeat(250)}:7433`,
+    relay: { mesh: "public", outbound: "ok", inbound: "unknown" } as const,
     village: 3,
     bootstrapPeers: new Array(8).fill(peer),
-    hints: new Array(8).fill({ ...peer, meshIp: "relay.example:7501" }),
+    hints: new Array(8).fill({ ...peer, meshIp: "bob@private-mesh.invalid" }),
     sessionKey: new Uint8Array(32).fill(9),
   };
   expect(parseWelcome(encodeWelcome(welcome))).toEqual({ ok: true, value: welcome });
   const withoutApi = { ...welcome, sessionKey: undefined };
   expect(parseWelcome(encodeWelcome(withoutApi))).toEqual({ ok: true, value: withoutApi });
-  for (const field of ["address", "village", "guides", "session"]) {
+  for (const field of ["address", "relay", "village", "guides", "session"]) {
     const incomplete = { ...JSON.parse(encodeWelcome(welcome)), [field]: undefined };
     expect(parseWelcome(JSON.stringify(incomplete)).ok).toBe(false);
   }

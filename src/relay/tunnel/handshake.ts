@@ -14,6 +14,7 @@ import {
   type KeyPair,
   type MeshHint,
   maxBootstrapPeers,
+  type RelayStatus,
   type SignatureClaim,
 } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
@@ -30,7 +31,7 @@ export const erasedReason = "this nara has been erased";
 /** The close reason when the server's store fails during a handshake. */
 export const storeFailureReason = "the server's storage is unavailable";
 /** The protocol version. It covers the frame format in docs/reference/tunnel.md §3. */
-const tunnelVersion = 2;
+const tunnelVersion = 3;
 /**
  * The same tolerance as for signed mesh requests
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §1).
@@ -38,8 +39,8 @@ const tunnelVersion = 2;
 export const maxClockSkewMs = 30_000;
 /** The maximum time between a challenge and its response. */
 export const handshakeTimeoutMs = 10_000;
-/** How long the relay reserves a nara's mesh address after its tunnel has closed. */
-export const addressReservationMs = 30_000;
+/** How long a nara may take to reopen its tunnel, before the relay publishes its last will. */
+export const tunnelGraceMs = 30_000;
 /**
  * The size limit of a handshake message. It leaves ample space for a name of 63 four-byte code
  * points and a host of 255 characters.
@@ -127,12 +128,14 @@ export interface ChallengeResponse {
   readonly villagePreference: VillagePreference | undefined;
 }
 
-export interface Welcome {
-  /**
-   * The mesh address that the relay has assigned. The nara announces it, and receives requests at
-   * it.
-   */
+/** The part of the welcome that can change. The relay then sends it again, as a text message. */
+export interface TunnelStatus {
+  /** The nara's mesh address. The nara announces it, unless it is private. */
   readonly address: string;
+  readonly relay: RelayStatus;
+}
+
+export interface Welcome extends TunnelStatus {
   readonly village: number;
   /**
    * Residents of the nara's village, which the nara trusts by configuration. `guides` on the wire.
@@ -179,9 +182,17 @@ const responseSchema = v.object({
 });
 const villagePreferenceSchema = v.object({ village: wholeNumber(0), near: v.string() });
 const addressSchema = v.pipe(v.string(), v.maxLength(255));
+const healthSchema = v.picklist(["unknown", "ok", "failing"]);
+export const relayStatusSchema = v.object({
+  mesh: v.picklist(["private", "public", "withdrawn"]),
+  broker: v.optional(healthSchema),
+  outbound: healthSchema,
+  inbound: healthSchema,
+});
+const statusSchema = v.object({ address: addressSchema, relay: relayStatusSchema });
 const welcomeSchema = v.object({
   ...versionSchema.entries,
-  address: addressSchema,
+  ...statusSchema.entries,
   village: wholeNumber(1),
   guides: v.pipe(
     v.array(v.object({ name: v.string(), key: keySchema, address: v.optional(addressSchema) })),
@@ -196,8 +207,14 @@ const parseMessage = <Value>(schema: v.GenericSchema<unknown, Value>, text: stri
 export const encodeChallenge = ({ nonce, host, timeMs }: Challenge): string =>
   JSON.stringify({ versions: [tunnelVersion], nonce: encodeBase64(nonce), host, time: timeMs });
 
+export const encodeTunnelStatus = (status: TunnelStatus): string => JSON.stringify(status);
+
+export const parseTunnelStatus = (text: string): TunnelStatus | undefined =>
+  parseMessage(statusSchema, text);
+
 export const encodeWelcome = ({
   address,
+  relay,
   village,
   bootstrapPeers,
   hints,
@@ -206,6 +223,7 @@ export const encodeWelcome = ({
   JSON.stringify({
     version: tunnelVersion,
     address,
+    relay,
     village,
     guides: bootstrapPeers.slice(0, maxBootstrapPeers).map(({ name, publicKey }) => ({
       name,
@@ -301,9 +319,10 @@ export function parseChallengeResponse(
 export function parseWelcome(text: string): Result<Welcome> {
   const welcome = parseMessage(welcomeSchema, text);
   if (welcome === undefined) return err("the relay sent an invalid welcome");
-  const { address, village, guides, session } = welcome;
+  const { address, relay, village, guides, session } = welcome;
   return ok({
     address,
+    relay,
     village,
     bootstrapPeers: guides.map(({ name, key }) => ({ name, publicKey: key })),
     hints: guides.flatMap(({ name, key, address: meshIp }) =>

@@ -8,14 +8,15 @@ import { randomUUID } from "node:crypto";
 import { Hono } from "hono";
 import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import type { Clock } from "../../nara/base/ports.ts";
-import type { Result } from "../../nara/base/result.ts";
+import type { Clock, RelayStatus } from "../../nara/base/ports.ts";
 import { readBuildMarker } from "../../shared/build-marker.ts";
 import { limitMessages, peerOf } from "../admission/client-ips.ts";
 import { forwardingReportSchema, reportForwarding } from "../admission/forwarding-report.ts";
 import { dataOnlyHeaders, type HttpExchange } from "../admission/http-server.ts";
 import { limits } from "../base/limits.ts";
 import type { IpRange } from "../base/network-address.ts";
+import type { PublicEndpoint } from "../mesh/addresses.ts";
+import { relayStatusSchema } from "../tunnel/handshake.ts";
 import type { BuiltPage } from "./static-pages.ts";
 import type { WebRoutes } from "./web-routes.ts";
 
@@ -50,10 +51,9 @@ export const diagnosticsSchema = v.object({
   /** Whether the query's `origin` is a `--public-url`. */
   isOriginListed: v.boolean(),
   storage: storageKindSchema,
-  mesh: v.variant("ok", [
-    v.object({ ok: v.literal(true), value: v.string() }),
-    v.object({ ok: v.literal(false), error: v.string() }),
-  ]),
+  relay: relayStatusSchema,
+  /** The host and port of public mesh addresses, which naras announce anyway. */
+  endpoint: v.optional(v.object({ host: v.string(), port: v.number() })),
   build: v.optional(v.number()),
   /** The `etagOf` each file of the app, by its name. */
   files: v.record(v.string(), v.string()),
@@ -65,7 +65,8 @@ export interface DiagnosticsDeps {
   readonly trustProxy: readonly IpRange[];
   readonly builtPage: BuiltPage;
   findStorageKind(): Promise<StorageKind>;
-  openProbeAddress(): Promise<Result<string>>;
+  readonly endpoint: PublicEndpoint | undefined;
+  relayStatus(): RelayStatus;
 }
 
 export function createDiagnosticsRoute(clock: Clock, deps: DiagnosticsDeps): WebRoutes {
@@ -85,7 +86,8 @@ export function createDiagnosticsRoute(clock: Clock, deps: DiagnosticsDeps): Web
       mainUrl: publicUrl[0],
       isOriginListed: publicUrl.includes(req.query("origin") ?? ""),
       storage: await deps.findStorageKind(),
-      mesh: await deps.openProbeAddress(),
+      relay: deps.relayStatus(),
+      endpoint: deps.endpoint,
       build,
       files: builtPage.etags,
     };

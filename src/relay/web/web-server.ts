@@ -44,6 +44,7 @@ import type { AccessError, RequestRules } from "../admission/request-rules.ts";
 import type { RelayContext } from "../base/context.ts";
 import { UnavailableError } from "../base/failures.ts";
 import { limits } from "../base/limits.ts";
+import { type Recipient, recipientInPath } from "../mesh/ingress.ts";
 import type { PlazaSettings, RelayPlaza } from "../plaza/plaza.ts";
 import { busyReason, serverBusy } from "../tunnel/busy-reason.ts";
 import { maxFrameBytes } from "../tunnel/frames.ts";
@@ -68,6 +69,7 @@ export interface WebServerDeps extends RelayContext {
   /** Returns the plaza that a WebSocket URL selects, or undefined if it selects none. */
   plazaAt(request: IncomingMessage): PlazaEntrance | undefined;
   admitTunnel(connection: Connection, host: string): void;
+  forwardToNara(exchange: HttpExchange, recipient: Recipient): Promise<void>;
   /** Checks the headers of a request for `routes` or `pages`. */
   validate(request: IncomingMessage): AccessError | undefined;
   /** Returns why each component is unavailable, or undefined for one that is available. */
@@ -97,9 +99,13 @@ export function createWebServer(deps: WebServerDeps): Server {
   const server = createHttpServer({
     clientIps,
     tls: certificate?.secureContext,
-    maxBodyBytes: maxWrappedSoulBytes,
+    maxBodyBytes: (request) =>
+      recipientInPath(request) ? limits.connection.bodyBytes : maxWrappedSoulBytes,
     upgrade: createUpgrade(deps),
-    validate: (request) => (isHealthCheck(request) ? undefined : deps.validate(request)),
+    validate(request) {
+      if (recipientInPath(request)) return deps.rules.validate(request.headers);
+      return isHealthCheck(request) ? undefined : deps.validate(request);
+    },
     async handle(exchange) {
       const { request, response } = exchange;
       // Reject absolute URLs, which could name a different host than the validated `Host` header.
@@ -107,6 +113,8 @@ export function createWebServer(deps: WebServerDeps): Server {
         return rejectRequest(response, 400, "invalid request target");
       if (isTunnelRequest(request) || deps.plazaAt(request) !== undefined)
         return requireUpgrade(exchange, deps);
+      const recipient = recipientInPath(request);
+      if (recipient !== undefined) return deps.forwardToNara(exchange, recipient);
       echoNonce(exchange);
       exchanges.set(request, exchange);
       await listener(request, response);

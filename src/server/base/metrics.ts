@@ -5,6 +5,7 @@
 
 import { Counter, collectDefaultMetrics, Gauge, Histogram, Registry } from "prom-client";
 import { version } from "../../../package.json";
+import type { RelayStatus } from "../../nara/base/ports.ts";
 import type { RelayMetrics } from "../../relay/base/metrics.ts";
 
 export const metricPrefix = "nara_relay_";
@@ -53,8 +54,7 @@ export const gauges = {
   plaza_connected: "1 if the relay is connected to the first village's plaza, otherwise 0.",
   villages_open: "Villages with an open plaza on this server.",
   villages_hosted: "Villages whose residents run on this server.",
-  addresses: "Mesh addresses assigned in the first village.",
-  announcements: "Naras that are known from a hey_there in the first village.",
+  announcements: "Naras that are known from the plaza of the first village.",
   mesh_requests_in_flight: "Mesh requests in flight.",
   bus_requests_in_flight: "Mesh requests in flight to other servers of the cluster.",
   buffered_bytes: "Bytes buffered for clients.",
@@ -64,6 +64,17 @@ export const tableGauges = {
   store_entries: "Entries in a table of the store.",
   store_usage_ratio: "Utilisation of a table, from 0 to 1. A full table rejects new entries.",
 } as const;
+
+export const statusGauges = {
+  mesh_state: {
+    help: "Always 1. The state is private, public or withdrawn.",
+    labelNames: ["state"],
+  },
+  round_trip_health: {
+    help: "Always 1. The health of each path (broker, outbound, inbound) is ok, failing or unknown.",
+    labelNames: ["path", "health"],
+  },
+};
 
 export const otherMetrics = {
   build_info: "Always 1. The version label has the version of nara-tab.",
@@ -80,6 +91,7 @@ type LabelOf<Name extends CounterName> = (typeof counters)[Name] extends { label
  */
 export interface MetricsSample {
   readonly gauges: { readonly [Name in keyof typeof gauges]?: number | undefined };
+  readonly relay: RelayStatus;
   readonly tables: ReadonlyMap<string, { readonly entries: number; readonly ratio: number }>;
 }
 
@@ -110,6 +122,9 @@ export function createMetrics(): Metrics {
   );
   const entries = new Gauge(config("store_entries", tableGauges.store_entries, "table"));
   const usage = new Gauge(config("store_usage_ratio", tableGauges.store_usage_ratio, "table"));
+  const statusGauge = (name: keyof typeof statusGauges) =>
+    new Gauge({ ...config(name, ""), ...statusGauges[name] });
+  const [meshState, roundTrips] = [statusGauge("mesh_state"), statusGauge("round_trip_health")];
   const durations = new Histogram({
     ...config("mesh_request_duration_seconds", otherMetrics.mesh_request_duration_seconds),
     buckets: [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10],
@@ -138,8 +153,11 @@ export function createMetrics(): Metrics {
         if (value === undefined) gauge.remove();
         else gauge.set(value);
       }
-      entries.reset();
-      usage.reset();
+      for (const gauge of [entries, usage, meshState, roundTrips]) gauge.reset();
+      const { mesh: state, ...paths } = sample.relay;
+      meshState.set({ state }, 1);
+      for (const [path, health] of Object.entries(paths))
+        if (health !== undefined) roundTrips.set({ path, health }, 1);
       for (const [table, current] of sample.tables) {
         entries.set({ table }, current.entries);
         usage.set({ table }, current.ratio);

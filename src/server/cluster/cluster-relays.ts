@@ -11,7 +11,7 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { clientIpHeader } from "../../nara/mesh/wire/http.ts";
 import type { ClientIps } from "../../relay/admission/client-ips.ts";
 import { cacheCapacity } from "../../relay/base/limits.ts";
-import { authorityOfMeshIp } from "../../relay/base/network-address.ts";
+import { parseMeshAddress } from "../../relay/mesh/addresses.ts";
 import type { NaraInVillage, OtherRelays } from "../../relay/mesh/connected-naras.ts";
 import { chargeRequest } from "../../relay/mesh/forwarding.ts";
 import {
@@ -70,16 +70,19 @@ export function createClusterRelays(deps: ClusterRelaysDeps): ClusterRelays {
     announceArrival: ({ name, publicKey, village }) =>
       bus.publish(arrivalSubject, utf8(`${relayId} ${village} ${publicKey} ${name}`)),
     onArrival: arrivals.add,
-    expose({ name, publicKey, village, meshIp }, address, send) {
-      const requests = serveOnBus(deps, { village, meshIp: address }, send);
-      const lookUps = bus.subscribe(lookUpSubject(village, name), async () =>
-        utf8(`${publicKey} ${meshIp}`),
-      );
+    expose({ name, publicKey, village, meshIp }, addresses, send) {
+      const subscriptions = [
+        ...addresses.map((address) => serveOnBus(deps, { village, meshIp: address }, send)),
+        bus.subscribe(lookUpSubject(village, name), async () => utf8(`${publicKey} ${meshIp}`)),
+      ];
       return {
-        ready: waitAtMost(clock, busTimeoutMs, requests.ready),
+        ready: waitAtMost(
+          clock,
+          busTimeoutMs,
+          Promise.all(subscriptions.map(({ ready }) => ready)),
+        ),
         cancel() {
-          requests.cancel();
-          lookUps.cancel();
+          for (const subscription of subscriptions) subscription.cancel();
         },
       };
     },
@@ -114,7 +117,7 @@ interface BusAddress {
 }
 
 const subjectOf = ({ village, meshIp }: BusAddress): string =>
-  `nara in ${village} at ${authorityOfMeshIp(meshIp)?.text}`;
+  `nara in ${village} at ${parseMeshAddress(meshIp)?.text}`;
 
 /** A bus message is a single tunnel frame with the whole body inline. */
 const unchunked = { id: 0, chunkedBytes: 0 };

@@ -11,7 +11,13 @@ import { checkClientIp } from "./client-ip-check.ts";
 import { contactDeployment, type Deployment, type DoctorClock } from "./deployment.ts";
 import { checkCaching, checkFiles } from "./file-checks.ts";
 import { checkEmbeds, checkHeaders, checkMetrics, checkRequests } from "./request-checks.ts";
-import { checkClock, checkMesh, checkPublicUrl, checkStorage } from "./server-checks.ts";
+import {
+  checkBroker,
+  checkClock,
+  checkMesh,
+  checkPublicUrl,
+  checkStorage,
+} from "./server-checks.ts";
 import { skip, type Verdict } from "./verdict.ts";
 import { checkIdleTimeout, checkPlaza, checkTunnel, idleS } from "./web-socket-checks.ts";
 
@@ -28,7 +34,8 @@ const checks: Readonly<Record<string, (deployment: Deployment) => Verdict | Prom
   "client IP": checkClientIp,
   clock: checkClock,
   storage: checkStorage,
-  mesh: checkMesh,
+  broker: checkBroker,
+  mesh: ({ diagnostics }) => checkMesh(diagnostics),
   timeout: checkIdleTimeout,
 };
 

@@ -1,18 +1,14 @@
-/** The checks of the server's own setup: public URL, clock, storage and mesh addresses. */
+/** The checks of the server's own setup: public URL, clock, storage, broker and mesh. */
 
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { privateDomain } from "../../nara/mesh/wire/protocol.ts";
-import { limits } from "../../relay/base/limits.ts";
-import { authorityOfMeshIp, scopeOf } from "../../relay/base/network-address.ts";
-import { insideDomain } from "../../relay/mesh/addresses.ts";
-import { meshProbe } from "../../relay/mesh/probe-address.ts";
+import { publicAddressOf, warningsAboutEndpoint } from "../../relay/mesh/addresses.ts";
+import { directions, explainWithdrawal } from "../../relay/mesh/outside-mesh.ts";
+import { noEchoRemedy } from "../../relay/plaza/uplink.ts";
 import { maxClockSkewMs } from "../../relay/tunnel/handshake.ts";
-import type { StorageKind } from "../../relay/web/diagnostics.ts";
+import type { Diagnostics, StorageKind } from "../../relay/web/diagnostics.ts";
 import { isPublicOrigin } from "../web/domains.ts";
-import { createProbeClient } from "./client.ts";
 import { type Deployment, isLoopbackOrigin, readFreshDiagnostics } from "./deployment.ts";
-import { describeStatus, explainResult } from "./explanations.ts";
-import { fail, pass, skip, type Verdict, warn } from "./verdict.ts";
+import { fail, pass, skip, summarise, type Verdict, warn } from "./verdict.ts";
 
 export async function checkPublicUrl({
   settings,
@@ -85,35 +81,38 @@ export function checkStorage({ diagnostics, settings }: Deployment): Verdict {
   return verdicts[diagnostics.storage];
 }
 
-export async function checkMesh({ settings, remoteAddress }: Deployment): Promise<Verdict> {
-  // The address stays open only briefly, so request it again.
-  const reading = await readFreshDiagnostics(settings);
-  if (!reading.ok) return reading.error;
-  const { mesh } = reading.value.diagnostics;
-  if (!mesh.ok) return fail(`Naras get no address: ${mesh.error}.`);
-  const authority = authorityOfMeshIp(mesh.value);
-  if (authority === undefined) return fail(`${mesh.value} is invalid. Correct --mesh-host.`);
-  const origin = `http://${authority.text}`;
-  const onlyLocal = "which suffices unless naras of other servers should reach yours";
-  if ([insideDomain, privateDomain].some((domain) => authority.host.endsWith(`.${domain}`)))
-    return skip(`The server opens no mesh ports, ${onlyLocal}.`);
-  if (isLoopbackOrigin(origin) && scopeOf(remoteAddress) !== "loopback")
-    return skip(
-      `The addresses are on the server's loopback interface, ${onlyLocal} (--host, --mesh-host).`,
-    );
+export function checkBroker({ diagnostics }: Deployment): Verdict {
+  const verdicts = {
+    "built-in": skip("The server uses its built-in broker."),
+    ok: pass("The server's messages come back from the external broker."),
+    unknown: warn("Not known yet, because the server is reconnecting to the external broker."),
+    failing: fail(
+      `The server's messages do not come back from the external broker, which is unreachable or drops them. ${noEchoRemedy}. The server's log has the details.`,
+    ),
+  };
+  return verdicts[diagnostics.relay.broker ?? "built-in"];
+}
 
-  // The server has chosen this host, so it gets none of the operator's credentials.
-  const client = createProbeClient({ origin });
-  const result = await client.request(meshProbe.target);
-  if (!result.ok || String(result.value.body) !== meshProbe.response)
-    return fail(
-      `${authority.text} does not reach the server. ${result.ok ? describeStatus(result.value) : `Error: ${result.error.message}.`} Check --mesh-host or --mesh-domain and its DNS record, and forward the mesh ports with all paths and the Host header. If no other server needs them, set --mesh-ports off.`,
+/** Reports the server's own observations. That this machine reaches the mesh port proves nothing. */
+export function checkMesh({ relay, endpoint }: Pick<Diagnostics, "relay" | "endpoint">): Verdict {
+  if (endpoint === undefined)
+    return skip(
+      "The mesh is private, so outside naras meet yours only on the plaza. To change that, use --tailnet or --mesh-host.",
     );
-  const body = " ".repeat(limits.connection.bodyBytes);
-  const upload = await client.request(meshProbe.target, { method: "POST", body });
-  return upload.ok && upload.value.status === 200
-    ? pass(`${authority.text} responds.`)
-    : fail(
-        `${authority.text} rejects a POST body of ${body.length} bytes. ${explainResult(upload)}`,
-      );
+  const facts = {
+    outbound: "naras answer us (outbound)",
+    inbound: `naras call us at ${publicAddressOf("NAME", endpoint)} (inbound)`,
+  };
+  const requirements = {
+    outbound: "That needs one that is online and has an address.",
+    inbound: "Open the page, and check again in a minute.",
+  };
+  const findings = directions.map((direction) => {
+    if (relay[direction] === "failing") return fail(explainWithdrawal(direction, endpoint));
+    if (relay.mesh === "withdrawn") return undefined;
+    return relay[direction] === "ok"
+      ? pass(`Outside ${facts[direction]}.`)
+      : skip(`Not known yet whether outside ${facts[direction]}. ${requirements[direction]}`);
+  });
+  return summarise([...findings, ...warningsAboutEndpoint(endpoint).map(warn)], "");
 }

@@ -103,12 +103,11 @@ const natsUrl = parsedBy((text) => {
   return parsed.ok ? ok(text) : parsed;
 });
 
-/** A cluster opens no extra ports, because a client cannot know which server to connect to. */
+/** A cluster opens no MQTT port, because a client cannot know which server to connect to. */
 const offInCluster = { option: "nats", value: "off" };
 
 export const optionTable = {
   ...relayOptionTable,
-  "mesh-ports": { ...relayOptionTable["mesh-ports"], defaultWith: offInCluster },
   "embed-on": {
     value: "URL",
     defaultValue: "",

@@ -42,7 +42,7 @@ test("by default, the server binds to loopback, and has a built-in broker and se
     metrics: false,
     verbose: false,
     logFormat: "text",
-    mesh: { mode: "ports", range: { first: 7500, last: 7999 } },
+    endpoint: undefined,
     allowEgress: { authorities: [], ranges: [] },
   });
 });
@@ -111,12 +111,44 @@ test("residents have the same settings as a nara in a page", () => {
   });
 });
 
-test("naras with a tunnel can have a host name of their own", () => {
-  expect(optionsOf("--mesh-domain relay.example").mesh).toEqual({
-    mode: "hosts",
-    domain: "relay.example",
-    port: 7433,
+const addressOn = (name: string, address: string) =>
+  ({ name, address, family: address.includes(":") ? "IPv6" : "IPv4", internal: false }) as const;
+const behindCgnat = addressOn("eth0", "100.70.0.2");
+
+test.for([
+  [addressOn("tailscale0", "100.64.0.8")],
+  [addressOn("utun4", "fd7a:115c:a1e0::8"), addressOn("utun4", "100.64.0.8")],
+])("--tailnet finds the tailnet address, and binds only the mesh to it (%#)", (tailnet) => {
+  const endpoint = { host: "100.64.0.8", port: 7433 };
+  expect(parseOptions(["--tailnet"], {}, [behindCgnat, ...tailnet])).toMatchObject({
+    value: { options: { host: "127.0.0.1", endpoint, meshBindHost: endpoint.host } },
   });
+});
+
+test("without a tailnet interface, --tailnet fails with the remedy", () => {
+  expect(parseOptions(["--tailnet"], {}, [behindCgnat])).toMatchObject({
+    error: expect.stringMatching(/no tailnet interface.*tailscale up.*Userspace.*Docker/),
+  });
+});
+
+test.for([
+  ["127.0.0.9", "127.0.0.9"],
+  ["localhost", "127.0.0.1"],
+  ["100.70.0.2", "100.70.0.2"],
+  ["203.0.113.7", "0.0.0.0"],
+  ["Relay.example", "0.0.0.0"],
+] as const)("--mesh-host %s listens on %s", ([host, meshBindHost]) => {
+  expect(parseOptions(["--mesh-host", host], {}, [behindCgnat])).toMatchObject({
+    value: { options: { endpoint: { host: host.toLowerCase(), port: 7433 }, meshBindHost } },
+  });
+});
+
+test("--plaza accepts Go's spellings of a broker", () => {
+  expect(optionsOf("--plaza tcp://one,tls://me:pw@two,ssl://three:9").plaza).toMatchObject([
+    { address: "mqtt://one", port: 1883 },
+    { address: "mqtts://two", port: 8883, password: "pw" },
+    { address: "mqtts://three:9", port: 9 },
+  ]);
 });
 
 test("the egress allowlist can be given in one option or in several", () => {
@@ -143,11 +175,9 @@ test("the server's names, other websites and proxies can be given in one option 
   });
 });
 
-test("mesh addresses contain the public host name if others can reach the mesh ports", () => {
-  const publicUrl = "--public-url https://nara.example";
-  expect(optionsOf(`${publicUrl} --host 0.0.0.0`).meshHost).toBe("nara.example");
-  expect(optionsOf(`${publicUrl} --host 0.0.0.0 --mesh-host a.example`).meshHost).toBe("a.example");
-  expect(optionsOf(publicUrl).meshHost).toBeUndefined();
+test("neither a public URL nor an external broker makes the mesh public", () => {
+  const line = "--public-url https://nara.example --host 0.0.0.0 --plaza mqtt://a.example";
+  expect(optionsOf(line).endpoint).toBeUndefined();
 });
 
 test("an invalid option is rejected in one line that names it", () => {
@@ -193,22 +223,14 @@ test("an invalid option is rejected in one line that names it", () => {
       "--trust-proxy nara.example",
       /^--trust-proxy: "nara.example" is not an IP address, a CIDR range/,
     ],
-    [
-      "--mesh-ports 7500",
-      /^--mesh-ports must be a port range such as 7500-7999, or off, not "7500"/,
-    ],
-    ["--mesh-ports 8000-7000", /^--mesh-ports must be/],
-    ["--mesh-ports 0-70000", /^--mesh-ports must be/],
-    ["--mesh-host a/b", /^--mesh-host must be a host name, not "a\/b"/],
-    [
-      "--mesh-domain Relay/x",
-      /^--mesh-domain must be a domain such as relay.example, not "Relay\/x"/,
-    ],
-    ["--mesh-port 0", /^--mesh-port must be an integer from 1 to 65535/],
-    [
-      "--mesh-domain relay.example --mesh-ports 1-2",
-      /^--mesh-ports and --mesh-domain cannot be used together/,
-    ],
+    ...["a/b", "a:7433", "::1", "127.1"].map(
+      (host) =>
+        [`--mesh-host ${host}`, /^--mesh-host must be an IPv4 address or a host name/] as const,
+    ),
+    ["--mesh-host 0.0.0.0", /^--mesh-host must be the address at which/],
+    ["--mesh-host a --mesh-port 0", /^--mesh-port must be an integer from 1 to 65535/],
+    ["--mesh-port 9000", /^--mesh-port requires --mesh-host/],
+    ["--tailnet --mesh-host a", /^--tailnet and --mesh-host cannot be used together/],
     ["--nats redis://a", /^--nats: each address must have the form nats:/],
     ["--nats nats://a --nats-password b", /^--nats-password requires --nats-user/],
     ["--nats nats://a --nats-token b --nats-creds c", /^--nats-token and --nats-creds cannot/],
@@ -299,34 +321,28 @@ test("with PORT, the server opens only that port, on all interfaces", () => {
     host: "0.0.0.0",
     port: 3000,
     plazaTcp: undefined,
-    mesh: { mode: "inside" },
+    endpoint: undefined,
     isAddressUnknown: true,
     trustProxy: expect.arrayContaining([...parseIpRanges("10.0.0.0/8")]),
   });
   expect(errorOf("--verbose", { PORT: "http" })).toMatch(/^PORT must be/);
 });
 
-test("without mesh ports, the mesh is private if Go naras can connect", () => {
-  expect(optionsOf("--plaza mqtt://a.example", { PORT: "3000" }).mesh).toEqual({ mode: "private" });
-  expect(optionsOf("--mesh-ports off").mesh).toEqual({ mode: "private" });
-  expect(optionsOf("--mesh-ports off --plaza-tcp off").mesh).toEqual({ mode: "inside" });
-});
-
 test("explicit options override the defaults that PORT implies", () => {
-  const line =
-    "--port 9000 --plaza-tcp 1883 --mesh-domain a.example --public-url https://a.example";
+  const line = "--port 9000 --plaza-tcp 1883 --mesh-host a.example --public-url https://a.example";
   expect(optionsOf(line, { PORT: "3000" })).toMatchObject({
     port: 9000,
     plazaTcp: 1883,
-    mesh: { mode: "hosts" },
+    endpoint: { host: "a.example", port: 7433 },
     isAddressUnknown: false,
   });
 });
 
 test("--lan prefers a home network address, and fails on a machine without a network", () => {
-  const loopback = { address: "127.0.0.1", family: "IPv4", internal: true } as const;
+  const loopback = { name: "lo", address: "127.0.0.1", family: "IPv4", internal: true } as const;
   const others = ["172.17.0.1", "100.64.0.3", "192.168.1.20"].map((address) => ({
     ...loopback,
+    name: "eth0",
     address,
     internal: false,
   }));
@@ -335,7 +351,7 @@ test("--lan prefers a home network address, and fails on a machine without a net
       options: {
         host: "0.0.0.0",
         lanAddresses: ["192.168.1.20", "172.17.0.1", "100.64.0.3"],
-        meshHost: "192.168.1.20",
+        endpoint: undefined,
       },
     },
   });
@@ -360,7 +376,7 @@ test.for([
 
 test("--plaza and --nats take several addresses, and a password may contain a comma", () => {
   const { plaza, nats } = optionsOf(
-    "--plaza mqtt://me:a,b@one,mqtt://two --plaza wss://three --nats nats://one,tls://two --nats nats://three --mesh-domain mesh.example",
+    "--plaza mqtt://me:a,b@one,mqtt://two --plaza wss://three --nats nats://one,tls://two --nats nats://three",
   );
   expect(plaza).toMatchObject([
     { host: "one", password: "a,b" },
@@ -376,7 +392,7 @@ test("with --nats, a server stores nothing on its disk, and opens only the HTTP 
     soulsFile: undefined,
     persistResidents: true,
     plazaTcp: undefined,
-    mesh: { mode: "inside" },
+    endpoint: undefined,
   });
 });
 

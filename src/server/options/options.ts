@@ -65,7 +65,7 @@ const parser: OptionParser<typeof optionTable, Options> = {
  * option.
  *
  * @param args the command-line arguments, without the program and the script
- * @param addresses the addresses of this machine's network interfaces, for `--lan`
+ * @param addresses the addresses of this machine's network interfaces, for `--lan` and `--tailnet`
  */
 export function parseOptions(
   args: readonly string[],
@@ -96,7 +96,7 @@ function combineValues(given: GivenOptions, values: Values, machine: HostMachine
     findServerConflict(given, values) ??
     findOverlookedData(given, values);
   if (conflict !== undefined) return err(conflict);
-  const relay = deriveRelayOptions(values, machine, values.plazaTcp);
+  const relay = deriveRelayOptions(values, machine);
   return relay.ok ? ok(optionsFrom(given, { ...values, ...relay.value })) : relay;
 }
 
@@ -115,8 +115,8 @@ function helpText(): string {
     "",
     `Every option can be set as an environment variable, such as ${variableOf("plaza-user")} for --plaza-user.`,
     "The command line overrides the environment, which overrides the configuration file.",
-    "If the environment variable PORT is set, the server listens only on that port, on all interfaces.",
-    "With --nats, --plaza-tcp and --mesh-ports default to off.",
+    "If the environment variable PORT is set, the server listens on that port, on all interfaces, and opens no MQTT port.",
+    "With --nats, --plaza-tcp defaults to off.",
   ].join("\n");
 }
 

@@ -76,9 +76,10 @@ export function createResidentRelay(deps: ResidentRelayDeps): ResidentRelay {
         ...resident,
         clientIp,
         dismiss: (_code, reason) => mesh.setStatus({ unreachableReason: reason }),
-        welcome(address, leave) {
+        update: mesh.setStatus,
+        welcome(status, leave) {
           disconnect = leave;
-          mesh.setStatus({ address });
+          mesh.setStatus(status);
           return mesh.handleRequest;
         },
       });
@@ -198,7 +199,10 @@ function createResidentMesh(deps: ResidentMeshDeps) {
       holdReadPermitUntil(ingested) {
         verified = Promise.allSettled([verified, ingested]).then(() => {});
       },
-      hints: (name) => (name ? deps.directory.find(name) : deps.directory.list()),
+      hints: async (name) =>
+        (await (name ? deps.directory.find(name) : deps.directory.list()).catch(
+          ignoreStoreError,
+        )) ?? [],
       // Undefined means that there was no response, so the resident retries.
       findOwners: (names) => deps.directory.findOwners(names).catch(ignoreStoreError),
       serve: serving.serve,

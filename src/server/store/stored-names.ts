@@ -86,7 +86,16 @@ export function createStoredNames({ store, clock, residents = [] }: StoredNamesD
     return "granted";
   };
 
+  /** The former owner keeps its data, and registers it again under its next name. */
+  const transfer: NameRegistry["transfer"] = async (fromKey, nara) => {
+    if ((await ownerOf(nara.name)) !== fromKey) return false;
+    await registrations.delete(nara.name);
+    return (await write(nara, "server", await reservations.get(nara.name))) === "stored";
+  };
+
   return {
+    transfer: (fromKey, nara) =>
+      queues.enqueue(nara.name, () => transfer(fromKey, nara)).catch(onStoreError(() => false)),
     claim: (nara, payer) =>
       queues
         .enqueue(nara.name, () => claim(nara, payer))

@@ -4,7 +4,8 @@ import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
 import { emptyBlocklist } from "../../relay/admission/blocklist.ts";
 import type { ClientIp } from "../../relay/admission/client-ips.ts";
-import { createNameQuotas } from "../../relay/base/memory-names.ts";
+import { createMemoryNames, createNameQuotas } from "../../relay/base/memory-names.ts";
+import { withProvisionalNames } from "../../relay/base/provisional-names.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { createMetrics } from "../base/metrics.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
@@ -36,7 +37,7 @@ function createServers() {
       warn() {},
       metrics: createMetrics(),
       erasures: { hasName: () => false, hasKey: () => false },
-      names: { claim: async () => "granted" },
+      names: withProvisionalNames(createMemoryNames(clock), undefined),
       quotaOf: createNameQuotas(clock),
       blocklist: emptyBlocklist,
       occupancy: createOccupancy(clock, bus),

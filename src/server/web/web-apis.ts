@@ -52,7 +52,7 @@ export async function startWebApis(deps: WebApisDeps) {
   for (const [index, api] of apis.entries()) {
     const server = createHttpServer({
       clientIps,
-      maxBodyBytes: maxBatchBytes,
+      maxBodyBytes: () => maxBatchBytes,
       validate: ({ headers }) => rules.validate(headers),
       handle: (exchange) => api.then((joined) => handleRequest(joined, exchange)),
     });

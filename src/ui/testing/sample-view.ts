@@ -345,7 +345,7 @@ export const sampleView = (count: number, nowMs: number, mine = 5): PageView => 
     ),
     plaza: { state: "open", address: "ws://localhost:8080/plaza", sinceMs: nowMs - 255_000 },
     mesh: {
-      address: "localhost:7500",
+      address: "alice@private-mesh.invalid",
       error: undefined,
       chosen: "auto",
       mode: "hybrid",

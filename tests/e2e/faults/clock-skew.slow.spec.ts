@@ -34,7 +34,7 @@ async function startServerBehind(behindMs: number, delayMs: number): Promise<str
       "--import",
       `data:text/javascript,${encodeURIComponent(moveClock)}`,
       join(buildFolder, "server", "main.js"),
-      ..."--port 0 --plaza-tcp off --data-dir off --residents 2 --mesh-host 127.0.0.1".split(" "),
+      ..."--port 0 --plaza-tcp off --data-dir off --residents 2".split(" "),
     ],
     /http:\/\/[^\s/]+:(\d+)/,
   );

@@ -7,6 +7,7 @@ import { connectAsync } from "mqtt";
 import { createNobleCrypto } from "../../../src/adapters/crypto/noble-crypto.ts";
 import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
 import { heyThereTopic } from "../../../src/nara/events/presence.ts";
+import { publicMesh } from "../../server/support/server.ts";
 import { createScriptedNara } from "../../support/scripted-nara.ts";
 import {
   firstNeighbourName,
@@ -21,14 +22,8 @@ import { type SilentProxy, startSilentProxy } from "../support/silent-proxy.ts";
 let server: TestServer;
 let proxy: SilentProxy;
 
-async function open(residents: string): Promise<void> {
-  server = await startServer(
-    "--residents",
-    residents,
-    "--passive-residents",
-    "--mesh-host",
-    "127.0.0.1",
-  );
+async function open(residents: string, options: readonly string[] = []): Promise<void> {
+  server = await startServer("--residents", residents, "--passive-residents", ...options);
   proxy = await startSilentProxy(server.url);
 }
 test.afterEach(async () => {
@@ -71,7 +66,7 @@ test("a postcard returns exactly once, even if sent before connecting or into a 
 test("an undeliverable postcard stays in the outbox, and can be resent or deleted", async ({
   page,
 }) => {
-  await open("0");
+  await open("0", await publicMesh());
   const plazaUrl = `${server.url.replace("http", "ws")}/mqtt`;
   const plaza = await listenToPlaza(plazaUrl);
   await visitAfterBirth(page, proxy.url);

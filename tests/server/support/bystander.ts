@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, onTestFinished } from "vitest";
 import { httpRequest, startRelay } from "./relay.ts";
-import type { StartedServer, StartOptions } from "./server.ts";
+import { publicMesh, type StartedServer, type StartOptions } from "./server.ts";
 import { type HttpOptions, statusAt } from "./web-client.ts";
 
 declare module "vitest" {
@@ -48,7 +48,10 @@ export async function startWithBystander(
   overrides: StartOptions = {},
 ) {
   const nodeOptions = ["--max-old-space-size=256"];
-  const relay = await startRelay(["--allow-egress", "127.0.0.1"], { nodeOptions, ...overrides });
+  const relay = await startRelay([...(await publicMesh()), "--allow-egress", "127.0.0.1"], {
+    nodeOptions,
+    ...overrides,
+  });
   onFinished(relay.stop);
   const alice = await relay.join("alice");
   const processFolder = `/proc/${relay.server.pid}`;

@@ -8,12 +8,12 @@
  * - `networks` are CIDR ranges that are added to the machine's interfaces.
  * - `names` maps each host name to its addresses.
  * - `laterNames` overrides `names` after the first lookup, to simulate DNS rebinding.
- * - `log` is a file that gets a line for each lookup and each connection.
+ * - `log` is a file that gets a line for each lookup, connection and redirected listener.
  */
 import dns from "node:dns/promises";
 import { appendFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
-import { isIP, Socket } from "node:net";
+import { isIP, Server, Socket } from "node:net";
 import os from "node:os";
 
 /** @typedef {Record<string, string[]>} AddressesByName */
@@ -58,6 +58,18 @@ Socket.prototype.connect = new Proxy(Socket.prototype.connect, {
       if (!loopback.test(options.host)) Object.assign(options, here);
     }
     return Reflect.apply(connect, socket, parameters);
+  },
+});
+
+// The fake interfaces cannot be bound, so a public listener gets a free loopback port instead.
+Server.prototype.listen = new Proxy(Server.prototype.listen, {
+  apply(listen, server, parameters) {
+    const [wanted, host] = parameters;
+    if (typeof host === "string" && !loopback.test(host)) {
+      appendFileSync(log, `listen ${host} ${wanted}\n`);
+      parameters.splice(0, 2, 0, "127.0.0.1");
+    }
+    return Reflect.apply(listen, server, parameters);
   },
 });
 

@@ -198,7 +198,9 @@ export async function startRelay(
       client.onChange(() => client.lastCloseReason() === "busy" || resolve()),
     );
     expect(client.unreachableReason()).toBeUndefined();
-    client.onChange(() => queueMicrotask(client.stop));
+    client.onChange(() => {
+      if (client.unreachableReason() !== undefined) queueMicrotask(client.stop);
+    });
 
     const send = (to: string, overrides: Partial<MeshRequest> = {}) =>
       client.send(
@@ -274,7 +276,7 @@ export interface HttpRequestOptions {
   readonly from?: string;
 }
 
-/** Sends one HTTP request to `host:port` over a new connection. */
+/** Sends one HTTP request to `[label@]host:port` over a new connection. */
 export async function httpRequest(
   address: string,
   { body, from, ...settings }: HttpRequestOptions = {},
@@ -285,6 +287,10 @@ export async function httpRequest(
   const bytes = await buffer(response);
   return { status: response.statusCode, headers: response.headers, bytes, text: String(bytes) };
 }
+
+/** Returns the header lines with which a raw request on the mesh port reaches this nara. */
+export const headersFor = (label: string): string =>
+  `Host: localhost\r\nAuthorization: Basic ${btoa(`${label}:`)}\r\n`;
 
 /** Opens a connection that stays half open when the server ends its side. */
 export function dial(address: string, from: string): TcpSocket {

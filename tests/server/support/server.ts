@@ -56,7 +56,7 @@ export interface StartedServer extends ServerProcess {
 
 /**
  * Starts a server and waits until it is ready. Unless `options` say otherwise, the server uses free
- * ports, has no residents, and has a data folder that is deleted when it exits.
+ * ports, a private mesh, no residents, and a data folder that is deleted when it exits.
  *
  * @throws if the server exits before it is ready.
  */
@@ -64,7 +64,7 @@ export async function startServer(
   options: readonly string[] = [],
   overrides: StartOptions = {},
 ): Promise<StartedServer> {
-  const { ready, ...server } = launch(await withDefaults(options, overrides), overrides);
+  const { ready, ...server } = launch(withDefaults(options, overrides), overrides);
   const started = await Promise.race([ready, server.ended]);
   if (started === null || typeof started === "number")
     throw new Error(`The server exited with ${started}:\n${server.stderr()}`);
@@ -77,7 +77,7 @@ export async function startServer(
  * Runs a command that should exit by itself. If a server starts instead, it is stopped.
  */
 export async function runServer(options: readonly string[], overrides: StartOptions = {}) {
-  const server = launch(await withDefaults(options, overrides), overrides);
+  const server = launch(withDefaults(options, overrides), overrides);
   if (!options.includes("--help")) void server.ready.then(() => server.stop());
   return { code: await server.ended, stdout: server.stdout(), stderr: server.stderr() };
 }
@@ -112,17 +112,19 @@ export async function freeRange(
   throw new Error("All ranges of ports are in use.");
 }
 
-async function withDefaults(options: readonly string[], { without = [], command }: StartOptions) {
+/** Returns the options that open the mesh port, on a free port of 127.0.0.1. */
+export async function publicMesh(): Promise<readonly string[]> {
+  const { first } = await freeRange(1);
+  return ["--mesh-host", "127.0.0.1", "--mesh-port", String(first)];
+}
+
+function withDefaults(options: readonly string[], { without = [], command }: StartOptions) {
   const lacks = (...names: string[]) =>
     !names.some((name) => options.includes(name) || without.includes(name));
   const defaults: string[] = [];
   if (lacks("--port")) defaults.push("--port", "0");
   if (!command && lacks("--residents")) defaults.push("--residents", "0");
   if (!command && lacks("--plaza-tcp", "--plaza")) defaults.push("--plaza-tcp", "0");
-  if (lacks("--mesh-ports", "--mesh-domain")) {
-    const { first, last } = await freeRange();
-    defaults.push("--mesh-ports", `${first}-${last}`);
-  }
   return [...(command ? [command] : []), ...defaults, ...options];
 }
 

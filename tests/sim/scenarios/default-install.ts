@@ -26,12 +26,14 @@ export const defaultInstall = scenario("default-install", {
     const bootstrapPeers: BootstrapPeer[] = [];
     const residents = world.addNaras(size.naras - 3, {
       hasMeshAddress: true,
+      isPrivate: true,
       checkpointSchedule: "early",
       bootstrapPeers,
     });
     bootstrapPeers.push(...residents);
     const pages = world.addNaras(3, {
       hasMeshAddress: true,
+      isPrivate: true,
       memory: "short",
       bootstrapPeers,
     });

@@ -50,7 +50,10 @@ export function startGoNara(network: Network, options: GoNaraOptions) {
     void go.loop(() => 60_000 * (25 + go.below(10)), mesh.syncInBackground);
     await go.sleep(30_000);
     void go.loop(intervalMs, mesh.gossip);
-    void go.loop(() => 30_000, neighbourhood.pingForCoordinates);
+    void go.loop(
+      () => 30_000,
+      () => void neighbourhood.pingForCoordinates(),
+    );
   };
   void boot();
 
@@ -64,6 +67,7 @@ export function startGoNara(network: Network, options: GoNaraOptions) {
     proposeCheckpoint: checkpoints.propose,
     /** Runs the background sync immediately, in addition to its run every half hour. */
     syncInBackground: mesh.syncInBackground,
+    setReachable: go.setReachable,
     kill: go.kill,
     /** Shuts down gracefully, which takes about half a second. */
     async stop(): Promise<void> {

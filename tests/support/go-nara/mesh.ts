@@ -49,7 +49,9 @@ export function createGoMesh(go: GoProcess, neighbourhood: GoNeighbourhood) {
     if (!saysChau(theirs)) neighbourhood.markOnline(theirs.from, Number(theirs.createdAtS));
     return createZine();
   };
-  go.tailnet.set(me.meshIp, (zine) => (knowsKeyOf(zine.from) ? respondToZine(zine) : undefined));
+  go.tailnet.set(me.meshIp, (zine) =>
+    go.isReachable() && knowsKeyOf(zine.from) ? respondToZine(zine) : undefined,
+  );
 
   const postZine = async (meshIp: string, mine: GoZine): Promise<GoZine | undefined> => {
     if (go.tailnet.has(meshIp)) return go.sleep(20).then(() => go.tailnet.get(meshIp)?.(mine));

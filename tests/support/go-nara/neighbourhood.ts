@@ -33,6 +33,8 @@ const newNeighbour = (name: string) => ({
   lastRestartS: 0,
   lastSeenS: 0,
   lastPingTimeS: 0,
+  /** For assertions: the successful pings to this neighbour, other than verifications. */
+  regularPings: 0,
   verification: { atS: 0, isOnline: false },
 });
 
@@ -135,6 +137,7 @@ export function createGoNeighbourhood(go: GoProcess, isBooting: () => boolean) {
       if (event.kind === "hey-there") {
         const neighbour = meet(event.payload.From);
         neighbour.publicKey ||= event.payload.PublicKey;
+        // Even an outdated hey_there refills an address that a newspaper has cleared.
         neighbour.meshIp ||= event.payload.MeshIP;
       } else if (event.tsNs >= sinceNs) {
         [event.emitter, actorOf(event), targetOf(event)].forEach(meet);
@@ -190,8 +193,9 @@ export function createGoNeighbourhood(go: GoProcess, isBooting: () => boolean) {
       }
     },
     /**
-     * Pings one neighbour. Those that have never responded take priority, so our naras, which
-     * cannot be pinged, attract nearly all of these pings.
+     * Pings one neighbour: one that has never responded, or else the one whose response is oldest.
+     * A failed ping changes nothing, so an address that cannot be pinged attracts all of these
+     * pings, until another neighbour's response is so old that it outranks a newcomer.
      */
     async pingForCoordinates(): Promise<void> {
       const [target] = online()
@@ -202,7 +206,8 @@ export function createGoNeighbourhood(go: GoProcess, isBooting: () => boolean) {
           return { neighbour, priority: priority + 10 * go.random.fraction() };
         })
         .sort((a, b) => b.priority - a.priority);
-      if (target !== undefined) await ping(target.neighbour);
+      if (target !== undefined && (await ping(target.neighbour)))
+        target.neighbour.regularPings += 1;
     },
     adoptOpinions(): void {
       for (const neighbour of all()) {

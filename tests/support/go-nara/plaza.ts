@@ -104,11 +104,9 @@ export function createGoPlaza(
     const { kind, payload, emitter, tsNs } = decoded.value;
     if (kind === "hey-there") {
       neighbourhood.markOnline(emitter, secondsOf(tsNs));
-      storeContact(
-        emitter,
-        { publicKey: payload.PublicKey, meshIp: payload.MeshIP, id: payload.ID },
-        false,
-      );
+      // Unlike a howdy or a newspaper, a hey_there cannot clear an address.
+      const meshIp = payload.MeshIP || neighbourhood.meet(emitter).meshIp;
+      storeContact(emitter, { publicKey: payload.PublicKey, meshIp, id: payload.ID }, false);
       const seen: Howdy[] = [];
       howdysTo.set(emitter, seen);
       go.after(go.below(3000), () => sendHowdy(emitter, seen));

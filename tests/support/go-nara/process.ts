@@ -36,6 +36,13 @@ export interface GoNaraOptions {
   readonly seed: string;
 }
 
+/**
+ * A URL with two ports or without a host is invalid. Each Go nara has a machine of its own, so a
+ * loopback host leads to no other nara, and the TLD `.invalid` never resolves.
+ */
+const canDial = (baseUrl: string): boolean =>
+  URL.canParse(baseUrl) && !/^127\.|^localhost$|\.invalid$/.test(new URL(baseUrl).hostname);
+
 export function createGoProcess(network: Network, { name, meshIp, seed, tailnet }: GoNaraOptions) {
   const { clock, broker } = network;
   const { id, soul } = createIdentity(bindSoul(seedOf(name), name), name);
@@ -47,6 +54,7 @@ export function createGoProcess(network: Network, { name, meshIp, seed, tailnet 
   let link: PlazaLink | undefined;
   let stopServing = (): void => {};
   let isAlive = true;
+  let isReachable = true;
   let openInbox = (): void => {};
   const inboxOpened = new Promise<void>((resolve) => {
     openInbox = resolve;
@@ -108,6 +116,7 @@ export function createGoProcess(network: Network, { name, meshIp, seed, tailnet 
      * undefined after any error.
      */
     async request(baseUrl: string, path: string, body = ""): Promise<string | undefined> {
+      if (!canDial(baseUrl)) return undefined;
       const method = body === "" ? "GET" : "POST";
       const headers = new Map(signRequest(me, clock.nowNs(), { method, path }));
       const request = { method, target: path, headers, body: utf8(body) };
@@ -115,6 +124,13 @@ export function createGoProcess(network: Network, { name, meshIp, seed, tailnet 
       const response = await transport.send(baseUrl, request, limits);
       const isOk = isAlive && response.ok && response.value.status === 200;
       return isOk ? fromUtf8(response.value.body) : undefined;
+    },
+    isReachable: () => isReachable,
+    /** While a nara is unreachable, mesh requests to it fail. Its own requests still succeed. */
+    setReachable(next: boolean): void {
+      isReachable = next;
+      if (isReachable) network.mesh.restore(meshIp);
+      else network.mesh.cut(meshIp);
     },
     kill(): void {
       isAlive = false;

@@ -27,11 +27,14 @@ import { utf8Length } from "../../codec/utf8.ts";
 /** The default port of a mesh address (§1). */
 export const meshPort = 7433;
 
-/** The domain of the addresses in a private mesh, which are never announced (../private-mesh.ts). */
-export const privateDomain = "private-mesh.invalid";
+/**
+ * The host of the addresses in a private mesh, which are never announced (../private-mesh.ts). The
+ * TLD `.invalid` never resolves (RFC 6761 §6.4).
+ */
+export const privateHost = "private-mesh.invalid";
 
 export const isPrivateAddress = (meshIp: string | undefined): boolean =>
-  meshIp?.endsWith(`.${privateDomain}:${meshPort}`) ?? false;
+  meshIp?.endsWith(`@${privateHost}`) ?? false;
 
 /**
  * Returns the base URL for a mesh address (`MeshIP`), or "" for an empty address. An address with a

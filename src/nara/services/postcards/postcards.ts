@@ -30,6 +30,7 @@ import { social } from "../../events/social.ts";
 import { looksLikeGoNara } from "../../life/go-naras.ts";
 import type { PeerRequestError } from "../../mesh/client.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
+import { isPrivateAddress } from "../../mesh/wire/protocol.ts";
 import {
   canReach,
   hasSentStatus,
@@ -104,7 +105,7 @@ export const postcardsService = builtInService({
       const nowS = secondsOf(nara.clock.nowNs());
       const carriers = nara
         .neighbours()
-        .filter(canCarry)
+        .filter((neighbour) => canCarry(neighbour) && canReturnFrom(neighbour.name, card))
         .map(
           ({ name, status }): CarrierCandidate => ({
             name,
@@ -117,6 +118,17 @@ export const postcardsService = builtInService({
 
     const canCarry = ({ name, life }: Neighbour): boolean =>
       life.online === "ONLINE" && canReach(nara, name);
+
+    /**
+     * A nara with a private address and an outside nara cannot reach each other. If one server of a
+     * cluster has withdrawn its addresses, the naras of the others reach both, and must not hand a
+     * postcard across.
+     */
+    const canReturnFrom = (carrier: string, { originator }: Postcard): boolean =>
+      nara.mesh.announcedAddress() === undefined || isPrivate(carrier) === isPrivate(originator);
+    const isPrivate = (name: string): boolean =>
+      !nara.neighbourStore.get(name)?.status.meshEnabled &&
+      isPrivateAddress(nara.mesh.peers.addressesOf(name)[0]);
 
     const sendTo =
       (card: Postcard) =>

@@ -186,7 +186,10 @@ export function createAnnouncer(
   const sendHeyThere = (): void => {
     const atMs = clock.monotonicMs();
     if (lastHeyThere !== undefined && atMs - lastHeyThere.atMs <= minHeyThereIntervalMs) return;
-    lastHeyThere = { atMs, address: nara.mesh.announcedAddress() };
+    const address = nara.mesh.announcedAddress();
+    if (address === undefined && lastHeyThere?.address !== undefined)
+      newspapers.retractAddress(lastHeyThere.atMs);
+    lastHeyThere = { atMs, address };
     own.noteAnnouncement();
     own.addBuzz(buzzOf.ownHeyThere);
     nara.emit(heyThere, heyTherePayload({ ...me, meshIp: lastHeyThere.address ?? "" }));

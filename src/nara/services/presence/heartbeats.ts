@@ -2,7 +2,7 @@
  * Keeps this nara online in the eyes of others (docs/reference/protocol/presence-and-life.md).
  *
  * Go naras, which run the reference implementation, mark a peer as MISSING after 300 s without an
- * event, and count its next message as a restart. They cannot ping our naras, so this module
+ * event, and count its next message as a restart. They may be unable to ping ours, so this module
  * prevents false restarts in two ways (§5; docs/explanation/trust-and-life.md):
  *
  * - It publishes a heartbeat (the social event `still-here`) about every 125 s. A heartbeat on the

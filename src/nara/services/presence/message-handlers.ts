@@ -19,6 +19,7 @@ import { buzzOf } from "../../neighbours/buzz.ts";
 import {
   hasSentStatus,
   isExpectedToStayOnline,
+  isOnline,
   type Neighbour,
 } from "../../neighbours/neighbour.ts";
 import { mergeStatus, type NaraStatus, withoutBadTrend } from "../../neighbours/status.ts";
@@ -78,7 +79,6 @@ export function handleMessages(
     if (from === me.name || latestHeyThere(from)?.id !== event.id) return;
     peers.setProven(from, meshIp);
     if (nowMs() - msOf(event.tsNs) > livenessTtlMs) return;
-    void nara.mesh.locate(from);
     // The sender may have restarted, so the uptime in its newspapers may start from zero again.
     replayDetector.forget(from);
     own.addBuzz(buzzOf.heyThere);
@@ -86,8 +86,8 @@ export function handleMessages(
     updateStatus(from, ({ status }) => ({
       ...status,
       id: status.id || (arrival.claimedId ?? ""),
-      meshIp: meshIp || status.meshIp,
-      meshEnabled: meshIp !== "" || status.meshEnabled,
+      meshIp,
+      meshEnabled: meshIp !== "",
     }));
     if (!isLive(event, arrival)) return;
     howdys.reply(from, Number(clock.nowNs() - event.tsNs) / 1_000_000);
@@ -128,7 +128,6 @@ export function handleMessages(
     if (known === undefined || !hasSentStatus(known))
       updateStatus(from, ({ status }) => statusAfterHowdy(status, withCheckedTrend(payload.me)));
     peers.addHint(from, payload.me.meshIp);
-    void nara.mesh.locate(from);
     if (to === me.name) onHowdyToMe(payload);
     return undefined;
   };
@@ -185,12 +184,17 @@ export function handleMessages(
     if (signed === undefined || !peers.isProven(from))
       peers.setProven(from, signed ?? status.meshIp);
     peers.addHint(from, status.meshIp);
-    void nara.mesh.locate(from);
   };
 
   // Go naras that stay connected during a restart of this nara do not repeat their hey_there.
   for (const name of lives.runningGoNaras())
     peers.setProven(name, latestHeyThere(name)?.payload.MeshIP);
+
+  // No message carries a private address, so look one up for every neighbour that is online.
+  neighbourhood.onSighting(({ after }) => void nara.mesh.locate(after.name));
+  nara.mesh.onChange(() => {
+    for (const { name } of neighbourhood.all().filter(isOnline)) void nara.mesh.locate(name);
+  });
 
   neighbourhood.onForgotten(replayDetector.forget);
   nara.on(heyThere, onHeyThere);

@@ -1,6 +1,6 @@
 /**
- * Publishes this nara's newspapers: periodically, and when its badges or its nickname must be made
- * known (docs/reference/protocol/presence-and-life.md §3).
+ * Publishes this nara's newspapers: periodically, and when its badges, its nickname or the loss
+ * of its address must be made known (docs/reference/protocol/presence-and-life.md §3).
  */
 import { newspaperIntervalS } from "../../neighbours/buzz.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
@@ -15,6 +15,14 @@ export interface NewspaperPublisher {
   start(): void;
   /** Publishes a newspaper as soon as messages are not being held. */
   publish(): void;
+  /**
+   * Makes Go naras forget this nara's address. They ignore an empty address in a hey_there, but not
+   * in a newspaper. A zine with the old hey_there restores the address, so the newspaper is repeated
+   * until no zine can contain that event.
+   *
+   * @param announcedAtMs the monotonic time of the last hey_there with an address
+   */
+  retractAddress(announcedAtMs: number): void;
   /**
    * Records that a newcomer has sent a hey_there. It can learn this nara's nickname only from a
    * newspaper.
@@ -40,6 +48,12 @@ const badgeCheckPeriodMs = 30_000;
  * that all naras together publish at most two a second.
  */
 const nicknameIntervalMs = { min: 5000, perNeighbour: 500 };
+
+/**
+ * Zines carry an event for five minutes (events-and-ledger.md §7). A retraction is also repeated for
+ * a minute beyond that, because a busy Go nara skips every second newspaper (presence-and-life.md §4).
+ */
+const retraction = { periodMs: 15_000, gossipedMs: 300_000, marginMs: 60_000 };
 
 const ageBadgesIn = (flair: string): string | undefined => flair.match(/🧓|🐤/gu)?.join();
 
@@ -88,6 +102,16 @@ export function createNewspaperPublisher(
       });
     },
     publish,
+    retractAddress(announcedAtMs) {
+      const { periodMs, gossipedMs, marginMs } = retraction;
+      const untilMs = Math.max(clock.monotonicMs(), announcedAtMs + gossipedMs) + marginMs;
+      const repeat = (): void => {
+        if (nara.mesh.announcedAddress() !== undefined) return;
+        publish();
+        if (clock.monotonicMs() < untilMs) nara.after(periodMs, repeat);
+      };
+      nara.after(firstNewspaperMs, repeat);
+    },
     neighbourArrived(): void {
       hasNewcomer = true;
     },

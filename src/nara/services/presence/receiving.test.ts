@@ -49,11 +49,11 @@ async function startBob() {
   return { clock, bob, announce, newspaper, howdy };
 }
 
-test("a hey_there without a mesh address preserves the old address, and its unsigned id is ignored", async () => {
+test("a hey_there without a mesh address withdraws the old address, and its unsigned id is ignored", async () => {
   const { announce } = await startBob();
   await announce("hey-there", { ID: "ID", MeshIP: "100.64.0.9" });
   const alice = await announce("hey-there", { ID: "OTHER" });
-  expect(alice?.status).toMatchObject({ id: "ID", meshIp: "100.64.0.9" });
+  expect(alice?.status).toMatchObject({ id: "ID", meshIp: "", meshEnabled: false });
 });
 
 test("the Status in a howdy overrides nothing that its sender has signed, and its observations are discarded", async () => {

@@ -1,5 +1,6 @@
 import { createEffect, createSignal, createUniqueId, For, type ParentProps, Show } from "solid-js";
 import type { DropCount } from "../../../app/view/view.ts";
+import type { RelayStatus } from "../../../nara/base/ports.ts";
 import {
   type CommandResults,
   type MemoryChoice,
@@ -110,6 +111,7 @@ const Mesh = () => {
         <Fact name={texts.address}>
           <code translate="no">{mesh.address ?? "–"}</code> <small>{mesh.error}</small>
         </Fact>
+        <Show when={mesh.relay}>{(relay) => <RoundTrips relay={relay()} />}</Show>
         <Fact name={texts.peers}>{common.count(mesh.peers)}</Fact>
         <Fact name={texts.zinesSent}>
           <span data-zines-sent={mesh.zines.sent}>{common.count(mesh.zines.sent)}</span>
@@ -120,6 +122,7 @@ const Mesh = () => {
           {last(mesh.zines.lastReceivedAtMs)}
         </Fact>
       </dl>
+      <Show when={mesh.relay}>{(relay) => <p>{texts.states[relay().mesh]}</p>}</Show>
       <p>
         {recoveryText(recovery, mesh)}{" "}
         {mesh.missing.map((ability) => texts.missing[ability]).join(" ")}
@@ -135,6 +138,22 @@ const Mesh = () => {
       </div>
       <Feedback feedback={feedback} />
     </Section>
+  );
+};
+
+/** Lists what the relay knows about its connections to the broker and to outside naras. */
+const RoundTrips = (props: { readonly relay: RelayStatus }) => {
+  const texts = useTexts("mesh");
+  return (
+    <>
+      <Show when={props.relay.broker}>
+        {(health) => <Fact name={texts.broker}>{texts.health[health()]}</Fact>}
+      </Show>
+      <Show when={props.relay.mesh !== "private"}>
+        <Fact name={texts.outbound}>{texts.health[props.relay.outbound]}</Fact>
+        <Fact name={texts.inbound}>{texts.health[props.relay.inbound]}</Fact>
+      </Show>
+    </>
   );
 };
 
@@ -165,9 +184,9 @@ const Privacy = () => {
       </div>
       <Show when={client.settings().publicWebApi && !client.lacks("mesh")}>
         <p class="web-api">
-          {mesh.address
-            ? texts.openAt(<code translate="no">{webApiUrl(mesh.address)}</code>)
-            : texts.notOpenYet}
+          {mesh.address && mesh.village === 1
+            ? texts.openAt(<code translate="no">{webApiUrl(mesh.address, location.origin)}</code>)
+            : texts[mesh.address ? "onlyInFirstVillage" : "notOpenYet"]}
         </p>
       </Show>
       <Feedback feedback={feedback} />

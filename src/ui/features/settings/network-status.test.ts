@@ -18,9 +18,11 @@ test("shows the progress of fetching missed events, and then the result", () => 
   ).toMatch(/^No missed events/);
 });
 
-test("an address without a port gets the port of the mesh", () => {
-  expect(webApiUrl("relay.example:7501")).toBe("http://relay.example:7501/narae.json");
-  expect(webApiUrl("10.9.0.7")).toBe("http://10.9.0.7:7433/narae.json");
+test("the web API is at the server's origin, whether the address is private or public", () => {
+  for (const address of ["alice@private-mesh.invalid", "alice@100.64.0.8:9000"])
+    expect(webApiUrl(address, "https://nara.example")).toBe(
+      "https://nara.example/naras/alice/narae.json",
+    );
 });
 
 test("counts invalid lines and rejected events together, the most frequent reason first", () => {

@@ -3,6 +3,7 @@ import type { DropCount, MeshView } from "../../../app/view/view.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { DropReason } from "../../../nara/base/drops.ts";
 import type { RestoreReport } from "../../../nara/sync/dump.ts";
+import { narasPath } from "../../../shared/server-contract.ts";
 
 /**
  * Describes the progress of fetching missed events, or the last result. Returns "" if no fetch has
@@ -18,17 +19,15 @@ export function recoveryText(
   return sources.length === 0 ? texts.nothingMissed : texts.fetched(eventCount, sources.length);
 }
 
-/** The default port of a mesh address (docs/reference/protocol/mesh-runtime-checkpoints.md §1). */
-const meshPort = 7433;
-
 /**
  * Returns the entry URL of a nara's web API, which dashboards read (docs/reference/server.md, Web
  * API).
  *
- * @param address the nara's mesh address, with or without a port.
+ * @param address the nara's mesh address, `LABEL@HOST`
+ * @param origin the origin of its server
  */
-export const webApiUrl = (address: string): string =>
-  `http://${address.includes(":") ? address : `${address}:${meshPort}`}/narae.json`;
+export const webApiUrl = (address: string, origin: string): string =>
+  `${origin}/${narasPath}/${address.split("@", 1)[0]}/narae.json`;
 
 /**
  * Counts the invalid lines and rejected events of an import by reason, the most frequent reason

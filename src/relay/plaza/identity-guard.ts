@@ -1,0 +1,178 @@
+/**
+ * Keeps MQTT clients from impersonating naras whose names are reserved. Our naras verify all
+ * messages themselves, but Go naras accept unsigned ones, and replace a key, id or address whenever
+ * they hear a new one (docs/reference/protocol/presence-and-life.md §2). A message that speaks as a
+ * reserved name passes three checks:
+ *
+ * 1. It states the owner's key. An id or address that its signature does not cover is the known one.
+ * 2. If such a message is normally signed, it has the owner's signature.
+ * 3. The name is not bound to another connection. A signature binds the name to its connection until
+ *    that closes, or until a newer hey_there or heartbeat arrives on another one. This stops replays,
+ *    and authenticates the messages that the protocol leaves unsigned.
+ *
+ * One unsigned message needs no binding: the heartbeat that our naras send first when they reconnect.
+ */
+
+import { LRUCache } from "lru-cache";
+import type { ErasedNaras } from "../../nara/base/ports.ts";
+import { copyText } from "../../nara/codec/json-reader.ts";
+import { isValidPeerName } from "../../nara/identity/names.ts";
+import type { RelayContext } from "../base/context.ts";
+import { cacheCapacity, limits } from "../base/limits.ts";
+import type { NameRegistry } from "../base/name-registry.ts";
+import { isSignedBy, type StatedIdentity, type Statement } from "./statements.ts";
+
+/** The asynchronous methods reject with an `UnavailableError` if the name registry does. */
+export interface IdentityGuard {
+  /** Resolves with the reason for dropping a client's message, if there is one. */
+  validate(statement: Statement, channel: Channel): Promise<string | undefined>;
+  /** Checks a chau whose connection has closed. The caller verifies it with the key in it. */
+  mayPublishLastWill(statement: Statement): Promise<boolean>;
+  /** Learns from a message of a resident, or from one that has arrived through the uplink. */
+  observe(statement: Statement, origin: "server" | "broker"): Promise<void>;
+  /** Returns whether an unsigned claim contradicts what a nara has said about itself. */
+  isMisstated(claim: StatedIdentity): Promise<boolean>;
+  /** Returns whether a nara was last heard on the external broker. */
+  isOnBroker(name: string): boolean;
+  forget(erased: ErasedNaras): void;
+}
+
+/**
+ * How a nara's messages arrive. Each client has one such object, which is stored instead of its
+ * connection. `server` covers residents, and the clients of the cluster's other servers.
+ */
+export interface Channel {
+  readonly origin: "web-socket" | "tcp" | "server" | "broker";
+  readonly isOpen: boolean;
+}
+
+/** What the owner of a name has said about itself, and where. */
+interface Binding {
+  readonly publicKey: string;
+  readonly id?: string | undefined;
+  readonly meshIp?: string | undefined;
+  /** The time of its latest hey_there or heartbeat. */
+  readonly aliveAtNs?: bigint | undefined;
+  readonly channel?: Channel;
+}
+
+const reasons = {
+  misstated: "message misstates the key, id or address of a nara",
+  unsigned: "message lacks the signature of its sender",
+  boundElsewhere: "its sender is connected elsewhere",
+};
+
+export function createIdentityGuard(
+  { crypto }: Pick<RelayContext, "crypto">,
+  names: Pick<NameRegistry, "ownerOf">,
+): IdentityGuard {
+  const expiry = { ...cacheCapacity, ttl: limits.names.ttlMs, ttlAutopurge: true };
+  const bindings = new LRUCache<string, Binding>(expiry);
+  /**
+   * Go naras also look up keys and addresses by id. Nobody can prove an id, so a visitor could
+   * silence a nara by reserving its id first. Only the channels of Go naras therefore reserve one.
+   */
+  const namesById = new LRUCache<string, string>(expiry);
+  const isOnBroker = (name: string): boolean => bindings.peek(name)?.channel?.origin === "broker";
+
+  /** Resolves with undefined if the name is free. Another key may mean that it has a new owner. */
+  const findOwner = async ({ name, publicKey }: StatedIdentity): Promise<Binding | undefined> => {
+    const known = bindings.get(name);
+    if (known && (!publicKey || publicKey === known.publicKey)) return known;
+    const owner = isValidPeerName(name) ? await names.ownerOf(name) : undefined;
+    if (owner !== bindings.peek(name)?.publicKey) bindings.delete(name);
+    return owner === undefined ? undefined : (bindings.peek(name) ?? { publicKey: owner });
+  };
+
+  /** A nara keeps an id that it has stated first, unless a nara on the external broker has it. */
+  const hasForeignId = ({ name, id = "" }: StatedIdentity, owner: Binding | undefined): boolean => {
+    const holder = namesById.get(id) ?? name;
+    return holder !== name && (isOnBroker(holder) || id !== owner?.id);
+  };
+
+  const isMisstated = async (stated: StatedIdentity, isIdSigned = false): Promise<boolean> => {
+    const owner = await findOwner(stated);
+    return (
+      contradicts(stated.publicKey || undefined, owner?.publicKey) ||
+      contradicts(stated.meshIp, owner?.meshIp) ||
+      (!isIdSigned && contradicts(stated.id || undefined, owner?.id)) ||
+      hasForeignId(stated, owner)
+    );
+  };
+  const misstatesSpeaker = async (statement: Statement): Promise<boolean> => {
+    const checks = statement.speakers.map((speaker) => isMisstated(speaker, signsId(statement)));
+    return (await Promise.all(checks)).includes(true);
+  };
+
+  const isNewer = (tsNs: bigint | undefined, name: string): boolean =>
+    tsNs !== undefined && tsNs > (bindings.peek(name)?.aliveAtNs ?? 0n);
+
+  /** Records a statement that has the owner's signature. Its unsigned fields only fill gaps. */
+  const bind = (name: string, owner: Binding, statement: Statement, channel: Channel): void => {
+    const known = bindings.peek(name) ?? owner;
+    if (known.publicKey !== owner.publicKey) return;
+    const { presence, aliveAtNs } = statement;
+    const statedId = presence?.id || known.id;
+    const id = signsId(statement) ? statedId : (known.id ?? statedId);
+    const ownName = copyText(name);
+    bindings.set(ownName, {
+      publicKey: owner.publicKey,
+      id,
+      meshIp: signsAddress(statement) ? presence?.meshIp : (known.meshIp ?? presence?.meshIp),
+      aliveAtNs: isNewer(aliveAtNs, name) ? aliveAtNs : known.aliveAtNs,
+      channel,
+    });
+    if (id && (channel.origin === "broker" || channel.origin === "tcp")) namesById.set(id, ownName);
+  };
+
+  const validateSpeaker = async (name: string, statement: Statement, channel: Channel) => {
+    const owner = await findOwner({ name });
+    if (owner === undefined) return undefined;
+    const { signed, aliveAtNs } = statement;
+    if (signed && !(await isSignedBy(crypto, statement, owner.publicKey))) return reasons.unsigned;
+    const bound = bindings.peek(name)?.channel;
+    const isBoundElsewhere = bound !== channel && bound?.isOpen;
+    const takesOver = signed && isNewer(aliveAtNs, name);
+    if (isBoundElsewhere && !takesOver) return reasons.boundElsewhere;
+    if (signed) return void bind(name, owner, statement, channel);
+    const isHeartbeat = aliveAtNs !== undefined;
+    return bound === channel || isHeartbeat ? undefined : reasons.unsigned;
+  };
+
+  return {
+    async validate(statement, channel) {
+      if (await misstatesSpeaker(statement)) return reasons.misstated;
+      for (const name of new Set(statement.speakers.map((speaker) => speaker.name))) {
+        const reason = await validateSpeaker(name, statement, channel);
+        if (reason !== undefined) return reason;
+      }
+      return undefined;
+    },
+    async mayPublishLastWill(statement) {
+      const { presence } = statement;
+      if (presence === undefined || (await misstatesSpeaker(statement))) return false;
+      return isNewer(presence.tsNs, presence.author.name);
+    },
+    async observe(statement, origin) {
+      const speaker = statement.presence?.author ?? statement.speakers[0];
+      const owner = speaker && (await findOwner(speaker));
+      if (speaker && owner && (await isSignedBy(crypto, statement, owner.publicKey)))
+        bind(speaker.name, owner, statement, { origin, isOpen: true });
+    },
+    isMisstated,
+    isOnBroker,
+    forget(erased) {
+      for (const [name, { publicKey }] of [...bindings.entries()])
+        if (erased.has(name, publicKey)) bindings.delete(name);
+      for (const [id, name] of [...namesById.entries()]) if (erased.has(name)) namesById.delete(id);
+    },
+  };
+}
+
+const contradicts = (stated: string | undefined, known: string | undefined): boolean =>
+  stated !== undefined && known !== undefined && stated !== known;
+
+const signsId = ({ presence }: Statement): boolean => presence?.kind === "newspaper";
+
+const signsAddress = ({ presence }: Statement): boolean =>
+  presence?.kind === "newspaper" || presence?.kind === "hey-there";

@@ -1,0 +1,173 @@
+/**
+ * A relay on the in-memory network. Production code chooses the addresses of its naras, answers
+ * their look-ups, and decides when to withdraw. Only the tunnels and the HTTP are simulated.
+ */
+import assert from "node:assert";
+import { createListeners } from "../../src/nara/base/listeners.ts";
+import type { MeshHandler, MeshTransport } from "../../src/nara/base/ports.ts";
+import { err } from "../../src/nara/base/result.ts";
+import { emptyResponse } from "../../src/nara/mesh/wire/http.ts";
+import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
+import type { Nara } from "../../src/nara/nara.ts";
+import type { ClientIp } from "../../src/relay/admission/client-ips.ts";
+import { createClosableClock, createRelayContext } from "../../src/relay/base/context.ts";
+import {
+  isOwnAddress,
+  labelOfName,
+  type PublicEndpoint,
+  parseMeshAddress,
+  privateAddressOf,
+  publicAddressOf,
+} from "../../src/relay/mesh/addresses.ts";
+import { createConnectedNaras } from "../../src/relay/mesh/connected-naras.ts";
+import { directoryFor, watchAnnouncements } from "../../src/relay/mesh/directory.ts";
+import {
+  type Direction,
+  surveyPlaza,
+  watchOutsideMesh,
+} from "../../src/relay/mesh/outside-mesh.ts";
+import { deriveRelayOptions, parseRelayOptions } from "../../src/relay/options/options.ts";
+import { firstVillage } from "../../src/relay/tunnel/handshake.ts";
+import type { JoinOptions, Network } from "./network.ts";
+
+/** Whether the relay runs with its default options, or with `--tailnet`. */
+export type RelaySetup = "default" | "tailnet";
+
+const tailnetHost = "100.64.1.1";
+
+function endpointOf(setup: RelaySetup): PublicEndpoint | undefined {
+  const parsed = parseRelayOptions([], {});
+  assert(parsed.ok && parsed.value.type === "run");
+  // The parser would look for the tailnet on the real machine, so the flag is set afterwards.
+  const values = { ...parsed.value.options, ...(setup === "tailnet" && { tailnet: true }) };
+  const addresses = [
+    { name: "tailscale0", address: tailnetHost, family: "IPv4", internal: false },
+  ] as const;
+  const options = deriveRelayOptions(values, { addresses, isOnPlatform: false });
+  assert(options.ok);
+  return options.value.endpoint;
+}
+
+/** Creates a relay that is stopped. */
+export function createSimulatedRelay(network: Network, setup: RelaySetup) {
+  const endpoint = endpointOf(setup);
+  const ports = network.createPorts("relay", tailnetHost);
+  const blocked = new Set<Direction>();
+  let withdrawals = 0;
+  let run: ReturnType<typeof startRun> | undefined;
+  const current = () => {
+    if (run === undefined) throw new Error("the relay has never been started");
+    return run;
+  };
+  const status = () => current().outside.status();
+  const connected = createConnectedNaras({ endpoint, status, onArrival: () => {} });
+
+  const sendOutside = async (via: MeshTransport, ...request: Parameters<MeshTransport["send"]>) => {
+    if (blocked.has("outbound")) return err({ type: "unreachable" as const, message: "no route" });
+    const response = await via.send(...request);
+    if (response.ok) current().outside.recordTraffic("outbound");
+    return response;
+  };
+
+  function startRun() {
+    const clock = createClosableClock(ports.clock);
+    const context = { ...createRelayContext(ports.log), ...ports, clock };
+    const announced = watchAnnouncements(context, ports.plaza, () => {});
+    const ping = { method: "GET", target: "/ping", headers: new Map(), body: new Uint8Array() };
+    const limits = { deadlineMs: 5000, maxBodyBytes: Infinity };
+    const outside = watchOutsideMesh({
+      ...context,
+      ...surveyPlaza(context, announced, connected, endpoint),
+      endpoint,
+      ping: (address): void => void sendOutside(ports.mesh, meshUrl(address), ping, limits),
+    });
+    let { mesh } = outside.status();
+    outside.onChange(() => {
+      if (mesh === "public" && outside.status().mesh === "withdrawn") withdrawals += 1;
+      ({ mesh } = outside.status());
+      connected.updateAll();
+    });
+    return { clock, announced, outside };
+  }
+
+  const serveOutside = (label: string, tunnel: MeshTransport, handler: MeshHandler) =>
+    endpoint &&
+    network.mesh.join(publicAddressOf(label, endpoint)).serve(async (request) => {
+      // A firewall drops the packets, so the caller times out.
+      if (blocked.has("inbound")) return new Promise(() => {});
+      if (tunnel.unreachableReason() !== undefined) return emptyResponse(502);
+      current().outside.recordTraffic("inbound");
+      return handler(request);
+    });
+
+  const join = (name: string, options: JoinOptions = {}): Nara => {
+    const label = labelOfName(name);
+    const changes = createListeners<void>();
+    let address: string | undefined;
+    let leave = (): void => {};
+    const wrapMesh = (tunnel: MeshTransport): MeshTransport => {
+      tunnel.onChange(changes.notify);
+      return {
+        ...tunnel,
+        // Like the real tunnel, the transport keeps its address while the relay is down.
+        address: () => address,
+        onChange: changes.add,
+        async hints(peer) {
+          if (address === undefined || tunnel.unreachableReason() !== undefined) return [];
+          const names = { ownerOf: async () => undefined };
+          const deps = { ...ports, ...current(), connected, names, bootstrapPeers: [] };
+          const directory = directoryFor(deps, member);
+          return peer === undefined ? directory.list() : directory.find(peer);
+        },
+        serve(handler) {
+          const stops = [tunnel.serve(handler), serveOutside(label, tunnel, handler)];
+          return () => {
+            for (const stop of [...stops, leave]) stop?.();
+          };
+        },
+        send(baseUrl, ...request) {
+          const target = parseMeshAddress(baseUrl.replace("http://", ""));
+          return target?.label !== undefined && isOwnAddress(target, endpoint)
+            ? tunnel.send(meshUrl(privateAddressOf(target.label)), ...request)
+            : sendOutside(tunnel, baseUrl, ...request);
+        },
+      };
+    };
+    const nara = network.join(name, { ...options, meshIp: privateAddressOf(label), wrapMesh });
+    const member = { name, publicKey: nara.runtime.me.publicKey, village: firstVillage };
+    const update = (next: { readonly address: string }): void => {
+      ({ address } = next);
+      changes.notify();
+    };
+    void connected.add({
+      ...member,
+      clientIp: {} as ClientIp,
+      welcome(first, onLeave) {
+        leave = onLeave;
+        update(first);
+        return async () => err("unreachable");
+      },
+      update,
+      dismiss: () => {},
+    });
+    return nara;
+  };
+
+  return {
+    /** Starts a nara that is connected to this relay. */
+    join,
+    status,
+    /** The directions in which no request passes between this relay and outside naras. */
+    blocked,
+    /** Returns how often the relay has withdrawn the addresses of its naras. */
+    withdrawals: () => withdrawals,
+    start(): void {
+      run = startRun();
+      connected.updateAll();
+    },
+    stop(): void {
+      void current().announced.stop();
+      current().clock.close();
+    },
+  };
+}
