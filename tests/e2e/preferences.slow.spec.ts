@@ -78,8 +78,7 @@ test("every emoji of the flair is explained", async ({ page }) => {
 test("a nara's web API responds only while it is enabled", async ({ page, request }) => {
   const name = await visitAfterBirth(page, server.url);
   const panel = await openSheet(page, "/settings?network");
-  const address = panel.getByRole("region", { name: "Mesh" }).locator("code").first();
-  await expect(address).toHaveText(`${name}@private-mesh.invalid`);
+  await expect(panel.getByRole("region", { name: "Mesh" })).toContainText("this server only");
   const narae = `${server.url}/naras/${name}/narae.json`;
   expect((await request.get(narae)).status()).toBe(404);
 

@@ -29,7 +29,7 @@ test("a correct server passes, and stores no user", async () => {
   expect(code, output).toBe(0);
   for (const check of ["plaza", "tunnel", "files", "caching", "embeds", "client IP"])
     expect(output).toContain(`ok ${check}`);
-  expect(output).toMatch(/skip broker .*built-in.*\nskip mesh .*private/);
+  expect(output).toMatch(/skip broker .*built-in[\s\S]*\nskip mesh .*private/);
   expect(before).toContain("registrations");
   expect(await readUsage()).toBe(before);
 });
@@ -42,7 +42,7 @@ test("an empty relay passes, but its mesh is not known to work", async () => {
   );
   const { code, output } = await doctor([url]);
   expect(code, output).toBe(0);
-  expect(output).toMatch(/skip storage.*\nok broker.*\nwarn mesh .*this machine.*Not known yet/);
+  expect(output).toMatch(/ok broker[\s\S]*skip storage.*\nwarn mesh .*this machine.*Not known yet/);
 });
 
 test("one run names several faults", async () => {

@@ -187,6 +187,7 @@ describe.each(setups.slice(0, 2))("%s, among naras that were online before it", 
     const eve = await visit();
     for (const message of [newspaper("echo"), howdy("echo")])
       expect(await reachesGo(eve, message)).toBe(true);
+    const missedGreeting = heyThere("lisa");
     const idTheft = newspaper("eve", { ID: "id-of-lisa" });
     for (const message of [heyThere("eve"), idTheft]) await reachesGo(eve, message);
     bart.publish(...newspaper("lisa"));
@@ -196,7 +197,8 @@ describe.each(setups.slice(0, 2))("%s, among naras that were online before it", 
     for (const name of ["lisa", "maggie"])
       expect((await relay.handshake(name, { keyOwner: "eve" })).outcome).toContain("another key");
     for (const name of ["echo", "hearsay", "unproven"]) expect(await ownerOf(name)).toBeUndefined();
-    expect(await reachesGo(eve, idTheft)).toBe(false);
+    for (const message of [idTheft, missedGreeting])
+      expect(await reachesGo(eve, message)).toBe(false);
 
     eve.publish("nara/ledger/bart/response", '{"events":[{"Actor":"lisa"},{"Actor":"eve"}]}');
     expect((await bart.waitForMessage("Actor")).text).toBe('{"events":[{"Actor":"eve"}]}');

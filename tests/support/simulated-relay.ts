@@ -14,15 +14,15 @@ import { createClosableClock, createRelayContext } from "../../src/relay/base/co
 import {
   isOwnAddress,
   labelOfName,
-  type PublicEndpoint,
   parseMeshAddress,
   privateAddressOf,
   publicAddressOf,
+  type RelayEndpoint,
 } from "../../src/relay/mesh/addresses.ts";
 import { createConnectedNaras } from "../../src/relay/mesh/connected-naras.ts";
 import { directoryFor, watchAnnouncements } from "../../src/relay/mesh/directory.ts";
 import {
-  type Direction,
+  type MeshDirection,
   surveyPlaza,
   watchOutsideMesh,
 } from "../../src/relay/mesh/outside-mesh.ts";
@@ -35,7 +35,7 @@ export type RelaySetup = "default" | "tailnet";
 
 const tailnetHost = "100.64.1.1";
 
-function endpointOf(setup: RelaySetup): PublicEndpoint | undefined {
+function endpointOf(setup: RelaySetup): RelayEndpoint | undefined {
   const parsed = parseRelayOptions([], {});
   assert(parsed.ok && parsed.value.type === "run");
   // The parser would look for the tailnet on the real machine, so the flag is set afterwards.
@@ -52,7 +52,7 @@ function endpointOf(setup: RelaySetup): PublicEndpoint | undefined {
 export function createSimulatedRelay(network: Network, setup: RelaySetup) {
   const endpoint = endpointOf(setup);
   const ports = network.createPorts("relay", tailnetHost);
-  const blocked = new Set<Direction>();
+  const blocked = new Set<MeshDirection>();
   let withdrawals = 0;
   let run: ReturnType<typeof startRun> | undefined;
   const current = () => {

@@ -27,8 +27,9 @@ export const mesh = {
   introduction:
     "Peer-to-peer connections for zines, event sync and postcards. A relay accepts incoming requests for a nara in a browser.",
   address: "Address",
+  privateAddress: "Private (this server only)",
   states: {
-    private: "The mesh is private. Outside naras, such as Go naras, meet yours only on the plaza.",
+    private: "Outside naras, such as Go naras, meet yours only on the plaza.",
     public: "Your nara announces its address to outside naras, such as Go naras.",
     withdrawn:
       "The connection to outside naras is failing, so your nara has withdrawn its public address. It still reaches the naras of this server.",

@@ -26,9 +26,9 @@ export const mesh: typeof english.mesh = {
   introduction:
     "Conexiones directas para fanzines, eventos y postales. Un relay recibe las peticiones dirigidas a un nara en un navegador.",
   address: "Dirección",
+  privateAddress: "Privada (solo este servidor)",
   states: {
-    private:
-      "La malla es privada. Los naras externos, como los de Go, solo ven al tuyo en la plaza.",
+    private: "Los naras externos, como los de Go, solo ven al tuyo en la plaza.",
     public: "Tu nara anuncia su dirección a los naras externos, como los de Go.",
     withdrawn:
       "La conexión con los naras externos falla, así que tu nara ha retirado su dirección pública. Sigue llegando a los naras de este servidor.",

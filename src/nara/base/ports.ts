@@ -363,18 +363,18 @@ export interface BootstrapPeer {
 export const maxBootstrapPeers = 8;
 
 /** What is known about a round trip. Without recent evidence either way, it is `unknown`. */
-export type Health = "unknown" | "ok" | "failing";
+export type RoundTripHealth = "unknown" | "ok" | "failing";
 
 /** How a relay is connected to outside naras, which are those of other servers and Go naras. */
 export interface RelayStatus {
   /** Its naras announce their addresses only while the mesh is `public`. */
   readonly mesh: "private" | "public" | "withdrawn";
   /** Whether its messages come back from the external broker. Absent with the built-in broker. */
-  readonly broker?: Health | undefined;
+  readonly broker?: RoundTripHealth | undefined;
   /** Whether outside naras respond to its requests. */
-  readonly outbound: Health;
+  readonly outbound: RoundTripHealth;
   /** Whether outside naras send requests to its naras. */
-  readonly inbound: Health;
+  readonly inbound: RoundTripHealth;
 }
 
 /**

@@ -13,7 +13,7 @@ import { meshPort, privateHost } from "../../nara/mesh/wire/protocol.ts";
 import { type Authority, parseAuthority, scopeOf } from "../base/network-address.ts";
 
 /** Where outside naras reach this relay. */
-export interface PublicEndpoint {
+export interface RelayEndpoint {
   /** An IPv4 address or a DNS name, in lower case. */
   readonly host: string;
   readonly port: number;
@@ -40,7 +40,7 @@ export const isLabel = (text: string): boolean => /^[\w-]{1,63}$/.test(text);
 export const privateAddressOf = (label: string): string => `${label}@${privateHost}`;
 
 /** The default port is omitted, because Go naras append it to every address that they ping. */
-export const publicAddressOf = (label: string, { host, port }: PublicEndpoint): string =>
+export const publicAddressOf = (label: string, { host, port }: RelayEndpoint): string =>
   port === meshPort ? `${label}@${host}` : `${label}@${host}:${port}`;
 
 /** Parses `[LABEL@]HOST[:PORT]`. Returns undefined if the address is empty or invalid. */
@@ -52,10 +52,7 @@ export function parseMeshAddress(text: string): MeshAddress | undefined {
 }
 
 /** Returns whether an address is private, or leads to this relay's own listener. */
-export const isOwnAddress = (
-  { authority }: MeshAddress,
-  own: PublicEndpoint | undefined,
-): boolean =>
+export const isOwnAddress = ({ authority }: MeshAddress, own: RelayEndpoint | undefined): boolean =>
   authority.host === privateHost || (authority.host === own?.host && authority.port === own.port);
 
 /** Returns the `Authorization` header that carries a label (RFC 7617). */
@@ -71,7 +68,7 @@ export const isLoopbackHost = (host: string): boolean =>
   /(^|\.)localhost$/.test(host) || scopeOf(host) === "loopback";
 
 /** Returns a sentence for each way in which an endpoint can harm Go naras. */
-export function warningsAboutEndpoint({ host, port }: PublicEndpoint): readonly string[] {
+export function warningsAboutEndpoint({ host, port }: RelayEndpoint): readonly string[] {
   const loopback = `--mesh-host ${host} works only for naras on this machine. Go naras elsewhere lose their pings and postcards there.`;
   const otherPort = `Go naras cannot ping --mesh-port ${port}, and stop pinging each other while they try. Among them, use port ${meshPort}.`;
   return [...(isLoopbackHost(host) ? [loopback] : []), ...(port === meshPort ? [] : [otherPort])];

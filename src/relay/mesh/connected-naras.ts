@@ -22,12 +22,7 @@ import {
   type TunnelStatus,
 } from "../tunnel/handshake.ts";
 import type { ExchangeResult, SendRequest } from "../tunnel/tunnel.ts";
-import {
-  labelOfName,
-  type PublicEndpoint,
-  privateAddressOf,
-  publicAddressOf,
-} from "./addresses.ts";
+import { labelOfName, privateAddressOf, publicAddressOf, type RelayEndpoint } from "./addresses.ts";
 
 /** The WebSocket close code and reason with which a tunnel is rejected or closed. */
 export type TunnelError = readonly [code: number, reason: string];
@@ -97,7 +92,7 @@ export interface OtherRelays {
 
 interface ConnectedNarasDeps {
   readonly otherRelays?: OtherRelays | undefined;
-  readonly endpoint: PublicEndpoint | undefined;
+  readonly endpoint: RelayEndpoint | undefined;
   status(): RelayStatus;
   /** Called when a nara connects to any server of the cluster. */
   onArrival(nara: NaraInVillage): void;

@@ -22,7 +22,12 @@ import type { RelayContext } from "../base/context.ts";
 import { cacheCapacity, limits, minuteMs } from "../base/limits.ts";
 import type { NameRegistry } from "../base/name-registry.ts";
 import type { NaraKey } from "../plaza/last-wills.ts";
-import { isSignedBy, type Presence, presenceFilters, readStatement } from "../plaza/statements.ts";
+import {
+  isSignedBy,
+  presenceFilters,
+  readStatement,
+  type StatedPresence,
+} from "../plaza/statements.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import { maxListedNaras } from "../tunnel/relay-requests.ts";
 import { parseMeshAddress } from "./addresses.ts";
@@ -201,12 +206,12 @@ export function watchAnnouncements(
     return entry;
   };
 
-  const isNews = ({ author, kind, meshIp, tsNs = 0n }: Presence): boolean =>
+  const isNews = ({ author, kind, meshIp, tsNs = 0n }: StatedPresence): boolean =>
     kind === "hey-there" || kind === "chau"
       ? tsNs > (find(author)?.heyThereAtNs ?? 0n)
       : meshIp !== "" || hasAddress(find(author));
 
-  const apply = ({ author, kind, meshIp, tsNs }: Presence): void => {
+  const apply = ({ author, kind, meshIp, tsNs }: StatedPresence): void => {
     const known = find(author);
     if (kind === "hey-there") {
       record(author, meshIp).heyThereAtNs = tsNs;

@@ -31,8 +31,8 @@ import {
 import {
   authorizationOf,
   type MeshAddress,
-  type PublicEndpoint,
   parseMeshAddress,
+  type RelayEndpoint,
 } from "./addresses.ts";
 import type { Announcements } from "./directory.ts";
 import {
@@ -50,7 +50,7 @@ interface EgressDeps extends Pick<RelayContext, "clock" | "metrics"> {
   readonly announced: Pick<Announcements, "has" | "isAt" | "confirm">;
   readonly publicAddressFilter: PublicAddressFilter;
   readonly hint: EgressHint;
-  readonly endpoint: PublicEndpoint | undefined;
+  readonly endpoint: RelayEndpoint | undefined;
   /** Whether the allowlist also covers the mesh port of all hosts in the tailnet. */
   readonly tailnet: boolean;
   /** Called for each response of a nara. */

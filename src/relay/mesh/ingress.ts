@@ -65,14 +65,14 @@ export const createMeshServer = (deps: IngressDeps, onCall: () => void): Server 
   });
 
 /** The nara that a request is for, and the request target as that nara sees it. */
-export interface Recipient {
+export interface IngressTarget {
   /** Not validated. */
   readonly label: string;
   readonly target: string;
 }
 
 /** Returns the recipient of a request on the main port, or undefined if it is not for a nara. */
-export function recipientInPath({ url = "" }: IncomingMessage): Recipient | undefined {
+export function recipientInPath({ url = "" }: IncomingMessage): IngressTarget | undefined {
   const [, root, label = "", target = ""] = /^\/([^/]+)\/([^/]+)(\/.*)$/.exec(url) ?? [];
   return root === narasPath ? { label, target } : undefined;
 }
@@ -80,7 +80,7 @@ export function recipientInPath({ url = "" }: IncomingMessage): Recipient | unde
 export async function forwardExchange(
   deps: IngressDeps,
   exchange: HttpExchange,
-  { label, target }: Recipient,
+  { label, target }: IngressTarget,
 ): Promise<void> {
   const { request, response, body, clientIp } = exchange;
   const reject = (status: number, reason: string): void => {

@@ -15,23 +15,30 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { createListeners } from "../../nara/base/listeners.ts";
-import type { Cancel, Clock, Health, Log, MeshHint, RelayStatus } from "../../nara/base/ports.ts";
+import type {
+  Cancel,
+  Clock,
+  Log,
+  MeshHint,
+  RelayStatus,
+  RoundTripHealth,
+} from "../../nara/base/ports.ts";
 import { shuffled } from "../../nara/base/random.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
 import type { RelayContext } from "../base/context.ts";
 import { dayMs, minuteMs, secondMs } from "../base/limits.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
-import { isOwnAddress, type PublicEndpoint, parseMeshAddress } from "./addresses.ts";
+import { isOwnAddress, parseMeshAddress, type RelayEndpoint } from "./addresses.ts";
 import type { ConnectedNaras } from "./connected-naras.ts";
 import type { Announcements } from "./directory.ts";
 
 export const directions = ["outbound", "inbound"] as const;
-export type Direction = (typeof directions)[number];
+export type MeshDirection = (typeof directions)[number];
 
 export interface OutsideMesh {
   status(): Omit<RelayStatus, "broker">;
   /** Records that an outside nara has responded to us (outbound), or has called us (inbound). */
-  recordTraffic(direction: Direction): void;
+  recordTraffic(direction: MeshDirection): void;
   /** Calls `listener` when the status has changed. */
   onChange(listener: () => void): Cancel;
 }
@@ -41,7 +48,7 @@ export interface OutsideMeshDeps {
   readonly clock: Pick<Clock, "after" | "monotonicMs">;
   readonly log: Log;
   /** Undefined if the mesh is private. */
-  readonly endpoint: PublicEndpoint | undefined;
+  readonly endpoint: RelayEndpoint | undefined;
   /** Returns the addresses of a few outside naras that are online. Never rejects. */
   sampleOutsiders(): Promise<readonly string[]>;
   /** Returns whether a connected nara has announced its public address. */
@@ -52,7 +59,7 @@ export interface OutsideMeshDeps {
 
 type MeshState =
   | { readonly mesh: "private" | "public" }
-  | { readonly mesh: "withdrawn"; readonly failing: Direction; readonly retryAtMs: number };
+  | { readonly mesh: "withdrawn"; readonly failing: MeshDirection; readonly retryAtMs: number };
 
 const checkPeriodMs = 30 * secondMs;
 /**
@@ -69,22 +76,22 @@ export function watchOutsideMesh(deps: OutsideMeshDeps): OutsideMesh {
   const { clock, log, endpoint } = deps;
   const changes = createListeners<void>();
   let state: MeshState = { mesh: endpoint === undefined ? "private" : "public" };
-  const lastTrafficMs: Partial<Record<Direction, number>> = {};
+  const lastTrafficMs: Partial<Record<MeshDirection, number>> = {};
   /** The time since the last traffic, counted only while traffic was expected. */
   let silenceMs = { outbound: 0, inbound: 0 };
   let withdrawals = 0;
   let loggedVerdict: string | undefined;
 
-  const hasTrafficWithin = (direction: Direction, periodMs: number): boolean => {
+  const hasTrafficWithin = (direction: MeshDirection, periodMs: number): boolean => {
     const atMs = lastTrafficMs[direction];
     return atMs !== undefined && clock.monotonicMs() - atMs < periodMs;
   };
-  const hasTimedOut = (direction: Direction): boolean => {
+  const hasTimedOut = (direction: MeshDirection): boolean => {
     const isProvenPort =
       direction === "inbound" && lastTrafficMs.inbound !== undefined && withdrawals === 0;
     return silenceMs[direction] > maxSilenceMs[isProvenPort ? "provenInbound" : direction];
   };
-  const healthOf = (direction: Direction): Health => {
+  const healthOf = (direction: MeshDirection): RoundTripHealth => {
     if (state.mesh === "withdrawn" && state.failing === direction) return "failing";
     return hasTrafficWithin(direction, evidenceTtlMs[direction]) ? "ok" : "unknown";
   };
@@ -115,7 +122,7 @@ export function watchOutsideMesh(deps: OutsideMeshDeps): OutsideMesh {
     silenceMs = { outbound: 0, inbound: 0 };
   };
 
-  const check = async (own: PublicEndpoint): Promise<void> => {
+  const check = async (own: RelayEndpoint): Promise<void> => {
     const outsiders = await deps.sampleOutsiders();
     const nowMs = clock.monotonicMs();
     const isAnswered = healthOf("outbound") === "ok";
@@ -152,7 +159,7 @@ export function watchOutsideMesh(deps: OutsideMeshDeps): OutsideMesh {
 }
 
 /** Names the failing direction, its likely causes, and what happens next. */
-export function explainWithdrawal(failing: Direction, { host, port }: PublicEndpoint): string {
+export function explainWithdrawal(failing: MeshDirection, { host, port }: RelayEndpoint): string {
   return failing === "outbound"
     ? "No outside nara answers our requests (outbound), so ours have withdrawn their addresses until one does. " +
         "On a tailnet, check that tailscaled is running and logged in, and that the ACLs allow port 7433. " +
@@ -170,7 +177,7 @@ export function surveyPlaza(
   { random }: Pick<RelayContext, "random">,
   announced: Announcements,
   connected: ConnectedNaras,
-  endpoint: PublicEndpoint | undefined,
+  endpoint: RelayEndpoint | undefined,
 ): Pick<OutsideMeshDeps, "sampleOutsiders" | "isAnnounced"> {
   const isOwn = ({ meshIp }: MeshHint): boolean => {
     const address = parseMeshAddress(meshIp);

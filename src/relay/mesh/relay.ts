@@ -23,7 +23,7 @@ import type { RelayPlaza } from "../plaza/plaza.ts";
 import type { BrokerUplink } from "../plaza/uplink.ts";
 import { storeFailureReason } from "../tunnel/handshake.ts";
 import type { SendRequest } from "../tunnel/tunnel.ts";
-import { type PublicEndpoint, warningsAboutEndpoint } from "./addresses.ts";
+import { type RelayEndpoint, warningsAboutEndpoint } from "./addresses.ts";
 import {
   type ConnectedNara,
   type ConnectedNaras,
@@ -35,7 +35,7 @@ import {
 import { type Directory, directoryFor, watchAnnouncements } from "./directory.ts";
 import { createEgress } from "./egress.ts";
 import { createEgressHint, type EgressList, publicAddressFilterOf } from "./egress-policy.ts";
-import { createMeshServer, forwardExchange, type Recipient } from "./ingress.ts";
+import { createMeshServer, forwardExchange, type IngressTarget } from "./ingress.ts";
 import { surveyPlaza, watchOutsideMesh } from "./outside-mesh.ts";
 import { createRoutes } from "./routes.ts";
 import { startSession, type TunnelHooks } from "./session.ts";
@@ -57,7 +57,7 @@ export interface RelayDeps extends RelayContext {
 
 export interface RelaySettings {
   /** Undefined if the mesh is private. */
-  readonly endpoint: PublicEndpoint | undefined;
+  readonly endpoint: RelayEndpoint | undefined;
   /** The local address on which the endpoint listens. */
   readonly meshBindHost: string;
   readonly tailnet: boolean;
@@ -82,7 +82,7 @@ export interface Relay {
   /** Opens the mesh port, unless the mesh is private. An error is a message for the operator. */
   listen(): Promise<Result<unknown>>;
   /** Forwards a request that has arrived on the main port. */
-  forwardToNara(exchange: HttpExchange, recipient: Recipient): Promise<void>;
+  forwardToNara(exchange: HttpExchange, recipient: IngressTarget): Promise<void>;
   status(): RelayStatus;
   /** Forgets the announced addresses of these naras. */
   forget(erased: ErasedNaras): void;

@@ -16,9 +16,9 @@ import { firstVillage } from "../tunnel/handshake.ts";
 import type { CancelToken, ExchangeResult, SendRequest } from "../tunnel/tunnel.ts";
 import {
   isOwnAddress,
-  type PublicEndpoint,
   parseMeshAddress,
   privateAddressOf,
+  type RelayEndpoint,
 } from "./addresses.ts";
 import type { ConnectedNaras, NaraInVillage, OtherRelays } from "./connected-naras.ts";
 import { type Egress, forwardedFields, isForwarded } from "./forwarding.ts";
@@ -41,7 +41,7 @@ interface RoutesDeps extends Pick<RelayContext, "clock" | "metrics"> {
   readonly blocklist: Blocklist;
   readonly egress: Egress;
   readonly connected: Pick<ConnectedNaras, "byLabel">;
-  readonly endpoint: PublicEndpoint | undefined;
+  readonly endpoint: RelayEndpoint | undefined;
 }
 
 export function createRoutes(deps: RoutesDeps): Routes {

@@ -5,7 +5,7 @@ import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { CertificateFiles } from "../admission/http-server.ts";
 import { interfaceAddresses } from "../admission/request-rules.ts";
 import { isInRanges, parseIpRanges, tailnetRanges } from "../base/network-address.ts";
-import { isLoopbackHost, type PublicEndpoint } from "../mesh/addresses.ts";
+import { isLoopbackHost, type RelayEndpoint } from "../mesh/addresses.ts";
 import type { Environment } from "./given-options.ts";
 import type { OptionValues } from "./option-row.ts";
 import { relayOptionTable } from "./option-table.ts";
@@ -38,7 +38,7 @@ export interface RelayOptions extends RelayValues {
   /** Undefined if the server uses plain HTTP. */
   readonly certificateFiles: CertificateFiles | undefined;
   /** Where outside naras reach this server. Undefined if the mesh is private. */
-  readonly endpoint: PublicEndpoint | undefined;
+  readonly endpoint: RelayEndpoint | undefined;
   /** The local address on which that endpoint listens. It is independent of `--host`. */
   readonly meshBindHost: string;
 }

@@ -17,7 +17,7 @@ import { limits } from "../base/limits.ts";
 import type { QuotaOf } from "../base/name-registry.ts";
 import type { ProvisionalNames } from "../base/provisional-names.ts";
 import { filterHearsay } from "./hearsay.ts";
-import { type Channel, createIdentityGuard, type IdentityGuard } from "./identity-guard.ts";
+import { createIdentityGuard, type IdentityGuard, type PlazaChannel } from "./identity-guard.ts";
 import { reconnectGraceMs } from "./last-wills.ts";
 import type { MqttError } from "./mqtt-packets.ts";
 import { claimNamesOfBroker } from "./name-claims.ts";
@@ -31,7 +31,7 @@ export interface PlazaIdentities extends Pick<IdentityGuard, "forget"> {
    */
   filterFor(
     connection: Connection,
-    origin: Channel["origin"],
+    origin: PlazaChannel["origin"],
   ): (topic: string, payload: Uint8Array) => Promise<Result<Uint8Array, MqttError>>;
   mayPublishLastWill(chau: Uint8Array): Promise<boolean>;
   /** Records a message that this server sends, so that it learns nothing from the echo. */

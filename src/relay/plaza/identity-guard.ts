@@ -25,7 +25,7 @@ import { isSignedBy, type StatedIdentity, type Statement } from "./statements.ts
 /** The asynchronous methods reject with an `UnavailableError` if the name registry does. */
 export interface IdentityGuard {
   /** Resolves with the reason for dropping a client's message, if there is one. */
-  validate(statement: Statement, channel: Channel): Promise<string | undefined>;
+  validate(statement: Statement, channel: PlazaChannel): Promise<string | undefined>;
   /** Checks a chau whose connection has closed. The caller verifies it with the key in it. */
   mayPublishLastWill(statement: Statement): Promise<boolean>;
   /** Learns from a message of a resident, or from one that has arrived through the uplink. */
@@ -41,7 +41,7 @@ export interface IdentityGuard {
  * How a nara's messages arrive. Each client has one such object, which is stored instead of its
  * connection. `server` covers residents, and the clients of the cluster's other servers.
  */
-export interface Channel {
+export interface PlazaChannel {
   readonly origin: "web-socket" | "tcp" | "server" | "broker";
   readonly isOpen: boolean;
 }
@@ -51,9 +51,12 @@ interface Binding {
   readonly publicKey: string;
   readonly id?: string | undefined;
   readonly meshIp?: string | undefined;
-  /** The time of its latest hey_there or heartbeat. */
+  /**
+   * The time of its latest hey_there or heartbeat. Without one, it is the time at which the nara was
+   * first heard, so that nobody can replay a hey_there that this relay has missed.
+   */
   readonly aliveAtNs?: bigint | undefined;
-  readonly channel?: Channel;
+  readonly channel?: PlazaChannel;
 }
 
 const reasons = {
@@ -63,7 +66,7 @@ const reasons = {
 };
 
 export function createIdentityGuard(
-  { crypto }: Pick<RelayContext, "crypto">,
+  { clock, crypto }: Pick<RelayContext, "clock" | "crypto">,
   names: Pick<NameRegistry, "ownerOf">,
 ): IdentityGuard {
   const expiry = { ...cacheCapacity, ttl: limits.names.ttlMs, ttlAutopurge: true };
@@ -108,7 +111,12 @@ export function createIdentityGuard(
     tsNs !== undefined && tsNs > (bindings.peek(name)?.aliveAtNs ?? 0n);
 
   /** Records a statement that has the owner's signature. Its unsigned fields only fill gaps. */
-  const bind = (name: string, owner: Binding, statement: Statement, channel: Channel): void => {
+  const bind = (
+    name: string,
+    owner: Binding,
+    statement: Statement,
+    channel: PlazaChannel,
+  ): void => {
     const known = bindings.peek(name) ?? owner;
     if (known.publicKey !== owner.publicKey) return;
     const { presence, aliveAtNs } = statement;
@@ -119,13 +127,13 @@ export function createIdentityGuard(
       publicKey: owner.publicKey,
       id,
       meshIp: signsAddress(statement) ? presence?.meshIp : (known.meshIp ?? presence?.meshIp),
-      aliveAtNs: isNewer(aliveAtNs, name) ? aliveAtNs : known.aliveAtNs,
+      aliveAtNs: isNewer(aliveAtNs, name) ? aliveAtNs : (known.aliveAtNs ?? clock.nowNs()),
       channel,
     });
     if (id && (channel.origin === "broker" || channel.origin === "tcp")) namesById.set(id, ownName);
   };
 
-  const validateSpeaker = async (name: string, statement: Statement, channel: Channel) => {
+  const validateSpeaker = async (name: string, statement: Statement, channel: PlazaChannel) => {
     const owner = await findOwner({ name });
     if (owner === undefined) return undefined;
     const { signed, aliveAtNs } = statement;

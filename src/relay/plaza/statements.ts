@@ -48,11 +48,11 @@ export interface Statement {
   /** Set for a recent hey_there or heartbeat, whose signed time shows that its author is here. */
   readonly aliveAtNs?: bigint | undefined;
   /** Set for a well-formed message that carries its author's key. */
-  readonly presence?: Presence | undefined;
+  readonly presence?: StatedPresence | undefined;
 }
 
 /** Its strings are copies, so storing them does not retain the message. */
-export interface Presence {
+export interface StatedPresence {
   readonly kind: "hey-there" | "chau" | "howdy" | "newspaper";
   readonly author: NaraKey;
   readonly id: string;
@@ -122,11 +122,11 @@ const identityOf = (name: string, { PublicKey, ID }: { PublicKey: string; ID: st
 });
 
 function presenceOf(
-  kind: Presence["kind"],
+  kind: StatedPresence["kind"],
   name: string,
   { PublicKey, ID, MeshIP }: ValueOf<typeof statusType>,
   tsNs?: bigint,
-): Presence | undefined {
+): StatedPresence | undefined {
   const key = decodePublicKey(PublicKey);
   const isShort = Math.max(ID.length, MeshIP.length) <= maxFieldBytes;
   if (key === undefined || !isValidPeerName(name) || !isShort) return undefined;

@@ -17,7 +17,13 @@ import { createNodePlaza } from "../../adapters/plaza/mqtt-node.ts";
 import { newClientId } from "../../adapters/plaza/mqtt-plaza.ts";
 import type { PlazaUrl } from "../../adapters/plaza/plaza-url.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
-import type { Cancel, Health, PlazaFrame, PlazaLink, PlazaQos } from "../../nara/base/ports.ts";
+import type {
+  Cancel,
+  PlazaFrame,
+  PlazaLink,
+  PlazaQos,
+  RoundTripHealth,
+} from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { sleep } from "../../nara/base/retry.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
@@ -46,7 +52,7 @@ export interface Uplink {
 /** The uplink to an external broker. */
 export interface BrokerUplink extends Uplink {
   /** Returns whether our messages come back from the broker. */
-  health(): Health;
+  health(): RoundTripHealth;
   onHealthChange(listener: () => void): Cancel;
   /** Returns the time since the connection first worked, which is 0 until then. */
   joinedForMs(): number;

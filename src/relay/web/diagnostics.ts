@@ -15,7 +15,7 @@ import { forwardingReportSchema, reportForwarding } from "../admission/forwardin
 import { dataOnlyHeaders, type HttpExchange } from "../admission/http-server.ts";
 import { limits } from "../base/limits.ts";
 import type { IpRange } from "../base/network-address.ts";
-import type { PublicEndpoint } from "../mesh/addresses.ts";
+import type { RelayEndpoint } from "../mesh/addresses.ts";
 import { relayStatusSchema } from "../tunnel/handshake.ts";
 import type { BuiltPage } from "./static-pages.ts";
 import type { WebRoutes } from "./web-routes.ts";
@@ -65,7 +65,7 @@ export interface DiagnosticsDeps {
   readonly trustProxy: readonly IpRange[];
   readonly builtPage: BuiltPage;
   findStorageKind(): Promise<StorageKind>;
-  readonly endpoint: PublicEndpoint | undefined;
+  readonly endpoint: RelayEndpoint | undefined;
   relayStatus(): RelayStatus;
 }
 

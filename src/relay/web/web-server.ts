@@ -44,7 +44,7 @@ import type { AccessError, RequestRules } from "../admission/request-rules.ts";
 import type { RelayContext } from "../base/context.ts";
 import { UnavailableError } from "../base/failures.ts";
 import { limits } from "../base/limits.ts";
-import { type Recipient, recipientInPath } from "../mesh/ingress.ts";
+import { type IngressTarget, recipientInPath } from "../mesh/ingress.ts";
 import type { PlazaSettings, RelayPlaza } from "../plaza/plaza.ts";
 import { busyReason, serverBusy } from "../tunnel/busy-reason.ts";
 import { maxFrameBytes } from "../tunnel/frames.ts";
@@ -69,7 +69,7 @@ export interface WebServerDeps extends RelayContext {
   /** Returns the plaza that a WebSocket URL selects, or undefined if it selects none. */
   plazaAt(request: IncomingMessage): PlazaEntrance | undefined;
   admitTunnel(connection: Connection, host: string): void;
-  forwardToNara(exchange: HttpExchange, recipient: Recipient): Promise<void>;
+  forwardToNara(exchange: HttpExchange, recipient: IngressTarget): Promise<void>;
   /** Checks the headers of a request for `routes` or `pages`. */
   validate(request: IncomingMessage): AccessError | undefined;
   /** Returns why each component is unavailable, or undefined for one that is available. */

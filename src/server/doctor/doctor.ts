@@ -23,6 +23,7 @@ import { checkIdleTimeout, checkPlaza, checkTunnel, idleS } from "./web-socket-c
 
 const checks: Readonly<Record<string, (deployment: Deployment) => Verdict | Promise<Verdict>>> = {
   "public URL": checkPublicUrl,
+  broker: checkBroker,
   plaza: checkPlaza,
   tunnel: checkTunnel,
   files: checkFiles,
@@ -34,7 +35,6 @@ const checks: Readonly<Record<string, (deployment: Deployment) => Verdict | Prom
   "client IP": checkClientIp,
   clock: checkClock,
   storage: checkStorage,
-  broker: checkBroker,
   mesh: ({ diagnostics }) => checkMesh(diagnostics),
   timeout: checkIdleTimeout,
 };

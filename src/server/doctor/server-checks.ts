@@ -104,7 +104,7 @@ export function checkMesh({ relay, endpoint }: Pick<Diagnostics, "relay" | "endp
     inbound: `naras call us at ${publicAddressOf("NAME", endpoint)} (inbound)`,
   };
   const requirements = {
-    outbound: "That needs one that is online and has an address.",
+    outbound: "If one with an address is online, see the log, and check again in five minutes.",
     inbound: "Open the page, and check again in a minute.",
   };
   const findings = directions.map((direction) => {

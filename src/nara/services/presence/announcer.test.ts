@@ -1,6 +1,9 @@
 import { describe, expect, test, vi } from "vitest";
 import { createSimulatedCrypto } from "../../../simulation/simulated-crypto.ts";
+import { heyTherePayload } from "../../events/presence.ts";
+import { newSyncEvent } from "../../events/sync-event.ts";
 import { builtInService } from "../../runtime/service.ts";
+import { addEvent } from "../../testing/add-event.ts";
 import { createMockRuntime } from "../../testing/mock-runtime.ts";
 import { presenceService } from "./presence.ts";
 
@@ -34,6 +37,19 @@ async function startNara() {
     },
   };
 }
+
+test("a nara that restarts without its address repeats newspapers while zines can restore it", async () => {
+  const countNewspapers = async (meshIp: string): Promise<number> => {
+    const { runtime, clock, topics, connect } = await startNara();
+    const payload = heyTherePayload({ ...runtime.me, meshIp });
+    addEvent(runtime.ledger, newSyncEvent("hey-there", clock.nowNs(), payload));
+    await connect(300_000);
+    return topics().filter((topic) => topic.includes("newspaper")).length;
+  };
+  expect((await countNewspapers("alice@100.64.0.8")) - (await countNewspapers(""))).toBeGreaterThan(
+    15,
+  );
+});
 
 // `greeting` is left synchronously, so no stop can arrive in it.
 describe("after a stop, nothing is published but the chau of a nara that has said hey_there", () => {

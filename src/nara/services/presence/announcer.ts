@@ -19,9 +19,11 @@
  * across states, on timers that the runtime cancels when it stops the service.
  */
 import { createListeners } from "../../base/listeners.ts";
+import { msOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { chau, chauPayload, heyThere, heyTherePayload } from "../../events/presence.ts";
+import { oldestFirst } from "../../events/sync-event.ts";
 import { goReconnectMs } from "../../life/go-naras.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -183,12 +185,20 @@ export function createAnnouncer(
     dispatch({ type: "connected", mustAwaitGoNaras: wasAbsent && hasGoNeighbours(nara) });
   };
 
+  /** Returns the last hey_there from before a restart, if this nara has persisted its ledger. */
+  const findRestoredHeyThere = (): typeof lastHeyThere => {
+    const event = oldestFirst(nara.ledger.targeting("hey-there", me.name)).at(-1);
+    if (event === undefined) return undefined;
+    const ageMs = msOf(clock.nowNs() - event.tsNs);
+    return { atMs: clock.monotonicMs() - ageMs, address: event.payload.MeshIP };
+  };
+
   const sendHeyThere = (): void => {
     const atMs = clock.monotonicMs();
     if (lastHeyThere !== undefined && atMs - lastHeyThere.atMs <= minHeyThereIntervalMs) return;
     const address = nara.mesh.announcedAddress();
-    if (address === undefined && lastHeyThere?.address !== undefined)
-      newspapers.retractAddress(lastHeyThere.atMs);
+    const previous = lastHeyThere ?? findRestoredHeyThere();
+    if (address === undefined && previous?.address) newspapers.retractAddress(previous.atMs);
     lastHeyThere = { atMs, address };
     own.noteAnnouncement();
     own.addBuzz(buzzOf.ownHeyThere);

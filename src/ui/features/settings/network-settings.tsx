@@ -109,7 +109,13 @@ const Mesh = () => {
     <Section title={texts.title} help={texts.introduction}>
       <dl class="facts">
         <Fact name={texts.address}>
-          <code translate="no">{mesh.address ?? "–"}</code> <small>{mesh.error}</small>
+          <Show
+            when={mesh.relay?.mesh === "public"}
+            fallback={mesh.relay ? texts.privateAddress : "–"}
+          >
+            <code translate="no">{mesh.address}</code>
+          </Show>{" "}
+          <small>{mesh.error}</small>
         </Fact>
         <Show when={mesh.relay}>{(relay) => <RoundTrips relay={relay()} />}</Show>
         <Fact name={texts.peers}>{common.count(mesh.peers)}</Fact>
