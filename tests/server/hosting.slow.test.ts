@@ -88,7 +88,7 @@ describe("the data folder", () => {
 
     const after = await relayForTest(line, inProcess);
     await after.publishHeyThere(heyThereOf("alice", "203.0.113.66", "mallory"));
-    await soon(async () => expect(await after.metric("announcements")).toBe(1));
+    await soon(async () => expect(after.server.stderr()).toContain("misstates the key"));
     expect(await outcomeOf(after, "alice", "mallory")).toMatch(nameIsTaken);
     expect(await outcomeOf(after, "alice")).toMatch(welcome);
   });
