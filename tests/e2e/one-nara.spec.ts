@@ -50,6 +50,28 @@ test("three tabs share one nara, which sends its chau when the last tab closes",
   await expect.poll(naras).toEqual([]);
 });
 
+for (const hasLocks of [true, false])
+  test(`${hasLocks ? "with" : "without"} Web Locks, a window recovers when the worker crashes with another window`, async ({
+    context,
+  }) => {
+    if (!hasLocks)
+      await context.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, "locks"));
+    const [first, second] = [await context.newPage(), await context.newPage()];
+    const name = await visit(first, server.url);
+    await visit(second, server.url);
+    await expect.poll(naras).toEqual([name]);
+
+    // Chromium runs a SharedWorker in the process of the page that has started it.
+    await Promise.all([
+      first.waitForEvent("crash"),
+      expect(first.goto("chrome://crash")).rejects.toThrow(),
+    ]);
+    await expect.poll(server.output).toContain(`${name} disconnected`);
+    await expect.poll(naras).toEqual([name]);
+    await broker.stop();
+    await expect(second.getByText("No connection.", { exact: true })).toBeVisible();
+  });
+
 test("another browser profile has another nara, and the two see each other", async ({
   browser,
 }) => {

@@ -45,9 +45,10 @@ export function startHost(createRuntime: CreateRuntime): void {
  */
 function hostForAllTabs(scope: SharedWorkerGlobalScope, createRuntime: CreateRuntime): void {
   const host = createBrowserHost(scope, createRuntime, chooseLocks(scope.navigator));
+  const connect = holdHostLock(scope, host);
   scope.onconnect = ({ ports }) => {
     for (const port of ports) {
-      host.connect({
+      connect({
         post: (message) => port.postMessage(message),
         onMessage: (listener) => {
           port.onmessage = ({ data }) => listener(data);
@@ -68,15 +69,30 @@ function hostForOneTab(scope: DedicatedWorkerGlobalScope, createRuntime: CreateR
     // a worker. A frozen leader would never release that lock, and would block the next leader.
     tryAcquire: createNoopLocks().tryAcquire,
   });
-  host.connect({
+  const connect = holdHostLock(scope, host);
+  connect({
     ownsWorker: true,
     post: (message) => scope.postMessage(message),
     onMessage: (listener) => {
       scope.onmessage = ({ data }) => listener(data);
     },
   });
+  // The other tabs ping the worker instead, because it keeps its lock while its own tab is frozen.
   if (scope.navigator.locks !== undefined)
     acceptOtherTabs(openBroadcastChannel, scope.name, host.connect);
+}
+
+/**
+ * Holds a Web Lock until the worker terminates. Returns a function that connects a page and tells it
+ * the lock's name, so that the page can wait for the worker's death.
+ */
+function holdHostLock({ crypto, navigator }: WorkerScope, host: Host): Host["connect"] {
+  const hostLock = `host ${crypto.getRandomValues(new Uint32Array(4)).join("-")}`;
+  const held = new Promise((resolve) => chooseLocks(navigator).acquire(hostLock, resolve));
+  return (port) => {
+    host.connect(port);
+    void held.then(() => port.post({ type: "locked", hostLock }));
+  };
 }
 
 /** The members of the global scope that shared and dedicated workers have in common. */

@@ -105,6 +105,7 @@ const messageSchema = v.union([
     ),
   }),
   v.object({ type: v.literal("leaving") }),
+  v.object({ type: v.literal("ping") }),
   v.object({ type: v.literal("trace"), isSubscribed: v.boolean() }),
   // Each command validates its own `input`.
   v.object({ type: v.literal("command"), id: wholeNumber(), name: shortText, input: v.unknown() }),
@@ -320,6 +321,7 @@ export function createHost(deps: HostDeps): Host {
     const message = parsed.output;
     if (message.type === "command") void runCommand(page, message.id, message.name, message.input);
     else if (message.type === "leaving") removePage(page);
+    else if (message.type === "ping") page.port.post({ type: "pong" });
     else if (message.type === "trace")
       traceFeed.setSubscribed(page.port, message.isSubscribed && pages.has(page));
     else if ("origin" in message) receiveHello(page, message);

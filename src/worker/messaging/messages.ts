@@ -5,12 +5,13 @@
  *
  * | page sends | host responds |
  * |---|---|
- * | nothing (it only connects) | `started`. A page that was connected to an earlier host then repeats its `hello` |
+ * | nothing (it only connects) | `started`. A page that was connected to an earlier host then repeats its `hello`. `locked` may follow |
  * | `hello` | `welcome`, followed by a `state` snapshot |
  * | `hello` from another build, loaded before the host | only `welcome`. The page is outdated, and reloads |
  * | `hello` from another build, loaded after the host | the host is outdated, and terminates. Its pages get a `welcome` with the new build id, and reload. Pages without an accepted `hello` get `hostIsEnding`, and open a new worker |
  * | `command` | `result` with the same `id` |
  * | `trace` | `trace` batches, until the page unsubscribes or leaves. A page subscribes again after each `welcome` |
+ * | `ping` | `pong` |
  * | `leaving` | nothing |
  *
  * After the snapshot, the host sends at most one `delta` per display frame, with consecutive `seq`
@@ -77,6 +78,7 @@ export type ToHost =
       readonly copy?: NaraCopy | undefined;
     }
   | { readonly type: "leaving" }
+  | { readonly type: "ping" }
   | { readonly type: "trace"; readonly isSubscribed: boolean }
   /** `input` is the array of the command's arguments. */
   | {
@@ -117,12 +119,12 @@ export type ToPage =
   /** The type of `result` is the return type of the command. */
   | { readonly type: "result"; readonly id: number; readonly result: Result<unknown> };
 
-/**
- * Every message that a host sends. `started`, `aborted` and `copy` are consumed by
- * page/host-link.ts, and never reach the UI.
- */
+/** Every message that a host sends. page/host-link.ts passes only those of `ToPage` to the UI. */
 export type ToLink =
   | { readonly type: "started" }
+  /** The host holds the Web Lock with this name until it terminates. */
+  | { readonly type: "locked"; readonly hostLock: string }
+  | { readonly type: "pong" }
   /** The host could not load its runtime, and has terminated. */
   | { readonly type: "aborted" }
   | { readonly type: "copy"; readonly copy: NaraCopy }

@@ -53,10 +53,9 @@ export function connectToHost(
     invitation,
     language,
     pageLock: `tab ${[...crypto.getRandomValues(new Uint32Array(4))].join("-")}`,
-    // Only a visible page may treat the worker as unresponsive, because timers in hidden pages are
-    // throttled and unreliable.
+    isVisible: () => document.visibilityState === "visible",
     openWorker: (wasUnresponsive, mayBeStalled) =>
-      openWorker(script, wasUnresponsive && document.visibilityState === "visible", mayBeStalled),
+      openWorker(script, wasUnresponsive, mayBeStalled),
   });
 
   window.addEventListener("pagehide", () => link.leave());

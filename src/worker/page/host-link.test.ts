@@ -185,25 +185,85 @@ test("the page reloads when a host of another build keeps running", async () => 
   expect(page.reload).toHaveBeenCalledOnce();
 });
 
+test("when the worker dies, even a hidden page opens the next one, without an error", async () => {
+  const page = setUp();
+  page.link.hello();
+  for (const index of [0, 1, 2]) {
+    const die = await page.welcomeWithLock();
+    await page.clock.pass({ hours: 1 });
+    expect(page.workers).toHaveLength(index + 1);
+    die();
+    await page.clock.advance(1000);
+    expect(page.workers[index + 1]?.sent).toMatchObject([{ type: "hello" }]);
+  }
+  expect(page.errors).toEqual([]);
+});
+
+test("a worker that holds its lock is not replaced, however long it is busy", async () => {
+  const page = setUp({ isVisible: true });
+  page.link.hello();
+  await page.welcomeWithLock();
+  await page.clock.pass({ hours: 1 });
+  expect(page.workers).toHaveLength(1);
+});
+
+test("a welcome that arrives after its worker's death does not cancel the replacement", async () => {
+  const page = setUp();
+  page.link.hello();
+  const die = await page.welcomeWithLock();
+  die();
+  await page.clock.settle();
+  page.workers[0]?.deliver(welcome);
+  await page.clock.advance(1000);
+  expect(page.workers).toHaveLength(2);
+});
+
+test("a page that has left does not replace a worker that dies", async () => {
+  const page = setUp();
+  page.link.hello();
+  const die = await page.welcomeWithLock();
+  page.link.leave();
+  die();
+  await page.clock.pass({ hours: 1 });
+  expect(page.workers).toHaveLength(1);
+});
+
+test("a visible page pings a worker without a lock, and replaces it when the pongs stop", async () => {
+  const page = setUp({ isVisible: true });
+  page.link.hello();
+  await page.clock.settle();
+  page.workers[0]?.deliver(welcome);
+  for (let pings = 1; pings <= 10; pings++) {
+    await page.clock.advance(2000);
+    expect(page.workers[0]?.sent.filter(({ type }) => type === "ping")).toHaveLength(pings);
+    page.workers[0]?.deliver({ type: "pong" });
+  }
+  expect(page.workers).toHaveLength(1);
+  await page.clock.advance(7000);
+  expect(page.workers[1]).toMatchObject({ takesLead: true, sent: [{ type: "hello" }] });
+});
+
 interface FakeWorker {
   readonly sent: readonly ToHost[];
+  readonly takesLead: boolean;
   closed: boolean;
   deliver(message: ToLink): void;
   fail(): void;
 }
 
-function setUp({ hasLocks = true } = {}) {
+function setUp({ hasLocks = true, isVisible = false } = {}) {
   const clock = createVirtualClock();
   const workers: FakeWorker[] = [];
   const received: ToPage[] = [];
   const errors: (HostError | undefined)[] = [];
   const locks = createMemoryLocks();
-  const openWorker = (): WorkerPort => {
+  const openWorker = (takesLead: boolean): WorkerPort => {
     const sent: ToHost[] = [];
     let onMessage: ((message: ToLink) => void) | undefined;
     let onError: (() => void) | undefined;
     const fake: FakeWorker = {
       sent,
+      takesLead,
       closed: false,
       deliver: (message) => onMessage?.(message),
       fail: () => onError?.(),
@@ -234,8 +294,17 @@ function setUp({ hasLocks = true } = {}) {
     bringsNara: false,
     language: "en",
     openWorker,
+    isVisible: () => isVisible,
   });
   link.onMessage((message) => received.push(message));
   link.onError((hostError) => errors.push(hostError));
-  return { clock, locks, workers, received, errors, link, reload };
+  /** Completes the latest worker's handshake, and returns a function that makes it die. */
+  const welcomeWithLock = async () => {
+    const hostLock = `host ${workers.length}`;
+    const release = await locks.tryAcquire(hostLock);
+    workers.at(-1)?.deliver({ type: "locked", hostLock });
+    workers.at(-1)?.deliver(welcome);
+    return release!;
+  };
+  return { clock, locks, workers, received, errors, link, reload, welcomeWithLock };
 }

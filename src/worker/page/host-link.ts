@@ -1,10 +1,6 @@
 /**
  * Keeps a page connected to its host, the worker that runs the nara. Opens the worker, performs the
- * hello/welcome handshake, and reopens the worker with exponential backoff if the host does not
- * respond.
- *
- * The page holds a Web Lock for its whole lifetime, so that the host can detect when the page
- * closes or crashes.
+ * hello/welcome handshake, and replaces a worker that dies or does not respond.
  */
 
 import type { Language } from "../../locales/languages.ts";
@@ -17,13 +13,14 @@ import {
   hostIsEnding,
   type NaraCopy,
   type ToHost,
-  type ToLink,
   type ToPage,
   type WorkerPort,
 } from "../messaging/messages.ts";
+import { createPageLock } from "./page-lock.ts";
+import { openWorkerSession, type WorkerEvent, type WorkerSession } from "./worker-session.ts";
 
 /**
- * Why the host is unavailable: a script failed to load (`unreachable`), the handshake timed out
+ * Why the host is unavailable: a script failed to load (`unreachable`), it did not respond in time
  * (`silent`), or it has another build (`outdated`).
  */
 export interface HostError {
@@ -49,15 +46,17 @@ export interface HostLinkDeps {
    *   their script may have stalled
    */
   openWorker(wasUnresponsive: boolean, mayBeStalled: boolean): WorkerPort;
+  isVisible(): boolean;
   /** Called when the host has another build and the page is outdated. */
   reload(): void;
 }
 
-/** The timeout for the response to a hello. It doubles after each failure. */
-const helloTimeout = { firstMs: 5000, maxMs: 40_000 };
+/** The timeout for the response to a hello or a ping. It doubles after each failure. */
+const responseTimeout = { firstMs: 5000, maxMs: 40_000 };
+const pingIntervalMs = 2000;
 /** The delay before a host that could not load its runtime is replaced. */
 const abortBackoff = { firstMs: 2000, maxMs: 40_000 };
-/** How long to wait for an outdated host to say chau and terminate. */
+/** How long to wait for a terminating host to release its locks and its name. */
 const oldHostStopMs = 500;
 
 /** A page's connection to its host, which outlasts individual workers. */
@@ -79,150 +78,73 @@ export interface HostLink {
   leave(): void;
 }
 
+/**
+ * | state | waits for | when its timer fires |
+ * |---|---|---|
+ * | `closed` | a call of `hello` | |
+ * | `greeting` | the page's lock, and then a welcome | reports the host as silent, and replaces it |
+ * | `connected` | the worker's death | pings a worker whose death would go unnoticed |
+ * | `pinging` | a pong | reports the host as silent, and replaces it |
+ * | `replacing` | its timer | opens another worker |
+ * | `outdated` | the page's reload | |
+ */
+type HostLinkState =
+  /** The last worker stays open, because it may still have to say chau. */
+  { readonly type: "closed"; readonly worker?: WorkerSession } | OpenLinkState;
+
+interface OpenLinkState {
+  readonly type: "greeting" | "connected" | "pinging" | "replacing" | "outdated";
+  readonly worker: WorkerSession;
+  readonly cancelTimer?: Cancel;
+}
+
 export function createHostLink(deps: HostLinkDeps): HostLink {
   const listeners = createListeners<ToPage>();
   const errorListeners = createListeners<HostError | undefined>();
-  let worker: WorkerPort | undefined;
-  let hostError: HostError | undefined;
-  /** The page's lock, which is either held or requested. */
-  let lock: { readonly held: boolean; readonly cancel: Cancel } | undefined;
-  let isPageOpen = false;
-  /**
-   * True once the worker has sent `started`. A second `started` comes from a new worker instance,
-   * which needs a new hello.
-   */
-  let hasStarted = false;
+  const pageLock = deps.locks && createPageLock(deps.locks, deps.pageLock);
+  /** The counters of the two backoffs. A welcome resets only `timeouts`, because aborts follow it. */
+  const failures = { timeouts: 0, aborts: 0 };
+  let state: HostLinkState = { type: "closed" };
+  let hostError: HostError["type"] | undefined;
   let copy: NaraCopy | undefined;
-  /** Defined while the page is waiting for its lock or for a welcome. */
-  let cancelTimeout: Cancel | undefined;
-  /** The number of timeouts since the last welcome. */
-  let timeouts = 0;
-  let aborts = 0;
-  let isSilent = false;
-  const timeoutMs = (): number => backoffMs(helloTimeout, timeouts);
 
-  const setHostError = (next: HostError | undefined): void => {
-    if (next?.type === hostError?.type) return;
-    hostError = next;
-    errorListeners.notify(next);
+  const timeoutMs = (): number => backoffMs(responseTimeout, failures.timeouts);
+
+  const enter = (next: HostLinkState): void => {
+    if (state.type !== "closed") state.cancelTimer?.();
+    state = next;
   };
 
-  const openWorker = (): WorkerPort => {
-    const port = deps.openWorker(
-      isSilent,
-      hostError?.type === "silent" && timeoutMs() === helloTimeout.maxMs,
-    );
-    isSilent = false;
-    hasStarted = false;
-    port.onMessage((message) => {
-      if (port === worker) receive(message);
-    });
-    port.onError(() => {
-      if (port !== worker) return;
-      setHostError({ type: "unreachable" });
-    });
-    return port;
+  const report = (type: HostError["type"] | undefined): void => {
+    if (type === hostError) return;
+    hostError = type;
+    errorListeners.notify(type && { type });
   };
 
-  const receive = (message: ToLink): void => {
-    if (message.type === "started") {
-      if (hasStarted && isPageOpen) helloToNextWorker();
-      hasStarted = true;
-      return;
-    }
-    if (message.type === "aborted") {
-      setHostError({ type: "unreachable" });
-      cancelTimeout?.();
-      cancelTimeout = deps.clock.after(backoffMs(abortBackoff, aborts), reopenWorker);
-      aborts += 1;
-      return;
-    }
-    if (message.type === "copy") {
-      copy = message.copy;
-      return;
-    }
-    if (message.type === "welcome") {
-      cancelTimeout?.();
-      cancelTimeout = undefined;
-      if (message.protocol !== buildId) {
-        setHostError({ type: "outdated" });
-        if (message.protocol !== hostIsEnding) deps.reload();
-        else cancelTimeout = deps.clock.after(oldHostStopMs, reopenWorker);
-        return;
-      }
-      timeouts = 0;
-      setHostError(undefined);
-    }
-    listeners.notify(message);
+  const openWorker = (wasUnresponsive: boolean): void => {
+    if (state.type !== "closed") state.worker.leave();
+    state.worker?.close();
+    const mayBeStalled = hostError === "silent" && timeoutMs() === responseTimeout.maxMs;
+    const port = deps.openWorker(wasUnresponsive, mayBeStalled);
+    const worker = openWorkerSession(port, deps.locks, (event) => receive(worker, event));
+    greet(worker);
   };
 
-  const helloToNextWorker = (): void => {
-    cancelTimeout?.();
-    cancelTimeout = undefined;
-    hello();
+  const greet = (worker: WorkerSession): void => {
+    enter({ type: "greeting", worker, cancelTimer: deps.clock.after(timeoutMs(), onTimeout) });
+    // Acquire the lock first. Otherwise the host could get it, and conclude that the page is gone.
+    if (pageLock === undefined) sendHello();
+    else pageLock.hold(sendHello);
   };
 
-  const reopenWorker = (): void => {
-    cancelTimeout = undefined;
-    worker?.post({ type: "leaving" });
-    closeWorker();
-    if (isPageOpen) hello();
-  };
-
-  const closeWorker = (): void => {
-    worker?.close();
-    worker = undefined;
-  };
-
-  const onTimeout = (): void => {
-    if (hostError?.type !== "unreachable") {
-      setHostError({ type: "silent" });
-    }
-    timeouts += 1;
-    isSilent = true;
-    reopenWorker();
-  };
-
-  const hello = (): void => {
-    if (cancelTimeout !== undefined) return;
-    // Open a new worker, because the old one may have terminated while the page was in the
-    // back/forward cache.
-    if (!isPageOpen) closeWorker();
-    isPageOpen = true;
-    worker ??= openWorker();
-    cancelTimeout = deps.clock.after(timeoutMs(), onTimeout);
-    if (deps.locks === undefined) sendHello();
-    else if (lock === undefined) acquirePageLock(deps.locks);
-    else if (lock.held) sendHello(deps.pageLock);
-  };
-
-  /**
-   * Acquires the page's lock, and then says hello. In the opposite order, the host could acquire
-   * the lock first, and conclude that the page is gone.
-   */
-  const acquirePageLock = (locks: Locks): void => {
-    const onAcquired = (release: Cancel): void => {
-      if (lock !== waiting) {
-        release();
-        return;
-      }
-      lock = { held: true, cancel: release };
-      sendHello(deps.pageLock);
-    };
-    const waiting = { held: false, cancel: locks.acquire(deps.pageLock, onAcquired) };
-    lock = waiting;
-  };
-
-  const sendHello = (pageLock?: string): void => {
-    if (worker === undefined) return;
-    const { outlivesPages } = worker;
+  const sendHello = (): void => {
     const { origin, loadedAtMs, bringsNara, invitation, language } = deps;
-    worker.post({
+    state.worker?.post({
       type: "hello",
       protocol: buildId,
       loadedAtMs,
-      pageLock,
-      outlivesPages,
+      pageLock: pageLock && deps.pageLock,
+      outlivesPages: state.worker.outlivesPages,
       origin,
       bringsNara,
       invitation,
@@ -231,18 +153,93 @@ export function createHostLink(deps: HostLinkDeps): HostLink {
     });
   };
 
+  const stayConnected = (worker: WorkerSession): void => {
+    const cancelTimer = deps.clock.after(pingIntervalMs, () => ping(worker));
+    enter({ type: "connected", worker, cancelTimer });
+  };
+
+  const ping = (worker: WorkerSession): void => {
+    // A hidden page says hello when it becomes visible, which resumes the pings.
+    if (worker.isWatched() || !deps.isVisible()) return;
+    enter({ type: "pinging", worker, cancelTimer: deps.clock.after(timeoutMs(), onTimeout) });
+    worker.post({ type: "ping" });
+  };
+
+  const onTimeout = (): void => {
+    if (hostError !== "unreachable") report("silent");
+    failures.timeouts += 1;
+    // Only a visible page may blame the worker, because timers in hidden pages are unreliable.
+    openWorker(deps.isVisible());
+  };
+
+  const replaceAfter = (delayMs: number, worker: WorkerSession): void => {
+    const cancelTimer = deps.clock.after(delayMs, () => openWorker(false));
+    enter({ type: "replacing", worker, cancelTimer });
+  };
+
+  const receiveWelcome = (worker: WorkerSession, welcome: ToPage & { type: "welcome" }): void => {
+    if (welcome.protocol === buildId) {
+      // A worker's last messages can arrive after the news of its death.
+      if (state.type === "replacing") return;
+      failures.timeouts = 0;
+      stayConnected(worker);
+      report(undefined);
+      listeners.notify(welcome);
+    } else if (welcome.protocol === hostIsEnding) {
+      report("outdated");
+      replaceAfter(oldHostStopMs, worker);
+    } else {
+      report("outdated");
+      enter({ type: "outdated", worker });
+      deps.reload();
+    }
+  };
+
+  const receive = (worker: WorkerSession, event: WorkerEvent): void => {
+    switch (event.type) {
+      case "welcome":
+        receiveWelcome(worker, event);
+        break;
+      case "pong":
+        if (state.type === "pinging") stayConnected(worker);
+        break;
+      case "restarted":
+        greet(worker);
+        break;
+      case "died":
+        if (state.type !== "replacing" && state.type !== "outdated")
+          replaceAfter(oldHostStopMs, worker);
+        break;
+      case "aborted":
+        report("unreachable");
+        replaceAfter(backoffMs(abortBackoff, failures.aborts), worker);
+        failures.aborts += 1;
+        break;
+      case "failed":
+        report("unreachable");
+        break;
+      case "copy":
+        copy = event.copy;
+        break;
+      default:
+        listeners.notify(event);
+    }
+  };
+
   return {
-    post: (message: ToHost) => worker?.post(message),
+    post: (message) => state.worker?.post(message),
     onMessage: listeners.add,
     onError: errorListeners.add,
-    hello,
-    leave: () => {
-      isPageOpen = false;
-      cancelTimeout?.();
-      cancelTimeout = undefined;
-      worker?.post({ type: "leaving" });
-      lock?.cancel();
-      lock = undefined;
+    hello() {
+      // The last worker may have terminated while the page was in the back/forward cache.
+      if (state.type === "closed") openWorker(false);
+      else if (state.type !== "greeting" && state.type !== "replacing") greet(state.worker);
+    },
+    leave() {
+      if (state.type === "closed") return;
+      state.worker.leave();
+      enter({ type: "closed", worker: state.worker });
+      pageLock?.release();
     },
   };
 }

@@ -131,7 +131,7 @@ export function createTestHost(
 }
 
 export const isForPage = (message: ToLink): message is ToPage =>
-  !["started", "aborted", "copy"].includes(message.type);
+  !["started", "locked", "pong", "aborted", "copy"].includes(message.type);
 
 export const hello = {
   type: "hello",
