@@ -150,7 +150,7 @@ export default defineConfig({
   },
   // List the workers explicitly, because the dev server does not scan them for dependencies.
   optimizeDeps: {
-    entries: ["index.html", "src/worker/host/nara-worker.ts", "src/lab/lab-worker.ts"],
+    entries: ["*.html", "src/ui/**/*.html", "src/{worker/host,lab}/*-worker.ts"],
   },
   server: {
     fs: {
