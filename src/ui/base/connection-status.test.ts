@@ -1,8 +1,10 @@
 import { expect, test } from "vitest";
 import type { NaraView } from "../../app/view/view-parts.ts";
+import { loadCatalogue } from "../../locales/catalogue.ts";
 import { notices as texts } from "../../locales/en/home.ts";
 import { sampleView } from "../testing/sample-view.ts";
-import { clockSkewText, offlineText, shownOnline } from "./connection-status.ts";
+import { clockSkewText, explainError, offlineText, shownOnline } from "./connection-status.ts";
+import type { NaraClient } from "./nara-client.ts";
 
 test("while the nara is disconnected, no neighbour is shown as online", () => {
   const view = sampleView(1, 1e12);
@@ -23,6 +25,14 @@ test("the offline notice shows the duration of the outage and the time until the
   expect(offlineText(texts, 1_100_000, { ...plaza, nextTryAtMs: undefined })).toBe(
     "You can reconnect it in Settings.",
   );
+});
+
+test("an error does not blame the user's connection if the server has refused it", async () => {
+  const catalogue = await loadCatalogue("en");
+  const plaza = { state: "offline", reason: "storage failed", isRejected: true, nextTryAtMs: 1 };
+  const view = { ...sampleView(1, 1e12), ownName: {}, plaza };
+  const client = { host: () => ({ status: "running" }), view } as NaraClient;
+  expect(explainError(catalogue, catalogue.host.eraseOffline, client)).toContain(plaza.reason);
 });
 
 test("clock skew is reported only above the threshold", () => {

@@ -96,7 +96,11 @@ export function explainError(texts: Catalogue, error: string, client: NaraClient
   if (!connectionErrors.includes(error) || client.host().status !== "running") return error;
   if (isServerBusy(client.view)) return texts.notices.busyTryAgain;
   const refusal = refusalOf(client);
-  return refusal ? texts.notices.nameRefused[refusal].reason : error;
+  if (refusal) return texts.notices.nameRefused[refusal].reason;
+  const { plaza } = client.view;
+  return plaza.state === "offline" && plaza.isRejected
+    ? disconnectedText(texts.notices, plaza)
+    : error;
 }
 
 function disconnectedText(texts: Catalogue["notices"], plaza: OfflinePlaza): string {
