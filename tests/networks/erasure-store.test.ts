@@ -50,7 +50,7 @@ async function setUp() {
   };
   const store: Store = {
     ...raw,
-    scrub: () => check("scrub"),
+    scrub: async () => ((await fails("scrub")) ? "deferred" : "scrubbed"),
     compact: () => check("compact"),
     table(spec) {
       const table = raw.table(spec);
@@ -168,7 +168,8 @@ async function* failedErasures() {
     const { spy, run } = context;
     spy.fails = () => spy.operations.length === failing;
     const result = await run(eraseCommand, "alice");
-    if (spy.operations.length < failing) return;
+    // The last operation is the scrub, which cannot fail.
+    if (spy.operations.length <= failing) return;
     expect(result.ok, spy.operations[failing - 1]).toBe(false);
     yield context;
   }
@@ -196,13 +197,13 @@ test("an interrupted erasure has either changed nothing, or is completed by the 
   }
 });
 
-test("the API confirms an erasure only after the store is scrubbed", async () => {
-  const { connect, spy } = await setUp();
+test("the API confirms an erasure whose scrub is deferred, and the next server scrubs again", async () => {
+  const { connect, spy, startServer, count } = await setUp();
   const connection = await connect("alice");
   spy.fails = (operation) => operation === "scrub";
-  expect(await connection.request("nara.erase", {})).toEqual(err("unavailable"));
-  spy.fails = () => false;
   expect(await connection.request("nara.erase", {})).toEqual(ok({}));
+  await startServer();
+  expect(count("scrub")).toBe(2);
 });
 
 test("an erased key that returns under another nara's name deletes nothing of that nara", async () => {

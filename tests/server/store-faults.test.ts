@@ -234,7 +234,8 @@ test.for(Object.keys(requests) as ApiMethod[])("%s is correct or unavailable", a
 });
 
 /** The arguments of commands. The type requires every command. */
-const commands: Readonly<Record<AdminCommandName, AtLeastOne<string[]>>> = {
+/** `repair` works on the database's file, without a store. */
+const commands: Readonly<Record<Exclude<AdminCommandName, "repair">, AtLeastOne<string[]>>> = {
   status: [[]],
   reports: [[], [reportId], [reportId, "--dismiss"]],
   block: [[], ["alice"], ["nobody"]],

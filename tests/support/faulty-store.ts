@@ -5,7 +5,7 @@ import { tables } from "../../src/server/store/tables.ts";
 
 export interface Operation {
   readonly table: string;
-  readonly method: keyof Table | "scrub" | "compact";
+  readonly method: keyof Table | "compact";
   /** The key, or the prefix of a listing. */
   readonly key: string;
 }
@@ -35,7 +35,6 @@ export function withFaults(inner: Store) {
   };
   const store: Store = {
     ...inner,
-    scrub: () => run({ table: "", method: "scrub", key: "" }, inner.scrub),
     compact: () => run({ table: "", method: "compact", key: "" }, inner.compact),
     usage: () => run({ table: "", method: "usage", key: "" }, inner.usage),
     table(spec) {
@@ -50,10 +49,10 @@ export function withFaults(inner: Store) {
         create: (...args) => run(named("create", args[0]), () => table.create(...args), failWrite),
         replace: (...args) =>
           run(named("replace", args[0]), () => table.replace(...args), failWrite),
-        async *scan() {
+        async *scan(onDamaged) {
           const timing = fault(named("scan"));
           if (timing === "before") reject();
-          for await (const entry of table.scan()) {
+          for await (const entry of table.scan(onDamaged)) {
             yield entry;
             if (timing === "after") break;
           }

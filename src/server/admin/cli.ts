@@ -22,6 +22,7 @@ import type { AdminArgs, AdminCommand, ProcessDeps } from "./command.ts";
 import { eraseCommand, inspectCommand, sweepCommand } from "./erasure-commands.ts";
 import { exportCommand, importCommand } from "./export-import.ts";
 import { blockCommand, reportsCommand, unblockCommand } from "./moderation.ts";
+import { repairCommand } from "./repair.ts";
 import { isServerRunning, statusCommand } from "./status.ts";
 
 const adminCommands = {
@@ -34,6 +35,7 @@ const adminCommands = {
   sweep: sweepCommand,
   export: exportCommand,
   import: importCommand,
+  repair: repairCommand,
 } satisfies Record<string, AdminCommand<ProcessDeps>>;
 
 export type AdminCommandName = keyof typeof adminCommands;
@@ -120,9 +122,6 @@ export async function runCommand(
   if (operands.length < required.length || operands.length > command.operands.length)
     return err(`usage: nara-tab ${usage(name, command)} [options]`);
   const context = createContext(log);
-  const connection = await connectToData(context, options, command.replacesData === true);
-  if (!connection.ok) return connection;
-  const { store, bus, close } = connection.value;
   const { clock } = context;
 
   let progressDueMs = clock.monotonicMs() + progressEveryMs;
@@ -131,8 +130,12 @@ export async function runCommand(
     progressDueMs = clock.monotonicMs() + progressEveryMs;
     terminal.printError(line);
   };
-  const deps = { ...terminal, store, bus, clock, options, showProgress };
-  const execute = () => executeCommand({ name, command, operands, switches }, deps);
+  const deps = { ...terminal, clock, options, showProgress };
+  const connection = await connectToData(context, command, deps);
+  if (!connection.ok) return connection;
+  const { store, bus, close } = connection.value;
+  const execute = () =>
+    executeCommand({ name, command, operands, switches }, { ...deps, store, bus });
 
   // Store operations block during an outage, so poll for one and fail instead of hanging.
   let watchdog: NodeJS.Timeout | undefined;
@@ -179,13 +182,15 @@ interface DataConnection extends Pick<ProcessDeps, "store" | "bus"> {
 
 /**
  * Opens the store and the bus to the running servers, in NATS or in the data folder.
- * @param isExclusive locks the data folder, and creates it if it is missing
+ * A command that replaces the data locks the data folder, and creates it if it is missing
  */
 async function connectToData(
   context: ServerContext,
-  options: Options,
-  isExclusive: boolean,
+  command: AdminCommand<ProcessDeps>,
+  deps: Omit<ProcessDeps, "store" | "bus">,
 ): Promise<Result<DataConnection>> {
+  const { options } = deps;
+  const isExclusive = command.replacesData === true;
   // The capacity limits newcomers. It must not stop the operator from importing or erasing.
   const maxUsers = Number.POSITIVE_INFINITY;
   if (options.nats.length > 0) return openCluster(context, { ...options, maxUsers });
@@ -194,20 +199,25 @@ async function connectToData(
     return err("these options configure no persistent storage. Specify --data-dir or --nats");
 
   const owner = ownerOf(resolve(folder));
-  const missing = [folder, Object.values(pathsIn(folder)), soulsFile]
-    .flat()
-    .filter((path) => !existsSync(path));
+  const missing = [folder, soulsFile].flat().filter((path) => !existsSync(path));
+  /** The server could not use the files that a command has created or replaced as root. */
+  const restoreOwner = (): void => {
+    if (process.getuid?.() !== 0 || owner.uid === 0) return;
+    for (const path of [...missing, ...Object.values(pathsIn(folder))])
+      if (existsSync(path) && statSync(path).uid === 0) lchownSync(path, owner.uid, owner.gid);
+  };
   const open = isExclusive ? openDataFolder : shareDataFolder;
-  const store = await open({ ...context, folder, maxUsers });
-  if (!store.ok) return store;
+  const prepare = async () => command.prepareFolder?.(folder, deps);
+  const store = await open({ ...context, folder, maxUsers, prepare });
+  if (!store.ok) {
+    restoreOwner();
+    return store;
+  }
   const bus = isExclusive ? createMemoryBus() : createCommandBus(() => connectToServer(folder));
   const close = async (): Promise<void> => {
     await bus.close();
     await store.value.close();
-    // If the command ran as root, restore the ownership, or the server could not read the new
-    // files.
-    if (process.getuid?.() !== 0 || owner.uid === 0) return;
-    for (const path of missing.filter(existsSync)) lchownSync(path, owner.uid, owner.gid);
+    restoreOwner();
   };
   return ok({ store: store.value, bus, close });
 }

@@ -4,6 +4,7 @@
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
 import { err, ok, type Result } from "../../nara/base/result.ts";
+import { retry } from "../../nara/base/retry.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { quoted } from "../../relay/options/given-options.ts";
@@ -58,12 +59,21 @@ export const eraseCommand: AdminCommand<ProcessDeps> = {
   },
 };
 
+/** Outlasts the commits of a running server, which also defer a scrub. */
+const scrubBackoff = { firstMs: 10, maxMs: 100, maxRetries: 20 };
+
 export const sweepCommand: AdminCommand<ProcessDeps> = {
   operands: [],
   help: "remove all mentions of erased naras now; a running server does this within a day",
   async run(_args, deps) {
     const swept = await sweepNow(deps);
-    if (swept.ok) deps.print("Removed all mentions of erased naras.");
+    if (!swept.ok) return swept;
+    const scrub = async () => (await deps.store.scrub()) === "scrubbed";
+    if (!(await retry(scrub, { ...scrubBackoff, clock: deps.clock })))
+      return err(
+        "the mentions are deleted, but their bytes remain in the database's files. Stop other programs that read them, such as a backup tool, and run the command again",
+      );
+    deps.print("Removed all mentions of erased naras.");
     return swept;
   },
 };

@@ -115,18 +115,22 @@ test.for([
   expect(await target.table(tables[to]).get("new")).toEqual(value);
 });
 
-test("a damaged entry fails the export, and the previous file is preserved", async () => {
-  const { file, exportFrom } = setUp();
+test("with a damaged entry, the rest is exported beside the previous file", async () => {
+  const { file, target, exportFrom, importInto } = setUp();
   const { open, damage } = createTemporaryDatabase();
   const source = await open();
   await source.table(tables.mail).put("letter", bytesOf("precious"));
+  await source.table(tables.mail).put("intact", value);
   await exportFrom(source);
   await source.close();
   const earlier = fs.readFileSync(file);
   damage((bytes) => bytes.fill("x", bytes.indexOf("precious"), bytes.indexOf("precious") + 1));
-  expect(await exportFrom(await open())).toEqual(errorWith("table mail is damaged"));
+  expect(await exportFrom(await open())).toEqual(errorWith("lacks the damaged entries (1)"));
   expect(fs.readFileSync(file)).toEqual(earlier);
   expect(fs.existsSync(`${file}.part`)).toBe(false);
+  fs.renameSync(`${file}.incomplete`, file);
+  await importInto(target);
+  expect(await target.table(tables.mail).list("")).toEqual(["intact"]);
 });
 
 test("a corrupt, truncated, foreign, older or newer file changes nothing, even with --replace", async () => {

@@ -18,7 +18,6 @@ import { chmod, type FileHandle, mkdtemp, open, rm, stat, writeFile } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pipeline, Readable } from "node:stream";
-import { pipeline as pipeAll } from "node:stream/promises";
 import { constants, createGunzip, createGzip } from "node:zlib";
 import pLimit from "p-limit";
 import * as v from "valibot";
@@ -32,6 +31,7 @@ import { readBlocklistFile } from "../access/blocklist.ts";
 import { replaceFile } from "../base/file-system.ts";
 import { createFilteredStore } from "../erasure/filtered-store.ts";
 import { readErasureRecords } from "../erasure/tombstones.ts";
+import { assertUndamaged } from "../store/data-folder.ts";
 import {
   currentFormat,
   readFormat,
@@ -40,7 +40,8 @@ import {
   writeFormat,
 } from "../store/format.ts";
 import { formatSouls, openVillageSouls, readSoulsFile, writeSoulsFile } from "../store/records.ts";
-import { encodeJson, type Store, type StoredEntry } from "../store/store.ts";
+import { repairAdvice } from "../store/sqlite-file.ts";
+import { DamagedEntryError, encodeJson, type Store, type StoredEntry } from "../store/store.ts";
 import { type TableSpec, tables } from "../store/tables.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
 import { parseTarget } from "./moderation.ts";
@@ -76,38 +77,67 @@ export const exportCommand: AdminCommand<ProcessDeps> = {
   operands: ["FILE"],
   help: "export all data, for backup or migration; use - for standard output",
   async run({ operands: [file = ""] }, deps) {
-    const { stdout, clock, printError, showProgress } = deps;
-    if (file === "-" && stdout.isTTY) return err("the export is binary. Redirect it to a file");
-    const startedMs = msOf(clock.nowNs());
-    let count = 0;
-    async function* entries() {
-      for await (const entry of readEntries(deps, startedMs)) {
-        count += 1;
-        showProgress(`Exporting ${entry.table} (${count} entries so far)`);
-        yield entry;
-      }
-    }
-    const content = encodeExport(entries(), new Date(startedMs));
-    const target = file === "-" ? "standard output" : file;
-    try {
-      if (file === "-") await pipeAll(content, stdout);
-      else await writeSecretFile(file, content);
-    } catch (error) {
-      return err(`the export to ${target} failed: ${errorReason(error) ?? errorMessage(error)}`);
-    }
-    printError(`Exported ${count} entries to ${target}. Keep it secret: it contains private keys.`);
-    return ok(undefined);
+    if (file === "-" && deps.stdout.isTTY)
+      return err("the export is binary. Redirect it to a file");
+    return exportTo(file, deps, file === "-" ? undefined : `${file}.incomplete`);
   },
 };
 
-async function* readEntries(deps: ProcessDeps, nowMs: number): AsyncIterable<ExportedEntry> {
+/**
+ * Exports all intact entries. If there are damaged ones, it lists them and returns an error.
+ *
+ * @param fileIfDamaged is written instead in that case, because an earlier export in `file` may have
+ *   the last good copy of those entries
+ */
+async function exportTo(
+  file: string,
+  deps: ProcessDeps,
+  fileIfDamaged?: string,
+): Promise<Result<void>> {
+  const { stdout, clock, printError, showProgress } = deps;
+  const startedMs = msOf(clock.nowNs());
+  const damaged = new Set<string>();
+  const onDamaged = ({ name }: TableSpec, key: string): void => {
+    damaged.add(`Skipped the damaged entry ${JSON.stringify(key)} of the table ${name}.`);
+    if (fileIfDamaged !== undefined) throw new DamagedEntryError({ name });
+  };
+  let count = 0;
+  async function* entries() {
+    for await (const entry of readEntries(deps, startedMs, onDamaged)) {
+      count += 1;
+      showProgress(`Exporting ${entry.table} (${count} entries so far)`);
+      yield entry;
+    }
+  }
+  const content = encodeExport(entries(), new Date(startedMs));
+  const target = file === "-" ? "standard output" : file;
+  try {
+    if (file === "-") await writeToStream(stdout, content);
+    else await writeSecretFile(file, content);
+  } catch (error) {
+    if (damaged.size > 0 && fileIfDamaged !== undefined) return exportTo(fileIfDamaged, deps);
+    return err(`the export to ${target} failed: ${errorReason(error) ?? errorMessage(error)}`);
+  }
+  for (const line of damaged) printError(line);
+  printError(`Exported ${count} entries to ${target}. Keep it secret: it contains private keys.`);
+  if (damaged.size === 0) return ok(undefined);
+  return err(
+    `the export to ${target} is usable, but lacks the damaged entries (${damaged.size}). ${repairAdvice}`,
+  );
+}
+
+async function* readEntries(
+  deps: ProcessDeps,
+  nowMs: number,
+  onDamaged: (spec: TableSpec, key: string) => void,
+): AsyncIterable<ExportedEntry> {
   const { options } = deps;
   const { tombstones } = await readErasureRecords(deps.store);
   const store = createFilteredStore(deps.store, tombstones);
   // The overflow table is scanned twice. Its second scan skips the entries in this set.
   const exportedReserve = new Set<string>();
   for (const spec of scanOrder)
-    for await (const entry of store.table(spec).scan()) {
+    for await (const entry of store.table(spec).scan((key) => onDamaged(spec, key))) {
       if (spec === tables.reserveSegments) {
         const version = `${entry.writtenMs} ${entry.key}`;
         if (exportedReserve.has(version)) continue;
@@ -140,6 +170,14 @@ async function* readFileBlocks(
   for (const target of lines.map(parseTarget))
     if (target.ok && !stored.has(target.value))
       yield { table: tables.blocks.name, key: target.value, writtenMs: nowMs, value };
+}
+
+/** `pipeline` would pass an error of `content` to the stream, which is fatal on standard output. */
+async function writeToStream(stream: NodeJS.WritableStream, content: AsyncIterable<Uint8Array>) {
+  for await (const chunk of content)
+    await new Promise<void>((resolve, reject) =>
+      stream.write(chunk, (error) => (error ? reject(error) : resolve())),
+    );
 }
 
 /** Writes a file that only its owner can read. An existing file is replaced atomically. */
@@ -278,12 +316,14 @@ export const importCommand: AdminCommand<ProcessDeps> = {
   switches: ["replace"],
   replacesData: true,
   help: "restore an export (stop the server first); --replace deletes existing data; use - for standard input",
+  // Otherwise, the import would delete intact entries until it met the damage.
+  prepareFolder: assertUndamaged,
   async run({ operands: [path = ""], switches }, deps) {
     if (path === "-" && deps.stdin.isTTY) return err("redirect an export to standard input");
     let file: FileHandle | undefined;
     let consequence = "Nothing was changed";
     try {
-      file = path === "-" ? await spool(deps.stdin) : await open(path);
+      file = path === "-" ? await spool(deps) : await open(path);
       const summary = await verifyFile(file, deps);
       await verifyTarget(switches.has("replace"), deps);
       consequence = "The data is incomplete, so run the import again";
@@ -422,13 +462,17 @@ async function updateSoulsFile(store: Store, file: string): Promise<void> {
 }
 
 /**
- * Copies a stream into an unlinked temporary file, which disappears even if the process is killed.
+ * Copies standard input into an unlinked file, which disappears even if the process is killed. Only
+ * the data folder is known to be writable, but a cluster has none.
  */
-async function spool(input: AsyncIterable<Uint8Array>): Promise<FileHandle> {
-  const folder = await mkdtemp(join(tmpdir(), "nara-"));
+async function spool({ stdin, options }: ProcessDeps): Promise<FileHandle> {
+  const parent = options.dataDir ?? tmpdir();
+  const folder = await mkdtemp(join(parent, "nara-")).catch((error) => {
+    throw new Error(`${parent} cannot be written (${errorReason(error)}). Import a file instead`);
+  });
   const file = await open(join(folder, "import"), "w+", 0o600);
   await rm(folder, { recursive: true });
-  await writeFile(file, input);
+  await writeFile(file, stdin);
   return file;
 }
 

@@ -9,10 +9,12 @@
 
 import {
   chmodSync,
+  closeSync,
   existsSync,
   lstatSync,
   mkdirSync,
   mkdtempSync,
+  openSync,
   realpathSync,
   rmSync,
   symlinkSync,
@@ -181,7 +183,7 @@ function listenAt(
   }).unref();
   const release = (): void => {
     // Node removes the socket file by the path on which it listened. For a long path, Node listened
-    // through a temporary symlink that no longer exists, so remove the file here.
+    // through an alias that no longer exists, so remove the file here.
     if (server.listening && isTooLong(socket)) rmSync(socket, { force: true });
     server.close();
     for (const connection of connections) connection.destroy();
@@ -198,17 +200,28 @@ const isTooLong = (socket: string): boolean =>
 
 /**
  * Calls `use` with a path to the socket that fits the system's length limit. If necessary, the path
- * leads through a temporary symlink to the socket's folder.
+ * leads through a temporary alias of the socket's folder.
  */
 async function withShortPath<Output>(socket: string, use: (path: string) => Promise<Output>) {
   if (!isTooLong(socket)) return use(socket);
-  const temporary = mkdtempSync(join(tmpdir(), "nara-"));
+  const alias = createAlias(resolve(dirname(socket)));
   try {
-    symlinkSync(resolve(dirname(socket)), join(temporary, "d"));
-    const path = join(temporary, "d", basename(socket));
+    const path = join(alias.path, basename(socket));
     if (isTooLong(path)) throw new Error(`the name of ${socket} is too long`);
     return await use(path);
   } finally {
-    rmSync(temporary, { recursive: true });
+    alias.remove();
   }
+}
+
+/** Gives a folder a short path. On Linux, this writes nothing, so it works with a read-only root. */
+function createAlias(folder: string): { readonly path: string; remove(): void } {
+  if (process.platform === "linux") {
+    const descriptor = openSync(folder, "r");
+    return { path: `/proc/self/fd/${descriptor}`, remove: () => closeSync(descriptor) };
+  }
+  const temporary = mkdtempSync(join(tmpdir(), "nara-"));
+  const path = join(temporary, "d");
+  symlinkSync(folder, path);
+  return { path, remove: () => rmSync(temporary, { recursive: true }) };
 }

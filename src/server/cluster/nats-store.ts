@@ -90,7 +90,7 @@ export function createNatsStore(link: NatsLink, log: Log, maxUsers = defaultMaxU
     isDurable: true,
     table,
     /** NATS reclaims the space of deleted entries on its own schedule. */
-    scrub: async () => {},
+    scrub: async () => "scrubbed" as const,
     compact: async () => {},
     /**
      * Waits until all buckets exist. Returns an error message if a limit or permission of the

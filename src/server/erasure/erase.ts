@@ -92,6 +92,7 @@ export function deleteOwnEntries(
       );
       if (results.includes("failed")) return "failed";
     }
+    // The deletions are committed, so they are confirmed even if the scrub is deferred.
     await store.scrub();
     return "erased";
   });

@@ -105,6 +105,8 @@ export async function openErasures(deps: ErasuresDeps): Promise<Erasures> {
   });
   await subscription.ready;
   await load();
+  // The previous process may have ended with a deferred scrub.
+  if (tombstones.size > 0) await store.scrub();
   scheduleReload();
 
   return {

@@ -52,8 +52,8 @@ function filterTable(table: Table, rule: ErasureRule, tombstones: ReadonlySet<st
     // A listing reads no values, so it includes entries that only their value hides from `get`.
     list: async (prefix) =>
       (await table.list(prefix)).filter((key) => !rule.matchesKey?.(key, erased)),
-    async *scan() {
-      for await (const entry of table.scan()) {
+    async *scan(onDamaged) {
+      for await (const entry of table.scan(onDamaged)) {
         const value = filter(entry.key, entry.value);
         if (value !== undefined) yield { ...entry, value };
       }

@@ -105,9 +105,9 @@ test("entry files that appear beside a database are neither ignored nor deleted"
 
 const userVersionOffset = 60;
 test.for<[string, (bytes: Buffer) => Uint8Array, RegExp]>([
-  ["empty", () => Buffer.of(), /damaged.*restore a backup/],
-  ["truncated", (bytes) => bytes.subarray(0, bytes.length / 2), /damaged.*restore a backup/],
-  ["overwritten", (bytes) => bytes.fill("garbage"), /damaged.*restore a backup/],
+  ["empty", () => Buffer.of(), /damaged.*nara-tab repair/],
+  ["truncated", (bytes) => bytes.subarray(0, bytes.length / 2), /damaged.*nara-tab repair/],
+  ["overwritten", (bytes) => bytes.fill("garbage"), /damaged.*nara-tab repair/],
   ["foreign", (bytes) => bytes.fill(0, userVersionOffset, userVersionOffset + 4), /not a database/],
   ["newer", (bytes) => bytes.fill(1, userVersionOffset, userVersionOffset + 4), /newer version/],
 ])("a database that is %s is an error, and stays unchanged", async ([, change, error]) => {

@@ -4,19 +4,21 @@
  * | path | content |
  * |---|---|
  * | `store.db`, `store.db-wal`, `store.db-shm` | the SQLite database |
- * | `store.lock` | the socket with which a server or an import locks the folder |
+ * | `store.lock` | the socket with which a server, an import or a repair locks the folder |
  * | `store/` | the entry files of earlier versions, which are imported once |
- * | `store.damaged/` | the files of `store/` that were not intact entries |
+ * | `store.damaged/` | databases that a repair has replaced, and the files of `store/` that were not intact entries |
  *
  * A new database is written as `store.db.part`, so `store.db` is always complete. Renaming `store/`
  * to `store.imported/` commits an import. If it is interrupted before that, the next start repeats
- * it. If it is interrupted afterwards, the next start finishes it.
+ * it. If it is interrupted afterwards, the next start finishes it. Likewise, renaming the new
+ * database to `store.db.repaired` commits a repair.
  */
 import { accessSync, constants, cpSync, lstatSync, mkdirSync } from "node:fs";
-import { open, rename, rm } from "node:fs/promises";
+import { link, open, rename, rm, writeFile } from "node:fs/promises";
 import type { Socket } from "node:net";
 import { dirname, join, resolve } from "node:path";
 import { setImmediate } from "node:timers/promises";
+import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { errorCode } from "../../relay/base/text-file.ts";
@@ -24,12 +26,22 @@ import { connectToHolder, lockFile } from "../base/file-system.ts";
 import { listEntryFiles, readEntryFile } from "./entry-files.ts";
 import { formatKey, validateFormat } from "./format.ts";
 import { createDatabase, describeFailure, type InsertEntry } from "./sqlite-file.ts";
+import { checkDatabase, orDamaged, type Salvage, salvageDatabase } from "./sqlite-salvage.ts";
 import { openSqliteStore, type SqliteStoreDeps } from "./sqlite-store.ts";
 import { type Store, StoreError } from "./store.ts";
 import { tables } from "./tables.ts";
 
 export interface DataFolderDeps extends Omit<SqliteStoreDeps, "file"> {
   readonly folder: string;
+  /** Runs when `openDataFolder` has locked the folder, before it creates or opens the database. */
+  prepare?(): Promise<void>;
+}
+
+export interface Repair extends Salvage {
+  /** Where the damaged database is kept. */
+  readonly damagedFile: string;
+  /** A JSON file with the `losses`. */
+  readonly lossFile: string;
 }
 
 export const pathsIn = (folder: string) => ({
@@ -37,6 +49,7 @@ export const pathsIn = (folder: string) => ({
   log: resolve(folder, "store.db-wal"),
   logIndex: resolve(folder, "store.db-shm"),
   draft: resolve(folder, "store.db.part"),
+  repaired: resolve(folder, "store.db.repaired"),
   entryFiles: resolve(folder, "store"),
   imported: resolve(folder, "store.imported"),
   damaged: resolve(folder, "store.damaged"),
@@ -79,6 +92,8 @@ export async function openDataFolder(
     lock.release();
   };
   try {
+    await finishRepair(folder);
+    await deps.prepare?.();
     await ensureDatabase(deps);
     store = openSqliteStore({ ...deps, file: paths.database });
     await store.probe();
@@ -93,7 +108,7 @@ export async function openDataFolder(
 export async function shareDataFolder(deps: DataFolderDeps): Promise<Result<Store>> {
   const paths = pathsIn(deps.folder);
   try {
-    if (exists(paths.entryFiles) || exists(paths.imported)) {
+    if ([paths.entryFiles, paths.imported, paths.repaired].some(exists)) {
       const imported = await openDataFolder(deps);
       if (!imported.ok) return imported;
       await imported.value.close();
@@ -113,6 +128,55 @@ export async function shareDataFolder(deps: DataFolderDeps): Promise<Result<Stor
 /** Connects to the server that uses a data folder. Resolves with undefined if none is running. */
 export const connectToServer = (folder: string): Promise<Socket | undefined> =>
   connectToHolder(pathsIn(folder).entryFiles);
+
+/** @throws if the folder has a database whose structure is damaged */
+export async function assertUndamaged(folder: string): Promise<void> {
+  const { database } = pathsIn(folder);
+  if (exists(database)) checkDatabase(database);
+}
+
+/**
+ * Replaces a damaged database with a copy of its intact entries. The folder must be locked.
+ *
+ * @returns undefined if the database is intact, and has not been changed
+ * @throws an error that `describeFailure` explains
+ */
+export async function repairDatabase(
+  { folder, clock }: Pick<DataFolderDeps, "folder" | "clock">,
+  onProgress: (saved: number) => void,
+): Promise<Repair | undefined> {
+  const { database, log, draft, repaired, damaged } = pathsIn(folder);
+  if (!exists(database))
+    throw new StoreError(`${database} does not exist. Specify the server's --data-dir`);
+  const structure = orDamaged(() => checkDatabase(database));
+  try {
+    const salvage = await salvageDatabase(database, draft, onProgress);
+    if (structure !== "damaged" && salvage.losses.length === 0) return undefined;
+
+    const name = join(damaged, new Date(msOf(clock.nowNs())).toISOString().replaceAll(":", ""));
+    const [damagedFile, lossFile] = [`${name}.db`, `${name}.lost.json`];
+    mkdirSync(damaged, { recursive: true, mode: 0o700 });
+    // Hard links need no space, and leave the database in place until the repair is committed.
+    await link(database, damagedFile);
+    if (exists(log)) await link(log, `${damagedFile}-wal`);
+    await writeFile(lossFile, `${JSON.stringify(salvage.losses, undefined, 2)}\n`, { flush: true });
+    await flushFolder(damaged);
+    await renameDurably(draft, repaired);
+    await finishRepair(folder);
+    return { ...salvage, damagedFile, lossFile };
+  } finally {
+    await rm(draft, { force: true });
+  }
+}
+
+/** Puts a repaired database in place, if there is one. The old log must never be applied to it. */
+async function finishRepair(folder: string): Promise<void> {
+  const { database, log, logIndex, repaired } = pathsIn(folder);
+  if (!exists(repaired)) return;
+  for (const file of [log, logIndex]) await rm(file, { force: true });
+  await flushFolder(folder);
+  await renameDurably(repaired, database);
+}
 
 async function ensureDatabase(deps: DataFolderDeps): Promise<void> {
   const { database, log, draft, entryFiles, imported } = pathsIn(deps.folder);
@@ -175,12 +239,16 @@ function assertFormat(value: Uint8Array): void {
   if (error !== undefined) throw new StoreError(error);
 }
 
-/** Renames, and flushes the folder, so that a power loss cannot reorder the steps of an import. */
+/** Renames, and flushes the folder, so that a power loss cannot reorder the steps. */
 async function renameDurably(from: string, to: string): Promise<void> {
   await rename(from, to);
+  await flushFolder(dirname(to));
+}
+
+async function flushFolder(path: string): Promise<void> {
   // Windows cannot flush a folder.
   if (process.platform === "win32") return;
-  const folder = await open(dirname(to));
+  const folder = await open(path);
   await folder.sync().finally(() => folder.close());
 }
 

@@ -38,7 +38,7 @@ export function createMemoryStore(clock: Clock, maxUsers = defaultMaxUsers): Sto
     },
     usage: () => collectUsage(tables),
     outage: () => undefined,
-    scrub: async () => {},
+    scrub: async () => "scrubbed",
     compact: async () => {},
     async close() {
       isClosed = true;

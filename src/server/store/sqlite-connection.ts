@@ -6,9 +6,11 @@
  * - SQLite's API is synchronous. After a commit, the next one therefore waits for as long as that
  *   one took, so that even a slow disk takes at most half of the event loop's time. For the same
  *   reason, the write lock is polled while another process holds it.
+ * - Nothing waits for a reader, because a backup tool can hold its transaction indefinitely.
  */
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import { createWarn } from "../../relay/base/context.ts";
+import { dayMs } from "../../relay/base/limits.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import {
@@ -18,7 +20,7 @@ import {
   type SqliteDatabase,
   writeSchemaVersion,
 } from "./sqlite-file.ts";
-import { bookkeepingBytes, type Store, StoreError } from "./store.ts";
+import { bookkeepingBytes, type ScrubResult, type Store, StoreError } from "./store.ts";
 
 /** All failures are logged, and thrown as `StoreError`. */
 export interface SqliteConnection extends Pick<Store, "outage" | "scrub" | "compact" | "close"> {
@@ -31,6 +33,8 @@ export interface SqliteConnection extends Pick<Store, "outage" | "scrub" | "comp
   write<Output>(change: () => Output, bytes?: number): Promise<Output>;
   /** Tests whether writes work, which ends an outage if they do. */
   probe(): Promise<void>;
+  /** Repeats a scrub that was deferred, if there is one. */
+  resumeScrub(): Promise<void>;
 }
 
 interface PendingWrite {
@@ -44,6 +48,11 @@ type Health =
   | { readonly state: "working"; readonly reason?: undefined }
   | { readonly state: "unwritable" | "damaged"; readonly reason: string };
 
+/** A deferred scrub becomes `overdue` when the operator is first warned of it. */
+type Scrubbing =
+  | { readonly state: "done" }
+  | { readonly state: "deferred" | "overdue"; readonly warnAtMs: number };
+
 const maxWritesPerCommit = 256;
 const lockPollMs = 5;
 
@@ -55,9 +64,11 @@ export function createConnection(
   database.exec("PRAGMA busy_timeout = 0");
   const checkpoint = database.prepare<{ busy: number }>("PRAGMA wal_checkpoint(TRUNCATE)");
   const logError = createWarn((line) => log({ ...line, level: "error" }), clock.monotonicMs);
+  const warn = (text: string): void => log({ level: "warn", service: "store", text });
   const queue: PendingWrite[] = [];
   let queuedBytes = 0;
   let health: Health = { state: "working" };
+  let scrubbing: Scrubbing = { state: "done" };
   let committing: Promise<void> | undefined;
   let rebuilding: Promise<void> | undefined;
   let closing: Promise<void> | undefined;
@@ -152,21 +163,42 @@ export function createConnection(
   }
 
   /** Empties the write-ahead log, which holds the old versions of all pages that have changed. */
-  async function scrub(): Promise<void> {
-    assertOpen();
-    await whenUnlocked(() => {
-      if (checkpoint.all()[0]?.busy) throw Object.assign(new Error("locked"), { code: "EBUSY" });
-    }).catch((error) => Promise.reject(report(error)));
+  function emptyLog(): "emptied" | "blocked" | "failed" {
+    try {
+      assertIntact();
+      return checkpoint.all()[0]?.busy ? "blocked" : "emptied";
+    } catch (error) {
+      if (classifyFailure(error) === "busy") return "blocked";
+      report(error);
+      return "failed";
+    }
+  }
+
+  async function scrub(): Promise<ScrubResult> {
+    // Both of these end by emptying the log.
+    if (closing !== undefined || rebuilding !== undefined) return "deferred";
+    const result = emptyLog();
+    if (result === "emptied") {
+      if (scrubbing.state === "overdue") warn(`deleted data has now been removed from ${file}`);
+      scrubbing = { state: "done" };
+      return "scrubbed";
+    }
+    const nowMs = clock.monotonicMs();
+    if (scrubbing.state === "done")
+      scrubbing = { state: "deferred", warnAtMs: nowMs + limits.hosting.databaseLockMs };
+    else if (result === "blocked" && nowMs >= scrubbing.warnAtMs) {
+      scrubbing = { state: "overdue", warnAtMs: nowMs + dayMs };
+      warn(
+        `deleted data may remain in ${file} and its log, because another program, such as a backup tool, keeps reading them. Stop that program for a minute`,
+      );
+    }
+    return "deferred";
   }
 
   async function close(): Promise<void> {
     await Promise.allSettled([committing, rebuilding]);
-    try {
-      // After this, the database file is complete without its log.
-      if (health.state === "working") checkpoint.all();
-    } catch (error) {
-      report(error);
-    }
+    // If this succeeds, the database file is complete without its log.
+    if (health.state === "working") emptyLog();
     database.close();
   }
 
@@ -185,10 +217,13 @@ export function createConnection(
       await write(() => writeSchemaVersion(database));
       if (health.state !== "unwritable") return;
       health = { state: "working" };
-      log({ level: "warn", service: "store", text: `${file} can be written again` });
+      warn(`${file} can be written again`);
     },
     outage: () => health.reason,
     scrub,
+    async resumeScrub() {
+      if (scrubbing.state !== "done") await scrub();
+    },
     async compact() {
       assertOpen();
       assertIntact();

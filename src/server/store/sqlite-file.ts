@@ -5,6 +5,7 @@
 import { once } from "node:events";
 import { accessSync, constants, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
+import { dirname } from "node:path";
 import { Worker } from "node:worker_threads";
 import { crc32 } from "node:zlib";
 import { errorMessage } from "../../nara/base/result.ts";
@@ -24,7 +25,7 @@ export interface SqliteDatabase {
   /** Before Node 24, this takes effect only when all statements are garbage-collected. */
   close(): void;
 }
-type SqlValue = string | number | Uint8Array;
+export type SqlValue = string | number | Uint8Array;
 
 /** The version of `schema`. The format of the entries themselves is versioned in format.ts. */
 const schemaVersion = 1;
@@ -56,11 +57,15 @@ const schema = `
   END;
 `;
 
-/** A commit is on the disk when it returns, and deleted rows are overwritten with zeros. */
+/**
+ * A commit is on the disk when it returns, deleted rows are overwritten with zeros, and no statement
+ * needs the system's temporary folder, which may be read-only.
+ */
 const connectionSettings = `
   PRAGMA busy_timeout = ${limits.connection.deadlineMs};
   PRAGMA synchronous = FULL;
   PRAGMA secure_delete = ON;
+  PRAGMA temp_store = MEMORY;
 `;
 
 export type InsertEntry = (tableName: string, entry: StoredEntry) => void;
@@ -81,13 +86,13 @@ export function prepareInsert(database: SqliteDatabase): InsertEntry {
  */
 export async function createDatabase(
   file: string,
-  fill?: (insert: InsertEntry) => Promise<void>,
+  fill?: (insert: InsertEntry, database: SqliteDatabase) => Promise<void>,
 ): Promise<void> {
   writeFileSync(file, "", { mode: 0o600 });
   const database = connect(file);
   try {
     database.exec(`${connectionSettings} PRAGMA journal_mode = MEMORY; BEGIN; ${schema}`);
-    await fill?.(prepareInsert(database));
+    await fill?.(prepareInsert(database), database);
     writeSchemaVersion(database);
     database.exec("COMMIT");
   } finally {
@@ -101,23 +106,36 @@ export async function createDatabase(
  * @throws an error that `describeFailure` explains
  */
 export function openDatabase(file: string): SqliteDatabase {
-  // SQLite would silently open a protected file as read-only, and take an empty one for a new one.
-  accessSync(file, constants.R_OK | constants.W_OK);
-  if (statSync(file).size === 0) throw new StoreError(describeDamage(file, "it is empty"));
+  assertUsable(file);
   const database = connect(file);
   try {
     database.exec(connectionSettings);
-    const header = database.prepare<{ user_version: number }>("PRAGMA user_version").get();
-    if (!header?.user_version)
-      throw new StoreError(describeDamage(file, "it is not a database of nara-tab"));
-    if (header.user_version !== schemaVersion)
-      throw new StoreError(`${file} was written by a newer version of nara-tab. Update nara-tab`);
+    assertSchemaVersion(database, file);
     database.exec("PRAGMA journal_mode = WAL");
     return database;
   } catch (error) {
     database.close();
     throw error;
   }
+}
+
+/** Opens a database that may be damaged. Not even closing it changes the file or its log. */
+export function openReadOnly(file: string): SqliteDatabase {
+  assertUsable(file);
+  return connect(file, { readOnly: true, defensive: false, timeout: limits.connection.deadlineMs });
+}
+
+/** SQLite would silently open a protected file as read-only, and take an empty one for a new one. */
+function assertUsable(file: string): void {
+  accessSync(file, constants.R_OK | constants.W_OK);
+  if (statSync(file).size === 0) throw createDamageError("it is empty");
+}
+
+export function assertSchemaVersion(database: SqliteDatabase, file: string): void {
+  const header = database.prepare<{ user_version: number }>("PRAGMA user_version").get();
+  if (!header?.user_version) throw createDamageError("it is not a database of nara-tab");
+  if (header.user_version !== schemaVersion)
+    throw new StoreError(`${file} was written by a newer version of nara-tab. Update nara-tab`);
 }
 
 /** Always writes to the file, so it also tests whether writes work. */
@@ -136,14 +154,25 @@ export async function rebuildDatabase(file: string): Promise<void> {
     const database = new (require(driver).DatabaseSync)(file);
     try { database.exec(sql); } finally { database.close(); }
   `;
-  const sql = `${connectionSettings} VACUUM; PRAGMA wal_checkpoint(TRUNCATE)`;
+  // The temporary copy is too large for memory, so it goes beside the database. The alternative to
+  // the pragma, SQLITE_TMPDIR, is read only once per process. The checkpoint must not wait for
+  // readers, because it blocks writers meanwhile.
+  const sql = `
+    ${connectionSettings}
+    PRAGMA temp_store = FILE;
+    PRAGMA temp_store_directory = '${dirname(file).replaceAll("'", "''")}';
+    VACUUM;
+    PRAGMA busy_timeout = 0;
+    PRAGMA wal_checkpoint(TRUNCATE);
+  `;
   const workerData = { driver: resolveDriver(), file, sql };
   await once(new Worker(script, { eval: true, execArgv: [], workerData }), "exit");
 }
 
 const require = createRequire(import.meta.url);
 
-const connect = (file: string): SqliteDatabase => new (require(resolveDriver()).DatabaseSync)(file);
+const connect = (file: string, options = {}): SqliteDatabase =>
+  new (require(resolveDriver()).DatabaseSync)(file, options);
 
 /** `node:sqlite` is missing in Node 20, and experimental in Node 22. The package has the same API. */
 function resolveDriver(): string {
@@ -175,21 +204,42 @@ const failures: Readonly<Record<string, Failure>> = {
   EROFS: "forbidden",
 };
 
+/**
+ * Some methods of `@photostructure/sqlite` omit the result code, which leaves SQLite's message. Our
+ * statements are fixed, so one that does not fit the schema also reveals damage.
+ */
+const failuresByMessage: readonly (readonly [RegExp, Failure])[] = [
+  [/^database is locked/, "busy"],
+  [/^(database disk image is malformed|file is not a database|unsupported file format)/, "damaged"],
+  [/^(malformed database schema|no such (table|index|column))/, "damaged"],
+  [/^database or disk is full/, "full"],
+  [/^(attempt to write a readonly database|unable to open database file)/, "forbidden"],
+];
+
+/** Creates an error like SQLite's own SQLITE_CORRUPT. */
+export const createDamageError = (reason: string): Error =>
+  Object.assign(new Error(reason), { errcode: 11 });
+
 const resultCodeOf = (error: unknown): number | undefined =>
   error instanceof Error && "errcode" in error ? Number(error.errcode) & 0xff : undefined;
 
 export const classifyFailure = (error: unknown): Failure =>
-  failures[resultCodeOf(error) ?? errorCode(error) ?? ""] ?? "other";
+  failures[resultCodeOf(error) ?? errorCode(error) ?? ""] ??
+  failuresByMessage.find(([pattern]) => pattern.test(errorMessage(error)))?.[1] ??
+  "other";
+
+export const repairAdvice = 'Stop the server, and run "nara-tab repair"';
 
 /** Describes an error of SQLite or of the file system in one line, with the remedy. */
 export function describeFailure(path: string, error: unknown): string {
   if (error instanceof StoreError) return error.message;
-  const reason = (resultCodeOf(error) === undefined && errorReason(error)) || errorMessage(error);
+  const isSystemError = error instanceof Error && "syscall" in error;
+  const reason = (isSystemError && errorReason(error)) || errorMessage(error);
   switch (classifyFailure(error)) {
     case "busy":
       return `${path} has been locked for too long. Close other programs that use it`;
     case "damaged":
-      return describeDamage(path, reason);
+      return `${path} is damaged (${reason}), so nothing is written to it. ${repairAdvice}`;
     case "full":
       return `${path} cannot be written, because the disk is full. Free some space`;
     case "forbidden":
@@ -198,6 +248,3 @@ export function describeFailure(path: string, error: unknown): string {
       return `${path} cannot be used (${reason}). Check the path, the disk and its free space`;
   }
 }
-
-const describeDamage = (file: string, reason: string): string =>
-  `${file} is damaged (${reason}), so nothing is written to it. Move the data folder aside, and restore a backup with "nara-tab import FILE"`;

@@ -3,9 +3,9 @@ import { setImmediate } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { limits } from "../base/limits.ts";
-import { createTemporaryDatabase } from "../testing/temporary-database.ts";
+import { createTemporaryDatabase, pageBytes } from "../testing/temporary-database.ts";
 import { openDatabase } from "./sqlite-file.ts";
-import { StoreError } from "./store.ts";
+import { StoreError, type Table } from "./store.ts";
 import { bytesOf, parcels, storeAcceptance } from "./store-acceptance.ts";
 import { tables } from "./tables.ts";
 
@@ -97,6 +97,16 @@ test("while another program holds the lock, reads work, and writes wait and fina
   expect(await table.get("alice")).toEqual(value);
 });
 
+test("a read overtakes waiting writes only if they cannot change its result", async () => {
+  const table = (await createTemporaryDatabase().open()).table(tables.names);
+  await table.put("alice", value);
+  const renewals = [table.put("alice", value), table.replace("alice", value, value)];
+  expect(await Promise.race([...renewals, table.get("alice")])).toEqual(value);
+  void table.replace("alice", value, bytesOf("other"));
+  void table.replace("alice", value, value);
+  expect(await table.get("alice")).toEqual(bytesOf("other"));
+});
+
 test("a damaged value is an error that affects no other entry", async () => {
   const { open, damage, lines } = createTemporaryDatabase();
   const before = await open();
@@ -110,31 +120,38 @@ test("a damaged value is an error that affects no other entry", async () => {
   const writes = [table.create("alice", value), table.create("bob", value)];
   expect(await Promise.all(writes)).toEqual(["failed", "stored"]);
   expect(await table.list("")).toEqual(["alice", "bob"]);
-  expect(lines).toEqual([expect.stringMatching(/parcels is damaged.*backup/)]);
+  expect(lines).toEqual([expect.stringMatching(/parcels is damaged.*nara-tab repair/)]);
   expect(store.outage()).toBeUndefined();
   expect(await table.delete("alice")).toBe(true);
 });
 
-test("after a damaged page is found, the store reports an outage and writes nothing", async () => {
-  const { open, damage, file, clock } = createTemporaryDatabase();
-  const before = await open();
-  await before.table(tables.names).put("alice", bytesOf("precious"));
-  await before.close();
-  const pageBytes = 4096;
-  damage((bytes) => {
-    const start = pageBytes * Math.floor(bytes.indexOf("precious") / pageBytes);
-    return bytes.fill(0xff, start, start + pageBytes);
-  });
+test.for<[string, (table: Table) => Promise<unknown>]>([
+  ["get", (table) => table.get("alice")],
+  ["list", (table) => table.list("")],
+  ["scan", (table) => table.scan()[Symbol.asyncIterator]().next()],
+  ["usage", (table) => table.usage()],
+  ["put", (table) => table.put("alice", value)],
+  ["delete", (table) => table.delete("alice")],
+])(
+  "after %s finds a damaged page, the store reports an outage and writes nothing",
+  async ([, operate]) => {
+    const { open, damage, file, clock } = createTemporaryDatabase();
+    const before = await open();
+    await before.table(tables.names).put("alice", bytesOf("precious"));
+    await before.close();
+    damage((bytes) => bytes.fill(0, pageBytes));
 
-  const store = await open();
-  await expect(store.table(tables.names).get("alice")).rejects.toThrow(/is damaged.*backup/);
-  const content = textOf(file);
-  await clock.advance(limits.hosting.expiryIntervalMs);
-  expect(await store.table(tables.mail).put("letter", value)).toBe("failed");
-  await expect(store.compact()).rejects.toThrow(StoreError);
-  expect(store.outage()).toContain("is damaged");
-  expect(textOf(file)).toBe(content);
-});
+    const store = await open();
+    expect(await operate(store.table(tables.names)).catch(() => "failed")).toBe("failed");
+    expect(store.outage()).toMatch(/is damaged \(database disk image.*nara-tab repair/);
+    const content = textOf(file);
+    await clock.advance(limits.hosting.expiryIntervalMs);
+    expect(await store.table(tables.mail).put("letter", value)).toBe("failed");
+    await expect(store.compact()).rejects.toThrow(StoreError);
+    expect(store.outage()).toContain("is damaged");
+    expect(textOf(file)).toBe(content);
+  },
+);
 
 test("scrubbing removes a deleted entry from the database and its write-ahead log", async () => {
   const { open, file } = createTemporaryDatabase();
@@ -144,6 +161,27 @@ test("scrubbing removes a deleted entry from the database and its write-ahead lo
   expect(textOf(file)).toContain("secret");
   await store.scrub();
   expect(textOf(file)).not.toContain("secret");
+});
+
+test("a reader defers scrubbing, the operator is warned once, and the store finishes by itself", async () => {
+  const { open, file, clock, lines } = createTemporaryDatabase();
+  const store = await open();
+  await store.table(parcels).put("secret", value);
+  const reader = openDatabase(file);
+  onTestFinished(() => reader.close());
+  reader.exec("BEGIN; SELECT * FROM counts");
+  await store.table(parcels).delete("secret");
+  expect(await store.scrub()).toBe("deferred");
+  await store.compact();
+  expect(lines).toEqual([]);
+
+  await clock.pass({ minutes: 3 });
+  expect(lines.splice(0)).toEqual([expect.stringContaining("such as a backup tool")]);
+  expect(store.outage()).toBeUndefined();
+  reader.exec("COMMIT");
+  await clock.advance(limits.hosting.expiryIntervalMs);
+  expect(textOf(file)).not.toContain("secret");
+  expect(lines).toEqual([expect.stringContaining("has now been removed")]);
 });
 
 test("compacting removes the stale copies that scrubbing misses, and loses no concurrent write", async () => {

@@ -9,7 +9,7 @@ import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { createConnection, type SqliteConnection } from "./sqlite-connection.ts";
-import { openDatabase, prepareInsert, type SqliteDatabase } from "./sqlite-file.ts";
+import { openDatabase, prepareInsert, repairAdvice, type SqliteDatabase } from "./sqlite-file.ts";
 import {
   collectUsage,
   maxKeyBytes,
@@ -41,6 +41,7 @@ export function openSqliteStore(deps: SqliteStoreDeps): Store & Pick<SqliteConne
   const tables = new Map<string, ReturnType<typeof openTable>>();
 
   const stopMaintenance = repeat(clock, async () => {
+    await connection.resumeScrub();
     if (connection.outage() !== undefined) await connection.probe();
     for (const table of tables.values()) await table.deleteExpired();
   });
@@ -86,7 +87,7 @@ interface Row {
 }
 
 /** `INDEXED BY` makes a statement fail to compile, rather than become slow, without its index. */
-function prepareStatements(database: SqliteDatabase) {
+export function prepareStatements(database: SqliteDatabase) {
   const from = (index: string) => `FROM entries INDEXED BY ${index} WHERE table_name = ?`;
   const withKey = `${from("by_key")} AND key = ifnull(?, x'')`;
   const expired = `${from("by_age")} AND written_ms <= ?`;
@@ -113,14 +114,22 @@ interface TableDeps extends SqliteStoreDeps {
   readonly statements: ReturnType<typeof prepareStatements>;
 }
 
+/** A condition on the stored value of a key, which is undefined if there is no entry. */
+type ValueCondition = (stored: Uint8Array | undefined) => boolean;
+
+interface UncommittedOperation {
+  readonly result: Promise<unknown>;
+  /** Whether the operation would change the value, and not only its TTL. */
+  readonly changes: ValueCondition;
+}
+
 function openTable(
   spec: TableSpec,
-  { clock, file, maxUsers, connection, statements }: TableDeps,
+  { clock, maxUsers, connection, statements }: TableDeps,
 ): Table & { deleteExpired(): Promise<void> } {
   const { name } = spec;
   const maxEntries = maxEntriesOf(spec, maxUsers);
-  /** The last uncommitted operation on each key. */
-  const uncommitted = new Map<string, Promise<unknown>>();
+  const uncommitted = new Map<string, Set<UncommittedOperation>>();
 
   /** Entries that were written at or before this time have expired. */
   const expiryMs = (): number => msOf(clock.nowNs()) - spec.ttlMs;
@@ -129,21 +138,28 @@ function openTable(
   const deleteExpired = (max: number): number =>
     statements.deleteExpired.run(name, expiryMs(), max).changes;
 
-  function valueOfRow({ id, checksum, value }: Row): Uint8Array {
-    if (crc32(value) === checksum) return value;
-    throw new StoreError(
-      `an entry of the table ${name} is damaged. Restore a backup, or give the entry up: sqlite3 ${file} "DELETE FROM entries WHERE id = ${id}"`,
-    );
+  function valueOfRow(row: Row): Uint8Array {
+    if (isIntact(row)) return row.value;
+    throw new StoreError(`an entry of the table ${name} is damaged. ${repairAdvice}`);
   }
 
+  const selectRow = (key: string) => statements.get.get(name, Buffer.from(key), expiryMs());
+
   function select(key: string): Uint8Array | undefined {
-    const row = statements.get.get(name, Buffer.from(key), expiryMs());
+    const row = selectRow(key);
     return row && valueOfRow(row);
   }
 
-  function selectAfter(id: number): readonly [id: number, entry: StoredEntry] | undefined {
-    const row = statements.next.get(name, id, expiryMs());
-    return row && [row.id, { key: keyOf(row), value: valueOfRow(row), writtenMs: row.written_ms }];
+  /**
+   * To keep the call order, a read queues behind the uncommitted writes to its key. It overtakes
+   * those that cannot affect its result, so that a renewal delays nobody while writes wait.
+   */
+  function mustQueueRead(key: string): boolean {
+    const operations = uncommitted.get(key);
+    if (operations === undefined) return false;
+    const row = connection.read(() => selectRow(key));
+    if (row !== undefined && !isIntact(row)) return true;
+    return [...operations].some(({ changes }) => changes(row?.value));
   }
 
   function upsert(entry: StoredEntry): WriteResult {
@@ -153,48 +169,58 @@ function openTable(
     return "stored";
   }
 
-  async function commit<Output>(key: string, change: () => Output, bytes = 0): Promise<Output> {
-    const result = connection.write(change, bytes);
-    uncommitted.set(key, result);
+  async function commit<Output>(
+    key: string,
+    { apply, changes, bytes }: { apply(): Output; changes: ValueCondition; bytes?: number },
+  ): Promise<Output> {
+    const operation = { result: connection.write(apply, bytes), changes };
+    const operations = uncommitted.get(key) ?? new Set();
+    uncommitted.set(key, operations.add(operation));
     try {
-      return await result;
+      return await operation.result;
     } finally {
-      if (uncommitted.get(key) === result) uncommitted.delete(key);
+      operations.delete(operation);
+      if (operations.size === 0) uncommitted.delete(key);
     }
   }
 
+  /** Without a condition, the stored value is not read, so a damaged one can be replaced. */
   async function write(
     key: string,
     value: Uint8Array,
-    mayWrite: () => boolean,
+    condition: ValueCondition | undefined,
     writtenMs = msOf(clock.nowNs()),
   ): Promise<WriteResult> {
     if (Buffer.byteLength(key) > maxKeyBytes) return "failed";
     const entry = { key, value: new Uint8Array(value), writtenMs };
-    const change = () => (mayWrite() ? upsert(entry) : "exists");
-    return commit(key, change, value.length).catch(() => "failed");
+    return commit(key, {
+      apply: () => (!condition || condition(select(key)) ? upsert(entry) : "exists"),
+      changes: (stored) => (!condition || condition(stored)) && !isEqual(stored, entry.value),
+      bytes: value.length,
+    }).catch(() => "failed");
   }
 
   const settled = (prefix: string): Promise<unknown> =>
     Promise.allSettled(
-      [...uncommitted].flatMap(([key, last]) => (key.startsWith(prefix) ? last : [])),
+      [...uncommitted].flatMap(([key, operations]) =>
+        key.startsWith(prefix) ? [...operations].map(({ result }) => result) : [],
+      ),
     );
 
   return {
-    // A read queues behind the uncommitted writes to its key, which keeps the call order.
     get: async (key) =>
-      uncommitted.has(key) ? commit(key, () => select(key)) : connection.read(() => select(key)),
-    put: (key, value, writtenMs) => write(key, value, () => true, writtenMs),
-    create: (key, value) => write(key, value, () => select(key) === undefined),
-    replace: (key, expected, value) =>
-      write(key, value, () => {
-        const stored = select(key);
-        return stored !== undefined && Buffer.compare(stored, expected) === 0;
-      }),
+      mustQueueRead(key)
+        ? commit(key, { apply: () => select(key), changes: () => false })
+        : connection.read(() => select(key)),
+    put: (key, value, writtenMs) => write(key, value, undefined, writtenMs),
+    create: (key, value) => write(key, value, (stored) => stored === undefined),
+    replace: (key, expected, value) => write(key, value, (stored) => isEqual(stored, expected)),
     delete: (key) =>
-      commit(key, () =>
-        statements.delete.all(name, Buffer.from(key)).some((row) => row.written_ms > expiryMs()),
-      ),
+      commit(key, {
+        apply: () =>
+          statements.delete.all(name, Buffer.from(key)).some((row) => row.written_ms > expiryMs()),
+        changes: (stored) => stored !== undefined,
+      }),
     async list(prefix) {
       await settled(prefix);
       let start = Buffer.from(prefix);
@@ -213,13 +239,17 @@ function openTable(
       if (found.length < keysPerTurn) found.sort((a, b) => a.id - b.id);
       return found.map(({ key }) => key);
     },
-    async *scan() {
+    async *scan(onDamaged) {
       await settled("");
       for (let id = 0, scanned = 1; ; scanned += 1) {
-        const next = connection.read(() => selectAfter(id));
-        if (next === undefined) return;
-        id = next[0];
-        yield next[1];
+        const row = connection.read(() => statements.next.get(name, id, expiryMs()));
+        if (row === undefined) return;
+        id = row.id;
+        if (onDamaged && !isIntact(row)) onDamaged(keyOf(row));
+        else {
+          const value = connection.read(() => valueOfRow(row));
+          yield { key: keyOf(row), value, writtenMs: row.written_ms };
+        }
         if (scanned % entriesPerTurn === 0) await setImmediate();
       }
     },
@@ -233,5 +263,11 @@ function openTable(
     },
   };
 }
+
+const isIntact = ({ checksum, value }: Row): boolean =>
+  value instanceof Uint8Array && crc32(value) === checksum;
+
+const isEqual = (stored: Uint8Array | undefined, value: Uint8Array): boolean =>
+  stored !== undefined && Buffer.compare(stored, value) === 0;
 
 const keyOf = ({ key }: Pick<Row, "key">): string => Buffer.from(key).toString();

@@ -25,6 +25,8 @@ export class StoreError extends UnavailableError {}
  */
 export type WriteResult = "stored" | "exists" | "full" | "failed";
 
+export type ScrubResult = "scrubbed" | "deferred";
+
 export interface StoredEntry {
   readonly key: string;
   readonly value: Uint8Array;
@@ -68,8 +70,11 @@ export interface Table {
    * Yields all entries in write order, including those that are written during the scan. Every
    * entry that exists when the scan ends has therefore been yielded, and a key may appear again
    * with a newer value.
+   *
+   * @param onDamaged is called for each entry whose checksum is wrong, which is then skipped. Without
+   *   it, such an entry fails the scan
    */
-  scan(): AsyncIterable<StoredEntry>;
+  scan(onDamaged?: (key: string) => void): AsyncIterable<StoredEntry>;
   /** Returns how full the table is, without scanning it. */
   usage(): Promise<TableUsage>;
 }
@@ -98,11 +103,12 @@ export interface Store {
    * Removes the bytes of deleted and replaced entries from the store's files, where the adapter
    * controls them. This is cheap, but can miss stale copies in unused space.
    *
-   * @throws {StoreError}
+   * It neither waits nor fails. If it cannot finish, as while another program reads the files, the
+   * store keeps trying for as long as it is open, and warns the operator.
    */
-  scrub(): Promise<void>;
+  scrub(): Promise<ScrubResult>;
   /**
-   * Like `scrub`, but misses nothing, because it rewrites the whole store. Writes wait meanwhile.
+   * Rewrites the whole store without stale copies, and then scrubs it. Writes wait meanwhile.
    *
    * @throws {StoreError}
    */

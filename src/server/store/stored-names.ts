@@ -35,6 +35,8 @@ export function createStoredNames({ store, clock, residents = [] }: StoredNamesD
   /** The keys of the configured residents, and of those that did not fit into a full table. */
   const residentKeys = new Map(residents.map(({ name, publicKey }) => [name, publicKey]));
   const queues = createKeyQueues();
+  /** The renewals in progress, by name. */
+  const renewals = new Map<string, Promise<void>>();
   /** Only skips redundant renewals. */
   const writtenOnDay = new LRUCache<string, number>({
     ...cacheCapacity,
@@ -63,8 +65,14 @@ export function createStoredNames({ store, clock, residents = [] }: StoredNamesD
 
   /** The reservation may have expired while the registration lasts. */
   const renew = async (nara: NameOwner, payer: Payer): Promise<void> => {
-    if (writtenOnDay.get(nara.name) === today()) return;
     if ((await write(nara, payer, utf8(nara.publicKey))) === "exists") await write(nara, payer);
+  };
+
+  /** The name is its owner's either way, so a claim does not wait for the write. */
+  const startRenewal = (nara: NameOwner, payer: Payer): void => {
+    if (writtenOnDay.get(nara.name) === today() || renewals.has(nara.name)) return;
+    const renewal = renew(nara, payer).finally(() => renewals.delete(nara.name));
+    renewals.set(nara.name, renewal);
   };
 
   const reserve = async (nara: NameOwner, payer: Payer): Promise<ClaimResult> => {
@@ -82,12 +90,13 @@ export function createStoredNames({ store, clock, residents = [] }: StoredNamesD
     const owner = await ownerOf(nara.name);
     if (owner === undefined) return reserve(nara, payer);
     if (owner !== nara.publicKey) return "taken";
-    await renew(nara, payer);
+    startRenewal(nara, payer);
     return "granted";
   };
 
   /** The former owner keeps its data, and registers it again under its next name. */
   const transfer: NameRegistry["transfer"] = async (fromKey, nara) => {
+    await renewals.get(nara.name);
     if ((await ownerOf(nara.name)) !== fromKey) return false;
     await registrations.delete(nara.name);
     return (await write(nara, "server", await reservations.get(nara.name))) === "stored";

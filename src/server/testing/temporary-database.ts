@@ -9,6 +9,14 @@ import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { openDataFolder, pathsIn, shareDataFolder } from "../store/data-folder.ts";
 import { defaultMaxUsers } from "../store/tables.ts";
 
+export const pageBytes = 4096;
+
+/** Overwrites the page of a database that contains the byte at `offset`. */
+export function zeroPageAt(bytes: Buffer, offset: number): Buffer {
+  const start = offset - (offset % pageBytes);
+  return bytes.fill(0, start, start + pageBytes);
+}
+
 export function createTemporaryDatabase() {
   const folder = mkdtempSync(join(tmpdir(), "nara-store-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -34,7 +42,8 @@ export function createTemporaryDatabase() {
     /** Replaces the closed database with a changed copy, of which SQLite has nothing cached. */
     damage(change: (bytes: Buffer) => Uint8Array) {
       const bytes = change(readFileSync(file));
-      for (const path of Object.values(pathsIn(folder))) rmSync(path, { force: true });
+      for (const path of Object.values(pathsIn(folder)))
+        rmSync(path, { force: true, recursive: true });
       writeFileSync(file, bytes);
     },
   };

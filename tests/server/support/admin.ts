@@ -11,9 +11,13 @@ import { shareDataFolder } from "../../../src/server/store/data-folder.ts";
 import { defaultMaxUsers, type TableSpec } from "../../../src/server/store/tables.ts";
 import { buildFolder } from "./server.ts";
 
-export async function runAdmin(args: readonly string[], input?: Uint8Array) {
+export async function runAdmin(
+  args: readonly string[],
+  input?: Uint8Array,
+  env: NodeJS.ProcessEnv = {},
+) {
   const main = join(buildFolder, "server", "main.js");
-  const child = spawn(process.execPath, [main, ...args], { env: {} });
+  const child = spawn(process.execPath, [main, ...args], { env });
   child.stdin.on("error", () => {}).end(input);
   const [[code], bytes, stderr] = await Promise.all([
     once(child, "close"),

@@ -1,0 +1,32 @@
+/** The command `nara-tab repair` (docs/how-to/hosting.md). */
+import { err, ok } from "../../nara/base/result.ts";
+import { type Repair, repairDatabase } from "../store/data-folder.ts";
+import type { AdminCommand, ProcessDeps } from "./command.ts";
+
+export const repairCommand: AdminCommand<ProcessDeps> = {
+  operands: [],
+  replacesData: true,
+  help: "rebuild a damaged database from its intact entries (stop the server first); keeps the damaged file",
+  async prepareFolder(folder, { clock, print, showProgress }) {
+    const repair = await repairDatabase({ folder, clock }, (saved) =>
+      showProgress(`Reading the database (${saved} entries so far)`),
+    );
+    if (repair === undefined) print("The database is intact. Nothing was changed.");
+    else for (const line of describeRepair(repair)) print(line);
+  },
+  run: async (_args, { options }) =>
+    options.nats.length > 0
+      ? err("repair works only on a data folder. In NATS, restore a backup with import --replace")
+      : ok(undefined),
+};
+
+function* describeRepair({ saved, losses, areLossesKnown, damagedFile, lossFile }: Repair) {
+  yield `Rebuilt the database with ${saved} intact entries.`;
+  for (const { tableName, entries } of losses) yield `Lost from the table ${tableName}: ${entries}`;
+  if (losses.length > 0) yield `The lost keys that are still readable are listed in ${lossFile}.`;
+  if (!areLossesKnown) yield "An unknown number of other entries is lost.";
+  yield areLossesKnown && losses.length === 0
+    ? "Nothing was lost."
+    : 'To return to a backup instead, run "nara-tab import FILE --replace".';
+  yield `The damaged database is kept as ${damagedFile}. Erasure does not reach it, so delete it when you no longer need it.`;
+}
