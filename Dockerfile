@@ -6,8 +6,9 @@ COPY package.json package-lock.json ./
 RUN npm ci
 COPY . .
 RUN npm run build
-# Remove the development dependencies, but keep the optional peer dependency for preview images.
-RUN npm pkg delete devDependencies overrides peerDependenciesMeta && npm prune
+# Remove the development dependencies and the SQLite driver for older versions of Node, but keep the
+# optional peer dependency for preview images.
+RUN npm pkg delete devDependencies optionalDependencies overrides peerDependenciesMeta && npm prune
 
 FROM node:24-slim
 COPY --from=build /opt/nara-tab/package.json /opt/nara-tab/

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Tests the image: builds it, starts it, runs the doctor, and checks that its data survives when the
-# container is replaced.
+# container is replaced, and when a backup is restored. The container's root is read-only.
 #
 #   scripts/test-image.sh docker    uses Docker on Linux, as the CI workflow does
-#   scripts/test-image.sh local     follows the Dockerfile in a temporary folder, without a container
+#   scripts/test-image.sh local     follows the Dockerfile in a temporary folder, with Node 24 but no container
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -17,12 +17,14 @@ docker)
   name=nara-tab-test-$$
   build() { docker build --tag "$name" .; }
   start() {
-    docker run --detach --name "$name" --publish "127.0.0.1:$port:8080" --health-interval 2s \
+    docker run --detach --read-only --name "$name" --publish "127.0.0.1:$port:8080" --health-interval 2s \
       --volume "$name:/var/lib/nara-tab" --env "NARA_TAB_PUBLIC_URL=$url" "$name"
   }
   is_healthy() { [ "$(docker inspect --format '{{.State.Health.Status}}' "$name")" = healthy ]; }
   logs() { docker logs "$name" 2>&1; }
   admin() { docker exec "$name" nara-tab "$@"; }
+  offline() { docker run --rm --interactive --read-only --volume "$name:/var/lib/nara-tab" "$name" "$@"; }
+  has_package() { docker exec "$name" test -e "/opt/nara-tab/node_modules/$1"; }
   doctor() { docker run --rm --network host "$name" doctor "$url"; }
   stop() { docker stop --time 30 "$name" && [ "$(docker wait "$name")" = 0 ] && docker rm "$name"; }
   clean_up() {
@@ -35,6 +37,7 @@ local)
   main=$work/image/dist/server/main.js
   pid=
   build() {
+    [ "$(node --print 'parseInt(process.versions.node)')" -ge 24 ] || fail "the image needs Node 24"
     mkdir "$work/build" "$work/image" "$work/volume"
     tar --create --exclude-from .dockerignore . | tar --extract --directory "$work/build"
     (cd "$work/build" && bash -euxc "$(sed -n 's/^RUN \(npm .*\)/(\1)/p' Dockerfile)")
@@ -53,6 +56,8 @@ local)
   }
   logs() { cat "$work/log"; }
   admin() { (cd "$work/volume" && "$main" "$@"); }
+  offline() { admin "$@"; }
+  has_package() { [ -e "$work/image/node_modules/$1" ]; }
   doctor() { node "$main" doctor "$url"; }
   stop() { kill "$pid" && wait "$pid" && pid=; }
   clean_up() { [ -z "$pid" ] || stop; }
@@ -91,11 +96,18 @@ admin block 192.0.2.0/24 || fail "administration commands do not work"
 # Preview images need the optional native dependency, which pruning must keep.
 [ "$(request --output /dev/null --write-out '%{content_type}' "$url/card/alice.png")" = image/png ] ||
   fail "the server renders no preview images"
+! has_package @photostructure/sqlite || fail "the image has a SQLite driver that it never loads"
 stop || fail "the server did not shut down cleanly"
 
 start_and_check
 [ "$(residents)" = "$first_residents" ] || fail "the residents have changed"
 [ "$(request "$upload")" = survivor ] || fail "the upload is lost"
 [[ "$(admin block)" = *192.0.2.0/24* ]] || fail "the block is lost"
+admin sweep || fail "the database cannot be rebuilt"
+admin export - >"$work/backup.gz" || fail "the data cannot be exported"
 stop || fail "the server did not shut down cleanly"
+
+offline repair </dev/null || fail "the database cannot be checked"
+offline import - --replace <"$work/backup.gz" || fail "the backup cannot be restored"
+[[ "$(offline block </dev/null)" = *192.0.2.0/24* ]] || fail "the block is not restored"
 echo "All steps have passed ($1)."
