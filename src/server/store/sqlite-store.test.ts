@@ -98,10 +98,17 @@ test("while another program holds the lock, reads work, and writes wait and fina
 });
 
 test("a read overtakes waiting writes only if they cannot change its result", async () => {
-  const table = (await createTemporaryDatabase().open()).table(tables.names);
+  const { open, file } = createTemporaryDatabase();
+  const table = (await open()).table(tables.names);
   await table.put("alice", value);
-  const renewals = [table.put("alice", value), table.replace("alice", value, value)];
-  expect(await Promise.race([...renewals, table.get("alice")])).toEqual(value);
+  const other = openDatabase(file);
+  onTestFinished(() => other.close());
+  other.exec("BEGIN IMMEDIATE");
+  void table.put("alice", value);
+  void table.replace("alice", value, value);
+  expect(await table.get("alice")).toEqual(value);
+  other.exec("COMMIT");
+
   void table.replace("alice", value, bytesOf("other"));
   void table.replace("alice", value, value);
   expect(await table.get("alice")).toEqual(bytesOf("other"));
