@@ -65,6 +65,21 @@ test("all devices show the same dream on a given day, and dismissing it syncs be
   });
 });
 
+test("dismissed dreams stay dismissed when the local date goes back, and no day counts twice", async () => {
+  const { visit, close, done } = await startDreamNetwork();
+  await close(await visit("ana", firstDay));
+  const states = [];
+  for (const day of [1, 2, 1, 2, 3]) {
+    const ana = await visit("ana", firstDay + day);
+    const { dreams, plant } = ana.view();
+    states.push(dreams.today.state);
+    expect(plant.steps).toBe(dreams.count);
+    await done(ana.dismissDream());
+    await close(ana);
+  }
+  expect(states).toEqual(["dream", "dream", "nothing", "nothing", "dream"]);
+});
+
 test("without a server or neighbours, a nara dreams of the naras from its last session", async () => {
   const { visit, close, during, residents } = await startDreamNetwork();
   await close(await visit("ana", firstDay));

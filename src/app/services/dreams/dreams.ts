@@ -52,7 +52,10 @@ export interface DreamsView {
  * on the same day, both survive the merge.
  */
 export const dreams = collection("dreams", dreamSchema);
-/** Holds the single record `day`: the day on which the user last dismissed a dream. */
+/**
+ * The days whose dream the user has dismissed. Every day is stored, because the local date goes back
+ * when the user travels west. Only the values count, because earlier versions used the id `day`.
+ */
 const dismissals = collection("dream-dismissals", v.number(), { isAutomatic: true });
 /**
  * The device-local key for the neighbours met during the last visit. They change too often to be
@@ -143,8 +146,8 @@ export const dreamsService = builtInService({
       });
 
     const todayOf = (all: readonly Dream[]): DreamsView["today"] => {
-      if (visitDay === undefined || userData.get(dismissals, "day") === visitDay)
-        return { state: "nothing" };
+      const isDismissed = userData.entries(dismissals).some(([, day]) => day === visitDay);
+      if (visitDay === undefined || isDismissed) return { state: "nothing" };
       const dream = all.find(({ day }) => day === visitDay);
       if (dream === undefined) return { state: all.length === 0 ? "nap" : "nothing" };
       const isNewPlace = all.find(({ place }) => place === dream.place) === dream;
@@ -190,7 +193,7 @@ export const dreamsService = builtInService({
          * Hides today's dream from the Home screen on all devices. The dream stays in the album.
          */
         dismissDream: duringVisit((day) =>
-          userData.update((transaction) => transaction.set(dismissals, "day", day)),
+          userData.update((transaction) => transaction.set(dismissals, String(day), day)),
         ),
         /** Returns all dreams, oldest first. */
         listDreams: command({
