@@ -180,3 +180,24 @@ test("one client IP cannot fill the tombstone table", async () => {
   }
   expect(results).toEqual([ok({}), err("quota")]);
 });
+
+test("a friend request fails if its recipient is erased after the look-up", async () => {
+  const network = createAppNetwork();
+  const { clock } = network;
+  const [store, bus] = [createMemoryStore(clock), createMemoryBus()];
+  const erasures = await openErasures({ store, bus, leases: singleServerLeases, clock, log });
+  const post = await startPostNetwork({ store: erasures.store, bus, erasures }, network);
+  const recipient = post.server.createConnection({ name: "ana", key: keyOf("ana"), village: 1 });
+  await recipient.connect();
+  const bob = await post.open("bob", {
+    wrapServer: (connection) => ({
+      ...connection,
+      async request(method, params) {
+        if (method === "mail.sendFriendRequest") await recipient.request("nara.erase", {});
+        return connection.request(method, params);
+      },
+    }),
+  });
+  expect(await post.during(bob.sendFriendRequest("ana"))).toEqual(err("ana has been deleted."));
+  expect(bob.view().friends.invitations).toEqual([]);
+});

@@ -55,6 +55,19 @@ test("without any neighbour, a note is saved locally and is restored at the next
   expect(await textsOf(await open(laptop, 0.1))).toEqual(["feed the cat", undefined]);
 });
 
+test.for([0, 5, 10])(
+  "a note that has waited %d s for confidants is replicated as soon as they have said hey_there",
+  async (seconds) => {
+    const { alice, confidants, clock, stop, save, startConfidants } = await saveOnLaptop();
+    await stop(...confidants);
+    await save(alice, "feed the cat");
+    await clock.pass({ seconds });
+    startConfidants();
+    await clock.pass({ seconds: 10 });
+    expect(alice.view().stash.confidants.toSorted()).toEqual(confidantNames);
+  },
+);
+
 test("another nara on the same device does not get the note", async () => {
   const { laptop, join, clock } = await saveOnLaptop();
   const other = join("erin", { deviceStore: laptop });

@@ -165,7 +165,7 @@ export const apiMethods = {
       id: tokenSchema,
       sealed: base64(apiLimits.friendRequestBytes),
     }),
-    result: v.picklist(["sent", "full"]),
+    result: v.picklist(["sent", "full", "erased"]),
   },
   /**
    * Returns the encrypted invitation behind a short link, or null if it is unknown, withdrawn or

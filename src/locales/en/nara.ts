@@ -37,6 +37,7 @@ export const friends = {
     unsupported: "This site doesn't take reports.",
     invalid: "This item can no longer be reported.",
   },
+  erasedRecipient: (name: string) => `${name} has been deleted.`,
   tooManyRequests: (name: string) =>
     `${name} has too many friend requests waiting. Try again later, or send an invitation link.`,
   unknownInvitation:

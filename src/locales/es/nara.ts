@@ -200,6 +200,7 @@ export const friends: typeof english.friends = {
     unsupported: "Este sitio no admite denuncias.",
     invalid: "Ya no se puede denunciar este contenido.",
   },
+  erasedRecipient: (name) => `Se ha eliminado a ${name}.`,
   tooManyRequests: (name) =>
     `${name} tiene demasiadas solicitudes pendientes. Inténtalo más tarde o envíale una invitación.`,
   unknownInvitation:

@@ -120,7 +120,7 @@ export function createMailHandlers(
     caller: ApiCaller,
     { to, id, ticket, sealed }: OutgoingMail,
     { mailbox }: StoredMailbox,
-  ): Promise<WriteResult | "rejected"> => {
+  ): Promise<WriteResult | "rejected" | "erased"> => {
     const nowMs = msOf(clock.nowNs());
     const sender = caller.key;
     if (mailbox.muted.includes(sender)) return "rejected";
@@ -149,7 +149,7 @@ export function createMailHandlers(
   const storeFriendRequest = async (
     caller: ApiCaller,
     { to, id, sealed }: ApiParams<"mail.sendFriendRequest">,
-  ): Promise<WriteResult> => {
+  ): Promise<WriteResult | "erased"> => {
     const slot = `request ${caller.key} ${id}`;
     const pending = (await mails.list(`${to} `)).filter((key) => key.startsWith(`${to} request `));
     if (pending.includes(`${to} ${slot}`)) return storeDuplicate(to, slot, sealed);
@@ -159,8 +159,10 @@ export function createMailHandlers(
     return writeMail(caller, to, slot, sealed);
   };
 
-  const writeMail = ({ quota }: ApiCaller, to: string, slot: string, sealed: string) => {
+  const writeMail = async ({ quota }: ApiCaller, to: string, slot: string, sealed: string) => {
     const value = encodeMail(slot, sealed);
+    // The store would discard mail for an erased key, but report it as stored.
+    if (deps.erasures.hasKey(to)) return "erased";
     return quota.write("mail", growthOf(undefined, value), () =>
       mails.create(`${to} ${slot}`, value),
     );
@@ -243,7 +245,7 @@ export function createMailHandlers(
       if (!caller.mayRequest(limits.cost.lookUp)) return err("unavailable");
       const result = await enqueue(request.to, () => storeFriendRequest(caller, request));
       if (result === "failed") return err("unavailable");
-      if (result === "full") return ok("full");
+      if (result === "full" || result === "erased") return ok(result);
       caller.waitUntil(notifications.send(request.to));
       return ok("sent");
     },

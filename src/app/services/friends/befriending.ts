@@ -126,10 +126,12 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
     const { secret, expiresAtMs } = created.value;
     const result = await outbox.sendRequest({ key, name }, { type: "ask", secret, expiresAtMs });
     if (result === "sent") return ok(undefined);
-    return abandon(
-      secret,
-      result === "full" ? texts().tooManyRequests(name) : commandErrors.cannotReach(name),
-    );
+    const errors = {
+      full: texts().tooManyRequests,
+      erased: texts().erasedRecipient,
+      unreachable: commandErrors.cannotReach,
+    };
+    return abandon(secret, errors[result](name));
   };
 
   /** Resolves a code to its invitation. A short code is looked up on the server. */

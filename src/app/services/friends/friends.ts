@@ -152,6 +152,9 @@ export const friendsService = builtInService({
         subscriptions = [
           server.onStateChange(onConnectionChange),
           server.onMail(mailReceiver.fetch),
+          presence.onNeighbourChange(({ after }) =>
+            outbox.neighbourChanged(after.status.publicKey),
+          ),
           userData.onChange(outbox.flush),
           userData.watch(friendships, remoteFriends.refresh),
           nara.every(() => pollIntervalMs, poll),

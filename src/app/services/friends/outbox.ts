@@ -6,7 +6,9 @@
  * | last result | next attempt |
  * |---|---|
  * | sent | after an hour or a reconnect, because the server may have lost the mail |
- * | full, no-mailbox | with exponential backoff, after a reconnect, or when the friend sends mail |
+ * | sent-directly | after 30 seconds or a reconnect, or when the friend sends mail |
+ * | full | with exponential backoff, after a reconnect, or when the friend sends mail |
+ * | no-mailbox | like `full`, and as soon as the friend is seen online |
  * | rejected, erased | only after a restart or when the friend sends mail, in case the friend's allowlist was stale |
  * | a failed request | with backoff, and in a request of its own, so that a bad message cannot block others |
  */
@@ -19,8 +21,19 @@ import { createBackgroundTask } from "../../../nara/runtime/background-task.ts";
 import { namePrefix } from "../../../nara/runtime/behaviour.ts";
 import { createItemGuard } from "../../../nara/runtime/item-guard.ts";
 import { directMail } from "../../base/direct-mail.ts";
-import { apiLimits, awaitsConnection, type SendResult } from "../../base/server-api.ts";
-import { type Friend, type FriendsContext, isBlocked, listFriends } from "./contacts.ts";
+import {
+  type ApiResult,
+  apiLimits,
+  awaitsConnection,
+  type SendResult,
+} from "../../base/server-api.ts";
+import {
+  type Friend,
+  type FriendsContext,
+  findFriend,
+  isBlocked,
+  listFriends,
+} from "./contacts.ts";
 import {
   type Conversations,
   compareMessages,
@@ -40,10 +53,11 @@ export interface OutboxDeps {
 
 type MailRecipient = Pick<NaraCard, "key" | "name">;
 type Outgoing = Pick<Mail, "id" | "atMs" | "sequence" | "content">;
+type FriendRequestResult = ApiResult<"mail.sendFriendRequest"> | "unreachable";
 
 interface Attempt {
   readonly friendKey: string;
-  readonly result: SendResult;
+  readonly result: SendResult | "sent-directly";
   /** Monotonic milliseconds. */
   readonly atMs: number;
   /** The number of consecutive earlier attempts with the same result. */
@@ -65,12 +79,11 @@ export interface MailOutbox {
    * Sends a friend request without retries: directly if the recipient is a reachable neighbour,
    * and otherwise through the server.
    */
-  sendRequest(
-    to: MailRecipient,
-    content: Mail["content"],
-  ): Promise<"sent" | "full" | "unreachable">;
+  sendRequest(to: MailRecipient, content: Mail["content"]): Promise<FriendRequestResult>;
   /** Retries failed deliveries to a friend whose mail has just arrived. */
   heardFrom(key: string): void;
+  /** Sends the mail that is waiting for this neighbour, if it is a friend and is reachable. */
+  neighbourChanged(key: string): void;
   /** Resets the backoff of all mail that has not failed permanently. */
   reconnected(): void;
   stop(): void;
@@ -116,7 +129,7 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
   const sendRequest = async (
     to: MailRecipient,
     content: Mail["content"],
-  ): Promise<"sent" | "full" | "unreachable"> => {
+  ): Promise<FriendRequestResult> => {
     const mail = compose(to.key, content);
     if (acceptsDirectMail(to) && (await sendDirectly(to, mail))) return "sent";
     const sealed = await seal(to.key, mail);
@@ -151,6 +164,12 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
     return server.request("mail.send", { mails });
   };
 
+  const recordAttempt = (friendKey: string, id: string, result: Attempt["result"]): void => {
+    const previous = attempts.get(id);
+    const repeats = previous?.result === result ? previous.repeats + 1 : 0;
+    attempts.set(id, { friendKey, result, atMs: clock.monotonicMs(), repeats });
+  };
+
   const recordResults = (friendKey: string, batch: Outgoing[], results: readonly SendResult[]) =>
     userData.update((transaction) => {
       const { byId, undelivered } = conversations.with(friendKey);
@@ -158,9 +177,7 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
         const [message, result] = [byId.get(id), results[index]];
         // The receipt can arrive before the server's response.
         if (result === undefined || message === undefined || !undelivered.has(message)) continue;
-        const previous = attempts.get(id);
-        const repeats = previous?.result === result ? previous.repeats + 1 : 0;
-        attempts.set(id, { friendKey, result, atMs: clock.monotonicMs(), repeats });
+        recordAttempt(friendKey, id, result);
         transaction.set(messageStates, messageRecordId(friendKey, id), result);
       }
     });
@@ -193,7 +210,7 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
   /** Sends all due mail to one friend. Returns false if a request to the server failed. */
   const sendTo = async (friend: Friend, hasServer: boolean): Promise<boolean> => {
     const { card, secret } = friend;
-    let isReachable = acceptsDirectMail(card);
+    let isResponding = true;
     const sendBatch = async (batch: Outgoing[]): Promise<Result<unknown>> => {
       const response = hasServer
         ? await sendToServer(friend, batch)
@@ -202,8 +219,12 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
       const results = response.value;
       await recordResults(card.key, batch, results);
       for (const [index, mail] of batch.entries()) {
-        if (isReachable && results[index] === "no-mailbox")
-          isReachable = await sendDirectly(card, mail, secret);
+        if (results[index] === "no-mailbox") {
+          if (!isResponding || !acceptsDirectMail(card)) continue;
+          isResponding = await sendDirectly(card, mail, secret);
+          if (isResponding && mail.content.type !== "receipt")
+            recordAttempt(card.key, mail.id, "sent-directly");
+        }
         // A receipt is sent only once. If it is lost, the friend resends the message, which
         // triggers a new receipt.
         if (mail.content.type === "receipt")
@@ -268,6 +289,15 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
       // Wait a second before resending, because mail often arrives in bursts that may include the
       // missing receipts.
       if (conversations.with(key).undelivered.size > 0) nara.after(1000, task.run);
+    },
+    neighbourChanged(key: string): void {
+      const friend = findFriend(userData, key);
+      if (friend === undefined || !acceptsDirectMail(friend.card)) return;
+      const isWaiting = ({ friendKey, result }: Attempt): boolean =>
+        friendKey === key && result === "no-mailbox";
+      if (![...attempts.values()].some(isWaiting) && !owedReceipts.get(key)?.size) return;
+      forgetAttempts(isWaiting);
+      void task.run();
     },
     reconnected: () => forgetAttempts((attempt) => !isFinal(attempt)),
     stop: task.stop,

@@ -379,8 +379,7 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
       if (!hasWork() || clock.monotonicMs() - ageMs < invalidatedAtMs) return;
       nara.after(keysKnownMs, () => {
         const peer = peers.get(name);
-        if (peer === undefined || (peer.state.status === "unasked" && !peer.pending)) return;
-        invalidate(peer);
+        if (peer !== undefined) invalidate(peer);
         step();
       });
     },
