@@ -33,6 +33,7 @@ const isCurrent = serverAtMs >= pageAtMs && sources.every((path) => mtimeMsOf(pa
 const isPrebuilt = serverAtMs > 0 && !existsSync("node_modules/vite");
 
 if (!isCurrent && !isPrebuilt) {
+  await import("./require-dev-dependencies.mjs");
   console.log("Building the page and the server …");
   // Test runners set NODE_ENV to another value, which would build the page without its service
   // worker.

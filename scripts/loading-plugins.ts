@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
-import { basename, join } from "node:path";
+import { basename, join, sep } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress } from "node:zlib";
 import type { Plugin, Rolldown } from "vite";
@@ -32,10 +32,12 @@ export function computeBuildId(settings = ""): number {
     .flatMap((folder) =>
       readdirSync(folder, { recursive: true, encoding: "utf8" }).map((name) => join(folder, name)),
     )
-    .filter((path) => !path.startsWith(join("src", "server")) && statSync(path).isFile())
-    .filter((path) => !/\.test\.tsx?$|[\\/]testing[\\/]/.test(path))
+    // Backslashes would sort differently, and give a build on Windows another id.
+    .map((path) => path.replaceAll(sep, "/"))
+    .filter((path) => !path.startsWith("src/server") && statSync(path).isFile())
+    .filter((path) => !/\.test\.tsx?$|\/testing\//.test(path))
     // Ignore hidden files, which editors and file managers leave behind.
-    .filter((path) => !/[\\/]\./.test(path))
+    .filter((path) => !path.includes("/."))
     .concat("index.html", "village.html", "vite.config.ts", "package-lock.json");
   const hash = createHash("sha256").update(settings);
   for (const path of sources.sort()) hash.update(readFileSync(path));

@@ -1,6 +1,7 @@
 /** `npm test`: runs the quick suite until a step fails, and prints a summary. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import "./require-dev-dependencies.mjs";
 
 /** Commands by step name. The steps of a stage run in parallel, because each uses only one core. */
 const stages = [
@@ -11,6 +12,13 @@ const stages = [
 
 if (process.argv.length > 2) {
   console.error('"npm test" takes no arguments. To select tests, run "npx vitest run FILE".');
+  process.exit(1);
+}
+
+// Before Node 24, a closed database stays open until it is garbage-collected, and Windows cannot
+// delete or rename an open database.
+if (process.platform === "win32" && Number.parseInt(process.versions.node, 10) < 24) {
+  console.error(`On Windows, the tests need Node 24 or later, but this is ${process.version}.`);
   process.exit(1);
 }
 

@@ -36,9 +36,13 @@ jobs:
       - uses: actions/checkout@v5
       - run: scripts/test-image.sh docker
 
-  macos:
-    runs-on: macos-latest
-    timeout-minutes: 15
+  desktop:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5

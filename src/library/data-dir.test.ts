@@ -14,6 +14,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { createMemoryDevice } from "../app/testing/memory-device.ts";
 import { mintIdentity } from "../nara/identity/identity.ts";
 import { unwrap } from "../nara/testing/unwrap.ts";
+import { expectMode, requirePosix } from "../server/testing/platform.ts";
 import { openDataDir } from "./data-dir.ts";
 import { createTestNetwork } from "./testing.ts";
 
@@ -36,8 +37,8 @@ test("writes and deletions survive reopening, in files that only the owner can r
   const folder = newFolder();
   await writeTo(folder, ["a", "1"], ["b", "two\nlines"], ["a", undefined]);
   expect(await writeTo(folder)).toEqual({ b: "two\nlines" });
-  for (const name of ["", "identity.json", "user-data.jsonl"])
-    expect(statSync(join(folder, name)).mode & 0o077).toBe(0);
+  expectMode(folder, 0o700);
+  for (const name of ["identity.json", "user-data.jsonl"]) expectMode(join(folder, name), 0o600);
 });
 
 test("a write that a crash has cut short is ignored, and does not corrupt later writes", async () => {
@@ -75,7 +76,8 @@ test("an empty identity file is corrupt, and is not replaced by a new nara", asy
 
 test.for(["identity.json", "user-data.jsonl"])(
   "%s on a missing volume is not mistaken for a new file",
-  async (name) => {
+  async (name, context) => {
+    requirePosix(context, "unprivileged symlinks");
     const folder = newFolder();
     await writeTo(folder, ["a", "1"]);
     rmSync(join(folder, name));

@@ -6,6 +6,7 @@
 import { createServer } from "node:http";
 import { expect, onTestFinished, test } from "vitest";
 import { listen } from "../../src/adapters/plaza/testing/test-broker.ts";
+import { isWindows } from "../../src/server/testing/platform.ts";
 import { httpRequest, pingResponseOf, startRelay } from "./support/relay.ts";
 import { publicMesh } from "./support/server.ts";
 
@@ -37,5 +38,6 @@ test("the built server serves the page, the plaza and the relay, and stops clean
   await relay.announce({ carol: carolsAddress });
   expect(await alice.fetchText(carolsAddress)).toBe("200 carol");
 
-  expect(await relay.server.stop()).toBe(0);
+  // On Windows, a signal from another process kills the server, which then has no exit code.
+  expect(await relay.server.stop()).toBe(isWindows ? null : 0);
 });

@@ -17,6 +17,7 @@ import { formatSouls, openVillageSouls } from "../store/records.ts";
 import type { Store } from "../store/store.ts";
 import { bytesOf } from "../store/store-acceptance.ts";
 import { tables } from "../store/tables.ts";
+import { expectMode } from "../testing/platform.ts";
 import { createTemporaryDatabase } from "../testing/temporary-database.ts";
 import { exportCommand, exportedTables, importCommand } from "./export-import.ts";
 
@@ -60,7 +61,7 @@ test("every table except leases is transferred, and only the file's owner can re
   for (const spec of [...exportedTables, tables.leases]) await source.table(spec).put(key, value);
   fs.writeFileSync(file, "an earlier export", { mode: 0o644 });
   expect((await exportFrom(source)).ok).toBe(true);
-  expect(fs.statSync(file).mode & 0o777).toBe(0o600);
+  expectMode(file, 0o600);
   expect((await importInto(target)).ok).toBe(true);
   for (const spec of exportedTables) expect(await target.table(spec).get(key)).toEqual(value);
   expect(await target.table(tables.leases).list("")).toEqual([]);

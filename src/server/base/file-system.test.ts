@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "vite";
 import { expect, onTestFinished, test } from "vitest";
+import { expectMode, requirePosix } from "../testing/platform.ts";
 import { replaceFile } from "./file-system.ts";
 
 function newFolder(): string {
@@ -13,22 +14,24 @@ function newFolder(): string {
   return folder;
 }
 
-test("symlinks are followed, a new file gets the given mode, and an existing file keeps its mode", async () => {
+test("symlinks are followed, a new file gets the given mode, and an existing file keeps its mode", async (context) => {
+  requirePosix(context, "unprivileged symlinks");
   const folder = newFolder();
   const [link, file] = [join(folder, "link"), join(folder, "file")];
   fs.symlinkSync("file", link);
   await replaceFile(link, "old", 0o600);
-  expect(fs.statSync(file).mode & 0o777).toBe(0o600);
+  expectMode(file, 0o600);
   fs.chmodSync(file, 0o660);
   fs.writeFileSync(`${file}.part`, "left by a crash");
   const lines = ["a".repeat(70_000), "b", "c"];
   await replaceFile(link, lines, 0o600);
   expect(fs.readFileSync(file, "utf8")).toBe(lines.join(""));
-  expect(fs.statSync(file).mode & 0o777).toBe(0o660);
+  expectMode(file, 0o660);
   expect(fs.readdirSync(folder)).toEqual(["file", "link"]);
 });
 
-test("a write that fails midway throws, preserves the old file and leaves no temporary file", async () => {
+test("a write that fails midway throws, preserves the old file and leaves no temporary file", async (context) => {
+  requirePosix(context, "ulimit");
   const [outDir, folder] = [newFolder(), newFolder()];
   const ssr = fileURLToPath(new URL("./file-system.ts", import.meta.url));
   const rolldownOptions = { output: { entryFileNames: "replace.mjs" } };

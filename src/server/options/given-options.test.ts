@@ -61,12 +61,10 @@ test("the command line overrides the environment, which overrides the configurat
 });
 
 test("relative paths in a configuration file are relative to its folder", () => {
-  const { folder, parse } = configFile({
-    souls: "state/souls",
-    "export-events": "/tmp/dump.jsonl",
-  });
+  const exportEvents = join(tmpdir(), "dump.jsonl");
+  const { folder, parse } = configFile({ souls: "state/souls", "export-events": exportEvents });
   expect(parse()).toMatchObject({
-    value: { options: { souls: join(folder, "state", "souls"), exportEvents: "/tmp/dump.jsonl" } },
+    value: { options: { souls: join(folder, "state", "souls"), exportEvents } },
   });
   expect(configFile({ "data-dir": "off" }).parse()).toMatchObject({
     value: { options: { dataDir: undefined } },

@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { memoryProfile } from "../../nara/identity/host.ts";
 import { defaultPreferences } from "../../nara/identity/preferences.ts";
@@ -370,7 +371,7 @@ test.for([
 ] as const)("with '%s', the data folder is %s, and has the blocklist", ([line, dataDir]) => {
   expect(optionsOf(line)).toMatchObject({
     dataDir,
-    blocklist: dataDir && `${dataDir}/blocklist`,
+    blocklist: dataDir && join(dataDir, "blocklist"),
   });
 });
 

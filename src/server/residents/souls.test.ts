@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { chmodSync, existsSync, mkdtempSync, rmSync, statSync, symlinkSync } from "node:fs";
+import { chmodSync, existsSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -11,6 +11,7 @@ import type { Options } from "../options/options.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import { StoreError } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
+import { expectMode, requirePosix } from "../testing/platform.ts";
 import { chooseResidents, mintResidents } from "./souls.ts";
 
 /** Creates a deterministic `Random` that returns different bytes on each call. */
@@ -85,7 +86,8 @@ test("a second server that uses the same souls file gets new souls", async () =>
   ]);
 });
 
-test("a symlink to a souls file shares its lock", async () => {
+test("a symlink to a souls file shares its lock", async (context) => {
+  requirePosix(context, "unprivileged symlinks");
   const folder = newFolder();
   const [file, link] = [join(folder, "souls"), join(folder, "link")];
   const first = await choose(fromFile(file));
@@ -101,7 +103,8 @@ test("a file in a folder with a long path is locked too", async () => {
   expect((await choose(named)).names).toEqual(first.names);
 });
 
-test("the operator is warned if other users can read the souls", async () => {
+test("the operator is warned if other users can read the souls", async (context) => {
+  requirePosix(context, "file modes");
   const file = join(newFolder(), "souls");
   (await choose(fromFile(file))).release();
   chmodSync(file, 0o644);
@@ -123,8 +126,8 @@ test("a new souls file gets the stored souls, is private to its owner, and can b
   const [source, target, file] = [newStore(), newStore(), join(newFolder(), "state", "souls")];
   const { names } = await choose(fromStore(2), source);
   (await choose(fromFile(file), source)).release();
-  expect(statSync(file).mode & 0o777).toBe(0o600);
-  expect(statSync(dirname(file)).mode & 0o777).toBe(0o700);
+  expectMode(file, 0o600);
+  expectMode(dirname(file), 0o700);
   expect((await choose(fromFile(file), target)).names).toEqual(names);
   expect((await choose(fromStore(2), target)).names).toEqual(names);
 });
@@ -145,7 +148,8 @@ test("damaged souls are an error, and are not replaced", async () => {
   expect(await store.table(tables.souls).get("1")).toEqual(damaged);
 });
 
-test("the stale lock of a crashed server is ignored", async () => {
+test("the stale lock of a crashed server is ignored", async (context) => {
+  requirePosix(context, "Unix sockets");
   const file = join(newFolder(), "souls");
   const first = await choose(fromFile(file));
   first.release();
@@ -158,7 +162,8 @@ test("the stale lock of a crashed server is ignored", async () => {
   expect(second.warnings).toEqual([]);
 });
 
-test("a warning is logged if the file name is too long for a lock", async () => {
+test("a warning is logged if the file name is too long for a lock", async (context) => {
+  requirePosix(context, "Unix sockets");
   const file = join(newFolder(), "s".repeat(100));
   await choose(fromFile(file));
   expect((await choose(fromFile(file))).warnings).toEqual([

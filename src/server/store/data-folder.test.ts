@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err } from "../../nara/base/result.ts";
+import { requirePosix } from "../testing/platform.ts";
 import { createTemporaryDatabase } from "../testing/temporary-database.ts";
 import { openDataFolder, pathsIn, shareDataFolder } from "./data-folder.ts";
 import { bytesOf } from "./store-acceptance.ts";
@@ -66,7 +67,8 @@ test.for(["draft", "database"] as const)(
   },
 );
 
-test("an unreadable file stops the import, and nothing is lost", async () => {
+test("an unreadable file stops the import, and nothing is lost", async (context) => {
+  requirePosix(context, "unprivileged symlinks");
   const old = createOldFolder();
   const file = old.writeEntry("names", "bob", "his key");
   fs.rmSync(file);

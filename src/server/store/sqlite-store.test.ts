@@ -1,8 +1,9 @@
-import { readFileSync, statSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { limits } from "../base/limits.ts";
+import { expectMode } from "../testing/platform.ts";
 import { createTemporaryDatabase, pageBytes } from "../testing/temporary-database.ts";
 import { openDatabase } from "./sqlite-file.ts";
 import { StoreError, type Table } from "./store.ts";
@@ -24,7 +25,7 @@ test("entries survive a restart, and only their owner can read the files", async
   void before.table(parcels).put("alice", value);
   await before.close();
   expect(await (await open()).table(parcels).get("alice")).toEqual(value);
-  for (const path of [file, `${file}-wal`]) expect(statSync(path).mode & 0o777).toBe(0o600);
+  for (const path of [file, `${file}-wal`]) expectMode(path, 0o600);
 });
 
 test("a server and a command see each other's writes, and only one of them creates a key", async () => {
