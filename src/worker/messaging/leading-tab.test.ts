@@ -117,6 +117,7 @@ function setUp() {
       reload: () => {},
       pageLock: `page ${tabs}`,
       bringsNara: false,
+      isVisible: () => true,
       language: "en",
       openWorker: host.openPort,
     });
