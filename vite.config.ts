@@ -70,13 +70,16 @@ const lab: Plugin = {
   },
 };
 
+/** For browser code that is built separately. The dev server serves only the `client` environment. */
+const onlyBuilt: EnvironmentOptions = { consumer: "client", optimizeDeps: { noDiscovery: true } };
+
 /**
  * Returns the build options for a script that other websites embed. It is a single IIFE, because
  * the sandboxed iframe has an opaque origin and cannot load modules, and because the script must
  * not leak globals into the embedding page.
  */
 const embedScript = (input: string, fileName: string): EnvironmentOptions => ({
-  consumer: "client",
+  ...onlyBuilt,
   build: {
     emptyOutDir: false,
     copyPublicDir: false,
@@ -99,6 +102,10 @@ export default defineConfig({
   build: { outDir: "dist/page" },
   environments: {
     client: {
+      // List the workers explicitly, because the dev server does not scan them for dependencies.
+      optimizeDeps: {
+        entries: ["*.html", "src/ui/**/*.html", "src/{worker/host,lab}/*-worker.ts"],
+      },
       build: {
         rolldownOptions: {
           preserveEntrySignatures: "allow-extension",
@@ -113,7 +120,7 @@ export default defineConfig({
     },
     // The village is built separately, so that neither page loads code that only the other uses.
     village: {
-      consumer: "client",
+      ...onlyBuilt,
       build: {
         emptyOutDir: false,
         copyPublicDir: false,
@@ -147,10 +154,6 @@ export default defineConfig({
     // The worker's file name has no hash, so that pages of different builds connect to the same
     // SharedWorker and can detect the mismatch.
     rolldownOptions: { output: { entryFileNames: "[name].js" } },
-  },
-  // List the workers explicitly, because the dev server does not scan them for dependencies.
-  optimizeDeps: {
-    entries: ["*.html", "src/ui/**/*.html", "src/{worker/host,lab}/*-worker.ts"],
   },
   server: {
     fs: {

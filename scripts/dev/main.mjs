@@ -32,13 +32,14 @@ if (server.type === "exited") process.exit(server.code);
 
 const vite = await createServer({
   clearScreen: false,
+  logLevel: "warn",
   plugins: [replaceWorkers(), { name: "restart-server", watchChange: supervisor.applyEdit }],
   server: {
     host: server.host,
     port: server.port,
     // A browser keeps one nara for each origin, so another port would mean another nara.
     strictPort: true,
-    hmr: { path: "/@hmr" },
+    ws: { path: "/@hmr" },
     watch: { ignored: [`${pathOf("dist")}/**`, "**/.nara/**"] },
     warmup: { clientFiles: ["src/ui/app/{main,app}.tsx", "src/worker/host/browser-*.ts"] },
     proxy: {
