@@ -128,6 +128,14 @@ test("a secondary domain serves the app and the embeds, and sets the recovery co
   expect(response.headers).toHaveProperty("set-cookie");
 });
 
+test("the policy of an embedded nara names the requested and the public origin, for WebKit", async () => {
+  const headers = { host: "two.example", "x-forwarded-proto": "https" };
+  const response = await fetchPath(server, "/embed/alice", { headers });
+  const policy = String(response.headers["content-security-policy"]).split(/; */);
+  for (const directive of ["script-src", "style-src", "connect-src"])
+    expect(policy).toContain(`${directive} 'self' https://two.example https://nara.example`);
+});
+
 test("link previews use the first --public-url", async () => {
   expect((await fetchPath(server, "/nara/alice")).text).toContain(
     "https://nara.example/card/alice.png",

@@ -1,6 +1,6 @@
 /** Extends the relay's pages with link previews, and with the iframes that other websites embed. */
 
-import { Hono, type HonoRequest, type MiddlewareHandler } from "hono";
+import { type Context, Hono, type HonoRequest, type MiddlewareHandler } from "hono";
 import { secureHeaders } from "hono/secure-headers";
 import { LRUCache } from "lru-cache";
 import type { Clock } from "../../nara/base/ports.ts";
@@ -40,7 +40,7 @@ export function createServerPages(
   built: BuiltPage,
   { clock, publicUrl, embedOn, findNara }: ServerPagesDeps,
 ): Hono {
-  const headers = iframeHeaders(built, embedOn);
+  const headers = iframeHeaders(built, embedOn, publicUrl);
   const originOf = (request: HonoRequest): string => publicUrl ?? requestedOrigin(request);
 
   const findShownName = async (name: string): Promise<string> => {
@@ -90,6 +90,7 @@ function requestedOrigin(request: HonoRequest): string {
 function iframeHeaders(
   { scriptSrc }: BuiltPage,
   embedOn: readonly string[],
+  publicUrl: string | undefined,
 ): Readonly<Record<"nara" | "village", MiddlewareHandler>> {
   const popups = ["allow-popups", "allow-popups-to-escape-sandbox"];
   // To allow all embedders, omit `frame-ancestors`: `*` would exclude `file:` pages.
@@ -97,6 +98,13 @@ function iframeHeaders(
     ...commonPolicy,
     ...(embedOn.length > 0 && { frameAncestors: [self, ...embedOn] }),
   };
+  // In WebKit, `'self'` matches nothing if a `sandbox` attribute has made the origin opaque, so name
+  // the server too. The public URL covers proxies that rewrite `Host`.
+  const server = [
+    self,
+    ({ req }: Context) => requestedOrigin(req),
+    ...(publicUrl === undefined ? [] : [publicUrl]),
+  ];
   return {
     // The sandbox gives the iframe an opaque origin, so it cannot access the app's storage.
     nara: secureHeaders({
@@ -104,9 +112,9 @@ function iframeHeaders(
       contentSecurityPolicy: {
         ...iframePolicy,
         defaultSrc: [none],
-        connectSrc: [self],
-        scriptSrc: [self],
-        styleSrc: [self],
+        connectSrc: server,
+        scriptSrc: server,
+        styleSrc: server,
         sandbox: ["allow-scripts", ...popups],
       },
     }),

@@ -216,19 +216,28 @@ button.addEventListener("click", () => {
   player.pat();
 });
 
-/** Defined while the iframe is visible. The event stream is closed at all other times. */
+/** Defined while the event stream is open. */
 let stopFollowing: Cancel | undefined;
 let isInView = false;
-function followWhileSeen(): void {
-  const isSeen = isInView && document.visibilityState === "visible";
-  if (isSeen === (stopFollowing !== undefined)) return;
+/**
+ * Keeps the event stream open only while the iframe is in view, or has no content yet. The loader
+ * keeps an iframe without content transparent, which Firefox reports as being out of view.
+ */
+function followWhileNeeded(): void {
+  const isNeeded = (isInView || main.hidden) && document.visibilityState === "visible";
+  if (isNeeded === (stopFollowing !== undefined)) return;
   stopFollowing?.();
-  stopFollowing = isSeen
-    ? subscribeToNara(location.pathname, player.show, player.showLost)
+  stopFollowing = isNeeded
+    ? subscribeToNara(location.pathname, showState, player.showLost)
     : undefined;
 }
-document.addEventListener("visibilitychange", followWhileSeen);
+function showState(nara: EmbeddedNara | null, nowMs: number): void {
+  player.show(nara, nowMs);
+  followWhileNeeded();
+}
+document.addEventListener("visibilitychange", followWhileNeeded);
+// The observer also reports the initial state, which opens the stream.
 new IntersectionObserver((entries) => {
   isInView = entries.at(-1)?.isIntersecting ?? false;
-  followWhileSeen();
+  followWhileNeeded();
 }).observe(document.documentElement);
