@@ -1,8 +1,10 @@
 import { defineConfig } from "@playwright/test";
 import { ensureChromium } from "./tests/e2e/support/chromium.ts";
 
-/** Specs that take minutes or need other browsers. `npm run test:slow` runs them. */
+/** Specs that take minutes or need other servers. `npm run test:slow` runs them. */
 const slowFiles = "*.slow.spec.ts";
+/** Needs Firefox and WebKit. `npm run test:journeys` runs it. */
+const journeysFile = "journeys.spec.ts";
 /** Marks the few tests that `npm test` runs. */
 const smokeTag = /@smoke/;
 
@@ -12,7 +14,8 @@ export default defineConfig({
   globalSetup: "./tests/e2e/support/build-if-needed.ts",
   projects: [
     { name: "smoke", testIgnore: slowFiles, grep: smokeTag },
-    { name: "integration", testIgnore: slowFiles, grepInvert: smokeTag },
+    { name: "integration", testIgnore: [slowFiles, journeysFile], grepInvert: smokeTag },
+    { name: "journeys", testMatch: journeysFile, workers: 2 },
     { name: "slow", testMatch: slowFiles },
   ],
   // The timeouts are generous, because parallel tests on two slow cores take up to three times as

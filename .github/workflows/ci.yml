@@ -17,9 +17,9 @@ jobs:
       matrix:
         # The oldest supported version, and a current one.
         node: [20, 24]
-    # On Debian, the tests install Chromium themselves.
+    # On Debian, .ci/run and the tests install the browsers themselves.
     container: node:${{ matrix.node }}-bookworm
-    timeout-minutes: 20
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
       - run: .ci/run

@@ -15,5 +15,5 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
-      - run: apt-get update && apt-get install --yes --no-install-recommends firefox-esr webkit2gtk-driver xvfb nats-server mosquitto nginx-light caddy
+      - run: apt-get update && apt-get install --yes --no-install-recommends firefox-esr webkit2gtk-driver gir1.2-webkit2-4.1 gjs xvfb nats-server mosquitto nginx-light caddy
       - run: npm ci && npm run test:slow

@@ -1,144 +1,23 @@
-/** Smoke tests of the core features in Chromium, Firefox and WebKit. */
+/** Dreams and linked devices in Firefox and WebKit, which take too long for journeys.spec.ts. */
 
-import { writeFileSync } from "node:fs";
-import { expect, type LaunchOptions, test } from "@playwright/test";
+import { expect, test } from "@playwright/test";
 import { startChromium } from "./engines/chromium.ts";
-import type { Engine, Tab } from "./engines/engine.ts";
+import type { Tab } from "./engines/engine.ts";
 import { startFirefox } from "./engines/firefox.ts";
 import {
   click,
   expectInDialog,
   invitationIn,
   nameOfNara,
+  openLetter,
   openView,
   read,
+  saveScreenshot,
   sendLetter,
   textOf,
 } from "./engines/tab-actions.ts";
 import { startWebKit } from "./engines/webkit.ts";
-import { readyStepButton } from "./support/lab-page.ts";
-import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startServer } from "./support/server.ts";
-import { startWebsite } from "./support/website.ts";
-
-const engines: Readonly<Record<string, (options: LaunchOptions) => Promise<Engine>>> = {
-  Chromium: startChromium,
-  Firefox: startFirefox,
-  WebKit: startWebKit,
-};
-
-/**
- * Run the tests serially, because a second WebKit instance does not start while another is running.
- */
-test.describe.configure({ mode: "default" });
-test.use({ reducedMotion: "no-preference" });
-
-for (const [engineName, startEngine] of Object.entries(engines)) {
-  test(`a nara runs in ${engineName}`, async ({ launchOptions }) => {
-    const server = await startServer("--residents", "1");
-    const plaza = await listenToPlaza(server.plazaUrl);
-    const engine = await startEngine(launchOptions);
-    try {
-      const tab = await engine.openTab(server.url);
-      const me = await test.step("the page creates a nara", () => nameOfNara(tab));
-
-      const resident = await test.step("a resident sends a howdy", async () => {
-        await expect.poll(() => plaza.greetersOf(me), { timeout: 50_000 }).toHaveLength(1);
-        const [greeter = ""] = plaza.greetersOf(me);
-        return greeter;
-      });
-
-      await test.step("the nara teases the resident", async () => {
-        await openPageOf(tab, resident);
-        await click(tab, "button", "Tease");
-        await expect.poll(() => textOf(tab, "dialog [role=status]")).toMatch(/^“.+”/);
-      });
-
-      await test.step("the Network page shows the map, the log and the memory", async () => {
-        await tab.evaluate(`history.replaceState(null, "", "/network")`);
-        await tab.reload();
-        await expect.poll(() => textOf(tab, ".sky-naras")).toContain("you");
-        await expect.poll(() => textOf(tab, "[role=log]")).toMatch(/\d\d:\d\d/);
-        await expect.poll(() => textOf(tab, ".memory-panel")).toContain("remembered");
-      });
-
-      await test.step("the nara is the same after a reload", async () => {
-        await tab.evaluate(`history.replaceState(null, "", "/settings?network")`);
-        await tab.reload();
-        expect(await nameOfNara(tab)).toBe(me);
-      });
-
-      await test.step("the worker lazily loads the web API, and still hosts only one nara", async () => {
-        await click(tab, "dialog label", "Public web API");
-        await expect.poll(() => textOf(tab, ".web-api code")).toMatch(/^http/);
-      });
-
-      await test.step("a second tab shows the same nara, even after the first tab closes", async () => {
-        const second = await engine.openTab(server.url);
-        expect(await nameOfNara(second)).toBe(me);
-        await tab.close();
-        await openPageOf(second, resident);
-        await expect.poll(() => textOf(second, "dialog h2")).toContain(resident);
-      });
-    } finally {
-      await engine.close();
-      await plaza.close();
-      await server.stop();
-    }
-  });
-
-  test(`the lab runs an experiment and replays its link in ${engineName}`, async ({
-    launchOptions,
-  }) => {
-    // The experiment is simulated twice.
-    test.slow();
-    const server = await startServer("--residents", "0");
-    const engine = await startEngine(launchOptions);
-    try {
-      const tab = await engine.openTab(`${server.url}/lab`);
-      await click(tab, "button", "Start the first experiment");
-      const advance = async (): Promise<string> => {
-        await tab.evaluate(`document.querySelector("${readyStepButton}")?.click() ?? null`);
-        return textOf(tab, ".experiment");
-      };
-      await expect.poll(advance, { timeout: 150_000 }).toContain("Next experiment");
-      await click(tab, "button", "Copy link");
-      await expect.poll(() => read(tab, "location.hash")).toMatch(/^#./);
-      await tab.reload();
-      await expect
-        .poll(() => textOf(tab, ".lab-notice"), { timeout: 150_000 })
-        .toContain("reproduced exactly");
-    } finally {
-      await engine.close();
-      await server.stop();
-    }
-  });
-}
-
-for (const [engineName, startEngine] of Object.entries(engines)) {
-  test(`a visitor of a website gets a guest nara in ${engineName}`, async ({ launchOptions }) => {
-    const server = await startServer("--residents", "0");
-    const website = await startWebsite();
-    website.html = `<script src="${server.url}/embed.js" async></script>`;
-    const village = await listenToPlaza(`${server.plazaUrl}/localhost`);
-    const engine = await startEngine(launchOptions);
-    try {
-      await engine.openTab(website.url);
-      const names = new Set<string>();
-      await village.waitFor(({ payload }) => {
-        for (const [, name = ""] of payload.matchAll(/"(?:emitter|From)":"([^"]+)"/g))
-          names.add(name);
-        // The village has two residents, so a third name must be the guest.
-        return names.size > 2;
-      });
-    } finally {
-      await engine.close();
-      await village.close();
-      website.stop();
-      await server.stop();
-    }
-  });
-}
 
 for (const [engineName, startEngine] of Object.entries({
   Firefox: startFirefox,
@@ -227,18 +106,6 @@ for (const [engineName, startEngine] of Object.entries({
   });
 }
 
-/** Opens a nara's profile through the list of neighbours, because the hill shows only a few. */
-async function openPageOf(tab: Tab, name: string): Promise<void> {
-  await click(tab, "nav a", "Neighbours");
-  await click(tab, `main a[href$="/nara/${name}"]`, "");
-}
-
-/** Opens the envelope that arrives in the open conversation, and expects this text. */
-async function openLetter(tab: Tab, text: string): Promise<void> {
-  await click(tab, "dialog button", "Tap to open");
-  await expectInDialog(tab, text);
-}
-
 /**
  * Hides the page, and shows it again on the next day of the user's calendar. Only the time zone
  * offset is shifted, because naras reject messages from a skewed clock.
@@ -278,8 +145,4 @@ async function scrollIntoView(tab: Tab, selector: string): Promise<void> {
     new IntersectionObserver(([entry]) => resolve(entry.isIntersecting)).observe(element);
   })`;
   await expect.poll(() => read(tab, expression)).toBe(true);
-}
-
-async function saveScreenshot(tab: Tab, name: string): Promise<void> {
-  writeFileSync(test.info().outputPath(`${name}.png`), await tab.screenshot());
 }

@@ -2,36 +2,66 @@
  * Drives Firefox with WebDriver BiDi (https://www.w3.org/TR/webdriver-bidi/), which it supports
  * natively.
  */
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { WebSocket } from "ws";
 import { startProgram } from "../support/program.ts";
-import { type Engine, requireProgram, type Tab } from "./engine.ts";
+import { type Engine, laptop, type MotionPreference, requireProgram, type Tab } from "./engine.ts";
 
-export async function startFirefox(): Promise<Engine> {
+export async function startFirefox(motion: MotionPreference = "no-preference"): Promise<Engine> {
   const path = requireProgram("/usr/bin/firefox-esr", "firefox-esr");
   const profile = mkdtempSync(join(tmpdir(), "nara-firefox-"));
+  const preferences = {
+    "ui.prefersReducedMotion": motion === "reduce" ? 1 : 0,
+    // Spare processes only cost time in a browser that runs for seconds.
+    "dom.ipc.processPrelaunch.enabled": false,
+  };
+  const lines = Object.entries(preferences).map(
+    ([name, value]) => `user_pref("${name}", ${value});`,
+  );
+  writeFileSync(join(profile, "user.js"), lines.join("\n"));
   const program = await startProgram(
     path,
-    ["--headless", "--remote-debugging-port", "0", "--profile", profile],
+    [
+      "--headless",
+      "--remote-debugging-port",
+      "0",
+      "--remote-allow-system-access",
+      "--profile",
+      profile,
+    ],
     /WebDriver BiDi listening on (ws:\S+)/,
   );
   const { send, disconnect } = await connect(`${program.readyMatch[1]}/session`);
   await send("session.new", { capabilities: {} });
 
+  const evaluate = async (context: unknown, expression: string): Promise<unknown> => {
+    const response = await send("script.evaluate", {
+      // Transfer the value as JSON, to avoid BiDi's own serialisation format for objects.
+      expression: `Promise.resolve(${expression}).then((value) => JSON.stringify(value ?? null))`,
+      target: { context },
+      awaitPromise: true,
+      userActivation: true,
+    });
+    const { result, exceptionDetails } = response as EvaluateResult;
+    if (result === undefined) throw new Error(exceptionDetails?.text);
+    return JSON.parse(result.value);
+  };
+  const treeOf = async (query: object): Promise<ContextTree | undefined> =>
+    ((await send("browsingContext.getTree", query)).contexts as ContextTree[])[0];
+  // Only scripts in the browser's own interface can change preferences.
+  const browserWindow = await treeOf({ "moz:scope": "chrome" });
+
   const tabOf = (context: unknown): Tab => ({
-    evaluate: async (expression) => {
-      const response = await send("script.evaluate", {
-        // Transfer the value as JSON, to avoid BiDi's own serialisation format for objects.
-        expression: `Promise.resolve(${expression}).then((value) => JSON.stringify(value ?? null))`,
-        target: { context },
-        awaitPromise: true,
-        userActivation: true,
-      });
-      const { result, exceptionDetails } = response as EvaluateResult;
-      if (result === undefined) throw new Error(exceptionDetails?.text);
-      return JSON.parse(result.value);
+    evaluate: (expression) => evaluate(context, expression),
+    embed: {
+      evaluate: async (expression) =>
+        evaluate((await treeOf({ root: context }))?.children[0]?.context, expression),
+    },
+    setScreen: async ({ fontSize, ...viewport }) => {
+      await evaluate(browserWindow?.context, setFontSize(fontSize));
+      await send("browsingContext.setViewport", { context, viewport });
     },
     screenshot: async () => {
       const { data } = await send("browsingContext.captureScreenshot", { context });
@@ -44,10 +74,12 @@ export async function startFirefox(): Promise<Engine> {
   });
 
   return {
-    openTab: async (url) => {
+    openTab: async (url, screen = laptop) => {
       const { context } = await send("browsingContext.create", { type: "window" });
+      const tab = tabOf(context);
+      await tab.setScreen(screen);
       await send("browsingContext.navigate", { context, url, wait: "complete" });
-      return tabOf(context);
+      return tab;
     },
     close: async () => {
       disconnect();
@@ -55,6 +87,21 @@ export async function startFirefox(): Promise<Engine> {
       rmSync(profile, { recursive: true, force: true });
     },
   };
+}
+
+/**
+ * Returns an expression that sets the default font size. Open pages keep their old `rem` until they
+ * are zoomed, so it also zooms them in and out.
+ */
+const setFontSize = (pixels: number): string => `(() => {
+  Services.prefs.setIntPref("font.size.variable.x-western", ${pixels});
+  for (const { gBrowser } of Services.wm.getEnumerator("navigator:browser"))
+    for (const zoom of [2, 1]) gBrowser.selectedBrowser.textZoom = zoom;
+})()`;
+
+interface ContextTree {
+  readonly context: string;
+  readonly children: readonly ContextTree[];
 }
 
 interface EvaluateResult {
