@@ -156,17 +156,7 @@ export default defineConfig({
     rolldownOptions: { output: { entryFileNames: "[name].js" } },
   },
   server: {
-    fs: {
-      // Vite's default deny list, plus `.nara`, which contains the residents' souls.
-      deny: [
-        ".env",
-        ".env.*",
-        "*.{crt,pem,key,p12,pfx,cer,der}",
-        ".npmrc",
-        ".yarnrc.yml",
-        "**/.git/**",
-        "**/.nara/**",
-      ],
-    },
+    // Serve only sources, because the checkout may contain a data folder with the residents' souls.
+    fs: { allow: ["src", "public", "node_modules", "index.html", "village.html"] },
   },
 });

@@ -7,4 +7,5 @@ test("the development server serves sources, but not the souls of the residents"
   const config = await resolveConfig({ logLevel: "silent" }, "serve");
   expect(isFileServingAllowed(config, resolve("src/ui/app/main.tsx"))).toBe(true);
   expect(isFileServingAllowed(config, resolve(defaultDataDir, "souls"))).toBe(false);
+  expect(isFileServingAllowed(config, resolve("any-folder/store.db"))).toBe(false);
 });

@@ -54,3 +54,11 @@ test("a letter that gets no receipt is resent only twice a minute", async () => 
   await done(ana.writeLetter(keyOf(ben), "Hello?"), 110);
   expect(sendMessage.mock.calls.filter(([, , kind]) => kind === "friends:mail")).toHaveLength(4);
 });
+
+test("a friend that stays online but cannot be reached causes few extra attempts", async () => {
+  const { ana, ben, done } = await startFriends();
+  const sendMessage = vi.spyOn(ana.runtime.mesh.client, "sendMessage").mockResolvedValue("failed");
+  await done(ana.writeLetter(keyOf(ben), "Hello?"), 600);
+  const attempts = sendMessage.mock.calls.filter(([, , kind]) => kind === "friends:mail");
+  expect(attempts.length).toBeLessThanOrEqual(2 * 10 + 3);
+});

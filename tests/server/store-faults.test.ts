@@ -233,8 +233,7 @@ test.for(Object.keys(requests) as ApiMethod[])("%s is correct or unavailable", a
     }, "unavailable");
 });
 
-/** The arguments of commands. The type requires every command. */
-/** `repair` works on the database's file, without a store. */
+/** The arguments of every command but `repair`, which works on the file instead of a store. */
 const commands: Readonly<Record<Exclude<AdminCommandName, "repair">, AtLeastOne<string[]>>> = {
   status: [[]],
   reports: [[], [reportId], [reportId, "--dismiss"]],

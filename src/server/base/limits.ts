@@ -18,9 +18,9 @@ export const limits = {
   ...relayLimits,
   /** Storage, residents and embeds. This group and all below it do not apply to `nara-tab relay`. */
   hosting: {
-    /** Interval at which expired entries are deleted, and at which a database that has failed to write is tried again. */
+    /** Interval at which expired entries are deleted, and at which a database that has failed to write or to scrub is tried again. */
     expiryIntervalMs: 10 * secondMs,
-    /** Time for which writes wait while the database is being rebuilt, or is locked by another program. */
+    /** Time for which writes wait while the database is being rebuilt, or is locked by another program. A blocked scrub is reported after the same time. */
     databaseLockMs: minuteMs,
     /** Pending writes when storage is slow (on NATS, per table), and pending bus traffic per direction. */
     backlogBytes: 48 * mb,

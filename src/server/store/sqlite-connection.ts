@@ -163,7 +163,7 @@ export function createConnection(
   }
 
   /** Empties the write-ahead log, which holds the old versions of all pages that have changed. */
-  function emptyLog(): "emptied" | "blocked" | "failed" {
+  function truncateWal(): "emptied" | "blocked" | "failed" {
     try {
       assertIntact();
       return checkpoint.all()[0]?.busy ? "blocked" : "emptied";
@@ -177,7 +177,7 @@ export function createConnection(
   async function scrub(): Promise<ScrubResult> {
     // Both of these end by emptying the log.
     if (closing !== undefined || rebuilding !== undefined) return "deferred";
-    const result = emptyLog();
+    const result = truncateWal();
     if (result === "emptied") {
       if (scrubbing.state === "overdue") warn(`deleted data has now been removed from ${file}`);
       scrubbing = { state: "done" };
@@ -198,7 +198,7 @@ export function createConnection(
   async function close(): Promise<void> {
     await Promise.allSettled([committing, rebuilding]);
     // If this succeeds, the database file is complete without its log.
-    if (health.state === "working") emptyLog();
+    if (health.state === "working") truncateWal();
     database.close();
   }
 

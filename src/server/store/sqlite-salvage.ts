@@ -101,7 +101,7 @@ export function orDamaged<Output>(read: () => Output): Output | "damaged" {
   }
 }
 
-/** Walks the table, and then its index, which finds rows between damaged pages and names the rest. */
+/** Walks the table, and then its index, which recovers skipped rows and has the keys of lost ones. */
 function copyEntries(
   source: SqliteDatabase,
   copy: SqliteDatabase,
@@ -152,8 +152,10 @@ function* walkTable(source: SqliteDatabase): Iterable<number> {
     if (next === "damaged" || (next !== undefined && next.id < id + step)) {
       id += step;
       step *= 2;
-    } else if (step > 1) step = 1;
-    else if (next === undefined) return;
+    } else if (step > 1) {
+      // The step may have overshot intact rows, so search again from the last damaged id.
+      step = 1;
+    } else if (next === undefined) return;
     else {
       id = next.id;
       yield id;

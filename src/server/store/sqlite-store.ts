@@ -120,7 +120,7 @@ type ValueCondition = (stored: Uint8Array | undefined) => boolean;
 interface UncommittedOperation {
   readonly result: Promise<unknown>;
   /** Whether the operation would change the value, and not only its TTL. */
-  readonly changes: ValueCondition;
+  readonly wouldChange: ValueCondition;
 }
 
 function openTable(
@@ -159,7 +159,7 @@ function openTable(
     if (operations === undefined) return false;
     const row = connection.read(() => selectRow(key));
     if (row !== undefined && !isIntact(row)) return true;
-    return [...operations].some(({ changes }) => changes(row?.value));
+    return [...operations].some(({ wouldChange }) => wouldChange(row?.value));
   }
 
   function upsert(entry: StoredEntry): WriteResult {
@@ -171,9 +171,9 @@ function openTable(
 
   async function commit<Output>(
     key: string,
-    { apply, changes, bytes }: { apply(): Output; changes: ValueCondition; bytes?: number },
+    { apply, wouldChange, bytes }: { apply(): Output; wouldChange: ValueCondition; bytes?: number },
   ): Promise<Output> {
-    const operation = { result: connection.write(apply, bytes), changes };
+    const operation = { result: connection.write(apply, bytes), wouldChange };
     const operations = uncommitted.get(key) ?? new Set();
     uncommitted.set(key, operations.add(operation));
     try {
@@ -195,7 +195,7 @@ function openTable(
     const entry = { key, value: new Uint8Array(value), writtenMs };
     return commit(key, {
       apply: () => (!condition || condition(select(key)) ? upsert(entry) : "exists"),
-      changes: (stored) => (!condition || condition(stored)) && !isEqual(stored, entry.value),
+      wouldChange: (stored) => (!condition || condition(stored)) && !isEqual(stored, entry.value),
       bytes: value.length,
     }).catch(() => "failed");
   }
@@ -210,7 +210,7 @@ function openTable(
   return {
     get: async (key) =>
       mustQueueRead(key)
-        ? commit(key, { apply: () => select(key), changes: () => false })
+        ? commit(key, { apply: () => select(key), wouldChange: () => false })
         : connection.read(() => select(key)),
     put: (key, value, writtenMs) => write(key, value, undefined, writtenMs),
     create: (key, value) => write(key, value, (stored) => stored === undefined),
@@ -219,7 +219,7 @@ function openTable(
       commit(key, {
         apply: () =>
           statements.delete.all(name, Buffer.from(key)).some((row) => row.written_ms > expiryMs()),
-        changes: (stored) => stored !== undefined,
+        wouldChange: (stored) => stored !== undefined,
       }),
     async list(prefix) {
       await settled(prefix);

@@ -68,7 +68,7 @@ export function createStoredNames({ store, clock, residents = [] }: StoredNamesD
     if ((await write(nara, payer, utf8(nara.publicKey))) === "exists") await write(nara, payer);
   };
 
-  /** The name is its owner's either way, so a claim does not wait for the write. */
+  /** Ownership does not depend on the renewal, so a claim does not wait for the write. */
   const startRenewal = (nara: NameOwner, payer: Payer): void => {
     if (writtenOnDay.get(nara.name) === today() || renewals.has(nara.name)) return;
     const renewal = renew(nara, payer).finally(() => renewals.delete(nara.name));

@@ -100,7 +100,7 @@ function iframeHeaders(
   };
   // In WebKit, `'self'` matches nothing if a `sandbox` attribute has made the origin opaque, so name
   // the server too. The public URL covers proxies that rewrite `Host`.
-  const server = [
+  const ownOrigins = [
     self,
     ({ req }: Context) => requestedOrigin(req),
     ...(publicUrl === undefined ? [] : [publicUrl]),
@@ -112,9 +112,9 @@ function iframeHeaders(
       contentSecurityPolicy: {
         ...iframePolicy,
         defaultSrc: [none],
-        connectSrc: server,
-        scriptSrc: server,
-        styleSrc: server,
+        connectSrc: ownOrigins,
+        scriptSrc: ownOrigins,
+        styleSrc: ownOrigins,
         sandbox: ["allow-scripts", ...popups],
       },
     }),

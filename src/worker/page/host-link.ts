@@ -82,18 +82,18 @@ export interface HostLink {
  * | state | waits for | when its timer fires |
  * |---|---|---|
  * | `closed` | a call of `hello` | |
- * | `greeting` | the page's lock, and then a welcome | reports the host as silent, and replaces it |
+ * | `handshaking` | the page's lock, and then a welcome | reports the host as silent, and replaces it |
  * | `connected` | the worker's death | pings a worker whose death would go unnoticed |
  * | `pinging` | a pong | reports the host as silent, and replaces it |
  * | `replacing` | its timer | opens another worker |
- * | `outdated` | the page's reload | |
+ * | `outdated` | the page's reload, or another hello | |
  */
 type HostLinkState =
   /** The last worker stays open, because it may still have to say chau. */
   { readonly type: "closed"; readonly worker?: WorkerSession } | OpenLinkState;
 
 interface OpenLinkState {
-  readonly type: "greeting" | "connected" | "pinging" | "replacing" | "outdated";
+  readonly type: "handshaking" | "connected" | "pinging" | "replacing" | "outdated";
   readonly worker: WorkerSession;
   readonly cancelTimer?: Cancel;
 }
@@ -131,7 +131,7 @@ export function createHostLink(deps: HostLinkDeps): HostLink {
   };
 
   const greet = (worker: WorkerSession): void => {
-    enter({ type: "greeting", worker, cancelTimer: deps.clock.after(timeoutMs(), onTimeout) });
+    enter({ type: "handshaking", worker, cancelTimer: deps.clock.after(timeoutMs(), onTimeout) });
     // Acquire the lock first. Otherwise the host could get it, and conclude that the page is gone.
     if (pageLock === undefined) sendHello();
     else pageLock.hold(sendHello);
@@ -153,14 +153,14 @@ export function createHostLink(deps: HostLinkDeps): HostLink {
     });
   };
 
-  const stayConnected = (worker: WorkerSession): void => {
+  const enterConnected = (worker: WorkerSession): void => {
     const cancelTimer = deps.clock.after(pingIntervalMs, () => ping(worker));
     enter({ type: "connected", worker, cancelTimer });
   };
 
   const ping = (worker: WorkerSession): void => {
     // A hidden page says hello when it becomes visible, which resumes the pings.
-    if (worker.isWatched() || !deps.isVisible()) return;
+    if (worker.canDetectDeath() || !deps.isVisible()) return;
     enter({ type: "pinging", worker, cancelTimer: deps.clock.after(timeoutMs(), onTimeout) });
     worker.post({ type: "ping" });
   };
@@ -182,7 +182,7 @@ export function createHostLink(deps: HostLinkDeps): HostLink {
       // A worker's last messages can arrive after the news of its death.
       if (state.type === "replacing") return;
       failures.timeouts = 0;
-      stayConnected(worker);
+      enterConnected(worker);
       report(undefined);
       listeners.notify(welcome);
     } else if (welcome.protocol === hostIsEnding) {
@@ -201,7 +201,7 @@ export function createHostLink(deps: HostLinkDeps): HostLink {
         receiveWelcome(worker, event);
         break;
       case "pong":
-        if (state.type === "pinging") stayConnected(worker);
+        if (state.type === "pinging") enterConnected(worker);
         break;
       case "restarted":
         greet(worker);
@@ -233,7 +233,7 @@ export function createHostLink(deps: HostLinkDeps): HostLink {
     hello() {
       // The last worker may have terminated while the page was in the back/forward cache.
       if (state.type === "closed") openWorker(false);
-      else if (state.type !== "greeting" && state.type !== "replacing") greet(state.worker);
+      else if (state.type !== "handshaking" && state.type !== "replacing") greet(state.worker);
     },
     leave() {
       if (state.type === "closed") return;

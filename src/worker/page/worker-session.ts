@@ -16,7 +16,7 @@ export type WorkerEvent =
 
 export interface WorkerSession extends Pick<WorkerPort, "outlivesPages" | "post" | "close"> {
   /** Returns whether a `died` event can be relied on. Otherwise, the page must ping the worker. */
-  isWatched(): boolean;
+  canDetectDeath(): boolean;
   /** Tells the worker that the page is leaving. There are no further events. */
   leave(): void;
 }
@@ -56,7 +56,7 @@ export function openWorkerSession(
     outlivesPages: port.outlivesPages,
     post: port.post,
     close: port.close,
-    isWatched: () => cancelWatch !== undefined,
+    canDetectDeath: () => cancelWatch !== undefined,
     leave() {
       state = "left";
       stopWatching();

@@ -8,7 +8,7 @@
  * | sent | after an hour or a reconnect, because the server may have lost the mail |
  * | sent-directly | after 30 seconds or a reconnect, or when the friend sends mail |
  * | full | with exponential backoff, after a reconnect, or when the friend sends mail |
- * | no-mailbox | like `full`, and as soon as the friend is seen online |
+ * | no-mailbox | as soon as the friend is seen online, and then like `sent-directly`; otherwise like `full` |
  * | rejected, erased | only after a restart or when the friend sends mail, in case the friend's allowlist was stale |
  * | a failed request | with backoff, and in a request of its own, so that a bad message cannot block others |
  */
@@ -55,6 +55,9 @@ type MailRecipient = Pick<NaraCard, "key" | "name">;
 type Outgoing = Pick<Mail, "id" | "atMs" | "sequence" | "content">;
 type FriendRequestResult = ApiResult<"mail.sendFriendRequest"> | "unreachable";
 
+/** A friend that has just appeared may not know this nara's key yet, so the first attempts can fail. */
+const maxPromptAttempts = 3;
+
 interface Attempt {
   readonly friendKey: string;
   readonly result: SendResult | "sent-directly";
@@ -94,6 +97,8 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
   const { mailbox, conversations } = deps;
   /** The last attempt for each undelivered message, by id. */
   const attempts = new Map<string, Attempt>();
+  /** The consecutive failures to reach each friend directly, since it was last offline. */
+  const directFailures = new Map<string, number>();
   /** The ids of the messages that need a receipt, by the sender's public key. */
   const owedReceipts = new Map<string, Set<string>>();
   const guard = createItemGuard(nara, "outgoing mail");
@@ -186,7 +191,9 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
     const attempt = attempts.get(id);
     if (attempt === undefined) return true;
     if (isFinal(attempt)) return false;
-    const canGoDirectly = attempt.result === "no-mailbox" && acceptsDirectMail(friend.card);
+    const canGoDirectly =
+      attempt.result === "sent-directly" ||
+      (attempt.result === "no-mailbox" && acceptsDirectMail(friend.card));
     const delayMs =
       attempt.result === "sent"
         ? backoff.maxMs
@@ -222,6 +229,8 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
         if (results[index] === "no-mailbox") {
           if (!isResponding || !acceptsDirectMail(card)) continue;
           isResponding = await sendDirectly(card, mail, secret);
+          if (isResponding) directFailures.delete(card.key);
+          else directFailures.set(card.key, (directFailures.get(card.key) ?? 0) + 1);
           if (isResponding && mail.content.type !== "receipt")
             recordAttempt(card.key, mail.id, "sent-directly");
         }
@@ -292,7 +301,9 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
     },
     neighbourChanged(key: string): void {
       const friend = findFriend(userData, key);
-      if (friend === undefined || !acceptsDirectMail(friend.card)) return;
+      const isReachable = friend !== undefined && acceptsDirectMail(friend.card);
+      if (!isReachable) directFailures.delete(key);
+      if (!isReachable || (directFailures.get(key) ?? 0) >= maxPromptAttempts) return;
       const isWaiting = ({ friendKey, result }: Attempt): boolean =>
         friendKey === key && result === "no-mailbox";
       if (![...attempts.values()].some(isWaiting) && !owedReceipts.get(key)?.size) return;
