@@ -5,7 +5,8 @@
  * Vite serves the pages and their modules, and proxies all other requests to the server.
  */
 import { resolve } from "node:path";
-import { createServer, normalizePath } from "vite";
+import { text } from "node:stream/consumers";
+import { createLogger, createServer, normalizePath } from "vite";
 import { createSupervisor } from "./supervisor.mjs";
 
 process.env.NODE_ENV = "development";
@@ -30,10 +31,23 @@ const supervisor = createSupervisor(process.argv.slice(2));
 const server = await supervisor.start();
 if (server.type === "exited") process.exit(server.code);
 
+const logger = createLogger("warn", { allowClearScreen: false });
 const vite = await createServer({
-  clearScreen: false,
-  logLevel: "warn",
-  plugins: [replaceWorkers(), { name: "restart-server", watchChange: supervisor.applyEdit }],
+  customLogger: {
+    ...logger,
+    // A page that reloads breaks its WebSockets.
+    error: (line, options) =>
+      /ws proxy.*(EPIPE|ECONNRESET)/s.test(line) || logger.error(line, options),
+  },
+  plugins: [
+    replaceWorkers(),
+    printWorkerErrors(),
+    {
+      name: "restart-server",
+      configureServer: ({ watcher }) => void watcher.add(server.pluginFolders),
+      watchChange: supervisor.applyEdit,
+    },
+  ],
   server: {
     host: server.host,
     port: server.port,
@@ -72,6 +86,23 @@ async function findPage(url) {
   const path = url.replace(/\?.*/s, "");
   const { viewAt } = await vite.ssrLoadModule("/src/shared/addresses.ts");
   return otherPages.find(([route]) => route.test(path))?.[1] ?? (viewAt(path) && "/index.html");
+}
+
+/**
+ * Receives the errors of workers (src/worker/host/browser-host.ts).
+ *
+ * @returns {import("vite").Plugin}
+ */
+function printWorkerErrors() {
+  return {
+    name: "print-worker-errors",
+    configureServer({ middlewares }) {
+      middlewares.use("/@worker-error", async (request, response) => {
+        console.error(`Error in the page's worker: ${await text(request).catch(String)}`);
+        response.end();
+      });
+    },
+  };
 }
 
 /**

@@ -2,7 +2,7 @@
  * The server of `npm run dev`, which runs as a child process of supervisor.mjs. It leaves `--host`
  * and `--port` to Vite, and listens on the port that its first argument names.
  */
-import { join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { err } from "../../src/nara/base/result.ts";
 import { launchServer } from "../../src/server/launch.ts";
 import { defaultDataDir } from "../../src/server/options/option-table.ts";
@@ -16,6 +16,8 @@ export interface Listening {
   /** Where Vite should listen. */
   readonly host: string;
   readonly port: number;
+  /** The folders of the `--plugin` files, which probably contain what those import. */
+  readonly pluginFolders: readonly string[];
 }
 
 const [internalPort, ...args] = process.argv.slice(2);
@@ -48,6 +50,8 @@ await run(ports, async (options, log) => {
   if (options.certificateFiles) return err('--tls-cert works only with "npm start"');
   const { host, port } = options;
   const server = await launchServer({ ...options, port: Number(internalPort) }, log);
-  if (server.ok) listening = { type: "listening", internalUrl: server.value.url, host, port };
+  const pluginFolders = options.plugin.map((file) => dirname(resolve(file)));
+  if (server.ok)
+    listening = { type: "listening", internalUrl: server.value.url, host, port, pluginFolders };
   return server;
 });

@@ -11,14 +11,14 @@ const outDir = "dist/dev";
 
 /** @param {readonly string[]} args the server's options */
 export function createSupervisor(args) {
-  const publicFolder = `${normalizePath(resolve("public"))}/`;
   const bundles = [
     createBundle({ ssr: "scripts/dev/server.ts", outDir: `${outDir}/server`, sourcemap: true }),
     // Vite cannot serve the embed's scripts, because they are not modules.
     createBundle(embedScript("src/ui/embed/loader.ts", "embed.js")),
     createBundle(embedScript("src/ui/embed/frame.ts", "embed-frame.js")),
   ];
-  let internalPort = "0";
+  /** @type {import("./server.ts").Listening | undefined} */
+  let listening;
   let stop = async () => {};
   let restarts = Promise.resolve();
   /** The files that have been edited since the last restart began. */
@@ -28,6 +28,7 @@ export function createSupervisor(args) {
   async function launch() {
     cpSync("public", `${outDir}/page`, { recursive: true });
     cpSync("index.html", `${outDir}/page/index.html`);
+    const internalPort = listening ? new URL(listening.internalUrl).port : "0";
     const child = fork(`${outDir}/server/server.js`, [internalPort, ...args], {
       execArgv: ["--enable-source-maps"],
     });
@@ -37,15 +38,24 @@ export function createSupervisor(args) {
       await exited;
     };
     const [result] = await Promise.race([once(child, "message"), exited]);
-    if (result.type === "listening") internalPort = new URL(result.internalUrl).port;
+    if (result.type !== "listening") return result;
+    listening = result;
+    child.once(
+      "exit",
+      (code) => code !== 0 && console.error("The server has crashed. Waiting for the next edit."),
+    );
     return result;
   }
+
+  const isLoadedAtStart = (/** @type {string} */ file) =>
+    isInside("public", file) ||
+    (/\.[cm]?js$/.test(file) && listening?.pluginFolders.some((folder) => isInside(folder, file)));
 
   async function restart() {
     const files = [...edits];
     edits.clear();
     const outdated = bundles.filter((bundle) => files.some(bundle.dependsOn));
-    if (outdated.length === 0 && !files.some((file) => file.startsWith(publicFolder))) return;
+    if (outdated.length === 0 && !files.some(isLoadedAtStart)) return;
     if (!(await buildAll(outdated))) return console.error("The previous server keeps running.");
     await stop();
     const { type } = await launch();
@@ -66,6 +76,9 @@ export function createSupervisor(args) {
     settled: () => restarts,
   };
 }
+
+const isInside = (/** @type {string} */ folder, /** @type {string} */ file) =>
+  file.startsWith(`${normalizePath(resolve(folder))}/`);
 
 /** Resolves with whether all builds have succeeded. */
 const buildAll = async (/** @type {ReturnType<typeof createBundle>[]} */ bundles) =>

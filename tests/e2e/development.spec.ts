@@ -45,8 +45,9 @@ test("one URL serves a nara, which survives edits to the page, the worker and th
 }) => {
   test.slow();
   const options = ["--port", String(await freePort()), "--plaza-tcp", "off", "--residents", "1"];
+  append("plugin.js", "export default [];");
   const start = async () => {
-    const args = ["scripts/dev/main.mjs", ...options];
+    const args = ["scripts/dev/main.mjs", ...options, "--plugin", "plugin.js"];
     program = await startProgram(process.execPath, args, /Ctrl\+C/, { cwd: folder });
   };
   await start();
@@ -90,6 +91,11 @@ test("one URL serves a nara, which survives edits to the page, the worker and th
     await expect.poll(output).toContain("an edited server");
   });
 
+  await test.step("a plugin is reloaded", async () => {
+    append("plugin.js", 'console.log("an edited plugin");');
+    await expect.poll(output).toContain("an edited plugin");
+  });
+
   await test.step("the embed's script is rebuilt", async () => {
     append("src/ui/embed/loader.ts", 'console.log("an edited embed");');
     const script = async () => (await page.request.get(`${url}embed.js`)).text();
@@ -105,5 +111,10 @@ test("one URL serves a nara, which survives edits to the page, the worker and th
     await expectOwnName(page, name);
     expect(await neighboursOn(page)).toContain(resident);
     expect(existsSync(join(folder, ".nara/dev/store.db"))).toBe(true);
+  });
+
+  await test.step("an error in the worker is printed with its source", async () => {
+    append("src/worker/host/browser-runtime.ts", "mistyped();");
+    await expect.poll(output).toMatch(/mistyped is not defined\s+at .*browser-runtime/);
   });
 });

@@ -44,6 +44,18 @@ test("a reader does not delay an erasure, and a sweep says what it could not fin
   expect(Object.values(filesIn(folder)).join().includes("alice")).toBe(false);
 });
 
+test("the server finishes the scrub that a reader has denied to a command", async () => {
+  const folder = newFolder();
+  const relay = await start(folder);
+  await unwrap(allowSenders((await relay.join("alice")).server, "bob"));
+  const release = holdTransaction(folder, "BEGIN; SELECT * FROM counts");
+  await admin("erase", "alice", "--yes", "--data-dir", folder);
+  const logBytes = () => statSync(pathsIn(folder).log).size;
+  const before = logBytes();
+  release();
+  await expect.poll(logBytes).toBeLessThan(before);
+});
+
 test("while writes wait, a returning user connects, reconnects and checks their mail", async () => {
   const folder = newFolder();
   const settings = { villagePreference: { village: 0, near: "" } };

@@ -131,7 +131,7 @@ export async function runCommand(
     terminal.printError(line);
   };
   const deps = { ...terminal, clock, options, showProgress };
-  const connection = await connectToData(context, command, deps);
+  const connection = await connectToData(context, { command, switches }, deps);
   if (!connection.ok) return connection;
   const { store, bus, close } = connection.value;
   const execute = () =>
@@ -186,7 +186,7 @@ interface DataConnection extends Pick<ProcessDeps, "store" | "bus"> {
  */
 async function connectToData(
   context: ServerContext,
-  command: AdminCommand<ProcessDeps>,
+  { command, switches }: Pick<Invocation, "command" | "switches">,
   deps: Omit<ProcessDeps, "store" | "bus">,
 ): Promise<Result<DataConnection>> {
   const { options } = deps;
@@ -207,7 +207,7 @@ async function connectToData(
       if (existsSync(path) && statSync(path).uid === 0) lchownSync(path, owner.uid, owner.gid);
   };
   const open = isExclusive ? openDataFolder : shareDataFolder;
-  const prepare = async () => command.prepareFolder?.(folder, deps);
+  const prepare = async () => command.prepareFolder?.(folder, deps, switches);
   const store = await open({ ...context, folder, maxUsers, prepare });
   if (!store.ok) {
     restoreOwner();

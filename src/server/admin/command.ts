@@ -25,7 +25,11 @@ export interface AdminCommand<Deps = AdminDeps> {
    * With `replacesData`, runs while the data folder is locked and its database is not open yet. An
    * exception becomes the command's error.
    */
-  prepareFolder?(folder: string, deps: Omit<ProcessDeps, "store" | "bus">): Promise<void>;
+  prepareFolder?(
+    folder: string,
+    deps: Omit<ProcessDeps, "store" | "bus">,
+    switches: AdminArgs["switches"],
+  ): Promise<void>;
   /** Runs the command. An error is printed as one line, and sets the exit code to 1. */
   run(args: AdminArgs, deps: Deps): Promise<Result<void>>;
 }

@@ -148,6 +148,18 @@ test("the database of a newer version is not mistaken for a damaged one", async 
   expect(await run("repair")).toEqual(errorWith(/newer version/));
 });
 
+test("a database that cannot be repaired is set aside for a backup", async () => {
+  const { run, folder, file, damage, share, readKept } = await setUp();
+  const backup = join(folder, "backup.gz");
+  await unwrap(run("export", backup));
+  damage((bytes) => bytes.fill(1, 60, 64));
+  const before = fs.readFileSync(file);
+  await unwrap(run("repair", "--discard"));
+  await unwrap(run("import", backup, "--replace"));
+  expect(await (await share()).table(tables.mail).list("")).toEqual(keys);
+  expect(readKept(".db").equals(before)).toBe(true);
+});
+
 test.for([
   ["damaged", zeroLeaf],
   ["empty", () => Buffer.of()],

@@ -1,13 +1,20 @@
 /** The command `nara-tab repair` (docs/how-to/hosting.md). */
 import { err, ok } from "../../nara/base/result.ts";
-import { type Repair, repairDatabase } from "../store/data-folder.ts";
+import { discardDatabase, type Repair, repairDatabase } from "../store/data-folder.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
 
 export const repairCommand: AdminCommand<ProcessDeps> = {
   operands: [],
+  switches: ["discard"],
   replacesData: true,
-  help: "rebuild a damaged database from its intact entries (stop the server first); keeps the damaged file",
-  async prepareFolder(folder, { clock, print, showProgress }) {
+  help: "rebuild a damaged database from its readable entries, or with --discard from none (stop the server first); keeps the damaged file",
+  async prepareFolder(folder, { clock, print, showProgress }, switches) {
+    if (switches.has("discard")) {
+      const file = await discardDatabase({ folder, clock });
+      return print(
+        `The database is now empty, and the old one is kept as ${file}. Restore a backup with "nara-tab import FILE --replace".`,
+      );
+    }
     const repair = await repairDatabase({ folder, clock }, (saved) =>
       showProgress(`Reading the database (${saved} entries so far)`),
     );
@@ -22,6 +29,8 @@ export const repairCommand: AdminCommand<ProcessDeps> = {
 
 function* describeRepair({ saved, losses, areLossesKnown, damagedFile, lossFile }: Repair) {
   yield `Rebuilt the database with ${saved} intact entries.`;
+  if (saved === 0)
+    yield "The database is now empty. Restore a backup before you make the next one.";
   for (const { tableName, entries } of losses) yield `Lost from the table ${tableName}: ${entries}`;
   if (losses.length > 0) yield `The lost keys that are still readable are listed in ${lossFile}.`;
   if (!areLossesKnown) yield "An unknown number of other entries is lost.";

@@ -101,6 +101,8 @@ export async function openErasures(deps: ErasuresDeps): Promise<Erasures> {
 
   const subscription = bus.subscribe(tombstoneSubject, async (message) => {
     add(fromUtf8(message).split("\n"));
+    // A command exits even if a reader has blocked its scrub, whereas the server keeps trying.
+    await store.scrub().catch(ignoreStoreError);
     return new Uint8Array();
   });
   await subscription.ready;

@@ -145,28 +145,61 @@ export async function repairDatabase(
   { folder, clock }: Pick<DataFolderDeps, "folder" | "clock">,
   onProgress: (saved: number) => void,
 ): Promise<Repair | undefined> {
-  const { database, log, draft, repaired, damaged } = pathsIn(folder);
-  if (!exists(database))
-    throw new StoreError(`${database} does not exist. Specify the server's --data-dir`);
+  const { database, draft } = pathsIn(folder);
+  assertExists(database);
   const structure = orDamaged(() => checkDatabase(database));
   try {
     const salvage = await salvageDatabase(database, draft, onProgress);
     if (structure !== "damaged" && salvage.losses.length === 0) return undefined;
 
-    const name = join(damaged, new Date(msOf(clock.nowNs())).toISOString().replaceAll(":", ""));
+    const name = await keepDatabase({ folder, clock });
     const [damagedFile, lossFile] = [`${name}.db`, `${name}.lost.json`];
-    mkdirSync(damaged, { recursive: true, mode: 0o700 });
-    // Hard links need no space, and leave the database in place until the repair is committed.
-    await link(database, damagedFile);
-    if (exists(log)) await link(log, `${damagedFile}-wal`);
     await writeFile(lossFile, `${JSON.stringify(salvage.losses, undefined, 2)}\n`, { flush: true });
-    await flushFolder(damaged);
-    await renameDurably(draft, repaired);
-    await finishRepair(folder);
+    await commitRepair(folder);
     return { ...salvage, damagedFile, lossFile };
   } finally {
     await rm(draft, { force: true });
   }
+}
+
+/**
+ * Replaces the database with an empty one, without reading it. The folder must be locked.
+ *
+ * @returns the path at which the old database is kept
+ * @throws an error that `describeFailure` explains
+ */
+export async function discardDatabase(
+  deps: Pick<DataFolderDeps, "folder" | "clock">,
+): Promise<string> {
+  const { database, draft } = pathsIn(deps.folder);
+  assertExists(database);
+  await createDatabase(draft);
+  const name = await keepDatabase(deps);
+  await commitRepair(deps.folder);
+  return `${name}.db`;
+}
+
+function assertExists(database: string): void {
+  if (!exists(database))
+    throw new StoreError(`${database} does not exist. Specify the server's --data-dir`);
+}
+
+/** Keeps the database in `store.damaged/`, and returns its path there, without the extension. */
+async function keepDatabase({ folder, clock }: Pick<DataFolderDeps, "folder" | "clock">) {
+  const { database, log, damaged } = pathsIn(folder);
+  const name = join(damaged, new Date(msOf(clock.nowNs())).toISOString().replaceAll(":", ""));
+  mkdirSync(damaged, { recursive: true, mode: 0o700 });
+  // Hard links need no space, and leave the database in place until the repair is committed.
+  await link(database, `${name}.db`);
+  if (exists(log)) await link(log, `${name}.db-wal`);
+  return name;
+}
+
+async function commitRepair(folder: string): Promise<void> {
+  const { draft, repaired, damaged } = pathsIn(folder);
+  await flushFolder(damaged);
+  await renameDurably(draft, repaired);
+  await finishRepair(folder);
 }
 
 /** Puts a repaired database in place, if there is one. The old log must never be applied to it. */

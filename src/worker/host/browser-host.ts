@@ -132,6 +132,7 @@ function createBrowserHost(scope: WorkerScope, createRuntime: CreateRuntime, loc
     const { subtle } = scope.crypto;
     runtime ??= createRuntime({ ...shared, values: storage, texts, policy, subtle, time }).catch(
       (error: unknown) => {
+        shared.log({ level: "error", service: "host", text: stackOf(error) });
         host.abort();
         throw error;
       },
@@ -166,8 +167,19 @@ function createBrowserHost(scope: WorkerScope, createRuntime: CreateRuntime, loc
   return host;
 }
 
+/** Includes the message, which only Chromium puts into a stack. */
+function stackOf(error: unknown): string {
+  const stack = (error instanceof Error && error.stack) || "";
+  return stack.startsWith(String(error)) ? stack : `${String(error)}\n${stack}`.trim();
+}
+
 function logToConsole({ level, service, text }: Parameters<Log>[0]): void {
   console[level](`${service}: ${text}`);
+  // A SharedWorker's console is hard to find, so `npm run dev` prints its errors too.
+  if (import.meta.env.DEV && level === "error")
+    fetch("/@worker-error", { method: "POST", body: `${service}: ${text}`, keepalive: true }).catch(
+      () => {},
+    );
 }
 
 /**
@@ -178,10 +190,10 @@ function logUncaughtErrors(scope: WorkerScope, log: Log): void {
   const logError = (text: string): void => log({ level: "error", service: "host", text });
   scope.addEventListener("error", (event) => {
     event.preventDefault();
-    logError(event.message);
+    logError(stackOf(event.error ?? event.message));
   });
   scope.addEventListener("unhandledrejection", (event) => {
     event.preventDefault();
-    logError(String(event.reason));
+    logError(stackOf(event.reason));
   });
 }
