@@ -221,7 +221,8 @@ test("mentions are hidden from reads and exports before the sweep", async () => 
   await erase(alice);
   expect(await store.table(tables.mail).list(`${bob.publicKey} `)).toEqual([]);
   const stdout = new PassThrough();
-  const [file] = await Promise.all([buffer(stdout), unwrap(run(exportCommand, "-", stdout))]);
+  const exported = unwrap(run(exportCommand, "-", stdout)).finally(() => stdout.end());
+  const [file] = await Promise.all([buffer(stdout), exported]);
   const text = String(gunzipSync(file)).replace(/"value":"(.*)"/g, (_, value) => atob(value));
   expect(text).toContain(bob.publicKey);
   expect(text).not.toContain(alice.publicKey);
