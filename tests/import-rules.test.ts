@@ -40,8 +40,9 @@ test.each(["../app/app-nara.ts", "../locales/en/nara.ts"])(
 test.each(["tests/vectors", "tests/sim", "tests/specification"])(
   "%s runs without the app",
   (folder) => {
-    // The simulator's command imports the lab lazily, and only for `--replay`.
-    const loaded = reachableFrom(sourcesIn(folder), (file) =>
+    // The simulator's command lazily imports the lab, and the random faults with their village.
+    const sources = sourcesIn(folder).filter((file) => !file.startsWith("tests/sim/fuzz/"));
+    const loaded = reachableFrom(sources, (file) =>
       file === "tests/sim/main.ts" ? read(file).replaceAll("await import", "") : read(file),
     );
     expect(loaded).toContain("src/nara/nara.ts");

@@ -1,16 +1,27 @@
 import { expect, test } from "vitest";
+import type { RunSnapshot } from "./contract/snapshot.ts";
 import { experiments } from "./experiments/experiments.ts";
 import type { LabRun } from "./run/run.ts";
 import { playExperiment, startExperiment } from "./testing/play-experiment.ts";
 
 const pass = (run: LabRun, minutes: number) => run.advanceTo(run.nowMs() + minutes * 60_000);
 
+/** Returns who has lost sight of whom since a moment, in the lab's log. */
+const lostSightSince = (run: LabRun, { nowMs }: RunSnapshot) =>
+  run
+    .snapshot({})
+    .journal.filter(
+      (entry) => entry.atMs > nowMs && entry.type === "event" && entry.event.action === "MISSING",
+    );
+
 test("a partition holds back a tease and divides beliefs until it heals", async () => {
-  const { after, holders } = await playExperiment("partition");
+  const { run, after, holders } = await playExperiment("partition");
   expect(after[1]!.spread!.fates.map(({ nara }) => nara)).not.toContain("bram");
   expect(holders).toContain("bram");
   const believers = after.map(({ beliefs }) => beliefs.filter(({ online }) => online === "ONLINE"));
   expect(believers.map(({ length }) => length)).toEqual([7, 7, 7, 2, 7]);
+  await pass(run, 10);
+  expect(lostSightSince(run, after[3]!)).toEqual([]);
 });
 
 test("the guide gives up if the user lets the tease grow too old for zines", async () => {
@@ -25,10 +36,12 @@ test("the guide gives up if the user lets the tease grow too old for zines", asy
 });
 
 test("a crashed nara gets its note and its memories back", async () => {
-  const { after, holders } = await playExperiment("crash");
+  const { run, after, holders } = await playExperiment("crash");
   const notes = after.map(({ naras }) => naras.at(-1)!.note);
   expect(notes).toEqual([undefined, "PIN 2718", undefined, "PIN 2718", "PIN 2718"]);
   expect(holders).toContain("ivo");
+  await pass(run, 10);
+  expect(lostSightSince(run, after[2]!)).toEqual([]);
 });
 
 test("a newcomer misses uptime only if ledgers are small and there is no checkpoint", async () => {
@@ -55,6 +68,8 @@ test("nobody stores a forgery, and a false report fools only a newcomer", async 
   expect(holders).toHaveLength(8);
   expect(holders.flatMap((name) => run.instance(name)!.runtime.ledger.ofKind("chau"))).toEqual([]);
   expect(after[1]!.spread!.fates).toMatchObject(Array(7).fill({ reason: "invalid_signature" }));
+  // A newcomer takes the heartbeats of the last five minutes as its own evidence.
+  await pass(run, 6);
   await run.apply({ type: "add" });
   await pass(run, 2);
   expect(run.snapshot({}).beliefs.map(({ restarts }) => restarts)).toEqual([

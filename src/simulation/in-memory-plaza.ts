@@ -2,7 +2,15 @@
  * An in-memory MQTT broker with fault injection. It supports topic filters and retained
  * messages, and allows one connection per client id.
  */
-import type { Clock, Plaza, PlazaAttempt, PlazaLink, PlazaQos } from "../nara/base/ports.ts";
+import { createListeners } from "../nara/base/listeners.ts";
+import type {
+  Cancel,
+  Clock,
+  Plaza,
+  PlazaAttempt,
+  PlazaLink,
+  PlazaQos,
+} from "../nara/base/ports.ts";
 import type { DeliveryDelays } from "./network-conditions.ts";
 
 /** A message that the broker has received. */
@@ -12,6 +20,11 @@ export interface PlazaTraffic {
   readonly topic: string;
   readonly payload: Uint8Array;
   readonly qos: PlazaQos;
+}
+
+export interface ConnectionChange {
+  readonly clientId: string;
+  readonly isOpen: boolean;
 }
 
 export interface InMemoryPlaza {
@@ -27,6 +40,10 @@ export interface InMemoryPlaza {
   rejectWith(reason: string | undefined): void;
   /** Closes the connection of one client, as if its network had failed. */
   cut(clientId: string, reason?: string): void;
+  /** Cuts off one client, and makes its connections fail until the returned function is called. */
+  block(clientId: string): Cancel;
+  /** Calls `listener` when the broker opens or closes a connection, before the client notices. */
+  onConnection(listener: (change: ConnectionChange) => void): Cancel;
   /**
    * Publishes a message without a client. With `retained`, the message has the RETAIN flag and is
    * stored for later subscribers. `from` sets the sender that is recorded in `traffic`.
@@ -61,6 +78,8 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
   const members = new Map<string, PlazaMember>();
   const retainedMessages = new Map<string, Uint8Array>();
   const traffic: PlazaTraffic[] = [];
+  const blocks = new Set<{ readonly clientId: string }>();
+  const connections = createListeners<ConnectionChange>();
   let isUp = true;
   let error: string | undefined;
 
@@ -74,8 +93,16 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
     if (member.life === "closed") return;
     member.life = "closed";
     const { clientId } = member.attempt;
-    if (members.get(clientId) === member) members.delete(clientId);
+    if (members.get(clientId) === member) {
+      members.delete(clientId);
+      connections.notify({ clientId, isOpen: false });
+    }
     member.attempt.onClosed({ reason });
+  };
+
+  const cut: InMemoryPlaza["cut"] = (clientId, reason = "the connection to the plaza was lost") => {
+    const member = members.get(clientId);
+    if (member !== undefined) end(member, reason);
   };
 
   /** Delivers a message to one client. All clients share the payload, so none may modify it. */
@@ -113,16 +140,18 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
 
   const admit = (member: PlazaMember): void => {
     if (member.life !== "opening") return;
-    const obstacle = isUp ? error : "no response from the plaza in memory";
+    const { clientId } = member.attempt;
+    const isReachable = isUp && ![...blocks].some((block) => block.clientId === clientId);
+    const obstacle = isReachable ? error : "no response from the plaza in memory";
     if (obstacle !== undefined) {
       end(member, obstacle);
       return;
     }
-    const { clientId } = member.attempt;
     const earlier = members.get(clientId);
     if (earlier !== undefined) end(earlier, "another connection took this name");
     members.set(clientId, member);
     member.life = "open";
+    connections.notify({ clientId, isOpen: true });
     member.attempt.onOpen();
   };
 
@@ -172,10 +201,14 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
     rejectWith: (reason) => {
       error = reason;
     },
-    cut: (clientId, reason = "the connection to the plaza was lost") => {
-      const member = members.get(clientId);
-      if (member !== undefined) end(member, reason);
+    cut,
+    block(clientId) {
+      const block = { clientId };
+      blocks.add(block);
+      cut(clientId);
+      return () => void blocks.delete(block);
     },
+    onConnection: connections.add,
     inject: (topic, payload, options = {}) => {
       const retained = options.retained === true;
       const copy = payload.slice();

@@ -2,7 +2,7 @@
  * Simulates an unreliable network between naras: latency, loss, duplication and partitions. Latency
  * varies per message, so messages can be reordered.
  */
-import type { Random } from "../nara/base/ports.ts";
+import type { Cancel, Random } from "../nara/base/ports.ts";
 
 export interface LinkQuality {
   /** The range of the one-way latency, which is uniformly distributed. */
@@ -19,6 +19,16 @@ export interface LinkQuality {
  */
 export type DeliveryDelays = (from: string, to: string) => readonly number[];
 
+/** A temporary fault of some links, in addition to their usual quality. */
+export interface Impairment {
+  /** Returns whether messages in this direction are affected. */
+  affects(from: string, to: string): boolean;
+  /** The probability that a message is lost. 1 makes a partition, which may be one-way. */
+  readonly loss?: number;
+  /** The maximum additional delay, which is uniformly distributed. */
+  readonly delayMs?: number;
+}
+
 export interface NetworkConditions {
   readonly deliveryDelaysMs: DeliveryDelays;
   /** Changes the quality of all links from now on. */
@@ -28,6 +38,10 @@ export interface NetworkConditions {
   heal(): void;
   /** Returns whether two naras are in different partitions. */
   areSeparated(a: string, b: string): boolean;
+  /** Impairs links until the returned function is called. Impairments add up. */
+  impair(impairment: Impairment): Cancel;
+  /** Returns whether a partition or an impairment affects messages in this direction. */
+  isImpaired(from: string, to: string): boolean;
 }
 
 export const perfectLinks: LinkQuality = {
@@ -42,6 +56,7 @@ export function createNetworkConditions(
 ): NetworkConditions {
   let quality: LinkQuality = { ...perfectLinks, ...initialQuality };
   let groupOf = new Map<string, number>();
+  const impairments = new Set<Impairment>();
 
   const latency = (): number => {
     const { least, most } = quality.latencyMs;
@@ -54,8 +69,21 @@ export function createNetworkConditions(
     areSeparated,
     deliveryDelaysMs(from, to) {
       if (areSeparated(from, to) || isDrawn(quality.loss)) return [];
-      return isDrawn(quality.duplicates) ? [latency(), latency()] : [latency()];
+      let extraMs = 0;
+      for (const { affects, loss = 0, delayMs = 0 } of impairments) {
+        if (!affects(from, to)) continue;
+        if (isDrawn(loss)) return [];
+        extraMs += delayMs * random.fraction();
+      }
+      const delayMs = (): number => latency() + extraMs;
+      return isDrawn(quality.duplicates) ? [delayMs(), delayMs()] : [delayMs()];
     },
+    impair(impairment) {
+      impairments.add(impairment);
+      return () => void impairments.delete(impairment);
+    },
+    isImpaired: (from, to) =>
+      areSeparated(from, to) || [...impairments].some(({ affects }) => affects(from, to)),
     setQuality(changes) {
       quality = { ...quality, ...changes };
     },

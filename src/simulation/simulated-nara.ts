@@ -37,6 +37,8 @@ export interface SimulatedNara<Instance = Nara> {
   skew(byMs: number): void;
 }
 
+export type NaraChange = "starts" | "leaves" | "crashes" | "freezes" | "thaws";
+
 export interface SimulatedNaraDeps<Instance> {
   readonly name: string;
   /** By default, the simulation's seed and the name determine the soul. */
@@ -45,7 +47,7 @@ export interface SimulatedNaraDeps<Instance> {
   readonly meshIp?: string | undefined;
   /** Creates a new instance for each start, without starting it. */
   create(ports: Ports, identity: Identity): Instance;
-  onChange?(change: "starts" | "leaves" | "crashes" | "freezes" | "thaws"): void;
+  onChange?(change: NaraChange): void;
 }
 
 interface Incarnation<Instance> {

@@ -10,7 +10,7 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { formatAttestation } from "../../src/nara/events/checkpoint.ts";
 import { encodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
-import { unknownLife } from "../../src/nara/life/fold.ts";
+import { unknownLife } from "../../src/nara/life/evidence.ts";
 import type { Runtime } from "../../src/nara/runtime/runtime.ts";
 import { listCheckpointsAbout } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
 import {

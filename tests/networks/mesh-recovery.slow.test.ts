@@ -36,7 +36,7 @@ const addEvents = async (nara: AppNara, events: readonly SyncEvent[]): Promise<v
 
 /**
  * Advances the clock, and returns the sync requests that `requester` sends meanwhile, except those
- * that are limited to certain subjects.
+ * that are limited to certain subjects, and the periodic ones for reports.
  */
 async function historyRequestsDuring(
   network: AppNetwork,
@@ -49,7 +49,8 @@ async function historyRequestsDuring(
     .slice(before)
     .filter(({ request }) => request.target === "/events/sync")
     .map(({ request }) => JSON.parse(fromUtf8(request.body)))
-    .filter(({ from, subjects }) => from === requester && subjects === null);
+    .filter(({ from, subjects }) => from === requester && subjects === null)
+    .filter(({ services }) => !services?.includes("observation"));
 }
 
 const isByWitness = ({ emitter }: SyncEvent): boolean => emitter === "witness";
@@ -136,14 +137,17 @@ test("a nara stops requesting history once its neighbours have sent everything",
   const erin = network.join("erin", { meshIp: "100.64.0.9" });
   await network.clock.pass({ minutes: 3 });
   expect([...(erin.view().mesh.lastRecovery?.sources ?? [])].sort()).toEqual(names);
+  await network.clock.pass({ hours: 1 });
   const before = network.mesh.traffic.length;
-  await network.clock.pass({ hours: 2 });
-  const later = network.mesh.traffic.slice(before).map(({ request }) => request);
-  // The only later requests are for start times. Each nara queries at most three peers per subject.
-  const syncRequests = later.filter(({ target }) => target === "/events/sync");
-  for (const { body } of syncRequests) expect(fromUtf8(body)).toMatch(/"subjects":\["\w+"\]/);
-  expect(syncRequests.length).toBeLessThanOrEqual(3 * names.length * (names.length + 1));
-  expect(later.filter(({ target }) => target.startsWith("/peer/query"))).toEqual([]);
+  await network.clock.pass({ hours: 1 });
+  const later = network.mesh.traffic.slice(before);
+  // Each nara only asks for new reports, every two minutes, and there are none.
+  const syncs = later.filter(({ request }) => request.target === "/events/sync");
+  expect(syncs.length).toBeLessThanOrEqual(30 * (names.length + 1));
+  expect(syncs.flatMap(({ response }) => JSON.parse(fromUtf8(response.body)).events ?? [])).toEqual(
+    [],
+  );
+  expect(later.filter(({ request }) => request.target.startsWith("/peer/query"))).toEqual([]);
 });
 
 test("if the relay fails during a recovery, the received events are retained and the rest is fetched later", async () => {

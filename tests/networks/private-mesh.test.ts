@@ -8,7 +8,7 @@ import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { privateAddressOf, publicAddressOf } from "../../src/relay/mesh/addresses.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork, onlineStates } from "../support/network.ts";
-import { createSimulatedRelay } from "../support/simulated-relay.ts";
+import { createNetworkRelay } from "../support/simulated-relay.ts";
 
 function createScene() {
   const crypto = createSimulatedCrypto();
@@ -26,7 +26,7 @@ function createScene() {
 
 function startPrivateVillage() {
   const scene = createScene();
-  const relay = createSimulatedRelay(scene, "default");
+  const relay = createNetworkRelay(scene, "default");
   relay.start();
   return { ...scene, relay };
 }

@@ -6,7 +6,12 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { nsOfMs } from "../../src/nara/base/nanoseconds.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { foldLife, type LivenessEvidence, unknownLife } from "../../src/nara/life/fold.ts";
+import {
+  type LivenessEvidence,
+  maxWitnessedGapMs,
+  unknownLife,
+} from "../../src/nara/life/evidence.ts";
+import { foldLife } from "../../src/nara/life/fold.ts";
 import type { Lives } from "../../src/nara/life/lives.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { changeAt, checkpointAt, restartAt } from "../../src/nara/testing/reports-about-bob.ts";
@@ -56,7 +61,8 @@ function ingest(lives: Lives, { kind, atMs }: LivenessEvidence): void {
 }
 
 /** Creates an observer that has been connected for two minutes when bob first starts. */
-const observer = () => createWatchedLives(startMs - 120_000, { silenceTimeoutMs: timeoutMs });
+const observer = (hasBootstrapPeers = false) =>
+  createWatchedLives(startMs - 120_000, { silenceTimeoutMs: timeoutMs, hasBootstrapPeers });
 
 test("any prefix of the evidence can be folded into the summary, at any time before the remaining evidence", () => {
   const cut = fc.tuple(fc.nat(), fc.double({ min: 0, max: 1, noNaN: true }));
@@ -73,8 +79,11 @@ test("any prefix of the evidence can be folded into the summary, at any time bef
         const cutMs =
           endOf(first) + Math.floor(share * ((rest[0]?.atMs ?? time.nowMs) - endOf(first)));
         const { summary } = foldLife(unknownLife, first, { ...time, nowMs: cutMs });
-        const { changes: _, ...whole } = foldLife(unknownLife, evidence, time);
-        expect(foldLife(summary, rest, time)).toMatchObject(whole);
+        const whole = foldLife(unknownLife, evidence, time);
+        expect(foldLife(summary, rest, time)).toMatchObject({
+          summary: whole.summary,
+          uptimeMs: whole.uptimeMs,
+        });
       },
     ),
     { numRuns: 1000 },
@@ -144,18 +153,76 @@ test("an observer that discards old evidence agrees with the fold of all evidenc
   );
 });
 
-test("after ten minutes, reports can only shorten the grace period of a life", () => {
-  const anyS = fc.integer({ min: startMs / 1000 - 5000, max: startMs / 1000 + 5000 });
-  const anyReport = fc.oneof(
+/** Generates reports about bob that are dated from `fromS` to 5,000 s after his start. */
+function reportsFrom(fromS: number) {
+  const anyS = fc.integer({ min: startMs / 1000 + fromS, max: startMs / 1000 + 5000 });
+  return fc.oneof(
     fc
       .tuple(anyS, fc.constantFrom("ONLINE", "OFFLINE", "MISSING"))
       .map((args) => changeAt(...args)),
     fc.tuple(anyS, fc.nat(99)).map((args) => restartAt(...args)),
     fc.tuple(anyS, fc.nat(9999), fc.nat(99)).map((args) => checkpointAt(...args)),
   );
+}
+
+test("reports never change the restarts or the uptime of a witnessed time", () => {
+  const anyIntervalsMs = fc.array(fc.integer({ min: 1, max: maxWitnessedGapMs }), {
+    maxLength: 80,
+    size: "max",
+  });
+  fc.assert(
+    fc.property(anyIntervalsMs, fc.infiniteStream(reportsFrom(1)), (intervalsMs, reports) => {
+      const { lives, ledger, passUntil } = observer();
+      let atMs = startMs;
+      passUntil(atMs);
+      ingest(lives, { kind: "hey-there", atMs, timeoutMs });
+      for (const intervalMs of intervalsMs) {
+        addEvent(ledger, reports.next().value);
+        atMs += intervalMs;
+        passUntil(atMs);
+        ingest(lives, { kind: "event", atMs, timeoutMs });
+      }
+      const totalUptimeS = Math.floor((atMs - startMs) / 1000);
+      expect(lives.lifeOf("bob")).toMatchObject({ online: "ONLINE", restarts: 0, totalUptimeS });
+    }),
+    { numRuns: 50 },
+  );
+});
+
+test("reports fill the gaps in the same way, whenever and in whatever order they arrive", () => {
+  const anyReports = fc.uniqueArray(reportsFrom(-5000), {
+    selector: ({ tsNs }) => tsNs,
+    maxLength: 8,
+  });
+  fc.assert(
+    fc.property(anyEvidence, anyReports, (evidence, reports) => {
+      const [early, late] = [observer(), observer()];
+      const pending = reports.toReversed();
+      for (const item of evidence) {
+        for (const { lives, passUntil } of [early, late]) {
+          passUntil(item.atMs);
+          ingest(lives, item);
+        }
+        for (const report of pending.splice(0, 1)) addEvent(early.ledger, report);
+      }
+      for (const report of pending) addEvent(early.ledger, report);
+      for (const report of reports) addEvent(late.ledger, report);
+      const [first, second] = [early, late].map(({ lives, passUntil }) => {
+        passUntil(endOf(evidence) + 10_000);
+        const { online, restarts, totalUptimeS } = lives.lifeOf("bob");
+        return { online, restarts, totalUptimeS };
+      });
+      expect(first).toEqual(second);
+    }),
+    { numRuns: 50 },
+  );
+});
+
+test("with bootstrap peers, reports can only shorten the grace period of a life after ten minutes", () => {
+  const anyReport = reportsFrom(-5000);
   fc.assert(
     fc.property(anyEvidence, fc.infiniteStream(anyReport), (evidence, reports) => {
-      const [withReports, withoutReports] = [observer(), observer()];
+      const [withReports, withoutReports] = [observer(true), observer(true)];
       for (const item of evidence) {
         for (const { lives, passUntil } of [withReports, withoutReports]) {
           passUntil(item.atMs);

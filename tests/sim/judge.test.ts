@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { Life } from "../../src/nara/life/lives.ts";
 import type { Neighbour } from "../../src/nara/neighbours/neighbour.ts";
 import { createWorld, type World } from "./world.ts";
 
@@ -76,5 +77,33 @@ test("a wrong key that counts as proven is an accepted forgery, and any other wr
   keyring.isProven = (name) => name === "nara-1";
   await world.judge.findForgeries();
   expect(world.judge.verdict()).toMatchObject({ acceptedForgeries: 1, mistakenKeys: 1 });
-  expect(world.judge.verdict().findings.join()).toContain("another key of nara-1");
+  expect(world.judge.verdict().findings[0]?.text).toContain("another key of nara-1");
 });
+
+test.each([
+  { error: { totalUptimeS: -240 }, rule: "uptime" },
+  { error: { totalUptimeS: 120 }, rule: "uptime" },
+  { error: { startTimeS: 120 }, rule: "start-time" },
+  { error: { restarts: 1 }, rule: "restarts" },
+])(
+  "after the calm, a belief that is off by $error breaks the rule $rule",
+  async ({ error, rule }) => {
+    const world = await twoNaras();
+    const nara = world.naras[0]!;
+    const instance = nara.instance();
+    const { runtime } = instance;
+    const lifeOf = (name: string): Life => {
+      const life = runtime.lives.lifeOf(name);
+      const [field, by] = Object.entries(error)[0] as ["restarts", number];
+      return { ...life, [field]: life[field] + by };
+    };
+    nara.instance = () => ({
+      ...instance,
+      runtime: { ...runtime, lives: { ...runtime.lives, lifeOf } },
+    });
+    await world.judge.checkConvergence();
+    expect(new Set(world.judge.verdict().findings.map((finding) => finding.rule))).toEqual(
+      new Set([rule]),
+    );
+  },
+);

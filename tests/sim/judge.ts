@@ -1,13 +1,16 @@
 /**
- * The judge is the test oracle of the simulation. It compares what naras believe with the ground
- * truth: which naras are running, which can reach each other, how often each has restarted, and
- * which key belongs to which nara.
+ * The judge is the test oracle of every simulation. It compares what naras believe with the truth
+ * (truth.ts), and collects findings. These rules hold at all times:
  *
- * | count | when |
+ * | rule | broken when |
  * |---|---|
- * | false MISSING | an observer marks a nara MISSING that has been reachable for the last minute, or still does so `maxFalseMissingMs` after the nara became reachable |
- * | false restarts | an observer counts more restarts of a nara than there were |
- * | accepted forgeries | a ledger has an event that its author did not sign, a keyring has a wrong key that counts as proven, or a nara believes a newspaper that the attacker Mallory has altered |
+ * | `false-missing` | an observer marks a nara MISSING that has long been reachable |
+ * | `false-restart` | an observer counts more restarts of a nara than there were |
+ * | `forgery` | a ledger has an event that its author did not sign, a keyring has a wrong key that counts as proven, or a nara believes a newspaper that the attacker Mallory has altered |
+ * | `bound` | a ledger exceeds its capacity |
+ * | `error` | a nara logs an error or throws |
+ *
+ * convergence.ts has the rules that hold once the faults have ended.
  */
 
 import type { Crypto } from "../../src/nara/base/ports.ts";
@@ -17,18 +20,42 @@ import type { Life } from "../../src/nara/life/lives.ts";
 import { minCheckpointVotes } from "../../src/nara/trust/checkpoint-proof.ts";
 import type { NetworkConditions } from "../../src/simulation/network-conditions.ts";
 import type { SimulatedNara } from "../../src/simulation/simulated-nara.ts";
-import type { VirtualClock } from "../../src/simulation/virtual-clock.ts";
+import type { Duration, VirtualClock } from "../../src/simulation/virtual-clock.ts";
 import {
   embeddedKeyOf,
   type Proof,
   signatureClaim,
   votesOf,
 } from "../support/reference-verification.ts";
+import { type ConvergenceRule, checkConvergence } from "./convergence.ts";
 import { forgedTrend } from "./mallory.ts";
+import type { Truth } from "./truth.ts";
+
+export type Rule =
+  | "false-missing"
+  | "false-restart"
+  | "forgery"
+  | "bound"
+  | "error"
+  | ConvergenceRule
+  /** Promise 6: data whose saving was acknowledged is on all of the user's devices. */
+  | "user-data"
+  /** Promise 7: our naras do not mislead Go naras. */
+  | "go-naras";
+
+export interface Finding {
+  readonly rule: Rule;
+  /** The virtual time of the finding and a description, for people. */
+  readonly text: string;
+}
 
 export interface Judge {
-  /** Compares the current beliefs of all honest naras with the truth. */
+  /** Checks the current beliefs and bounds of all honest naras. */
   checkBeliefs(): void;
+  /** Lets 30 calm minutes pass, and then checks promise 10. This takes a few more minutes. */
+  checkConvergence(): Promise<void>;
+  /** Records a finding of a check that needs knowledge of a particular network. */
+  report(rule: Rule, text: string): void;
   /** Excludes a nara that lies on purpose from all checks. */
   ignoreBeliefsOf(name: string): void;
   /**
@@ -49,8 +76,8 @@ export interface JudgeVerdict {
   readonly acceptedForgeries: number;
   /** Wrong keys that do not count as proven, because they come from unsigned newspapers. */
   readonly mistakenKeys: number;
-  /** Human-readable descriptions of the first findings. */
-  readonly findings: readonly string[];
+  /** The first findings of each rule, oldest first. */
+  readonly findings: readonly Finding[];
 }
 
 export interface Agreement {
@@ -62,9 +89,6 @@ export interface Agreement {
   readonly share: number;
   /** Like `share`, but including the naras without a mesh address. */
   readonly shareOfAll: number;
-  readonly pairs: number;
-  /** Human-readable descriptions of the first disagreements. */
-  readonly findings: readonly string[];
 }
 
 /**
@@ -89,13 +113,16 @@ const graceMs = 60_000;
 const maxFalseMissingMs = 600_000;
 /** A nara's opinions are compared only after it has been connected for this long. */
 const settledMs = 600_000;
-const maxFindings = 20;
+const maxFindingsPerRule = 5;
 
 export interface JudgeDeps {
   naras(): readonly SimulatedNara[];
-  readonly network: Pick<NetworkConditions, "areSeparated">;
+  readonly truth: Truth;
+  readonly network: Pick<NetworkConditions, "isImpaired">;
   readonly clock: VirtualClock;
   readonly crypto: Pick<Crypto, "verify">;
+  /** Advances the time, and calls `checkBeliefs` at regular intervals. */
+  pass(span: Duration): Promise<void>;
 }
 
 /** What an observer believed about a subject at the judge's last check. */
@@ -111,18 +138,19 @@ interface Belief {
   restarts: number;
 }
 
-export function createJudge({ naras, network, clock, crypto }: JudgeDeps): Judge {
+export function createJudge({ naras, truth, network, clock, crypto, pass }: JudgeDeps): Judge {
   const beliefs = new Map<string, Map<string, Belief>>();
   const distrusted = new Set<string>();
   const exemptAuthors = new Set<string>();
-  const findings: string[] = [];
+  const findings: Finding[] = [];
   let falseMissing = 0;
   let falseRestarts = 0;
   let acceptedForgeries = 0;
   let mistakenKeys = 0;
 
-  const addFinding = (text: string): void => {
-    if (findings.length < maxFindings) findings.push(`${timeOf(clock.monotonicMs())} ${text}`);
+  const report: Judge["report"] = (rule, text) => {
+    if (findings.filter((finding) => finding.rule === rule).length >= maxFindingsPerRule) return;
+    findings.push({ rule, text: `at ${Math.round(clock.monotonicMs() / 1000)} s, ${text}` });
   };
 
   /**
@@ -148,7 +176,7 @@ export function createJudge({ naras, network, clock, crypto }: JudgeDeps): Judge
     const [observerSinceMs, subjectSinceMs] = [observer.presentSinceMs, subject.presentSinceMs];
     if (!subject.isUp || observerSinceMs === undefined || subjectSinceMs === undefined)
       return undefined;
-    return network.areSeparated(observer.name, subject.name)
+    return network.isImpaired(subject.name, observer.name)
       ? undefined
       : Math.max(observerSinceMs, subjectSinceMs);
   };
@@ -170,7 +198,8 @@ export function createJudge({ naras, network, clock, crypto }: JudgeDeps): Judge
     const isFalse = isMissing && withinReachMs > (belief.isMissing ? maxFalseMissingMs : graceMs);
     if (isFalse && !belief.isCounted) {
       falseMissing += 1;
-      addFinding(
+      report(
+        "false-missing",
         `${observer.name} believes ${subject.name} MISSING, but could reach it for ${Math.round(withinReachMs / 1000)} s`,
       );
     }
@@ -179,11 +208,21 @@ export function createJudge({ naras, network, clock, crypto }: JudgeDeps): Judge
     const actualRestarts = subject.starts - 1;
     if (observed.restarts > Math.max(actualRestarts, belief.restarts)) {
       falseRestarts += observed.restarts - Math.max(actualRestarts, belief.restarts);
-      addFinding(
+      report(
+        "false-restart",
         `${observer.name} counts ${observed.restarts} restarts of ${subject.name}, there were ${actualRestarts}`,
       );
     }
     belief.restarts = Math.max(observed.restarts, belief.restarts);
+  };
+
+  /** A ledger that has shrunk is trimmed in steps, so it may exceed its capacity until the next check. */
+  const overfull = new Set<SimulatedNara>();
+  const checkLedgerBound = (nara: SimulatedNara): void => {
+    const { ledger } = nara.instance().runtime;
+    if (ledger.count() <= ledger.capacity) overfull.delete(nara);
+    else if (!overfull.has(nara)) overfull.add(nara);
+    else report("bound", `${nara.name} stores ${ledger.count()} of ${ledger.capacity} events`);
   };
 
   const honest = (): readonly SimulatedNara[] =>
@@ -193,7 +232,7 @@ export function createJudge({ naras, network, clock, crypto }: JudgeDeps): Judge
 
   const countForgery = (observer: SimulatedNara, what: string): void => {
     acceptedForgeries += 1;
-    addFinding(`${observer.name} believes ${what}`);
+    report("forgery", `${observer.name} believes ${what}`);
   };
 
   /**
@@ -241,6 +280,7 @@ export function createJudge({ naras, network, clock, crypto }: JudgeDeps): Judge
       for (const nara of honestAndUp()) {
         const observer = all.get(nara.name) ?? actualStateOf(nara);
         const beliefsByName = beliefsOf(nara);
+        checkLedgerBound(nara);
         for (const { name, life } of nara.instance().neighbours()) {
           const subject = all.get(name);
           if (subject === undefined) continue;
@@ -248,6 +288,8 @@ export function createJudge({ naras, network, clock, crypto }: JudgeDeps): Judge
         }
       }
     },
+    checkConvergence: () => checkConvergence({ naras: honest(), truth, pass, report }),
+    report,
     ignoreBeliefsOf: (name) => void distrusted.add(name),
     ignoreEventsOf(names) {
       for (const name of names) exemptAuthors.add(name);
@@ -263,12 +305,10 @@ export function createJudge({ naras, network, clock, crypto }: JudgeDeps): Judge
       );
       const all = { pairs: 0, agreed: 0 };
       const withMesh = { pairs: 0, agreed: 0 };
-      const disagreements: string[] = [];
       for (const subject of honestAndUp()) {
         const opinions = observers
           .filter(({ name }) => name !== subject.name)
           .map((nara) => ({
-            name: nara.name,
             hasMeshAddress: nara.meshIp !== undefined,
             ...nara.instance().runtime.lives.lifeOf(subject.name),
           }))
@@ -281,15 +321,10 @@ export function createJudge({ naras, network, clock, crypto }: JudgeDeps): Judge
               count.pairs += 1;
               if (isAgreed) count.agreed += 1;
             }
-            if (haveBothMesh && !isAgreed && disagreements.length < maxFindings)
-              disagreements.push(
-                `about ${subject.name}: ${a.name} counts ${a.restarts} restarts since ${a.startTimeS}, ${b.name} ${b.restarts} since ${b.startTimeS}`,
-              );
           }
         }
       }
-      const { pairs } = withMesh;
-      return { share: shareOf(withMesh), shareOfAll: shareOf(all), pairs, findings: disagreements };
+      return { share: shareOf(withMesh), shareOfAll: shareOf(all) };
     },
     verdict: () => ({
       falseMissing,
@@ -344,9 +379,4 @@ function proofUnderTrueKeys(event: SyncEvent, known: ReadonlyMap<string, Simulat
   const isTheirs = embedded === undefined || encodeBase64(embedded) === key;
   const claim = isTheirs ? signatureClaim(event, decodeBase64(key)) : undefined;
   return { claims: claim === undefined ? [] : [claim], needed: 1 };
-}
-
-function timeOf(ms: number): string {
-  const minutes = Math.floor(ms / 60_000);
-  return `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, "0")}`;
 }

@@ -1,6 +1,6 @@
 /**
- * The entry point of `npm run sim`, which runs scenarios. Exits with 0 if they pass, 1 if one
- * fails, and 2 for invalid options.
+ * The entry point of `npm run sim`, which runs random faults, replays and scenarios. Exits with 0 if
+ * they pass, 1 if one fails, and 2 for invalid options.
  */
 import { helpText, parseOptions, sizeOf } from "./options.ts";
 import { jsonReport, textReport } from "./report.ts";
@@ -13,26 +13,30 @@ if (parsed.type === "help") console.log(helpText(scenarios));
 else if (parsed.type === "error") {
   console.error(parsed.reason);
   process.exitCode = 2;
-} else if (parsed.type === "replay") {
+} else if (parsed.type === "fuzz") {
   // Imported lazily, because these modules need the app, and the scenarios must run without it.
+  const { fuzz } = await import("./fuzz/fuzz.ts");
+  process.exitCode = (await fuzz(parsed)) ? 0 : 1;
+} else if (parsed.type === "replay" && /^\s*{|\.json$/.test(parsed.source)) {
+  const { replaySchedule } = await import("./fuzz/fuzz.ts");
+  process.exitCode = await replaySchedule(parsed.source);
+} else if (parsed.type === "replay") {
   const { computeBuildId } = await import("../../scripts/loading-plugins.ts");
   const { replay } = await import("../lab/replay.ts");
-  process.exitCode = await replay(parsed.link, computeBuildId());
+  process.exitCode = await replay(parsed.source, computeBuildId());
 } else {
-  const { seed, realKeys, twice, small } = parsed;
+  const { seed, realKeys, twice } = parsed;
   const results: ScenarioResult[] = [];
   // A large network takes many minutes to simulate, so report progress after each virtual hour.
   const onHour = (name: string) => (hours: number, cpuS: number) =>
     console.error(`${name}: virtual hour ${hours} is over after ${cpuS.toFixed(0)} s of CPU time`);
   for (const scenario of parsed.scenarios) {
     const size = sizeOf(scenario, parsed);
-    const minAgreementOfAll = small ? (scenario.testAgreementOfAll ?? 1) : 0;
     const options = {
       seed,
       size,
       realKeys,
       maxEvents: parsed.maxEvents,
-      minAgreementOfAll,
       onHour: onHour(scenario.name),
     };
     const firstRun = await runScenario(scenario, options);

@@ -1,5 +1,9 @@
 /** The command-line options of `npm run sim`. */
+import { parseArgs } from "node:util";
+import { errorMessage } from "../../src/nara/base/result.ts";
 import { minMemoryEvents } from "../../src/nara/identity/host.ts";
+import type { FuzzOptions } from "./fuzz/fuzz.ts";
+import { networkKinds } from "./fuzz/schedule.ts";
 import type { Scenario, ScenarioSize } from "./scenario.ts";
 
 export interface SimulationOptions {
@@ -18,35 +22,78 @@ export interface SimulationOptions {
 
 export type ParsedOptions =
   | SimulationOptions
+  | ({ readonly type: "fuzz" } & FuzzOptions)
   | { readonly type: "help" }
-  | { readonly type: "replay"; readonly link: string }
+  /** `source` is a link from the lab, a schedule as JSON, or the path of a schedule. */
+  | { readonly type: "replay"; readonly source: string }
   /** `reason` is a message for the user that names the invalid option. */
   | { readonly type: "error"; readonly reason: string };
 
 const maxNaras = 5000;
 const maxHours = 24 * 31;
+const maxFuzzSeed = 2 ** 31 - 1;
+const defaultFuzzMinutes = 5;
 
 export const helpText = (scenarios: readonly Scenario[]): string => `npm run sim -- [options]
 
+Random faults:
+  --fuzz            runs generated schedules of faults, and shrinks the first that fails
+  --network KIND    ${networkKinds.join(", ")}, or several with commas (default: all in turn)
+  --runs N          stops after this many runs
+  --minutes M       stops after this much real time (default without --runs: ${defaultFuzzMinutes})
+  --seed N          the seed of the first run; later runs count up from it (default: random)
+  --keep-going      lists all failing seeds, instead of shrinking the first
+
+Replays:
+  --replay SOURCE   a schedule as JSON, a .json file with one, or a link from the lab. Exits with 0
+                    if the schedule passes or the link is reproduced, 1 if not, 2 if it is
+                    invalid, and 3 if the lab's run throws
+
+Scenarios:
   --scenario NAME   one of those below, several with commas, or all (default: churn)
   --naras N         number of naras, 2–${maxNaras}
-  --hours H         virtual hours, at most ${maxHours}
+  --hours H         virtual hours, at most ${maxHours}; 30 calm minutes follow
   --events N        the capacity of each ledger, to see what full ones evict
   --small           the small size of the test run
   --seed SEED       a number or any text; the same seed gives the same run (default: random)
   --keys KIND       simulated or real (Ed25519) signatures
   --twice           runs each scenario twice and compares the traces
   --summary KIND    text, or json: adds one last line of JSON
-  --replay LINK     replays a link from the lab instead of a scenario; exits with 0 if it is
-                    reproduced, 1 if it diverges, 2 if it is invalid, and 3 if the run throws
-  --help
 
 ${scenarios
   .map(
     ({ name, about, size }) =>
-      `  ${name.padEnd(16)}  ${about} (${size.naras} naras, ${size.hours} h)`,
+      `  ${name.padEnd(17)} ${about} (${size.naras} naras, ${size.hours} h)`,
   )
   .join("\n")}`;
+
+const [flag, value] = [{ type: "boolean" }, { type: "string" }] as const;
+const optionsByMode = {
+  fuzz: {
+    fuzz: flag,
+    network: value,
+    runs: value,
+    minutes: value,
+    seed: value,
+    "keep-going": flag,
+  },
+  replay: { replay: value },
+  scenario: {
+    scenario: value,
+    naras: value,
+    hours: value,
+    events: value,
+    small: flag,
+    seed: value,
+    keys: value,
+    twice: flag,
+    summary: value,
+  },
+};
+const { fuzz, replay, scenario } = optionsByMode;
+const readArguments = (args: readonly string[]) =>
+  parseArgs({ args: [...args], options: { ...fuzz, ...replay, ...scenario, help: flag } }).values;
+type Values = ReturnType<typeof readArguments>;
 
 /**
  * Parses the command line.
@@ -58,90 +105,69 @@ export function parseOptions(
   allScenarios: readonly Scenario[],
   randomSeed: string,
 ): ParsedOptions {
-  const values = new Map<string, string>();
-  const flags = new Set<string>();
-  const remaining = [...args];
-  for (let word = remaining.shift(); word !== undefined; word = remaining.shift()) {
-    const [, option = "", , inline] = /^(--[a-z]+)(=(.*))?$/s.exec(word) ?? [];
-    if (isFlag(option)) {
-      if (inline !== undefined) return usageError(`${option} takes no value`);
-      flags.add(option);
-    } else if (takesValue(option)) {
-      const value = inline ?? remaining.shift();
-      if (value === undefined || (inline === undefined && value.startsWith("--"))) {
-        return usageError(`${option} needs a value`);
-      }
-      if (values.has(option)) return usageError(`${option} is given twice`);
-      values.set(option, value);
-    } else return usageError(`there is no option ${JSON.stringify(word)}; see --help`);
+  try {
+    const values = readArguments(args);
+    if (values.help) return { type: "help" };
+    const mode = values.fuzz ? "fuzz" : values.replay === undefined ? "scenario" : "replay";
+    const misplaced = Object.keys(values).find((name) => !(name in optionsByMode[mode]));
+    if (misplaced !== undefined) {
+      const problem = mode === "scenario" ? "needs --fuzz" : `cannot be combined with --${mode}`;
+      throw new Error(`--${misplaced} ${problem}`);
+    }
+    if (values.replay !== undefined) return { type: "replay", source: values.replay };
+    const seeded = { seed: randomSeed, ...values };
+    return mode === "fuzz" ? parseFuzzOptions(seeded) : parseScenarioOptions(seeded, allScenarios);
+  } catch (error) {
+    return { type: "error", reason: errorMessage(error) };
   }
-  if (flags.has("--help")) return { type: "help" };
-  const link = values.get("--replay");
-  if (link !== undefined) {
-    return values.size + flags.size === 1
-      ? { type: "replay", link }
-      : usageError("--replay cannot be combined with other options");
-  }
+}
 
-  const chosen = (values.get("--scenario") ?? "churn").split(",");
-  const allNames = allScenarios.map(({ name }) => name);
-  const unknown = chosen.find((name) => name !== "all" && !allNames.includes(name));
-  if (unknown !== undefined) {
-    const names = allNames.join(", ");
-    return usageError(`--scenario must be one of ${names}, all, not ${JSON.stringify(unknown)}`);
-  }
+function parseFuzzOptions(values: Values & { readonly seed: string }): ParsedOptions {
+  const runs = parseNumber("runs", values.runs, "a whole number", 1, 1_000_000);
+  const minutes = parseNumber("minutes", values.minutes, "a number", 0.01, 7 * 1440);
+  return {
+    type: "fuzz",
+    networks:
+      values.network?.split(",").map((kind) => parseChoice("network", kind, networkKinds)) ??
+      networkKinds,
+    seed: parseNumber("seed", values.seed, "a whole number", 0, maxFuzzSeed) ?? 0,
+    maxRuns: runs ?? Infinity,
+    maxMs: 60_000 * (minutes ?? (runs === undefined ? defaultFuzzMinutes : Infinity)),
+    keepsGoing: values["keep-going"] === true,
+  };
+}
+
+function parseScenarioOptions(
+  values: Values & { readonly seed: string },
+  allScenarios: readonly Scenario[],
+): ParsedOptions {
+  const names = [...allScenarios.map(({ name }) => name), "all"];
+  const chosen = (values.scenario ?? "churn")
+    .split(",")
+    .map((name) => parseChoice("scenario", name, names));
   const scenarios = allScenarios.filter(
     ({ name }) => chosen.includes("all") || chosen.includes(name),
   );
-  const naras = values.get("--naras");
-  if (naras !== undefined && !isWithin(naras, /^\d+$/, 2, maxNaras)) {
-    return usageError(
-      `--naras must be a whole number from 2 to ${maxNaras}, not ${JSON.stringify(naras)}`,
-    );
+  const naras = parseNumber("naras", values.naras, "a whole number", 2, maxNaras);
+  const hours = parseNumber("hours", values.hours, "a number", 0.01, maxHours);
+  for (const { name, minNaras = 2, minHours = 0 } of scenarios) {
+    if (naras !== undefined && naras < minNaras)
+      throw new Error(`--naras must be at least ${minNaras} for the scenario ${name}`);
+    if (hours !== undefined && hours < minHours)
+      throw new Error(`--hours must be at least ${minHours} for the scenario ${name}`);
   }
-  for (const { name, minNaras = 2 } of scenarios) {
-    if (naras !== undefined && Number(naras) < minNaras) {
-      return usageError(`--naras must be at least ${minNaras} for the scenario ${name}`);
-    }
-  }
-  const hours = values.get("--hours");
-  if (hours !== undefined && !isWithin(hours, /^\d+(\.\d+)?$/, 0.01, maxHours)) {
-    return usageError(
-      `--hours must be a number from 0.01 to ${maxHours}, not ${JSON.stringify(hours)}`,
-    );
-  }
-  for (const { name, minHours = 0 } of scenarios) {
-    if (hours !== undefined && Number(hours) < minHours) {
-      return usageError(`--hours must be at least ${minHours} for the scenario ${name}`);
-    }
-  }
-  const events = values.get("--events");
-  if (events !== undefined && !isWithin(events, /^\d+$/, minMemoryEvents, Infinity)) {
-    return usageError(
-      `--events must be a whole number of at least ${minMemoryEvents}, not ${JSON.stringify(events)}`,
-    );
-  }
-  const keys = values.get("--keys") ?? "simulated";
-  if (keys !== "simulated" && keys !== "real") {
-    return usageError(`--keys must be simulated or real, not ${JSON.stringify(keys)}`);
-  }
-  const summary = values.get("--summary") ?? "text";
-  if (summary !== "text" && summary !== "json") {
-    return usageError(`--summary must be text or json, not ${JSON.stringify(summary)}`);
-  }
-  const seed = values.get("--seed") ?? randomSeed;
-  if (seed === "") return usageError("--seed must not be empty");
+  if (values.seed === "") throw new Error("--seed must not be empty");
   return {
     type: "run",
     scenarios,
-    seed,
-    naras: naras === undefined ? undefined : Number(naras),
-    hours: hours === undefined ? undefined : Number(hours),
-    maxEvents: events === undefined ? undefined : Number(events),
-    small: flags.has("--small"),
-    realKeys: keys === "real",
-    twice: flags.has("--twice"),
-    summary,
+    seed: values.seed,
+    naras,
+    hours,
+    maxEvents: parseNumber("events", values.events, "a whole number", minMemoryEvents, 10_000_000),
+    small: values.small === true,
+    realKeys: parseChoice("keys", values.keys ?? "simulated", ["simulated", "real"]) === "real",
+    twice: values.twice === true,
+    summary: parseChoice("summary", values.summary ?? "text", ["text", "json"]),
   };
 }
 
@@ -153,18 +179,29 @@ export function sizeOf(
   return { naras: naras ?? defaults.naras, hours: hours ?? defaults.hours };
 }
 
-const isFlag = (option: string): boolean => ["--help", "--small", "--twice"].includes(option);
-const takesValue = (option: string): boolean =>
-  [
-    "--scenario",
-    "--naras",
-    "--hours",
-    "--events",
-    "--seed",
-    "--keys",
-    "--summary",
-    "--replay",
-  ].includes(option);
-const usageError = (reason: string): ParsedOptions => ({ type: "error", reason });
-const isWithin = (text: string, pattern: RegExp, min: number, max: number): boolean =>
-  pattern.test(text) && Number(text) >= min && Number(text) <= max;
+const numberPatterns = { "a whole number": /^\d+$/, "a number": /^\d+(\.\d+)?$/ };
+
+/** @throws if the text is not such a number */
+function parseNumber(
+  option: string,
+  text: string | undefined,
+  kind: keyof typeof numberPatterns,
+  min: number,
+  max: number,
+): number | undefined {
+  if (text === undefined) return undefined;
+  if (numberPatterns[kind].test(text) && Number(text) >= min && Number(text) <= max)
+    return Number(text);
+  throw new Error(`--${option} must be ${kind} from ${min} to ${max}, not ${JSON.stringify(text)}`);
+}
+
+/** @throws if the text is none of the choices */
+function parseChoice<const Choice extends string>(
+  option: string,
+  text: string,
+  choices: readonly Choice[],
+): Choice {
+  const choice = choices.find((candidate) => candidate === text);
+  if (choice !== undefined) return choice;
+  throw new Error(`--${option} must be one of ${choices.join(", ")}, not ${JSON.stringify(text)}`);
+}

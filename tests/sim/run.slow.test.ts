@@ -2,7 +2,6 @@ import { expect, test } from "vitest";
 import { runScenario } from "./run.ts";
 import { scenarios } from "./scenarios/all.ts";
 import { defaultInstall } from "./scenarios/default-install.ts";
-import { partition } from "./scenarios/partition.ts";
 
 test("a run is deterministic for a seed, and differs between seeds", async () => {
   const churn = scenarios.find(({ name }) => name === "churn")!;
@@ -19,19 +18,8 @@ test("a run is also deterministic with real Ed25519", async () => {
   expect((await runOnce()).traceHash).toBe((await runOnce()).traceHash);
 });
 
-test("a run fails when fewer naras agree than required", async () => {
-  const turnover = scenarios.find(({ name }) => name === "turnover")!;
-  const options = { seed: 7, size: turnover.testSize, minAgreementOfAll: 1.1 };
-  const { failures } = await runScenario(turnover, options);
-  expect(failures).toEqual(["only 1 of all pairs agree, expected 1.1"]);
+// `npm run test:slow` also runs all other scenarios.
+test("a new server passes its scenario", async () => {
+  const options = { seed: "7", size: defaultInstall.testSize };
+  expect((await runScenario(defaultInstall, options)).failures).toEqual([]);
 });
-
-// These two scenarios catch most regressions. `npm run test:slow` runs all of them.
-test.each([defaultInstall, partition])(
-  "a small network passes the scenario $name",
-  async (scenario) => {
-    const minAgreementOfAll = scenario.testAgreementOfAll ?? 1;
-    const options = { seed: "7", size: scenario.testSize, minAgreementOfAll };
-    expect((await runScenario(scenario, options)).failures).toEqual([]);
-  },
-);

@@ -44,8 +44,6 @@ export interface RunOptions {
   readonly realKeys?: boolean;
   /** See `WorldSettings`. */
   readonly maxEvents?: number | undefined;
-  /** The run fails if `opinionAgreementOfAll` is below this value. */
-  readonly minAgreementOfAll?: number;
   /** Called after each virtual hour, with the CPU seconds used so far. */
   onHour?(hours: number, cpuS: number): void;
 }
@@ -79,19 +77,13 @@ export async function runScenario(
   await scenario.run(world, size, (condition, description) => {
     if (!condition) failures.push(`expected: ${description}`);
   });
+  await world.judge.checkConvergence();
   await world.judge.findForgeries();
   const totalCpuS = cpuS();
   const usedAfter = usedHeapBytes();
   const agreement = world.judge.agreement();
   const { findings, ...verdict } = world.judge.verdict();
-  failures.push(...findings);
-  if (agreement.pairs === 0) failures.push("no nara has an opinion of another one");
-  failures.push(...agreement.findings.map((finding) => `disagreement: ${finding}`));
-  const { minAgreementOfAll = 0 } = options;
-  if (agreement.shareOfAll < minAgreementOfAll) {
-    failures.push(`only ${agreement.shareOfAll} of all pairs agree, expected ${minAgreementOfAll}`);
-  }
-  failures.push(...world.errors.map((error) => `logged: ${error}`));
+  failures.push(...findings.map(({ text }) => text));
   const { traffic } = world;
   const said = traffic.sentPerMinute();
   return {

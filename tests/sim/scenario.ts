@@ -1,6 +1,6 @@
 /**
- * Defines scenarios. A scenario scripts what happens in a simulated network, and asserts what must
- * hold in it.
+ * Defines scenarios. A scenario scripts what random faults (fuzz/) do not cover, such as an attack
+ * or a whole day, and asserts what is particular to it. Afterwards, the judge checks convergence.
  */
 import type { World, WorldSettings } from "./world.ts";
 
@@ -22,8 +22,6 @@ export interface ScenarioSpec {
   readonly size: ScenarioSize;
   /** The size for the test suite, where a scenario may take only seconds. */
   readonly testSize: ScenarioSize;
-  /** The minimum `opinionAgreementOfAll` (see run.ts) that the test run accepts. Default: 1. */
-  readonly testAgreementOfAll?: number;
   /** The smallest size at which the scenario is meaningful. */
   readonly minNaras?: number;
   readonly minHours?: number;

@@ -6,9 +6,11 @@
 import type { BootstrapPeer, Crypto, Plaza } from "../../src/nara/base/ports.ts";
 import { type MemoryMode, memoryProfile } from "../../src/nara/identity/host.ts";
 import { residentEndpoints } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
-import { createNara } from "../../src/nara/nara.ts";
+import { createNara, type Nara, type NaraDeps } from "../../src/nara/nara.ts";
 import type { CheckpointSchedule } from "../../src/nara/runtime/settings.ts";
 import { labelOfName, privateAddressOf } from "../../src/relay/mesh/addresses.ts";
+import type { MeshTraffic } from "../../src/simulation/in-memory-mesh.ts";
+import type { PlazaTraffic } from "../../src/simulation/in-memory-plaza.ts";
 import type { LinkQuality } from "../../src/simulation/network-conditions.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createSimulatedNara, type SimulatedNara } from "../../src/simulation/simulated-nara.ts";
@@ -18,6 +20,7 @@ import { createJudge, type Judge } from "./judge.ts";
 import { createMallory } from "./mallory.ts";
 import { createTrace, type Trace } from "./trace.ts";
 import { createTrafficCounter, type TrafficCounter } from "./traffic-counter.ts";
+import { createTruth, type Truth } from "./truth.ts";
 
 export interface WorldSettings {
   readonly seed: number | string;
@@ -28,6 +31,10 @@ export interface WorldSettings {
   readonly mallory?: boolean;
   /** The capacity of every ledger. By default, each nara's memory mode determines it. */
   readonly maxEvents?: number | undefined;
+  /** Called for each mesh request whose response has arrived. */
+  onExchanged?(exchange: MeshTraffic): void;
+  /** Called for each message on the plaza. */
+  onPublished?(sent: PlazaTraffic): void;
   /**
    * Called after each check of the judge (the test oracle), with the time since the simulation
    * began.
@@ -37,11 +44,10 @@ export interface WorldSettings {
 
 export interface World extends Simulation {
   readonly judge: Judge;
+  readonly truth: Truth;
   readonly traffic: TrafficCounter;
   readonly trace: Trace;
   readonly naras: readonly SimulatedNara[];
-  /** All errors that naras logged. */
-  readonly errors: readonly string[];
   naraNamed(name: string): SimulatedNara;
   /**
    * Adds naras without starting them. Unless the options say otherwise, one in five has no mesh
@@ -61,6 +67,8 @@ export interface World extends Simulation {
   resetCounts(): void;
 }
 
+export type CreateInstance = (deps: Omit<NaraDeps, "texts">) => Nara;
+
 export interface SimulatedNaraOptions {
   readonly hasMeshAddress?: boolean;
   /** Whether that address is private, so that others must look it up at the relay. */
@@ -74,6 +82,10 @@ export interface SimulatedNaraOptions {
   readonly checkpointSchedule?: CheckpointSchedule;
   /** Wraps the nara's plaza, so that a test can hold back or change what it publishes. */
   readonly throughPlaza?: (plaza: Plaza) => Plaza;
+  /** Creates the instance for each start. Default: a nara that runs only the protocol. */
+  readonly create?: CreateInstance;
+  /** Whether the nara restores its beliefs when it starts, as a server's residents do. */
+  readonly isPersisted?: boolean;
 }
 
 /**
@@ -96,16 +108,20 @@ export function createWorld(settings: WorldSettings): World {
     onPublished(sent) {
       note(`${sent.from} says ${sent.topic}`, sent.payload);
       traffic.countPublished(sent);
+      truth.recordPublished(sent);
+      settings.onPublished?.(sent);
       if (sent.from !== "mallory") mallory?.overhear(sent);
     },
     onDelivered(to, sent) {
       note(`${to} hears ${sent.topic} of ${sent.from}`);
       traffic.countDelivered(sent);
+      truth.recordDelivered(to, sent);
     },
     onExchanged(exchange) {
       const { from, baseUrl, request, response } = exchange;
       note(`${from} asks ${baseUrl}${request.target}: ${response.status}`, response.body);
       traffic.countRequest(exchange);
+      settings.onExchanged?.(exchange);
       if (response.status === 200 && request.target.startsWith("/acquaintances"))
         bootstrapped.add(from);
     },
@@ -115,7 +131,7 @@ export function createWorld(settings: WorldSettings): World {
   const byName = new Map<string, SimulatedNara>();
   /** The mesh addresses to which a bootstrap peer has responded. */
   const bootstrapped = new Set<string | undefined>();
-  const errors: string[] = [];
+  const truth = createTruth(simulation);
   const traffic = createTrafficCounter();
   const nowMs = (): number => clock.monotonicMs();
   const note = (what: string, payload?: Uint8Array): void => trace.note(nowMs(), what, payload);
@@ -129,10 +145,17 @@ export function createWorld(settings: WorldSettings): World {
   const publishAs = (from: string, topic: string, payload: Uint8Array): void => {
     plaza.inject(topic, payload, { from });
   };
-  const judge = createJudge({ naras: () => [...byName.values()], network, clock, crypto });
+  const judge = createJudge({
+    naras: () => [...byName.values()],
+    truth,
+    network,
+    clock,
+    crypto,
+    pass: (span) => pass(span),
+  });
 
   const addNara = (name: string, options: SimulatedNaraOptions = {}): SimulatedNara => {
-    const { hasMeshAddress = true, bootstrapPeers = [] } = options;
+    const { hasMeshAddress = true, bootstrapPeers = [], create = createNara } = options;
     const address = options.isPrivate
       ? privateAddressOf(labelOfName(name))
       : `100.64.${byName.size >> 8}.${byName.size & 255}`;
@@ -143,10 +166,11 @@ export function createWorld(settings: WorldSettings): World {
       meshIp,
       onChange(change) {
         note(`${name} ${change}`);
+        truth.recordChange(name, change);
         if (change === "starts") bootstrapped.delete(meshIp);
       },
       create: (ports, identity) =>
-        createNara({
+        create({
           identity,
           memory: { ...memory, maxEvents: settings.maxEvents ?? memory.maxEvents },
           checkpointSchedule: options.checkpointSchedule ?? "daily",
@@ -157,7 +181,7 @@ export function createWorld(settings: WorldSettings): World {
             plaza: options.throughPlaza?.(ports.plaza) ?? ports.plaza,
             mesh: { ...ports.mesh, bootstrapPeers: () => bootstrapPeers },
             log({ level, service, text }) {
-              if (level === "error") errors.push(`${name}, ${service}: ${text}`);
+              if (level === "error") judge.report("error", `${name} logged: ${service}: ${text}`);
             },
           },
         }),
@@ -165,6 +189,7 @@ export function createWorld(settings: WorldSettings): World {
     if (options.isPrivate && meshIp !== undefined)
       simulation.mesh.list({ name, meshIp, publicKey: nara.publicKey });
     byName.set(name, nara);
+    truth.add(nara, options);
     return nara;
   };
 
@@ -186,9 +211,9 @@ export function createWorld(settings: WorldSettings): World {
   return {
     ...simulation,
     judge,
+    truth,
     traffic,
     trace,
-    errors,
     pass,
     publishAs,
     addNara,

@@ -15,7 +15,7 @@ import { tables } from "../../src/server/store/tables.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { withFaults } from "./faulty-store.ts";
 import { createNetwork, seedOf } from "./network.ts";
-import { createSimulatedRelay, type RelaySetup } from "./simulated-relay.ts";
+import { createNetworkRelay, type RelaySetup } from "./simulated-relay.ts";
 
 export const fourNames = ["alice", "bob", "carol", "dave"];
 
@@ -45,7 +45,7 @@ export function createServer(options: ServerOptions = {}) {
       return { name, publicKey: encodeBase64(publicKey) };
     });
   const logged: string[] = [];
-  const relay = createSimulatedRelay(network, options.setup ?? "default");
+  const relay = createNetworkRelay(network, options.setup ?? "default");
   const addressOf = (name: string): string => privateAddressOf(labelOfName(name));
   const addresses = new Set(names.map(addressOf));
   let residentState: ResidentState | undefined;

@@ -4,8 +4,9 @@
  */
 import assert from "node:assert";
 import { createListeners } from "../../src/nara/base/listeners.ts";
-import type { MeshHandler, MeshTransport } from "../../src/nara/base/ports.ts";
+import type { BootstrapPeer, MeshHandler, MeshTransport } from "../../src/nara/base/ports.ts";
 import { err } from "../../src/nara/base/result.ts";
+import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { emptyResponse } from "../../src/nara/mesh/wire/http.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
 import type { Nara } from "../../src/nara/nara.ts";
@@ -28,7 +29,8 @@ import {
 } from "../../src/relay/mesh/outside-mesh.ts";
 import { deriveRelayOptions, parseRelayOptions } from "../../src/relay/options/options.ts";
 import { firstVillage } from "../../src/relay/tunnel/handshake.ts";
-import type { JoinOptions, Network } from "./network.ts";
+import type { Simulation } from "../../src/simulation/simulation.ts";
+import { type JoinOptions, type Network, seedOf } from "./network.ts";
 
 /** Whether the relay runs with its default options, or with `--tailnet`. */
 export type RelaySetup = "default" | "tailnet";
@@ -49,7 +51,7 @@ function endpointOf(setup: RelaySetup): RelayEndpoint | undefined {
 }
 
 /** Creates a relay that is stopped. */
-export function createSimulatedRelay(network: Network, setup: RelaySetup) {
+export function createSimulatedRelay(network: Pick<Simulation, "createPorts">, setup: RelaySetup) {
   const endpoint = endpointOf(setup);
   const ports = network.createPorts("relay", tailnetHost);
   const blocked = new Set<MeshDirection>();
@@ -90,55 +92,29 @@ export function createSimulatedRelay(network: Network, setup: RelaySetup) {
     return { clock, announced, outside };
   }
 
-  const serveOutside = (label: string, tunnel: MeshTransport, handler: MeshHandler) =>
+  const serveOutside = (name: string, tunnel: MeshTransport, handler: MeshHandler) =>
     endpoint &&
-    network.mesh.join(publicAddressOf(label, endpoint)).serve(async (request) => {
-      // A firewall drops the packets, so the caller times out.
-      if (blocked.has("inbound")) return new Promise(() => {});
-      if (tunnel.unreachableReason() !== undefined) return emptyResponse(502);
-      current().outside.recordTraffic("inbound");
-      return handler(request);
-    });
+    network
+      .createPorts(name, publicAddressOf(labelOfName(name), endpoint))
+      .mesh.serve(async (request) => {
+        // A firewall drops the packets, so the caller times out.
+        if (blocked.has("inbound")) return new Promise(() => {});
+        if (tunnel.unreachableReason() !== undefined) return emptyResponse(502);
+        current().outside.recordTraffic("inbound");
+        return handler(request);
+      });
 
-  const join = (name: string, options: JoinOptions = {}): Nara => {
-    const label = labelOfName(name);
+  /** Connects a nara, whose `tunnel` must be at its private address, and returns its transport. */
+  const connect = (nara: BootstrapPeer, tunnel: MeshTransport): MeshTransport => {
+    const member = { ...nara, village: firstVillage };
     const changes = createListeners<void>();
     let address: string | undefined;
     let leave = (): void => {};
-    const wrapMesh = (tunnel: MeshTransport): MeshTransport => {
-      tunnel.onChange(changes.notify);
-      return {
-        ...tunnel,
-        // Like the real tunnel, the transport keeps its address while the relay is down.
-        address: () => address,
-        onChange: changes.add,
-        async hints(peer) {
-          if (address === undefined || tunnel.unreachableReason() !== undefined) return [];
-          const names = { ownerOf: async () => undefined };
-          const deps = { ...ports, ...current(), connected, names, bootstrapPeers: [] };
-          const directory = directoryFor(deps, member);
-          return peer === undefined ? directory.list() : directory.find(peer);
-        },
-        serve(handler) {
-          const stops = [tunnel.serve(handler), serveOutside(label, tunnel, handler)];
-          return () => {
-            for (const stop of [...stops, leave]) stop?.();
-          };
-        },
-        send(baseUrl, ...request) {
-          const target = parseMeshAddress(baseUrl.replace("http://", ""));
-          return target?.label !== undefined && isOwnAddress(target, endpoint)
-            ? tunnel.send(meshUrl(privateAddressOf(target.label)), ...request)
-            : sendOutside(tunnel, baseUrl, ...request);
-        },
-      };
-    };
-    const nara = network.join(name, { ...options, meshIp: privateAddressOf(label), wrapMesh });
-    const member = { name, publicKey: nara.runtime.me.publicKey, village: firstVillage };
     const update = (next: { readonly address: string }): void => {
       ({ address } = next);
       changes.notify();
     };
+    tunnel.onChange(changes.notify);
     void connected.add({
       ...member,
       clientIp: {} as ClientIp,
@@ -150,12 +126,35 @@ export function createSimulatedRelay(network: Network, setup: RelaySetup) {
       update,
       dismiss: () => {},
     });
-    return nara;
+    return {
+      ...tunnel,
+      // Like the real tunnel, the transport keeps its address while the relay is down.
+      address: () => address,
+      onChange: changes.add,
+      async hints(peer) {
+        if (address === undefined || tunnel.unreachableReason() !== undefined) return [];
+        const names = { ownerOf: async () => undefined };
+        const deps = { ...ports, ...current(), connected, names, bootstrapPeers: [] };
+        const directory = directoryFor(deps, member);
+        return peer === undefined ? directory.list() : directory.find(peer);
+      },
+      serve(handler) {
+        const stops = [tunnel.serve(handler), serveOutside(nara.name, tunnel, handler)];
+        return () => {
+          for (const stop of [...stops, leave]) stop?.();
+        };
+      },
+      send(baseUrl, ...request) {
+        const target = parseMeshAddress(baseUrl.replace("http://", ""));
+        return target?.label !== undefined && isOwnAddress(target, endpoint)
+          ? tunnel.send(meshUrl(privateAddressOf(target.label)), ...request)
+          : sendOutside(tunnel, baseUrl, ...request);
+      },
+    };
   };
 
   return {
-    /** Starts a nara that is connected to this relay. */
-    join,
+    connect,
     status,
     /** The directions in which no request passes between this relay and outside naras. */
     blocked,
@@ -170,4 +169,19 @@ export function createSimulatedRelay(network: Network, setup: RelaySetup) {
       current().clock.close();
     },
   };
+}
+
+/** Creates a stopped relay whose `join` starts a nara that is connected to it. */
+export function createNetworkRelay(network: Network, setup: RelaySetup) {
+  const relay = createSimulatedRelay(network, setup);
+  const join = (name: string, options: JoinOptions = {}): Nara => {
+    const { seed = `${name} of the seed` } = options;
+    const publicKey = encodeBase64(network.crypto.keyPair(seedOf(seed)).publicKey);
+    return network.join(name, {
+      ...options,
+      meshIp: privateAddressOf(labelOfName(name)),
+      wrapMesh: (tunnel) => relay.connect({ name, publicKey }, tunnel),
+    });
+  };
+  return { ...relay, join };
 }

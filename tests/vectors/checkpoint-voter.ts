@@ -10,7 +10,7 @@ import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { heartbeatPayload } from "../../src/nara/events/social.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createVault } from "../../src/nara/identity/seal.ts";
-import { unknownLife } from "../../src/nara/life/fold.ts";
+import { unknownLife } from "../../src/nara/life/evidence.ts";
 import type { Neighbour } from "../../src/nara/neighbours/neighbour.ts";
 import { createRuntime, type Runtime } from "../../src/nara/runtime/runtime.ts";
 import { builtInService, provide } from "../../src/nara/runtime/service.ts";

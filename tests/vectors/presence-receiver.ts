@@ -9,7 +9,7 @@ import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { createLogger, type Log, noMesh } from "../../src/nara/base/ports.ts";
 import { decodeBase64, encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
-import type { LifeSummary } from "../../src/nara/life/fold.ts";
+import type { LifeSummary } from "../../src/nara/life/evidence.ts";
 import { zeroStatus } from "../../src/nara/neighbours/status.ts";
 import {
   type AnyBehaviour,

@@ -1,7 +1,7 @@
 /** Converts recorded observations and statuses to this port's types. */
 
 import { decodeGo } from "../../src/nara/codec/go-types.ts";
-import type { LifeSummary } from "../../src/nara/life/fold.ts";
+import type { LifeSummary } from "../../src/nara/life/evidence.ts";
 import { type LifeRecord, lifeRecordType } from "../../src/nara/neighbours/life-record.ts";
 import { decodeStatus, type NaraStatus } from "../../src/nara/neighbours/status.ts";
 

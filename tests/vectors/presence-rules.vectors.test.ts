@@ -5,9 +5,10 @@
 import { expect } from "vitest";
 import { nsOfMs } from "../../src/nara/base/nanoseconds.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { livenessTtlMs } from "../../src/nara/life/fold.ts";
+import { livenessTtlMs } from "../../src/nara/life/evidence.ts";
+import { foldLife } from "../../src/nara/life/fold.ts";
+import { startClaimsIn, toReports } from "../../src/nara/life/hearsay.ts";
 import { foldInput } from "../../src/nara/life/lives.ts";
-import { pastFromReports } from "../../src/nara/life/past.ts";
 import { missingRestart, missingStart, reportsAbout } from "../../src/nara/life/reports.ts";
 import { buzzOf, newspaperIntervalS } from "../../src/nara/neighbours/buzz.ts";
 import { encodeStatus, mergeStatus } from "../../src/nara/neighbours/status.ts";
@@ -123,10 +124,14 @@ function checkObservationMerge(vector: ObservationMergeCase): void {
     restart_num: BigInt(theirs.restarts),
     last_restart: BigInt(theirs.lastRestartS),
   });
-  const past = pastFromReports(
-    { name: "subject", known: summaryOf(mine), untilMs: atMs + 1, isStillRunning: false },
-    [{ ...report, emitter: "witness" }],
-  );
+  const events = [{ ...report, emitter: "witness", sig: "signature" }];
+  const { summary: past } = foldLife(summaryOf(mine), [], {
+    nowMs: atMs + 2 * livenessTtlMs,
+    offlineIntervals: [{ fromMs: undefined, toMs: undefined }],
+    timeoutMs: livenessTtlMs,
+    reports: toReports(events, { name: "subject", firstSeenMs: 0, believesHeyThere: () => false }),
+    reportedStartMs: startClaimsIn("subject", events).agreedMs,
+  });
   // A report cannot carry a negative value, or the time of a restart without its number.
   const atLeastZero = (...values: number[]) => values.map((value) => Math.max(0, value));
   const lastRestartS = theirs.restarts > 0 ? after.lastRestartS : mine.lastRestartS;

@@ -24,7 +24,8 @@ import {
   validateEvent,
 } from "../../src/nara/events/sync-event.ts";
 import { isValidPeerName } from "../../src/nara/identity/names.ts";
-import { foldLife, livenessTtlMs } from "../../src/nara/life/fold.ts";
+import { livenessTtlMs } from "../../src/nara/life/evidence.ts";
+import { foldLife } from "../../src/nara/life/fold.ts";
 import { buzzOf } from "../../src/nara/neighbours/buzz.ts";
 import {
   createTestReceiver,

@@ -12,7 +12,8 @@ import {
   validateEvent,
 } from "../../src/nara/events/sync-event.ts";
 import type { OnlineState, Personality } from "../../src/nara/identity/appearance.ts";
-import { foldLife, livenessTtlMs, unknownLife } from "../../src/nara/life/fold.ts";
+import { livenessTtlMs, unknownLife } from "../../src/nara/life/evidence.ts";
+import { foldLife } from "../../src/nara/life/fold.ts";
 import { missingChange, missingRestart, reportsAbout } from "../../src/nara/life/reports.ts";
 import {
   createTeaseCooldown,

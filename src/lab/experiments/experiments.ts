@@ -183,8 +183,8 @@ export const experiments: Record<ExperimentId, Experiment> = {
     subject: "lumi",
     question: "online",
     steps: [
-      // A nara accepts reports about a peer's past for ten minutes after they have met.
-      warmUp(11 * 60),
+      // By then, every nara has reported the others' start times, which the lie repeats.
+      warmUp(4 * 60),
       {
         actions: [{ type: "forge", nara: "zuzu", target: "lumi" }],
         speed: 1,

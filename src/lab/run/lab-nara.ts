@@ -62,7 +62,7 @@ export const attacksService = builtInService({
       },
       /**
        * Reports, with a valid signature, that another nara has restarted 99 more times. Naras rely on
-       * reports only for ten minutes after a first meeting or an outage (life/lives.ts).
+       * reports only for the time that they have not witnessed (life/fold.ts).
        */
       lie(name: string): Result<SyncEvent> {
         const { startTimeS, restarts } = nara.lives.lifeOf(name);

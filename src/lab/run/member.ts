@@ -122,7 +122,9 @@ export function createMember(name: CastName, deps: MemberDeps): CastMember {
     }),
     beliefAbout(subject) {
       const { lives, projections } = instance().runtime;
-      const { online, restarts, totalUptimeS } = lives.lifeOf(subject);
+      const { restarts, totalUptimeS } = lives.lifeOf(subject);
+      // A timeout counts once the nara has noticed it, which is also when it reports the absence.
+      const online = instance().neighbour(subject)?.life.online;
       return {
         holder: name,
         online,

@@ -55,6 +55,21 @@ export const heyThere = storedEvent("hey-there", {
   describe: (p, { events }) => ({ icon: "👋", ...events.heyThere(p.From) }),
 });
 
+/**
+ * The protocol has one hey_there for a start and for a reconnect, and an observer that has lost the
+ * heartbeats before it cannot tell which it is. Our naras therefore date a reconnect this many
+ * nanoseconds after a whole millisecond. The timestamp is signed, and Go naras notice nothing.
+ */
+const reconnectMarkNs = 777n;
+const nsPerMs = 1_000_000n;
+
+/** Returns the timestamp for the hey_there of a nara that has kept running. */
+export const reconnectTimeNs = (nowNs: bigint): bigint =>
+  nowNs - (nowNs % nsPerMs) + reconnectMarkNs;
+
+/** Returns whether a hey_there with this timestamp is known not to begin a run. */
+export const isReconnect = (tsNs: bigint): boolean => tsNs % nsPerMs === reconnectMarkNs;
+
 export const heyTherePayload = (
   me: Introducer & {
     /**

@@ -1,11 +1,7 @@
 import { expect, test } from "vitest";
-import {
-  type FoldContext,
-  foldLife,
-  type LivenessEvidence,
-  type OfflineInterval,
-  unknownLife,
-} from "./fold.ts";
+import { type LivenessEvidence, unknownLife } from "./evidence.ts";
+import { type FoldContext, foldLife } from "./fold.ts";
+import type { OfflineInterval } from "./offline-tracker.ts";
 
 const minuteMs = 60_000;
 const timeoutMs = 5.5 * minuteMs;
@@ -91,17 +87,12 @@ test("silence during an offline interval proves neither an absence nor a restart
   expect(lifeAt(66, [born], [2, 60]).online).toBe("MISSING");
 });
 
-test("an observer that has just reconnected does not count a MISSING nara's hey_there as a restart", () => {
-  expect(lifeAt(62, [born, [60.1, "hey-there"]], [20, 60]).restarts).toBe(0);
-  expect(lifeAt(62, [born, [60.8, "hey-there"]], [20, 60]).restarts).toBe(1);
-});
-
-test("after an offline interval, a hey_there without a preceding heartbeat counts as a restart", () => {
+test("after an offline interval, a hey_there that begins a run counts as a restart", () => {
   expect(lifeAt(62, [born, [60.8, "hey-there"]], [2, 60]).restarts).toBe(1);
 });
 
 test("a Go nara that is online before and after an offline interval is presumed online throughout", () => {
-  const goNara = { goNaraSinceMs: 0 };
+  const goNara = { isGoNara: true, presumedOnlineSinceMs: 0 };
   const returned = lifeAt(62, [born, [60.5, "hey-there"]], [2, 60], goNara);
   expect(returned).toMatchObject({ restarts: 0, uptime: 62 - born[0] });
   const reported = { ...goNara, reportedAbsencesMs: [40 * minuteMs] };

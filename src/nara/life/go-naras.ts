@@ -91,15 +91,6 @@ export const isRunningGoNara = (
   online !== "OFFLINE" &&
   online !== "MISSING";
 
-/**
- * Returns whether a nara is presumed to keep running through an outage of ours after `atMs`. Our
- * naras depend on their server, but Go naras keep each other online through gossip.
- *
- * @param goNaraSinceMs Since when the nara has counted as a Go nara, or undefined if it is ours.
- */
-export const outlivesOurOutages = (goNaraSinceMs: number | undefined, atMs: number): boolean =>
-  goNaraSinceMs !== undefined && atMs >= goNaraSinceMs;
-
 // ── When a Go nara is told (docs/reference/protocol/presence-and-life.md) ─────────────────────
 
 /** Go naras update online states once a second (§5). This is that period, plus a margin. */
@@ -209,11 +200,3 @@ export function approveOrAbstain<Vote extends { readonly approved: boolean }>(
     Math.abs(proposedS - goFigureS) <= toleranceS && proposedS <= countedS + toleranceS;
   return isPlausible && vote.approved ? vote : undefined;
 }
-
-/**
- * Returns a Go nara's uptime after a checkpoint about it. Go naras stop counting at a nara's first
- * checkpoint or absence, because they never report it as ONLINE. Their figure therefore never
- * lowers our count, on which trust depends.
- */
-export const uptimeAfterGoCheckpoint = (agreedMs: number, countedMs: number): number =>
-  Math.max(agreedMs, countedMs);

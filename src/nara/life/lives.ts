@@ -1,50 +1,51 @@
 /**
  * Tracks the life (online state, start time, restarts and uptime) of every known nara, including
- * this one. Each nara has a summary (a snapshot of its life at an earlier time) and a buffer of
- * recent evidence, and all values are computed from these by `foldLife`. See
- * docs/explanation/trust-and-life.md.
+ * this one. It collects each nara's evidence and reports (evidence.ts), from which `foldLife`
+ * computes all values. See docs/explanation/trust-and-life.md.
  *
- * Terms:
- * - Liveness evidence is an event that a nara signed in the last five minutes, or a contact: a
- *   message without a timestamp, such as a ping response.
- * - Reports are observations and checkpoints about a nara.
- * - Bootstrap peers are residents of this nara's server, which it trusts by configuration.
- * - A Go nara runs the reference implementation, and sends no heartbeats (go-naras.ts).
+ * Who may fill a gap depends on whether this nara has bootstrap peers, which are residents of its
+ * server that it trusts by configuration:
  *
- * Invariants:
- * - Evidence is folded into the summary before it leaves the buffer.
- * - Reports can supply a nara's past only for ten minutes after the first meeting. Without
- *   bootstrap peers, they can also fill an offline interval, for ten minutes after its end.
- * - A summary from the bootstrap peers can correct a life at any time.
+ * | | without bootstrap peers | with them, or as one of them |
+ * |---|---|---|
+ * | reports fill | any gap, whenever they arrive | only the time before the first meeting, for ten minutes |
+ * | the start time | can always become earlier | is settled after those ten minutes |
+ * | a summary of the bootstrap peers | | replaces the life at any time |
+ * | evidence is retained for | a day | ten minutes |
+ *
+ * A Go nara runs the reference implementation, and sends no heartbeats (go-naras.ts).
  */
 
 import { msOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
-import { createTieredStore, type TierOf } from "../base/tiers.ts";
+import { createTieredStore, isTrustedTier, type TierOf } from "../base/tiers.ts";
+import { isReconnect } from "../events/presence.ts";
 import { embedsKey, type SyncEvent, type SyncEventOf, targetOf } from "../events/sync-event.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 import type { Ledger } from "../ledger/ledger.ts";
-import { withAdoptedReports } from "./adopt-reports.ts";
 import {
   type Evidence,
-  type FoldContext,
-  type FoldedLife,
-  foldLife,
-  isAbsent,
+  evidenceSpacingMs,
   isLivenessEvidence,
-  isWithin,
+  isWitnessed,
+  type LifeReport,
   type LifeSummary,
   type LivenessEvidence,
   livenessTtlMs,
   unknownLife,
-} from "./fold.ts";
+  withEvidence,
+  withoutRoutineBefore,
+} from "./evidence.ts";
 import {
-  isHeartbeatEvent,
-  isRunningGoNara,
-  outlivesOurOutages,
-  uptimeAfterGoCheckpoint,
-} from "./go-naras.ts";
-import type { OfflineTracker } from "./offline-tracker.ts";
+  type FoldContext,
+  type FoldedLife,
+  foldLife,
+  isAbsent,
+  withReportsInGaps,
+} from "./fold.ts";
+import { isHeartbeatEvent, isRunningGoNara } from "./go-naras.ts";
+import { earliest, isSignedBySubject, startClaimsIn, toReports } from "./hearsay.ts";
+import { isWithin, type OfflineTracker } from "./offline-tracker.ts";
 import { absencesIn } from "./reports.ts";
 
 /**
@@ -114,8 +115,8 @@ export interface Lives {
    */
   adoptFromBootstrapPeers(name: string, summary: LifeSummary): void;
   /**
-   * Records a nara's start time according to howdys, in Unix milliseconds. It is used only while
-   * reports can still be adopted, and only if no report has a start time.
+   * Records a nara's start time according to howdys, in Unix milliseconds. It is used only if no
+   * report has a start time.
    */
   recordHowdyStart(name: string, startMs: number): void;
   /**
@@ -127,7 +128,7 @@ export interface Lives {
   restore(name: string, summary: LifeSummary, stoppedByMs?: number): void;
   forget(name: string): void;
   /**
-   * Adopts new reports, detects timeouts, and folds old evidence into the summaries. Call this
+   * Reads new reports, detects timeouts, and folds old evidence into the summaries. Call this
    * every few seconds.
    */
   update(): void;
@@ -162,8 +163,10 @@ export interface LivesDeps {
 interface TrackedLife {
   /** The life before the first item of `evidence`. */
   summary: LifeSummary;
-  /** The buffered evidence, oldest first. */
+  /** Oldest first. */
   evidence: readonly Evidence[];
+  /** The reports about the time after the summary, oldest first. */
+  reports: readonly LifeReport[];
   /** The cached result of the latest fold. */
   folded: LifeSummary;
   /**
@@ -177,6 +180,9 @@ interface TrackedLife {
   readonly metAtMs: number;
   /** The start time according to howdys, or 0 if unknown. */
   howdyStartMs: number;
+  /** The start time according to all sources but the summary, or 0 if unknown. */
+  reportedStartMs: number;
+  tidiedAtMs: number;
   reportedAbsencesMs: readonly number[];
   /** Since when the nara has been presumed a Go nara. Undefined once it has sent a heartbeat. */
   goNaraSinceMs: number | undefined;
@@ -188,14 +194,16 @@ interface TrackedLife {
  */
 export const maxLives = 2_000;
 /**
- * How long evidence stays in the buffer. Until it is folded into the summary, late evidence and
- * reports can still change its effect.
+ * After this time, no more evidence arrives about a moment, and a nara's start time is settled: if
+ * nobody has reported one, it is presumed to be the first evidence.
  */
-const evidenceBufferMs = 600_000;
-/** Bounds the buffer of a flapping nara. Excess evidence is folded into the summary early. */
-const maxEvidence = 40;
-/** Routine evidence is thinned out to about one item per interval of this length. */
-const evidenceSpacingMs = 60_000;
+export const settleMs = 600_000;
+/** How long reports can still fill a gap, without bootstrap peers. */
+export const retentionMs = 86_400_000;
+/** Bounds the evidence of a flapping nara. The excess is folded into the summary early. */
+const maxEvidence = 64;
+/** Bounds the reports about one nara that still count although the ledger has evicted them. */
+const maxEvictedReports = 200;
 
 export function createLives(deps: LivesDeps): Lives {
   const { me, clock, ledger, offlineTracker, timeoutMsFor } = deps;
@@ -217,8 +225,13 @@ export function createLives(deps: LivesDeps): Lives {
     nowMs: atMs,
     offlineIntervals: offlineTracker.intervals(),
     timeoutMs: timeoutMsFor(name),
+    reports: entry.reports,
+    reportedStartMs: entry.reportedStartMs,
     reportedAbsencesMs: entry.reportedAbsencesMs,
-    goNaraSinceMs: entry.goNaraSinceMs,
+    // The naras of a village depend on its server, whereas Go naras and equal peers keep running
+    // through an outage of this nara. If this nara has a gap in its own life, it was suspended.
+    presumedOnlineSinceMs: deps.reconstructsLives() && name !== me ? 0 : entry.goNaraSinceMs,
+    isGoNara: entry.goNaraSinceMs !== undefined,
   });
 
   /** Returns a nara's entry, or a new entry that is not stored until `refold` is called. */
@@ -226,9 +239,12 @@ export function createLives(deps: LivesDeps): Lives {
     tracked.get(name) ?? {
       summary: unknownLife,
       evidence: [],
+      reports: [],
       folded: unknownLife,
       metAtMs: nowMs(),
       howdyStartMs: 0,
+      reportedStartMs: 0,
+      tidiedAtMs: nowMs(),
       reportedAbsencesMs: [],
       goNaraSinceMs: name === me ? undefined : nowMs(),
     };
@@ -237,7 +253,7 @@ export function createLives(deps: LivesDeps): Lives {
     const context = contextFor(name, entry);
     const { offlineIntervals } = context;
     if (entry.atLastEvidence?.offlineIntervals !== offlineIntervals) {
-      // Pass 0 as the current time, so that no timeout is applied after the last evidence.
+      // Pass 0 as the current time, so that nothing is applied after the last evidence.
       const { summary } = foldLife(entry.summary, entry.evidence, { ...context, nowMs: 0 });
       entry.atLastEvidence = { summary, offlineIntervals };
     }
@@ -254,21 +270,42 @@ export function createLives(deps: LivesDeps): Lives {
     changed.add(name);
   };
 
-  /**
-   * Moves the evidence from before `beforeMs` out of the buffer, by folding it into the summary.
-   */
+  /** Folds the evidence and the reports from before `beforeMs` into the summary. */
   const compact = (name: string, entry: TrackedLife, beforeMs: number): void => {
-    const old = entry.evidence.filter(({ atMs }) => atMs < beforeMs);
-    const { summary } = foldLife(entry.summary, old, contextFor(name, entry, beforeMs));
-    // If nobody has reported a start time by now, assume that the nara started with its first
-    // evidence.
-    const firstSeenMs = deps.canFetchReports() ? (old.find(isLivenessEvidence)?.atMs ?? 0) : 0;
-    entry.summary = { ...summary, startMs: summary.startMs || firstSeenMs };
-    entry.evidence = entry.evidence.slice(old.length);
+    const { summary, evidence } = entry;
+    const old = evidence.filter(({ atMs }) => atMs < beforeMs);
+    const next = evidence[old.length];
+    const last = old.at(-1) ?? { kind: "event", atMs: summary.lastSeenMs };
+    // The time between the last old item and `beforeMs` is a silence only if it lies in a gap.
+    const context = contextFor(name, entry, next && isWitnessed(last, next) ? 0 : beforeMs);
+    const reports = withReportsInGaps(summary, evidence, contextFor(name, entry)).filter(
+      (item) => item.kind === "report",
+    );
+    entry.summary = foldLife(summary, old, { ...context, reports }).summary;
+    entry.evidence = evidence.slice(old.length);
+    entry.reports = entry.reports.filter(({ atMs }) => atMs > entry.summary.lastSeenMs);
+  };
+
+  /** Settles the start time, and keeps the evidence short. Does nothing in the first ten minutes. */
+  const tidy = (name: string, entry: TrackedLife): void => {
+    const atMs = nowMs();
+    entry.tidiedAtMs = atMs;
+    if (atMs - entry.metAtMs < settleMs) return;
+    const { summary, evidence, reports } = entry;
+    // A nara that cannot fetch reports knows nothing about the age of a Go nara.
+    const mayPresume = deps.canFetchReports() || entry.goNaraSinceMs === undefined;
+    const presumedMs = mayPresume ? (evidence.find(isLivenessEvidence)?.atMs ?? 0) : 0;
+    const startMs = summary.startMs || entry.folded.startMs || presumedMs;
+    if (startMs !== summary.startMs) entry.summary = { ...summary, startMs };
+    entry.evidence = withoutRoutineBefore(evidence, atMs - settleMs);
+    const beforeMs = atMs - (deps.reconstructsLives() ? retentionMs : settleMs);
+    const oldestMs = Math.min(evidence[0]?.atMs ?? atMs, reports[0]?.atMs ?? atMs);
+    if (Math.max(oldestMs, entry.metAtMs) < beforeMs) compact(name, entry, beforeMs);
+    if (entry.summary !== summary || entry.evidence.length < evidence.length) refold(name, entry);
   };
 
   /**
-   * Adds liveness evidence to a nara's buffer, unless it is a duplicate or the summary already
+   * Adds liveness evidence about a nara, unless it is a duplicate or the summary already
    * covers its time.
    *
    * @param dated The evidence with its original timestamp. The author's clock may be ahead.
@@ -285,7 +322,7 @@ export function createLives(deps: LivesDeps): Lives {
     const atMs = Math.min(datedMs - clockAheadMs, nowMs());
     const isKnown = id !== undefined && liveness.some((item) => item.id === id);
     if (isKnown || atMs <= entry.summary.lastSeenMs) return;
-    if (atMs - entry.folded.lastSeenMs > livenessTtlMs) dirty.add(name);
+    if (liveness.length === 0 || atMs - entry.folded.lastSeenMs > livenessTtlMs) dirty.add(name);
     const item = { ...dated, atMs, timeoutMs: timeoutMsFor(name) };
     const aheadMs = kind === "chau" ? 0 : datedMs - nowMs();
     entry.evidence = withEvidence(entry.evidence, aheadMs > 0 ? { ...item, aheadMs } : item);
@@ -294,34 +331,27 @@ export function createLives(deps: LivesDeps): Lives {
     refold(name, entry);
   };
 
-  /**
-   * Records the agreed uptime of a recent checkpoint. The subject must be among the signers.
-   * Otherwise, anybody could assemble a checkpoint from two votes that disagreed with the subject's
-   * proposal.
-   */
-  const recordCheckpoint = ({ id, payload }: SyncEventOf<"checkpoint">): void => {
-    const { subject, subject_id, voter_ids, as_of_time, observation } = payload;
-    const entry = tracked.get(subject);
+  /** Records the agreed uptime of a recent checkpoint. An older one is a report. */
+  const recordCheckpoint = (event: SyncEventOf<"checkpoint">): void => {
+    const { subject, as_of_time, observation } = event.payload;
     const atMs = Number(as_of_time) * 1000;
-    if (!voter_ids?.includes(subject_id) || entry === undefined || !isRecent(atMs)) return;
-    const signedMs = Number(observation.total_uptime) * 1000;
-    const agreedUptimeMs =
-      entry.goNaraSinceMs === undefined
-        ? signedMs
-        : uptimeAfterGoCheckpoint(signedMs, foldNow(subject, entry).uptimeMs - (nowMs() - atMs));
-    addEvidence(subject, { kind: "contact", atMs, id, agreedUptimeMs });
+    if (!isSignedBySubject(event) || tracked.get(subject) === undefined || !isRecent(atMs)) return;
+    const agreedUptimeMs = Number(observation.total_uptime) * 1000;
+    addEvidence(subject, { kind: "contact", atMs, id: event.id, agreedUptimeMs });
   };
+
+  const wasOfflineAt = (atMs: number): boolean =>
+    offlineTracker.intervals().some((interval) => isWithin(interval, atMs));
 
   /**
    * Returns whether this nara is a bootstrap peer, and was offline at the time of a Go nara's
    * event. Go naras start and stop even while the plaza is down. The hey_theres and chaus from that
    * time therefore count as evidence, however old they are.
    */
-  const wasMissedAsBootstrapPeer = (name: string, atMs: number): boolean => {
-    if (deps.tierOf(me) !== "bootstrap") return false;
-    if (!outlivesOurOutages(entryOf(name).goNaraSinceMs, atMs)) return false;
-    return offlineTracker.intervals().some((interval) => isWithin(interval, atMs));
-  };
+  const wasMissedAsBootstrapPeer = (name: string, atMs: number): boolean =>
+    deps.tierOf(me) === "bootstrap" &&
+    atMs >= (entryOf(name).goNaraSinceMs ?? Infinity) &&
+    wasOfflineAt(atMs);
 
   const trustedEventsAbout = (name: string): readonly SyncEvent[] =>
     ledger
@@ -334,36 +364,48 @@ export function createLives(deps: LivesDeps): Lives {
             : event.emitter === name || ledger.isTrusted(event.id),
       );
 
-  /** Returns whether the ten minutes in which reports may change a life are still running. */
-  const isInAdoptionWindow = ({ metAtMs }: TrackedLife, atMs: number): boolean => {
-    const sinceMs = deps.reconstructsLives() ? offlineTracker.lastInterval().toMs : metAtMs;
-    return sinceMs === undefined || atMs - Math.max(metAtMs, sinceMs) < evidenceBufferMs;
+  /** Reads the reports about a nara from the ledger, as far as they may still change its life. */
+  const readReports = (name: string, entry: TrackedLife): void => {
+    const { summary, evidence, metAtMs } = entry;
+    const isStandalone = deps.reconstructsLives();
+    const hasSummary = summary.lastSeenMs > 0 || !evidence.every(isLivenessEvidence);
+    if (!isStandalone && (hasSummary || nowMs() - metAtMs >= settleMs)) return;
+    const events = trustedEventsAbout(name);
+    const firstSeenMs = summary.lastSeenMs > 0 ? 0 : (evidence[0]?.atMs ?? nowMs());
+    // A nara could backdate a hey_there to gain uptime, and with it trust. An offline interval since
+    // the first meeting bounds that gain.
+    const believesHeyThere = (atMs: number): boolean =>
+      name === me ||
+      (isStandalone &&
+        (isTrustedTier(deps.tierOf(name)) || (atMs > firstSeenMs && wasOfflineAt(atMs))));
+    const current = toReports(events, { name, firstSeenMs, believesHeyThere }).filter(
+      ({ atMs }) => atMs > summary.lastSeenMs && (isStandalone || atMs < firstSeenMs),
+    );
+    const ids = new Set(current.map(({ id }) => id));
+    const evicted = entry.reports.filter(({ id }) => !ids.has(id)).slice(-maxEvictedReports);
+    entry.reports = [...evicted, ...current].sort((a, b) => a.atMs - b.atMs);
+
+    const claims = startClaimsIn(name, events);
+    const reportedMs = claims.agreedMs || entry.howdyStartMs;
+    const heyThereMs = isStandalone ? claims.heyThereMs : 0;
+    if (isStandalone && entry.goNaraSinceMs === undefined) {
+      // Whoever has seen a nara first knows best when it started.
+      const claimedMs = earliest([reportedMs, claims.earliestMs, heyThereMs, entry.folded.startMs]);
+      const startMs = claimedMs && earliest([claimedMs, firstSeenMs]);
+      entry.reportedStartMs = startMs;
+      if (startMs < summary.startMs) entry.summary = { ...summary, startMs };
+    } else {
+      // A vote on a Go nara needs the start time on which Go naras agree, even if it is too late.
+      entry.reportedStartMs = reportedMs || (heyThereMs <= metAtMs ? heyThereMs : 0);
+    }
   };
 
-  /** Fills the latest offline interval, or the time before the first meeting, from reports. */
-  const adoptReports = (name: string, entry: TrackedLife): void => {
-    const reconstructsLives = deps.reconstructsLives();
-    // With bootstrap peers, reports are only a fallback for a nara that has no summary yet.
-    const hasSummary =
-      entry.summary.lastSeenMs > 0 || entry.evidence.some(({ kind }) => kind === "bootstrapPeers");
-    if (!reconstructsLives && hasSummary) return;
-    // A chau without an id was added by `restore`. It means that the other nara was stopped while
-    // this nara was stopped, so there is no missed period to fill.
-    if (entry.evidence.some((item) => item.kind === "chau" && item.id === undefined)) return;
-    entry.evidence = withAdoptedReports({
-      me,
-      name,
-      summary: entry.summary,
-      evidence: entry.evidence,
-      context: contextFor(name, entry),
-      events: trustedEventsAbout(name),
-      metAtMs: entry.metAtMs,
-      howdyStartMs: entry.howdyStartMs,
-      isTrusted: deps.tierOf(name) === "trusted",
-      reconstructsLives,
-      offlineFromMs: reconstructsLives ? offlineTracker.lastInterval().fromMs : undefined,
-    });
-    refold(name, entry);
+  /** Without bootstrap peers, a nara is a witness of its own run, even while it is disconnected. */
+  const witnessOwnRun = (): void => {
+    const last = tracked.get(me)?.evidence.at(-1);
+    if (last === undefined || last.kind === "chau" || !deps.reconstructsLives()) return;
+    if (nowMs() - last.atMs >= evidenceSpacingMs)
+      addEvidence(me, { kind: "contact", atMs: nowMs() });
   };
 
   const inputOf = (name: string): LifeInput => {
@@ -373,7 +415,9 @@ export function createLives(deps: LivesDeps): Lives {
 
   ledger.onAdd(({ event }) => {
     const name = targetOf(event);
-    if (event.kind !== "social" && tracked.get(name) !== undefined) dirty.add(name);
+    const isAboutLife =
+      embedsKey(event) || event.kind === "observation" || event.kind === "checkpoint";
+    if (isAboutLife && tracked.get(name) !== undefined) dirty.add(name);
   });
 
   return {
@@ -397,11 +441,8 @@ export function createLives(deps: LivesDeps): Lives {
       if (kind === "checkpoint") return recordCheckpoint(event);
       const atMs = msOf(tsNs);
       if (isRecent(atMs) || (embedsKey(event) && wasMissedAsBootstrapPeer(name, atMs))) {
-        addEvidence(name, {
-          kind: kind === "hey-there" || kind === "chau" ? kind : "event",
-          atMs,
-          id,
-        });
+        const isBoundary = kind === "chau" || (kind === "hey-there" && !isReconnect(tsNs));
+        addEvidence(name, { kind: isBoundary ? kind : "event", atMs, id });
       } else if (embedsKey(event) && tracked.get(name) === undefined) {
         refold(name, entryOf(name));
         dirty.add(name);
@@ -409,6 +450,7 @@ export function createLives(deps: LivesDeps): Lives {
       const entry = tracked.get(name);
       if (entry?.goNaraSinceMs === undefined || !isHeartbeatEvent(event)) return;
       entry.goNaraSinceMs = undefined;
+      dirty.add(name);
       refold(name, entry);
     },
     recordContact(name, atMs) {
@@ -423,6 +465,7 @@ export function createLives(deps: LivesDeps): Lives {
       const liveness = entry.evidence
         .filter(isLivenessEvidence)
         .filter(({ kind }) => kind !== "contact" || !isAbsent(summary));
+      entry.reports = [];
       entry.evidence = [
         ...liveness.filter((item) => item.atMs <= atMs),
         { kind: "bootstrapPeers", atMs, summary },
@@ -460,20 +503,17 @@ export function createLives(deps: LivesDeps): Lives {
     },
     update() {
       const atMs = nowMs();
+      witnessOwnRun();
       for (const [name, entry] of tracked.entries()) {
         if (dirty.has(name)) {
-          entry.reportedAbsencesMs = absencesIn(ledger.targeting("observation", name));
+          readReports(name, entry);
+          entry.reportedAbsencesMs = [
+            ...absencesIn(ledger.targeting("observation", name)),
+            ...entry.reports.filter(isAbsent).map((report) => report.atMs),
+          ].sort((a, b) => a - b);
           refold(name, entry);
         }
-        if (isInAdoptionWindow(entry, atMs)) {
-          if (dirty.has(name)) adoptReports(name, entry);
-        } else if (
-          (entry.evidence[0]?.atMs ?? atMs) <
-          atMs - evidenceBufferMs - evidenceSpacingMs
-        ) {
-          compact(name, entry, atMs - evidenceBufferMs);
-          refold(name, entry);
-        }
+        if (Math.abs(atMs - entry.tidiedAtMs) >= evidenceSpacingMs) tidy(name, entry);
         const { online, lastSeenMs } = entry.folded;
         const isSilent =
           (online === "ONLINE" || online === undefined) && atMs - lastSeenMs > livenessTtlMs;
@@ -492,7 +532,10 @@ export function createLives(deps: LivesDeps): Lives {
 export const foldInput = ({ summary, evidence, context }: LifeInput): FoldedLife =>
   foldLife(summary, evidence, context);
 
-export const lifeFrom = ({ summary, uptimeMs }: Omit<FoldedLife, "changes">): Life => ({
+export const lifeFrom = ({
+  summary,
+  uptimeMs,
+}: Pick<FoldedLife, "summary" | "uptimeMs">): Life => ({
   online: summary.online,
   startTimeS: Math.floor(summary.startMs / 1000),
   restarts: summary.restarts,
@@ -507,25 +550,6 @@ const isSame = (a: LifeSummary, b: LifeSummary): boolean =>
   a.startMs === b.startMs &&
   a.restarts === b.restarts &&
   a.lastRestartMs === b.lastRestartMs;
-
-/**
- * Inserts liveness evidence in order of time. To keep the buffer short, drops the preceding item if
- * it is redundant. An item is redundant if it is a routine event or contact, its two neighbours are
- * close in time, and the nara counts as online without it.
- */
-function withEvidence(evidence: readonly Evidence[], item: LivenessEvidence): readonly Evidence[] {
-  const index = evidence.findLastIndex(({ atMs }) => atMs <= item.atMs) + 1;
-  const [first, middle] = [evidence[index - 2], evidence[index - 1]];
-  const isOnlineAnyway =
-    first?.kind === "event" || first?.kind === "hey-there" || first?.kind === middle?.kind;
-  const isRedundant =
-    first !== undefined &&
-    (middle?.kind === "contact" || middle?.kind === "event") &&
-    middle.agreedUptimeMs === undefined &&
-    isOnlineAnyway &&
-    item.atMs - first.atMs <= evidenceSpacingMs;
-  return evidence.toSpliced(isRedundant ? index - 1 : index, isRedundant ? 1 : 0, item);
-}
 
 // ── Retention of absent naras (docs/reference/protocol/presence-and-life.md §5, Prune) ─────────
 

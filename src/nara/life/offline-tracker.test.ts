@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { nsOfMs } from "../base/nanoseconds.ts";
-import { createOfflineTracker } from "./offline-tracker.ts";
+import { createOfflineTracker, maxIntervals } from "./offline-tracker.ts";
 
 /**
  * Creates a tracker that starts at time 0. `run` advances the clocks, and polls the tracker every
@@ -62,11 +62,11 @@ test("a timer that is ten seconds late does not count as a suspension", () => {
 
 test("old intervals are merged, so that offline time never counts as connected", () => {
   const { run, intervalsS } = startTracker();
-  for (let count = 0; count < 30; count++) {
+  for (let count = 0; count < maxIntervals + 20; count++) {
     run(400);
     run(100, 100);
   }
-  expect(intervalsS().length).toBeLessThanOrEqual(11);
+  expect(intervalsS().length).toBeLessThanOrEqual(maxIntervals + 1);
   expect(intervalsS()[0]).toEqual([undefined, 10_000]);
   expect(intervalsS().slice(1, 3)).toEqual([
     [10_400, 10_500],

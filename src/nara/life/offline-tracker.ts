@@ -11,7 +11,39 @@
  */
 import { msOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
-import { livenessTtlMs, type OfflineInterval } from "./fold.ts";
+import { livenessTtlMs } from "./evidence.ts";
+
+/** A period in which the observer could not receive messages, in Unix milliseconds. */
+export interface OfflineInterval {
+  /** Undefined if the interval includes all earlier time. */
+  readonly fromMs: number | undefined;
+  /** Undefined if the interval has not ended. */
+  readonly toMs: number | undefined;
+}
+
+/** Returns whether an interval contains a time, excluding its bounds. */
+export const isWithin = ({ fromMs, toMs }: OfflineInterval, atMs: number): boolean =>
+  (fromMs === undefined || fromMs < atMs) && (toMs === undefined || toMs > atMs);
+
+/**
+ * Returns the longest uninterrupted time between `fromMs` and `toMs` for which the observer was
+ * connected.
+ */
+export function longestConnectedMs(
+  offlineIntervals: readonly OfflineInterval[],
+  fromMs: number,
+  toMs: number,
+): number {
+  let longestMs = 0;
+  let sinceMs = fromMs;
+  for (const interval of offlineIntervals) {
+    if (interval.fromMs !== undefined)
+      longestMs = Math.max(longestMs, Math.min(interval.fromMs, toMs) - sinceMs);
+    if (interval.toMs === undefined) return longestMs;
+    sinceMs = Math.max(sinceMs, interval.toMs);
+  }
+  return Math.max(longestMs, toMs - sinceMs);
+}
 
 /** The intervals in which this nara could not receive messages. */
 export interface OfflineTracker {
@@ -53,11 +85,10 @@ const suspendThresholdMs = 11_000;
  */
 const lossDetectionMs = 60_000;
 /**
- * Maximum number of stored intervals. Older intervals are merged into the first interval. Their
- * details are no longer needed, because the uptime of other naras during that period has already
- * been computed.
+ * Maximum number of stored intervals. Older intervals are merged into the first interval. They are
+ * at least five minutes apart, so this many cover the day for which evidence is retained.
  */
-const maxIntervals = 10;
+export const maxIntervals = 300;
 /** An occasional lost message is normal. A second loss within this window indicates overload. */
 const overloadWindowMs = livenessTtlMs;
 /**

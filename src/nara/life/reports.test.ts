@@ -2,7 +2,8 @@ import { expect, test } from "vitest";
 import { secondsOf } from "../base/nanoseconds.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import { changeAt, checkpointAt, restartAt } from "../testing/reports-about-bob.ts";
-import { foldLife, type LivenessEvidence, livenessTtlMs, unknownLife } from "./fold.ts";
+import { type LivenessEvidence, livenessTtlMs, unknownLife } from "./evidence.ts";
+import { foldLife } from "./fold.ts";
 import {
   missingChange,
   missingRestart,

@@ -5,7 +5,7 @@
  * report in which a Go nara records the start time and restart count that it already knew.
  *
  * The module has two uses:
- * - Reconstructing the periods of a life that this nara has missed (past.ts).
+ * - Reading the start time and restarts of a nara from before this nara met it (hearsay.ts).
  * - Finding the reports that Go naras still need to compute the same life as this nara
  *   (`MissingReport`).
  */
@@ -16,7 +16,9 @@ import { isSigned, oldestFirst, type SyncEvent, type SyncEventOf } from "../even
 import type { OnlineState } from "../identity/appearance.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import { latestCheckpoint } from "../ledger/queries.ts";
-import { type FoldedLife, isWithin, type OfflineInterval } from "./fold.ts";
+import { maxSkewMs } from "./evidence.ts";
+import type { FoldedLife } from "./fold.ts";
+import { isWithin, type OfflineInterval } from "./offline-tracker.ts";
 
 /** An online state, and the event that shows it. */
 export interface ReportedPresence {
@@ -137,9 +139,9 @@ export interface CountedUptime {
 const nothingCounted: CountedUptime = { atMs: 0, uptimeMs: 0, isUp: false };
 
 /**
- * Accumulates uptime from status changes (§5, Uptime). The count starts at `known` or at the
- * checkpoint, whichever is later. Without either, it starts at the backfill's start time. After a
- * checkpoint, the nara counts as down until its next change to ONLINE.
+ * Accumulates uptime from status changes (§5, Uptime). The count starts at the checkpoint, or
+ * else at the backfill's start time. After a checkpoint, the nara counts as down until its next
+ * change to ONLINE.
  *
  * @param untilMs Status changes after this Unix time in milliseconds are ignored.
  * @returns The counter at the last change.
@@ -147,23 +149,21 @@ const nothingCounted: CountedUptime = { atMs: 0, uptimeMs: 0, isUp: false };
 export function reportedUptime(
   { checkpoint, backfillStartS, observations }: Reports,
   untilMs = Infinity,
-  known = nothingCounted,
 ): CountedUptime {
-  let count = known;
+  let count = nothingCounted;
   // A checkpoint's time has a resolution of one second, and the checkpoint covers that whole
   // second.
   const checkpointMs = checkpoint ? Number(checkpoint.payload.as_of_time) * 1000 + 999 : 0;
-  if (checkpoint !== undefined && checkpointMs > known.atMs) {
+  if (checkpoint !== undefined) {
     const uptimeMs = Number(checkpoint.payload.observation.total_uptime) * 1000;
     count = { atMs: checkpointMs, uptimeMs, isUp: false };
-  } else if (backfillStartS > 0 && known.atMs === 0) {
+  } else if (backfillStartS > 0) {
     count = { atMs: backfillStartS * 1000, uptimeMs: 0, isUp: true };
   }
-  const afterMs = Math.max(known.atMs, checkpointMs);
   for (const { tsNs, payload } of observations) {
     const atMs = msOf(tsNs);
     const isUp = payload.online_state === "ONLINE";
-    const counts = payload.type === "status-change" && atMs > afterMs && atMs <= untilMs;
+    const counts = payload.type === "status-change" && atMs > checkpointMs && atMs <= untilMs;
     if (counts && isUp !== count.isUp) count = { atMs, isUp, uptimeMs: uptimeAt(count, atMs) };
   }
   return count;
@@ -298,7 +298,8 @@ export function missingChange(
   const knownFromMs = (atMs: number): number =>
     unknownTimes.find((interval) => isWithin(interval, atMs))?.toMs ?? atMs;
   const countedFromMs = reportedUptime({ ...reports, backfillStartS: 0, observations: [] }).atMs;
-  for (const { online, atMs: changedAtMs } of changes) {
+  for (const { online, atMs: changedAtMs, isFirstHand } of changes) {
+    if (!isFirstHand) continue;
     const atMs = online === "MISSING" ? knownFromMs(changedAtMs) : changedAtMs;
     if ((online === undefined && !isBootstrapPeer) || atMs <= countedFromMs) continue;
     if (reportedUptime(reports, atMs).isUp !== (online === "ONLINE"))
@@ -308,7 +309,8 @@ export function missingChange(
   // running. An ONLINE report resumes the count.
   const { isUp, atMs: stoppedAtMs } = reportedUptime(reports);
   const isStillRunning = stoppedAtMs === countedFromMs || stoppedAtMs < summary.lastSeenMs;
-  if (summary.online !== "ONLINE" || isUp || !isStillRunning) return undefined;
+  const isSeenOnline = summary.online === "ONLINE" && changes.at(-1)?.isFirstHand;
+  if (!isSeenOnline || isUp || !isStillRunning) return undefined;
   const refutedMs = absencesIn(reports.observations).findLast(
     (atMs) => atMs < Math.min(summary.lastSeenMs, stoppedAtMs + goReportSpreadMs),
   );
@@ -325,9 +327,9 @@ export function missingChange(
 const goReportSpreadMs = 15_000;
 
 /** Rounds up to the next second, because Go naras order status changes by whole seconds. */
-const nextWholeSecondMs = (ms: number): number => (Math.floor(ms / 1000) + 1) * 1000;
+export const nextWholeSecondMs = (ms: number): number => (Math.floor(ms / 1000) + 1) * 1000;
 
-const statusChange = (online: OnlineState, atMs: number): MissingReport => ({
+export const statusChange = (online: OnlineState, atMs: number): MissingReport => ({
   atNs: nsOfMs(atMs),
   fields: { type: "status-change", importance: 2n, online_state: online },
 });
@@ -357,10 +359,17 @@ export function missingRestart(
   return { atNs: nsOfMs(last.atMs), fields };
 }
 
-/** Returns a first-seen report, or undefined if the start time is unknown or already reported. */
+/**
+ * Returns a first-seen report, or undefined if the start time is unknown or has been reported. A
+ * much later start time does not count, because its observer has missed the real start.
+ */
 export function missingStart({ summary }: FoldedLife, reports: Reports): MissingReport | undefined {
   const { startMs, lastSeenMs, online } = summary;
-  if (startMs === 0 || reportedStartS(reports) > 0) return undefined;
+  const isReported = [
+    reportedStartS(reports),
+    ...reports.observations.map(({ payload }) => Number(payload.start_time)),
+  ].some((startS) => startS > 0 && startS * 1000 < startMs + maxSkewMs / 2);
+  if (startMs === 0 || isReported) return undefined;
   // Give the report a recent timestamp if possible, because Go naras gossip only the events of the
   // last five minutes.
   const atMs = online === "ONLINE" ? Math.max(startMs, lastSeenMs - certainlyOnlineMs) : startMs;

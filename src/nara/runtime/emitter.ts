@@ -156,12 +156,14 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     lives.recordEvent(event);
     if (storesEvent(deps.personality, event)) {
       const added = ledger.add(alreadyChecked(event));
-      if (!added.ok) {
+      if (added.ok) {
+        tracer.record?.({ type: "stored", event, origin: own, isProven: true });
+        deps.networkState.eventListeners.notify(event);
+      } else {
         dropEvent(added.error, event, own);
-        return added;
+        // What this nara has no room to remember must still reach the others.
+        if (added.error !== "ledger_full") return added;
       }
-      tracer.record?.({ type: "stored", event, origin: own, isProven: true });
-      deps.networkState.eventListeners.notify(event);
     } else {
       tracer.record?.({ type: "dropped", reason: "filtered", event, origin: own, isProven: true });
       if (ignoredTeases.isWanted(event)) ignoredTeases.add(event);

@@ -12,7 +12,7 @@ import type { Cancel, Ports } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { namesIn, type SyncEvent } from "../events/sync-event.ts";
 import { createLedger, type Ledger, trimInSteps } from "../ledger/ledger.ts";
-import { heartbeatPeriodMs, livenessTtlMs } from "../life/fold.ts";
+import { heartbeatPeriodMs, livenessTtlMs } from "../life/evidence.ts";
 import { isInIsolatedVillage } from "../life/go-naras.ts";
 import { createLives, type Lives } from "../life/lives.ts";
 import { createOfflineTracker, type OfflineTracker } from "../life/offline-tracker.ts";

@@ -9,7 +9,8 @@ import { newSyncEvent, type SyncEvent, type SyncEventOf } from "../events/sync-e
 /** Returns an observation about bob whose emitter is its observer, carol by default. */
 export const reportAt = (atS: number, fields: Partial<ObservationPayload>): SyncEvent => {
   const payload = { observer: "carol", subject: "bob", importance: 3n, ...fields };
-  return { ...newSyncEvent("observation", nsOfS(BigInt(atS)), payload), emitter: payload.observer };
+  const event = newSyncEvent("observation", nsOfS(BigInt(atS)), payload);
+  return { ...event, emitter: payload.observer, sig: "signature" };
 };
 
 export const changeAt = (atS: number, online_state: string): SyncEvent =>

@@ -12,7 +12,7 @@ import type { TierOf } from "../base/tiers.ts";
 import { newSyncEvent, signSyncEvent } from "../events/sync-event.ts";
 import { trustAll } from "../ledger/event-trust.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
-import { livenessTtlMs, unknownLife } from "../life/fold.ts";
+import { livenessTtlMs, unknownLife } from "../life/evidence.ts";
 import { createLives } from "../life/lives.ts";
 import { createOfflineTracker } from "../life/offline-tracker.ts";
 import { createWorkBudget } from "../mesh/endpoints/work-budget.ts";

@@ -13,7 +13,7 @@
 import { createHash } from "node:crypto";
 import pLimit from "p-limit";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import type { BootstrapPeer, Clock, Log } from "../../nara/base/ports.ts";
+import type { BootstrapPeer, Cancel, Clock, Log } from "../../nara/base/ports.ts";
 import type { Result } from "../../nara/base/result.ts";
 import { decodeGo, encodeGo } from "../../nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
@@ -24,7 +24,7 @@ import {
   mentionsOf,
   type SyncEvent,
 } from "../../nara/events/sync-event.ts";
-import { type LifeSummary, livenessTtlMs } from "../../nara/life/fold.ts";
+import { type LifeSummary, livenessTtlMs } from "../../nara/life/evidence.ts";
 import type { Nara } from "../../nara/nara.ts";
 import {
   type Acquaintance,
@@ -82,6 +82,24 @@ export interface ResidentState {
  */
 const maxRestoreWaitMs = 2000;
 const eventsPerBatch = 2000;
+
+/**
+ * The first write of the state waits until the residents have connected and sent their hey_there.
+ */
+const firstWriteMs = 20_000;
+/** The interval between writes of the state, and so the most that a crash can lose. */
+export const writeIntervalMs = 60_000;
+
+/** Calls `write` soon after the residents' start, and then periodically until it is cancelled. */
+export function scheduleWrites(clock: Pick<Clock, "after">, write: () => unknown): Cancel {
+  const writeAfter = (delayMs: number): Cancel =>
+    clock.after(delayMs, () => {
+      cancel = writeAfter(writeIntervalMs);
+      write();
+    });
+  let cancel = writeAfter(firstWriteMs);
+  return () => cancel();
+}
 
 /**
  * Opens the stored state of a village. Returns immediately, and reads the state in the background.

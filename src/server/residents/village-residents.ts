@@ -46,7 +46,7 @@ import type { GuardedResident } from "./heap-guard.ts";
 import { claimNeighbourNames } from "./neighbour-names.ts";
 import { minuteOfDay } from "./node-host.ts";
 import type { ResidentRelay } from "./resident-mesh.ts";
-import { openResidentState } from "./resident-state.ts";
+import { openResidentState, scheduleWrites } from "./resident-state.ts";
 import {
   type Residents,
   startResidents,
@@ -72,13 +72,6 @@ interface Roster {
   readonly identities: readonly Identity[];
   readonly keys: readonly BootstrapPeer[];
 }
-
-/**
- * The first write of the state waits until the residents have connected and sent their hey_there.
- */
-const firstWriteMs = 20_000;
-/** The interval between writes of the state, and so the most that a crash can lose. */
-const writeIntervalMs = 60_000;
 
 /**
  * Returns a resident's name and public key, so that clients can use it as a bootstrap peer (a nara
@@ -269,8 +262,7 @@ function runVillage(
     },
   });
   const writeState = () => Promise.all([lookUps.write(), storedState?.write(residents.joined())]);
-  const timers = [setTimeout(writeState, firstWriteMs), setInterval(writeState, writeIntervalMs)];
-  const tasks: Cancel[] = [welcome.stop];
+  const tasks: Cancel[] = [scheduleWrites(deps.clock, writeState), welcome.stop];
   if (neighbourNames) tasks.push(neighbourNames.stop);
   if (!options.passiveResidents) tasks.push(startDailyLife(entertainers, welcome));
   return {
@@ -282,7 +274,6 @@ function runVillage(
       })),
     async stop(isReplaced: boolean) {
       isStopped = true;
-      for (const timer of timers) clearTimeout(timer);
       for (const stop of tasks) stop();
       if (isReplaced) storedState?.abandon();
       await residents.stop(isReplaced);

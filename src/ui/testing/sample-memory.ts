@@ -182,6 +182,7 @@ const sampleUptime = (name: string, nowMs: number): UptimeEvidence => {
     nowMs,
     watchedUntilMs: nowMs,
     timeoutMs: 330_000,
+    presumedMs: 0,
     life: {
       online: "ONLINE",
       startMs: ago(100),

@@ -26,8 +26,6 @@ export const churn = scenario("churn", {
   about: "users open, reload and close their pages for a day; only a few naras are always present",
   size: { naras: 50, hours: 24 },
   testSize: { naras: 14, hours: 6 },
-  // A nara that joins only for the last twenty minutes has not seen the first start of most others.
-  testAgreementOfAll: 0.9,
   async run(world, size) {
     const residents = world.addNaras(Math.ceil(size.naras / residentEvery), {
       hasMeshAddress: true,

@@ -20,8 +20,6 @@ export const defaultInstall = scenario("default-install", {
   testSize: { naras: 10, hours: 0.25 },
   minNaras: 10,
   minHours: 0.25,
-  // The naras that arrived last are not yet known to all others.
-  testAgreementOfAll: 0.9,
   async run(world, size, expect) {
     const bootstrapPeers: BootstrapPeer[] = [];
     const residents = world.addNaras(size.naras - 3, {

@@ -29,8 +29,6 @@ const visitsAllDay = ({ isAttacked }: { readonly isAttacked: boolean }): Scenari
   world: { mallory: isAttacked },
   size: { naras: 30, hours: 24 },
   testSize: { naras: 12, hours: 1.5 },
-  // Visitors leave before they have learnt the start times of others, so no agreement is required.
-  testAgreementOfAll: 0,
   async run(world, size, expect) {
     const residents = world.addNaras(Math.ceil(size.naras / residentEvery), {
       hasMeshAddress: true,

@@ -7,16 +7,15 @@
  * The model omits signature verification, teases, the stash, postcards and peer resolution. Without
  * teases, it has less liveness evidence than a real Go nara.
  */
-import type { Network } from "../network.ts";
 import { createGoCheckpoints } from "./checkpoints.ts";
 import { createGoMesh } from "./mesh.ts";
 import { createGoNeighbourhood } from "./neighbourhood.ts";
 import { createGoPlaza } from "./plaza.ts";
-import { createGoProcess, type GoNaraOptions } from "./process.ts";
+import { createGoProcess, type GoNaraOptions, type GoNetwork } from "./process.ts";
 
 export type GoNara = ReturnType<typeof startGoNara>;
 
-export function startGoNara(network: Network, options: GoNaraOptions) {
+export function startGoNara(network: GoNetwork, options: GoNaraOptions) {
   const go = createGoProcess(network, options);
   const startedAtS = go.nowS();
   /** Booting ends with the first hey_there or newspaper after two minutes (presence-and-life §3). */

@@ -16,6 +16,12 @@ import { createGoLedger } from "./ledger.ts";
 
 export type GoProcess = ReturnType<typeof createGoProcess>;
 
+/** The parts of a simulated network that a Go nara uses. */
+export interface GoNetwork extends Pick<Network, "clock" | "crypto"> {
+  readonly broker: Pick<Network["broker"], "plaza">;
+  readonly mesh: Pick<Network["mesh"], "join" | "cut" | "restore">;
+}
+
 export interface GoZine {
   readonly from: string;
   readonly createdAtS: bigint;
@@ -43,7 +49,10 @@ export interface GoNaraOptions {
 const canDial = (baseUrl: string): boolean =>
   URL.canParse(baseUrl) && !/^127\.|^localhost$|\.invalid$/.test(new URL(baseUrl).hostname);
 
-export function createGoProcess(network: Network, { name, meshIp, seed, tailnet }: GoNaraOptions) {
+export function createGoProcess(
+  network: GoNetwork,
+  { name, meshIp, seed, tailnet }: GoNaraOptions,
+) {
   const { clock, broker } = network;
   const { id, soul } = createIdentity(bindSoul(seedOf(name), name), name);
   const keyPair = network.crypto.keyPair(soul.seed);

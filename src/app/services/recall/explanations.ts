@@ -15,7 +15,9 @@ import {
   targetOf,
 } from "../../../nara/events/sync-event.ts";
 import type { OnlineState } from "../../../nara/identity/appearance.ts";
-import { foldLife, livenessTtlMs, unknownLife } from "../../../nara/life/fold.ts";
+import { isLivenessEvidence, livenessTtlMs, unknownLife } from "../../../nara/life/evidence.ts";
+import { foldLife } from "../../../nara/life/fold.ts";
+import { startClaimsIn, toReports } from "../../../nara/life/hearsay.ts";
 import {
   foldInput,
   type Life,
@@ -23,7 +25,6 @@ import {
   type Lives,
   lifeFrom,
 } from "../../../nara/life/lives.ts";
-import { pastFromReports } from "../../../nara/life/past.ts";
 import { reportedUptime, reportsAbout } from "../../../nara/life/reports.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import type { Ingestion } from "../../../nara/trust/ingestion.ts";
@@ -142,14 +143,34 @@ const beliefSelectors: Record<Exclude<Belief, "clout">, (life: Life) => number> 
  */
 function earlierInput(name: string, nowMs: number, lives: Lives): LifeInput {
   const events = lives.trustedEventsAbout(name).filter(({ tsNs }) => msOf(tsNs) < nowMs);
-  const isStillRunning = reportedUptime(reportsAbout(name, events)).isUp;
-  const unwatched = { name, known: unknownLife, untilMs: nowMs, isStillRunning };
-  const summary = pastFromReports(unwatched, events);
-  return {
-    summary: unknownLife,
-    evidence: [{ kind: "reports", atMs: summary.lastSeenMs, summary }],
-    context: { nowMs, offlineIntervals: [], timeoutMs: livenessTtlMs },
+  const reports = toReports(events, { name, firstSeenMs: nowMs, believesHeyThere: () => true });
+  // An observer that was never connected takes everything from the reports.
+  const context = {
+    nowMs,
+    offlineIntervals: [{ fromMs: undefined, toMs: undefined }],
+    timeoutMs: livenessTtlMs,
+    reports: reports.sort((a, b) => a.atMs - b.atMs),
+    reportedStartMs: startClaimsIn(name, events).agreedMs,
   };
+  // A run whose end nobody has reported was still going on.
+  const isRunningThen = reportedUptime(reportsAbout(name, events)).isUp;
+  const evidence = isRunningThen
+    ? [{ kind: "event", atMs: nowMs, timeoutMs: livenessTtlMs } as const]
+    : [];
+  return { summary: unknownLife, evidence, context };
+}
+
+/** Returns the latest summary in the input, with its source and the evidence after it. */
+function latestSummary({ summary, evidence, context }: LifeInput) {
+  const index = evidence.findLastIndex((item) => !isLivenessEvidence(item));
+  const [item, later] = [evidence[index], evidence.slice(index + 1)];
+  if (item?.kind === "bootstrapPeers") return { source: item.kind, summary: item.summary, later };
+  if (summary.lastSeenMs > 0) return { source: "own", summary, later } as const;
+  // Reports are the only source for the time before the first evidence.
+  const reports = context.reports?.filter(({ atMs }) => atMs < (later[0]?.atMs ?? Infinity)) ?? [];
+  const nowMs = reports.at(-1)?.atMs ?? 0;
+  const past = foldLife(summary, [], { ...context, reports, nowMs }).summary;
+  return { source: reports.length > 0 ? "reports" : "own", summary: past, later } as const;
 }
 
 /**
@@ -161,14 +182,13 @@ function explainLife(
   input: LifeInput,
   { ledger }: ExplanationDeps,
 ): readonly Explained[] {
-  const summaryIndex = input.evidence.findLastIndex((item) => "summary" in item);
-  const summaryItem = input.evidence[summaryIndex];
-  const { kind: source, summary } =
-    summaryItem && "summary" in summaryItem ? summaryItem : ({ kind: "own", ...input } as const);
-  const laterEvidence = input.evidence.slice(summaryIndex + 1);
+  const { source, summary, later: laterEvidence } = latestSummary(input);
+  const earlierCount = input.evidence.length - laterEvidence.length;
   const lifeAfter = (count: number): Life => {
     const nowMs = laterEvidence[count - 1]?.atMs ?? summary.lastSeenMs;
-    return lifeFrom(foldLife(summary, laterEvidence.slice(0, count), { ...input.context, nowMs }));
+    if (count === 0) return lifeFrom({ summary, uptimeMs: summary.uptimeMs });
+    const evidence = input.evidence.slice(0, earlierCount + count);
+    return lifeFrom(foldLife(input.summary, evidence, { ...input.context, nowMs }));
   };
   const summarised = newestFirst(ledger.about(name))
     .filter((event) => embedsKey(event) && msOf(event.tsNs) <= summary.lastSeenMs)

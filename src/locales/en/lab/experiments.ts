@@ -168,6 +168,6 @@ export const stories: Record<ExperimentId, ExperimentStory> = {
       },
     ],
     conclusion:
-      "The signature was valid, so everybody stored the report, but no count changed: they had watched Lumi for over ten minutes themselves. Naras that have just joined or reconnected rely on reports, so it could still fool them.",
+      "The signature was valid, so everybody stored the report, but no count changed: they had watched Lumi the whole time. Naras rely on reports for the time that they missed, so it could still fool a newcomer.",
   },
 };

@@ -69,6 +69,7 @@ export const life = {
     online: "online",
     statuses,
     notOnline: "offline",
+    presumed: (duration: string) => `(${duration} presumed)`,
   },
   checkpoints: {
     title: "Checkpoints",

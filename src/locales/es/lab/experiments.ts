@@ -157,6 +157,6 @@ export const stories: typeof english.stories = {
       },
     ],
     conclusion:
-      "La firma era válida y todos guardaron el informe, pero nadie cambió su cuenta: llevaban más de diez minutos observando a Lumi. Quien acaba de llegar o de reconectarse depende de los informes, y sí podría creérselo.",
+      "La firma era válida y todos guardaron el informe, pero nadie cambió su cuenta: habían observado a Lumi todo el tiempo. Quien se ha perdido un rato depende de los informes, así que un recién llegado sí podría creérselo.",
   },
 };

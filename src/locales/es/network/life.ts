@@ -67,6 +67,7 @@ export const life: typeof english.life = {
     online: "en línea",
     statuses,
     notOnline: "sin conexión",
+    presumed: (duration: string) => `(se supone: ${duration})`,
   },
   checkpoints: {
     title: "Checkpoints",

@@ -19,8 +19,9 @@ import { msOf, nsPerS } from "../../base/nanoseconds.ts";
 import { isTrustedTier, trustTiers } from "../../base/tiers.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { latestCheckpointOf, provenOnly } from "../../ledger/queries.ts";
-import { livenessTtlMs } from "../../life/fold.ts";
+import { livenessTtlMs } from "../../life/evidence.ts";
 import { approveOrAbstain } from "../../life/go-naras.ts";
+import { foldInput } from "../../life/lives.ts";
 import { reportsInLedger, uptimeAmongGoNarasS } from "../../life/reports.ts";
 import { isOnline } from "../../neighbours/neighbour.ts";
 import type { Message } from "../../runtime/behaviour.ts";
@@ -115,7 +116,15 @@ export const checkpointsService = builtInService({
 
     /** Returns the vote on a proposal, or undefined to abstain. */
     const decideVote = (proposed: Proposal, stats: CheckpointStats): CheckpointVote | undefined => {
-      if (!nara.lives.mayBeGoNara(proposed.subject)) return voteOn(proposed, { me, stats });
+      if (!nara.lives.mayBeGoNara(proposed.subject)) {
+        // Bootstrap peers see their whole village, so only a nara without them has gaps to doubt.
+        const { doubt } = foldInput(nara.lives.inputOf(proposed.subject));
+        return voteOn(proposed, {
+          me,
+          stats,
+          ...(nara.trust.policy().reconstructsLives && { doubt }),
+        });
+      }
       const totalUptimeS = proposed.observation.total_uptime;
       const reports = reportsInLedger(nara.ledger, proposed.subject);
       return approveOrAbstain(voteOn(proposed, { me, stats: { ...stats, totalUptimeS } }), {

@@ -7,7 +7,7 @@
  * |---|---|---|
  * | idle | the user requests a checkpoint, or `nextProposalAtS` is reached | first vote |
  * | first vote | five trusted voters agree, all have voted, or a minute has passed | publishing on agreement, else second vote |
- * | second vote (on the trimmed means of the trusted votes) | as for the first vote | publishing on agreement, else idle |
+ * | second vote (on figures from the trusted votes) | as for the first vote | publishing on agreement, else idle |
  * | publishing | the checkpoint has been verified and stored | idle |
  *
  * Invariants:
@@ -50,7 +50,7 @@ import {
   findAgreement,
   previousIdOfVoters,
   type Round,
-  trimmedMeans,
+  secondProposal,
   votesNeeded,
 } from "./voting.ts";
 
@@ -200,10 +200,11 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
       fail(round, (texts) => texts.noVotes);
     } else if (state.status === "second vote") {
       fail(round, (texts) => texts[disagreement](votes.length, votesNeeded));
-    } else if (
-      !propose("second vote", trimmedMeans(trusted), previousIdOfVoters(round.proposal, trusted))
-    ) {
-      fail(round, (texts) => texts.voteCutOff);
+    } else {
+      const elapsedS = BigInt(nowS()) - round.proposal.as_of_time;
+      const stats = secondProposal(round.proposal, trusted, elapsedS);
+      if (!propose("second vote", stats, previousIdOfVoters(round.proposal, trusted)))
+        fail(round, (texts) => texts.voteCutOff);
     }
   };
 

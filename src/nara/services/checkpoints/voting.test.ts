@@ -6,7 +6,7 @@ import {
   toObservation,
   toStats,
 } from "./messages.ts";
-import { findAgreement, trimmedMean, trimmedMeans, voteOn } from "./voting.ts";
+import { findAgreement, secondProposal, trimmedMean, trimmedMeans, voteOn } from "./voting.ts";
 
 const known: CheckpointStats = { restarts: 10n, totalUptimeS: 1000n, startTimeS: 5000n };
 const bob = { me: { name: "bob", id: "bob-id" }, stats: known };
@@ -35,6 +35,31 @@ test("a voter signs its own statistics if any proposed value exceeds the toleran
     const vote = voteOn(proposalOf(change), bob);
     expect([vote.approved, toStats(vote)]).toEqual([false, known]);
   }
+});
+
+test("a voter in doubt approves what its gaps allow, but no more than it has witnessed", () => {
+  const approves = (change: Partial<CheckpointStats>, witnessedS: number): boolean => {
+    const doubt = { presumedMs: 300_000, unknownMs: 500_000, witnessedMs: witnessedS * 1000 };
+    return voteOn(proposalOf(change), { ...bob, doubt }).approved;
+  };
+  const uptimesS = [639n, 640n, 1560n, 1561n];
+  expect(uptimesS.map((totalUptimeS) => approves({ totalUptimeS }, 700))).toEqual([
+    false,
+    true,
+    true,
+    false,
+  ]);
+  expect(approves({ totalUptimeS: 1500n }, 100)).toBe(false);
+  expect(approves({ startTimeS: 4800n, totalUptimeS: 1700n }, 700)).toBe(true);
+  expect(approves({ startTimeS: 4000n }, 700)).toBe(false);
+  expect(approves({ startTimeS: 5100n }, 700)).toBe(false);
+});
+
+test("if the means would satisfy too few voters, round 2 proposes the median dissent", () => {
+  const votes = [1000n, 1000n, 1000n, 700n, 1100n, 1100n, 1100n, 1100n].map((totalUptimeS) =>
+    proposalOf({ totalUptimeS }),
+  );
+  expect(secondProposal(proposalOf({}), votes, 3n)).toEqual({ ...known, totalUptimeS: 1103n });
 });
 
 test("a voter signs the previous checkpoint that the proposer names", () => {

@@ -8,6 +8,7 @@
 import type { DropReason } from "../../base/drops.ts";
 import { canonicalBase64 } from "../../codec/base64.ts";
 import { type CheckpointPayload, voterTolerance } from "../../events/checkpoint.ts";
+import type { Doubt } from "../../life/fold.ts";
 import {
   type Attestation,
   attestationVersion,
@@ -22,17 +23,18 @@ import {
 export interface VoterKnowledge {
   readonly me: { readonly name: string; readonly id: string };
   readonly stats: CheckpointStats;
+  /** Default: the statistics are certain. */
+  readonly doubt?: Doubt;
 }
 
 /**
  * Builds the unsigned vote on a proposal. The vote repeats the proposed statistics if they are
- * within the tolerance of the voter's own, and otherwise carries the voter's own.
+ * within the tolerance of what the voter considers possible, and otherwise carries the voter's own.
  */
-export function voteOn(proposal: Proposal, { me, stats }: VoterKnowledge): CheckpointVote {
+export function voteOn(proposal: Proposal, { me, stats, doubt }: VoterKnowledge): CheckpointVote {
   const proposed = toStats(proposal);
-  const approved = statNames.every((name) =>
-    isNear(proposed[name], stats[name], voterTolerance[name]),
-  );
+  const possible = doubt === undefined ? stats : nearestPossible(proposed, stats, doubt);
+  const approved = isWithinTolerance(proposed, possible);
   return {
     version: attestationVersion,
     subject: proposal.subject,
@@ -51,7 +53,39 @@ export function voteOn(proposal: Proposal, { me, stats }: VoterKnowledge): Check
   };
 }
 
+/**
+ * Returns the statistics within the voter's doubt that are closest to the proposed ones. The nara may
+ * have started earlier than the voter knows, and may have been online in the voter's gaps. However,
+ * a voter signs for no more unknown time than it has witnessed, so that a new key cannot claim a past.
+ */
+function nearestPossible(
+  proposed: CheckpointStats,
+  stats: CheckpointStats,
+  doubt: Doubt,
+): CheckpointStats {
+  const toS = (ms: number): bigint => BigInt(Math.floor(ms / 1000));
+  const witnessedS = toS(doubt.witnessedMs);
+  const earlierS = clamp(stats.startTimeS - proposed.startTimeS, 0n, witnessedS);
+  const moreS = clamp(toS(doubt.unknownMs) + earlierS, 0n, witnessedS);
+  const { totalUptimeS } = stats;
+  return {
+    restarts: stats.restarts,
+    startTimeS: stats.startTimeS - earlierS,
+    totalUptimeS: clamp(
+      proposed.totalUptimeS,
+      totalUptimeS - toS(doubt.presumedMs),
+      totalUptimeS + moreS,
+    ),
+  };
+}
+
+const clamp = (value: bigint, min: bigint, max: bigint): bigint =>
+  value < min ? min : value > max ? max : value;
+
 const statNames = ["restarts", "totalUptimeS", "startTimeS"] as const;
+
+const isWithinTolerance = (a: CheckpointStats, b: CheckpointStats): boolean =>
+  statNames.every((name) => isNear(a[name], b[name], voterTolerance[name]));
 
 /** The quorum: the number of agreeing votes, excluding the proposer (§5). */
 export const votesNeeded = 5;
@@ -98,8 +132,29 @@ export function findAgreement(
 }
 
 /**
- * Returns the statistics to propose in round 2, which follows if round 1 ends without agreement:
- * the trimmed means of the votes. If at least five values are close to the median, only those are
+ * Returns the statistics to propose in round 2, which follows if round 1 ends without agreement.
+ * These are the trimmed means, unless they would satisfy too few voters. An approval may only show
+ * that the voter is in doubt, so the median dissent is then the better guess.
+ *
+ * @param elapsedS The time since the first proposal, which the proposer has been online too.
+ */
+export function secondProposal(
+  first: Proposal,
+  votes: readonly Attestation[],
+  elapsedS: bigint,
+): CheckpointStats {
+  const means = trimmedMeans(votes);
+  const all = votes.map(toStats);
+  const dissents = all
+    .filter((stats) => stats.startTimeS > 0n && !isWithinTolerance(stats, toStats(first)))
+    .sort((a, b) => Number(a.totalUptimeS - b.totalUptimeS));
+  const isEnough = all.filter((stats) => isWithinTolerance(stats, means)).length >= votesNeeded;
+  const stats = isEnough ? means : (dissents[dissents.length >> 1] ?? means);
+  return { ...stats, totalUptimeS: stats.totalUptimeS + elapsedS };
+}
+
+/**
+ * Returns the trimmed means of the votes. If at least five values are close to the median, only those are
  * averaged, so that a dishonest voter cannot shift the mean. A start time of 0 means unknown, and
  * is ignored.
  */

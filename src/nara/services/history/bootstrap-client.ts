@@ -10,7 +10,8 @@
 import { msOf } from "../../base/nanoseconds.ts";
 import type { BootstrapPeer } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
-import { isAbsent, type LifeSummary } from "../../life/fold.ts";
+import type { LifeSummary } from "../../life/evidence.ts";
+import { isAbsent } from "../../life/fold.ts";
 import { acquaintancesResponse } from "../../mesh/endpoints/resident-endpoints.ts";
 import { createItemGuard } from "../../runtime/item-guard.ts";
 import type { ServiceContext } from "../../runtime/service.ts";

@@ -100,6 +100,12 @@ export const jobs = {
     budget: sequential(2),
   }),
 
+  /** Fetches the events that fill the gaps in lives, or that a witness may have to correct. */
+  reports: (sinceNs: bigint) => ({
+    query: { mode: "latest", size: 300, kinds: kindsFetchedAfterSleep, sinceNs },
+    budget: sequential(1),
+  }),
+
   /** Checks whether an unresponsive nara has said chau, in case the plaza lost that message. */
   whetherLeft: (subject: string) => ({
     query: { mode: "latest", size: 10, kinds: ["hey-there", "chau"], subjects: [subject] },

@@ -22,7 +22,13 @@ import { createListeners } from "../../base/listeners.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
-import { chau, chauPayload, heyThere, heyTherePayload } from "../../events/presence.ts";
+import {
+  chau,
+  chauPayload,
+  heyThere,
+  heyTherePayload,
+  reconnectTimeNs,
+} from "../../events/presence.ts";
 import { oldestFirst } from "../../events/sync-event.ts";
 import { goReconnectMs } from "../../life/go-naras.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
@@ -199,10 +205,13 @@ export function createAnnouncer(
     const address = nara.mesh.announcedAddress();
     const previous = lastHeyThere ?? findRestoredHeyThere();
     if (address === undefined && previous?.address) newspapers.retractAddress(previous.atMs);
+    // A nara that has moved here from another device or worker continues its run.
+    const isStart = lastHeyThere === undefined && nara.settings.earlierLife === undefined;
+    const atNs = isStart ? clock.nowNs() : reconnectTimeNs(clock.nowNs());
     lastHeyThere = { atMs, address };
     own.noteAnnouncement();
     own.addBuzz(buzzOf.ownHeyThere);
-    nara.emit(heyThere, heyTherePayload({ ...me, meshIp: lastHeyThere.address ?? "" }));
+    nara.emit(heyThere, heyTherePayload({ ...me, meshIp: address ?? "" }), { atNs });
     heyThereListeners.notify();
     heartbeats.schedule(goReconnectMs);
     lastWill.renew();
@@ -222,8 +231,8 @@ export function createAnnouncer(
     if (!hasNewAddress()) return;
     cancelAddressChange = nara.after(addressDebounceMs, () => {
       if (!nara.plaza.isOpen() || !canSend() || !hasNewAddress()) return;
-      // Send a heartbeat first. An observer that has just reconnected would otherwise count the
-      // hey_there as a restart.
+      // Send a heartbeat first. A Go nara that considers this nara MISSING would otherwise count
+      // the hey_there as a restart.
       heartbeats.send();
       sendHeyThere();
     });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { heartbeatPayload } from "../../events/social.ts";
-import { livenessTtlMs } from "../../life/fold.ts";
+import { livenessTtlMs } from "../../life/evidence.ts";
 import { heartbeatDelayMs } from "./heartbeats.ts";
 
 test("if one heartbeat is lost, the next arrives before the nara becomes MISSING", () => {

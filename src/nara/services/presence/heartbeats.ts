@@ -14,7 +14,7 @@ import { msOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { heartbeatPayload, social } from "../../events/social.ts";
 import { newSyncEvent } from "../../events/sync-event.ts";
-import { heartbeatPeriodMs, livenessTtlMs } from "../../life/fold.ts";
+import { heartbeatPeriodMs, livenessTtlMs } from "../../life/evidence.ts";
 import { goMaintenanceMs } from "../../life/go-naras.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 

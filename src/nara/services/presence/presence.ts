@@ -75,6 +75,7 @@ export const presenceService = builtInService({
     const reporter = createReporter(nara);
     const checkSilence = createSilenceCheck(nara, neighbourhood, unresponsive.notify);
     let hasLeft = false;
+    let lastOwnLife: Neighbour["life"] | undefined;
     let lastOfflineEndMs: number | undefined;
     /**
      * The start of the earliest offline interval whose events have not been fetched yet, in Unix
@@ -128,7 +129,9 @@ export const presenceService = builtInService({
       neighbourhood.refresh();
       probeOwnConnection(nara, neighbourhood);
       if (isPassive()) return;
-      reporter.enqueue(me.name);
+      const ownLife = lives.lifeOf(me.name);
+      reporter.noteChange(me.name, lastOwnLife, ownLife);
+      lastOwnLife = ownLife;
       reporter.report();
       checkSilence();
     };
@@ -137,7 +140,9 @@ export const presenceService = builtInService({
       offlineTracker.wasOfflineWithin(catchingUpMs) || announcer.isHoldingMessages();
 
     announcer.onHeyThereSent(howdys.heyThereSent);
-    neighbourhood.onChange(({ after }) => reporter.enqueue(after.name));
+    neighbourhood.onChange(({ before, after }) =>
+      reporter.noteChange(after.name, before?.life, after.life),
+    );
     neighbourhood.onChange(noteFirstMeeting);
     return {
       own,

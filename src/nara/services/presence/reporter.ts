@@ -12,15 +12,21 @@
 import { zineSpanNs } from "../../base/limits.ts";
 import { nsOfS } from "../../base/nanoseconds.ts";
 import { observation } from "../../events/observation.ts";
-import type { SyncEvent } from "../../events/sync-event.ts";
-import { foldInput } from "../../life/lives.ts";
+import { type SyncEvent, targetOf } from "../../events/sync-event.ts";
+import { missingCorrection } from "../../life/corrections.ts";
+import { witnessedStretches } from "../../life/evidence.ts";
+import type { LifeChange } from "../../life/fold.ts";
+import { toStatusChange } from "../../life/hearsay.ts";
+import { foldInput, settleMs } from "../../life/lives.ts";
 import {
+  type MissingReport,
   missingChange,
   missingRestart,
   missingStart,
   reportsAbout,
   reportsInLedger,
 } from "../../life/reports.ts";
+import type { Neighbour } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 
 /**
@@ -41,6 +47,21 @@ const maxReportsWithCorrections = 8;
  */
 const informedAfterMs = 150_000;
 
+/**
+ * Returns the changes that are not settled yet, in which a run that began earlier counts from ten
+ * minutes ago. Older ones are not reported, so that what the ledgers have forgotten stays forgotten.
+ */
+function recentChanges(changes: readonly LifeChange[], nowMs: number): readonly LifeChange[] {
+  const sinceMs = nowMs - settleMs;
+  const index = changes.findLastIndex(({ atMs }) => atMs < sinceMs);
+  const [before, recent] = [changes[index], changes.slice(index + 1)];
+  if (before === undefined) return recent;
+  return [before.online === "ONLINE" ? { ...before, atMs: sinceMs } : before, ...recent];
+}
+
+/** A nara that stays online is checked this often, in case a report says that it is absent. */
+const recheckS = 60;
+
 export function createReporter(nara: ServiceContext) {
   const { me, clock, keyring, ledger, lives, offlineTracker, mesh, trust } = nara;
   /** The naras that need to be checked for missing reports. */
@@ -52,8 +73,8 @@ export function createReporter(nara: ServiceContext) {
   const enqueue = (name: string): void => {
     if (lives.has(name)) unchecked.add(name);
   };
-  ledger.onAdd(({ event: { kind, payload } }) => {
-    if (kind === "observation" || kind === "checkpoint") enqueue(payload.subject);
+  ledger.onAdd(({ event }) => {
+    if (event.kind !== "social" && event.kind !== "ping") enqueue(targetOf(event));
   });
 
   /**
@@ -61,17 +82,22 @@ export function createReporter(nara: ServiceContext) {
    * report to the ledger queues the nara for another check.
    */
   const reportAbout = (subject: string, isInformed: boolean): boolean => {
-    const folded = foldInput(lives.inputOf(subject));
-    // A nara cannot observe its own absence, so it must not report one. Its estimate would override
-    // the times that others have observed.
-    const changes = folded.changes.filter(
-      ({ online }) => subject !== me.name || online === "ONLINE",
+    const input = lives.inputOf(subject);
+    const folded = foldInput(input);
+    const isStandalone = trust.policy().reconstructsLives;
+    const isGoNara = lives.mayBeGoNara(subject);
+    const changes = recentChanges(folded.changes, input.context.nowMs).filter(
+      // A resident does not report its own absence. It cannot know when it crashed, and its
+      // estimate would override the times that others have observed.
+      ({ online, isFirstHand }) =>
+        subject !== me.name || !isFirstHand || online === "ONLINE" || (isStandalone && !online),
     );
     const life = { ...folded, changes };
     const reports = reportsAbout(subject, lives.trustedEventsAbout(subject));
-    // An outage of the server takes the naras of this implementation offline, but not Go naras.
-    const reportsOutages = isBootstrapPeer() && !lives.mayBeGoNara(subject);
-    const unknownTimes = lives.mayBeGoNara(subject)
+    // An outage of the server takes the naras of this implementation offline, but not Go naras. And
+    // a gap in this nara's own life is a suspension, which nobody else may have seen.
+    const reportsOutages = (isBootstrapPeer() && !isGoNara) || subject === me.name;
+    const unknownTimes = isGoNara
       ? offlineTracker.intervals().filter(({ toMs }) => toMs !== undefined)
       : [];
     // Anybody can create an unverified checkpoint with any date. Ignore such a checkpoint if it is
@@ -82,22 +108,43 @@ export function createReporter(nara: ServiceContext) {
       ({ emitter, tsNs }) => emitter === me.name && tsNs > checkpointNs,
     );
     const mayCorrect = own.length < maxReportsWithCorrections;
+    const correction = (): MissingReport | undefined => {
+      const stretches = witnessedStretches(input.summary, input.evidence);
+      const testimony = { stretches, changes: folded.changes, hasCertainStarts: !isGoNara };
+      const { reports: trusted = [] } = input.context;
+      const untrusted = goReports.observations
+        .filter(({ id }) => mayCorrect && !ledger.isTrusted(id))
+        .flatMap((event) => toStatusChange(event) ?? []);
+      const all = [...trusted, ...untrusted].sort((a, b) => a.atMs - b.atMs);
+      return missingCorrection(testimony, trusted) ?? missingCorrection(testimony, all);
+    };
     // Compare with the trusted reports first, and then with all reports. An untrusted report may
-    // have reached only some Go naras, and the uptime must be right both with and without it.
+    // have reached only some naras, and the uptime must be right both with and without it.
     const missing =
       missingChange(life, reports, reportsOutages, unknownTimes) ??
       (mayCorrect ? missingChange(life, goReports, reportsOutages, unknownTimes) : undefined) ??
-      (isInformed ? (missingRestart(life, reports) ?? missingStart(life, reports)) : undefined);
+      (isStandalone ? correction() : undefined) ??
+      (isInformed ? (missingRestart(folded, reports) ?? missingStart(life, reports)) : undefined);
     if (missing === undefined) return false;
     const { fields, atNs } = missing;
     const sent = nara.emit(observation, { ...fields, observer: me.name, subject }, { atNs });
-    if (sent.ok) signed = [...signed, { event: sent.value, atNs: clock.nowNs() }];
+    // A full ledger does not store the report, so it may be signed again.
+    if (sent.ok && signed.every(({ event }) => event.id !== sent.value.id))
+      signed = [...signed, { event: sent.value, atNs: clock.nowNs() }];
     return true;
   };
 
   return {
-    /** Queues a nara for a check, because its state has changed. */
-    enqueue,
+    /** Queues a nara for a check if its life has changed. Most changes are mere heartbeats. */
+    noteChange(
+      name: string,
+      before: Neighbour["life"] | undefined,
+      after: Neighbour["life"],
+    ): void {
+      const keyOf = (life: Neighbour["life"] | undefined): string =>
+        `${life?.online} ${life?.restarts} ${life?.startTimeS} ${Math.floor((life?.lastSeenS ?? 0) / recheckS)}`;
+      if (keyOf(before) !== keyOf(after)) enqueue(name);
+    },
     /**
      * Returns the reports signed in the last five minutes. Their timestamps may be much earlier.
      */

@@ -21,6 +21,7 @@ const evidence = (
   nowMs: 100 * min,
   watchedUntilMs: 100 * min,
   timeoutMs: 5 * min,
+  presumedMs: 0,
   changes: [],
   activeAtMs: [],
   life: {

@@ -63,6 +63,7 @@ export const LifePanel = (props: LifePanelProps) => {
             <Show when={periods().length > 0} fallback={<p class="soft">{texts.noEvidence}</p>}>
               <LifeFigures
                 life={evidence().life}
+                presumedMs={evidence().presumedMs}
                 status={shownOnline(evidence().life, view)}
                 checkpoints={chain.value()?.length}
               />

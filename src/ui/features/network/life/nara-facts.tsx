@@ -2,7 +2,7 @@
 import { For, type ParentProps, Show } from "solid-js";
 import type { MeView, NeighbourView } from "../../../../app/view/view.ts";
 import { founderOf } from "../../../../nara/identity/appearance.ts";
-import type { LifeSummary } from "../../../../nara/life/fold.ts";
+import type { LifeSummary } from "../../../../nara/life/evidence.ts";
 import type { ShownOnline } from "../../../base/connection-status.ts";
 import { useTexts } from "../../../base/display-context.ts";
 import { Bar, Fold } from "../../../components/controls.tsx";
@@ -12,10 +12,15 @@ import { legendOf, shownFlair } from "./badges.ts";
 
 interface FiguresProps {
   readonly life: LifeSummary;
+  /** The part of the uptime that nobody has seen. */
+  readonly presumedMs: number;
   readonly status: ShownOnline;
   /** Undefined if the checkpoints have not been loaded. */
   readonly checkpoints: number | undefined;
 }
+
+/** Uptimes are not exact to the second anyway. */
+const minPresumedMs = 60_000;
 
 export const LifeFigures = (props: FiguresProps) => {
   const { beliefs, checkpoints, status } = useNetworkTexts("life");
@@ -25,6 +30,10 @@ export const LifeFigures = (props: FiguresProps) => {
       <Fact name={status}>{beliefs.statuses[props.status]}</Fact>
       <Fact name={beliefs.names.uptime}>
         {props.life.uptimeMs > 0 ? duration(props.life.uptimeMs) : beliefs.unknown}
+        <Show when={props.presumedMs >= minPresumedMs}>
+          {" "}
+          <small class="soft">{beliefs.presumed(duration(props.presumedMs))}</small>
+        </Show>
       </Fact>
       <Fact name={beliefs.names.restarts}>{count(props.life.restarts)}</Fact>
       <Fact name={checkpoints.title}>{props.checkpoints ?? beliefs.unknown}</Fact>

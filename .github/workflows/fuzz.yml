@@ -1,0 +1,24 @@
+name: Random faults
+
+on:
+  schedule:
+    - cron: "43 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  fuzz:
+    runs-on: ubuntu-latest
+    container: node:24-bookworm
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        network: [peers, village, go]
+    steps:
+      - uses: actions/checkout@v5
+      - run: npm ci
+      # Without --seed, the seeds are fresh. A failure prints the command that replays it.
+      - run: npm run sim -- --fuzz --network ${{ matrix.network }} --minutes 30

@@ -1,0 +1,185 @@
+/**
+ * What an observer knows about another nara's life, from three sources:
+ *
+ * - Its own **evidence**: signs that the nara was online, which it received at the time. The time
+ *   between two signs is **witnessed** if no heartbeat was lost between them, and otherwise a **gap**.
+ * - **Reports**: what trusted naras say about the gaps.
+ * - A **summary**, into which old evidence and reports are folded (fold.ts).
+ *
+ * All times are Unix milliseconds.
+ */
+import { maxFutureNs } from "../base/limits.ts";
+import { msOf } from "../base/nanoseconds.ts";
+import type { OnlineState } from "../identity/appearance.ts";
+
+/**
+ * A life up to its last evidence. 0 means unknown or never. Summaries are stored and sent to other
+ * naras, so the field names must not change.
+ */
+export interface LifeSummary {
+  /**
+   * Undefined if the state is unknown, for example because the last evidence is old and nothing is
+   * known about the time since.
+   */
+  readonly online: OnlineState | undefined;
+  /** When the nara was first seen by any observer. */
+  readonly startMs: number;
+  readonly restarts: number;
+  readonly lastRestartMs: number;
+  /** The uptime until `lastSeenMs`. For a MISSING nara, it includes the grace period. */
+  readonly uptimeMs: number;
+  readonly lastSeenMs: number;
+}
+
+export const unknownLife: LifeSummary = {
+  online: undefined,
+  startMs: 0,
+  restarts: 0,
+  lastRestartMs: 0,
+  uptimeMs: 0,
+  lastSeenMs: 0,
+};
+
+/** An event or a contact that shows whether a nara was online at a certain time. */
+export interface LivenessEvidence {
+  /**
+   * `hey-there` is one that may begin a run, and `event` is any other event that the nara signed,
+   * except a chau. `contact` is a message without a timestamp, such as a newspaper or a ping
+   * response. A contact may therefore have been sent before a chau that arrived earlier.
+   */
+  readonly kind: "hey-there" | "chau" | "event" | "contact";
+  readonly atMs: number;
+  /** The longest silence before this evidence that still counts as uptime. */
+  readonly timeoutMs: number;
+  /** Set if the time since the previous item was witnessed, but its evidence has been discarded. */
+  readonly isContinuous?: true;
+  /** The id of the event. Absent if the evidence does not come from an event. */
+  readonly id?: string;
+  /** How far the event's timestamp was in the future on arrival, which indicates clock skew. */
+  readonly aheadMs?: number;
+  /** Set for a checkpoint: the uptime that its voters agreed on. */
+  readonly agreedUptimeMs?: number;
+}
+
+/** The bootstrap peers' summary of the life until `atMs`. It supersedes all earlier evidence. */
+export interface BootstrapSummary {
+  readonly kind: "bootstrapPeers";
+  readonly atMs: number;
+  readonly summary: LifeSummary;
+}
+
+export type Evidence = LivenessEvidence | BootstrapSummary;
+
+export const isLivenessEvidence = (evidence: Evidence): evidence is LivenessEvidence =>
+  evidence.kind !== "bootstrapPeers";
+
+/** What an event in the ledger says about a moment that the observer may have missed. */
+export interface LifeReport {
+  readonly kind: "report";
+  /** A `hey-there` or a `chau` is the nara's own, and has arrived too late to be evidence. */
+  readonly type: "status-change" | "restart" | "checkpoint" | "hey-there" | "chau";
+  /** The id of the event. */
+  readonly id: string;
+  readonly atMs: number;
+  /** The state from `atMs` on. Undefined if the report is dated long after what it describes. */
+  readonly online: OnlineState | undefined;
+  /** The totals until `atMs`, as far as the report has them. */
+  readonly restarts?: number;
+  readonly lastRestartMs?: number;
+  readonly uptimeMs?: number;
+}
+
+/**
+ * How long liveness evidence shows a nara to be online. This is also the length of the grace period
+ * (docs/reference/protocol/presence-and-life.md §5).
+ */
+export const livenessTtlMs = 300_000;
+/**
+ * The mean time between two heartbeats. Even with jitter, two periods fit into `livenessTtlMs` with
+ * 30 s to spare, so a nara stays online if one heartbeat is lost.
+ */
+export const heartbeatPeriodMs = 125_000;
+/** One heartbeat period, with room for jitter and latency. */
+export const maxWitnessedGapMs = heartbeatPeriodMs + 25_000;
+/** Two naras' dates for the same moment may differ by this much. */
+export const maxSkewMs = msOf(maxFutureNs);
+
+/** Returns whether the observer has witnessed the time between two consecutive items. */
+export const isWitnessed = (earlier: Pick<Evidence, "kind" | "atMs">, later: Evidence): boolean =>
+  earlier.kind !== "chau" &&
+  isLivenessEvidence(later) &&
+  later.kind !== "hey-there" &&
+  (later.isContinuous === true || later.atMs - earlier.atMs <= maxWitnessedGapMs);
+
+/** A period that the observer has witnessed without a gap. It may be a single moment. */
+export interface Stretch {
+  readonly fromMs: number;
+  readonly toMs: number;
+  /** Whether it begins with a hey_there. */
+  readonly isStart: boolean;
+}
+
+/** Returns the witnessed stretches, oldest first. */
+export function witnessedStretches(summary: LifeSummary, evidence: readonly Evidence[]): Stretch[] {
+  const stretches: Stretch[] = [];
+  let previous: Pick<Evidence, "kind" | "atMs"> = { kind: "event", atMs: summary.lastSeenMs };
+  for (const item of evidence.filter(isLivenessEvidence)) {
+    // A contact may have been replayed, so it can only continue a stretch.
+    if (item.kind === "contact" && !isWitnessed(previous, item)) continue;
+    const { fromMs, isStart } = isWitnessed(previous, item)
+      ? (stretches.pop() ?? { fromMs: previous.atMs, isStart: false })
+      : { fromMs: item.atMs, isStart: item.kind === "hey-there" };
+    stretches.push({ fromMs, toMs: item.atMs, isStart });
+    previous = item;
+  }
+  return stretches;
+}
+
+/** Recent routine evidence is thinned out to about one item per interval of this length. */
+export const evidenceSpacingMs = 60_000;
+
+/**
+ * Returns whether an item can be discarded, provided that the time around it stays witnessed. It
+ * must be routine, and the nara must count as online without it.
+ */
+const isRoutine = (previous: Evidence, item: Evidence): boolean =>
+  (item.kind === "contact" || item.kind === "event") &&
+  item.agreedUptimeMs === undefined &&
+  (previous.kind === "event" || previous.kind === "hey-there" || previous.kind === item.kind);
+
+/**
+ * Inserts liveness evidence in order of time. To keep the list short, drops the preceding item if it
+ * is routine and its two neighbours are close in time.
+ */
+export function withEvidence(evidence: readonly Evidence[], item: LivenessEvidence): Evidence[] {
+  const index = evidence.findLastIndex(({ atMs }) => atMs <= item.atMs) + 1;
+  const [first, middle] = [evidence[index - 2], evidence[index - 1]];
+  const isRedundant =
+    first !== undefined &&
+    middle !== undefined &&
+    isRoutine(first, middle) &&
+    item.atMs - first.atMs <= evidenceSpacingMs;
+  return evidence.toSpliced(isRedundant ? index - 1 : index, isRedundant ? 1 : 0, item);
+}
+
+/**
+ * Reduces each witnessed stretch before `beforeMs` to its ends. No evidence from before that time
+ * may be inserted afterwards.
+ */
+export function withoutRoutineBefore(evidence: readonly Evidence[], beforeMs: number): Evidence[] {
+  const thinned: Evidence[] = [];
+  for (const item of evidence) {
+    const [first, middle] = [thinned.at(-2), thinned.at(-1)];
+    const isRedundant =
+      first !== undefined &&
+      middle !== undefined &&
+      item.atMs < beforeMs &&
+      isRoutine(first, middle) &&
+      isWitnessed(first, middle) &&
+      isWitnessed(middle, item);
+    if (isRedundant && isLivenessEvidence(item))
+      thinned.splice(-1, 1, { ...item, isContinuous: true });
+    else thinned.push(item);
+  }
+  return thinned;
+}

@@ -1,0 +1,180 @@
+/** Tests how reports fill an observer's gaps, and which reports it owes as a witness. Times are seconds. */
+import { describe, expect, test } from "vitest";
+import { nsOfS, secondsOf } from "../base/nanoseconds.ts";
+import { reconnectTimeNs } from "../events/presence.ts";
+import type { SyncEvent } from "../events/sync-event.ts";
+import { changeAt, checkpointAt, restartAt, saidAt } from "../testing/reports-about-bob.ts";
+import { missingCorrection } from "./corrections.ts";
+import { type LivenessEvidence, unknownLife, witnessedStretches } from "./evidence.ts";
+import { type FoldContext, foldLife } from "./fold.ts";
+import { toReports } from "./hearsay.ts";
+
+const timeoutMs = 330_000;
+const at = (atS: number, kind: LivenessEvidence["kind"]): LivenessEvidence => ({
+  kind,
+  atMs: atS * 1000,
+  timeoutMs,
+});
+
+/** Returns a heartbeat for every 100 s of a period. */
+const heard = (fromS: number, toS: number): LivenessEvidence[] =>
+  Array.from({ length: (toS - fromS) / 100 + 1 }, (_, index) => at(fromS + 100 * index, "event"));
+const born = at(100, "hey-there");
+const asleep = (fromS: number, toS: number) => ({
+  offlineIntervals: [{ fromMs: fromS * 1000, toMs: toS * 1000 }],
+});
+
+function observe(
+  evidence: readonly LivenessEvidence[],
+  events: readonly SyncEvent[],
+  overrides: Partial<FoldContext> = {},
+) {
+  const rules = {
+    name: "bob",
+    firstSeenMs: evidence[0]?.atMs ?? Infinity,
+    believesHeyThere: () => true,
+  };
+  const reports = toReports(events, rules).sort((a, b) => a.atMs - b.atMs);
+  const { summary, uptimeMs, doubt, changes } = foldLife(unknownLife, evidence, {
+    nowMs: evidence.at(-1)?.atMs ?? 0,
+    offlineIntervals: [{ fromMs: undefined, toMs: rules.firstSeenMs }],
+    timeoutMs,
+    presumedOnlineSinceMs: 0,
+    reports,
+    ...overrides,
+  });
+  const stretches = witnessedStretches(unknownLife, evidence);
+  const owed = missingCorrection({ stretches, changes, hasCertainStarts: true }, reports);
+  return {
+    online: summary.online,
+    restarts: summary.restarts,
+    uptimeS: Math.round(uptimeMs / 1000),
+    presumedS: doubt.presumedMs / 1000,
+    unknownS: doubt.unknownMs / 1000,
+    owed: owed && `${owed.fields.online_state} ${secondsOf(owed.atNs)}`,
+  };
+}
+
+describe("before the first meeting", () => {
+  const met = heard(10_000, 10_000);
+
+  test("reports supply the restarts and the uptime", () => {
+    const events = [
+      changeAt(100, "ONLINE"),
+      changeAt(400, "OFFLINE"),
+      changeAt(9000, "ONLINE"),
+      restartAt(9000, 1),
+    ];
+    expect(observe(met, events)).toMatchObject({ restarts: 1, uptimeS: 1300 });
+  });
+
+  test("a checkpoint supersedes earlier reports", () => {
+    const events = [changeAt(100, "ONLINE"), changeAt(160, "OFFLINE"), checkpointAt(5000, 700, 3)];
+    expect(observe(met, events)).toMatchObject({ restarts: 3, uptimeS: 5699 });
+  });
+
+  test("unsigned restart counts contribute their median, because Go naras often count one twice", () => {
+    const unsigned = [1, 2, 9].map((n) => ({ ...restartAt(2000, n, `gopher-${n}`), emitter: "" }));
+    expect(observe(met, unsigned).restarts).toBe(2);
+    expect(observe([born, ...met], unsigned).restarts).toBe(0);
+  });
+
+  test("an old arrival does not show that a nara is online now", () => {
+    expect(observe([], [saidAt(100, "hey-there")], { nowMs: 1e7 }).online).toBeUndefined();
+    expect(observe([], [saidAt(100, "chau")], { nowMs: 1e7 }).online).toBe("OFFLINE");
+  });
+
+  test.each([-20, 0, 20])(
+    "a restart counts once if its reporter's clock is off by %i s",
+    (skewS) => {
+      const past = [
+        changeAt(100, "ONLINE"),
+        changeAt(400, "OFFLINE"),
+        changeAt(1000 + skewS, "ONLINE"),
+      ];
+      const evidence = [at(1000, "hey-there"), ...heard(1100, 1200)];
+      expect(observe(evidence, past).restarts).toBe(1);
+      expect(observe(evidence, [...past, restartAt(1000 + skewS, 1)]).restarts).toBe(1);
+      expect(observe(evidence, [changeAt(1000 + skewS, "ONLINE")]).restarts).toBe(0);
+    },
+  );
+});
+
+describe("in a partition", () => {
+  const cutOff = [born, ...heard(200, 700), ...heard(1700, 1800)];
+  const witness = [born, ...heard(200, 1800)];
+  const lost = [changeAt(100, "ONLINE"), changeAt(1000, "MISSING"), changeAt(1700, "ONLINE")];
+
+  test("five minutes of the silence are presumed, and the rest is unknown", () => {
+    expect(observe(cutOff, [])).toMatchObject({ uptimeS: 1000, presumedS: 300, unknownS: 700 });
+  });
+
+  test("a witness refutes the other side's report, which fills the gap there", () => {
+    expect(observe(witness, lost)).toMatchObject({ uptimeS: 1700, owed: "ONLINE 1001" });
+    const refuted = [...lost, changeAt(1001, "ONLINE")];
+    expect(observe(witness, refuted).owed).toBeUndefined();
+    expect(observe(cutOff, refuted)).toMatchObject({ uptimeS: 1699, owed: undefined });
+  });
+
+  test("a witness also ends the run that its refutation has reopened", () => {
+    const events = [changeAt(100, "ONLINE"), changeAt(1000, "MISSING"), changeAt(1001, "ONLINE")];
+    expect(observe(witness, events, { nowMs: 1e7 }).owed).toBe("MISSING 2100");
+    expect(observe(cutOff.slice(0, -2), events, { nowMs: 1e7 }).owed).toBeUndefined();
+  });
+
+  test("a quick restart between two heartbeats is not refuted", () => {
+    const events = [changeAt(100, "ONLINE"), changeAt(1010, "OFFLINE"), changeAt(1090, "ONLINE")];
+    expect(observe(witness, events).owed).toBeUndefined();
+  });
+});
+
+describe("while the observer sleeps", () => {
+  const before = [born, ...heard(200, 700)];
+
+  test("a nara that is still running afterwards is presumed online throughout", () => {
+    const life = observe([...before, at(5000, "event")], [], asleep(700, 4990));
+    expect(life).toMatchObject({ uptimeS: 4900, presumedS: 4300 });
+  });
+
+  test("a nara that starts afterwards gets five minutes, unless a witness confirms more", () => {
+    const evidence = [...before, at(5000, "hey-there")];
+    const events = [changeAt(100, "ONLINE")];
+    expect(observe(evidence, events, asleep(700, 4990))).toMatchObject({
+      uptimeS: 900,
+      restarts: 1,
+    });
+    const witness = [born, ...heard(200, 4900), at(5000, "hey-there")];
+    expect(observe(witness, events).owed).toBe("ONLINE 4900");
+    events.push(changeAt(4900, "ONLINE"));
+    expect(observe(evidence, events, asleep(700, 4990)).uptimeS).toBe(4900);
+  });
+
+  test("a hey_there after a chau is a restart, unless it is a reconnect after a last will", () => {
+    const restartsAfter = (heyThere: SyncEvent) =>
+      observe([...before, at(5000, "event")], [saidAt(2000, "chau"), heyThere], asleep(700, 4990))
+        .restarts;
+    const start = saidAt(3000, "hey-there");
+    expect(restartsAfter(start)).toBe(1);
+    expect(restartsAfter({ ...start, tsNs: reconnectTimeNs(nsOfS(3000n)) })).toBe(0);
+  });
+});
+
+test("a checkpoint replaces what was presumed, but not what was witnessed", () => {
+  const agreeOn = (uptimeS: number) =>
+    observe(
+      [
+        born,
+        ...heard(200, 700),
+        ...heard(1700, 1800),
+        { ...at(1850, "contact"), agreedUptimeMs: uptimeS * 1000 },
+      ],
+      [],
+    );
+  expect(agreeOn(1750)).toMatchObject({ uptimeS: 1750, presumedS: 0, unknownS: 0 });
+  expect(agreeOn(750).uptimeS).toBe(750);
+  expect(agreeOn(500).uptimeS).toBe(1050);
+});
+
+test("a contact just before a hey_there does not hide the restart", () => {
+  expect(observe([born, at(1000, "contact"), at(1003, "hey-there")], []).restarts).toBe(1);
+});

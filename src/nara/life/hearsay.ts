@@ -1,0 +1,172 @@
+/**
+ * Reads what the events in the ledger say about a nara's life: the reports that fill the observer's
+ * gaps (evidence.ts), and the start time. Go naras run the reference implementation.
+ */
+import { msOf } from "../base/nanoseconds.ts";
+import { isReconnect } from "../events/presence.ts";
+import { isSigned, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
+import type { LifeReport } from "./evidence.ts";
+import { onlineState, reportedRestarts, reportedStartS, reportsAbout } from "./reports.ts";
+
+export interface HearsayRules {
+  /** The name of the nara that the events are about. */
+  readonly name: string;
+  /** The time of the observer's first evidence about the nara, in Unix milliseconds. */
+  readonly firstSeenMs: number;
+  /** Returns whether to believe the nara's own hey_there of this date, which may be backdated. */
+  believesHeyThere(atMs: number): boolean;
+}
+
+/**
+ * Converts events to reports, in no particular order.
+ *
+ * @param events The nara's own events, and the trusted events about it, in order of arrival.
+ */
+export function toReports(events: readonly SyncEvent[], rules: HearsayRules): LifeReport[] {
+  return [...events.flatMap((event) => toReport(event, rules) ?? []), ...goReports(events, rules)];
+}
+
+function toReport(event: SyncEvent, rules: HearsayRules): LifeReport | undefined {
+  const { id, kind, payload, tsNs } = event;
+  const atMs = msOf(tsNs);
+  const report = { kind: "report", id, atMs } as const;
+  switch (kind) {
+    case "chau":
+      return payload.From === rules.name ? { ...report, type: kind, online: "OFFLINE" } : undefined;
+    case "hey-there":
+      if (payload.From !== rules.name || isReconnect(tsNs) || !rules.believesHeyThere(atMs)) return;
+      return { ...report, type: kind, online: "ONLINE" };
+    case "checkpoint":
+      return checkpointReport(event, rules);
+    case "observation":
+      if (payload.type !== "restart") return toStatusChange(event);
+      if (!isSigned(event)) return undefined;
+      return {
+        ...report,
+        type: payload.type,
+        online: "ONLINE",
+        restarts: Number(payload.restart_num),
+        lastRestartMs: payload.restart_num > 0n ? Number(payload.last_restart) * 1000 : 0,
+      };
+    default:
+      return undefined;
+  }
+}
+
+/** Converts an observation to a report. Returns undefined unless it is a status change. */
+export function toStatusChange({
+  id,
+  tsNs,
+  payload,
+}: SyncEventOf<"observation">): LifeReport | undefined {
+  if (payload.type !== "status-change") return undefined;
+  return {
+    kind: "report",
+    type: payload.type,
+    id,
+    atMs: msOf(tsNs),
+    online: onlineState(payload.online_state),
+  };
+}
+
+/**
+ * Returns whether a checkpoint's subject is among its signers. If not, anybody may have assembled it
+ * from two votes that disagreed with the subject's proposal.
+ */
+export const isSignedBySubject = ({ payload }: SyncEventOf<"checkpoint">): boolean =>
+  payload.voter_ids?.includes(payload.subject_id) === true;
+
+function checkpointReport(
+  event: SyncEventOf<"checkpoint">,
+  rules: HearsayRules,
+): LifeReport | undefined {
+  const { subject, as_of_time, observation } = event.payload;
+  // A checkpoint's time has a resolution of one second, and it covers that whole second.
+  const atMs = Number(as_of_time) * 1000 + 999;
+  if (subject !== rules.name || !(isSignedBySubject(event) || atMs < rules.firstSeenMs)) return;
+  return {
+    kind: "report",
+    type: "checkpoint",
+    id: event.id,
+    atMs,
+    online: "ONLINE",
+    restarts: Number(observation.restarts),
+    uptimeMs: Number(observation.total_uptime) * 1000,
+  };
+}
+
+/**
+ * Returns what Go naras say about the time before the first meeting. They do not sign their reports,
+ * date them long after the fact, and often count a restart twice, so they fill no later gap.
+ */
+function goReports(
+  events: readonly SyncEvent[],
+  { name, firstSeenMs }: HearsayRules,
+): LifeReport[] {
+  const unsigned = reportsAbout(
+    name,
+    events.filter((event) => event.kind === "observation" && !isSigned(event)),
+  );
+  const observations = unsigned.observations.filter(
+    ({ tsNs, payload }) => payload.type === "restart" && msOf(tsNs) < firstSeenMs,
+  );
+  const { restarts, lastRestartS } = reportedRestarts({ ...unsigned, observations });
+  const reports: LifeReport[] = [];
+  const startMs = unsigned.backfillStartS * 1000;
+  if (startMs > 0 && startMs < firstSeenMs)
+    reports.push({
+      kind: "report",
+      type: "status-change",
+      id: "backfill",
+      atMs: startMs,
+      online: "ONLINE",
+    });
+  const last = observations.at(-1);
+  if (last !== undefined) {
+    const totals = { restarts, lastRestartMs: lastRestartS * 1000 };
+    reports.push({
+      kind: "report",
+      type: "restart",
+      id: "restarts",
+      atMs: msOf(last.tsNs),
+      online: undefined,
+      ...totals,
+    });
+  }
+  return reports;
+}
+
+/** The start times that events claim for a nara, in Unix milliseconds. 0 means none. */
+export interface StartClaims {
+  /** The start time that Go naras compute from the reports. */
+  readonly agreedMs: number;
+  /** The earliest in any signed report. Some observer has seen the nara that early. */
+  readonly earliestMs: number;
+  /** The time of the nara's earliest hey_there that was not a reconnect. */
+  readonly heyThereMs: number;
+}
+
+export function startClaimsIn(name: string, events: readonly SyncEvent[]): StartClaims {
+  const reports = reportsAbout(name, events);
+  return {
+    agreedMs: reportedStartS(reports) * 1000,
+    earliestMs: earliest(
+      reports.observations.filter(isSigned).map(({ payload }) => Number(payload.start_time) * 1000),
+    ),
+    heyThereMs: earliest(
+      events
+        .filter(
+          ({ kind, emitter, tsNs }) =>
+            kind === "hey-there" && emitter === name && !isReconnect(tsNs),
+        )
+        .map(({ tsNs }) => msOf(tsNs)),
+    ),
+  };
+}
+
+/** Returns the earliest of some times, in which 0 means unknown. */
+export const earliest = (timesMs: readonly number[]): number =>
+  timesMs.reduce(
+    (firstMs, atMs) => (atMs > 0 && (firstMs === 0 || atMs < firstMs) ? atMs : firstMs),
+    0,
+  );

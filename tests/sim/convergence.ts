@@ -1,0 +1,276 @@
+/**
+ * Checks promise 10 of docs/explanation/threat-model.md: 30 minutes after the last fault, beliefs
+ * are right as far as a surviving, trusted nara witnessed and remembers them. The check derives a
+ * lower and an upper bound for each figure from the truth (truth.ts). docs/explanation/testing.md
+ * lists the sentence of the threat model from which each tolerance follows.
+ */
+import { isTrustedTier } from "../../src/nara/base/tiers.ts";
+import { stashService } from "../../src/nara/services/stash/stash.ts";
+import type { SimulatedNara } from "../../src/simulation/simulated-nara.ts";
+import type { Duration } from "../../src/simulation/virtual-clock.ts";
+import type { Interval, Sighting, Truth } from "./truth.ts";
+
+export type ConvergenceRule =
+  | "online"
+  | "start-time"
+  | "restarts"
+  | "uptime"
+  | "stash"
+  | "postcard"
+  | "checkpoint";
+
+export interface ConvergenceDeps {
+  /** The honest naras, whether they are running or not. */
+  readonly naras: readonly SimulatedNara[];
+  readonly truth: Truth;
+  pass(span: Duration): Promise<void>;
+  report(rule: ConvergenceRule, text: string): void;
+}
+
+/** The time that the promise allows. */
+export const calm = { minutes: 30 } satisfies Duration;
+
+const tolerances = {
+  /** "Figures to the second" are not promised. Checkpoint voters tolerate this much too. */
+  figureMs: 60_000,
+  /** "Uptimes may be wrong by five minutes for each crash." A suspend or a lost chau looks alike. */
+  crashMs: 300_000,
+  /** "A very quick restart may go unseen": one that ends before the longest liveness timeout. */
+  unseenMs: 485_000,
+};
+/** Heartbeats are at most 135 s apart. If two are closer than this, none was lost between them. */
+const heartbeatGapMs = 140_000;
+/** How long after a nara's last heartbeat a connected observer has reported its absence. */
+const reportedAfterMs = 600_000;
+/** A checkpoint needs five votes, and its proposer needs six neighbours. */
+const quorum = { voters: 5, neighbours: 6 };
+/** More checkpoints would only make large simulations slow. */
+const maxProposers = 3;
+
+export async function checkConvergence(deps: ConvergenceDeps): Promise<void> {
+  await deps.pass(calm);
+  const running = deps.naras.filter((nara) => nara.state() === "up");
+  for (const observer of running) {
+    for (const subject of deps.naras) checkLife(observer, subject, running, deps);
+    checkStash(observer, running, deps);
+  }
+  await checkPostcardAndCheckpoints(running, deps);
+}
+
+const hasMesh = ({ meshIp }: SimulatedNara): boolean => meshIp !== undefined;
+
+const trusts = (observer: SimulatedNara, { name }: SimulatedNara): boolean =>
+  isTrustedTier(observer.instance().runtime.trust.tierOf(name));
+
+// ── Lives ─────────────────────────────────────────────────────────────────────────────────────
+
+/** What must be believed about a subject. Times are virtual milliseconds. */
+interface Bounds {
+  readonly latestStartMs: number;
+  readonly minRestarts: number;
+  readonly minUptimeMs: number;
+  readonly maxUptimeMs: number;
+}
+
+function checkLife(
+  observer: SimulatedNara,
+  subject: SimulatedNara,
+  running: readonly SimulatedNara[],
+  { truth, report }: ConvergenceDeps,
+): void {
+  const { lives } = observer.instance().runtime;
+  const life = lives.lifeOf(subject.name);
+  const fail = (rule: ConvergenceRule, belief: string, truthText: string): void =>
+    report(rule, `${observer.name} believes that ${subject.name} ${belief}, but ${truthText}`);
+  const isUp = subject.state() === "up";
+  const online =
+    observer === subject ? life.online : observer.instance().neighbour(subject.name)?.life.online;
+  if (isUp !== (online === "ONLINE"))
+    fail("online", `is ${online ?? "unknown"}`, `it is ${subject.state()}`);
+  if (!lives.has(subject.name)) return;
+
+  const bounds = weakest(
+    witnessGroups(observer, running, truth).map((witnesses) => boundsOf(subject, witnesses, truth)),
+  );
+  const skewMs = Math.max(...[subject, ...running].map((n) => truth.historyOf(n.name).maxSkewMs()));
+  // Each start and each end of a run is dated by a clock that may be wrong.
+  const toleranceMs = tolerances.figureMs + 2 * skewMs * subject.starts();
+
+  const trueStartMs = truth.historyOf(subject.name).awake[0]?.fromMs ?? Infinity;
+  const startMs = life.startTimeS === 0 ? Infinity : truth.toVirtualMs(life.startTimeS);
+  if (startMs < trueStartMs - toleranceMs || startMs > bounds.latestStartMs + toleranceMs) {
+    const witnessed = `was witnessed at ${seconds(bounds.latestStartMs)}`;
+    const belief = life.startTimeS === 0 ? "has no start time" : `started at ${seconds(startMs)}`;
+    fail("start-time", belief, `it started at ${seconds(trueStartMs)} and ${witnessed}`);
+  }
+  if (life.restarts < bounds.minRestarts || life.restarts >= Math.max(1, subject.starts())) {
+    const truthText = `there were ${subject.starts() - 1}, and ${bounds.minRestarts} were witnessed`;
+    fail("restarts", `has restarted ${life.restarts} times`, truthText);
+  }
+  const uptimeMs = life.totalUptimeS * 1000;
+  if (uptimeMs < bounds.minUptimeMs - toleranceMs || uptimeMs > bounds.maxUptimeMs + toleranceMs) {
+    const range = `${seconds(bounds.minUptimeMs)} to ${seconds(bounds.maxUptimeMs)}`;
+    fail("uptime", `was up for ${seconds(uptimeMs)}`, `the witnesses allow only ${range}`);
+  }
+}
+
+/**
+ * Returns the groups of naras on whose combined knowledge the observer may rely. It must know as
+ * much as one of the groups.
+ */
+function witnessGroups(
+  observer: SimulatedNara,
+  running: readonly SimulatedNara[],
+  truth: Truth,
+): readonly (readonly SimulatedNara[])[] {
+  const bootstrapNames = observer
+    .instance()
+    .runtime.mesh.bootstrapPeers()
+    .map(({ name }) => name);
+  // Everything that one nara tells another about a life travels over the mesh.
+  if (!hasMesh(observer) || bootstrapNames.includes(observer.name)) return [[observer]];
+  if (bootstrapNames.length > 0)
+    return running.filter(({ name }) => bootstrapNames.includes(name)).map((peer) => [peer]);
+  const remembers = (nara: SimulatedNara): boolean => !truth.hasForgotten(nara.name);
+  if (!remembers(observer)) return [[observer]];
+  const isWitness = (peer: SimulatedNara): boolean =>
+    hasMesh(peer) &&
+    remembers(peer) &&
+    trusts(observer, peer) &&
+    peer.instance().runtime.trust.policy().signsReports;
+  return [running.filter(isWitness)];
+}
+
+const weakest = (all: readonly Bounds[]): Bounds => ({
+  latestStartMs: Math.max(...all.map(({ latestStartMs }) => latestStartMs)),
+  minRestarts: Math.min(...all.map(({ minRestarts }) => minRestarts)),
+  minUptimeMs: Math.min(...all.map(({ minUptimeMs }) => minUptimeMs)),
+  maxUptimeMs: Math.max(...all.map(({ maxUptimeMs }) => maxUptimeMs)),
+});
+
+function boundsOf(
+  subject: SimulatedNara,
+  witnesses: readonly SimulatedNara[],
+  truth: Truth,
+): Bounds {
+  const nowMs = truth.nowMs();
+  const accounts = witnesses.map(({ name }) => {
+    const { listening, sightingsOf } = truth.historyOf(name);
+    return { listening, sightings: sightingsOf(subject.name) };
+  });
+  const { awake } = truth.historyOf(subject.name);
+
+  /** Returns how much of an absence may pass for uptime. */
+  const overcountMs = (fromMs: number, toMs: number): number => {
+    const lengthMs = toMs - fromMs;
+    const endOf = ({ sightings }: (typeof accounts)[number]) =>
+      sightings.findLast(({ atMs }) => atMs <= fromMs && atMs > fromMs - heartbeatGapMs);
+    const watching = accounts.filter(
+      (account) =>
+        endOf(account) !== undefined &&
+        account.listening.some(
+          (interval) =>
+            interval.fromMs < fromMs - heartbeatGapMs && interval.toMs > fromMs + reportedAfterMs,
+        ),
+    );
+    if (watching.length === 0) return lengthMs;
+    if (watching.length === accounts.length && watching.every((w) => endOf(w)?.kind === "chau"))
+      return 0;
+    return lengthMs <= tolerances.unseenMs ? lengthMs : tolerances.crashMs;
+  };
+
+  const trueUptimeMs = lengthOf(
+    awake.map(({ fromMs, toMs }) => ({ fromMs, toMs: Math.min(toMs, nowMs) })),
+  );
+  const overcounts = awake
+    .filter(({ toMs }) => toMs < nowMs)
+    .map(({ toMs }, index) => overcountMs(toMs, awake[index + 1]?.fromMs ?? nowMs));
+  return {
+    latestStartMs: Math.min(...accounts.map(({ sightings }) => sightings[0]?.atMs ?? Infinity)),
+    minRestarts: Math.max(0, ...accounts.map(({ sightings }) => restartsIn(sightings))),
+    minUptimeMs: lengthOf(accounts.flatMap(({ sightings }) => witnessedIntervals(sightings))),
+    maxUptimeMs: overcounts.reduce((sum, ms) => sum + ms, trueUptimeMs),
+  };
+}
+
+const pairsOf = (sightings: readonly Sighting[]): (readonly [Sighting, Sighting])[] =>
+  sightings.flatMap((later, index) => {
+    const earlier = sightings[index - 1];
+    return earlier === undefined ? [] : [[earlier, later] as const];
+  });
+
+/** Counts the restarts of which a witness has received both the chau and the hey_there. */
+const restartsIn = (sightings: readonly Sighting[]): number =>
+  pairsOf(sightings).filter(
+    ([a, b]) => a.kind === "chau" && b.kind === "hey-there" && b.run > a.run && b.isFirst,
+  ).length;
+
+const witnessedIntervals = (sightings: readonly Sighting[]): Interval[] =>
+  pairsOf(sightings)
+    .filter(([a, b]) => a.run === b.run && b.atMs - a.atMs <= heartbeatGapMs)
+    .map(([a, b]) => ({ fromMs: a.atMs, toMs: b.atMs }));
+
+/** Returns the length of the union of the intervals. */
+function lengthOf(intervals: readonly Interval[]): number {
+  let [lengthMs, coveredMs] = [0, -Infinity];
+  for (const { fromMs, toMs } of intervals.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    lengthMs += Math.max(0, toMs - Math.max(fromMs, coveredMs));
+    coveredMs = Math.max(coveredMs, toMs);
+  }
+  return lengthMs;
+}
+
+const seconds = (ms: number): string =>
+  ms === Infinity ? "no time" : `${Math.round(ms / 1000)} s`;
+
+// ── Stash, postcards and checkpoints ──────────────────────────────────────────────────────────
+
+function checkStash(
+  owner: SimulatedNara,
+  running: readonly SimulatedNara[],
+  { report }: ConvergenceDeps,
+): void {
+  const stashOf = (nara: SimulatedNara) => nara.instance().runtime.apiOf(stashService);
+  const confidant = running.find((nara) => stashOf(nara).hasNoteOf(owner.name));
+  if (confidant !== undefined && stashOf(owner).note() === undefined)
+    report("stash", `${owner.name} has no note, although ${confidant.name} still has it`);
+}
+
+async function checkPostcardAndCheckpoints(
+  running: readonly SimulatedNara[],
+  { pass, report }: ConvergenceDeps,
+): Promise<void> {
+  const [sender, carrier] = running.filter(hasMesh).reverse();
+  const sent = carrier && sender?.instance().sendPostcard("Greetings from the calm");
+  const hasEnoughVoters = (proposer: SimulatedNara): boolean =>
+    running.length > quorum.neighbours &&
+    running.filter((nara) => nara !== proposer && trusts(proposer, nara)).length >= quorum.voters;
+  // The naras that have restarted most have the most eventful lives.
+  const proposers = running
+    .filter(hasEnoughVoters)
+    .sort((a, b) => b.starts() - a.starts())
+    .slice(0, maxProposers);
+  const proposals = proposers.map((nara) => nara.instance().proposeCheckpoint());
+  // Each of the two rounds of a vote may take a minute.
+  await pass({ seconds: 130 });
+
+  const card = await sent;
+  const isHome = sender
+    ?.instance()
+    .view()
+    .postcards.home.some(({ id }) => card?.ok && id === card.value);
+  if (card !== undefined && !isHome)
+    report(
+      "postcard",
+      `the postcard of ${sender?.name} ${card.ok ? "is not home" : `was not sent: ${card.error}`}`,
+    );
+  for (const [index, { name, instance }] of proposers.entries()) {
+    const proposed = await proposals[index];
+    const { outcome, votes = [] } = instance().view().checkpoints.ballot ?? {};
+    if (proposed?.ok === false) report("checkpoint", `${name} cannot propose: ${proposed.error}`);
+    else if (outcome?.status !== "agreed") {
+      const figures = votes.map((vote) => `${vote.name} ${JSON.stringify(vote.signed)}`).join(", ");
+      report("checkpoint", `the checkpoint of ${name} has failed, with these votes: ${figures}`);
+    }
+  }
+}

@@ -1,0 +1,145 @@
+/**
+ * A server in the simulator, made of the production code for the relay's addresses, the last wills
+ * and the residents' persisted state. Only the sockets are simulated.
+ */
+import type { BootstrapPeer, Cancel } from "../../../src/nara/base/ports.ts";
+import { chauTopic } from "../../../src/nara/events/presence.ts";
+import { createNara, type Nara } from "../../../src/nara/nara.ts";
+import { createClosableClock } from "../../../src/relay/base/context.ts";
+import { createLastWills } from "../../../src/relay/plaza/last-wills.ts";
+import { tunnelGraceMs } from "../../../src/relay/tunnel/handshake.ts";
+import { openResidentState, scheduleWrites } from "../../../src/server/residents/resident-state.ts";
+import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
+import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
+import { createSimulatedRelay } from "../../support/simulated-relay.ts";
+import type { CreateInstance, World } from "../world.ts";
+import { cancelAll, type Process } from "./testbed.ts";
+
+export interface SimulatedServer extends Process {
+  /** Survives restarts. */
+  readonly store: ReturnType<typeof createMemoryStore>;
+  readonly residents: readonly SimulatedNara[];
+  /** Adds a nara in a browser that is connected to this server. */
+  addPage(name: string, create?: CreateInstance): SimulatedNara;
+  /** Cuts both of a nara's connections to this server, until it is cancelled. */
+  disconnect(name: string): Cancel;
+}
+
+export interface ServerSettings {
+  readonly residentCount: number;
+  /** With its own plaza, the residents are bootstrap peers. Otherwise, the mesh is a tailnet. */
+  readonly plaza: "own" | "external";
+}
+
+/** Creates a server that is down. */
+export function createServer(world: World, settings: ServerSettings): SimulatedServer {
+  const { clock, crypto, plaza, mesh } = world;
+  const hasOwnPlaza = settings.plaza === "own";
+  const relay = createSimulatedRelay(world, hasOwnPlaza ? "default" : "tailnet");
+  const store = createMemoryStore(clock);
+  const bootstrapPeers: BootstrapPeer[] = [];
+  const ours: SimulatedNara[] = [];
+  const registeredWills = new Map<string, string | undefined>();
+  const disconnections = new Map<string, number>();
+  let run: ReturnType<typeof startRun> | undefined;
+  let outage: Cancel[] = [];
+
+  const disconnect = (name: string): Cancel => {
+    const { meshIp = "" } = world.naraNamed(name);
+    const count = (by: number): void => {
+      const total = (disconnections.get(name) ?? 0) + by;
+      disconnections.set(name, total);
+      if (total > 0) mesh.unplug(meshIp);
+      else mesh.plugIn(meshIp);
+    };
+    count(1);
+    return cancelAll([plaza.block(name), () => count(-1)]);
+  };
+
+  const add = (name: string, role: "resident" | "page", create: CreateInstance) => {
+    const nara: SimulatedNara = world.addNara(name, {
+      isPrivate: true,
+      isPersisted: role === "resident",
+      memory: "medium",
+      bootstrapPeers,
+      create(deps) {
+        const transport = relay.connect({ name, publicKey: nara.publicKey }, deps.ports.mesh);
+        const setLastWill = (will: string | undefined) => void registeredWills.set(name, will);
+        const mesh = { ...transport, ...(role === "page" && { setLastWill }) };
+        return create({ ...deps, ports: { ...deps.ports, mesh } });
+      },
+    });
+    ours.push(nara);
+    if (run === undefined) outage.push(disconnect(name));
+    return nara;
+  };
+
+  /** The residents whose state has been restored, and which may therefore be written. */
+  const joined = new Set<Nara>();
+  const residents = Array.from({ length: settings.residentCount }, (_, index) =>
+    add(`resident-${index + 1}`, "resident", (deps) => {
+      const resident = createNara({ ...deps, checkpointSchedule: "early" });
+      const start = async () => {
+        await run?.state.restore(resident);
+        joined.add(resident);
+        return resident.start();
+      };
+      return { ...resident, start };
+    }),
+  );
+  if (hasOwnPlaza) bootstrapPeers.push(...residents);
+
+  function startRun() {
+    const runClock = createClosableClock(clock);
+    const log = ({ level, text }: { readonly level: string; readonly text: string }): void => {
+      if (level === "error") world.judge.report("error", `the server logged: ${text}`);
+    };
+    const state = openResidentState({ store, clock: runClock, log, residents });
+    const write = () => state.write([...joined]);
+    const publish = (chau: Uint8Array) => world.publishAs("server", chauTopic, chau);
+    const lastWills = createLastWills({ clock: runClock, crypto, publish });
+    joined.clear();
+    scheduleWrites(runClock, write);
+    return { state, write, lastWills, close: runClock.close };
+  }
+
+  plaza.onConnection(({ clientId: name, isOpen }) => {
+    const will = registeredWills.get(name);
+    if (will === undefined) return;
+    if (isOpen) run?.lastWills.cancel(world.naraNamed(name));
+    else void run?.lastWills.publishAfter(tunnelGraceMs, will);
+  });
+
+  const end = (): void => {
+    run?.state.abandon();
+    run?.close();
+    run = undefined;
+    registeredWills.clear();
+    relay.stop();
+    outage = ours.map(({ name }) => disconnect(name));
+  };
+
+  return {
+    store,
+    residents,
+    addPage: (name, create = createNara) => add(name, "page", create),
+    disconnect,
+    state: () => (run === undefined ? "down" : "up"),
+    start() {
+      run = startRun();
+      relay.start();
+      cancelAll(outage.splice(0))();
+      for (const resident of residents) resident.start();
+    },
+    async leave() {
+      await run?.lastWills.flush();
+      await Promise.all(residents.map((resident) => resident.leave()));
+      await run?.write();
+      end();
+    },
+    crash() {
+      for (const resident of residents) resident.crash();
+      end();
+    },
+  };
+}
