@@ -78,12 +78,15 @@ test("any prefix of the evidence can be folded into the summary, at any time bef
         const [first, rest] = [evidence.slice(0, splitIndex), evidence.slice(splitIndex)];
         const cutMs =
           endOf(first) + Math.floor(share * ((rest[0]?.atMs ?? time.nowMs) - endOf(first)));
-        const { summary } = foldLife(unknownLife, first, { ...time, nowMs: cutMs });
+        const { summary, uncertainty } = foldLife(unknownLife, first, { ...time, nowMs: cutMs });
         const whole = foldLife(unknownLife, evidence, time);
-        expect(foldLife(summary, rest, time)).toMatchObject({
-          summary: whole.summary,
-          uptimeMs: whole.uptimeMs,
-        });
+        expect(foldLife(summary, rest, { ...time, summaryUncertainty: uncertainty })).toMatchObject(
+          {
+            summary: whole.summary,
+            uptimeMs: whole.uptimeMs,
+            uncertainty: { presumedMs: whole.uncertainty.presumedMs },
+          },
+        );
       },
     ),
     { numRuns: 1000 },
@@ -140,6 +143,8 @@ test("an observer that discards old evidence agrees with the fold of all evidenc
         nowMs,
         offlineIntervals: [],
         timeoutMs,
+        // Bob sends no heartbeats.
+        isGoNara: true,
       });
       expect(lives.lifeOf("bob")).toMatchObject({
         online: summary.online,

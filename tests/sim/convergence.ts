@@ -37,11 +37,15 @@ const tolerances = {
   crashMs: 300_000,
   /** "A very quick restart may go unseen": one that ends before the longest liveness timeout. */
   unseenMs: 485_000,
+  /** Even with a chau, it goes unseen by a nara that receives the heartbeats before and after it. */
+  betweenHeartbeatsMs: 150_000,
 };
 /** Heartbeats are at most 135 s apart. If two are closer than this, none was lost between them. */
 const heartbeatGapMs = 140_000;
 /** How long after a nara's last heartbeat a connected observer has reported its absence. */
 const reportedAfterMs = 600_000;
+/** A nara that can reach the plaza sends its hey_there within this time of its start. */
+const promptMs = 6000;
 /** A checkpoint needs five votes, and its proposer needs six neighbours. */
 const quorum = { voters: 5, neighbours: 6 };
 /** More checkpoints would only make large simulations slow. */
@@ -148,36 +152,59 @@ const weakest = (all: readonly Bounds[]): Bounds => ({
   maxUptimeMs: Math.max(...all.map(({ maxUptimeMs }) => maxUptimeMs)),
 });
 
+/** When one witness was listening, and what it has received from the subject. */
+interface Account {
+  readonly listening: readonly Interval[];
+  readonly sightings: readonly Sighting[];
+}
+
 function boundsOf(
   subject: SimulatedNara,
   witnesses: readonly SimulatedNara[],
   truth: Truth,
 ): Bounds {
   const nowMs = truth.nowMs();
-  const accounts = witnesses.map(({ name }) => {
+  const accounts = witnesses.map(({ name }): Account => {
     const { listening, sightingsOf } = truth.historyOf(name);
     return { listening, sightings: sightingsOf(subject.name) };
   });
   const { awake } = truth.historyOf(subject.name);
 
+  /** A nara that reaches the mesh long before the plaza shows itself online before its hey_there. */
+  const isPromptStart = ({ kind, isFirst, atMs }: Sighting): boolean =>
+    kind === "hey-there" &&
+    isFirst &&
+    awake.some(({ fromMs }) => atMs >= fromMs && atMs - fromMs <= promptMs);
+
   /** Returns how much of an absence may pass for uptime. */
   const overcountMs = (fromMs: number, toMs: number): number => {
     const lengthMs = toMs - fromMs;
-    const endOf = ({ sightings }: (typeof accounts)[number]) =>
-      sightings.findLast(({ atMs }) => atMs <= fromMs && atMs > fromMs - heartbeatGapMs);
-    const watching = accounts.filter(
-      (account) =>
-        endOf(account) !== undefined &&
-        account.listening.some(
-          (interval) =>
-            interval.fromMs < fromMs - heartbeatGapMs && interval.toMs > fromMs + reportedAfterMs,
-        ),
-    );
-    if (watching.length === 0) return lengthMs;
-    if (watching.length === accounts.length && watching.every((w) => endOf(w)?.kind === "chau"))
-      return 0;
-    return lengthMs <= tolerances.unseenMs ? lengthMs : tolerances.crashMs;
+    const lastBefore = ({ sightings }: Account) => sightings.findLast(({ atMs }) => atMs <= fromMs);
+    const hasSeenChau = (account: Account): boolean =>
+      lastBefore(account)?.kind === "chau" && lastBefore(account)?.atMs === fromMs;
+    const hasWatched = (account: Account): boolean =>
+      (lastBefore(account)?.atMs ?? -Infinity) > fromMs - heartbeatGapMs &&
+      account.listening.some(
+        (interval) => interval.fromMs < fromMs && interval.toMs > fromMs + reportedAfterMs,
+      );
+    const hasSeenStart = (account: Account): boolean =>
+      lastBefore(account) !== undefined &&
+      account.sightings.some(
+        (sighting) =>
+          isPromptStart(sighting) && sighting.atMs - toMs <= promptMs && sighting.atMs >= toMs,
+      );
+    if (lengthMs > tolerances.betweenHeartbeatsMs && accounts.some(hasSeenChau)) return 0;
+    const isKnown = accounts.some((account) => hasWatched(account) || hasSeenStart(account));
+    return isKnown && lengthMs > tolerances.unseenMs ? tolerances.crashMs : lengthMs;
   };
+
+  /** Counts the restarts of which a witness has seen the start, and the chau or a long absence. */
+  const restartsIn = ({ sightings }: Account): number =>
+    pairsOf(sightings).filter(([a, b]) => {
+      const stoppedMs = awake.findLast(({ toMs }) => toMs < b.atMs)?.toMs ?? Infinity;
+      const isNoticeable = a.kind === "chau" || b.atMs - stoppedMs > tolerances.unseenMs;
+      return isPromptStart(b) && b.run > a.run && isNoticeable;
+    }).length;
 
   const trueUptimeMs = lengthOf(
     awake.map(({ fromMs, toMs }) => ({ fromMs, toMs: Math.min(toMs, nowMs) })),
@@ -187,7 +214,7 @@ function boundsOf(
     .map(({ toMs }, index) => overcountMs(toMs, awake[index + 1]?.fromMs ?? nowMs));
   return {
     latestStartMs: Math.min(...accounts.map(({ sightings }) => sightings[0]?.atMs ?? Infinity)),
-    minRestarts: Math.max(0, ...accounts.map(({ sightings }) => restartsIn(sightings))),
+    minRestarts: Math.max(0, ...accounts.map(restartsIn)),
     minUptimeMs: lengthOf(accounts.flatMap(({ sightings }) => witnessedIntervals(sightings))),
     maxUptimeMs: overcounts.reduce((sum, ms) => sum + ms, trueUptimeMs),
   };
@@ -198,12 +225,6 @@ const pairsOf = (sightings: readonly Sighting[]): (readonly [Sighting, Sighting]
     const earlier = sightings[index - 1];
     return earlier === undefined ? [] : [[earlier, later] as const];
   });
-
-/** Counts the restarts of which a witness has received both the chau and the hey_there. */
-const restartsIn = (sightings: readonly Sighting[]): number =>
-  pairsOf(sightings).filter(
-    ([a, b]) => a.kind === "chau" && b.kind === "hey-there" && b.run > a.run && b.isFirst,
-  ).length;
 
 const witnessedIntervals = (sightings: readonly Sighting[]): Interval[] =>
   pairsOf(sightings)

@@ -1,6 +1,6 @@
 /**
- * Records what really happens in a simulation: when each nara runs, and which of its signs of being
- * online reach which other nara on the plaza. It shares no code with src/nara/life. All times are
+ * Records what really happens in a simulation: when each nara runs, and which of its hey_theres,
+ * heartbeats and chaus reach which other nara on the plaza. It shares no code with src/nara/life. All times are
  * virtual milliseconds.
  */
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";

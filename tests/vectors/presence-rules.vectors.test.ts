@@ -7,7 +7,7 @@ import { nsOfMs } from "../../src/nara/base/nanoseconds.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { livenessTtlMs } from "../../src/nara/life/evidence.ts";
 import { foldLife } from "../../src/nara/life/fold.ts";
-import { startClaimsIn, toReports } from "../../src/nara/life/hearsay.ts";
+import { startClaimsIn, toReports } from "../../src/nara/life/read-reports.ts";
 import { foldInput } from "../../src/nara/life/lives.ts";
 import { missingRestart, missingStart, reportsAbout } from "../../src/nara/life/reports.ts";
 import { buzzOf, newspaperIntervalS } from "../../src/nara/neighbours/buzz.ts";

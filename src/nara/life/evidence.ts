@@ -1,15 +1,13 @@
 /**
  * What an observer knows about another nara's life, from three sources:
  *
- * - Its own **evidence**: signs that the nara was online, which it received at the time. The time
- *   between two signs is **witnessed** if no heartbeat was lost between them, and otherwise a **gap**.
+ * - Its own **evidence**: events and contacts of the nara, which it received at the time. The time
+ *   between two of them is **witnessed** if no heartbeat was lost between them, and otherwise a **gap**.
  * - **Reports**: what trusted naras say about the gaps.
  * - A **summary**, into which old evidence and reports are folded (fold.ts).
  *
  * All times are Unix milliseconds.
  */
-import { maxFutureNs } from "../base/limits.ts";
-import { msOf } from "../base/nanoseconds.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 
 /**
@@ -83,6 +81,8 @@ export interface LifeReport {
   readonly atMs: number;
   /** The state from `atMs` on. Undefined if the report is dated long after what it describes. */
   readonly online: OnlineState | undefined;
+  /** Set if only the nara itself says so. */
+  readonly isOwnWord?: boolean;
   /** The totals until `atMs`, as far as the report has them. */
   readonly restarts?: number;
   readonly lastRestartMs?: number;
@@ -101,8 +101,8 @@ export const livenessTtlMs = 300_000;
 export const heartbeatPeriodMs = 125_000;
 /** One heartbeat period, with room for jitter and latency. */
 export const maxWitnessedGapMs = heartbeatPeriodMs + 25_000;
-/** Two naras' dates for the same moment may differ by this much. */
-export const maxSkewMs = msOf(maxFutureNs);
+/** Two naras' dates for one moment may differ by this much. Beyond it, mesh requests fail. */
+export const maxSkewMs = 30_000;
 
 /** Returns whether the observer has witnessed the time between two consecutive items. */
 export const isWitnessed = (earlier: Pick<Evidence, "kind" | "atMs">, later: Evidence): boolean =>
@@ -110,6 +110,81 @@ export const isWitnessed = (earlier: Pick<Evidence, "kind" | "atMs">, later: Evi
   isLivenessEvidence(later) &&
   later.kind !== "hey-there" &&
   (later.isContinuous === true || later.atMs - earlier.atMs <= maxWitnessedGapMs);
+
+/** Returns whether an item marks the beginning of a run. */
+export const isStart = (item: Evidence | LifeReport): boolean =>
+  item.kind === "report"
+    ? item.type === "hey-there" || item.type === "restart"
+    : item.kind === "hey-there";
+
+/**
+ * Merges the evidence with those reports that fall into its gaps, in order of time.
+ *
+ * @param reports Oldest first.
+ * @param timeoutMs Until a nara has been silent for this long, only the evidence decides its state.
+ */
+export function withReportsInGaps(
+  summary: LifeSummary,
+  evidence: readonly Evidence[],
+  {
+    reports = [],
+    nowMs,
+    timeoutMs,
+  }: {
+    readonly reports?: readonly LifeReport[];
+    readonly nowMs: number;
+    readonly timeoutMs: number;
+  },
+): readonly (Evidence | LifeReport)[] {
+  if (reports.length === 0) return evidence;
+  const merged: (Evidence | LifeReport)[] = [];
+  const seenIds = new Set(evidence.map((item) => ("id" in item ? item.id : undefined)));
+  const pending = reports
+    .filter(({ id, atMs }) => atMs > summary.lastSeenMs && !seenIds.has(id))
+    .reverse();
+  const takeReports = (untilMs: number, isGap: boolean): void => {
+    for (let next = pending.at(-1); next && next.atMs <= untilMs; next = pending.at(-1)) {
+      pending.pop();
+      if (isGap) append(merged, next);
+    }
+  };
+  const wasRunning = summary.lastSeenMs > 0 && (summary.online ?? "ONLINE") === "ONLINE";
+  let previous: Pick<Evidence, "kind" | "atMs"> = {
+    kind: wasRunning ? "event" : "chau",
+    atMs: summary.lastSeenMs,
+  };
+  for (const item of evidence) {
+    takeReports(item.atMs, !isWitnessed(previous, item));
+    append(merged, item);
+    previous = item;
+  }
+  takeReports(nowMs, previous.kind === "chau" || nowMs - previous.atMs > timeoutMs);
+  return merged;
+}
+
+/**
+ * Appends an item. Several naras report one start, and those with slow clocks date it too early. A
+ * start therefore absorbs the observations just before it, of which only a restart's number remains.
+ */
+function append(merged: (Evidence | LifeReport)[], item: Evidence | LifeReport): void {
+  const nearby: LifeReport[] = [];
+  for (
+    let last = merged.at(-1);
+    isStart(item) && last?.kind === "report" && item.atMs - last.atMs <= maxSkewMs;
+    last = merged.at(-1)
+  ) {
+    nearby.unshift(last);
+    merged.pop();
+  }
+  const isObservation = ({ type }: LifeReport) => type === "status-change" || type === "restart";
+  const arrival = nearby.findIndex((report) => isObservation(report) && report.online === "ONLINE");
+  const isAbsorbed = (report: LifeReport, index: number): boolean =>
+    report.type === "restart" || (isObservation(report) && arrival >= 0 && index >= arrival);
+  merged.push(...nearby.filter((report, index) => !isAbsorbed(report, index)));
+  merged.push(item.kind === "report" && arrival >= 0 ? { ...item, isOwnWord: false } : item);
+  for (const report of nearby)
+    if (report.type === "restart") merged.push({ ...report, online: undefined });
+}
 
 /** A period that the observer has witnessed without a gap. It may be a single moment. */
 export interface Stretch {
@@ -126,10 +201,10 @@ export function witnessedStretches(summary: LifeSummary, evidence: readonly Evid
   for (const item of evidence.filter(isLivenessEvidence)) {
     // A contact may have been replayed, so it can only continue a stretch.
     if (item.kind === "contact" && !isWitnessed(previous, item)) continue;
-    const { fromMs, isStart } = isWitnessed(previous, item)
+    const beginning = isWitnessed(previous, item)
       ? (stretches.pop() ?? { fromMs: previous.atMs, isStart: false })
-      : { fromMs: item.atMs, isStart: item.kind === "hey-there" };
-    stretches.push({ fromMs, toMs: item.atMs, isStart });
+      : { fromMs: item.atMs, isStart: isStart(item) };
+    stretches.push({ ...beginning, toMs: item.atMs });
     previous = item;
   }
   return stretches;

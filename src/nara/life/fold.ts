@@ -5,7 +5,7 @@
  *
  * Witnessed time is uptime. Every gap is unknown, whether it is the time before the first meeting,
  * an outage of the observer or a silence. Reports divide a gap into shorter ones, and what remains
- * is presumed by `judgeSilence`. The uptime is therefore an estimate, and `Doubt` gives its range.
+ * is presumed by `judgeSilence`. The uptime is therefore an estimate, and `Uncertainty` gives its range.
  *
  * A "run" lasts from a start to the next stop. A start that follows an absence is a restart.
  *
@@ -18,13 +18,14 @@ import { voterTolerance } from "../events/checkpoint.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 import {
   type Evidence,
+  isStart,
   isWitnessed,
   type LifeReport,
   type LifeSummary,
   type LivenessEvidence,
   livenessTtlMs,
-  maxSkewMs,
   unknownLife,
+  withReportsInGaps,
 } from "./evidence.ts";
 import { isWithin, longestConnectedMs, type OfflineInterval } from "./offline-tracker.ts";
 
@@ -34,6 +35,8 @@ export interface FoldContext {
   readonly offlineIntervals: readonly OfflineInterval[];
   /** The longest silence since the last evidence for which the nara still counts as online. */
   readonly timeoutMs: number;
+  /** The uncertainty of the summary's uptime. Default: none. */
+  readonly summaryUncertainty?: Uncertainty | undefined;
   /** The trusted reports, oldest first. */
   readonly reports?: readonly LifeReport[];
   /** The start time according to others. It applies if the summary has none. */
@@ -65,15 +68,17 @@ export interface LifeChange {
   readonly isFirstHand: boolean;
 }
 
-/** How certain an uptime is. The summary counts as certain, and so does a checkpoint. */
-export interface Doubt {
+/** The range around an estimated uptime. It covers the time since the last checkpoint. */
+export interface Uncertainty {
   /** The time that counts as uptime, although nobody has seen it. */
   readonly presumedMs: number;
   /** The time that does not count as uptime, although the nara may have been online. */
   readonly unknownMs: number;
-  /** The time that the observer has witnessed since the summary. */
+  /** The time that the observer has witnessed. */
   readonly witnessedMs: number;
 }
+
+const certain: Uncertainty = { presumedMs: 0, unknownMs: 0, witnessedMs: 0 };
 
 export interface FoldedLife {
   /** The new summary, which can replace the input summary and evidence. */
@@ -82,12 +87,12 @@ export interface FoldedLife {
   readonly uptimeMs: number;
   /** The transitions, oldest first. The first entry is the state of the input summary, if known. */
   readonly changes: readonly LifeChange[];
-  readonly doubt: Doubt;
+  readonly uncertainty: Uncertainty;
 }
 
 /**
  * What a running nara did in a silence. Unless it was `online`, only the grace period counts as
- * uptime: five minutes from its last sign.
+ * uptime: five minutes from its last evidence.
  *
  * - `online`: the silence was short, or the nara is presumed online throughout.
  * - `missing`: it timed out while the observer was connected.
@@ -99,12 +104,8 @@ type Silence = "online" | "missing" | "unknown";
 interface FoldState {
   life: LifeSummary;
   /** The item's source and time. Undefined before the first item of an unknown life. */
-  last: { readonly source: "observer" | "report"; readonly atMs: number } | undefined;
-  /** The latest arrival that an observation has reported, until its hey_there follows. */
-  reportedArrival: { readonly atMs: number; readonly isRestartCounted: boolean } | undefined;
-  /** The uptime since the summary that is not in doubt. */
-  certainMs: number;
-  readonly doubt: { -readonly [Key in keyof Doubt]: number };
+  last: { readonly source: "observer" | "witness" | "subject"; readonly atMs: number } | undefined;
+  uncertainty: { -readonly [Key in keyof Uncertainty]: number };
   readonly changes: LifeChange[];
 }
 
@@ -121,9 +122,7 @@ export function foldLife(
   const state: FoldState = {
     life: unknownLife,
     last: undefined,
-    reportedArrival: undefined,
-    certainMs: 0,
-    doubt: { presumedMs: 0, unknownMs: 0, witnessedMs: 0 },
+    uncertainty: { ...(context.summaryUncertainty ?? certain) },
     changes: [],
   };
   const startMs = summary.startMs || (context.reportedStartMs ?? 0);
@@ -135,50 +134,25 @@ export function foldLife(
   }
 
   const { nowMs, timeoutMs } = context;
-  const { life, last, changes, doubt } = state;
+  const { life, last, changes, uncertainty } = state;
   const hasTimedOut = isRunning(life) && nowMs - life.lastSeenMs > timeoutMs;
   const uptimeMs = uptimeUntil(life, hasTimedOut ? graceEndMs(life, context) : nowMs);
-  if (hasTimedOut) doubt.presumedMs += uptimeMs - life.uptimeMs;
   if (hasTimedOut && wasWatching(context, life.lastSeenMs, nowMs, timeoutMs))
-    return { summary: timeOut(state, context), uptimeMs, changes, doubt };
+    return { summary: timeOut(state, context), uptimeMs, changes, uncertainty };
   // An old report says nothing about the present.
-  const isStale = hasTimedOut && last?.source === "report";
-  return { summary: isStale ? { ...life, online: undefined } : life, uptimeMs, changes, doubt };
-}
-
-/** Merges the evidence with those reports that fall into its gaps, in order of time. */
-export function withReportsInGaps(
-  summary: LifeSummary,
-  evidence: readonly Evidence[],
-  { reports = [], nowMs, timeoutMs }: FoldContext,
-): readonly (Evidence | LifeReport)[] {
-  if (reports.length === 0) return evidence;
-  const merged: (Evidence | LifeReport)[] = [];
-  const seenIds = new Set(evidence.map((item) => ("id" in item ? item.id : undefined)));
-  let previous: Pick<Evidence, "kind" | "atMs"> = {
-    kind: isRunning(summary) ? "event" : "chau",
-    atMs: summary.lastSeenMs,
+  const isStale = hasTimedOut && last?.source !== "observer";
+  return {
+    summary: isStale ? { ...life, online: undefined } : life,
+    uptimeMs,
+    changes,
+    uncertainty,
   };
-  const addReportsUntil = (untilMs: number): void => {
-    for (const report of reports)
-      if (report.atMs > previous.atMs && report.atMs <= untilMs && !seenIds.has(report.id))
-        merged.push(report);
-  };
-  for (const item of evidence) {
-    if (!isWitnessed(previous, item)) addReportsUntil(item.atMs);
-    merged.push(item);
-    previous = item;
-  }
-  // Until a nara times out, the observer's own evidence decides whether it is online.
-  if (previous.kind === "chau" || nowMs - previous.atMs > timeoutMs) addReportsUntil(nowMs);
-  return merged;
 }
 
 function applySummary(state: FoldState, summary: LifeSummary, context: FoldContext): void {
   const { online, lastSeenMs } = summary;
   state.life = summary;
   state.last = lastSeenMs > 0 ? { source: "observer", atMs: lastSeenMs } : undefined;
-  settle(state);
   if (online !== undefined)
     addChange(state, online, online === "MISSING" ? graceEndMs(summary, context) : lastSeenMs);
 }
@@ -186,8 +160,7 @@ function applySummary(state: FoldState, summary: LifeSummary, context: FoldConte
 function applyEvidence(state: FoldState, item: LivenessEvidence, context: FoldContext): void {
   const { kind, atMs, agreedUptimeMs } = item;
   const before = state.life;
-  const isStart = kind === "hey-there";
-  const silence = judgeSilence(state, item, isStart, context);
+  const silence = judgeSilence(state, item, context);
   // A contact may have been replayed, or sent before a chau or just before a hey_there, so it ends no
   // absence. Only a Go nara, which sends no heartbeats, may have nothing else to show. A signed event
   // ends even a chau, which may have been a last will that was published too soon.
@@ -198,49 +171,41 @@ function applyEvidence(state: FoldState, item: LivenessEvidence, context: FoldCo
   }
   if (silence !== "online")
     addChange(state, silence === "missing" ? "MISSING" : undefined, graceEndMs(before, context));
-  const isRestart = isStart && isNewRun(state, atMs, silence);
+  const isRestart = isStart(item) && (isAbsent(before) || silence !== "online");
   const online = kind === "chau" ? "OFFLINE" : "ONLINE";
   advance(state, item, silence, context);
   state.life = {
     online,
-    startMs: before.startMs || (isStart && before.lastSeenMs === 0 && !isAbsent(before) ? atMs : 0),
+    startMs:
+      before.startMs || (isStart(item) && before.lastSeenMs === 0 && !isAbsent(before) ? atMs : 0),
     restarts: before.restarts + Number(isRestart),
     lastRestartMs: isRestart ? atMs : before.lastRestartMs,
     uptimeMs: state.life.uptimeMs,
     lastSeenMs: atMs,
   };
-  if (isStart) state.reportedArrival = undefined;
   if (agreedUptimeMs !== undefined) applyCheckpoint(state, agreedUptimeMs, context);
   const restart = isRestart ? state.life.restarts : 0;
   addChange(state, online, atMs, { restart, isSigned: kind !== "contact" });
 }
 
 function applyReport(state: FoldState, report: LifeReport, context: FoldContext): void {
-  const { type, online, atMs, restarts = 0, uptimeMs } = report;
+  const { type, online, atMs, restarts = 0, lastRestartMs = 0, uptimeMs } = report;
   const before = state.life;
   let isRestart = false;
   if (online !== undefined && !(online === "MISSING" && isAbsent(before))) {
-    const isStart = type === "restart" || type === "hey-there";
-    const silence = judgeSilence(state, { atMs, timeoutMs: livenessTtlMs }, isStart, context);
-    isRestart = type === "hey-there" && isNewRun(state, atMs, silence);
+    const silence = judgeSilence(state, report, context);
+    // A report of a restart has its number instead.
+    isRestart = type === "hey-there" && (isAbsent(before) || silence !== "online");
     advance(state, report, silence, context);
     // A nara is reported MISSING at the end of its grace period.
     const seenMs = online === "MISSING" ? Math.max(before.lastSeenMs, atMs - livenessTtlMs) : atMs;
     state.life = { ...state.life, online, lastSeenMs: seenMs };
     addChange(state, online, atMs);
-    if (type === "hey-there") state.reportedArrival = undefined;
-    else if (type === "restart" || (online === "ONLINE" && !isRunning(before))) {
-      const isRestartCounted =
-        before.lastSeenMs === 0 ||
-        restarts > before.restarts ||
-        recentArrival(state, atMs)?.isRestartCounted === true;
-      state.reportedArrival = { atMs, isRestartCounted };
-    }
   }
   state.life = {
     ...state.life,
     restarts: Math.max(restarts, before.restarts + Number(isRestart)),
-    lastRestartMs: Math.max(before.lastRestartMs, isRestart ? atMs : (report.lastRestartMs ?? 0)),
+    lastRestartMs: Math.max(before.lastRestartMs, isRestart ? atMs : lastRestartMs),
   };
   if (uptimeMs !== undefined) applyCheckpoint(state, uptimeMs, context);
 }
@@ -248,47 +213,38 @@ function applyReport(state: FoldState, report: LifeReport, context: FoldContext)
 /** Returns the life of a running nara after it has become MISSING, and records that change. */
 function timeOut(state: FoldState, context: FoldContext): LifeSummary {
   const endMs = graceEndMs(state.life, context);
+  const uptimeMs = uptimeUntil(state.life, endMs);
   addChange(state, "MISSING", endMs);
-  return { ...state.life, online: "MISSING", uptimeMs: uptimeUntil(state.life, endMs) };
+  state.uncertainty.presumedMs += uptimeMs - state.life.uptimeMs;
+  return { ...state.life, online: "MISSING", uptimeMs };
 }
 
-/** Decides what a nara did between its last sign and the next item. */
+/** Decides what a nara did between the last item and the next. */
 function judgeSilence(
   { life, last }: FoldState,
-  item: Pick<LivenessEvidence, "atMs" | "timeoutMs" | "isContinuous">,
-  isStart: boolean,
+  item: LivenessEvidence | LifeReport,
   context: FoldContext,
 ): Silence {
   const { lastSeenMs } = life;
-  if (!isRunning(life) || item.isContinuous || item.atMs - lastSeenMs <= item.timeoutMs)
-    return "online";
-  // A reporter sees the nara although the observer may not, and would also report its absence.
-  const isReported = last?.source === "report";
-  if (!isReported && wasWatching(context, lastSeenMs, item.atMs, item.timeoutMs)) return "missing";
+  const { timeoutMs = livenessTtlMs, isContinuous = false } = item.kind === "report" ? {} : item;
+  if (!isRunning(life) || isContinuous || item.atMs - lastSeenMs <= timeoutMs) return "online";
+  // A witness sees the nara although the observer may not, and would also report its absence.
+  const isReported = last?.source === "witness";
+  if (!isReported && wasWatching(context, lastSeenMs, item.atMs, timeoutMs)) return "missing";
   const hasStopped = context.isGoNara
     ? (nextAbsenceMs(life, context) ?? item.atMs) < item.atMs
-    : isStart;
+    : isStart(item);
   return (isReported || isPresumedOnline(life, context)) && !hasStopped ? "online" : "unknown";
 }
 
-/** Returns whether a hey_there is a restart that has not been counted yet. */
-function isNewRun(state: FoldState, atMs: number, silence: Silence): boolean {
-  const arrival = recentArrival(state, atMs);
-  return arrival ? !arrival.isRestartCounted : isAbsent(state.life) || silence !== "online";
-}
-
-/** A reporter whose clock is slow dates an arrival before the hey_there that caused it. */
-const recentArrival = ({ reportedArrival }: FoldState, atMs: number) =>
-  reportedArrival && atMs - reportedArrival.atMs <= maxSkewMs ? reportedArrival : undefined;
-
-/** Counts the uptime until an item, and how much of that time is in doubt. */
+/** Counts the uptime until an item, and how much of that time is uncertain. */
 function advance(
   state: FoldState,
   item: LivenessEvidence | LifeReport,
   silence: Silence,
   context: FoldContext,
 ): void {
-  const { life, last, doubt } = state;
+  const { life, last, uncertainty } = state;
   const { atMs } = item;
   // A summary from another nara may include the full grace period, because that nara missed this
   // evidence. Subtract the part of the grace period after this evidence, or it would count twice.
@@ -296,20 +252,19 @@ function advance(
   const endMs = silence === "online" ? atMs : Math.min(atMs, graceEndMs(life, context));
   const upMs = uptimeUntil(life, endMs) - life.uptimeMs;
   const gapMs = Math.max(0, atMs - (last?.atMs ?? (life.startMs || atMs)));
-  const source = item.kind === "report" ? "report" : "observer";
+  const source = item.kind !== "report" ? "observer" : item.isOwnWord ? "subject" : "witness";
 
   const isOwnPair = item.kind !== "report" && last?.source === "observer";
   if (isOwnPair && isRunning(life) && isWitnessed({ kind: "event", atMs: last.atMs }, item)) {
-    doubt.witnessedMs += upMs;
-    state.certainMs += upMs;
+    uncertainty.witnessedMs += upMs;
   } else {
+    const isAbsenceReport = item.kind === "report" && isAbsent(item);
+    const isReported = silence === "online" && (last?.source === "witness" || isAbsenceReport);
     // A report that a nara is MISSING includes its grace period.
-    const graceMs = item.kind === "report" && item.online === "MISSING" ? livenessTtlMs : 0;
-    const reportedMs = isOwnPair || silence !== "online" ? 0 : Math.max(0, upMs - graceMs);
-    const wasDown = life.online === "OFFLINE" && item.kind === "hey-there";
-    state.certainMs += reportedMs;
-    doubt.presumedMs += upMs - reportedMs;
-    doubt.unknownMs += wasDown ? 0 : Math.max(0, gapMs - upMs);
+    const graceMs = isAbsenceReport && item.online === "MISSING" ? livenessTtlMs : 0;
+    uncertainty.presumedMs += isReported ? Math.min(upMs, graceMs) : upMs;
+    const wasDown = life.online === "OFFLINE" && isStart(item);
+    uncertainty.unknownMs += wasDown ? 0 : Math.max(0, gapMs - upMs);
   }
   state.life = { ...life, uptimeMs: Math.max(0, life.uptimeMs + upMs - overlapMs) };
   state.last = { source, atMs };
@@ -320,17 +275,14 @@ function advance(
  * errors do not accumulate. That is not done if the observer is certain of more.
  */
 function applyCheckpoint(state: FoldState, agreedMs: number, { isGoNara }: FoldContext): void {
-  const { life, certainMs } = state;
+  const { life, uncertainty } = state;
   // Go naras stop counting a nara's uptime at its first checkpoint or absence.
-  const minMs = isGoNara ? life.uptimeMs : certainMs - Number(voterTolerance.totalUptimeS) * 1000;
-  if (agreedMs < minMs) return;
+  const slackMs = isGoNara
+    ? 0
+    : uncertainty.presumedMs + Number(voterTolerance.totalUptimeS) * 1000;
+  if (agreedMs < life.uptimeMs - slackMs) return;
   state.life = { ...life, uptimeMs: agreedMs };
-  settle(state);
-}
-
-function settle({ doubt }: FoldState): void {
-  doubt.presumedMs = 0;
-  doubt.unknownMs = 0;
+  state.uncertainty = { ...certain };
 }
 
 /** Records a change that the last item has shown, unless it is no news. */
@@ -341,7 +293,7 @@ function addChange(
   { restart = 0, isSigned = true } = {},
 ): void {
   const previous = changes.at(-1);
-  const isReported = last?.source === "report";
+  const isReported = last !== undefined && last.source !== "observer";
   const isFirstHand = isSigned && !isReported;
   const hasOtherSource = previous?.isFirstHand ? isReported : isFirstHand;
   if (previous === undefined || previous.online !== online || hasOtherSource || restart > 0)

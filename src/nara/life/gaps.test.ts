@@ -1,4 +1,4 @@
-/** Tests how reports fill an observer's gaps, and which reports it owes as a witness. Times are seconds. */
+/** Tests how reports fill an observer's gaps, and which reports it must send as a witness. Times are seconds. */
 import { describe, expect, test } from "vitest";
 import { nsOfS, secondsOf } from "../base/nanoseconds.ts";
 import { reconnectTimeNs } from "../events/presence.ts";
@@ -7,7 +7,7 @@ import { changeAt, checkpointAt, restartAt, saidAt } from "../testing/reports-ab
 import { missingCorrection } from "./corrections.ts";
 import { type LivenessEvidence, unknownLife, witnessedStretches } from "./evidence.ts";
 import { type FoldContext, foldLife } from "./fold.ts";
-import { toReports } from "./hearsay.ts";
+import { toReports } from "./read-reports.ts";
 
 const timeoutMs = 330_000;
 const at = (atS: number, kind: LivenessEvidence["kind"]): LivenessEvidence => ({
@@ -35,7 +35,7 @@ function observe(
     believesHeyThere: () => true,
   };
   const reports = toReports(events, rules).sort((a, b) => a.atMs - b.atMs);
-  const { summary, uptimeMs, doubt, changes } = foldLife(unknownLife, evidence, {
+  const { summary, uptimeMs, uncertainty, changes } = foldLife(unknownLife, evidence, {
     nowMs: evidence.at(-1)?.atMs ?? 0,
     offlineIntervals: [{ fromMs: undefined, toMs: rules.firstSeenMs }],
     timeoutMs,
@@ -44,14 +44,15 @@ function observe(
     ...overrides,
   });
   const stretches = witnessedStretches(unknownLife, evidence);
-  const owed = missingCorrection({ stretches, changes, hasCertainStarts: true }, reports);
+  const correction = missingCorrection({ stretches, changes, hasCertainStarts: true }, reports);
   return {
     online: summary.online,
     restarts: summary.restarts,
     uptimeS: Math.round(uptimeMs / 1000),
-    presumedS: doubt.presumedMs / 1000,
-    unknownS: doubt.unknownMs / 1000,
-    owed: owed && `${owed.fields.online_state} ${secondsOf(owed.atNs)}`,
+    witnessedS: uncertainty.witnessedMs / 1000,
+    presumedS: uncertainty.presumedMs / 1000,
+    unknownS: uncertainty.unknownMs / 1000,
+    correction: correction && `${correction.fields.online_state} ${secondsOf(correction.atNs)}`,
   };
 }
 
@@ -110,21 +111,21 @@ describe("in a partition", () => {
   });
 
   test("a witness refutes the other side's report, which fills the gap there", () => {
-    expect(observe(witness, lost)).toMatchObject({ uptimeS: 1700, owed: "ONLINE 1001" });
+    expect(observe(witness, lost)).toMatchObject({ uptimeS: 1700, correction: "ONLINE 1001" });
     const refuted = [...lost, changeAt(1001, "ONLINE")];
-    expect(observe(witness, refuted).owed).toBeUndefined();
-    expect(observe(cutOff, refuted)).toMatchObject({ uptimeS: 1699, owed: undefined });
+    expect(observe(witness, refuted).correction).toBeUndefined();
+    expect(observe(cutOff, refuted)).toMatchObject({ uptimeS: 1699, correction: undefined });
   });
 
   test("a witness also ends the run that its refutation has reopened", () => {
     const events = [changeAt(100, "ONLINE"), changeAt(1000, "MISSING"), changeAt(1001, "ONLINE")];
-    expect(observe(witness, events, { nowMs: 1e7 }).owed).toBe("MISSING 2100");
-    expect(observe(cutOff.slice(0, -2), events, { nowMs: 1e7 }).owed).toBeUndefined();
+    expect(observe(witness, events, { nowMs: 1e7 }).correction).toBe("MISSING 2100");
+    expect(observe(cutOff.slice(0, -2), events, { nowMs: 1e7 }).correction).toBeUndefined();
   });
 
   test("a quick restart between two heartbeats is not refuted", () => {
     const events = [changeAt(100, "ONLINE"), changeAt(1010, "OFFLINE"), changeAt(1090, "ONLINE")];
-    expect(observe(witness, events).owed).toBeUndefined();
+    expect(observe(witness, events).correction).toBeUndefined();
   });
 });
 
@@ -144,9 +145,19 @@ describe("while the observer sleeps", () => {
       restarts: 1,
     });
     const witness = [born, ...heard(200, 4900), at(5000, "hey-there")];
-    expect(observe(witness, events).owed).toBe("ONLINE 4900");
+    expect(observe(witness, events).correction).toBe("ONLINE 4900");
     events.push(changeAt(4900, "ONLINE"));
     expect(observe(evidence, events, asleep(700, 4990)).uptimeS).toBe(4900);
+  });
+
+  test("a report of the start itself does not turn the outage before it into uptime", () => {
+    const evidence = [...before, at(5000, "hey-there")];
+    const events = [changeAt(100, "ONLINE"), changeAt(5000, "ONLINE")];
+    expect(observe(evidence, events, asleep(700, 4990))).toMatchObject({
+      uptimeS: 900,
+      presumedS: 300,
+      restarts: 1,
+    });
   });
 
   test("a hey_there after a chau is a restart, unless it is a reconnect after a last will", () => {
@@ -170,9 +181,18 @@ test("a checkpoint replaces what was presumed, but not what was witnessed", () =
       ],
       [],
     );
-  expect(agreeOn(1750)).toMatchObject({ uptimeS: 1750, presumedS: 0, unknownS: 0 });
+  expect(agreeOn(1750)).toMatchObject({ uptimeS: 1750, witnessedS: 0, presumedS: 0, unknownS: 0 });
   expect(agreeOn(750).uptimeS).toBe(750);
   expect(agreeOn(500).uptimeS).toBe(1050);
+});
+
+test("the time between a chau and a start is not unknown, whoever else has reported them", () => {
+  const events = [changeAt(200, "OFFLINE"), changeAt(990, "ONLINE"), restartAt(990, 1)];
+  expect(observe([born, at(200, "chau"), at(1000, "hey-there")], events)).toMatchObject({
+    uptimeS: 100,
+    unknownS: 0,
+    restarts: 1,
+  });
 });
 
 test("a contact just before a hey_there does not hide the restart", () => {

@@ -35,18 +35,20 @@ import {
   unknownLife,
   withEvidence,
   withoutRoutineBefore,
-} from "./evidence.ts";
-import {
-  type FoldContext,
-  type FoldedLife,
-  foldLife,
-  isAbsent,
   withReportsInGaps,
-} from "./fold.ts";
+} from "./evidence.ts";
+import { type FoldContext, type FoldedLife, foldLife, isAbsent, type Uncertainty } from "./fold.ts";
 import { isHeartbeatEvent, isRunningGoNara } from "./go-naras.ts";
-import { earliest, isSignedBySubject, startClaimsIn, toReports } from "./hearsay.ts";
 import { isWithin, type OfflineTracker } from "./offline-tracker.ts";
-import { absencesIn } from "./reports.ts";
+import {
+  earliest,
+  isRefuted,
+  isSignedBySubject,
+  type StartClaims,
+  startClaimsIn,
+  toReports,
+  toStatusChange,
+} from "./read-reports.ts";
 
 /**
  * A life in the protocol's units. Times are Unix seconds, and 0 means unknown or never.
@@ -163,6 +165,8 @@ export interface LivesDeps {
 interface TrackedLife {
   /** The life before the first item of `evidence`. */
   summary: LifeSummary;
+  /** The uncertainty of the summary's uptime. It is neither stored nor sent. */
+  summaryUncertainty?: Uncertainty;
   /** Oldest first. */
   evidence: readonly Evidence[];
   /** The reports about the time after the summary, oldest first. */
@@ -174,7 +178,7 @@ interface TrackedLife {
    * only for the offline intervals with which it was computed.
    */
   atLastEvidence?:
-    | { readonly summary: LifeSummary; readonly offlineIntervals: FoldContext["offlineIntervals"] }
+    | { readonly folded: FoldedLife; readonly offlineIntervals: FoldContext["offlineIntervals"] }
     | undefined;
   /** When this nara first met the other, in Unix milliseconds. */
   readonly metAtMs: number;
@@ -182,7 +186,7 @@ interface TrackedLife {
   howdyStartMs: number;
   /** The start time according to all sources but the summary, or 0 if unknown. */
   reportedStartMs: number;
-  tidiedAtMs: number;
+  compactedAtMs: number;
   reportedAbsencesMs: readonly number[];
   /** Since when the nara has been presumed a Go nara. Undefined once it has sent a heartbeat. */
   goNaraSinceMs: number | undefined;
@@ -225,6 +229,7 @@ export function createLives(deps: LivesDeps): Lives {
     nowMs: atMs,
     offlineIntervals: offlineTracker.intervals(),
     timeoutMs: timeoutMsFor(name),
+    summaryUncertainty: entry.summaryUncertainty,
     reports: entry.reports,
     reportedStartMs: entry.reportedStartMs,
     reportedAbsencesMs: entry.reportedAbsencesMs,
@@ -244,7 +249,7 @@ export function createLives(deps: LivesDeps): Lives {
       metAtMs: nowMs(),
       howdyStartMs: 0,
       reportedStartMs: 0,
-      tidiedAtMs: nowMs(),
+      compactedAtMs: nowMs(),
       reportedAbsencesMs: [],
       goNaraSinceMs: name === me ? undefined : nowMs(),
     };
@@ -254,10 +259,11 @@ export function createLives(deps: LivesDeps): Lives {
     const { offlineIntervals } = context;
     if (entry.atLastEvidence?.offlineIntervals !== offlineIntervals) {
       // Pass 0 as the current time, so that nothing is applied after the last evidence.
-      const { summary } = foldLife(entry.summary, entry.evidence, { ...context, nowMs: 0 });
-      entry.atLastEvidence = { summary, offlineIntervals };
+      const folded = foldLife(entry.summary, entry.evidence, { ...context, nowMs: 0 });
+      entry.atLastEvidence = { folded, offlineIntervals };
     }
-    return foldLife(entry.atLastEvidence.summary, [], context);
+    const { summary, uncertainty } = entry.atLastEvidence.folded;
+    return foldLife(summary, [], { ...context, summaryUncertainty: uncertainty });
   };
 
   /** Recomputes and stores an entry. Call this after every change to its summary or evidence. */
@@ -278,18 +284,19 @@ export function createLives(deps: LivesDeps): Lives {
     const last = old.at(-1) ?? { kind: "event", atMs: summary.lastSeenMs };
     // The time between the last old item and `beforeMs` is a silence only if it lies in a gap.
     const context = contextFor(name, entry, next && isWitnessed(last, next) ? 0 : beforeMs);
-    const reports = withReportsInGaps(summary, evidence, contextFor(name, entry)).filter(
-      (item) => item.kind === "report",
-    );
-    entry.summary = foldLife(summary, old, { ...context, reports }).summary;
+    const inGaps = withReportsInGaps(summary, evidence, contextFor(name, entry));
+    const ids = new Set(inGaps.flatMap((item) => (item.kind === "report" ? item.id : [])));
+    const reports = entry.reports.filter(({ id }) => ids.has(id));
+    const folded = foldLife(summary, old, { ...context, reports });
+    [entry.summary, entry.summaryUncertainty] = [folded.summary, folded.uncertainty];
     entry.evidence = evidence.slice(old.length);
     entry.reports = entry.reports.filter(({ atMs }) => atMs > entry.summary.lastSeenMs);
   };
 
   /** Settles the start time, and keeps the evidence short. Does nothing in the first ten minutes. */
-  const tidy = (name: string, entry: TrackedLife): void => {
+  const compactIfDue = (name: string, entry: TrackedLife): void => {
     const atMs = nowMs();
-    entry.tidiedAtMs = atMs;
+    entry.compactedAtMs = atMs;
     if (atMs - entry.metAtMs < settleMs) return;
     const { summary, evidence, reports } = entry;
     // A nara that cannot fetch reports knows nothing about the age of a Go nara.
@@ -372,8 +379,8 @@ export function createLives(deps: LivesDeps): Lives {
     if (!isStandalone && (hasSummary || nowMs() - metAtMs >= settleMs)) return;
     const events = trustedEventsAbout(name);
     const firstSeenMs = summary.lastSeenMs > 0 ? 0 : (evidence[0]?.atMs ?? nowMs());
-    // A nara could backdate a hey_there to gain uptime, and with it trust. An offline interval since
-    // the first meeting bounds that gain.
+    // A nara could backdate a hey_there to gain uptime, and with it trust. So unless it is trusted, its
+    // hey_there counts only in an offline interval since the first meeting.
     const believesHeyThere = (atMs: number): boolean =>
       name === me ||
       (isStandalone &&
@@ -381,24 +388,54 @@ export function createLives(deps: LivesDeps): Lives {
     const current = toReports(events, { name, firstSeenMs, believesHeyThere }).filter(
       ({ atMs }) => atMs > summary.lastSeenMs && (isStandalone || atMs < firstSeenMs),
     );
+    // Anybody can sign any number of events about itself, so few of them are retained.
+    const own = current.filter(({ isOwnWord }) => isOwnWord).sort((a, b) => a.atMs - b.atMs);
+    const surplus = new Set(own.slice(0, evidence.length > 0 ? -maxEvidence : -2));
     const ids = new Set(current.map(({ id }) => id));
-    const evicted = entry.reports.filter(({ id }) => !ids.has(id)).slice(-maxEvictedReports);
-    entry.reports = [...evicted, ...current].sort((a, b) => a.atMs - b.atMs);
-
-    const claims = startClaimsIn(name, events);
-    const reportedMs = claims.agreedMs || entry.howdyStartMs;
-    const heyThereMs = isStandalone ? claims.heyThereMs : 0;
-    if (isStandalone && entry.goNaraSinceMs === undefined) {
-      // Whoever has seen a nara first knows best when it started.
-      const claimedMs = earliest([reportedMs, claims.earliestMs, heyThereMs, entry.folded.startMs]);
-      const startMs = claimedMs && earliest([claimedMs, firstSeenMs]);
-      entry.reportedStartMs = startMs;
-      if (startMs < summary.startMs) entry.summary = { ...summary, startMs };
-    } else {
-      // A vote on a Go nara needs the start time on which Go naras agree, even if it is too late.
-      entry.reportedStartMs = reportedMs || (heyThereMs <= metAtMs ? heyThereMs : 0);
-    }
+    const evicted = entry.reports
+      .filter(({ id, isOwnWord }) => !isOwnWord && !ids.has(id))
+      .slice(-maxEvictedReports);
+    const all = [...evicted, ...current.filter((report) => !surplus.has(report))].sort(
+      (a, b) => a.atMs - b.atMs,
+    );
+    entry.reports = all.filter((report) => !isRefuted(report, all));
+    readStart(entry, startClaimsIn(name, events), firstSeenMs);
   };
+
+  const readStart = (entry: TrackedLife, claims: StartClaims, firstSeenMs: number): void => {
+    const { summary, metAtMs } = entry;
+    const isStandalone = deps.reconstructsLives();
+    const heyThereMs = isStandalone ? claims.heyThereMs : 0;
+    const agreedMs = claims.agreedMs || entry.howdyStartMs;
+    if (!isStandalone || entry.goNaraSinceMs !== undefined) {
+      // A vote on a Go nara needs the start time on which Go naras agree, even if it is too late.
+      entry.reportedStartMs = agreedMs || (heyThereMs <= metAtMs ? heyThereMs : 0);
+      return;
+    }
+    // Whoever has seen a nara first knows best when it started. But one observer alone can only
+    // supply what this nara may have missed in its own time, and cannot outvote the others about
+    // the time before.
+    const ownTimeMs = offlineTracker.intervals()[0]?.toMs ?? nowMs();
+    const claimedMs = earliest([
+      summary.startMs > 0 ? claims.firstHandMs : agreedMs,
+      heyThereMs,
+      ...claims.sightingsMs.filter((atMs) => atMs >= ownTimeMs),
+    ]);
+    if (claimedMs === 0) return;
+    entry.reportedStartMs = earliest([claimedMs, firstSeenMs]);
+    if (entry.reportedStartMs < summary.startMs)
+      entry.summary = { ...summary, startMs: entry.reportedStartMs };
+  };
+
+  /** Returns when anybody has reported a nara as absent, unless a trusted report refutes that. */
+  const absencesOf = (name: string, { reports }: TrackedLife): readonly number[] =>
+    [
+      ...ledger.targeting("observation", name).flatMap((event) => toStatusChange(event) ?? []),
+      ...reports,
+    ]
+      .filter((report) => isAbsent(report) && !isRefuted(report, reports))
+      .map(({ atMs }) => atMs)
+      .sort((a, b) => a - b);
 
   /** Without bootstrap peers, a nara is a witness of its own run, even while it is disconnected. */
   const witnessOwnRun = (): void => {
@@ -507,13 +544,10 @@ export function createLives(deps: LivesDeps): Lives {
       for (const [name, entry] of tracked.entries()) {
         if (dirty.has(name)) {
           readReports(name, entry);
-          entry.reportedAbsencesMs = [
-            ...absencesIn(ledger.targeting("observation", name)),
-            ...entry.reports.filter(isAbsent).map((report) => report.atMs),
-          ].sort((a, b) => a - b);
+          entry.reportedAbsencesMs = absencesOf(name, entry);
           refold(name, entry);
         }
-        if (Math.abs(atMs - entry.tidiedAtMs) >= evidenceSpacingMs) tidy(name, entry);
+        if (Math.abs(atMs - entry.compactedAtMs) >= evidenceSpacingMs) compactIfDue(name, entry);
         const { online, lastSeenMs } = entry.folded;
         const isSilent =
           (online === "ONLINE" || online === undefined) && atMs - lastSeenMs > livenessTtlMs;

@@ -5,7 +5,7 @@
  * report in which a Go nara records the start time and restart count that it already knew.
  *
  * The module has two uses:
- * - Reading the start time and restarts of a nara from before this nara met it (hearsay.ts).
+ * - Reading the start time and restarts of a nara from before this nara met it (read-reports.ts).
  * - Finding the reports that Go naras still need to compute the same life as this nara
  *   (`MissingReport`).
  */
@@ -360,15 +360,22 @@ export function missingRestart(
 }
 
 /**
- * Returns a first-seen report, or undefined if the start time is unknown or has been reported. A
- * much later start time does not count, because its observer has missed the real start.
+ * Returns a first-seen report, or undefined if the start time is unknown or has been reported.
+ *
+ * @param firstSeenMs The observer's own first evidence. If that is the start time, a much later one
+ *   does not count as reported, because its observer has missed the real start.
  */
-export function missingStart({ summary }: FoldedLife, reports: Reports): MissingReport | undefined {
+export function missingStart(
+  { summary }: FoldedLife,
+  reports: Reports,
+  firstSeenMs?: number,
+): MissingReport | undefined {
   const { startMs, lastSeenMs, online } = summary;
+  const latestMs = startMs === firstSeenMs ? startMs + maxSkewMs : Infinity;
   const isReported = [
     reportedStartS(reports),
     ...reports.observations.map(({ payload }) => Number(payload.start_time)),
-  ].some((startS) => startS > 0 && startS * 1000 < startMs + maxSkewMs / 2);
+  ].some((startS) => startS > 0 && startS * 1000 < latestMs);
   if (startMs === 0 || isReported) return undefined;
   // Give the report a recent timestamp if possible, because Go naras gossip only the events of the
   // last five minutes.

@@ -90,9 +90,9 @@ export async function replaySchedule(source: string, print = console.log): Promi
 
 /** Returns a smaller schedule that breaks the same rule as the schedule of this seed. */
 async function shrink(network: NetworkKind, seed: number, { rule }: Finding): Promise<Schedule> {
-  const keepsRule = async (schedule: Schedule): Promise<boolean> =>
+  const obeysRule = async (schedule: Schedule): Promise<boolean> =>
     (await runSchedule(schedule)).findings.every((finding) => finding.rule !== rule);
-  const { counterexample } = await fc.check(fc.asyncProperty(anySchedule(network), keepsRule), {
+  const { counterexample } = await fc.check(fc.asyncProperty(anySchedule(network), obeysRule), {
     seed,
     numRuns: 1,
     unbiased: true,

@@ -70,7 +70,7 @@ const anyFaultDraw = fc.noShrink(
     latencyMs: between(200, 4000),
     // Mesh requests fail if two clocks differ by more than 30 s, which a partition covers.
     skewMs: between(-14_000, 14_000),
-    events: between(20, 60),
+    events: fc.oneof(between(5, 20), between(20, 60)),
   }),
 );
 type FaultDraw = typeof anyFaultDraw extends fc.Arbitrary<infer Draw> ? Draw : never;

@@ -61,6 +61,8 @@ function toLabScript(schedule: Schedule): LabScript | undefined {
       case "checkpoint":
         return nara && [{ type: "checkpoint", nara }];
       case "small-ledger":
+        if (fault.events < labLimits.minLedgerEvents || fault.events > labLimits.maxLedgerEvents)
+          return undefined;
         return (
           nara && [
             { type: "resize", nara, maxEvents: fault.events },

@@ -17,7 +17,6 @@ import {
 import type { OnlineState } from "../../../nara/identity/appearance.ts";
 import { isLivenessEvidence, livenessTtlMs, unknownLife } from "../../../nara/life/evidence.ts";
 import { foldLife } from "../../../nara/life/fold.ts";
-import { startClaimsIn, toReports } from "../../../nara/life/hearsay.ts";
 import {
   foldInput,
   type Life,
@@ -25,6 +24,7 @@ import {
   type Lives,
   lifeFrom,
 } from "../../../nara/life/lives.ts";
+import { startClaimsIn, toReports } from "../../../nara/life/read-reports.ts";
 import { reportedUptime, reportsAbout } from "../../../nara/life/reports.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import type { Ingestion } from "../../../nara/trust/ingestion.ts";

@@ -13,7 +13,7 @@ export type UptimeEvidence = ReturnType<typeof describeUptime>;
 /** Returns what this nara believes about the life of any nara, and the newest trusted evidence. */
 export function describeUptime(name: string, nara: ReaderDeps<"ledger" | "lives" | "texts">) {
   const input = nara.lives.inputOf(name);
-  const { summary, uptimeMs, doubt } = foldInput(input);
+  const { summary, uptimeMs, uncertainty } = foldInput(input);
   const { nowMs, timeoutMs, offlineIntervals } = input.context;
   const outage = offlineIntervals.find(({ toMs }) => toMs === undefined);
   const events = oldestFirst(nara.lives.trustedEventsAbout(name));
@@ -26,7 +26,7 @@ export function describeUptime(name: string, nara: ReaderDeps<"ledger" | "lives"
     /** The uptime is counted until `nowMs`. */
     life: { ...summary, uptimeMs },
     /** The part of the uptime that nobody has seen, such as the minutes after a crash. */
-    presumedMs: doubt.presumedMs,
+    presumedMs: uncertainty.presumedMs,
     /** The nara's hey_theres and chaus, and the observations about it, oldest first. */
     changes: events
       .filter((event) => embedsKey(event) || event.kind === "observation")

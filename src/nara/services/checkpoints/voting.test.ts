@@ -37,10 +37,10 @@ test("a voter signs its own statistics if any proposed value exceeds the toleran
   }
 });
 
-test("a voter in doubt approves what its gaps allow, but no more than it has witnessed", () => {
+test("an uncertain voter approves what its gaps allow, but no more than it has witnessed", () => {
   const approves = (change: Partial<CheckpointStats>, witnessedS: number): boolean => {
-    const doubt = { presumedMs: 300_000, unknownMs: 500_000, witnessedMs: witnessedS * 1000 };
-    return voteOn(proposalOf(change), { ...bob, doubt }).approved;
+    const uncertainty = { presumedMs: 300_000, unknownMs: 500_000, witnessedMs: witnessedS * 1000 };
+    return voteOn(proposalOf(change), { ...bob, uncertainty }).approved;
   };
   const uptimesS = [639n, 640n, 1560n, 1561n];
   expect(uptimesS.map((totalUptimeS) => approves({ totalUptimeS }, 700))).toEqual([

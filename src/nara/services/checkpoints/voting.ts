@@ -8,7 +8,7 @@
 import type { DropReason } from "../../base/drops.ts";
 import { canonicalBase64 } from "../../codec/base64.ts";
 import { type CheckpointPayload, voterTolerance } from "../../events/checkpoint.ts";
-import type { Doubt } from "../../life/fold.ts";
+import type { Uncertainty } from "../../life/fold.ts";
 import {
   type Attestation,
   attestationVersion,
@@ -24,16 +24,20 @@ export interface VoterKnowledge {
   readonly me: { readonly name: string; readonly id: string };
   readonly stats: CheckpointStats;
   /** Default: the statistics are certain. */
-  readonly doubt?: Doubt;
+  readonly uncertainty?: Uncertainty;
 }
 
 /**
  * Builds the unsigned vote on a proposal. The vote repeats the proposed statistics if they are
  * within the tolerance of what the voter considers possible, and otherwise carries the voter's own.
  */
-export function voteOn(proposal: Proposal, { me, stats, doubt }: VoterKnowledge): CheckpointVote {
+export function voteOn(
+  proposal: Proposal,
+  { me, stats, uncertainty }: VoterKnowledge,
+): CheckpointVote {
   const proposed = toStats(proposal);
-  const possible = doubt === undefined ? stats : nearestPossible(proposed, stats, doubt);
+  const possible =
+    uncertainty === undefined ? stats : nearestPossible(proposed, stats, uncertainty);
   const approved = isWithinTolerance(proposed, possible);
   return {
     version: attestationVersion,
@@ -54,26 +58,26 @@ export function voteOn(proposal: Proposal, { me, stats, doubt }: VoterKnowledge)
 }
 
 /**
- * Returns the statistics within the voter's doubt that are closest to the proposed ones. The nara may
+ * Returns the statistics within the voter's uncertainty that are closest to the proposed ones. The nara may
  * have started earlier than the voter knows, and may have been online in the voter's gaps. However,
- * a voter signs for no more unknown time than it has witnessed, so that a new key cannot claim a past.
+ * a voter signs for no more unknown time than it has witnessed, so a nara can at most double its uptime.
  */
 function nearestPossible(
   proposed: CheckpointStats,
   stats: CheckpointStats,
-  doubt: Doubt,
+  uncertainty: Uncertainty,
 ): CheckpointStats {
   const toS = (ms: number): bigint => BigInt(Math.floor(ms / 1000));
-  const witnessedS = toS(doubt.witnessedMs);
+  const witnessedS = toS(uncertainty.witnessedMs);
   const earlierS = clamp(stats.startTimeS - proposed.startTimeS, 0n, witnessedS);
-  const moreS = clamp(toS(doubt.unknownMs) + earlierS, 0n, witnessedS);
+  const moreS = clamp(toS(uncertainty.unknownMs) + earlierS, 0n, witnessedS);
   const { totalUptimeS } = stats;
   return {
     restarts: stats.restarts,
     startTimeS: stats.startTimeS - earlierS,
     totalUptimeS: clamp(
       proposed.totalUptimeS,
-      totalUptimeS - toS(doubt.presumedMs),
+      totalUptimeS - toS(uncertainty.presumedMs),
       totalUptimeS + moreS,
     ),
   };
@@ -134,7 +138,7 @@ export function findAgreement(
 /**
  * Returns the statistics to propose in round 2, which follows if round 1 ends without agreement.
  * These are the trimmed means, unless they would satisfy too few voters. An approval may only show
- * that the voter is in doubt, so the median dissent is then the better guess.
+ * that the voter is uncertain, so the median dissent is then the better guess.
  *
  * @param elapsedS The time since the first proposal, which the proposer has been online too.
  */

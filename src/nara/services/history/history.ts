@@ -8,7 +8,7 @@
  * | startup | the initial history, then checkpoints. While no peer is reachable over the mesh, one request is sent over the plaza |
  * | the end of an offline interval | the missed events |
  * | about every 30 minutes | recent events, if the policy and the memory mode call for it |
- * | every two minutes, without bootstrap peers | the reports of one of our naras, each in turn |
+ * | every two minutes, without bootstrap peers | the reports of one of our naras, each in turn (report-repair.ts) |
  * | a timer with exponential backoff | the keys and lives that the bootstrap peers know (bootstrap-client.ts) |
  * | a silent nara does not respond to a ping | its chau |
  * | on demand | the events that determine this nara's clout |
@@ -18,16 +18,13 @@
  * implementation.
  */
 
-import { BoundedMap } from "../../base/bounded-map.ts";
 import { zineSpanNs } from "../../base/limits.ts";
 import { createListeners } from "../../base/listeners.ts";
-import { msOf, nsOfMs, secondsOf } from "../../base/nanoseconds.ts";
+import { secondsOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
 import { backoffMs, retry, sleep, waitAtMost } from "../../base/retry.ts";
-import { isTrustedTier } from "../../base/tiers.ts";
 import { mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
-import { retentionMs } from "../../life/lives.ts";
 import { canReach, isOnline } from "../../neighbours/neighbour.ts";
 import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { countUnprovedCheckpoints } from "../../trust/checkpoint-proof.ts";
@@ -50,6 +47,7 @@ import {
   pull,
   respondingPeers,
 } from "./pull.ts";
+import { startReportRepair } from "./report-repair.ts";
 
 /** The progress of the recovery at startup, for the page. */
 export interface RecoveryView {
@@ -94,16 +92,6 @@ const background = {
   spreadMs: 10 * minuteMs,
   spanNs: 86_400_000_000_000n,
 };
-/**
- * Reports are dated at the change that they describe, so zines do not carry those about an older
- * gap. Naras without bootstrap peers therefore repair their reports by anti-entropy. A gap is filled
- * after two exchanges: a witness fetches the false report, and the others fetch its correction.
- *
- * - `unsettledNs`: for this long after any status change or outage, a whole day is fetched.
- *   Otherwise, only this much is, which is enough to notice such a change.
- * - `maxPeers`: the most trusted peers take turns, so that Sybil identities cannot take all turns.
- */
-const repair = { periodMs: 2 * minuteMs, unsettledNs: 2_400_000_000_000n, maxPeers: 12 };
 /** A neighbour may still be fetching its own history for this long after its hey_there. */
 const newcomerSpanNs = 120_000_000_000n;
 /** Naras that were offline together have all sent a new hey_there after this time. */
@@ -297,32 +285,6 @@ export const historyService = builtInService({
       await run(jobs.observations(sinceNs), peers, { select });
     };
 
-    /** When each peer's reports were last requested, as a sequence number. */
-    const repairTurns = new BoundedMap<string, number>(2 * repair.maxPeers);
-    let repairCount = 0;
-
-    const repairReports = (): void => {
-      if (!nara.trust.policy().reconstructsLives) return;
-      const peers = shuffled(reachableNames(), random)
-        .filter((name) => !nara.lives.mayBeGoNara(name))
-        .sort(
-          (a, b) =>
-            Number(isTrustedTier(nara.trust.tierOf(b))) -
-            Number(isTrustedTier(nara.trust.tierOf(a))),
-        )
-        .slice(0, repair.maxPeers)
-        .sort((a, b) => (repairTurns.get(a) ?? 0) - (repairTurns.get(b) ?? 0));
-      const [peer] = peers;
-      if (peer === undefined) return;
-      repairTurns.set(peer, ++repairCount);
-      const nowNs = nara.clock.nowNs();
-      const isUnsettled =
-        nara.offlineTracker.wasOfflineWithin(msOf(repair.unsettledNs)) ||
-        nara.ledger.ofKind("observation").some(({ tsNs }) => tsNs > nowNs - repair.unsettledNs);
-      const spanNs = isUnsettled ? nsOfMs(retentionMs) : repair.unsettledNs;
-      void run(jobs.reports(nowNs - spanNs), [peer]);
-    };
-
     /** Undefined until this nara has started. */
     let cancelBootstrapQuery: Cancel | undefined;
 
@@ -426,7 +388,7 @@ export const historyService = builtInService({
         bootstrapClient.startCheckingNames();
         scheduleBootstrapQuery(firstBootstrapQueryMs);
         void recover();
-        nara.every(() => repair.periodMs, repairReports);
+        startReportRepair(nara, reachableNames, run);
         nara.every(
           () => background.minDelayMs + Math.floor(background.spreadMs * random.fraction()),
           () => void syncInBackground(),

@@ -106,6 +106,12 @@ export const jobs = {
     budget: sequential(1),
   }),
 
+  /** Fetches the observations from a moment on, which are too old to be among the latest reports. */
+  reportsFrom: (sinceNs: bigint) => ({
+    query: { mode: "page", size: 300, kinds: ["observation"], sinceNs },
+    budget: sequential(1),
+  }),
+
   /** Checks whether an unresponsive nara has said chau, in case the plaza lost that message. */
   whetherLeft: (subject: string) => ({
     query: { mode: "latest", size: 10, kinds: ["hey-there", "chau"], subjects: [subject] },

@@ -14,10 +14,10 @@ import { nsOfS } from "../../base/nanoseconds.ts";
 import { observation } from "../../events/observation.ts";
 import { type SyncEvent, targetOf } from "../../events/sync-event.ts";
 import { missingCorrection } from "../../life/corrections.ts";
-import { witnessedStretches } from "../../life/evidence.ts";
+import { type Stretch, witnessedStretches } from "../../life/evidence.ts";
 import type { LifeChange } from "../../life/fold.ts";
-import { toStatusChange } from "../../life/hearsay.ts";
 import { foldInput, settleMs } from "../../life/lives.ts";
+import { isRefuted, toStatusChange } from "../../life/read-reports.ts";
 import {
   type MissingReport,
   missingChange,
@@ -48,15 +48,22 @@ const maxReportsWithCorrections = 8;
 const informedAfterMs = 150_000;
 
 /**
- * Returns the changes that are not settled yet, in which a run that began earlier counts from ten
- * minutes ago. Older ones are not reported, so that what the ledgers have forgotten stays forgotten.
+ * Returns the changes that are not settled yet. Older ones are not reported, so that what the
+ * ledgers have forgotten stays forgotten. A run that began earlier therefore counts from a recent,
+ * witnessed moment. That moment advances in steps of ten minutes, so that a nara whose ledger cannot
+ * keep the report signs the same event again, instead of a flood of new ones.
  */
-function recentChanges(changes: readonly LifeChange[], nowMs: number): readonly LifeChange[] {
-  const sinceMs = nowMs - settleMs;
+function recentChanges(
+  changes: readonly LifeChange[],
+  stretches: readonly Stretch[],
+  nowMs: number,
+): readonly LifeChange[] {
+  const sinceMs = (Math.floor(nowMs / settleMs) - 1) * settleMs;
   const index = changes.findLastIndex(({ atMs }) => atMs < sinceMs);
   const [before, recent] = [changes[index], changes.slice(index + 1)];
-  if (before === undefined) return recent;
-  return [before.online === "ONLINE" ? { ...before, atMs: sinceMs } : before, ...recent];
+  if (before?.online !== "ONLINE") return changes.slice(Math.max(0, index));
+  const atMs = Math.max(sinceMs, stretches.find(({ toMs }) => toMs >= sinceMs)?.fromMs ?? Infinity);
+  return atMs < (recent[0]?.atMs ?? Infinity) ? [{ ...before, atMs }, ...recent] : recent;
 }
 
 /** A nara that stays online is checked this often, in case a report says that it is absent. */
@@ -86,7 +93,8 @@ export function createReporter(nara: ServiceContext) {
     const folded = foldInput(input);
     const isStandalone = trust.policy().reconstructsLives;
     const isGoNara = lives.mayBeGoNara(subject);
-    const changes = recentChanges(folded.changes, input.context.nowMs).filter(
+    const stretches = witnessedStretches(input.summary, input.evidence);
+    const changes = recentChanges(folded.changes, stretches, input.context.nowMs).filter(
       // A resident does not report its own absence. It cannot know when it crashed, and its
       // estimate would override the times that others have observed.
       ({ online, isFirstHand }) =>
@@ -109,14 +117,14 @@ export function createReporter(nara: ServiceContext) {
     );
     const mayCorrect = own.length < maxReportsWithCorrections;
     const correction = (): MissingReport | undefined => {
-      const stretches = witnessedStretches(input.summary, input.evidence);
-      const testimony = { stretches, changes: folded.changes, hasCertainStarts: !isGoNara };
+      const record = { stretches, changes: folded.changes, hasCertainStarts: !isGoNara };
       const { reports: trusted = [] } = input.context;
       const untrusted = goReports.observations
         .filter(({ id }) => mayCorrect && !ledger.isTrusted(id))
         .flatMap((event) => toStatusChange(event) ?? []);
-      const all = [...trusted, ...untrusted].sort((a, b) => a.atMs - b.atMs);
-      return missingCorrection(testimony, trusted) ?? missingCorrection(testimony, all);
+      const unrefuted = untrusted.filter((report) => !isRefuted(report, trusted));
+      const all = [...trusted, ...unrefuted].sort((a, b) => a.atMs - b.atMs);
+      return missingCorrection(record, trusted) ?? missingCorrection(record, all);
     };
     // Compare with the trusted reports first, and then with all reports. An untrusted report may
     // have reached only some naras, and the uptime must be right both with and without it.
@@ -124,7 +132,9 @@ export function createReporter(nara: ServiceContext) {
       missingChange(life, reports, reportsOutages, unknownTimes) ??
       (mayCorrect ? missingChange(life, goReports, reportsOutages, unknownTimes) : undefined) ??
       (isStandalone ? correction() : undefined) ??
-      (isInformed ? (missingRestart(folded, reports) ?? missingStart(life, reports)) : undefined);
+      (isInformed
+        ? (missingRestart(folded, reports) ?? missingStart(life, reports, input.evidence[0]?.atMs))
+        : undefined);
     if (missing === undefined) return false;
     const { fields, atNs } = missing;
     const sent = nara.emit(observation, { ...fields, observer: me.name, subject }, { atNs });

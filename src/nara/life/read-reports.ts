@@ -5,10 +5,10 @@
 import { msOf } from "../base/nanoseconds.ts";
 import { isReconnect } from "../events/presence.ts";
 import { isSigned, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
-import type { LifeReport } from "./evidence.ts";
+import { type LifeReport, livenessTtlMs, maxSkewMs } from "./evidence.ts";
 import { onlineState, reportedRestarts, reportedStartS, reportsAbout } from "./reports.ts";
 
-export interface HearsayRules {
+export interface ReportRules {
   /** The name of the nara that the events are about. */
   readonly name: string;
   /** The time of the observer's first evidence about the nara, in Unix milliseconds. */
@@ -22,20 +22,22 @@ export interface HearsayRules {
  *
  * @param events The nara's own events, and the trusted events about it, in order of arrival.
  */
-export function toReports(events: readonly SyncEvent[], rules: HearsayRules): LifeReport[] {
+export function toReports(events: readonly SyncEvent[], rules: ReportRules): LifeReport[] {
   return [...events.flatMap((event) => toReport(event, rules) ?? []), ...goReports(events, rules)];
 }
 
-function toReport(event: SyncEvent, rules: HearsayRules): LifeReport | undefined {
+function toReport(event: SyncEvent, rules: ReportRules): LifeReport | undefined {
   const { id, kind, payload, tsNs } = event;
   const atMs = msOf(tsNs);
   const report = { kind: "report", id, atMs } as const;
   switch (kind) {
     case "chau":
-      return payload.From === rules.name ? { ...report, type: kind, online: "OFFLINE" } : undefined;
+      return payload.From === rules.name
+        ? { ...report, type: kind, online: "OFFLINE", isOwnWord: true }
+        : undefined;
     case "hey-there":
       if (payload.From !== rules.name || isReconnect(tsNs) || !rules.believesHeyThere(atMs)) return;
-      return { ...report, type: kind, online: "ONLINE" };
+      return { ...report, type: kind, online: "ONLINE", isOwnWord: true };
     case "checkpoint":
       return checkpointReport(event, rules);
     case "observation":
@@ -78,7 +80,7 @@ export const isSignedBySubject = ({ payload }: SyncEventOf<"checkpoint">): boole
 
 function checkpointReport(
   event: SyncEventOf<"checkpoint">,
-  rules: HearsayRules,
+  rules: ReportRules,
 ): LifeReport | undefined {
   const { subject, as_of_time, observation } = event.payload;
   // A checkpoint's time has a resolution of one second, and it covers that whole second.
@@ -99,10 +101,7 @@ function checkpointReport(
  * Returns what Go naras say about the time before the first meeting. They do not sign their reports,
  * date them long after the fact, and often count a restart twice, so they fill no later gap.
  */
-function goReports(
-  events: readonly SyncEvent[],
-  { name, firstSeenMs }: HearsayRules,
-): LifeReport[] {
+function goReports(events: readonly SyncEvent[], { name, firstSeenMs }: ReportRules): LifeReport[] {
   const unsigned = reportsAbout(
     name,
     events.filter((event) => event.kind === "observation" && !isSigned(event)),
@@ -136,23 +135,41 @@ function goReports(
   return reports;
 }
 
+/**
+ * Returns whether a report of an absence is refuted. MISSING claims five minutes of silence, so a
+ * report that the nara was ONLINE in that time refutes it. One report thus answers all observers
+ * that were cut off together.
+ *
+ * @param reports Oldest first.
+ */
+export function isRefuted(absence: LifeReport, reports: readonly LifeReport[]): boolean {
+  if (absence.online !== "MISSING") return false;
+  const onlineMs = reports.findLast(
+    ({ type, online, atMs }) =>
+      type === "status-change" && online === "ONLINE" && atMs < absence.atMs,
+  )?.atMs;
+  return onlineMs !== undefined && absence.atMs - onlineMs < livenessTtlMs - maxSkewMs;
+}
+
 /** The start times that events claim for a nara, in Unix milliseconds. 0 means none. */
 export interface StartClaims {
   /** The start time that Go naras compute from the reports. */
   readonly agreedMs: number;
-  /** The earliest in any signed report. Some observer has seen the nara that early. */
-  readonly earliestMs: number;
+  /** The same without reports of restarts, which repeat a start time that may be hearsay. */
+  readonly firstHandMs: number;
+  /** Each start time that an observer has signed as its own first sighting. */
+  readonly sightingsMs: readonly number[];
   /** The time of the nara's earliest hey_there that was not a reconnect. */
   readonly heyThereMs: number;
 }
 
 export function startClaimsIn(name: string, events: readonly SyncEvent[]): StartClaims {
   const reports = reportsAbout(name, events);
+  const sightings = reports.observations.filter(({ payload }) => payload.type === "first-seen");
   return {
     agreedMs: reportedStartS(reports) * 1000,
-    earliestMs: earliest(
-      reports.observations.filter(isSigned).map(({ payload }) => Number(payload.start_time) * 1000),
-    ),
+    firstHandMs: reportedStartS({ ...reports, observations: sightings }) * 1000,
+    sightingsMs: sightings.filter(isSigned).map(({ payload }) => Number(payload.start_time) * 1000),
     heyThereMs: earliest(
       events
         .filter(
