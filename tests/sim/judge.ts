@@ -104,8 +104,11 @@ type BelievedLife = Pick<Life, "restarts" | "startTimeS">;
 export const doAgree = (a: BelievedLife, b: BelievedLife): boolean =>
   Math.abs(a.restarts - b.restarts) <= tolerance.restarts &&
   Math.abs(a.startTimeS - b.startTimeS) <= tolerance.startTimeS;
-/** A nara that has been reachable for this long must not be newly marked MISSING. */
-const graceMs = 60_000;
+/**
+ * A nara that has been reachable for this long must not change from ONLINE to MISSING, because its next
+ * heartbeat has arrived.
+ */
+const graceMs = 140_000;
 /**
  * How long a MISSING state may persist after the nara has become reachable. A reachable nara sends
  * liveness evidence at least every 135 s, so some arrives within this time even with packet loss.
@@ -131,7 +134,7 @@ interface Belief {
    * Since when the subject has been reachable, in virtual ms. Undefined while it is unreachable.
    */
   reachSinceMs: number | undefined;
-  isMissing: boolean;
+  isOnline: boolean;
   /** Whether the current false MISSING has already been counted. */
   isCounted: boolean;
   /** The highest restart count that the observer has believed so far, including false ones. */
@@ -167,7 +170,7 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
   const beliefIn = (beliefsByName: Map<string, Belief>, subject: string): Belief => {
     const known = beliefsByName.get(subject);
     if (known !== undefined) return known;
-    const belief = { reachSinceMs: undefined, isMissing: false, isCounted: false, restarts: 0 };
+    const belief = { reachSinceMs: undefined, isOnline: false, isCounted: false, restarts: 0 };
     beliefsByName.set(subject, belief);
     return belief;
   };
@@ -195,7 +198,7 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
       sinceMs === undefined ? undefined : Math.max(sinceMs, belief.reachSinceMs ?? nowMs);
     const withinReachMs = belief.reachSinceMs === undefined ? 0 : nowMs - belief.reachSinceMs;
     const isMissing = observed.online === "MISSING";
-    const isFalse = isMissing && withinReachMs > (belief.isMissing ? maxFalseMissingMs : graceMs);
+    const isFalse = isMissing && withinReachMs > (belief.isOnline ? graceMs : maxFalseMissingMs);
     if (isFalse && !belief.isCounted) {
       falseMissing += 1;
       report(
@@ -204,7 +207,7 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
       );
     }
     belief.isCounted = isMissing && (belief.isCounted || isFalse);
-    belief.isMissing = isMissing;
+    belief.isOnline = observed.online === "ONLINE";
     const actualRestarts = subject.starts - 1;
     if (observed.restarts > Math.max(actualRestarts, belief.restarts)) {
       falseRestarts += observed.restarts - Math.max(actualRestarts, belief.restarts);

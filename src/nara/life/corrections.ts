@@ -6,6 +6,7 @@
  * Unlike `missingChange` (reports.ts), these rules cover all retained evidence. They only respond to
  * reports, so they do not bring back a history that the ledgers have forgotten.
  */
+import type { SyncEventOf } from "../events/sync-event.ts";
 import {
   isStart,
   type LifeReport,
@@ -14,6 +15,7 @@ import {
   type Stretch,
 } from "./evidence.ts";
 import type { LifeChange } from "./fold.ts";
+import { isRefuted, toStatusChange } from "./read-reports.ts";
 import { type MissingReport, nextWholeSecondMs, statusChange } from "./reports.ts";
 
 /** What the observer has seen itself. */
@@ -40,6 +42,37 @@ export function missingCorrection(
     endRun(record, changes) ??
     confirmRunBeforeStart(record, changes, reports)
   );
+}
+
+/** This many naras must have refuted an absence before further witnesses keep silent. */
+const enoughRefutations = 3;
+
+/**
+ * Returns a refutation that too few others have signed. Naras differ in whom they trust, so the one
+ * that convinces this witness may not convince the nara that needs it.
+ *
+ * @param observations The trusted ones, oldest first.
+ * @param me The name of the witness.
+ */
+export function missingConfirmation(
+  record: OwnRecord,
+  observations: readonly SyncEventOf<"observation">[],
+  me: string,
+): MissingReport | undefined {
+  const changes: LifeReport[] = [];
+  const refuters = new Set<string>();
+  for (const event of observations) {
+    const change = toStatusChange(event);
+    if (change?.online === "ONLINE") {
+      refuters.add(event.payload.observer);
+      const isConfirmed = isAbsence(changes.at(-1)) && refuters.size >= enoughRefutations;
+      if (isConfirmed || event.emitter === me) changes.push(change);
+    } else if (change?.online === "MISSING" && !isRefuted(change, changes)) {
+      if (!isAbsence(changes.at(-1))) refuters.clear();
+      changes.push(change);
+    }
+  }
+  return refuteAbsence(record, changes);
 }
 
 /** Reports a nara as ONLINE where it was witnessed during a reported absence. */

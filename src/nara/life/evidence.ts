@@ -104,6 +104,13 @@ export const maxWitnessedGapMs = heartbeatPeriodMs + 25_000;
 /** Two naras' dates for one moment may differ by this much. Beyond it, mesh requests fail. */
 export const maxSkewMs = 30_000;
 
+/** Returns the earliest time at which a nara is known to have existed, or 0 if there is none. */
+export function firstSeenIn(summary: LifeSummary, evidence: readonly Evidence[]): number {
+  if (summary.lastSeenMs === 0) return evidence.find(isLivenessEvidence)?.atMs ?? 0;
+  const graceMs = summary.online === "MISSING" ? livenessTtlMs : 0;
+  return summary.lastSeenMs - Math.max(0, summary.uptimeMs - graceMs);
+}
+
 /** Returns whether the observer has witnessed the time between two consecutive items. */
 export const isWitnessed = (earlier: Pick<Evidence, "kind" | "atMs">, later: Evidence): boolean =>
   earlier.kind !== "chau" &&
@@ -138,10 +145,7 @@ export function withReportsInGaps(
 ): readonly (Evidence | LifeReport)[] {
   if (reports.length === 0) return evidence;
   const merged: (Evidence | LifeReport)[] = [];
-  const seenIds = new Set(evidence.map((item) => ("id" in item ? item.id : undefined)));
-  const pending = reports
-    .filter(({ id, atMs }) => atMs > summary.lastSeenMs && !seenIds.has(id))
-    .reverse();
+  const pending = reports.filter(({ atMs }) => atMs > summary.lastSeenMs).reverse();
   const takeReports = (untilMs: number, isGap: boolean): void => {
     for (let next = pending.at(-1); next && next.atMs <= untilMs; next = pending.at(-1)) {
       pending.pop();

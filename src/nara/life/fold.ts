@@ -194,6 +194,7 @@ function applyReport(state: FoldState, report: LifeReport, context: FoldContext)
   let isRestart = false;
   if (online !== undefined && !(online === "MISSING" && isAbsent(before))) {
     const silence = judgeSilence(state, report, context);
+    if (silence === "missing") addChange(state, "MISSING", graceEndMs(before, context));
     // A report of a restart has its number instead.
     isRestart = type === "hey-there" && (isAbsent(before) || silence !== "online");
     advance(state, report, silence, context);

@@ -26,6 +26,7 @@ import type { Ledger } from "../ledger/ledger.ts";
 import {
   type Evidence,
   evidenceSpacingMs,
+  firstSeenIn,
   isLivenessEvidence,
   isWitnessed,
   type LifeReport,
@@ -301,7 +302,7 @@ export function createLives(deps: LivesDeps): Lives {
     const { summary, evidence, reports } = entry;
     // A nara that cannot fetch reports knows nothing about the age of a Go nara.
     const mayPresume = deps.canFetchReports() || entry.goNaraSinceMs === undefined;
-    const presumedMs = mayPresume ? (evidence.find(isLivenessEvidence)?.atMs ?? 0) : 0;
+    const presumedMs = mayPresume ? firstSeenIn(summary, evidence) : 0;
     const startMs = summary.startMs || entry.folded.startMs || presumedMs;
     if (startMs !== summary.startMs) entry.summary = { ...summary, startMs };
     entry.evidence = withoutRoutineBefore(evidence, atMs - settleMs);
@@ -385,8 +386,11 @@ export function createLives(deps: LivesDeps): Lives {
       name === me ||
       (isStandalone &&
         (isTrustedTier(deps.tierOf(name)) || (atMs > firstSeenMs && wasOfflineAt(atMs))));
+    // An event that is evidence must not count again, under the date of a clock that is ahead.
+    const seenIds = new Set(evidence.filter(isLivenessEvidence).map(({ id }) => id));
     const current = toReports(events, { name, firstSeenMs, believesHeyThere }).filter(
-      ({ atMs }) => atMs > summary.lastSeenMs && (isStandalone || atMs < firstSeenMs),
+      ({ id, atMs }) =>
+        !seenIds.has(id) && atMs > summary.lastSeenMs && (isStandalone || atMs < firstSeenMs),
     );
     // Anybody can sign any number of events about itself, so few of them are retained.
     const own = current.filter(({ isOwnWord }) => isOwnWord).sort((a, b) => a.atMs - b.atMs);

@@ -13,7 +13,7 @@ import { zineSpanNs } from "../../base/limits.ts";
 import { nsOfS } from "../../base/nanoseconds.ts";
 import { observation } from "../../events/observation.ts";
 import { type SyncEvent, targetOf } from "../../events/sync-event.ts";
-import { missingCorrection } from "../../life/corrections.ts";
+import { missingConfirmation, missingCorrection } from "../../life/corrections.ts";
 import { type Stretch, witnessedStretches } from "../../life/evidence.ts";
 import type { LifeChange } from "../../life/fold.ts";
 import { foldInput, settleMs } from "../../life/lives.ts";
@@ -124,7 +124,11 @@ export function createReporter(nara: ServiceContext) {
         .flatMap((event) => toStatusChange(event) ?? []);
       const unrefuted = untrusted.filter((report) => !isRefuted(report, trusted));
       const all = [...trusted, ...unrefuted].sort((a, b) => a.atMs - b.atMs);
-      return missingCorrection(record, trusted) ?? missingCorrection(record, all);
+      return (
+        missingCorrection(record, trusted) ??
+        missingCorrection(record, all) ??
+        missingConfirmation(record, reports.observations, me.name)
+      );
     };
     // Compare with the trusted reports first, and then with all reports. An untrusted report may
     // have reached only some naras, and the uptime must be right both with and without it.

@@ -59,7 +59,8 @@ export function rankByReliability<Nara extends RankedCandidate>(
  *   one.
  * - `recovering`: a note has been found. Its existing confidants are located before free slots are
  *   filled.
- * - `settled`: only confidants and their replacements receive requests.
+ * - `settled`: only confidants and their replacements receive requests. If no note was found,
+ *   neighbours that have not responded yet are still asked, because a partition may have hidden it.
  */
 export type NotePhase = "searching" | "recovering" | "settled";
 
@@ -109,7 +110,7 @@ const responseTtlMs = 3_600_000;
 
 /** Returns the requests to send now. */
 export function planRequests(situation: NoteSituation, nowMs: number): readonly NoteRequest[] {
-  const peers = new Set([...selectHolders(situation, nowMs), ...nextToSearch(situation)]);
+  const peers = new Set([...selectHolders(situation, nowMs), ...nextToSearch(situation, nowMs)]);
   return [...peers].flatMap((to): NoteRequest | [] => {
     const { state, pending } = to;
     if (pending !== undefined) return [];
@@ -181,12 +182,14 @@ function selectHolders({ phase, version, peers }: NoteSituation, nowMs: number) 
   ];
 }
 
-function nextToSearch(situation: NoteSituation): readonly NotePeer[] {
-  const { phase, peers } = situation;
-  if (phase === "settled" || (phase === "recovering" && isFullyReplicated(situation))) return [];
-  return searched(peers)
-    .filter(({ state }) => state.status === "unasked")
-    .slice(0, searchConcurrency);
+function nextToSearch(situation: NoteSituation, nowMs: number): readonly NotePeer[] {
+  const { phase, version, peers } = situation;
+  if (phase === "settled" && version !== undefined) return [];
+  if (phase === "recovering" && isFullyReplicated(situation)) return [];
+  const isDue = ({ state }: NotePeer): boolean =>
+    state.status === "unasked" ||
+    (phase === "settled" && state.status === "paused" && state.untilMs <= nowMs);
+  return searched(peers).filter(isDue).slice(0, searchConcurrency);
 }
 
 const searched = (peers: readonly NotePeer[]) =>

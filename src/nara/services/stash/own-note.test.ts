@@ -159,6 +159,26 @@ test("the empty note of a refresh does not hide an older note that turns up late
   expect([own.note()?.text, own.earlier()]).toEqual(["water the fern", undefined]);
 });
 
+test.for(["absent", "unreachable"])(
+  "a note is found on a confidant that was %s during the search",
+  async (fault) => {
+    const { own, clock, online, unreachable, copies, copyOf, asked, meet } = startAmong(
+      ...reliable,
+    );
+    copies.set("bob", copyOf("water the fern", 1000));
+    if (fault === "absent") online.delete("bob");
+    else unreachable.add("bob");
+    await clock.pass({ hours: 1 });
+    own.step();
+    expect([own.isSearching(), own.note()]).toEqual([false, undefined]);
+    expect(asked.filter((name) => name === "carol")).toHaveLength(1);
+    await clock.pass({ minutes: 2 });
+    unreachable.clear();
+    await meet(["bob"]);
+    expect(own.note()?.text).toBe("water the fern");
+  },
+);
+
 test("a nara that has not reported its version is never sent the note", async () => {
   const { own, clock, unreachable, sent } = startAmong(...reliable);
   unreachable.add("bob");

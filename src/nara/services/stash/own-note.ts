@@ -155,7 +155,8 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
     peers: [...peers.values()],
   });
   const sealed = (note: Note) => nara.seal(notePlaintext(note, me.id));
-  const hasWork = (): boolean => versions[0] !== undefined || phase !== "settled";
+  /** Whether the search has ended without a note. Nobody who has responded is asked again. */
+  const hasFoundNothing = (): boolean => versions[0] === undefined && phase === "settled";
 
   // ── The note and the device ────────────────────────────────────────────────────────────────
 
@@ -225,7 +226,7 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
   };
 
   const step = (): void => {
-    if (!hasWork()) return;
+    if (hasFoundNothing() && !deps.mayHaveNote) return;
     updatePeers();
     if (link === "ready")
       for (const request of planRequests(situation(), clock.monotonicMs())) void send(request);
@@ -358,7 +359,7 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
     },
 
     refresh(): void {
-      if (versions.length === 0 && phase === "settled") {
+      if (hasFoundNothing()) {
         versions = [placeholderNote];
         void storage.store(versions);
       }
@@ -376,7 +377,7 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
     },
 
     handleHeyThere(name: string, ageMs: number): void {
-      if (!hasWork() || clock.monotonicMs() - ageMs < invalidatedAtMs) return;
+      if (hasFoundNothing() || clock.monotonicMs() - ageMs < invalidatedAtMs) return;
       nara.after(keysKnownMs, () => {
         const peer = peers.get(name);
         if (peer !== undefined) invalidate(peer);
@@ -394,7 +395,7 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
           step();
         });
       }
-      for (const peer of peers.values()) invalidate(peer);
+      if (!hasFoundNothing()) for (const peer of peers.values()) invalidate(peer);
       invalidatedAtMs = clock.monotonicMs();
       deps.onChange();
     },
