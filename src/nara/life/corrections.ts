@@ -44,12 +44,12 @@ export function missingCorrection(
   );
 }
 
-/** This many naras must have refuted an absence before further witnesses keep silent. */
-const enoughRefutations = 3;
+/** This many naras must have reported a run before further witnesses keep silent. */
+const enoughWitnesses = 3;
 
 /**
- * Returns a refutation that too few others have signed. Naras differ in whom they trust, so the one
- * that convinces this witness may not convince the nara that needs it.
+ * Returns a report of a run that too few others have signed. Naras differ in whom they trust, so a
+ * report that convinces this witness may not convince the nara that needs it.
  *
  * @param observations The trusted ones, oldest first.
  * @param me The name of the witness.
@@ -59,18 +59,25 @@ export function missingConfirmation(
   observations: readonly SyncEventOf<"observation">[],
   me: string,
 ): MissingReport | undefined {
+  /** What a nara that trusts few of the witnesses may believe. */
   const changes: LifeReport[] = [];
-  const refuters = new Set<string>();
+  const witnesses = new Set<string>();
+  const doubt = (atMs: number, { id, kind, type }: LifeReport): void => {
+    if (isAbsence(changes.at(-1))) return;
+    witnesses.clear();
+    changes.push({ id, kind, type, atMs, online: "MISSING" });
+  };
+  let isBetweenRuns = true;
   for (const event of observations) {
     const change = toStatusChange(event);
-    if (change?.online === "ONLINE") {
-      refuters.add(event.payload.observer);
-      const isConfirmed = isAbsence(changes.at(-1)) && refuters.size >= enoughRefutations;
-      if (isConfirmed || event.emitter === me) changes.push(change);
-    } else if (change?.online === "MISSING" && !isRefuted(change, changes)) {
-      if (!isAbsence(changes.at(-1))) refuters.clear();
-      changes.push(change);
-    }
+    if (change?.online === "OFFLINE") isBetweenRuns = true;
+    if (change?.online === "MISSING" && !isRefuted(change, changes)) doubt(change.atMs, change);
+    if (change?.online !== "ONLINE") continue;
+    if (isBetweenRuns) doubt(change.atMs, change);
+    isBetweenRuns = false;
+    witnesses.add(event.payload.observer);
+    const isConfirmed = isAbsence(changes.at(-1)) && witnesses.size >= enoughWitnesses;
+    if (isConfirmed || event.emitter === me) changes.push(change);
   }
   return refuteAbsence(record, changes);
 }
