@@ -155,6 +155,7 @@ const weakest = (all: readonly Bounds[]): Bounds => ({
 /** When one witness was listening, and what it has received from the subject. */
 interface Account {
   readonly listening: readonly Interval[];
+  readonly lossy: readonly Interval[];
   readonly sightings: readonly Sighting[];
 }
 
@@ -165,8 +166,8 @@ function boundsOf(
 ): Bounds {
   const nowMs = truth.nowMs();
   const accounts = witnesses.map(({ name }): Account => {
-    const { listening, sightingsOf } = truth.historyOf(name);
-    return { listening, sightings: sightingsOf(subject.name) };
+    const { listening, lossy, sightingsOf } = truth.historyOf(name);
+    return { listening, lossy, sightings: sightingsOf(subject.name) };
   });
   const { awake } = truth.historyOf(subject.name);
 
@@ -182,8 +183,10 @@ function boundsOf(
     const lastBefore = ({ sightings }: Account) => sightings.findLast(({ atMs }) => atMs <= fromMs);
     const hasSeenChau = (account: Account): boolean =>
       lastBefore(account)?.kind === "chau" && lastBefore(account)?.atMs === fromMs;
+    // A nara that loses its own messages cannot tell whether another one is silent.
     const hasWatched = (account: Account): boolean =>
       (lastBefore(account)?.atMs ?? -Infinity) > fromMs - heartbeatGapMs &&
+      !account.lossy.some((loss) => loss.fromMs < fromMs + reportedAfterMs && loss.toMs > fromMs) &&
       account.listening.some(
         (interval) => interval.fromMs < fromMs && interval.toMs > fromMs + reportedAfterMs,
       );

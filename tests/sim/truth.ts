@@ -32,6 +32,8 @@ export interface History {
   readonly awake: readonly Interval[];
   /** The intervals in which it was awake and connected to the plaza. */
   readonly listening: readonly Interval[];
+  /** The intervals in which its own connection was losing messages. */
+  readonly lossy: readonly Interval[];
   /** Returns what it has received from a nara and cannot have lost in a restart, oldest first. */
   sightingsOf(subject: string): readonly Sighting[];
   /** Returns the largest error that its clock has ever had. */
@@ -48,6 +50,8 @@ export interface Truth {
   add(nara: SimulatedNara, options: { readonly isPersisted?: boolean }): void;
   recordChange(name: string, change: NaraChange): void;
   recordSmallLedger(name: string): void;
+  /** Records that a nara, or everybody if `name` is undefined, begins to lose messages. */
+  recordLoss(name: string | undefined, forMs: number): void;
   recordSkew(name: string, skewMs: number): void;
   recordPublished(sent: PlazaTraffic): void;
   recordDelivered(to: string, sent: PlazaTraffic): void;
@@ -67,6 +71,7 @@ export function createTruth({ clock, plaza }: Pick<Simulation, "clock" | "plaza"
   const nowMs = clock.monotonicMs;
   const epochMs = Number(clock.nowNs() / 1_000_000n) - nowMs();
   const records = new Map<string, NaraRecord>();
+  const losses: (Interval & { readonly name: string | undefined })[] = [];
   const sightingIn = new WeakMap<PlazaTraffic, Sighting>();
 
   const recordOf = (name: string): NaraRecord => {
@@ -100,6 +105,7 @@ export function createTruth({ clock, plaza }: Pick<Simulation, "clock" | "plaza"
       return {
         awake: record.awake,
         listening: record.listening,
+        lossy: losses.filter((loss) => (loss.name ?? name) === name),
         sightingsOf: (subject) => record.sightings.get(subject) ?? [],
         maxSkewMs: () => record.maxSkewMs,
       };
@@ -130,6 +136,9 @@ export function createTruth({ clock, plaza }: Pick<Simulation, "clock" | "plaza"
     },
     recordSmallLedger(name) {
       recordOf(name).hasSmallLedger = true;
+    },
+    recordLoss(name, forMs) {
+      losses.push({ name, fromMs: nowMs(), toMs: nowMs() + forMs });
     },
     recordSkew(name, skewMs) {
       const record = recordOf(name);

@@ -131,6 +131,7 @@ function applyOnce(fault: Fault, { world, members, blockPlaza }: Testbed): Cance
           fault.direction !== (victims.includes(from) ? "in" : "out"),
       });
     case "loss":
+      world.truth.recordLoss(fault.nara, fault.forS * 1000);
       return world.conditions.impair({ loss: fault.percent / 100, affects: involvesVictim });
     case "latency":
       return world.conditions.impair({ delayMs: fault.ms, affects: involvesVictim });
