@@ -33,7 +33,9 @@ test("Sybil identities with long names neither break the /acquaintances response
   }).runtime;
   await clock.pass({ seconds: 15 });
   expect(trust.tierOf("bob")).toBe("trusted");
-  expect(lives.lifeOf("visitor")).toEqual(alice.runtime.lives.lifeOf("visitor"));
+  // The page may have heard from the visitor itself since.
+  const { lastSeenS: _, ...life } = alice.runtime.lives.lifeOf("visitor");
+  expect(lives.lifeOf("visitor")).toMatchObject(life);
 });
 
 test("Sybil identities that fill the /acquaintances response cannot hide an impostor from a new page", async () => {

@@ -262,13 +262,14 @@ function checkStash(
 
 async function checkPostcardAndCheckpoints(
   running: readonly SimulatedNara[],
-  { pass, report }: ConvergenceDeps,
+  { truth, pass, report }: ConvergenceDeps,
 ): Promise<void> {
   const [sender, carrier] = running.filter(hasMesh).reverse();
   const sent = carrier && sender?.instance().sendPostcard("Greetings from the calm");
+  const informed = running.filter((nara) => hasMesh(nara) && !truth.hasForgotten(nara.name));
   const hasEnoughVoters = (proposer: SimulatedNara): boolean =>
     running.length > quorum.neighbours &&
-    running.filter((nara) => nara !== proposer && trusts(proposer, nara)).length >= quorum.voters;
+    informed.filter((nara) => nara !== proposer && trusts(proposer, nara)).length >= quorum.voters;
   // The naras that have restarted most have the most eventful lives.
   const proposers = running
     .filter(hasEnoughVoters)
@@ -294,7 +295,8 @@ async function checkPostcardAndCheckpoints(
     if (proposed?.ok === false) report("checkpoint", `${name} cannot propose: ${proposed.error}`);
     else if (outcome?.status !== "agreed") {
       const figures = votes.map((vote) => `${vote.name} ${JSON.stringify(vote.signed)}`).join(", ");
-      report("checkpoint", `the checkpoint of ${name} has failed, with these votes: ${figures}`);
+      const reason = outcome?.reason ?? "It is still open.";
+      report("checkpoint", `the checkpoint of ${name} has failed. ${reason} Votes: ${figures}`);
     }
   }
 }

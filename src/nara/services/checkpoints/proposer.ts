@@ -46,6 +46,7 @@ import {
   voteWindowS,
 } from "./messages.ts";
 import {
+  countedVotes,
   createRound,
   findAgreement,
   previousIdOfVoters,
@@ -189,7 +190,7 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
 
   const close = (round: Round): void => {
     const [votes, trusted] = [round.votes(), trustedVotesOf(round)];
-    const counted = trusted.length >= votesNeeded ? trusted : votes;
+    const counted = countedVotes(round.proposal, votes, trusted);
     const agreed = findAgreement(round.proposal, counted, uptimeOf);
     const disagreement = votes.length < votesNeeded ? "tooFewVotes" : "noAgreement";
     if (deps.staleReason() !== undefined) {

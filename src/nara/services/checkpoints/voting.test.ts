@@ -6,7 +6,14 @@ import {
   toObservation,
   toStats,
 } from "./messages.ts";
-import { findAgreement, secondProposal, trimmedMean, trimmedMeans, voteOn } from "./voting.ts";
+import {
+  countedVotes,
+  findAgreement,
+  secondProposal,
+  trimmedMean,
+  trimmedMeans,
+  voteOn,
+} from "./voting.ts";
 
 const known: CheckpointStats = { restarts: 10n, totalUptimeS: 1000n, startTimeS: 5000n };
 const bob = { me: { name: "bob", id: "bob-id" }, stats: known };
@@ -53,6 +60,20 @@ test("an uncertain voter approves what its gaps allow, but no more than it has w
   expect(approves({ startTimeS: 4800n, totalUptimeS: 1700n }, 700)).toBe(true);
   expect(approves({ startTimeS: 4000n }, 700)).toBe(false);
   expect(approves({ startTimeS: 5100n }, 700)).toBe(false);
+});
+
+test("in round 2, untrusted votes complete only the quorum of the trusted majority", () => {
+  const signed = (uptimesS: readonly bigint[]) =>
+    uptimesS.map((totalUptimeS) => proposalOf({ totalUptimeS }));
+  const agreedOn = (round: bigint, trustedS: readonly bigint[]) => {
+    const [proposal, trusted] = [proposalOf({}, round), signed(trustedS)];
+    const votes = [...trusted, ...signed([1000n, 1000n, 1000n, ...Array(9).fill(9999n)])];
+    return findAgreement(proposal, countedVotes(proposal, votes, trusted), () => 0n)?.observation
+      .total_uptime;
+  };
+  expect(agreedOn(2n, [1000n, 1000n, 1000n, 1000n, 9999n])).toBe(1000n);
+  expect(agreedOn(1n, [1000n, 1000n, 1000n, 1000n, 9999n])).toBeUndefined();
+  expect(agreedOn(2n, [1000n, 1000n, 700n, 800n, 9999n])).toBeUndefined();
 });
 
 test("if the means would satisfy too few voters, round 2 proposes the median dissent", () => {

@@ -97,6 +97,26 @@ export const votesNeeded = 5;
 const maxSignatures = 10;
 
 /**
+ * Returns the votes that decide a round. If five trusted naras have voted, Sybils must not outvote
+ * them. In round 2, however, other votes may complete the quorum for what most of them have signed,
+ * so that a single trusted dissenter has no veto.
+ *
+ * @param trusted Those of `votes` that are by trusted naras.
+ */
+export function countedVotes(
+  proposal: Proposal,
+  votes: readonly Attestation[],
+  trusted: readonly Attestation[],
+): readonly Attestation[] {
+  if (trusted.length < votesNeeded) return votes;
+  const group = largestGroup(trusted, signedFactsOf);
+  const [first] = group;
+  const isShortMajority = group.length < votesNeeded && 2 * group.length > trusted.length;
+  if (first === undefined || proposal.round === 1n || !isShortMajority) return trusted;
+  return votes.filter((vote) => signedFactsOf(vote) === signedFactsOf(first));
+}
+
+/**
  * Returns the checkpoint that at least five voters have signed, or undefined if there is no quorum.
  * The proposer's signature comes first, if the proposer signed the same values. Votes without a
  * start time are ignored, so that every checkpoint has one.

@@ -14,7 +14,7 @@ import { nsOfS } from "../../base/nanoseconds.ts";
 import { observation } from "../../events/observation.ts";
 import { type SyncEvent, targetOf } from "../../events/sync-event.ts";
 import { missingConfirmation, missingCorrection } from "../../life/corrections.ts";
-import { type Stretch, witnessedStretches } from "../../life/evidence.ts";
+import { livenessTtlMs, type Stretch, witnessedStretches } from "../../life/evidence.ts";
 import type { LifeChange } from "../../life/fold.ts";
 import { foldInput, settleMs } from "../../life/lives.ts";
 import { isRefuted, toStatusChange } from "../../life/read-reports.ts";
@@ -50,7 +50,7 @@ const informedAfterMs = 150_000;
 /**
  * Returns the changes that are not settled yet. Older ones are not reported, so that what the
  * ledgers have forgotten stays forgotten. A run that began earlier therefore counts from a recent,
- * witnessed moment. That moment advances in steps of ten minutes, so that a nara whose ledger cannot
+ * witnessed moment. That moment advances in steps of five minutes, so that a nara whose ledger cannot
  * keep the report signs the same event again, instead of a flood of new ones.
  */
 function recentChanges(
@@ -58,11 +58,12 @@ function recentChanges(
   stretches: readonly Stretch[],
   nowMs: number,
 ): readonly LifeChange[] {
-  const sinceMs = (Math.floor(nowMs / settleMs) - 1) * settleMs;
+  const sinceMs = nowMs - settleMs;
   const index = changes.findLastIndex(({ atMs }) => atMs < sinceMs);
   const [before, recent] = [changes[index], changes.slice(index + 1)];
   if (before?.online !== "ONLINE") return changes.slice(Math.max(0, index));
-  const atMs = Math.max(sinceMs, stretches.find(({ toMs }) => toMs >= sinceMs)?.fromMs ?? Infinity);
+  const stepMs = Math.ceil(sinceMs / livenessTtlMs) * livenessTtlMs;
+  const atMs = Math.max(stepMs, stretches.find(({ toMs }) => toMs >= stepMs)?.fromMs ?? Infinity);
   return atMs < (recent[0]?.atMs ?? Infinity) ? [{ ...before, atMs }, ...recent] : recent;
 }
 
