@@ -2,9 +2,20 @@
 import { parseArgs } from "node:util";
 import { errorMessage } from "../../src/nara/base/result.ts";
 import { minMemoryEvents } from "../../src/nara/identity/host.ts";
-import type { FuzzOptions } from "./fuzz/fuzz.ts";
-import { networkKinds } from "./fuzz/schedule.ts";
+import { type NetworkKind, networkKinds } from "./fuzz/schedule.ts";
 import type { Scenario, ScenarioSize } from "./scenario.ts";
+
+export interface FuzzOptions {
+  /** The kinds of network, which take turns. */
+  readonly networks: readonly NetworkKind[];
+  /** The seed of the first run. Each later run has the next integer. */
+  readonly seed: number;
+  /** Fuzzing ends after this many runs or this much real time, whichever comes first. */
+  readonly maxRuns: number;
+  readonly maxMs: number;
+  /** If false, the first failure is shrunk and ends the fuzzing. If true, failures are only listed. */
+  readonly keepsGoing: boolean;
+}
 
 export interface SimulationOptions {
   readonly type: "run";

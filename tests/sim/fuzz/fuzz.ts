@@ -1,24 +1,14 @@
 /** Runs generated schedules, shrinks those that fail, and describes them. */
+
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { err, errorMessage, type Result } from "../../../src/nara/base/result.ts";
 import type { Finding } from "../judge.ts";
+import type { FuzzOptions } from "../options.ts";
 import { anySchedule } from "./generator.ts";
 import { labLinkOf } from "./lab-link.ts";
 import { runSchedule, type ScheduleResult } from "./run-schedule.ts";
 import { describeSchedule, type NetworkKind, parseSchedule, type Schedule } from "./schedule.ts";
-
-export interface FuzzOptions {
-  /** The kinds of network, which take turns. */
-  readonly networks: readonly NetworkKind[];
-  /** The seed of the first run. Each later run has the next integer. */
-  readonly seed: number;
-  /** Fuzzing ends after this many runs or this much real time, whichever comes first. */
-  readonly maxRuns: number;
-  readonly maxMs: number;
-  /** If false, the first failure is shrunk and ends the fuzzing. If true, failures are only listed. */
-  readonly keepsGoing: boolean;
-}
 
 const progressIntervalMs = 10_000;
 /** Shrinking returns the smallest schedule that it has found by then. */

@@ -52,6 +52,7 @@ import {
   previousIdOfVoters,
   type Round,
   secondProposal,
+  trimmedMeans,
   votesNeeded,
 } from "./voting.ts";
 
@@ -203,7 +204,10 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
       fail(round, (texts) => texts[disagreement](votes.length, votesNeeded));
     } else {
       const elapsedS = BigInt(nowS()) - round.proposal.as_of_time;
-      const stats = secondProposal(round.proposal, trusted, elapsedS);
+      // Among Go naras, round 2 follows the protocol to the letter.
+      const stats = trusted.some(({ attester }) => nara.lives.mayBeGoNara(attester))
+        ? trimmedMeans(trusted)
+        : secondProposal(round.proposal, trusted, elapsedS);
       if (!propose("second vote", stats, previousIdOfVoters(round.proposal, trusted)))
         fail(round, (texts) => texts.voteCutOff);
     }

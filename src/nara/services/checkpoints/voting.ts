@@ -156,7 +156,7 @@ export function findAgreement(
 }
 
 /**
- * Returns the statistics to propose in round 2, which follows if round 1 ends without agreement.
+ * Returns the statistics to propose to our own naras in round 2, which follows if round 1 fails.
  * These are the trimmed means, unless they would satisfy too few voters. An approval may only show
  * that the voter is uncertain, so the median dissent is then the better guess.
  *
