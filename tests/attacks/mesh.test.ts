@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import type { AppNara } from "../../src/app/app-nara.ts";
 import { maxBatchBytes } from "../../src/nara/base/limits.ts";
 import type { MeshHandler, MeshRequest, MeshResponse } from "../../src/nara/base/ports.ts";
-import { utf8 } from "../../src/nara/codec/utf8.ts";
+import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
@@ -90,7 +90,8 @@ test("endless pagination is followed up to a limit, and other naras are still qu
   let pages = 0;
   const scene = await createScene(async (request) => {
     if (!isSync(request)) return notFound;
-    pages += 1;
+    // The periodic request for the latest reports has no pages.
+    if (fromUtf8(request.body).includes('"mode":"page"')) pages += 1;
     const tsNs = BigInt(1_600_000_000 + pages) * 1_000_000_000n;
     const payload = { observer: "eve", target: `made-up-${pages}`, rtt: 1 };
     const event = signSyncEvent(newSyncEvent("ping", tsNs, payload), "eve", eve.keyPair);

@@ -8,6 +8,7 @@ import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
 import { startWatchedNetwork, type WatchedNetwork } from "../support/watched-network.ts";
 
 interface WireEvent {
+  readonly id: string;
   readonly svc: string;
   readonly emitter?: string;
   readonly social?: { readonly reason: string };
@@ -28,7 +29,8 @@ test("a page learns about a long-departed nara from only one bootstrap peer", as
   const { clock, open } = network;
   const early = open("early");
   await clock.pass({ minutes: 1 });
-  void early.nara.wave("ana");
+  // Zines may not carry a wave to the resident that the page will ask.
+  for (const { nara } of network.residents) void early.nara.wave(nara.name);
   await clock.pass({ minutes: 1 });
   await early.close();
   await clock.pass({ minutes: 40 });
@@ -49,7 +51,8 @@ test("a page learns about a long-departed nara from only one bootstrap peer", as
     ({ events }) => events ?? [],
   );
   const ofEarly = fetched.filter(({ emitter, svc }) => emitter === "early" && svc === "social");
-  expect(ofEarly.filter(({ social }) => social?.reason === "wave").length).toBeLessThanOrEqual(2);
+  const waves = ofEarly.filter(({ social }) => social?.reason === "wave");
+  expect(waves.length).toBeLessThanOrEqual(2 * new Set(waves.map(({ id }) => id)).size);
 });
 
 test("zines to a page omit the heartbeats of other naras, but zines between bootstrap peers include them", async () => {

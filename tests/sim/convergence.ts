@@ -190,8 +190,9 @@ function boundsOf(
       account.listening.some(
         (interval) => interval.fromMs < fromMs && interval.toMs > fromMs + reportedAfterMs,
       );
+    // Until its first heartbeat, a nara passes for a Go nara, whose hey_there need not be a start.
     const hasSeenStart = (account: Account): boolean =>
-      lastBefore(account) !== undefined &&
+      account.sightings.some(({ kind, atMs }) => kind === "heartbeat" && atMs <= fromMs) &&
       account.sightings.some(
         (sighting) =>
           isPromptStart(sighting) && sighting.atMs - toMs <= promptMs && sighting.atMs >= toMs,

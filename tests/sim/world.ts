@@ -17,7 +17,7 @@ import { createSimulatedNara, type SimulatedNara } from "../../src/simulation/si
 import { createSimulation, type Simulation } from "../../src/simulation/simulation.ts";
 import { type Duration, toMs } from "../../src/simulation/virtual-clock.ts";
 import { createJudge, type Judge } from "./judge.ts";
-import { createMallory } from "./mallory.ts";
+import { createMallory, type Mallory } from "./mallory.ts";
 import { createTrace, type Trace } from "./trace.ts";
 import { createTrafficCounter, type TrafficCounter } from "./traffic-counter.ts";
 import { createTruth, type Truth } from "./truth.ts";
@@ -151,7 +151,8 @@ export function createWorld(settings: WorldSettings): World {
     network,
     clock,
     crypto,
-    pass: (span) => pass(span),
+    // The calm is without the attacker, because convergence is promised among honest naras.
+    pass: (span) => advance(span, undefined),
   });
 
   const addNara = (name: string, options: SimulatedNaraOptions = {}): SimulatedNara => {
@@ -193,7 +194,7 @@ export function createWorld(settings: WorldSettings): World {
     return nara;
   };
 
-  const pass = async (span: Duration): Promise<void> => {
+  const advance = async (span: Duration, attacker: Mallory | undefined): Promise<void> => {
     const untilMs = nowMs() + toMs(span);
     while (nowMs() < untilMs) {
       const stepMs = Math.min(judgeIntervalMs, untilMs - nowMs());
@@ -203,10 +204,11 @@ export function createWorld(settings: WorldSettings): World {
       );
       await clock.advance(stepMs);
       judge.checkBeliefs();
-      mallory?.act(stepMs);
+      attacker?.act(stepMs);
       settings.onCheck?.(nowMs());
     }
   };
+  const pass = (span: Duration): Promise<void> => advance(span, mallory);
 
   return {
     ...simulation,

@@ -110,7 +110,7 @@ const responseTtlMs = 3_600_000;
 
 /** Returns the requests to send now. */
 export function planRequests(situation: NoteSituation, nowMs: number): readonly NoteRequest[] {
-  const peers = new Set([...selectHolders(situation, nowMs), ...nextToSearch(situation, nowMs)]);
+  const peers = new Set([...selectHolders(situation, nowMs), ...nextToSearch(situation)]);
   return [...peers].flatMap((to): NoteRequest | [] => {
     const { state, pending } = to;
     if (pending !== undefined) return [];
@@ -182,14 +182,13 @@ function selectHolders({ phase, version, peers }: NoteSituation, nowMs: number) 
   ];
 }
 
-function nextToSearch(situation: NoteSituation, nowMs: number): readonly NotePeer[] {
+function nextToSearch(situation: NoteSituation): readonly NotePeer[] {
   const { phase, version, peers } = situation;
   if (phase === "settled" && version !== undefined) return [];
   if (phase === "recovering" && isFullyReplicated(situation)) return [];
-  const isDue = ({ state }: NotePeer): boolean =>
-    state.status === "unasked" ||
-    (phase === "settled" && state.status === "paused" && state.untilMs <= nowMs);
-  return searched(peers).filter(isDue).slice(0, searchConcurrency);
+  return searched(peers)
+    .filter(({ state }) => state.status === "unasked")
+    .slice(0, searchConcurrency);
 }
 
 const searched = (peers: readonly NotePeer[]) =>

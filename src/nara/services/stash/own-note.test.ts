@@ -168,13 +168,13 @@ test.for(["absent", "unreachable"])(
     copies.set("bob", copyOf("water the fern", 1000));
     if (fault === "absent") online.delete("bob");
     else unreachable.add("bob");
-    await clock.pass({ hours: 1 });
-    own.step();
+    await clock.pass({ minutes: 10 });
     expect([own.isSearching(), own.note()]).toEqual([false, undefined]);
     expect(asked.filter((name) => name === "carol")).toHaveLength(1);
-    await clock.pass({ minutes: 2 });
+    expect(asked.filter((name) => name === "bob").length).toBeLessThan(6);
     unreachable.clear();
     await meet(["bob"]);
+    await clock.pass({ minutes: 15 });
     expect(own.note()?.text).toBe("water the fern");
   },
 );

@@ -112,7 +112,7 @@ const knownAfterMs = 8500;
  * confidants keep trying to send a note back. Without enough responses, the search is repeated with
  * exponential backoff.
  */
-const searchBackoff = { firstMs: 45_000 };
+const searchBackoff = { firstMs: 45_000, maxMs: 3_600_000 };
 /** The retry delay for a neighbour that rejected the note, and for one that did not respond. */
 const retryDelayMs = { rejected: 600_000, silent: 60_000 };
 /** The delay between a failure and trying the next neighbour. */
@@ -192,6 +192,10 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
     setState(name, {
       status: state.status === "holding" || state.status === "unsure" ? "unsure" : "unasked",
     });
+
+  const invalidatePaused = (): void => {
+    for (const peer of peers.values()) if (peer.state.status === "paused") invalidate(peer);
+  };
 
   /**
    * A Go nara logs a warning when it is asked for a note that it lacks, and returns one that it has
@@ -302,7 +306,7 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
     if (phase !== "settled" && !isFullyReplicated(situation())) deps.broadcastRequest();
     cancelSearch = nara.after(backoffMs(searchBackoff, retries), () => {
       if (phase === "searching" && (link !== "ready" || !hasSearchQuorum(situation()))) {
-        for (const peer of peers.values()) if (peer.state.status === "paused") invalidate(peer);
+        invalidatePaused();
         search(retries + 1);
       } else {
         if (phase === "searching")
@@ -313,8 +317,19 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
         earlySenders.clear();
         reportRecovery(0);
         deps.onChange();
+        if (deps.mayHaveNote) askSilentPeersAgain(retries + 1);
       }
       step();
+    });
+  };
+
+  /** Continues a search that has found nothing, because a silent neighbour may have the note. */
+  const askSilentPeersAgain = (retries: number): void => {
+    nara.after(backoffMs(searchBackoff, retries), () => {
+      if (!hasFoundNothing()) return;
+      invalidatePaused();
+      step();
+      askSilentPeersAgain(retries + 1);
     });
   };
 
