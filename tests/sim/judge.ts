@@ -121,7 +121,7 @@ const maxFindingsPerRule = 5;
 export interface JudgeDeps {
   naras(): readonly SimulatedNara[];
   readonly truth: Truth;
-  readonly network: Pick<NetworkConditions, "isImpaired">;
+  readonly network: Pick<NetworkConditions, "isImpaired" | "setQuality">;
   readonly clock: VirtualClock;
   readonly crypto: Pick<Crypto, "verify">;
   /** Advances the time, and calls `checkBeliefs` at regular intervals. */
@@ -291,7 +291,11 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
         }
       }
     },
-    checkConvergence: () => checkConvergence({ naras: honest(), truth, pass, report }),
+    checkConvergence() {
+      // A lost message is a fault too, and a single one can end a postcard's journey.
+      network.setQuality({ loss: 0 });
+      return checkConvergence({ naras: honest(), truth, pass, report });
+    },
     report,
     ignoreBeliefsOf: (name) => void distrusted.add(name),
     ignoreEventsOf(names) {

@@ -201,15 +201,23 @@ export interface Stretch {
 /** Returns the witnessed stretches, oldest first. */
 export function witnessedStretches(summary: LifeSummary, evidence: readonly Evidence[]): Stretch[] {
   const stretches: Stretch[] = [];
-  let previous: Pick<Evidence, "kind" | "atMs"> = { kind: "event", atMs: summary.lastSeenMs };
+  /** The preceding item, if it belongs to a stretch. */
+  let previous: Pick<Evidence, "kind" | "atMs"> | undefined = {
+    kind: "event",
+    atMs: summary.lastSeenMs,
+  };
   for (const item of evidence.filter(isLivenessEvidence)) {
-    // A contact may have been replayed, so it can only continue a stretch.
-    if (item.kind === "contact" && !isWitnessed(previous, item)) continue;
-    const beginning = isWitnessed(previous, item)
-      ? (stretches.pop() ?? { fromMs: previous.atMs, isStart: false })
-      : { fromMs: item.atMs, isStart: isStart(item) };
-    stretches.push({ ...beginning, toMs: item.atMs });
-    previous = item;
+    if (previous !== undefined && isWitnessed(previous, item)) {
+      const beginning = stretches.pop() ?? { fromMs: previous.atMs, isStart: false };
+      stretches.push({ ...beginning, toMs: item.atMs });
+      previous = item;
+    } else if (item.kind === "contact") {
+      // A contact may have been replayed, so it can only continue a stretch.
+      previous = undefined;
+    } else {
+      stretches.push({ fromMs: item.atMs, toMs: item.atMs, isStart: isStart(item) });
+      previous = item;
+    }
   }
   return stretches;
 }

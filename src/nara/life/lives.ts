@@ -86,8 +86,8 @@ export interface Lives {
   onlineMinutesOf(name: string): number;
   has(name: string): boolean;
   /**
-   * Returns whether a nara is presumed to be a Go nara, because no heartbeat from it has arrived so
-   * far. The result is also true for an unknown nara, and for any nara in its first 35 s.
+   * Returns whether a nara is presumed to be a Go nara, because neither a heartbeat nor a signed
+   * report from it has arrived. That is also true of an unknown nara, and of most in their first 35 s.
    */
   mayBeGoNara(name: string): boolean;
   /**
@@ -189,7 +189,7 @@ interface TrackedLife {
   reportedStartMs: number;
   compactedAtMs: number;
   reportedAbsencesMs: readonly number[];
-  /** Since when the nara has been presumed a Go nara. Undefined once it has sent a heartbeat. */
+  /** Since when the nara has been presumed a Go nara. Undefined once it is known to be ours. */
   goNaraSinceMs: number | undefined;
 }
 
@@ -348,6 +348,15 @@ export function createLives(deps: LivesDeps): Lives {
     addEvidence(subject, { kind: "contact", atMs, id: event.id, agreedUptimeMs });
   };
 
+  /** Records that a known nara is not a Go nara. */
+  const recordAsOurs = (name: string): void => {
+    const entry = tracked.get(name);
+    if (entry?.goNaraSinceMs === undefined) return;
+    entry.goNaraSinceMs = undefined;
+    dirty.add(name);
+    refold(name, entry);
+  };
+
   const wasOfflineAt = (atMs: number): boolean =>
     offlineTracker.intervals().some((interval) => isWithin(interval, atMs));
 
@@ -388,7 +397,8 @@ export function createLives(deps: LivesDeps): Lives {
         (isTrustedTier(deps.tierOf(name)) || (atMs > firstSeenMs && wasOfflineAt(atMs))));
     // An event that is evidence must not count again, under the date of a clock that is ahead.
     const seenIds = new Set(evidence.filter(isLivenessEvidence).map(({ id }) => id));
-    const current = toReports(events, { name, firstSeenMs, believesHeyThere }).filter(
+    const isOurs = entry.goNaraSinceMs === undefined;
+    const current = toReports(events, { name, firstSeenMs, isOurs, believesHeyThere }).filter(
       ({ id, atMs }) =>
         !seenIds.has(id) && atMs > summary.lastSeenMs && (isStandalone || atMs < firstSeenMs),
     );
@@ -477,8 +487,8 @@ export function createLives(deps: LivesDeps): Lives {
     recordEvent(event) {
       const { kind, emitter: name, id, tsNs } = event;
       // An observation does not show that its author is online now, because it is dated at the time
-      // of the reported change.
-      if (kind === "observation") return;
+      // of the reported change. But it has an author only if it is signed, which no Go nara's is.
+      if (kind === "observation") return recordAsOurs(name);
       if (kind === "checkpoint") return recordCheckpoint(event);
       const atMs = msOf(tsNs);
       if (isRecent(atMs) || (embedsKey(event) && wasMissedAsBootstrapPeer(name, atMs))) {
@@ -488,11 +498,7 @@ export function createLives(deps: LivesDeps): Lives {
         refold(name, entryOf(name));
         dirty.add(name);
       }
-      const entry = tracked.get(name);
-      if (entry?.goNaraSinceMs === undefined || !isHeartbeatEvent(event)) return;
-      entry.goNaraSinceMs = undefined;
-      dirty.add(name);
-      refold(name, entry);
+      if (isHeartbeatEvent(event)) recordAsOurs(name);
     },
     recordContact(name, atMs) {
       if (isRecent(atMs)) addEvidence(name, { kind: "contact", atMs });

@@ -13,6 +13,8 @@ export interface ReportRules {
   readonly name: string;
   /** The time of the observer's first evidence about the nara, in Unix milliseconds. */
   readonly firstSeenMs: number;
+  /** Whether the nara is known not to be a Go nara. Default: false. */
+  readonly isOurs?: boolean;
   /** Returns whether to believe the nara's own hey_there of this date, which may be backdated. */
   believesHeyThere(atMs: number): boolean;
 }
@@ -99,9 +101,12 @@ function checkpointReport(
 
 /**
  * Returns what Go naras say about the time before the first meeting. They do not sign their reports,
- * date them long after the fact, and often count a restart twice, so they fill no later gap.
+ * date them long after the fact, and often count a restart twice, so they fill no later gap. They
+ * also take every return from MISSING for a restart, so their count is ignored for one of our naras,
+ * whose hey_theres tell a start from a reconnect.
  */
-function goReports(events: readonly SyncEvent[], { name, firstSeenMs }: ReportRules): LifeReport[] {
+function goReports(events: readonly SyncEvent[], rules: ReportRules): LifeReport[] {
+  const { name, firstSeenMs, isOurs = false } = rules;
   const unsigned = reportsAbout(
     name,
     events.filter((event) => event.kind === "observation" && !isSigned(event)),
@@ -109,7 +114,10 @@ function goReports(events: readonly SyncEvent[], { name, firstSeenMs }: ReportRu
   const observations = unsigned.observations.filter(
     ({ tsNs, payload }) => payload.type === "restart" && msOf(tsNs) < firstSeenMs,
   );
-  const { restarts, lastRestartS } = reportedRestarts({ ...unsigned, observations });
+  const { restarts, lastRestartS } = reportedRestarts({
+    ...unsigned,
+    observations: isOurs ? [] : observations,
+  });
   const reports: LifeReport[] = [];
   const startMs = unsigned.backfillStartS * 1000;
   if (startMs > 0 && startMs < firstSeenMs)

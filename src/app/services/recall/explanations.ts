@@ -143,7 +143,12 @@ const beliefSelectors: Record<Exclude<Belief, "clout">, (life: Life) => number> 
  */
 function earlierInput(name: string, nowMs: number, lives: Lives): LifeInput {
   const events = lives.trustedEventsAbout(name).filter(({ tsNs }) => msOf(tsNs) < nowMs);
-  const reports = toReports(events, { name, firstSeenMs: nowMs, believesHeyThere: () => true });
+  const reports = toReports(events, {
+    name,
+    firstSeenMs: nowMs,
+    isOurs: !lives.mayBeGoNara(name),
+    believesHeyThere: () => true,
+  });
   // An observer that was never connected takes everything from the reports.
   const context = {
     nowMs,

@@ -110,9 +110,9 @@ const knownAfterMs = 8500;
 /**
  * The duration of each search for the note. The first search lasts 45 s, which is how long
  * confidants keep trying to send a note back. Without enough responses, the search is repeated with
- * exponential backoff.
+ * exponential backoff. Its limit lets a note return within 30 minutes of a partition's end.
  */
-const searchBackoff = { firstMs: 45_000, maxMs: 3_600_000 };
+const searchBackoff = { firstMs: 45_000, maxMs: 1_200_000 };
 /** The retry delay for a neighbour that rejected the note, and for one that did not respond. */
 const retryDelayMs = { rejected: 600_000, silent: 60_000 };
 /** The delay between a failure and trying the next neighbour. */
