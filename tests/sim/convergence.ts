@@ -190,15 +190,19 @@ function boundsOf(
       account.listening.some(
         (interval) => interval.fromMs < fromMs && interval.toMs > fromMs + reportedAfterMs,
       );
-    // Until its first heartbeat, a nara passes for a Go nara, whose hey_there need not be a start.
+    // Until its first heartbeat, a nara passes for a Go nara. Its hey_there then need not be a start,
+    // and its newspaper, which the attacker replays, is evidence.
+    const hasSeenHeartbeat = ({ sightings }: Account): boolean =>
+      sightings.some(({ kind, atMs }) => kind === "heartbeat" && atMs <= fromMs);
     const hasSeenStart = (account: Account): boolean =>
-      account.sightings.some(({ kind, atMs }) => kind === "heartbeat" && atMs <= fromMs) &&
       account.sightings.some(
         (sighting) =>
           isPromptStart(sighting) && sighting.atMs - toMs <= promptMs && sighting.atMs >= toMs,
       );
     if (lengthMs > tolerances.betweenHeartbeatsMs && accounts.some(hasSeenChau)) return 0;
-    const isKnown = accounts.some((account) => hasWatched(account) || hasSeenStart(account));
+    const isKnown = accounts
+      .filter(hasSeenHeartbeat)
+      .some((account) => hasWatched(account) || hasSeenStart(account));
     return isKnown && lengthMs > tolerances.unseenMs ? tolerances.crashMs : lengthMs;
   };
 

@@ -53,7 +53,10 @@ export interface LivenessEvidence {
   readonly isContinuous?: true;
   /** The id of the event. Absent if the evidence does not come from an event. */
   readonly id?: string;
-  /** How far the event's timestamp was in the future on arrival, which indicates clock skew. */
+  /**
+   * How far the event's timestamp was in the future on arrival, which indicates clock skew. For a chau,
+   * it is how far the timestamp lies after `atMs`.
+   */
   readonly aheadMs?: number;
   /** Set for a checkpoint: the uptime that its voters agreed on. */
   readonly agreedUptimeMs?: number;

@@ -31,15 +31,18 @@ test("with bootstrap peers, a nara's own old hey_there adds no uptime", () => {
   expect(bobIn(lives).totalUptimeS).toBe(304);
 });
 
-test("an event that predates a chau but arrives after it changes nothing, even if the author's clock is ahead", () => {
-  const { lives, passUntil } = createWatchedLives(startMs);
-  lives.recordEvent(byBob("hey-there", 20));
-  passUntil(startMs + 100_000);
-  lives.recordEvent(byBob("chau", 120));
-  passUntil(startMs + 116_000);
-  lives.recordEvent(byBob("social", 115));
-  expect(bobIn(lives).online).toBe("OFFLINE");
-});
+test.each([20, 10, 0])(
+  "an event that predates a chau but arrives after it changes nothing, if %i s of the author's 20 s of skew are known",
+  (knownS) => {
+    const { lives, passUntil } = createWatchedLives(startMs);
+    lives.recordEvent(byBob("hey-there", knownS));
+    passUntil(startMs + 100_000);
+    lives.recordEvent(byBob("chau", 120));
+    passUntil(startMs + 116_000);
+    lives.recordEvent(byBob("social", 115));
+    expect(bobIn(lives).online).toBe("OFFLINE");
+  },
+);
 
 test("a checkpoint can raise a Go nara's uptime, but a frozen figure does not lower it", () => {
   const { lives, passUntil } = createWatchedLives(startMs);

@@ -317,22 +317,31 @@ export function createLives(deps: LivesDeps): Lives {
    * covers its time.
    *
    * @param dated The evidence with its original timestamp. The author's clock may be ahead.
+   * @param isHeartbeat A heartbeat refutes a last will even if it is dated earlier.
    */
-  const addEvidence = (name: string, dated: Omit<LivenessEvidence, "timeoutMs">): void => {
+  const addEvidence = (
+    name: string,
+    dated: Omit<LivenessEvidence, "timeoutMs">,
+    isHeartbeat = false,
+  ): void => {
     const { kind, id, atMs: datedMs } = dated;
     const entry = entryOf(name);
     const liveness = entry.evidence.filter(isLivenessEvidence);
     // If the author's clock is ahead, shift all its events by the same amount, so that they keep
     // their order. Chaus are not used to measure the skew, because a last will (a chau that the
     // server publishes on a nara's behalf) is deliberately dated in the future.
-    const clockAheadMs =
-      id === undefined ? 0 : Math.max(0, ...liveness.map(({ aheadMs = 0 }) => aheadMs));
+    const skewsMs = liveness.map((item) => (item.kind === "chau" ? 0 : (item.aheadMs ?? 0)));
+    const clockAheadMs = id === undefined ? 0 : Math.max(0, ...skewsMs);
     const atMs = Math.min(datedMs - clockAheadMs, nowMs());
     const isKnown = id !== undefined && liveness.some((item) => item.id === id);
     if (isKnown || atMs <= entry.summary.lastSeenMs) return;
+    // The shift is only an estimate, so it must not move an event past its author's chau.
+    const chau = liveness.findLast((item) => item.kind === "chau" && item.atMs <= atMs);
+    const predatesChau = chau !== undefined && datedMs <= chau.atMs + (chau.aheadMs ?? 0);
+    if (predatesChau && kind === "event" && !isHeartbeat) return;
     if (liveness.length === 0 || atMs - entry.folded.lastSeenMs > livenessTtlMs) dirty.add(name);
     const item = { ...dated, atMs, timeoutMs: timeoutMsFor(name) };
-    const aheadMs = kind === "chau" ? 0 : datedMs - nowMs();
+    const aheadMs = datedMs - (kind === "chau" ? atMs : nowMs());
     entry.evidence = withEvidence(entry.evidence, aheadMs > 0 ? { ...item, aheadMs } : item);
     const surplus = entry.evidence.at(-maxEvidence);
     if (surplus !== undefined) compact(name, entry, surplus.atMs + 1);
@@ -493,7 +502,7 @@ export function createLives(deps: LivesDeps): Lives {
       const atMs = msOf(tsNs);
       if (isRecent(atMs) || (embedsKey(event) && wasMissedAsBootstrapPeer(name, atMs))) {
         const isBoundary = kind === "chau" || (kind === "hey-there" && !isReconnect(tsNs));
-        addEvidence(name, { kind: isBoundary ? kind : "event", atMs, id });
+        addEvidence(name, { kind: isBoundary ? kind : "event", atMs, id }, isHeartbeatEvent(event));
       } else if (embedsKey(event) && tracked.get(name) === undefined) {
         refold(name, entryOf(name));
         dirty.add(name);
