@@ -110,7 +110,7 @@ function endRun(record: OwnRecord, changes: readonly LifeReport[]): MissingRepor
 }
 
 /**
- * Reports a nara as ONLINE at its last witnessed moment before a start, if nobody has reported how
+ * Reports a nara as ONLINE near its last witnessed moment before a start, if nobody has reported how
  * that run ended. Others would assume that it ended soon after its last report.
  */
 function confirmRunBeforeStart(
@@ -128,7 +128,8 @@ function confirmRunBeforeStart(
     const latestMs = startMs - 2 * maxSkewMs;
     const before = stretches.findLast(({ fromMs }) => fromMs < latestMs);
     if (before === undefined) continue;
-    const seenMs = Math.min(before.toMs, latestMs);
+    // Safety margin: a report of the very last moment could land after a chau, and reopen the run.
+    const seenMs = Math.min(before.toMs - maxSkewMs, latestMs);
     const isReported = changes.some(
       (change) =>
         change.atMs >= seenMs - maxSkewMs &&

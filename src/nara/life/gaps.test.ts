@@ -145,9 +145,18 @@ describe("while the observer sleeps", () => {
       restarts: 1,
     });
     const witness = [born, ...heard(200, 4900), at(5000, "hey-there")];
-    expect(observe(witness, events).correction).toBe("ONLINE 4900");
-    events.push(changeAt(4900, "ONLINE"));
+    expect(observe(witness, events).correction).toBe("ONLINE 4870");
+    events.push(changeAt(4870, "ONLINE"));
     expect(observe(evidence, events, asleep(700, 4990)).uptimeS).toBe(4900);
+  });
+
+  test("a confirmation by a witness that has forgotten the chau's reports does not reopen the run", () => {
+    const witness = [born, ...heard(200, 2000), at(2000, "chau"), at(5000, "hey-there")];
+    const events = [changeAt(100, "ONLINE")];
+    const confirmedS = Number(observe(witness, events).correction?.replace("ONLINE", ""));
+    events.push(changeAt(2000, "OFFLINE"), changeAt(confirmedS, "ONLINE"));
+    const evidence = [...before, at(5000, "hey-there")];
+    expect(observe(evidence, events, asleep(700, 4990)).uptimeS).toBe(1900);
   });
 
   test("a report of the start itself does not turn the outage before it into uptime", () => {
