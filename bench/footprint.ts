@@ -30,8 +30,8 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
   }
   printShare(
     "Source code that the relay loads",
-    codeLoadedBy("src/relay/run.ts").lines,
-    codeLoadedBy("src/server/main.ts").lines,
+    (await codeLoadedBy("src/relay/run.ts")).lines,
+    (await codeLoadedBy("src/server/main.ts")).lines,
     "lines",
   );
 }

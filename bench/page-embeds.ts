@@ -1,5 +1,6 @@
 /** Measures what a website's first-time visitor downloads for each snippet that the app hands out. */
-import { resolve } from "node:path";
+import { readdirSync } from "node:fs";
+import { basename, resolve } from "node:path";
 import type { Browser } from "@playwright/test";
 import { runnerImport } from "vite";
 import { startWebsite } from "../tests/e2e/support/website.ts";
@@ -8,7 +9,7 @@ import { withChromium } from "./chromium.ts";
 import { printMeasurement } from "./report.ts";
 import { openLink } from "./slow-link.ts";
 
-type Snippets = typeof import("../src/ui/base/embedding.ts");
+type Snippets = typeof import("../src/ui/navigation/embedding.ts");
 
 /** @param checkout another built checkout, whose own snippets are the baseline */
 export async function reportEmbeds(checkout: string | undefined): Promise<void> {
@@ -31,9 +32,11 @@ export async function reportEmbeds(checkout: string | undefined): Promise<void> 
 }
 
 async function measureEmbeds(browser: Browser, checkout: string) {
-  const { module: snippets } = await runnerImport<Snippets>(
-    resolve(checkout, "src/ui/base/embedding.ts"),
-  );
+  // A baseline may have the module in another folder.
+  const files = readdirSync(resolve(checkout, "src/ui"), { recursive: true, encoding: "utf8" });
+  const path = files.find((file) => basename(file) === "embedding.ts");
+  if (path === undefined) throw new Error(`${checkout} has no embedding.ts in src/ui`);
+  const { module: snippets } = await runnerImport<Snippets>(resolve(checkout, "src/ui", path));
   const server = await startBuiltServer([], [], checkout);
   const link = await openLink(server.port, { bitsPerS: Number.POSITIVE_INFINITY, roundTripMs: 0 });
   const website = await startWebsite();

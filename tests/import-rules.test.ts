@@ -1,104 +1,113 @@
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
-import { fileURLToPath } from "node:url";
-import { expect, test } from "vitest";
 import {
-  findCycle,
-  folderGraph,
-  importGraph,
-  orderedFolders,
-  reachableFrom,
-  repeatedTypeNames,
-  violations,
-} from "./import-rules.ts";
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join, sep } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { importRules, testCode } from "./import-rules.ts";
+import { readImports } from "./support/loaded-code.ts";
 
-const root = fileURLToPath(new URL("..", import.meta.url));
-
-const sourcesIn = (folder: string): readonly string[] =>
-  readdirSync(join(root, folder), { recursive: true, encoding: "utf8" })
-    .filter((path) => /(?<!\.d)\.tsx?$/.test(path))
-    .map((path) => join(folder, path).replaceAll("\\", "/"));
-const read = (file: string): string => readFileSync(join(root, file), "utf8");
-
-const sources = sourcesIn("src");
-const texts = new Map(sources.map((file) => [file, read(file)]));
-
-test("every source file obeys the import rules of its layer", () => {
-  const found = [...texts].flatMap(([file, text]) => violations(file, text));
-  expect(found).toEqual([]);
-  expect(sources.length).toBeGreaterThan(50);
-  expect(violations("src/nara/nara.ts", `import { join } from "node:path";`)).toHaveLength(1);
-});
-
-test.each(["../app/app-nara.ts", "../locales/en/nara.ts"])(
-  "the protocol may not even import a type from %s",
-  (target) => {
-    expect(violations("src/nara/nara.ts", `import type { A } from "${target}";`)).toHaveLength(1);
-  },
-);
-
-test.each(["tests/vectors", "tests/sim", "tests/specification"])(
-  "%s runs without the app",
-  (folder) => {
-    // The simulator's command lazily imports the lab, and the random faults with their village.
-    const sources = sourcesIn(folder).filter((file) => !file.startsWith("tests/sim/fuzz/"));
-    const loaded = reachableFrom(sources, (file) =>
-      file === "tests/sim/main.ts" ? read(file).replaceAll("await import", "") : read(file),
-    );
-    expect(loaded).toContain("src/nara/nara.ts");
-    expect(loaded.filter((file) => /^src\/(app|locales)\//.test(file))).toEqual([]);
-  },
-);
-
-test("a folder imports only itself and the folders before it", () => {
-  const post = "src/ui/features/post/album/album-sheet.tsx";
-  expect(violations(post, `import "../journey.ts";\nimport "../../game/game.tsx";`)).toEqual([]);
-  expect(violations(post, `import "../../home/home.tsx";`)).toHaveLength(1);
-  expect(violations(post, `import "../../unlisted/new.ts";`)).toHaveLength(1);
-  expect(violations("src/nara/base/ports.ts", `import "../nara.ts";`)).toHaveLength(1);
-});
-
-test.for(["server/store/store.ts", "app/base/server-api.ts", "nara/nara.ts"])(
-  "the relay may not import %s, not even its types",
-  (file) => {
-    expect(violations("src/relay/run.ts", `import type { A } from "../${file}";`)).toHaveLength(1);
-  },
-);
-
-test("a feature may not compute display names itself", () => {
-  const source = `import { displayName } from "../../../shared/display-name.ts";`;
-  expect(violations("src/ui/features/scene/stage.ts", source)).toHaveLength(1);
-});
-
-test("there are no import cycles between files", () => {
-  expect(findCycle(importGraph(texts))).toBeUndefined();
-});
-
-test("a cycle through a dynamic import or a re-export is detected", () => {
-  const files = new Map([
-    ["src/ui/app/views.tsx", `const Later = createLazyComponent(() => import("./later.ts"));`],
-    ["src/ui/app/later.ts", `export {\n  About,\n  Me,\n} from "./me.tsx";`],
-    ["src/ui/app/me.tsx", `import type { Views } from "./views.tsx";`],
-  ]);
-  expect(findCycle(importGraph(files))).toEqual([...files.keys(), "src/ui/app/views.tsx"]);
-});
-
-test("Home may import a feature that is not listed, but that feature may not import Home", () => {
-  expect(violations("src/ui/features/home/home.tsx", `import "../chess/card.tsx";`)).toEqual([]);
-  expect(violations("src/ui/features/chess/card.tsx", `import "../home/home.tsx";`)).toHaveLength(
-    1,
+const productionFiles = readdirSync("src", { recursive: true, encoding: "utf8" })
+  .map((path) => `src/${path.replaceAll(sep, "/")}`)
+  .filter(
+    (path) => /(?<!\.d)\.tsx?$/.test(path) && !testCode.some((pattern) => path.match(pattern)),
   );
+
+async function findViolations(entries: string[], baseDir = process.cwd()): Promise<string[]> {
+  const { summary } = await readImports(entries, {
+    baseDir,
+    tsPreCompilationDeps: true,
+    validate: true,
+    ruleSet: { forbidden: importRules },
+  });
+  return summary.violations.map(({ from, to, rule }) => `${from} → ${to}: ${rule.name}`);
+}
+
+/** Checks a project that consists of these imports, each given as [file, statement, imported file]. */
+function findViolationsOf(
+  ...imports: readonly (readonly [string, string, string])[]
+): Promise<string[]> {
+  const root = realpathSync(mkdtempSync(join(tmpdir(), "nara-imports-")));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const append = (file: string, text: string): void => {
+    mkdirSync(dirname(join(root, file)), { recursive: true });
+    writeFileSync(join(root, file), text, { flag: "a" });
+  };
+  for (const [file, statement, target] of imports) {
+    const isFile = target.endsWith(".ts");
+    if (isFile) append(target, "");
+    const toRoot = isFile ? "../".repeat(file.split("/").length - 1) : "";
+    append(file, `${statement} { A } from "${toRoot}${target}";\n`);
+  }
+  return findViolations(
+    imports.map(([file]) => file),
+    root,
+  );
+}
+
+test("every source file obeys the import rules", async () => {
+  expect(productionFiles).toContain("src/nara/nara.ts");
+  const protocolTests = ["tests/vectors", "tests/sim", "tests/specification"];
+  expect(await findViolations([...productionFiles, ...protocolTests])).toEqual([]);
 });
 
-test.each(Object.keys(orderedFolders))(
-  "there are no import cycles between the folders of %s",
-  (top) => {
-    const inside = new Map([...texts].filter(([file]) => file.startsWith(top)));
-    expect(findCycle(folderGraph(importGraph(inside)))).toBeUndefined();
-  },
-);
+test("an import against a rule is reported with that rule", async () => {
+  const cases = [
+    ["src/nara/a.ts", "import", "node:path", "pure libraries"],
+    ["src/nara/a.ts", "import type", "src/app/b.ts", "layers below"],
+    ["src/nara/a.ts", "import type", "src/locales/b.ts", "pure libraries"],
+    ["src/nara/base/a.ts", "import", "src/nara/nara.ts", "layers below"],
+    ["src/nara/unlisted/a.ts", "import", "src/nara/base/b.ts", "is listed"],
+    ["src/nara/a.ts", "import", "src/nara/testing/b.ts", "test code"],
+    ["src/adapters/a.ts", "import", "src/relay/b.ts", "layers below"],
+    ["src/locales/a.ts", "import type", "src/lab/contract/b.ts", "layers below"],
+    ["src/relay/a.ts", "import type", "src/nara/nara.ts", "wire formats"],
+    ["src/worker/a.ts", "import", "node:fs", "does not use Node"],
+    ["src/ui/app/a.ts", "import", "src/nara/nara.ts", "bundles no nara"],
+    ["src/ui/features/post/a.ts", "import", "src/ui/features/chess/b.ts", "layers below"],
+    ["src/ui/features/chess/a.ts", "import", "src/ui/features/home/b.ts", "layers below"],
+    ["src/ui/features/scene/a.ts", "import", "src/shared/display-name.ts", "NaraNames"],
+    ["tests/sim/a.ts", "import", "src/app/b.ts", "without the app"],
+  ] as const;
+  const found = await findViolationsOf(
+    ...cases.map(([file, statement, target]) => [file, statement, target] as const),
+  );
+  for (const [file, , target, rule] of cases)
+    expect(found).toContainEqual(
+      expect.stringMatching(`^${file} → ${target.replace("node:", "")}: .*${rule}`),
+    );
+});
+
+test("Home may import an unlisted feature, and the nara's types", async () => {
+  const home = "src/ui/features/home/a.ts";
+  expect(
+    await findViolationsOf(
+      [home, "import", "src/ui/features/chess/b.ts"],
+      [home, "import type", "src/nara/nara.ts"],
+    ),
+  ).toEqual([]);
+});
+
+test("cycles between files and between folders are detected, also through re-exports and types", async () => {
+  const [a, b] = ["src/app/services/a/a.ts", "src/app/services/b/b.ts"];
+  const found = (await findViolationsOf([a, "export", b], [b, "import type", a])).join();
+  expect(found).toContain("files form no cycle");
+  expect(found).toContain("folders form no cycle");
+});
 
 test("no type name is declared in two production files", () => {
+  const filesByName = new Map<string, ReadonlySet<string>>();
+  for (const file of productionFiles)
+    for (const [, name = ""] of readFileSync(file, "utf8").matchAll(
+      /^(?:export )?(?:interface|type) (\w+)/gm,
+    ))
+      filesByName.set(name, new Set(filesByName.get(name)).add(file));
   // If both types mean the same, keep one and import it. Otherwise give them distinct names.
-  expect(repeatedTypeNames(texts)).toEqual({});
+  expect([...filesByName].filter(([, files]) => files.size > 1)).toEqual([]);
 });

@@ -1,7 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import { type AppNetwork, createAppNetwork } from "../../tests/support/app-network.ts";
 import { seedOf } from "../../tests/support/network.ts";
-import * as english from "../locales/en/nara.ts";
 import * as spanish from "../locales/es/nara.ts";
 import { msOf } from "../nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../nara/codec/base64.ts";
@@ -17,6 +16,7 @@ import { addEvent } from "../nara/testing/add-event.ts";
 import { unwrap } from "../nara/testing/unwrap.ts";
 import { createSimulatedCrypto } from "../simulation/simulated-crypto.ts";
 import type { AppNara } from "./app-nara.ts";
+import * as english from "./base/english.ts";
 import { withDelta } from "./view/view-parts.ts";
 
 const crypto = createSimulatedCrypto();

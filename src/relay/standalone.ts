@@ -6,6 +6,7 @@
 import type { Log } from "../nara/base/ports.ts";
 import type { Result } from "../nara/base/result.ts";
 import { defaultStrangerPolicy } from "../shared/server-contract.ts";
+import { firstVillage } from "../tunnel/handshake.ts";
 import { createArrivalQueue } from "./admission/arrival-queue.ts";
 import { emptyBlocklist } from "./admission/blocklist.ts";
 import { createClientIps } from "./admission/client-ips.ts";
@@ -21,7 +22,6 @@ import type { RelayOptions } from "./options/options.ts";
 import { createPlaza } from "./plaza/plaza.ts";
 import { openUplink } from "./plaza/uplink.ts";
 import { addressesOf, type ListeningRelay } from "./process/banner.ts";
-import { firstVillage } from "./tunnel/handshake.ts";
 import { createNoRecoveryRoutes } from "./web/cookie-routes.ts";
 import { builtPageFolder, createStaticPages, loadBuiltPage } from "./web/static-pages.ts";
 import { createWebServer, pathOf } from "./web/web-server.ts";

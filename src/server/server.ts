@@ -23,9 +23,9 @@ import { publicAddressFilterOf, resolveHost } from "../relay/mesh/egress-policy.
 import { createRelay } from "../relay/mesh/relay.ts";
 import { openUplink } from "../relay/plaza/uplink.ts";
 import { addressesOf, type ListeningRelay } from "../relay/process/banner.ts";
-import { firstVillage } from "../relay/tunnel/handshake.ts";
 import { loadBuiltPage } from "../relay/web/static-pages.ts";
 import { createWebServer, describeOutages } from "../relay/web/web-server.ts";
+import { firstVillage } from "../tunnel/handshake.ts";
 import { openBlocklist } from "./access/blocklist.ts";
 import { serveStatus } from "./admin/status.ts";
 import { createApi } from "./api/api.ts";

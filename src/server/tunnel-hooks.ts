@@ -9,7 +9,7 @@ import { type Connection, closeCode } from "../relay/admission/connection.ts";
 import { type NameRegistry, type QuotaOf, quotaPerHolder } from "../relay/base/name-registry.ts";
 import { type AuthenticatedNara, closeTaken, type TunnelHooks } from "../relay/mesh/session.ts";
 import type { NaraKey } from "../relay/plaza/last-wills.ts";
-import { erasedReason, firstVillage } from "../relay/tunnel/handshake.ts";
+import { erasedReason, firstVillage } from "../tunnel/handshake.ts";
 import type { Api } from "./api/api.ts";
 import { createApiAllowance, openApiSession } from "./api/api-session.ts";
 import type { Erasures } from "./erasure/erasures.ts";

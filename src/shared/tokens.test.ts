@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { applyAura } from "../ui/base/apply-aura.ts";
+import { applyAura } from "../ui/naras/apply-aura.ts";
 import { contrast, hexToOklch, oklchToHex } from "./oklch.ts";
 import { defaultAura, tokensFromAura } from "./tokens.ts";
 

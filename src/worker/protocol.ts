@@ -10,6 +10,7 @@ export {
   eventCategories,
 } from "../app/base/event-categories.ts";
 export { compareHands, handIcons, hands } from "../app/base/hands.ts";
+export type { QueuedPostcard } from "../app/device/postcard-outbox.ts";
 export { viewPartOf, withDelta } from "../app/view/view-parts.ts";
 export { isSuspicious } from "../nara/base/drops.ts";
 export {
@@ -30,7 +31,6 @@ export { buildId } from "../shared/build-id.ts";
 export type { CommandInputs, CommandName, CommandResults, ReplacedNara } from "./host/commands.ts";
 export type { GuestView } from "./hosted-nara/guest-nara.ts";
 export type { PageView } from "./hosted-nara/hosted-nara.ts";
-export type { QueuedPostcard } from "./hosted-nara/outbox.ts";
 export type { HostState, ToHost, ToPage } from "./messaging/messages.ts";
 export type { MemoryChoice, SettingChange, Settings } from "./storage/settings.ts";
 export type { StorageState } from "./storage/storage.ts";

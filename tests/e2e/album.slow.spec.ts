@@ -1,7 +1,7 @@
 /** Every slot that the album shows can be filled, whatever the village and its number of residents. */
 import { expect, type Page, test } from "@playwright/test";
 import { characters } from "../../src/app/base/characters.ts";
-import { dayOf } from "../../src/ui/base/time.ts";
+import { dayOf } from "../../src/ui/context/time.ts";
 import { newPhone, sendCommand } from "./support/commands.ts";
 import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";

@@ -3,7 +3,7 @@ import { expect, test } from "@playwright/test";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { createNara } from "../../src/library/node.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { busyReason } from "../../src/relay/tunnel/busy-reason.ts";
+import { busyReason } from "../../src/tunnel/busy-reason.ts";
 import { neighbours, visit } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 import { createTunnelProxy } from "./support/tunnel-proxy.ts";

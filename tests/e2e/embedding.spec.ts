@@ -3,7 +3,7 @@
 import { expect, type Page, test } from "@playwright/test";
 import type { EmbeddedNara } from "../../src/app/view/view.ts";
 import { creatureColours } from "../../src/shared/creature/drawing.ts";
-import { naraSnippet } from "../../src/ui/base/embedding.ts";
+import { naraSnippet } from "../../src/ui/navigation/embedding.ts";
 import { axeViolationsOf } from "./support/axe.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { startWebsite, type Website } from "./support/website.ts";

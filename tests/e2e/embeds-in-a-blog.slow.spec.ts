@@ -3,7 +3,7 @@ import { expect, type Page, test } from "@playwright/test";
 import { createElement } from "react";
 import { renderToString } from "react-dom/server";
 import { build } from "vite";
-import { naraSnippet, villageLine } from "../../src/ui/base/embedding.ts";
+import { naraSnippet, villageLine } from "../../src/ui/navigation/embedding.ts";
 import { Blog } from "./support/react-blog.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { startWebsite, type Website } from "./support/website.ts";

@@ -1,7 +1,7 @@
 /** One short journey for every entry point, in every browser engine. */
 
 import { expect } from "@playwright/test";
-import { naraSnippet, villageLine } from "../../src/ui/base/embedding.ts";
+import { naraSnippet, villageLine } from "../../src/ui/navigation/embedding.ts";
 import { embedFrame, type Tab } from "./engines/engine.ts";
 import { engineNames, test } from "./engines/journey.ts";
 import { expectNoOverflow } from "./engines/overflow.ts";

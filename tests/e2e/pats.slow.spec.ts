@@ -3,7 +3,7 @@
  * (docs/explanation/embedding.md).
  */
 import { expect, test } from "@playwright/test";
-import { naraSnippet } from "../../src/ui/base/embedding.ts";
+import { naraSnippet } from "../../src/ui/navigation/embedding.ts";
 import { statusAt } from "../server/support/web-client.ts";
 import { navigateTo, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";

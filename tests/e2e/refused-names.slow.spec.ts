@@ -1,6 +1,6 @@
 /** What the page does if the server does not grant its name (docs/explanation/relay.md). */
 import { expect, type Page, test } from "@playwright/test";
-import { nameRefusalReason } from "../../src/relay/tunnel/handshake.ts";
+import { nameRefusalReason } from "../../src/tunnel/handshake.ts";
 import { takeName } from "../support/take-name.ts";
 import { axeViolationsOf } from "./support/axe.ts";
 import { openSetting } from "./support/devices.ts";

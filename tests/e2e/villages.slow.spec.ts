@@ -10,7 +10,7 @@ import {
   type Page,
   test,
 } from "@playwright/test";
-import { villageLine } from "../../src/ui/base/embedding.ts";
+import { villageLine } from "../../src/ui/navigation/embedding.ts";
 import { handIcons } from "../../src/worker/protocol.ts";
 import { joinPlaza } from "../server/support/plaza-client.ts";
 import { expectOwnName, visit as openOwnPage, shortName } from "./support/nara-page.ts";

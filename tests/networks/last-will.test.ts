@@ -8,7 +8,7 @@ import { chauTopic } from "../../src/nara/events/presence.ts";
 import { decodeSyncEvent, mentionsOf } from "../../src/nara/events/sync-event.ts";
 import { presenceService } from "../../src/nara/services/presence/presence.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
-import { createAppearanceCache, isPersonalityKnown } from "../../src/ui/base/appearance-cache.ts";
+import { createAppearanceCache, isPersonalityKnown } from "../../src/ui/naras/appearance-cache.ts";
 import { createInMemoryPageStorage } from "../../src/ui/testing/in-memory-page-storage.ts";
 import { createAppNetwork } from "../support/app-network.ts";
 import { onlineStates } from "../support/network.ts";

@@ -4,11 +4,11 @@
  */
 import { expect, test } from "vitest";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
-import { listActivities } from "../../src/ui/base/activity.ts";
-import { createRecentLines } from "../../src/ui/base/spoken-lines.ts";
+import { listActivities } from "../../src/ui/activity/activity.ts";
 import { createNewsReader } from "../../src/ui/features/scene/scene-player.ts";
 import { createSceneQueue } from "../../src/ui/features/scene/scene-queue.ts";
 import type { News } from "../../src/ui/features/scene/scenes.ts";
+import { createRecentLines } from "../../src/ui/naras/spoken-lines.ts";
 import { openLivelyVillage } from "../support/lively-village.ts";
 
 const minutes = 30;

@@ -5,10 +5,10 @@
 import fc from "fast-check";
 import * as v from "valibot";
 import { expect, test } from "vitest";
+import * as english from "../../src/app/base/english.ts";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { collection, type DataRecord } from "../../src/app/user-data/records.ts";
 import { createUserData } from "../../src/app/user-data/user-data.ts";
-import * as english from "../../src/locales/en/nara.ts";
 
 const numbers = collection("numbers", v.number());
 

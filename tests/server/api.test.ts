@@ -3,7 +3,7 @@ import { deriveClientCipher } from "../../src/adapters/mesh/tunnel-api.ts";
 import { apiLimits } from "../../src/app/base/server-api.ts";
 import { err, ok } from "../../src/nara/base/result.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { apiRequestHead, mailNotificationHead } from "../../src/relay/tunnel/relay-requests.ts";
+import { apiRequestHead, mailNotificationHead } from "../../src/tunnel/relay-requests.ts";
 import {
   allowSenders,
   append,

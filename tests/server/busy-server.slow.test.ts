@@ -1,7 +1,7 @@
 /** Admission control over real sockets (docs/explanation/relay.md). */
 import { expect, onTestFinished, test } from "vitest";
 import { createNara } from "../../src/library/node.ts";
-import { busyReason, parseBusyReason } from "../../src/relay/tunnel/busy-reason.ts";
+import { busyReason, parseBusyReason } from "../../src/tunnel/busy-reason.ts";
 import { createTunnelProxy } from "../e2e/support/tunnel-proxy.ts";
 import { attacker } from "./support/bystander.ts";
 import { joinPlaza, openWebSocket } from "./support/plaza-client.ts";

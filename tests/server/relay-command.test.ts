@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { topicPatterns } from "../../src/relay/plaza/topics.ts";
-import { lastWillPath, relayAuthority } from "../../src/relay/tunnel/relay-requests.ts";
+import { lastWillPath, relayAuthority } from "../../src/tunnel/relay-requests.ts";
 import { codeLoadedBy } from "../support/loaded-code.ts";
 import { serverForTest } from "./support/fixtures.ts";
 import { inProcess } from "./support/in-process.ts";
@@ -51,11 +51,11 @@ test.for([
   expect([code, stderr.split("\n")]).toEqual([1, [expect.stringContaining(error), ""]]);
 });
 
-test("the build loads no nara, and none of the server's code and libraries", () => {
-  const sources = codeLoadedBy("src/relay/run.ts").files;
+test("the build loads no nara, and none of the server's code and libraries", async () => {
+  const sources = (await codeLoadedBy("src/relay/run.ts")).files;
   const main = readFileSync("dist/server/main.js", "utf8");
   const [, chunk] = /runRelay.*import\("\.\/(.+?)"/.exec(main) ?? [];
-  const { packages } = codeLoadedBy(`dist/server/${chunk}`);
+  const { packages } = await codeLoadedBy(`dist/server/${chunk}`);
   expect(main).not.toMatch(/^import .*"\.\//m);
   const foreign = /^src\/(server|app|nara\/(services|ledger|life|trust|nara\.ts))/;
   expect(sources).toContain("src/relay/standalone.ts");

@@ -8,7 +8,7 @@ import { hostname } from "node:os";
 import { createServer, type TlsOptions } from "node:tls";
 import { expect, onTestFinished, test } from "vitest";
 import { listen } from "../../src/adapters/plaza/testing/test-broker.ts";
-import { tunnelProtocol } from "../../src/relay/tunnel/handshake.ts";
+import { tunnelProtocol } from "../../src/tunnel/handshake.ts";
 import { writeTestCertificate } from "./support/certificate.ts";
 import {
   apiPortsOf,

@@ -28,8 +28,8 @@ import {
   watchOutsideMesh,
 } from "../../src/relay/mesh/outside-mesh.ts";
 import { deriveRelayOptions, parseRelayOptions } from "../../src/relay/options/options.ts";
-import { firstVillage } from "../../src/relay/tunnel/handshake.ts";
 import type { Simulation } from "../../src/simulation/simulation.ts";
+import { firstVillage } from "../../src/tunnel/handshake.ts";
 import { type JoinOptions, type Network, seedOf } from "./network.ts";
 
 /** Whether the relay runs with its default options, or with `--tailnet`. */

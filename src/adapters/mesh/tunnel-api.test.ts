@@ -1,8 +1,8 @@
 import { expect, test, vi } from "vitest";
 import { err, ok } from "../../nara/base/result.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
-import type { Tunnel } from "../../relay/tunnel/tunnel.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
+import type { Tunnel } from "../../tunnel/tunnel.ts";
 import { createTunnelApi } from "./tunnel-api.ts";
 
 const key = new Uint8Array(32).fill(9);

@@ -20,8 +20,8 @@ import {
   createApiCipher,
   focusStatus,
   maxApiBodyBytes,
-} from "../../relay/tunnel/relay-requests.ts";
-import type { Tunnel, TunnelResponse } from "../../relay/tunnel/tunnel.ts";
+} from "../../tunnel/relay-requests.ts";
+import type { Tunnel, TunnelResponse } from "../../tunnel/tunnel.ts";
 
 /** How long a request waits for the tunnel to connect. */
 const connectTimeoutMs = 8000;

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { textResponse } from "../../nara/mesh/wire/http.ts";
-import { busyReason } from "../../relay/tunnel/busy-reason.ts";
-import { encodeChallenge, encodeWelcome } from "../../relay/tunnel/handshake.ts";
 import { createVirtualClock, type VirtualClock } from "../../simulation/virtual-clock.ts";
+import { busyReason } from "../../tunnel/busy-reason.ts";
+import { encodeChallenge, encodeWelcome } from "../../tunnel/handshake.ts";
 import { createNobleCrypto } from "../crypto/noble-crypto.ts";
 import { createSystemRandom } from "../random.ts";
 import { createTunnelClient, limitInFlight, type TunnelClient } from "./tunnel-client.ts";

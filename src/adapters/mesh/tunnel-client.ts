@@ -29,14 +29,14 @@ import type {
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { parseBusyReason, serverBusy } from "../../relay/tunnel/busy-reason.ts";
+import { parseBusyReason, serverBusy } from "../../tunnel/busy-reason.ts";
 import {
   type CancelReason,
   fromFieldText,
   type HeadFields,
   type RequestHead,
   toFieldText,
-} from "../../relay/tunnel/frames.ts";
+} from "../../tunnel/frames.ts";
 import {
   displacedReason,
   erasedReason,
@@ -53,7 +53,7 @@ import {
   tunnelProtocol,
   type VillagePreference,
   type Welcome,
-} from "../../relay/tunnel/handshake.ts";
+} from "../../tunnel/handshake.ts";
 import {
   directoryTarget,
   isMailNotification,
@@ -62,7 +62,7 @@ import {
   ownersTarget,
   parseDirectory,
   relayAuthority,
-} from "../../relay/tunnel/relay-requests.ts";
+} from "../../tunnel/relay-requests.ts";
 import {
   createTunnel,
   type ExchangeResult,
@@ -70,7 +70,7 @@ import {
   type Tunnel,
   type TunnelResponse,
   tunnelLimits,
-} from "../../relay/tunnel/tunnel.ts";
+} from "../../tunnel/tunnel.ts";
 import { createTunnelApi } from "./tunnel-api.ts";
 
 const backoff = { firstMs: 1000, maxMs: 60_000 };

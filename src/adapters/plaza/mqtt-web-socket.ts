@@ -10,7 +10,7 @@ import { err } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
-import { parseBusyReason } from "../../relay/tunnel/busy-reason.ts";
+import { parseBusyReason } from "../../tunnel/busy-reason.ts";
 import { after } from "../clock.ts";
 import {
   type BrokerConnection,

@@ -7,7 +7,7 @@
  */
 import { maxFrameBytes } from "../../nara/base/limits.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { createByteQueue } from "../../relay/tunnel/byte-queue.ts";
+import { createByteQueue } from "../../tunnel/byte-queue.ts";
 
 /**
  * Consumes a chunk of any size, and returns the packets that it completes. After an error, the

@@ -2,9 +2,10 @@
  * What a host provides to the app, in addition to the protocol's ports. A service that uses any of
  * it lists `appPorts` in its `needs`.
  */
-import * as english from "../../locales/en/nara.ts";
+
 import type { Texts } from "../../nara/base/texts.ts";
 import { hostPort, provide, type Service } from "../../nara/runtime/service.ts";
+import * as english from "./english.ts";
 import type { Hpke } from "./hpke.ts";
 import { noServer, type ServerApi } from "./server-api.ts";
 
@@ -24,6 +25,14 @@ export interface DeviceStore {
   list(prefix: string): Promise<Iterable<readonly [key: string, value: string]>>;
   /** Writes all entries atomically; `undefined` deletes a key. Rejects if they were not persisted. */
   write(entries: readonly (readonly [key: string, value: string | undefined])[]): Promise<void>;
+}
+
+/** A key-value store, such as an IndexedDB object store. */
+export interface KeyValueStore {
+  get(key: string): Promise<unknown>;
+  set(key: string, value: unknown): Promise<void>;
+  /** Atomically replaces the value with the result of `change`. */
+  update(key: string, change: (value: unknown) => unknown): Promise<void>;
 }
 
 export interface AppPorts {

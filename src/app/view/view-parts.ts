@@ -151,3 +151,7 @@ export const isPersonal = ({
     action === "tease" ||
     action === "wave" ||
     action === "stamp");
+
+/** Returns whether the nara is connected to the plaza or the mesh. */
+export const isConnected = ({ plaza, mesh }: Pick<NaraView, "plaza" | "mesh">): boolean =>
+  plaza.state === "open" || (mesh.address !== undefined && mesh.error === undefined);

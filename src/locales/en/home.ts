@@ -1,7 +1,7 @@
 /** Texts for the Home page: a nara's birth, the diary, notices, and the install prompt. */
 
+import { rockPaperScissors } from "../../app/base/english.ts";
 import { common, dates } from "./common.ts";
-import { rockPaperScissors } from "./nara.ts";
 
 /** Names and explains the two colours of the user's nara. */
 export const aura = {

@@ -2,7 +2,7 @@
  * The residents' jokes and postcards. The page loads this module on demand.
  *
  * The server always sends the English postcards, and the page looks up the translation by its index
- * (src/ui/base/spoken-lines.ts). Every language must therefore list the postcards in the same
+ * (src/ui/naras/spoken-lines.ts). Every language must therefore list the postcards in the same
  * order.
  */
 

@@ -1,5 +1,5 @@
 /** The part of nara.ts that a worker needs before its nara runs. */
-import type * as english from "../en/nara.ts";
+import type * as english from "../../app/base/english.ts";
 
 export const identityErrors: typeof english.identityErrors = {
   emptySoul: "Eso no es un alma: está vacío.",

@@ -1,4 +1,4 @@
-import type * as english from "../en/nara.ts";
+import type * as english from "../../app/base/english.ts";
 
 export * from "./host.ts";
 

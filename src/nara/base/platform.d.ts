@@ -1,6 +1,6 @@
 /**
- * Declares the only platform APIs that src/nara may use: `TextEncoder` and `TextDecoder` from the
- * WHATWG Encoding Standard.
+ * Declares the only platform APIs that src/nara and src/app may use. They are web standards that
+ * browsers, workers and Node all have.
  */
 declare class TextEncoder {
   encode(text: string): Uint8Array<ArrayBuffer>;
@@ -8,6 +8,14 @@ declare class TextEncoder {
 }
 
 declare class TextDecoder {
-  constructor(label: string, options: { readonly ignoreBOM: boolean });
-  decode(bytes: Uint8Array | Uint16Array): string;
+  constructor(label?: string, options?: { readonly ignoreBOM: boolean });
+  decode(bytes?: Uint8Array | Uint16Array, options?: { readonly stream: boolean }): string;
+}
+
+declare class Blob {
+  constructor(parts: readonly string[], options: { readonly type: string });
+  readonly size: number;
+  stream(): {
+    getReader(): { read(): Promise<{ done: true } | { done: false; value: Uint8Array }> };
+  };
 }

@@ -13,7 +13,7 @@ export type Stamp = (typeof stamps)[number];
 
 /**
  * The number of jokes per language for teases with the reason `random`. This file cannot import the
- * jokes to count them, so src/ui/base/spoken-lines.test.ts checks the number.
+ * jokes to count them, so src/ui/naras/spoken-lines.test.ts checks the number.
  */
 const plainJokeCount = 40;
 
@@ -21,7 +21,7 @@ export const jokeKeyOfIndex = (index: number): string => `joke-${index}`;
 
 /**
  * Returns the translation key of the joke for a tease with the reason `random`, or undefined for
- * other reasons. The UI resolves the key (src/ui/base/spoken-lines.ts). The key is derived from the
+ * other reasons. The UI resolves the key (src/ui/naras/spoken-lines.ts). The key is derived from the
  * event id, so all devices show the same joke.
  */
 export const jokeKeyOfReason = (reason: string | undefined, eventId: string): string | undefined =>

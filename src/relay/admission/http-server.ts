@@ -17,9 +17,9 @@ import { createSecureContext, type SecureContextOptions, type Server as TlsServe
 import { isDeepStrictEqual } from "node:util";
 import type { Log } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
+import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import { limits } from "../base/limits.ts";
 import { errorReason, readTextFile } from "../base/text-file.ts";
-import { createByteQueue } from "../tunnel/byte-queue.ts";
 import { type ClientIp, type ClientIps, limitMessages, type MemoryHold } from "./client-ips.ts";
 import type { AccessError } from "./request-rules.ts";
 

@@ -3,7 +3,7 @@
  * that proves it, in all villages (docs/explanation/relay.md). Caches, such as appearances and
  * announced addresses, have no say.
  */
-import type { NameRefusal } from "../tunnel/handshake.ts";
+import type { NameRefusal } from "../../tunnel/handshake.ts";
 
 export interface NameOwner {
   readonly name: string;

@@ -11,17 +11,17 @@
 
 import type { Cancel, MeshHint, RelayStatus } from "../../nara/base/ports.ts";
 import { err } from "../../nara/base/result.ts";
-import type { ClientIp } from "../admission/client-ips.ts";
-import { closeCode } from "../admission/connection.ts";
-import type { NaraKey } from "../plaza/last-wills.ts";
-import type { RequestHead } from "../tunnel/frames.ts";
+import type { RequestHead } from "../../tunnel/frames.ts";
 import {
   displacedReason,
   firstVillage,
   nameRefusalReason,
   type TunnelStatus,
-} from "../tunnel/handshake.ts";
-import type { ExchangeResult, SendRequest } from "../tunnel/tunnel.ts";
+} from "../../tunnel/handshake.ts";
+import type { ExchangeResult, SendRequest } from "../../tunnel/tunnel.ts";
+import type { ClientIp } from "../admission/client-ips.ts";
+import { closeCode } from "../admission/connection.ts";
+import type { NaraKey } from "../plaza/last-wills.ts";
 import { labelOfName, privateAddressOf, publicAddressOf, type RelayEndpoint } from "./addresses.ts";
 
 /** The WebSocket close code and reason with which a tunnel is rejected or closed. */

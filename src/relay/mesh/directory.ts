@@ -18,6 +18,8 @@ import { shuffled } from "../../nara/base/random.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { privateHost } from "../../nara/mesh/wire/protocol.ts";
 import { createPlazaConnection } from "../../nara/runtime/plaza-connection.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
+import { maxListedNaras } from "../../tunnel/relay-requests.ts";
 import type { RelayContext } from "../base/context.ts";
 import { cacheCapacity, limits, minuteMs } from "../base/limits.ts";
 import type { NameRegistry } from "../base/name-registry.ts";
@@ -28,8 +30,6 @@ import {
   readStatement,
   type StatedPresence,
 } from "../plaza/statements.ts";
-import { firstVillage } from "../tunnel/handshake.ts";
-import { maxListedNaras } from "../tunnel/relay-requests.ts";
 import { parseMeshAddress } from "./addresses.ts";
 import type { ConnectedNaras, NaraInVillage } from "./connected-naras.ts";
 

@@ -15,19 +15,19 @@ import { isValidPeerName } from "../../nara/identity/names.ts";
 import { pingResponse } from "../../nara/mesh/endpoints/peer-info.ts";
 import { jsonUtf8 } from "../../nara/mesh/wire/http.ts";
 import { isMeshRequest, meshPort } from "../../nara/mesh/wire/protocol.ts";
-import type { ClientIp, ClientIps } from "../admission/client-ips.ts";
-import type { RelayContext } from "../base/context.ts";
-import { cacheCapacity, limits } from "../base/limits.ts";
-import { type Authority, isInRanges, tailnetRanges } from "../base/network-address.ts";
-import type { NaraKey } from "../plaza/last-wills.ts";
-import { createByteQueue } from "../tunnel/byte-queue.ts";
-import { type CancelReason, type RequestHead, validateHead } from "../tunnel/frames.ts";
+import { createByteQueue } from "../../tunnel/byte-queue.ts";
+import { type CancelReason, type RequestHead, validateHead } from "../../tunnel/frames.ts";
 import {
   type CancelToken,
   type ExchangeResult,
   type TunnelResponse,
   tunnelLimits,
-} from "../tunnel/tunnel.ts";
+} from "../../tunnel/tunnel.ts";
+import type { ClientIp, ClientIps } from "../admission/client-ips.ts";
+import type { RelayContext } from "../base/context.ts";
+import { cacheCapacity, limits } from "../base/limits.ts";
+import { type Authority, isInRanges, tailnetRanges } from "../base/network-address.ts";
+import type { NaraKey } from "../plaza/last-wills.ts";
 import {
   authorizationOf,
   type MeshAddress,

@@ -1,7 +1,7 @@
 import { err } from "../../nara/base/result.ts";
+import type { HeadFields } from "../../tunnel/frames.ts";
+import type { CancelToken, ExchangeResult, SendRequest } from "../../tunnel/tunnel.ts";
 import type { ClientIp } from "../admission/client-ips.ts";
-import type { HeadFields } from "../tunnel/frames.ts";
-import type { CancelToken, ExchangeResult, SendRequest } from "../tunnel/tunnel.ts";
 
 /** Sends a request to a nara outside this server and its cluster. The promise never rejects. */
 export type Egress = (

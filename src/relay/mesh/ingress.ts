@@ -7,6 +7,13 @@
  */
 import type { IncomingMessage, OutgoingHttpHeaders, Server } from "node:http";
 import { narasPath } from "../../shared/server-contract.ts";
+import {
+  type CancelReason,
+  type HeadFields,
+  type ResponseHead,
+  validateHead,
+} from "../../tunnel/frames.ts";
+import { type CancelToken, signalCancel, type TunnelResponse } from "../../tunnel/tunnel.ts";
 import { type ClientIps, limitMessages } from "../admission/client-ips.ts";
 import {
   createHttpServer,
@@ -18,13 +25,6 @@ import {
 import type { RequestRules } from "../admission/request-rules.ts";
 import { limits } from "../base/limits.ts";
 import type { RelayMetrics } from "../base/metrics.ts";
-import {
-  type CancelReason,
-  type HeadFields,
-  type ResponseHead,
-  validateHead,
-} from "../tunnel/frames.ts";
-import { type CancelToken, signalCancel, type TunnelResponse } from "../tunnel/tunnel.ts";
 import { isLabel, userOfAuthorization } from "./addresses.ts";
 import { chargeRequest, fieldsFromRaw, forwardedFields } from "./forwarding.ts";
 import type { Routes } from "./routes.ts";

@@ -25,9 +25,9 @@ import type {
 } from "../../nara/base/ports.ts";
 import { shuffled } from "../../nara/base/random.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
 import type { RelayContext } from "../base/context.ts";
 import { dayMs, minuteMs, secondMs } from "../base/limits.ts";
-import { firstVillage } from "../tunnel/handshake.ts";
 import { isOwnAddress, parseMeshAddress, type RelayEndpoint } from "./addresses.ts";
 import type { ConnectedNaras } from "./connected-naras.ts";
 import type { Announcements } from "./directory.ts";

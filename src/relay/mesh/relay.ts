@@ -9,6 +9,8 @@
 
 import type { BootstrapPeer, ErasedNaras, RelayStatus } from "../../nara/base/ports.ts";
 import { ok, type Result } from "../../nara/base/result.ts";
+import { storeFailureReason } from "../../tunnel/handshake.ts";
+import type { SendRequest } from "../../tunnel/tunnel.ts";
 import type { Blocklist } from "../admission/blocklist.ts";
 import type { ClientIp, ClientIps } from "../admission/client-ips.ts";
 import { type Connection, closeCode } from "../admission/connection.ts";
@@ -21,8 +23,6 @@ import type { QuotaOf } from "../base/name-registry.ts";
 import type { ProvisionalNames } from "../base/provisional-names.ts";
 import type { RelayPlaza } from "../plaza/plaza.ts";
 import type { BrokerUplink } from "../plaza/uplink.ts";
-import { storeFailureReason } from "../tunnel/handshake.ts";
-import type { SendRequest } from "../tunnel/tunnel.ts";
 import { type RelayEndpoint, warningsAboutEndpoint } from "./addresses.ts";
 import {
   type ConnectedNara,

@@ -8,12 +8,12 @@
 
 import { err, ok } from "../../nara/base/result.ts";
 import { clientIpHeader } from "../../nara/mesh/wire/http.ts";
+import { fromFieldText, type RequestHead } from "../../tunnel/frames.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
+import type { CancelToken, ExchangeResult, SendRequest } from "../../tunnel/tunnel.ts";
 import type { Blocklist } from "../admission/blocklist.ts";
 import type { ClientIp } from "../admission/client-ips.ts";
 import type { RelayContext } from "../base/context.ts";
-import { fromFieldText, type RequestHead } from "../tunnel/frames.ts";
-import { firstVillage } from "../tunnel/handshake.ts";
-import type { CancelToken, ExchangeResult, SendRequest } from "../tunnel/tunnel.ts";
 import {
   isOwnAddress,
   parseMeshAddress,

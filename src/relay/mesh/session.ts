@@ -17,14 +17,6 @@ import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { queryValue } from "../../nara/mesh/wire/http.ts";
-import type { Blocklist } from "../admission/blocklist.ts";
-import { limitMessages } from "../admission/client-ips.ts";
-import { type Connection, closeCode } from "../admission/connection.ts";
-import type { RelayContext } from "../base/context.ts";
-import { onUnavailable } from "../base/failures.ts";
-import { limits } from "../base/limits.ts";
-import type { NameRegistry, QuotaOf } from "../base/name-registry.ts";
-import { type LastWills, maxPresenceEventBytes, type NaraKey } from "../plaza/last-wills.ts";
 import {
   type Challenge,
   type ChallengeResponse,
@@ -38,15 +30,23 @@ import {
   renamedReason,
   tunnelGraceMs,
   type Welcome,
-} from "../tunnel/handshake.ts";
+} from "../../tunnel/handshake.ts";
 import {
   directoryPath,
   encodeDirectory,
   lastWillPath,
   parseApiSequence,
   relayAuthority,
-} from "../tunnel/relay-requests.ts";
-import { createTunnel, type ExchangeResult, type SendRequest } from "../tunnel/tunnel.ts";
+} from "../../tunnel/relay-requests.ts";
+import { createTunnel, type ExchangeResult, type SendRequest } from "../../tunnel/tunnel.ts";
+import type { Blocklist } from "../admission/blocklist.ts";
+import { limitMessages } from "../admission/client-ips.ts";
+import { type Connection, closeCode } from "../admission/connection.ts";
+import type { RelayContext } from "../base/context.ts";
+import { onUnavailable } from "../base/failures.ts";
+import { limits } from "../base/limits.ts";
+import type { NameRegistry, QuotaOf } from "../base/name-registry.ts";
+import { type LastWills, maxPresenceEventBytes, type NaraKey } from "../plaza/last-wills.ts";
 import { type ConnectedNaras, type NaraInVillage, nameTakenError } from "./connected-naras.ts";
 import type { Directory } from "./directory.ts";
 import { jsonResponse } from "./egress.ts";

@@ -6,8 +6,8 @@ import type { IConnackPacket, IConnectPacket, Packet } from "mqtt-packet";
 import { mqttPacket } from "../../adapters/commonjs.ts";
 import { readPacketHeader } from "../../adapters/plaza/packet-splitter.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
+import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import { limits } from "../base/limits.ts";
-import { createByteQueue } from "../tunnel/byte-queue.ts";
 
 /**
  * The size limit for all packets except PUBLISH. It allows a CONNECT with a client id, user name

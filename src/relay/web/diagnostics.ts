@@ -10,13 +10,13 @@ import * as v from "valibot";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, RelayStatus } from "../../nara/base/ports.ts";
 import { readBuildMarker } from "../../shared/build-marker.ts";
+import { relayStatusSchema } from "../../tunnel/handshake.ts";
 import { limitMessages, peerOf } from "../admission/client-ips.ts";
 import { forwardingReportSchema, reportForwarding } from "../admission/forwarding-report.ts";
 import { dataOnlyHeaders, type HttpExchange } from "../admission/http-server.ts";
 import { limits } from "../base/limits.ts";
 import type { IpRange } from "../base/network-address.ts";
 import type { RelayEndpoint } from "../mesh/addresses.ts";
-import { relayStatusSchema } from "../tunnel/handshake.ts";
 import type { BuiltPage } from "./static-pages.ts";
 import type { WebRoutes } from "./web-routes.ts";
 

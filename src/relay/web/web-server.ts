@@ -24,6 +24,9 @@ import {
   type StrangerPolicy,
   strangerPolicyHeader,
 } from "../../shared/server-contract.ts";
+import { busyReason, serverBusy } from "../../tunnel/busy-reason.ts";
+import { maxFrameBytes } from "../../tunnel/frames.ts";
+import { storeFailureReason, tunnelProtocol } from "../../tunnel/handshake.ts";
 import type { ArrivalQueue } from "../admission/arrival-queue.ts";
 import type { ClientIp, ClientIps } from "../admission/client-ips.ts";
 import {
@@ -46,9 +49,6 @@ import { UnavailableError } from "../base/failures.ts";
 import { limits } from "../base/limits.ts";
 import { type IngressTarget, recipientInPath } from "../mesh/ingress.ts";
 import type { PlazaSettings, RelayPlaza } from "../plaza/plaza.ts";
-import { busyReason, serverBusy } from "../tunnel/busy-reason.ts";
-import { maxFrameBytes } from "../tunnel/frames.ts";
-import { storeFailureReason, tunnelProtocol } from "../tunnel/handshake.ts";
 import { createDiagnosticsRoute, type DiagnosticsDeps, echoNonce } from "./diagnostics.ts";
 import { errorPage } from "./static-pages.ts";
 import type { WebRoutes } from "./web-routes.ts";

@@ -8,7 +8,7 @@ import { retry } from "../../nara/base/retry.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { quoted } from "../../relay/options/given-options.ts";
-import { firstVillage } from "../../relay/tunnel/handshake.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
 import { formatName, withoutNamePrefix } from "../access/blocklist.ts";
 import { eraseNara, findOwnKeys } from "../erasure/erase.ts";
 import { applyRule } from "../erasure/rules.ts";

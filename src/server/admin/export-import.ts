@@ -26,7 +26,7 @@ import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { errorCode, errorReason } from "../../relay/base/text-file.ts";
-import { firstVillage } from "../../relay/tunnel/handshake.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
 import { readBlocklistFile } from "../access/blocklist.ts";
 import { replaceFile } from "../base/file-system.ts";
 import { createFilteredStore } from "../erasure/filtered-store.ts";

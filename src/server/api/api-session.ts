@@ -15,8 +15,8 @@ import {
   focusStatus,
   mailNotificationHead,
   maxApiBodyBytes,
-} from "../../relay/tunnel/relay-requests.ts";
-import type { ExchangeResult, SendRequest } from "../../relay/tunnel/tunnel.ts";
+} from "../../tunnel/relay-requests.ts";
+import type { ExchangeResult, SendRequest } from "../../tunnel/tunnel.ts";
 import { limits } from "../base/limits.ts";
 import type { DailyQuota } from "../store/capacity.ts";
 import type { Api } from "./api.ts";

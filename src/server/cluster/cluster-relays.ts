@@ -14,18 +14,13 @@ import { cacheCapacity } from "../../relay/base/limits.ts";
 import { parseMeshAddress } from "../../relay/mesh/addresses.ts";
 import type { NaraInVillage, OtherRelays } from "../../relay/mesh/connected-naras.ts";
 import { chargeRequest } from "../../relay/mesh/forwarding.ts";
-import {
-  decodeFrame,
-  encodeFrame,
-  type RequestHead,
-  validateHead,
-} from "../../relay/tunnel/frames.ts";
+import { decodeFrame, encodeFrame, type RequestHead, validateHead } from "../../tunnel/frames.ts";
 import {
   type CancelToken,
   type ExchangeResult,
   type SendRequest,
   tunnelLimits,
-} from "../../relay/tunnel/tunnel.ts";
+} from "../../tunnel/tunnel.ts";
 import type { Bus } from "./bus.ts";
 
 export interface ClusterRelays extends OtherRelays {

@@ -18,7 +18,7 @@ import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
 import { cacheCapacity, dayMs } from "../../relay/base/limits.ts";
-import { firstVillage } from "../../relay/tunnel/handshake.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
 import type { Bus } from "../cluster/bus.ts";
 import { ignoreStoreError } from "../store/failures.ts";
 import { readAppearance } from "../store/records.ts";

@@ -30,7 +30,7 @@ import type { ClientIp, ClientIps, MemoryHold } from "../../relay/admission/clie
 import type { NaraInVillage } from "../../relay/mesh/connected-naras.ts";
 import type { Directory } from "../../relay/mesh/directory.ts";
 import type { Relay } from "../../relay/mesh/relay.ts";
-import type { SendRequest } from "../../relay/tunnel/tunnel.ts";
+import type { SendRequest } from "../../tunnel/tunnel.ts";
 import { limits } from "../base/limits.ts";
 import type { ClusterRelays } from "../cluster/cluster-relays.ts";
 import { ignoreStoreError } from "../store/failures.ts";

@@ -34,7 +34,7 @@ import {
   pinAcquaintance,
 } from "../../nara/trust/acquaintances.ts";
 import { dayMs } from "../../relay/base/limits.ts";
-import { firstVillage } from "../../relay/tunnel/handshake.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
 import { onStoreError, retryOnStoreError } from "../store/failures.ts";
 import type { Store, Table } from "../store/store.ts";
 import { tables } from "../store/tables.ts";

@@ -11,7 +11,7 @@ import { platform } from "node:os";
 import type { Clock, Log, Random } from "../../nara/base/ports.ts";
 import { ok, type Result } from "../../nara/base/result.ts";
 import { type Identity, mintIdentity } from "../../nara/identity/identity.ts";
-import { firstVillage } from "../../relay/tunnel/handshake.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
 import { lockFile } from "../base/file-system.ts";
 import { defaultResidents } from "../options/option-table.ts";
 import type { Options } from "../options/options.ts";

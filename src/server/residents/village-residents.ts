@@ -31,7 +31,7 @@ import type { WebApi } from "../../nara/web-api/web-api.ts";
 import { cacheCapacity } from "../../relay/base/limits.ts";
 import type { NameRegistry } from "../../relay/base/name-registry.ts";
 import type { RelayPlaza } from "../../relay/plaza/plaza.ts";
-import { firstVillage } from "../../relay/tunnel/handshake.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import type { Options } from "../options/options.ts";

@@ -10,7 +10,7 @@ import {
 } from "../../relay/admission/connection.ts";
 import { createPlaza, type PlazaDeps, type RelayPlaza } from "../../relay/plaza/plaza.ts";
 import type { Uplink } from "../../relay/plaza/uplink.ts";
-import { firstVillage } from "../../relay/tunnel/handshake.ts";
+import { firstVillage } from "../../tunnel/handshake.ts";
 import { limits } from "../base/limits.ts";
 import type { NaraSet } from "../erasure/tombstones.ts";
 import type { Store } from "../store/store.ts";

@@ -31,7 +31,7 @@ import {
   firstVillage,
   storeFailureReason,
   type VillagePreference,
-} from "../../relay/tunnel/handshake.ts";
+} from "../../tunnel/handshake.ts";
 import { limits } from "../base/limits.ts";
 import type { Lease, Leases } from "../cluster/leases.ts";
 import type { Occupancy } from "../cluster/occupancy.ts";

@@ -19,7 +19,7 @@ import {
   rejectRequest,
 } from "../../relay/admission/http-server.ts";
 import type { RequestRules } from "../../relay/admission/request-rules.ts";
-import { fromFieldText, toFieldText } from "../../relay/tunnel/frames.ts";
+import { fromFieldText, toFieldText } from "../../tunnel/frames.ts";
 
 export interface WebApisDeps {
   readonly clientIps: ClientIps;

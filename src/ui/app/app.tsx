@@ -10,24 +10,24 @@ import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 import { addressOf } from "../../shared/addresses.ts";
 import { collectLedger, followUpdates, onSaveState } from "../../worker/page/app-updates.ts";
-import { applyAura, setThemeColour } from "../base/apply-aura.ts";
-import type { Creatures } from "../base/creatures.ts";
-import type { Installer } from "../base/installer.ts";
-import { writeLastAppearance } from "../base/last-appearance.ts";
-import type { NaraConnection } from "../base/nara-client.ts";
-import { unsubscribeBrowser } from "../base/notifications.ts";
-import { linkTo } from "../base/page-address.ts";
+import type { Installer } from "../browser/installer.ts";
+import { createSessionStorage } from "../browser/page-storage.ts";
+import { Boundary, Deferred } from "../components/boundary.tsx";
+import type { NaraConnection } from "../connection/nara-client.ts";
+import { createTakeOver } from "../connection/page-visibility.ts";
+import { unsubscribeBrowser } from "../contacts/notifications.ts";
 import {
   createPageContext,
   type PageContext,
   translateDocument,
   usePage,
-} from "../base/page-context.ts";
-import { PageProvider } from "../base/page-provider.tsx";
-import { createSessionStorage } from "../base/page-storage.ts";
-import { createTakeOver } from "../base/page-visibility.ts";
-import { Boundary, Deferred } from "../components/boundary.tsx";
+} from "../context/page-context.ts";
+import { PageProvider } from "../context/page-provider.tsx";
 import { guardNote } from "../features/notebook/note-status.ts";
+import { applyAura, setThemeColour } from "../naras/apply-aura.ts";
+import type { Creatures } from "../naras/creatures.ts";
+import { writeLastAppearance } from "../naras/last-appearance.ts";
+import { linkTo } from "../navigation/page-address.ts";
 import { Views, WithLazyViews } from "./views.tsx";
 
 interface AppProps {

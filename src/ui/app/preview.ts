@@ -5,7 +5,7 @@
  */
 import type { CreatureAppearance } from "../../shared/creature/drawing.ts";
 import type { HostState } from "../../worker/protocol.ts";
-import type { LastAppearance } from "../base/last-appearance.ts";
+import type { LastAppearance } from "../naras/last-appearance.ts";
 
 export interface EarlyNara extends CreatureAppearance {
   readonly nickname?: string | undefined;

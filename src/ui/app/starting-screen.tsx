@@ -5,8 +5,8 @@
 import { onCleanup, Show } from "solid-js";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import { displayName } from "../../shared/display-name.ts";
-import { applyAura, setThemeColour } from "../base/apply-aura.ts";
-import type { Creatures } from "../base/creatures.ts";
+import { applyAura, setThemeColour } from "../naras/apply-aura.ts";
+import type { Creatures } from "../naras/creatures.ts";
 import type { EarlyNara } from "./preview.ts";
 
 interface StartingScreenProps {

@@ -22,17 +22,15 @@ import {
   type PageName,
   type ViewName,
 } from "../../shared/addresses.ts";
-import { useTexts } from "../base/display-context.ts";
-import { useSubject } from "../base/friend-names.ts";
-import { createIsPane, Link, putPageBelowSheet, useView } from "../base/navigation.tsx";
-import { followNotifications } from "../base/notifications.ts";
-import { basePath, usesHashRouting } from "../base/page-address.ts";
-import { usePage } from "../base/page-context.ts";
-import { watchHiddenTime, waveOnReturn } from "../base/page-visibility.ts";
-import { dayOf } from "../base/time.ts";
 import { Boundary, createLazyComponent, Deferred } from "../components/boundary.tsx";
 import { Dialog } from "../components/layout.tsx";
 import { LoginNotice, UpdateNotice } from "../components/site-notices.tsx";
+import { watchHiddenTime, waveOnReturn } from "../connection/page-visibility.ts";
+import { useSubject } from "../contacts/friend-names.ts";
+import { followNotifications } from "../contacts/notifications.ts";
+import { useTexts } from "../context/display-context.ts";
+import { usePage } from "../context/page-context.ts";
+import { dayOf } from "../context/time.ts";
 import { reportVisits } from "../features/dreams/load-dreams.tsx";
 import { AuraSheet, Home } from "../features/home/home.tsx";
 import { WithNetworkPage } from "../features/network/load-network.ts";
@@ -41,6 +39,8 @@ import { showOnAppIcon, UnreadCount } from "../features/post/letters/unread-lett
 import { recordMeetings } from "../features/residents/residents.tsx";
 import { NameNotice } from "../features/settings/name-notice.tsx";
 import { StorageNotice } from "../features/settings/storage-notice.tsx";
+import { createIsPane, Link, putPageBelowSheet, useView } from "../navigation/navigation.tsx";
+import { basePath, usesHashRouting } from "../navigation/page-address.ts";
 
 export const WithLazyViews = createLazyComponent(() => import("./lazy-views.tsx"));
 

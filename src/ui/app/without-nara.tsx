@@ -13,24 +13,24 @@ import {
   Switch,
 } from "solid-js";
 import type { HostState } from "../../worker/protocol.ts";
-import { useTexts } from "../base/display-context.ts";
-import {
-  hasSecretInAddress,
-  homeHref,
-  isKeepAddress,
-  isSignInAddress,
-} from "../base/page-address.ts";
-import { usePage } from "../base/page-context.ts";
-import { fetchReplacedNaras } from "../base/replaced-nara-list.ts";
 import { Fold } from "../components/controls.tsx";
 import { createFeedback, Feedback } from "../components/feedback.tsx";
 import { CardScreen } from "../components/layout.tsx";
+import { useTexts } from "../context/display-context.ts";
+import { usePage } from "../context/page-context.ts";
 import { revokeCodes } from "../features/devices/link-code.ts";
 import { UnsavedText } from "../features/notebook/data-loss-warnings.tsx";
 import { saveBackup } from "../features/settings/backups.ts";
 import { ReplacedNaras } from "../features/settings/replaced-naras.tsx";
 import { SignIn } from "../features/settings/sign-in.tsx";
 import { SignOut } from "../features/settings/sign-out.tsx";
+import { fetchReplacedNaras } from "../naras/replaced-nara-list.ts";
+import {
+  hasSecretInAddress,
+  homeHref,
+  isKeepAddress,
+  isSignInAddress,
+} from "../navigation/page-address.ts";
 
 export const WithoutNara = () => {
   const { client } = usePage();

@@ -19,8 +19,8 @@ import {
 import { Dynamic } from "solid-js/web";
 import type { Language } from "../../locales/languages.ts";
 import { retryDownload } from "../../shared/retry-download.ts";
-import { useDisplay, useTexts } from "../base/display-context.ts";
-import { usePage } from "../base/page-context.ts";
+import { useDisplay, useTexts } from "../context/display-context.ts";
+import { usePage } from "../context/page-context.ts";
 
 /**
  * Thrown when a lazy chunk fails to load. The enclosing boundary retries `load` until it succeeds.

@@ -16,7 +16,7 @@ import {
 import type { NaraPreferences } from "../../nara/identity/preferences.ts";
 import { clamp } from "../../shared/clamp.ts";
 import type { SettingChange } from "../../worker/protocol.ts";
-import { useTexts } from "../base/display-context.ts";
+import { useTexts } from "../context/display-context.ts";
 import { guardClicks } from "./click-guard.ts";
 import { createFeedback } from "./feedback.tsx";
 

@@ -5,7 +5,7 @@
 import { createEffect, onCleanup } from "solid-js";
 import { type CreatureAppearance, unknownAppearance } from "../../shared/creature/drawing.ts";
 import type { Mood } from "../../shared/creature/face.ts";
-import { useDisplay } from "../base/display-context.ts";
+import { useDisplay } from "../context/display-context.ts";
 
 interface CreatureProps {
   readonly appearance: CreatureAppearance;

@@ -6,9 +6,9 @@
 import { createEffect, createSignal, Show } from "solid-js";
 import type { Result } from "../../nara/base/result.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
-import { explainError } from "../base/connection-status.ts";
-import type { NaraClient } from "../base/nara-client.ts";
-import { usePage } from "../base/page-context.ts";
+import { explainError } from "../connection/connection-status.ts";
+import type { NaraClient } from "../connection/nara-client.ts";
+import { usePage } from "../context/page-context.ts";
 import { NamesIn } from "./nara-name.tsx";
 
 /** The reactive state that {@link Feedback} renders. */

@@ -5,10 +5,10 @@
 
 import { type Accessor, createEffect, createMemo, on, Show } from "solid-js";
 import type { FriendView } from "../../app/view/view.ts";
-import { isServerBusy } from "../base/connection-status.ts";
-import { useTexts } from "../base/display-context.ts";
-import { useFriendName } from "../base/friend-names.ts";
-import { usePage } from "../base/page-context.ts";
+import { isServerBusy } from "../connection/connection-status.ts";
+import { useFriendName } from "../contacts/friend-names.ts";
+import { useTexts } from "../context/display-context.ts";
+import { usePage } from "../context/page-context.ts";
 
 /**
  * Explains why mail for this friend cannot be stored in the server's mailbox. Renders nothing if

@@ -1,4 +1,4 @@
-import { useDisplay } from "../base/display-context.ts";
+import { useDisplay } from "../context/display-context.ts";
 
 /**
  * A link to the lab. It opens a new tab, so that the user's nara keeps running and the router

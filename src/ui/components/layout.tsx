@@ -3,8 +3,8 @@
  * card.
  */
 import { createEffect, type JSX, onCleanup, onMount, type ParentProps, Show } from "solid-js";
-import { useTexts } from "../base/display-context.ts";
-import { useViews } from "../base/navigation.tsx";
+import { useTexts } from "../context/display-context.ts";
+import { useViews } from "../navigation/navigation.tsx";
 import { RefusalNotice } from "./refusal-notice.tsx";
 import { LoginNotice } from "./site-notices.tsx";
 

@@ -5,9 +5,9 @@
 
 import { createMemo, Index, Show } from "solid-js";
 import type { NaraCard } from "../../app/view/view.ts";
-import { useDisplay } from "../base/display-context.ts";
-import { hasNamesake, useFriendName } from "../base/friend-names.ts";
-import { usePage } from "../base/page-context.ts";
+import { hasNamesake, useFriendName } from "../contacts/friend-names.ts";
+import { useDisplay } from "../context/display-context.ts";
+import { usePage } from "../context/page-context.ts";
 
 /**
  * Renders the display name of a nara. If the nara belongs to another user, the name has a filled,

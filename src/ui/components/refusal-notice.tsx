@@ -1,10 +1,10 @@
 /** The notice that says why the server refuses the nara (docs/explanation/relay.md). */
 
 import { Show } from "solid-js";
-import { refusalOf } from "../base/connection-status.ts";
-import { useTexts } from "../base/display-context.ts";
-import { LinkButton } from "../base/navigation.tsx";
-import { usePage } from "../base/page-context.ts";
+import { refusalOf } from "../connection/connection-status.ts";
+import { useTexts } from "../context/display-context.ts";
+import { usePage } from "../context/page-context.ts";
+import { LinkButton } from "../navigation/navigation.tsx";
 import { createFeedback, ErrorFeedback } from "./feedback.tsx";
 
 /**

@@ -6,11 +6,11 @@
 
 import { createSignal, type JSX, type ParentProps, Show } from "solid-js";
 import { addressOf } from "../../shared/addresses.ts";
-import { useTexts } from "../base/display-context.ts";
-import { iframePathOf, naraSnippet, villageLine, withLanguage } from "../base/embedding.ts";
-import { LinkButton } from "../base/navigation.tsx";
-import { linkTo } from "../base/page-address.ts";
-import { usePage } from "../base/page-context.ts";
+import { useTexts } from "../context/display-context.ts";
+import { usePage } from "../context/page-context.ts";
+import { iframePathOf, naraSnippet, villageLine, withLanguage } from "../navigation/embedding.ts";
+import { LinkButton } from "../navigation/navigation.tsx";
+import { linkTo } from "../navigation/page-address.ts";
 import { createFeedback, Feedback } from "./feedback.tsx";
 
 export const ShareNara = (props: { readonly name: string }) => {

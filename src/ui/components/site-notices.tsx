@@ -1,10 +1,10 @@
 /** Notices about problems between the browser and the server. */
 
 import { createSignal, Show } from "solid-js";
-import { useTexts } from "../base/display-context.ts";
-import { LinkButton } from "../base/navigation.tsx";
-import { usePage } from "../base/page-context.ts";
-import { leaveForLogin } from "../base/proxy-login.ts";
+import { leaveForLogin } from "../connection/proxy-login.ts";
+import { useTexts } from "../context/display-context.ts";
+import { usePage } from "../context/page-context.ts";
+import { LinkButton } from "../navigation/navigation.tsx";
 
 /** Renders nothing unless a proxy demands a login. */
 export const LoginNotice = () => {

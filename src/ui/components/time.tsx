@@ -1,6 +1,6 @@
 /** A component that displays a timestamp. */
 import { type ParentProps, Show } from "solid-js";
-import { useDisplay, useTexts } from "../base/display-context.ts";
+import { useDisplay, useTexts } from "../context/display-context.ts";
 
 interface TimeProps extends ParentProps {
   readonly atMs: number;

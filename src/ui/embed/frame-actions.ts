@@ -5,8 +5,8 @@
  * nara's texts in all languages.
  */
 
+import { events, quips } from "../../app/base/english.ts";
 import type { LastAction } from "../../app/view/view.ts";
-import { events, quips } from "../../locales/en/nara.ts";
 import { events as spanishEvents, quips as spanishQuips } from "../../locales/es/nara.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { Texts } from "../../nara/base/texts.ts";

@@ -20,13 +20,13 @@ import { temperOf } from "../../shared/creature/face.ts";
 import { scenerySvg } from "../../shared/creature/scenery.ts";
 import { publicName } from "../../shared/display-name.ts";
 import { defaultAura } from "../../shared/tokens.ts";
-import { applyAura } from "../base/apply-aura.ts";
-import { createCreatures } from "../base/creatures.ts";
-import { subscribeToNara } from "../base/embedding.ts";
 import creatureStyles from "../components/creature.css?inline";
 import { outdatedAfterMs } from "../features/scene/scene-queue.ts";
 import { createStage, writeWords } from "../features/scene/stage.ts";
 import thingStyles from "../features/scene/things.css?inline";
+import { applyAura } from "../naras/apply-aura.ts";
+import { createCreatures } from "../naras/creatures.ts";
+import { subscribeToNara } from "../navigation/embedding.ts";
 import { actionDurationMs, playAction, wordsOf } from "./frame-actions.ts";
 import { followHostPage, languageOfFrame, observeMinHeight, postToHostPage } from "./host-page.ts";
 

@@ -10,7 +10,7 @@
  * | only the script | the current visitors, at the position of the script |
  */
 
-import { withLanguage } from "../base/embedding.ts";
+import { withLanguage } from "../navigation/embedding.ts";
 import type { EmbedNews, NaraEmbedElement } from "./embed-element.ts";
 import { embedTextsIn, type FromFrame, languageForFrame, type ToFrame } from "./host-page.ts";
 

@@ -4,8 +4,8 @@ import { createStore, reconcile } from "solid-js/store";
 import type { LabFrame } from "../../lab/contract/player-api.ts";
 import type { Language } from "../../locales/languages.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
-import { createPageVisibility } from "../base/page-visibility.ts";
 import { listen } from "../base/scoped.ts";
+import { createPageVisibility } from "../connection/page-visibility.ts";
 import type { LabContext, LabTexts } from "./base/lab-context.ts";
 import { connectPlayer } from "./connect-player.ts";
 

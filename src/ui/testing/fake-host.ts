@@ -14,7 +14,7 @@ import {
   type ToPage,
   withDelta,
 } from "../../worker/protocol.ts";
-import type { NaraConnection } from "../base/nara-client.ts";
+import type { NaraConnection } from "../connection/nara-client.ts";
 import { type FakeCommands, memoryHandlers } from "./sample-memory.ts";
 import {
   sampleAppearance,

@@ -10,8 +10,8 @@
 import { render } from "solid-js/web";
 import type { HostState } from "../../worker/protocol.ts";
 import { App } from "../app/app.tsx";
-import { translateDocument } from "../base/page-context.ts";
-import { preferredLanguage } from "../base/page-language.ts";
+import { preferredLanguage } from "../browser/page-language.ts";
+import { translateDocument } from "../context/page-context.ts";
 import { createFakeHost, greeting, newbornState, offlinePlaza, runningState } from "./fake-host.ts";
 import { sampleEntry, sampleNeighbour } from "./sample-view.ts";
 

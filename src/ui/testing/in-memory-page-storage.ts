@@ -2,7 +2,7 @@
  * Test doubles for `PageStorage`: one that stores in memory, and one for a browser that denies
  * access to storage.
  */
-import { createPageStorage, type PageStorage } from "../base/page-storage.ts";
+import { createPageStorage, type PageStorage } from "../browser/page-storage.ts";
 
 export function createInMemoryPageStorage(): PageStorage {
   const stored = new Map<string, string>();

@@ -3,7 +3,7 @@
 import type { NaraView, NaraViewDelta } from "../../app/view/view-parts.ts";
 import { quip } from "../../nara/events/quips.ts";
 import { withDelta } from "../../worker/protocol.ts";
-import { listActivities } from "../base/activity.ts";
+import { listActivities } from "../activity/activity.ts";
 import { hasScene, type News } from "../features/scene/scenes.ts";
 import { sampleFriend } from "./sample-friends.ts";
 import { sampleNeighbour, sampleView } from "./sample-view.ts";

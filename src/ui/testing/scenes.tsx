@@ -7,8 +7,8 @@ import { render } from "solid-js/web";
 import type { NaraView, NaraViewDelta } from "../../app/view/view-parts.ts";
 import { withDelta } from "../../worker/protocol.ts";
 import { App } from "../app/app.tsx";
-import { translateDocument } from "../base/page-context.ts";
-import { preferredLanguage } from "../base/page-language.ts";
+import { preferredLanguage } from "../browser/page-language.ts";
+import { translateDocument } from "../context/page-context.ts";
 import { createFakeHost, runningState } from "./fake-host.ts";
 import { sampleFarNews, sampleNames, sampleNews } from "./sample-news.ts";
 

@@ -1,14 +1,14 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import * as english from "../../app/base/english.ts";
+import { eventFilesService } from "../../app/device/event-files.ts";
+import { outboxService } from "../../app/device/postcard-outbox.ts";
+import { visitsService } from "../../app/device/visits.ts";
 import { createIdleNara } from "../../app/testing/idle-nara.ts";
-import * as english from "../../locales/en/nara.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
 import { unwrap } from "../../nara/testing/unwrap.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
-import { eventFilesService } from "../hosted-nara/event-files.ts";
-import { outboxService } from "../hosted-nara/outbox.ts";
-import { visitsService } from "../hosted-nara/visits.ts";
 import { createMemoryValues } from "../testing/memory-values.ts";
 import { createProfile, createTestHost, openPage, runCommand } from "../testing/test-host.ts";
 import { createHostCommands } from "./commands.ts";

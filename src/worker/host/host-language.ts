@@ -4,7 +4,7 @@
  * downloads the rest, and uses English until they arrive.
  */
 import type { AppTexts } from "../../app/base/app-ports.ts";
-import * as english from "../../locales/en/nara.ts";
+import * as english from "../../app/base/english.ts";
 import * as spanish from "../../locales/es/host.ts";
 import type { Language } from "../../locales/languages.ts";
 import { createListeners } from "../../nara/base/listeners.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import * as english from "../../locales/en/nara.ts";
+import * as english from "../../app/base/english.ts";
 import * as spanish from "../../locales/es/nara.ts";
 import type { Language } from "../../locales/languages.ts";
 import { withDetail } from "../../nara/base/texts.ts";

@@ -5,7 +5,7 @@
  *
  * The types are exhaustive: each new view part or command result must either get a filter or be
  * listed as unfiltered. Nicknames that the page has cached are hidden by the page itself
- * (ui/base/names.ts, ui/base/neighbour-list.ts).
+ * (ui/naras/names.ts, ui/naras/neighbour-list.ts).
  *
  * | content from a stranger | policy `folded` | policy `hidden` |
  * |---|---|---|

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
+import { eventsAboutItself } from "../../app/device/event-files.ts";
 import { heartbeatPayload, type SocialPayload } from "../../nara/events/social.ts";
 import { newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { fetchConfiguredPlazaUrl } from "./browser-nara.ts";
-import { eventsAboutItself } from "./event-files.ts";
 
 test("a guest exports only its events about itself, and nothing about other guests", () => {
   const social = (emitter: string, payload: Partial<SocialPayload>): SyncEvent =>

@@ -12,6 +12,10 @@ import { connectToServer } from "../../adapters/server-connection.ts";
 import { createAppNara } from "../../app/app-nara.ts";
 import type { Hpke } from "../../app/base/hpke.ts";
 import { noServer } from "../../app/base/server-api.ts";
+import { eventFilesService } from "../../app/device/event-files.ts";
+import { ownNameService } from "../../app/device/own-name.ts";
+import { outboxService } from "../../app/device/postcard-outbox.ts";
+import { visitsService } from "../../app/device/visits.ts";
 import { userDataService } from "../../app/user-data/user-data.ts";
 import { watchTrace } from "../../app/view/trace-view.ts";
 import type { Log } from "../../nara/base/ports.ts";
@@ -25,12 +29,8 @@ import { updateChannel } from "../base/worker-names.ts";
 import { createInMemoryStore } from "../storage/database.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
 import { type NaraFactoryDeps, preparePlaza, preparePorts } from "./browser-ports.ts";
-import { eventFilesService } from "./event-files.ts";
 import type { DeviceNara, HostedNara, NaraFactory } from "./hosted-nara.ts";
-import { outboxService } from "./outbox.ts";
-import { ownNameService } from "./own-name.ts";
 import { identifyStrangers } from "./strangers.ts";
-import { visitsService } from "./visits.ts";
 
 const maxWaitForChauMs = 3000;
 

@@ -4,7 +4,7 @@ import { delaySubscriptions } from "../../adapters/server-connection.ts";
 import type { ServerTime } from "../../adapters/server-time.ts";
 import type { AppNara } from "../../app/app-nara.ts";
 import type { AppTexts } from "../../app/base/app-ports.ts";
-import type { NaraView } from "../../app/view/view-parts.ts";
+import { isConnected } from "../../app/view/view-parts.ts";
 import type { Clock, Plaza, PlazaLink, Ports } from "../../nara/base/ports.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import type { PolicyTracker } from "../storage/policy-tracker.ts";
@@ -89,7 +89,3 @@ function watchReachability(plaza: Plaza, clock: Pick<Clock, "after">) {
     },
   };
 }
-
-/** Returns whether the nara is connected to the plaza or the mesh. */
-export const isConnected = ({ plaza, mesh }: NaraView): boolean =>
-  plaza.state === "open" || (mesh.address !== undefined && mesh.error === undefined);

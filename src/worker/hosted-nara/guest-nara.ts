@@ -6,6 +6,7 @@
 import { createWebSocketPlaza } from "../../adapters/plaza/mqtt-web-socket.ts";
 import { connectOnWebsite } from "../../adapters/server-connection.ts";
 import { provideAppPorts } from "../../app/base/app-ports.ts";
+import { eventFilesService } from "../../app/device/event-files.ts";
 import { connectivityService } from "../../app/services/connectivity.ts";
 import { oneDeviceService } from "../../app/services/one-device.ts";
 import { rockPaperScissorsService } from "../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
@@ -17,7 +18,6 @@ import { unknownHost } from "../../nara/identity/host.ts";
 import { createNara } from "../../nara/nara.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { type NaraFactoryDeps, preparePlaza, preparePorts } from "./browser-ports.ts";
-import { eventFilesService } from "./event-files.ts";
 import type { DeviceNara, NaraFactory, PageView } from "./hosted-nara.ts";
 
 /** The parts of the view that a guest's page may read. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import * as english from "../../locales/en/nara.ts";
+import * as english from "../../app/base/english.ts";
 import { plazaAddresses, validatePlazaUrl, villageAddresses } from "./hosted-nara.ts";
 
 const secure = "https://nara.example";

@@ -9,6 +9,10 @@ import { parsePlazaUrl, socketUrl } from "../../adapters/plaza/plaza-url.ts";
 import type { AppNara, AppNaraDeps } from "../../app/app-nara.ts";
 import type { AppTexts } from "../../app/base/app-ports.ts";
 import type { ApiError, ServerApi } from "../../app/base/server-api.ts";
+import type { eventFilesService } from "../../app/device/event-files.ts";
+import type { ownNameService } from "../../app/device/own-name.ts";
+import type { outboxService } from "../../app/device/postcard-outbox.ts";
+import type { visitsService } from "../../app/device/visits.ts";
 import type { UserData } from "../../app/user-data/user-data.ts";
 import type { TraceBatch } from "../../app/view/trace-view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
@@ -20,11 +24,7 @@ import type { Identity } from "../../nara/identity/identity.ts";
 import type { CommandsOf, ViewsOf } from "../../nara/runtime/service-api.ts";
 import { hasServer } from "../base/own-server.ts";
 import { resolveMemoryProfile, type SettingName, type Settings } from "../storage/settings.ts";
-import type { eventFilesService } from "./event-files.ts";
-import type { outboxService } from "./outbox.ts";
-import type { ownNameService } from "./own-name.ts";
 import type { Strangers } from "./strangers.ts";
-import type { visitsService } from "./visits.ts";
 
 /** The services that exist only in a browser, because they use its file API or its database. */
 type DeviceService = ReturnType<

@@ -3,11 +3,11 @@
  * the user taps one.
  */
 import { createSystemClock } from "../../adapters/clock.ts";
+import * as english from "../../app/base/english.ts";
 import { isBlocked, listFriends } from "../../app/services/friends/contacts.ts";
 import { indexConversations } from "../../app/services/friends/conversations.ts";
 import type { NaraCard } from "../../app/services/friends/mail.ts";
 import { createUserData } from "../../app/user-data/user-data.ts";
-import * as english from "../../locales/en/nara.ts";
 import { notifications as en } from "../../locales/en/notifications.ts";
 import { notifications as es } from "../../locales/es/notifications.ts";
 import { firstLanguageIn } from "../../locales/language-tags.ts";

@@ -2,10 +2,11 @@
  * Tracks the capabilities that the page's server has announced. They are persisted, so that an app
  * that starts offline does not offer a backup that its server lacks.
  */
+
+import type { KeyValueStore } from "../../app/base/app-ports.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { type Capabilities, parseCapabilities } from "../../shared/capabilities.ts";
-import type { KeyValueStore } from "./database.ts";
 
 export interface CapabilityTracker {
   /** Returns the latest announcement, or undefined if the server has never been reached. */

@@ -1,13 +1,6 @@
 /** A key-value store on IndexedDB. It holds the soul, the device settings and the user data. */
 import { get, promisifyRequest, type UseStore, update } from "idb-keyval";
-
-/** A key-value store, such as an IndexedDB object store. */
-export interface KeyValueStore {
-  get(key: string): Promise<unknown>;
-  set(key: string, value: unknown): Promise<void>;
-  /** Atomically replaces the value with the result of `change`. */
-  update(key: string, change: (value: unknown) => unknown): Promise<void>;
-}
+import type { KeyValueStore } from "../../app/base/app-ports.ts";
 
 export type DatabaseEntry = readonly [key: string, value: unknown];
 

@@ -1,4 +1,6 @@
 /** Tracks the server's policy for content from strangers (host/stranger-filter.ts). */
+
+import type { KeyValueStore } from "../../app/base/app-ports.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import {
@@ -6,7 +8,6 @@ import {
   parseStrangerPolicy,
   type StrangerPolicy,
 } from "../../shared/server-contract.ts";
-import type { KeyValueStore } from "./database.ts";
 
 const storageKey = "stranger policy";
 

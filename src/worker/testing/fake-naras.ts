@@ -4,11 +4,12 @@
  */
 
 import * as v from "valibot";
+import * as english from "../../app/base/english.ts";
 import { type Hand, hands } from "../../app/base/hands.ts";
 import type { ApiError, ServerApi } from "../../app/base/server-api.ts";
+import { eventFilesService } from "../../app/device/event-files.ts";
 import type { TraceBatch } from "../../app/view/trace-view.ts";
 import { type NaraViewDelta, withDelta } from "../../app/view/view-parts.ts";
-import * as english from "../../locales/en/nara.ts";
 import { createListeners, type Listeners } from "../../nara/base/listeners.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
@@ -16,7 +17,6 @@ import type { Identity } from "../../nara/identity/identity.ts";
 import { checkedCommands, command } from "../../nara/runtime/service-api.ts";
 import type { EarlierLife } from "../../nara/runtime/settings.ts";
 import { sampleView } from "../../ui/testing/sample-view.ts";
-import { eventFilesService } from "../hosted-nara/event-files.ts";
 import type {
   HostedNara,
   NaraFactory,

@@ -4,7 +4,7 @@
  */
 import { expect, type Page, test } from "@playwright/test";
 import { addressOf } from "../../../src/shared/addresses.ts";
-import { naraSnippet, villageLine } from "../../../src/ui/base/embedding.ts";
+import { naraSnippet, villageLine } from "../../../src/ui/navigation/embedding.ts";
 import { firstNeighbourName, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { startWebsite } from "../support/website.ts";

@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import { expect, test } from "@playwright/test";
-import { naraSnippet } from "../../../src/ui/base/embedding.ts";
+import { naraSnippet } from "../../../src/ui/navigation/embedding.ts";
 import { navigateTo, neighbours, timeline, visitAfterBirth } from "../support/nara-page.ts";
 import { type Program, startProgram } from "../support/program.ts";
 import { buildFolder } from "../support/server.ts";

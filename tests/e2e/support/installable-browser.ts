@@ -24,7 +24,7 @@ export const test = base.extend<{ openBrowser: () => Promise<BrowserContext> }>(
 
 /**
  * Waits until the worker has stored the "last visit" snapshot that the app shows offline. It is
- * written after 10 s, or a minute later (src/worker/hosted-nara/visits.ts).
+ * written after 10 s, or a minute later (src/app/device/visits.ts).
  */
 export async function visitIsStored(page: Page): Promise<void> {
   const isStored = () =>

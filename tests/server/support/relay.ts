@@ -27,8 +27,8 @@ import {
   encodeFrame,
   type RequestHead,
   type TunnelFrame,
-} from "../../../src/relay/tunnel/frames.ts";
-import { respondToChallenge, type VillagePreference } from "../../../src/relay/tunnel/handshake.ts";
+} from "../../../src/tunnel/frames.ts";
+import { respondToChallenge, type VillagePreference } from "../../../src/tunnel/handshake.ts";
 import { startServer } from "./server.ts";
 
 const crypto = createNobleCrypto();

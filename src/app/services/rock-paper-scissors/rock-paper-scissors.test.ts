@@ -3,7 +3,6 @@
  */
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
-import { rockPaperScissors } from "../../../locales/en/nara.ts";
 import { unknownHost } from "../../../nara/identity/host.ts";
 import { defaultPreferences } from "../../../nara/identity/preferences.ts";
 import type { Neighbour } from "../../../nara/neighbours/neighbour.ts";
@@ -15,6 +14,7 @@ import {
 } from "../../../nara/testing/mock-runtime.ts";
 import { createSeededRandom } from "../../../simulation/seeded-random.ts";
 import { provideAppPorts } from "../../base/app-ports.ts";
+import { rockPaperScissors } from "../../base/english.ts";
 import { compareHands, hands } from "../../base/hands.ts";
 import {
   challenge,

@@ -1,4 +1,3 @@
-import type { ExperimentId } from "../../../lab/contract/script.ts";
 import { formatPoints } from "../../formats.ts";
 
 /** A function receives the figures that the previous step has measured. */
@@ -35,7 +34,10 @@ export const experiments = {
   abandoned: "This run has left the experiment's script. Keep exploring, or start over.",
 };
 
-export const stories: Record<ExperimentId, ExperimentStory> = {
+/** Infers the ids, so that the compiler finds an experiment or a translation without a story. */
+const byId = <Id extends string>(all: Record<Id, ExperimentStory>) => all;
+
+export const stories = byId({
   rumour: {
     title: "A rumour spreads",
     steps: [
@@ -170,4 +172,4 @@ export const stories: Record<ExperimentId, ExperimentStory> = {
     conclusion:
       "The signature was valid, so everybody stored the report, but no count changed: they had watched Lumi the whole time. Naras rely on reports for the time that they missed, so it could still fool a newcomer.",
   },
-};
+});

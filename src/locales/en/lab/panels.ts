@@ -1,23 +1,26 @@
 /** Texts for the lab's log, its two comparisons, and the view of a single nara. */
-import type { LabAction } from "../../../lab/contract/script.ts";
 
-const actions: { [Action in LabAction as Action["type"]]: (action: Action) => string } = {
+type OnNara = { readonly nara: string };
+type OnPair = OnNara & { readonly target: string };
+
+const actions = {
   add: () => "You add a nara",
-  stop: ({ nara }) => `You stop ${nara}`,
-  crash: ({ nara }) => `You crash ${nara}`,
-  restart: ({ nara }) => `You restart ${nara}`,
+  stop: ({ nara }: OnNara) => `You stop ${nara}`,
+  crash: ({ nara }: OnNara) => `You crash ${nara}`,
+  restart: ({ nara }: OnNara) => `You restart ${nara}`,
   partition: () => "You split the network",
   heal: () => "You heal the partition",
-  plaza: ({ isOn }) => `You turn the plaza ${isOn ? "on" : "off"}`,
-  loss: ({ percent }) => `You set message loss to ${percent}%`,
-  latency: ({ ms }) => `You set the latency to ${ms} ms`,
-  resize: ({ nara, maxEvents }) => `You limit ${nara} to ${maxEvents} events`,
-  tease: ({ nara, target }) => `You ask ${nara} to tease ${target}`,
-  postcard: ({ nara }) => `You ask ${nara} to send a postcard`,
-  note: ({ nara }) => `You give ${nara} a note`,
-  checkpoint: ({ nara }) => `You ask ${nara} to propose a checkpoint`,
-  forge: ({ nara, target }) => `You make ${nara} impersonate ${target}`,
-  lie: ({ nara, target }) => `You make ${nara} lie about ${target}`,
+  plaza: ({ isOn }: { isOn: boolean }) => `You turn the plaza ${isOn ? "on" : "off"}`,
+  loss: ({ percent }: { percent: number }) => `You set message loss to ${percent}%`,
+  latency: ({ ms }: { ms: number }) => `You set the latency to ${ms} ms`,
+  resize: ({ nara, maxEvents }: OnNara & { maxEvents: number }) =>
+    `You limit ${nara} to ${maxEvents} events`,
+  tease: ({ nara, target }: OnPair) => `You ask ${nara} to tease ${target}`,
+  postcard: ({ nara }: OnNara) => `You ask ${nara} to send a postcard`,
+  note: ({ nara }: OnNara) => `You give ${nara} a note`,
+  checkpoint: ({ nara }: OnNara) => `You ask ${nara} to propose a checkpoint`,
+  forge: ({ nara, target }: OnPair) => `You make ${nara} impersonate ${target}`,
+  lie: ({ nara, target }: OnPair) => `You make ${nara} lie about ${target}`,
   nextStep: () => "You continue the experiment",
 };
 

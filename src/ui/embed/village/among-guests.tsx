@@ -4,18 +4,18 @@
  * nara, called a guest (docs/explanation/embedding.md).
  */
 import { onMount, Show } from "solid-js";
-import { useTexts } from "../../base/display-context.ts";
-import { isBlockedName } from "../../base/friend-names.ts";
-import { homeHref } from "../../base/page-address.ts";
-import { usePage } from "../../base/page-context.ts";
 import { GuardedButton } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
+import { isBlockedName } from "../../contacts/friend-names.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
 import { UnsavedText } from "../../features/notebook/data-loss-warnings.tsx";
 import { collectAlbumItems } from "../../features/post/album-items.ts";
 import { StorageNotice } from "../../features/settings/storage-notice.tsx";
+import { homeHref } from "../../navigation/page-address.ts";
 import { Guests } from "./guests.tsx";
 
 /** Replaces the app while the user's nara is visiting a website village. */

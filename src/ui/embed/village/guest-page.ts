@@ -1,12 +1,12 @@
 /** The state that the iframe of a website village has in place of the app's page context. */
 import type { VillageCatalogue } from "../../../locales/village-catalogue.ts";
-import { createCreatures } from "../../base/creatures.ts";
-import { createNames, type KnownNara, kindOfNeighbour } from "../../base/names.ts";
-import { createNaraClient, type NaraConnection } from "../../base/nara-client.ts";
-import { createClock, createPageFlags, type PageContext } from "../../base/page-context.ts";
-import { createPageStorage } from "../../base/page-storage.ts";
-import { createRecentLines } from "../../base/spoken-lines.ts";
+import { createPageStorage } from "../../browser/page-storage.ts";
+import { createNaraClient, type NaraConnection } from "../../connection/nara-client.ts";
+import { createClock, createPageFlags, type PageContext } from "../../context/page-context.ts";
 import type { ScenePage } from "../../features/scene/scene-player.ts";
+import { createCreatures } from "../../naras/creatures.ts";
+import { createNames, type KnownNara, kindOfNeighbour } from "../../naras/names.ts";
+import { createRecentLines } from "../../naras/spoken-lines.ts";
 
 export interface GuestPage extends ScenePage, Pick<PageContext, "flags" | "appearanceOf"> {}
 

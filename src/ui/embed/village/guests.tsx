@@ -8,14 +8,14 @@
 import { createEffect, createMemo, createSignal, type JSX, on, Show } from "solid-js";
 import type { NeighbourView } from "../../../app/view/view.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
-import { gameResult, teaseResult } from "../../base/action-results.ts";
-import { activitiesIn } from "../../base/activity.ts";
-import { listConnectionWarnings } from "../../base/connection-status.ts";
+import { gameResult, teaseResult } from "../../activity/action-results.ts";
+import { activitiesIn } from "../../activity/activity.ts";
 import { listen, runAfter } from "../../base/scoped.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
 import type { CommandFeedback } from "../../components/feedback.tsx";
 import { PlainNamesIn } from "../../components/nara-name.tsx";
+import { listConnectionWarnings } from "../../connection/connection-status.ts";
 import { createScenePlayer, type ScenePage } from "../../features/scene/scene-player.ts";
 import { isAddressedTo, type News } from "../../features/scene/scenes.ts";
 import { touchReaction } from "../../features/scene/touch-rules.ts";

@@ -6,12 +6,12 @@
 import encodeQR from "qr";
 import { BarcodeDetector } from "qr/decode.js";
 import { createSignal, type JSX, onCleanup, onMount, Show } from "solid-js";
-import { useTexts } from "../../base/display-context.ts";
-import { LinkButton } from "../../base/navigation.tsx";
-import { usePage } from "../../base/page-context.ts";
 import { TextField } from "../../components/controls.tsx";
 import { type CommandFeedback, Feedback } from "../../components/feedback.tsx";
 import { CopyButton } from "../../components/share.tsx";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { LinkButton } from "../../navigation/navigation.tsx";
 import { parseLinkCode, parseRecoveryKey } from "./link-code.ts";
 import "./devices.css";
 

@@ -17,7 +17,7 @@ import { erasedMarker } from "../../../shared/server-contract.ts";
 import { fetchText, probeServer, type TextResponse } from "../../../worker/base/own-server.ts";
 import { waitForPendingUpdate } from "../../../worker/page/app-updates.ts";
 import type { CommandResults } from "../../../worker/protocol.ts";
-import type { NaraClient } from "../../base/nara-client.ts";
+import type { NaraClient } from "../../connection/nara-client.ts";
 
 /**
  * Returns the URL fragment, and removes it from the address bar and the tab's history. Waits first

@@ -9,19 +9,19 @@ import { bytesToHex } from "@noble/hashes/utils.js";
 import { createEffect, createResource, createSignal, onMount, Show } from "solid-js";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Result } from "../../../nara/base/result.ts";
-import { useTexts } from "../../base/display-context.ts";
+import { runAfter } from "../../base/scoped.ts";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
+import { Dialog } from "../../components/layout.tsx";
 import {
   canSync,
   countPasskeysHere,
   type NaraClient,
   syncStateOf,
-} from "../../base/nara-client.ts";
-import { fetchOperatorInfo, findMainOrigin } from "../../base/operator-info.ts";
-import { linkWithSecret } from "../../base/page-address.ts";
-import { usePage } from "../../base/page-context.ts";
-import { runAfter } from "../../base/scoped.ts";
-import { createFeedback, Feedback } from "../../components/feedback.tsx";
-import { Dialog } from "../../components/layout.tsx";
+} from "../../connection/nara-client.ts";
+import { fetchOperatorInfo, findMainOrigin } from "../../connection/operator-info.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { linkWithSecret } from "../../navigation/page-address.ts";
 import { CodeForm, EnterOrShowCode, isOnLoopback, LoopbackNotice, ShownCode } from "./codes.tsx";
 import { newLinkCode, sendSoul } from "./link-code.ts";
 

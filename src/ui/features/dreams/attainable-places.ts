@@ -7,7 +7,7 @@ import {
   places,
 } from "../../../app/services/dreams/places.ts";
 import type { Capability } from "../../../shared/capabilities.ts";
-import type { NaraClient } from "../../base/nara-client.ts";
+import type { NaraClient } from "../../connection/nara-client.ts";
 
 const requirements: Readonly<Partial<Record<Occasion, Capability>>> = {
   postcard: "mesh",

@@ -5,10 +5,10 @@
  */
 import { createEffect, createMemo, on } from "solid-js";
 import type { Language } from "../../../locales/languages.ts";
-import { usePage } from "../../base/page-context.ts";
-import { createPageVisibility } from "../../base/page-visibility.ts";
-import { dayOf } from "../../base/time.ts";
 import { createLazyComponent } from "../../components/boundary.tsx";
+import { createPageVisibility } from "../../connection/page-visibility.ts";
+import { usePage } from "../../context/page-context.ts";
+import { dayOf } from "../../context/time.ts";
 import type { DreamTexts } from "./dream-views.tsx";
 
 const textLoaders: Readonly<Record<Language, () => Promise<DreamTexts>>> = {

@@ -1,11 +1,11 @@
 /** The list of incoming friend requests, each with buttons to accept and decline. */
 import { For, Show } from "solid-js";
 import type { InvitationView, NaraCard } from "../../../app/view/view.ts";
-import { useDisplay, useTexts } from "../../base/display-context.ts";
-import { subjectOf } from "../../base/friend-names.ts";
-import { Link, useViews } from "../../base/navigation.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
+import { subjectOf } from "../../contacts/friend-names.ts";
+import { useDisplay, useTexts } from "../../context/display-context.ts";
+import { Link, useViews } from "../../navigation/navigation.tsx";
 
 export const Requests = (props: { readonly requests: readonly InvitationView[] }) => {
   const texts = useTexts("inviting");

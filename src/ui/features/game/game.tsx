@@ -9,16 +9,16 @@ import type { GameResult } from "../../../app/services/rock-paper-scissors/rock-
 import type { FriendView } from "../../../app/view/view.ts";
 import type { Mood } from "../../../shared/creature/face.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
-import { describeHands, gameResult } from "../../base/action-results.ts";
-import { isFriendAwake } from "../../base/connection-status.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { useSubject } from "../../base/friend-names.ts";
-import { usePage } from "../../base/page-context.ts";
+import { describeHands, gameResult } from "../../activity/action-results.ts";
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { MailErrorNotice, markNonLettersRead } from "../../components/friend-mail.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { FriendOrNaraName, NamesIn, NaraName } from "../../components/nara-name.tsx";
+import { isFriendAwake } from "../../connection/connection-status.ts";
+import { useSubject } from "../../contacts/friend-names.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
 import "./game.css";
 
 export const Game = (props: { readonly subject: string }) => {

@@ -2,11 +2,11 @@
 import { createMemo, Show } from "solid-js";
 import { formatPoints, withSign } from "../../../locales/formats.ts";
 import { maxBootstrapPeers } from "../../../worker/protocol.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { Link, NetworkLink } from "../../base/navigation.tsx";
-import { usePage } from "../../base/page-context.ts";
-import { createQuery } from "../../base/query.ts";
-import { dayOf } from "../../base/time.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { createQuery } from "../../context/query.ts";
+import { dayOf } from "../../context/time.ts";
+import { Link, NetworkLink } from "../../navigation/navigation.tsx";
 import { type ExtremeOpinion, findExtremes } from "./extreme-opinions.ts";
 
 /**

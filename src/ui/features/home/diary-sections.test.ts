@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { dayOf } from "../../base/time.ts";
+import { dayOf } from "../../context/time.ts";
 import { type DiaryStory, groupIntoSections } from "./diary-sections.ts";
 
 const noon = new Date(2026, 5, 10, 12).getTime();

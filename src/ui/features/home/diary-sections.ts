@@ -1,5 +1,5 @@
 /** Groups the diary's stories into sections, so that every row is below the heading that applies to it. */
-import { dayOf } from "../../base/time.ts";
+import { dayOf } from "../../context/time.ts";
 import type { Story } from "./diary-stories.ts";
 
 export interface DiaryStory extends Story {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { loadCatalogue } from "../../../locales/catalogue.ts";
-import { type Activity, fromReturnedCard, listActivities } from "../../base/activity.ts";
-import type { NaraKind } from "../../base/names.ts";
+import { type Activity, fromReturnedCard, listActivities } from "../../activity/activity.ts";
+import type { NaraKind } from "../../naras/names.ts";
 import { samplePostcard } from "../../testing/sample-postcard.ts";
 import { sampleView } from "../../testing/sample-view.ts";
 import { activitiesFromAlbum, createGameItem, createPostcardItem } from "../post/album-items.ts";

@@ -6,11 +6,11 @@
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { ViewName } from "../../../shared/addresses.ts";
-import type { Activity, ActivityOf } from "../../base/activity.ts";
-import { subjectOf } from "../../base/friend-names.ts";
-import { isNotableOwnIdea, type NaraKind } from "../../base/names.ts";
-import { withJoke } from "../../base/spoken-lines.ts";
-import { dayOf } from "../../base/time.ts";
+import type { Activity, ActivityOf } from "../../activity/activity.ts";
+import { subjectOf } from "../../contacts/friend-names.ts";
+import { dayOf } from "../../context/time.ts";
+import { isNotableOwnIdea, type NaraKind } from "../../naras/names.ts";
+import { withJoke } from "../../naras/spoken-lines.ts";
 import { replyLink } from "../post/journey.ts";
 
 export interface Story {

@@ -3,19 +3,19 @@
 import { type Accessor, createEffect, createMemo, For, Show } from "solid-js";
 import { roundedAgeMs } from "../../../locales/formats.ts";
 import { minAbsenceMs } from "../../../worker/protocol.ts";
-import { listActivities } from "../../base/activity.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { findFriend } from "../../base/friend-names.ts";
-import { Link, useViews } from "../../base/navigation.tsx";
-import { usePage } from "../../base/page-context.ts";
-import { createPageVisibility } from "../../base/page-visibility.ts";
-import { withoutPassersBy } from "../../base/passers-by.ts";
-import { createQuery } from "../../base/query.ts";
-import { dayMs, dayOf } from "../../base/time.ts";
+import { listActivities } from "../../activity/activity.ts";
+import { withoutPassersBy } from "../../activity/passers-by.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
 import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
+import { createPageVisibility } from "../../connection/page-visibility.ts";
+import { findFriend } from "../../contacts/friend-names.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { createQuery } from "../../context/query.ts";
+import { dayMs, dayOf } from "../../context/time.ts";
+import { Link, useViews } from "../../navigation/navigation.tsx";
 import { activitiesFromAlbum, albumItemsOf, useAlbum } from "../post/album-items.ts";
 import { writerOnCard } from "../post/letters/unread-letters.tsx";
 import {

@@ -5,11 +5,11 @@
 
 import { type Accessor, createEffect, createSignal, For, Show } from "solid-js";
 import type { Mood } from "../../../shared/creature/face.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { usePage } from "../../base/page-context.ts";
 import { listen, runAfter } from "../../base/scoped.ts";
 import { Deferred } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
 import { Scene } from "../scene/scene.tsx";
 
 export const Hero = (props: {

@@ -2,18 +2,18 @@
 import { createEffect, createMemo, createSignal, For, onCleanup, Show } from "solid-js";
 import { fogOf, hueNameOf } from "../../../shared/creature/drawing.ts";
 import { parseBlockedReason } from "../../../shared/server-contract.ts";
+import { Deferred } from "../../components/boundary.tsx";
+import { Creature } from "../../components/creature.tsx";
+import { Dialog } from "../../components/layout.tsx";
 import {
   isOfflineByChoice,
   listConnectionWarnings,
   offlineText,
-} from "../../base/connection-status.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { Link, useViews } from "../../base/navigation.tsx";
-import { usePage } from "../../base/page-context.ts";
-import { fetchReplacedNaras, replacedName } from "../../base/replaced-nara-list.ts";
-import { Deferred } from "../../components/boundary.tsx";
-import { Creature } from "../../components/creature.tsx";
-import { Dialog } from "../../components/layout.tsx";
+} from "../../connection/connection-status.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { fetchReplacedNaras, replacedName } from "../../naras/replaced-nara-list.ts";
+import { Link, useViews } from "../../navigation/navigation.tsx";
 import { Requests } from "../friends/requests.tsx";
 import { LetterCard } from "../post/letters/unread-letters.tsx";
 import { PresentAtDoor } from "../residents/residents.tsx";

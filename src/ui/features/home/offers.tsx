@@ -17,13 +17,13 @@ import {
   Show,
   Switch,
 } from "solid-js";
-import { useTexts } from "../../base/display-context.ts";
-import { canSync, countPasskeysHere } from "../../base/nara-client.ts";
-import { Link, LinkButton, useViews } from "../../base/navigation.tsx";
-import { useNotifications } from "../../base/notifications.ts";
-import { type PageContext, usePage } from "../../base/page-context.ts";
 import { runAfter } from "../../base/scoped.ts";
 import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
+import { canSync, countPasskeysHere } from "../../connection/nara-client.ts";
+import { useNotifications } from "../../contacts/notifications.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { type PageContext, usePage } from "../../context/page-context.ts";
+import { Link, LinkButton, useViews } from "../../navigation/navigation.tsx";
 import { WithDreamViews } from "../dreams/load-dreams.tsx";
 
 /** Offers push notifications once the user has a friend, until the user accepts or declines. */

@@ -6,15 +6,15 @@
 import { createResource, For, Show } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
 import type { OperatorInfo } from "../../../shared/server-contract.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { Link } from "../../base/navigation.tsx";
-import { fetchOperatorInfo } from "../../base/operator-info.ts";
-import { usePage } from "../../base/page-context.ts";
 import { Creature } from "../../components/creature.tsx";
 import { LabLink } from "../../components/lab-link.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { EmbedOffer, ShareNara } from "../../components/share.tsx";
+import { fetchOperatorInfo } from "../../connection/operator-info.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { Link } from "../../navigation/navigation.tsx";
 import { HowToInstall } from "../home/offers.tsx";
 import "./me.css";
 

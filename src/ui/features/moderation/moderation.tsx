@@ -5,12 +5,12 @@
 import { useLocation } from "@solidjs/router";
 import { createResource, createSignal, Match, type ParentProps, Show, Switch } from "solid-js";
 import type { ReportSelection } from "../../../app/services/abuse-reports.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { findBlocked, relationTo } from "../../base/friend-names.ts";
-import { Link, LinkButton } from "../../base/navigation.tsx";
-import { usePage } from "../../base/page-context.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
+import { findBlocked, relationTo } from "../../contacts/friend-names.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { Link, LinkButton } from "../../navigation/navigation.tsx";
 import { isReportable, type ReportSubject } from "./reportable.ts";
 import "./moderation.css";
 

@@ -1,6 +1,6 @@
 /** Decides who can be reported. Residents cannot, because the operator runs them. */
 import type { NeighbourView, PostcardSigner } from "../../../app/view/view.ts";
-import { isResident } from "../../base/names.ts";
+import { isResident } from "../../naras/names.ts";
 
 /** The owner of a profile, the author of a letter, or the signer of a postcard. */
 export type ReportSubject = Pick<PostcardSigner, "name" | "key"> &

@@ -14,25 +14,25 @@ import {
 } from "solid-js";
 import type { FriendView, NeighbourView } from "../../../app/view/view.ts";
 import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
-import { listActivities } from "../../base/activity.ts";
+import { listActivities } from "../../activity/activity.ts";
+import { findPassersBy } from "../../activity/passers-by.ts";
+import { Rows } from "../../components/boundary.tsx";
+import { Creature } from "../../components/creature.tsx";
+import { Page, PageSection } from "../../components/layout.tsx";
+import { FriendOrNaraName } from "../../components/nara-name.tsx";
 import {
   isCutOff,
   isServerBusy,
   type ShownOnline,
   shownOnline,
-} from "../../base/connection-status.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { findFriend, relationTo, subjectOf } from "../../base/friend-names.ts";
-import { matchesSearch } from "../../base/names.ts";
-import { Link } from "../../base/navigation.tsx";
-import { asNeighbour, sortNeighbours } from "../../base/neighbour-list.ts";
-import { usePage } from "../../base/page-context.ts";
-import { findPassersBy } from "../../base/passers-by.ts";
-import { createQuery } from "../../base/query.ts";
-import { Rows } from "../../components/boundary.tsx";
-import { Creature } from "../../components/creature.tsx";
-import { Page, PageSection } from "../../components/layout.tsx";
-import { FriendOrNaraName } from "../../components/nara-name.tsx";
+} from "../../connection/connection-status.ts";
+import { findFriend, relationTo, subjectOf } from "../../contacts/friend-names.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { createQuery } from "../../context/query.ts";
+import { matchesSearch } from "../../naras/names.ts";
+import { asNeighbour, sortNeighbours } from "../../naras/neighbour-list.ts";
+import { Link } from "../../navigation/navigation.tsx";
 import { Requests } from "../friends/requests.tsx";
 import "./neighbours.css";
 

@@ -4,18 +4,18 @@ import { createSignal, Show } from "solid-js";
 import type { FriendView, NeighbourView } from "../../../app/view/view.ts";
 import type { Result } from "../../../nara/base/result.ts";
 import { fetchText } from "../../../worker/base/own-server.ts";
-import { teaseResult, waveResult } from "../../base/action-results.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { iframePathOf } from "../../base/embedding.ts";
-import { relationTo, subjectOf, useFriendName } from "../../base/friend-names.ts";
-import { Link } from "../../base/navigation.tsx";
-import { usePage } from "../../base/page-context.ts";
-import { withJoke } from "../../base/spoken-lines.ts";
-import { minutesUntil } from "../../base/time.ts";
+import { teaseResult, waveResult } from "../../activity/action-results.ts";
 import { Confirmation } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { MailErrorNotice, markNonLettersRead } from "../../components/friend-mail.tsx";
 import { hiddenWords } from "../../components/nara-name.tsx";
+import { relationTo, subjectOf, useFriendName } from "../../contacts/friend-names.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { minutesUntil } from "../../context/time.ts";
+import { withJoke } from "../../naras/spoken-lines.ts";
+import { iframePathOf } from "../../navigation/embedding.ts";
+import { Link } from "../../navigation/navigation.tsx";
 import { BlockButton, ReportProfileLink } from "../moderation/moderation.tsx";
 
 interface NeighbourActionsProps {

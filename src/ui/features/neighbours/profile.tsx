@@ -7,26 +7,26 @@ import { createEffect, createResource, For, Match, type ParentProps, Show, Switc
 import type { EmbeddedNara, FriendView } from "../../../app/view/view.ts";
 import { buzzLevel } from "../../../locales/formats.ts";
 import { isValidPeerName } from "../../../nara/identity/names.ts";
-import { isPersonalityKnown } from "../../base/appearance-cache.ts";
-import { isServerBusy, shownOnline } from "../../base/connection-status.ts";
-import { useTexts, withCharacter } from "../../base/display-context.ts";
-import { iframePathOf } from "../../base/embedding.ts";
+import { Creature } from "../../components/creature.tsx";
+import { Dialog } from "../../components/layout.tsx";
+import { FriendOrNaraName, NamesIn, NaraName } from "../../components/nara-name.tsx";
+import { EmbedOffer, ShareNara } from "../../components/share.tsx";
+import { isServerBusy, shownOnline } from "../../connection/connection-status.ts";
 import {
   blockedName,
   findBlocked,
   relationTo,
   subjectOf,
   useSubject,
-} from "../../base/friend-names.ts";
-import { browserBadge } from "../../base/names.ts";
-import { Link, NetworkLink } from "../../base/navigation.tsx";
-import { asNeighbour } from "../../base/neighbour-list.ts";
-import { type PageContext, usePage } from "../../base/page-context.ts";
-import { createQuery } from "../../base/query.ts";
-import { Creature } from "../../components/creature.tsx";
-import { Dialog } from "../../components/layout.tsx";
-import { FriendOrNaraName, NamesIn, NaraName } from "../../components/nara-name.tsx";
-import { EmbedOffer, ShareNara } from "../../components/share.tsx";
+} from "../../contacts/friend-names.ts";
+import { useTexts, withCharacter } from "../../context/display-context.ts";
+import { type PageContext, usePage } from "../../context/page-context.ts";
+import { createQuery } from "../../context/query.ts";
+import { isPersonalityKnown } from "../../naras/appearance-cache.ts";
+import { browserBadge } from "../../naras/names.ts";
+import { asNeighbour } from "../../naras/neighbour-list.ts";
+import { iframePathOf } from "../../navigation/embedding.ts";
+import { Link, NetworkLink } from "../../navigation/navigation.tsx";
 import { Requests } from "../friends/requests.tsx";
 import { Stories, useStories } from "../home/diary.tsx";
 import { latestFirst } from "../home/diary-sections.ts";

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { profile as texts } from "../../../locales/en/neighbours.ts";
 import { profile as spanish } from "../../../locales/es/neighbours.ts";
-import { gameWith } from "../../base/action-results.ts";
+import { gameWith } from "../../activity/action-results.ts";
 import { sampleView } from "../../testing/sample-view.ts";
 import { createGameItem, createPostcardItem } from "../post/album-items.ts";
 import { describeSharedHistory } from "./shared-history.ts";

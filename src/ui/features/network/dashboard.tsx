@@ -3,9 +3,9 @@
  * the map, and the other panels as tabs.
  */
 import { createEffect, createSignal, createUniqueId, For, on, Show } from "solid-js";
-import { useDisplay } from "../../base/display-context.ts";
 import { createMediaQuery } from "../../base/scoped.ts";
 import { Boundary } from "../../components/boundary.tsx";
+import { useDisplay } from "../../context/display-context.ts";
 import { useNetworkTexts } from "./base/network-texts.ts";
 import type { PanelProps } from "./base/source.ts";
 import { LifePanel } from "./life/life-panel.tsx";

@@ -4,10 +4,10 @@
  */
 import { useSearchParams } from "@solidjs/router";
 import { createEffect, createMemo, createRoot, onCleanup } from "solid-js";
-import { Link, useViews } from "../../base/navigation.tsx";
-import { usePage } from "../../base/page-context.ts";
-import { createPageVisibility } from "../../base/page-visibility.ts";
 import { LabLink } from "../../components/lab-link.tsx";
+import { createPageVisibility } from "../../connection/page-visibility.ts";
+import { usePage } from "../../context/page-context.ts";
+import { Link, useViews } from "../../navigation/navigation.tsx";
 import { type NetworkTexts, NetworkTextsProvider } from "./base/network-texts.ts";
 import type { NetworkSelection, NetworkSource } from "./base/source.ts";
 import { Dashboard } from "./dashboard.tsx";

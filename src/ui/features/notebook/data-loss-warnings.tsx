@@ -1,7 +1,7 @@
 /** Warnings that an action would lose user data. */
 import { Show } from "solid-js";
-import { useTexts } from "../../base/display-context.ts";
-import { usePage } from "../../base/page-context.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
 import { wouldLoseText } from "./note-status.ts";
 
 /**

@@ -6,8 +6,8 @@
 import { createEffect, createMemo, on } from "solid-js";
 import type { StashView } from "../../../app/view/view.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
-import type { NoteDraft, PageContext } from "../../base/page-context.ts";
 import { listen } from "../../base/scoped.ts";
+import type { NoteDraft, PageContext } from "../../context/page-context.ts";
 
 type NoteState = Pick<StashView, "savedAtMs" | "isSearching" | "confidants" | "wanted">;
 

@@ -5,13 +5,13 @@
 
 import { createEffect, createSignal, For, on, Show, untrack } from "solid-js";
 import { maxNoteBytes } from "../../../worker/protocol.ts";
-import { isCutOff } from "../../base/connection-status.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { usePage } from "../../base/page-context.ts";
 import { Face } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
+import { isCutOff } from "../../connection/connection-status.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
 import {
   excessBytes,
   isNoteInDanger,

@@ -20,16 +20,16 @@ import type {
 } from "../../../app/view/view.ts";
 import type { NaraView } from "../../../app/view/view-parts.ts";
 import { handIcons } from "../../../worker/protocol.ts";
-import { gameWith, handOf } from "../../base/action-results.ts";
+import { gameWith, handOf } from "../../activity/action-results.ts";
 import {
   type Activity,
   type ActivityOf,
   fromReturnedCard,
   listActivities,
-} from "../../base/activity.ts";
-import { relationTo } from "../../base/friend-names.ts";
-import { usePage } from "../../base/page-context.ts";
-import { createQuery } from "../../base/query.ts";
+} from "../../activity/activity.ts";
+import { relationTo } from "../../contacts/friend-names.ts";
+import { usePage } from "../../context/page-context.ts";
+import { createQuery } from "../../context/query.ts";
 import { findRepliedCardId, firstCharacter } from "./journey.ts";
 
 export type { AlbumItem };

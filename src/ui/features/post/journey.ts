@@ -7,7 +7,7 @@
 import type { CompletedPostcard, PendingPostcard, PostcardHop } from "../../../app/view/view.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import { charactersOf, cleanText } from "../../../nara/codec/written-text.ts";
-import type { Activity, ActivityOf } from "../../base/activity.ts";
+import type { Activity, ActivityOf } from "../../activity/activity.ts";
 
 /**
  * Returns the status text of one of the user's postcards that has not returned yet.

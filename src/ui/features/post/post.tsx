@@ -7,21 +7,21 @@ import { createEffect, createMemo, type JSX, on, onMount, type ParentProps, Show
 import type { FriendView, PendingPostcard } from "../../../app/view/view.ts";
 import { cutText, type TextLimit } from "../../../nara/codec/written-text.ts";
 import type { QueuedPostcard } from "../../../worker/protocol.ts";
-import { useTexts } from "../../base/display-context.ts";
+import { Rows } from "../../components/boundary.tsx";
+import { Face } from "../../components/creature.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
+import { Dialog, Page, PageSection } from "../../components/layout.tsx";
+import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
 import {
   isBlockedName,
   relationTo,
   subjectOf,
   useFriendName,
   useSubject,
-} from "../../base/friend-names.ts";
-import { Link, useView } from "../../base/navigation.tsx";
-import { usePage } from "../../base/page-context.ts";
-import { Rows } from "../../components/boundary.tsx";
-import { Face } from "../../components/creature.tsx";
-import { createFeedback, Feedback } from "../../components/feedback.tsx";
-import { Dialog, Page, PageSection } from "../../components/layout.tsx";
-import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
+} from "../../contacts/friend-names.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { Link, useView } from "../../navigation/navigation.tsx";
 import { albumItemsOf, postcardOf, returnedCards, useAlbum } from "./album-items.ts";
 import { travelStatus } from "./journey.ts";
 import { isDeliveryError } from "./letters/letter-display.ts";

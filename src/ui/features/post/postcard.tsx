@@ -14,15 +14,15 @@ import type {
 import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
 import { tokensFromAura } from "../../../shared/tokens.ts";
 import { postcardLimit, stamps } from "../../../worker/protocol.ts";
-import { listActivities } from "../../base/activity.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { shortened } from "../../base/names.ts";
-import { Link, useViews } from "../../base/navigation.tsx";
-import { usePage } from "../../base/page-context.ts";
+import { listActivities } from "../../activity/activity.ts";
 import { Creature, Face } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { shortened } from "../../naras/names.ts";
+import { Link, useViews } from "../../navigation/navigation.tsx";
 import { FlagLink } from "../moderation/moderation.tsx";
 import { createJustFocused, excessOf, lengthOf, messageError, sharedText } from "./draft.ts";
 import {

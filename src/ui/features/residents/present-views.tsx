@@ -8,9 +8,9 @@ import { createMemo, createSignal, For, Show } from "solid-js";
 import type { CharacterId } from "../../../app/base/characters.ts";
 import type { CharacterView, StoryPart } from "../../../app/services/dreams/presents.ts";
 import { withTarget } from "../../../nara/events/quips.ts";
-import { usePage } from "../../base/page-context.ts";
 import { Face } from "../../components/creature.tsx";
 import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
+import { usePage } from "../../context/page-context.ts";
 import { PresentPicture } from "./present-pictures.tsx";
 import "./presents.css";
 

@@ -6,10 +6,10 @@
  */
 import { createEffect, createMemo, Show } from "solid-js";
 import type { Language } from "../../../locales/languages.ts";
-import { shownOnline } from "../../base/connection-status.ts";
-import { usePage } from "../../base/page-context.ts";
-import { createPageVisibility } from "../../base/page-visibility.ts";
 import { createLazyComponent } from "../../components/boundary.tsx";
+import { shownOnline } from "../../connection/connection-status.ts";
+import { createPageVisibility } from "../../connection/page-visibility.ts";
+import { usePage } from "../../context/page-context.ts";
 import type { StoryTexts } from "./present-views.tsx";
 
 const storyLoaders: Readonly<Record<Language, () => Promise<StoryTexts>>> = {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { dayOf } from "../../base/time.ts";
+import { dayOf } from "../../context/time.ts";
 import { gardenOf } from "./garden.ts";
 
 test("the plant flowers every third step, and the garden shows the last three flowers", () => {

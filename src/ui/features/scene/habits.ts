@@ -6,7 +6,7 @@
 
 import { clamp } from "../../../shared/clamp.ts";
 import type { Mood, Temper } from "../../../shared/creature/face.ts";
-import type { RecentLines } from "../../base/spoken-lines.ts";
+import type { RecentLines } from "../../naras/spoken-lines.ts";
 import type { News, Spoken } from "./scenes.ts";
 import type { Stage } from "./stage.ts";
 

@@ -7,8 +7,8 @@
 import type { Personality } from "../../../app/view/view.ts";
 import { type Mood, type Temper, temperOf } from "../../../shared/creature/face.ts";
 import { handIcons } from "../../../worker/protocol.ts";
-import type { ActivityOf } from "../../base/activity.ts";
-import type { RecentLines } from "../../base/spoken-lines.ts";
+import type { ActivityOf } from "../../activity/activity.ts";
+import type { RecentLines } from "../../naras/spoken-lines.ts";
 import {
   arc,
   bows,

@@ -5,8 +5,8 @@
 
 import type { NaraView } from "../../../app/view/view-parts.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
-import { shownOnline } from "../../base/connection-status.ts";
-import { findFriend } from "../../base/friend-names.ts";
+import { shownOnline } from "../../connection/connection-status.ts";
+import { findFriend } from "../../contacts/friend-names.ts";
 import type { News } from "./scenes.ts";
 
 export interface Reply {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { type NaraView, withDelta } from "../../../app/view/view-parts.ts";
-import { listActivities } from "../../base/activity.ts";
+import { listActivities } from "../../activity/activity.ts";
 import { sampleFriend } from "../../testing/sample-friends.ts";
 import { quietView, type SampleName, sampleNews } from "../../testing/sample-news.ts";
 import { sampleNeighbour } from "../../testing/sample-view.ts";

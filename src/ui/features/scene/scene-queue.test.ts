@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createRecentLines } from "../../base/spoken-lines.ts";
+import { createRecentLines } from "../../naras/spoken-lines.ts";
 import { samplePostcard } from "../../testing/sample-postcard.ts";
 import { createSceneQueue } from "./scene-queue.ts";
 import type { News } from "./scenes.ts";

@@ -6,7 +6,7 @@
  * minute of a visit, ambient news is throttled to one scene every 30 seconds. The same ambient
  * content is not repeated within half an hour.
  */
-import type { RecentLines } from "../../base/spoken-lines.ts";
+import type { RecentLines } from "../../naras/spoken-lines.ts";
 import { isAddressedTo, type News, narasIn, onePerActor, sceneOf } from "./scenes.ts";
 
 export interface SceneQueueDeps {

@@ -7,15 +7,15 @@
 
 import { createEffect, createMemo, createSignal, For, Match, Show, Switch } from "solid-js";
 import { type Mood, temperOf } from "../../../shared/creature/face.ts";
-import { listActivities } from "../../base/activity.ts";
-import { shownOnline } from "../../base/connection-status.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { isBlockedName } from "../../base/friend-names.ts";
-import { Link } from "../../base/navigation.tsx";
-import { usePage } from "../../base/page-context.ts";
+import { listActivities } from "../../activity/activity.ts";
 import { runAfter } from "../../base/scoped.ts";
 import { Creature } from "../../components/creature.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
+import { shownOnline } from "../../connection/connection-status.ts";
+import { isBlockedName } from "../../contacts/friend-names.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { Link } from "../../navigation/navigation.tsx";
 import { byLatestLetter } from "../post/letters/unread-letters.tsx";
 import { drawGarden, gardenOf } from "./garden.ts";
 import {

@@ -6,7 +6,7 @@
 
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Who } from "../../../locales/en/scene.ts";
-import type { Activity, ActivityOf } from "../../base/activity.ts";
+import type { Activity, ActivityOf } from "../../activity/activity.ts";
 
 type SceneTexts = Catalogue["scene"];
 /** The lines that naras say in speech bubbles. */

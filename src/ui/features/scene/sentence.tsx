@@ -8,16 +8,16 @@
  */
 
 import { createEffect, createMemo, createSignal, on, Show } from "solid-js";
-import { useTexts } from "../../base/display-context.ts";
-import { subjectOf } from "../../base/friend-names.ts";
-import { isNotableOwnIdea } from "../../base/names.ts";
-import { Link } from "../../base/navigation.tsx";
-import { usePage } from "../../base/page-context.ts";
 import { runAfter } from "../../base/scoped.ts";
-import { minutesUntil } from "../../base/time.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { LabLink } from "../../components/lab-link.tsx";
 import { NamesIn } from "../../components/nara-name.tsx";
+import { subjectOf } from "../../contacts/friend-names.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { minutesUntil } from "../../context/time.ts";
+import { isNotableOwnIdea } from "../../naras/names.ts";
+import { Link } from "../../navigation/navigation.tsx";
 import { replyLink } from "../post/journey.ts";
 import { createReplyOffer, type Reply, replyTo } from "./reply.ts";
 import { type News, narasIn, sceneOf, sentenceOf } from "./scenes.ts";

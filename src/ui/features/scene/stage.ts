@@ -9,7 +9,7 @@
  */
 
 import type { Mood } from "../../../shared/creature/face.ts";
-import type { Creatures } from "../../base/creatures.ts";
+import type { Creatures } from "../../naras/creatures.ts";
 
 /** A position in pixels from the top left corner of the stage. */
 export interface Point {

@@ -5,9 +5,9 @@
 
 import { createEffect, createSignal, Show } from "solid-js";
 import { clamp } from "../../../shared/clamp.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { usePage } from "../../base/page-context.ts";
 import { listen, runAfter } from "../../base/scoped.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
 import type { Point } from "./stage.ts";
 import { type Gesture, throwPath, touchReaction } from "./touch-rules.ts";
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { PageFlag } from "../../base/page-context.ts";
+import type { PageFlag } from "../../context/page-context.ts";
 import { createVoice, cueOf, tonesOf } from "./voice.ts";
 
 beforeEach(() => void vi.useFakeTimers());

@@ -4,7 +4,7 @@
  */
 
 import type { Temper } from "../../../shared/creature/face.ts";
-import type { PageFlags } from "../../base/page-context.ts";
+import type { PageFlags } from "../../context/page-context.ts";
 import type { News } from "./scenes.ts";
 
 /** The subset of `window` that this module uses, so that tests can fake it. */

@@ -7,14 +7,14 @@
  */
 
 import { onMount, Show } from "solid-js";
-import { useTexts } from "../../base/display-context.ts";
-import { iframePathOf, subscribeToNara } from "../../base/embedding.ts";
-import { LinkButton } from "../../base/navigation.tsx";
-import { currentAddress } from "../../base/page-address.ts";
-import { type SignInSource, usePage } from "../../base/page-context.ts";
 import { GuardedButton } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
+import { useTexts } from "../../context/display-context.ts";
+import { type SignInSource, usePage } from "../../context/page-context.ts";
+import { iframePathOf, subscribeToNara } from "../../navigation/embedding.ts";
+import { LinkButton } from "../../navigation/navigation.tsx";
+import { currentAddress } from "../../navigation/page-address.ts";
 import type { UnwrappedNara } from "../devices/link-code.ts";
 import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
 import { saveBackup } from "./backups.ts";

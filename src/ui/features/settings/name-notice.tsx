@@ -1,11 +1,11 @@
 /** A notice that says why the server refuses the nara's name, or that the nara has a new one. */
 
 import { createSignal, Match, Switch } from "solid-js";
-import { useTexts } from "../../base/display-context.ts";
-import { LinkButton } from "../../base/navigation.tsx";
-import { usePage } from "../../base/page-context.ts";
 import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
 import { RefusalNotice } from "../../components/refusal-notice.tsx";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { LinkButton } from "../../navigation/navigation.tsx";
 
 export const NameNotice = () => {
   const { client } = usePage();

@@ -8,10 +8,7 @@ import {
   minPageMemoryEvents,
   transportChoices,
 } from "../../../worker/protocol.ts";
-import { offlineText } from "../../base/connection-status.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { downloadFile } from "../../base/downloads.ts";
-import { usePage } from "../../base/page-context.ts";
+import { downloadFile } from "../../browser/downloads.ts";
 import {
   Bar,
   createSettingChanges,
@@ -22,6 +19,9 @@ import {
 } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { CopyButton } from "../../components/share.tsx";
+import { offlineText } from "../../connection/connection-status.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
 import { countImportRejections, recoveryText, webApiUrl } from "./network-status.ts";
 import "./network-settings.css";
 

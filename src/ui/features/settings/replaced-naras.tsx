@@ -2,16 +2,16 @@
 
 import { createSignal, For, Show } from "solid-js";
 import type { ReplacedNara } from "../../../worker/protocol.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { usePage } from "../../base/page-context.ts";
+import { Confirmation, Fold } from "../../components/controls.tsx";
+import { Creature } from "../../components/creature.tsx";
+import { createFeedback, Feedback } from "../../components/feedback.tsx";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
 import {
   fetchReplacedNaras,
   type ReplacedNaraList,
   replacedName,
-} from "../../base/replaced-nara-list.ts";
-import { Confirmation, Fold } from "../../components/controls.tsx";
-import { Creature } from "../../components/creature.tsx";
-import { createFeedback, Feedback } from "../../components/feedback.tsx";
+} from "../../naras/replaced-nara-list.ts";
 import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
 import { saveBackup } from "./backups.ts";
 

@@ -6,14 +6,6 @@ import type { Language } from "../../../locales/languages.ts";
 import { cleanText, excessCharacters } from "../../../nara/codec/written-text.ts";
 import { addressOf } from "../../../shared/addresses.ts";
 import { nicknameLimit } from "../../../worker/protocol.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { blockedName } from "../../base/friend-names.ts";
-import { canSync, syncStateOf } from "../../base/nara-client.ts";
-import { useViews } from "../../base/navigation.tsx";
-import { useNotifications } from "../../base/notifications.ts";
-import { fetchOperatorInfo, findMainOrigin } from "../../base/operator-info.ts";
-import { usePage } from "../../base/page-context.ts";
-import { fetchReplacedNaras } from "../../base/replaced-nara-list.ts";
 import {
   Confirmation,
   createSettingChanges,
@@ -26,6 +18,14 @@ import { Face } from "../../components/creature.tsx";
 import { type CommandFeedback, createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { hiddenWords } from "../../components/nara-name.tsx";
+import { canSync, syncStateOf } from "../../connection/nara-client.ts";
+import { fetchOperatorInfo, findMainOrigin } from "../../connection/operator-info.ts";
+import { blockedName } from "../../contacts/friend-names.ts";
+import { useNotifications } from "../../contacts/notifications.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { fetchReplacedNaras } from "../../naras/replaced-nara-list.ts";
+import { useViews } from "../../navigation/navigation.tsx";
 import { AddDevice, RecoveryOptions } from "../devices/recovery-options.tsx";
 import { saveBackup } from "./backups.ts";
 import { NetworkSettings } from "./network-settings.tsx";
@@ -36,7 +36,7 @@ import { DeleteNara, SignOut } from "./sign-out.tsx";
 import { StartOver } from "./start-over.tsx";
 import { StorageNotice } from "./storage-notice.tsx";
 import "../moderation/moderation.css";
-import { storeLanguage } from "../../base/page-language.ts";
+import { storeLanguage } from "../../browser/page-language.ts";
 
 /**
  * Renders the dialog. If the URL has the query parameter `backup`, the backup button gets the

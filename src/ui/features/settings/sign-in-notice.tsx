@@ -3,9 +3,9 @@
 import { Show } from "solid-js";
 import type { SyncState } from "../../../app/services/user-data/device-sync.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { LinkButton } from "../../base/navigation.tsx";
-import { type CompletedSignIn, usePage } from "../../base/page-context.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { type CompletedSignIn, usePage } from "../../context/page-context.ts";
+import { LinkButton } from "../../navigation/navigation.tsx";
 
 const dataBySyncState: Record<SyncState, keyof Catalogue["devices"]["signedIn"]["data"]> = {
   synced: "here",

@@ -6,12 +6,8 @@
 
 import { createResource, createSignal, type JSX, onCleanup, onMount, Show } from "solid-js";
 import type { Result } from "../../../nara/base/result.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { isIosApp } from "../../base/installer.ts";
-import { useViews } from "../../base/navigation.tsx";
-import { hasSecretInAddress, isKeepAddress } from "../../base/page-address.ts";
-import { usePage } from "../../base/page-context.ts";
 import { listen } from "../../base/scoped.ts";
+import { isIosApp } from "../../browser/installer.ts";
 import { Fold, TextField } from "../../components/controls.tsx";
 import {
   type CommandFeedback,
@@ -20,6 +16,10 @@ import {
   Feedback,
 } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { useViews } from "../../navigation/navigation.tsx";
+import { hasSecretInAddress, isKeepAddress } from "../../navigation/page-address.ts";
 import { CodeForm, EnterOrShowCode, ShownCode } from "../devices/codes.tsx";
 import {
   newLinkCode,

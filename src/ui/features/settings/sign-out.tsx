@@ -4,12 +4,12 @@
  */
 import { createResource, createSignal, Show } from "solid-js";
 import type { Result } from "../../../nara/base/result.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { canSync, countPasskeysHere } from "../../base/nara-client.ts";
-import { fetchOperatorInfo } from "../../base/operator-info.ts";
-import { usePage } from "../../base/page-context.ts";
 import { Toggle } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
+import { canSync, countPasskeysHere } from "../../connection/nara-client.ts";
+import { fetchOperatorInfo } from "../../connection/operator-info.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
 import { ShownCode } from "../devices/codes.tsx";
 import { createRecoveryLink } from "../devices/recovery-options.tsx";
 import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";

@@ -2,12 +2,12 @@
 
 import { createSignal, onMount, Show } from "solid-js";
 import type { CommandResults } from "../../../worker/protocol.ts";
-import { useTexts } from "../../base/display-context.ts";
-import { useViews } from "../../base/navigation.tsx";
-import { usePage } from "../../base/page-context.ts";
 import { TextField } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { useViews } from "../../navigation/navigation.tsx";
 import { FriendsStayWarning, NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
 import { nameError } from "./settings-input.ts";
 

@@ -4,10 +4,10 @@
  */
 
 import { createSignal, Show } from "solid-js";
-import { useTexts } from "../../base/display-context.ts";
-import { LinkButton } from "../../base/navigation.tsx";
-import { usePage } from "../../base/page-context.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
+import { useTexts } from "../../context/display-context.ts";
+import { usePage } from "../../context/page-context.ts";
+import { LinkButton } from "../../navigation/navigation.tsx";
 import { saveBackup } from "./backups.ts";
 
 export const StorageNotice = () => {

@@ -2,7 +2,7 @@
 import { createEffect, createMemo, createSignal, on, onMount, Show } from "solid-js";
 import { labLimits } from "../../../lab/contract/script.ts";
 import type { NaraTruth } from "../../../lab/contract/snapshot.ts";
-import { useDisplay } from "../../base/display-context.ts";
+import { useDisplay } from "../../context/display-context.ts";
 import { useLab } from "../base/lab-context.ts";
 import { ActionButton, ActionMenu, ChoiceMenu } from "./action-menu.tsx";
 

@@ -2,7 +2,7 @@
 import { For, Show } from "solid-js";
 import { createStore } from "solid-js/store";
 import { type CastName, labLimits } from "../../../lab/contract/script.ts";
-import { useDisplay } from "../../base/display-context.ts";
+import { useDisplay } from "../../context/display-context.ts";
 import { useLab } from "../base/lab-context.ts";
 import { ActionButton, ActionMenu, ChoiceMenu } from "./action-menu.tsx";
 

@@ -1,7 +1,7 @@
 /** The map of the whole network, with the followed event, the subject's stash and the traffic. */
 import { createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
 import type { EventFate, NaraTruth, SentMessage } from "../../../lab/contract/snapshot.ts";
-import { useDisplay } from "../../base/display-context.ts";
+import { useDisplay } from "../../context/display-context.ts";
 import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
 import { lookOf } from "../../features/network/map/signals.ts";
 import type { Badge, SkyLink, SkyNode, SkySignal } from "../../features/network/map/sky/model.ts";

@@ -1,10 +1,10 @@
 /** Compares what every running nara believes about one nara with the truth. */
 import { createComputed, createSignal, Index } from "solid-js";
 import type { BeliefQuestion, HeldBelief } from "../../../lab/contract/snapshot.ts";
-import { useDisplay } from "../../base/display-context.ts";
 import { Select } from "../../components/controls.tsx";
 import { Face } from "../../components/creature.tsx";
 import { hiddenWords, NaraName } from "../../components/nara-name.tsx";
+import { useDisplay } from "../../context/display-context.ts";
 import { Panel } from "../../features/network/base/panel.tsx";
 import { formatCell } from "../../features/network/opinions/grid-model.ts";
 import { useLab } from "../base/lab-context.ts";

@@ -2,8 +2,8 @@
 import { createComputed, createSignal, mergeProps, onCleanup, onMount, Show } from "solid-js";
 import { createStore } from "solid-js/store";
 import type { InspectedNara } from "../../../lab/contract/player-api.ts";
-import { DisplayContextProvider, useDisplay } from "../../base/display-context.ts";
 import { listen, runEvery } from "../../base/scoped.ts";
+import { DisplayContextProvider, useDisplay } from "../../context/display-context.ts";
 import type { NetworkSelection, NetworkSource } from "../../features/network/base/source.ts";
 import { Dashboard } from "../../features/network/dashboard.tsx";
 import { eventIdOf } from "../../features/network/log/log-items.ts";

@@ -4,9 +4,9 @@ import type { LabAction } from "../../../lab/contract/script.ts";
 import type { EventFate, EventSpread, JournalEntry } from "../../../lab/contract/snapshot.ts";
 import { unknownAppearance } from "../../../shared/creature/drawing.ts";
 import type { EventCategory } from "../../../worker/protocol.ts";
-import { useDisplay } from "../../base/display-context.ts";
 import { Face } from "../../components/creature.tsx";
 import { NamesIn } from "../../components/nara-name.tsx";
+import { useDisplay } from "../../context/display-context.ts";
 import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
 import { categoryOf, toStoredItem } from "../../features/network/log/log-items.ts";
 import { LogLine } from "../../features/network/log/log-list.tsx";
@@ -54,8 +54,10 @@ export function useWording() {
     const { key, atMs, type } = entry;
     if (type === "action") {
       const { action } = entry;
+      const sentences: { [Action in LabAction as Action["type"]]: (action: Action) => string } =
+        journal.actions;
       // TypeScript cannot correlate the action with the function that its type selects.
-      const toSentence = journal.actions[action.type] as (action: LabAction) => string;
+      const toSentence = sentences[action.type] as (action: LabAction) => string;
       const nara = "nara" in action ? action.nara : undefined;
       return { key, atMs, nara, sentence: toSentence(action) };
     }

@@ -2,8 +2,8 @@
 import { scaleLinear } from "d3-scale";
 import { createMemo, createSignal, Index, Show } from "solid-js";
 import type { EventSpread } from "../../../lab/contract/snapshot.ts";
-import { useDisplay } from "../../base/display-context.ts";
 import { NamesIn } from "../../components/nara-name.tsx";
+import { useDisplay } from "../../context/display-context.ts";
 import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
 import { Panel } from "../../features/network/base/panel.tsx";
 import { useLab } from "../base/lab-context.ts";

@@ -5,7 +5,7 @@
 import type { TraceBatch } from "../../../../app/view/trace-view.ts";
 import type { NaraView } from "../../../../app/view/view-parts.ts";
 import type { Cancel } from "../../../../nara/base/ports.ts";
-import type { NaraClient } from "../../../base/nara-client.ts";
+import type { NaraClient } from "../../../connection/nara-client.ts";
 
 /** The nara that is being watched. */
 export interface NetworkSource extends Pick<NaraClient, "request"> {

@@ -9,10 +9,10 @@ import type {
   CheckpointView,
   VoterView,
 } from "../../../../app/view/view.ts";
-import { useDisplay } from "../../../base/display-context.ts";
-import { shortened } from "../../../base/names.ts";
 import { Fold } from "../../../components/controls.tsx";
 import { Time } from "../../../components/time.tsx";
+import { useDisplay } from "../../../context/display-context.ts";
+import { shortened } from "../../../naras/names.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { beliefText, ownVoteText, previousText, valueText } from "./belief-texts.ts";
 import { EvidenceRow, type OpensEvents } from "./evidence-row.tsx";

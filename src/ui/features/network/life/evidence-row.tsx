@@ -1,9 +1,9 @@
 /** An event that supports a belief or a milestone. */
 import { type ParentProps, Show } from "solid-js";
 import type { TimelineEntry } from "../../../../app/view/view.ts";
-import { useDisplay } from "../../../base/display-context.ts";
 import { NamesIn } from "../../../components/nara-name.tsx";
 import { Time } from "../../../components/time.tsx";
+import { useDisplay } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 
 export interface OpensEvents {

@@ -1,10 +1,10 @@
 /** The panel about the selected nara: its life as a timeline, and all else that is known about it. */
 import { createMemo, createSignal, Show } from "solid-js";
-import { shownOnline } from "../../../base/connection-status.ts";
-import { useDisplay } from "../../../base/display-context.ts";
-import { createQueryWith } from "../../../base/query.ts";
 import { Fold, Select } from "../../../components/controls.tsx";
 import { Face } from "../../../components/creature.tsx";
+import { shownOnline } from "../../../connection/connection-status.ts";
+import { useDisplay } from "../../../context/display-context.ts";
+import { createQueryWith } from "../../../context/query.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { Panel, QueryError } from "../base/panel.tsx";
 import type { PanelProps } from "../base/source.ts";

@@ -2,9 +2,9 @@
 import { scaleLinear } from "d3-scale";
 import { createComputed, createMemo, createSignal, For, Index, Show } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
-import { useDisplay, useTexts } from "../../../base/display-context.ts";
 import { Fold, Segments } from "../../../components/controls.tsx";
 import { Time } from "../../../components/time.tsx";
+import { useDisplay, useTexts } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { EvidenceRow, type OpensEvents } from "./evidence-row.tsx";
 import {

@@ -3,10 +3,10 @@ import { For, type ParentProps, Show } from "solid-js";
 import type { MeView, NeighbourView } from "../../../../app/view/view.ts";
 import { founderOf } from "../../../../nara/identity/appearance.ts";
 import type { LifeSummary } from "../../../../nara/life/evidence.ts";
-import type { ShownOnline } from "../../../base/connection-status.ts";
-import { useTexts } from "../../../base/display-context.ts";
 import { Bar, Fold } from "../../../components/controls.tsx";
 import { NamesIn } from "../../../components/nara-name.tsx";
+import type { ShownOnline } from "../../../connection/connection-status.ts";
+import { useTexts } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { legendOf, shownFlair } from "./badges.ts";
 

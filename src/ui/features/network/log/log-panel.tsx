@@ -2,11 +2,11 @@
 import { batch, createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
 import type { LogFilter } from "../../../../app/services/recall/event-filter.ts";
 import { categoryOfKind, type EventCategory } from "../../../../worker/protocol.ts";
-import { isCutOff } from "../../../base/connection-status.ts";
-import { useDisplay } from "../../../base/display-context.ts";
-import { createQueryWith } from "../../../base/query.ts";
 import { listen, runEvery } from "../../../base/scoped.ts";
 import { PlainNamesIn } from "../../../components/nara-name.tsx";
+import { isCutOff } from "../../../connection/connection-status.ts";
+import { useDisplay } from "../../../context/display-context.ts";
+import { createQueryWith } from "../../../context/query.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { Panel, Principle, QueryError } from "../base/panel.tsx";
 import type { PanelProps } from "../base/source.ts";

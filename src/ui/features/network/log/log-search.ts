@@ -5,7 +5,7 @@ import {
   type SearchTerm,
 } from "../../../../app/services/recall/event-filter.ts";
 import { hasWords } from "../../../../nara/codec/written-text.ts";
-import { keyedJokes } from "../../../base/spoken-lines.ts";
+import { keyedJokes } from "../../../naras/spoken-lines.ts";
 import type { LogItem } from "./log-items.ts";
 import { describeItem, describeOutcome, type LogWording } from "./log-wording.ts";
 

@@ -5,7 +5,7 @@ import type { Catalogue } from "../../../../locales/catalogue.ts";
 import { withSign } from "../../../../locales/formats.ts";
 import type { TracedOrigin } from "../../../../nara/runtime/trace.ts";
 import { storesSocial } from "../../../../worker/protocol.ts";
-import type { NaraNames } from "../../../base/names.ts";
+import type { NaraNames } from "../../../naras/names.ts";
 import type { NetworkTexts } from "../base/network-texts.ts";
 import type { DroppedItem, LoggedEvent, LogItem } from "./log-items.ts";
 

@@ -17,7 +17,7 @@ import {
 } from "../../../../nara/events/sync-event.ts";
 import { createLedger } from "../../../../nara/ledger/ledger.ts";
 import { addEvent } from "../../../../nara/testing/add-event.ts";
-import { withJoke } from "../../../base/spoken-lines.ts";
+import { withJoke } from "../../../naras/spoken-lines.ts";
 import { createLogFeed, emptyLog, maxLiveEvents } from "./log-feed.ts";
 import { collapseRuns } from "./log-items.ts";
 import { matchesItem, parseSearch } from "./log-search.ts";

@@ -1,7 +1,7 @@
 /** The map's actions: their state, and the bar with their buttons and status. */
 import { createEffect, createMemo, createSignal, For, Index, on, Show } from "solid-js";
-import { useDisplay, useTexts } from "../../../base/display-context.ts";
-import { createQueryWith } from "../../../base/query.ts";
+import { useDisplay, useTexts } from "../../../context/display-context.ts";
+import { createQueryWith } from "../../../context/query.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import type { NetworkSource } from "../base/source.ts";
 import {

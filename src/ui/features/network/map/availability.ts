@@ -7,7 +7,7 @@ import {
   minCheckpointIntervalS,
   minNeighboursForVote,
 } from "../../../../worker/protocol.ts";
-import { isCutOff } from "../../../base/connection-status.ts";
+import { isCutOff } from "../../../connection/connection-status.ts";
 import type { NetworkTexts } from "../base/network-texts.ts";
 import type { NetworkSource } from "../base/source.ts";
 

@@ -1,6 +1,6 @@
 /** The row above the map: the page's title, the state of the connections, and the Map/Table switch. */
 import { For } from "solid-js";
-import { useDisplay } from "../../../base/display-context.ts";
+import { useDisplay } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import type { NetworkSource } from "../base/source.ts";
 

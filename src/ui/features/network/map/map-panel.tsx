@@ -1,9 +1,9 @@
 /** The live map: the neighbours of the watched nara, and the messages that it sends and receives. */
 import { createMemo, createSignal, onCleanup, Show } from "solid-js";
 import type { NeighbourView } from "../../../../app/view/view.ts";
-import { shownOnline } from "../../../base/connection-status.ts";
-import { useDisplay } from "../../../base/display-context.ts";
-import { createQueryWith } from "../../../base/query.ts";
+import { shownOnline } from "../../../connection/connection-status.ts";
+import { useDisplay } from "../../../context/display-context.ts";
+import { createQueryWith } from "../../../context/query.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { Principle, QueryError } from "../base/panel.tsx";
 import type { NetworkSource, PanelProps } from "../base/source.ts";

@@ -2,8 +2,8 @@
 import { For, type JSX, Show } from "solid-js";
 import type { NeighbourView } from "../../../../app/view/view.ts";
 import { buzzLevel } from "../../../../locales/formats.ts";
-import { useDisplay, useTexts } from "../../../base/display-context.ts";
 import { Face } from "../../../components/creature.tsx";
+import { useDisplay, useTexts } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import type { Badge } from "./sky/model.ts";
 

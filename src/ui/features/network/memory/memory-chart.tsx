@@ -1,6 +1,6 @@
 /** Draws what a nara remembers and has forgotten, as a chart or as a table. */
 import { Index, Show } from "solid-js";
-import { useTexts } from "../../../base/display-context.ts";
+import { useTexts } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { CategoryDot } from "../base/panel.tsx";
 import type { ChartLayout, TableRow } from "./memory-model.ts";

@@ -2,9 +2,9 @@
 import { createMemo, createSignal, For, type JSX, Show } from "solid-js";
 import type { MemoryStats } from "../../../../app/services/memory/memory.ts";
 import type { MeshView } from "../../../../app/view/view.ts";
-import { useDisplay } from "../../../base/display-context.ts";
-import { createQueryWith } from "../../../base/query.ts";
 import { Face } from "../../../components/creature.tsx";
+import { useDisplay } from "../../../context/display-context.ts";
+import { createQueryWith } from "../../../context/query.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { Panel, Principle, QueryError } from "../base/panel.tsx";
 import type { PanelProps } from "../base/source.ts";

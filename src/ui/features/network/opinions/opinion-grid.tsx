@@ -1,7 +1,7 @@
 /** Draws opinions as a heat map: a table with one tab stop, in which the arrow keys move. */
 import { createMemo, createSignal, For, Index } from "solid-js";
-import { useDisplay } from "../../../base/display-context.ts";
 import { Face } from "../../../components/creature.tsx";
+import { useDisplay } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import {
   clampToGrid,

@@ -1,8 +1,8 @@
 /** Draws one opinion as a sum of events, each weighed by the giver's personality and by its age. */
 import { createMemo, For, Show } from "solid-js";
 import type { OpinionExplanation } from "../../../../app/view/view.ts";
-import { useDisplay, useTexts } from "../../../base/display-context.ts";
 import { NamesIn, PlainNamesIn } from "../../../components/nara-name.tsx";
+import { useDisplay, useTexts } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { breakDown, formatDecimal, personalityFactor, type WeighedEvent } from "./breakdown.ts";
 

@@ -1,8 +1,8 @@
 /** The panel "Who thinks what of whom": the grid of clout, or the explanation of one of its cells. */
 import { createEffect, createMemo, createSignal, on, onMount, Show } from "solid-js";
-import { useDisplay } from "../../../base/display-context.ts";
-import { createQueryWith } from "../../../base/query.ts";
 import { PlainNamesIn } from "../../../components/nara-name.tsx";
+import { useDisplay } from "../../../context/display-context.ts";
+import { createQueryWith } from "../../../context/query.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { Panel, Principle, QueryError } from "../base/panel.tsx";
 import type { PanelProps } from "../base/source.ts";

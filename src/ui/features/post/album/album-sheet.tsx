@@ -15,14 +15,14 @@ import {
   Show,
 } from "solid-js";
 import { isPlace, places } from "../../../../app/services/dreams/places.ts";
-import { useTexts, withCharacter } from "../../../base/display-context.ts";
-import { shareImage } from "../../../base/downloads.ts";
-import { Link } from "../../../base/navigation.tsx";
-import { usePage } from "../../../base/page-context.ts";
-import { createQuery } from "../../../base/query.ts";
+import { shareImage } from "../../../browser/downloads.ts";
 import { Rows } from "../../../components/boundary.tsx";
 import { Dialog } from "../../../components/layout.tsx";
 import { PlainNamesIn } from "../../../components/nara-name.tsx";
+import { useTexts, withCharacter } from "../../../context/display-context.ts";
+import { usePage } from "../../../context/page-context.ts";
+import { createQuery } from "../../../context/query.ts";
+import { Link } from "../../../navigation/navigation.tsx";
 import { attainablePlaces } from "../../dreams/attainable-places.ts";
 import type { DreamViews } from "../../dreams/dream-views.tsx";
 import { WithDreamViews } from "../../dreams/load-dreams.tsx";

@@ -7,8 +7,8 @@ import type { Catalogue } from "../../../../locales/catalogue.ts";
 import { charactersOf, rightToLeft } from "../../../../nara/codec/written-text.ts";
 import { creatureSvg } from "../../../../shared/creature/drawing.ts";
 import { type TokenName, type Tokens, tokensFromAura } from "../../../../shared/tokens.ts";
-import { gameResult } from "../../../base/action-results.ts";
-import { wrapLines } from "../../../base/downloads.ts";
+import { gameResult } from "../../../activity/action-results.ts";
+import { wrapLines } from "../../../browser/downloads.ts";
 import { type AlbumItem, playedGameOf, postcardOf, stampExchangeOf } from "../album-items.ts";
 import { journeySummary, postmarkName } from "../journey.ts";
 

@@ -9,15 +9,20 @@ import { createMemo, createSignal, Show } from "solid-js";
 import { letterLimit } from "../../../../app/services/friends/letter-limit.ts";
 import type { FriendView } from "../../../../app/view/view.ts";
 import { charactersOf, cleanText, excessCharacters } from "../../../../nara/codec/written-text.ts";
-import { isCutOff, isFriendAwake } from "../../../base/connection-status.ts";
-import { useTexts } from "../../../base/display-context.ts";
-import { relationTo, subjectOf, useFriendName, useSubject } from "../../../base/friend-names.ts";
-import { createIsPane, Link } from "../../../base/navigation.tsx";
-import { usePage } from "../../../base/page-context.ts";
-import { daysBetween } from "../../../base/time.ts";
 import { Creature } from "../../../components/creature.tsx";
 import { createFeedback } from "../../../components/feedback.tsx";
 import { Dialog } from "../../../components/layout.tsx";
+import { isCutOff, isFriendAwake } from "../../../connection/connection-status.ts";
+import {
+  relationTo,
+  subjectOf,
+  useFriendName,
+  useSubject,
+} from "../../../contacts/friend-names.ts";
+import { useTexts } from "../../../context/display-context.ts";
+import { usePage } from "../../../context/page-context.ts";
+import { daysBetween } from "../../../context/time.ts";
+import { createIsPane, Link } from "../../../navigation/navigation.tsx";
 import { UnreachableNotice } from "../../moderation/moderation.tsx";
 import { History } from "./history.tsx";
 import "./conversation.css";

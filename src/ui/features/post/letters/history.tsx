@@ -11,16 +11,16 @@ import type {
   FriendView,
   GameEntry,
 } from "../../../../app/view/view.ts";
-import { describeHands } from "../../../base/action-results.ts";
-import { isFriendAwake } from "../../../base/connection-status.ts";
-import { useTexts } from "../../../base/display-context.ts";
-import { subjectOf, useFriendName } from "../../../base/friend-names.ts";
-import { Link } from "../../../base/navigation.tsx";
-import { usePage } from "../../../base/page-context.ts";
-import { createQuery } from "../../../base/query.ts";
-import { daysBetween } from "../../../base/time.ts";
+import { describeHands } from "../../../activity/action-results.ts";
 import { Rows } from "../../../components/boundary.tsx";
 import { Creature } from "../../../components/creature.tsx";
+import { isFriendAwake } from "../../../connection/connection-status.ts";
+import { subjectOf, useFriendName } from "../../../contacts/friend-names.ts";
+import { useTexts } from "../../../context/display-context.ts";
+import { usePage } from "../../../context/page-context.ts";
+import { createQuery } from "../../../context/query.ts";
+import { daysBetween } from "../../../context/time.ts";
+import { Link } from "../../../navigation/navigation.tsx";
 import { WithDreamViews } from "../../dreams/load-dreams.tsx";
 import { FlagLink } from "../../moderation/moderation.tsx";
 import { describeDelivery, findLinks, isDeliveryError } from "./letter-display.ts";

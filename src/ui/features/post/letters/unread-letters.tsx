@@ -1,11 +1,11 @@
 /** Indicators for unread letters: a count, a badge on the app icon, and a card on the Home page. */
 import { createEffect, onCleanup, Show } from "solid-js";
 import type { FriendsView, FriendView } from "../../../../app/view/view.ts";
-import { useTexts } from "../../../base/display-context.ts";
-import { hasNamesake, subjectOf, useFriendName } from "../../../base/friend-names.ts";
-import { Link } from "../../../base/navigation.tsx";
-import { usePage } from "../../../base/page-context.ts";
 import { NamesIn } from "../../../components/nara-name.tsx";
+import { hasNamesake, subjectOf, useFriendName } from "../../../contacts/friend-names.ts";
+import { useTexts } from "../../../context/display-context.ts";
+import { usePage } from "../../../context/page-context.ts";
+import { Link } from "../../../navigation/navigation.tsx";
 
 export const UnreadCount = (props: { readonly count: number }) => {
   const texts = useTexts("letters");

@@ -4,8 +4,8 @@
  */
 import { createMemo, createSignal, For, Index, type JSX, onCleanup, Show } from "solid-js";
 import { unknownAppearance } from "../../../../../shared/creature/drawing.ts";
-import { useDisplay } from "../../../../base/display-context.ts";
 import { Creature } from "../../../../components/creature.tsx";
+import { useDisplay } from "../../../../context/display-context.ts";
 import { curveBetween } from "./geometry.ts";
 import { creatureCentre, type LayoutInput, type SkyLayout, type Slot } from "./layout.ts";
 import type { SkyLink, SkyNode } from "./model.ts";

@@ -4,8 +4,8 @@
  */
 import { createEffect, createSignal, For, onCleanup } from "solid-js";
 import type { Cancel } from "../../../../../nara/base/ports.ts";
-import { useDisplay } from "../../../../base/display-context.ts";
 import { runAfter } from "../../../../base/scoped.ts";
+import { useDisplay } from "../../../../context/display-context.ts";
 import { curveBetween, type Size } from "./geometry.ts";
 import { creatureCentre, type Slot } from "./layout.ts";
 import type { SkySignal, SkyTone } from "./model.ts";

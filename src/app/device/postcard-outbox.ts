@@ -1,0 +1,194 @@
+/**
+ * The persistent outbox for the user's postcards. A postcard travels from nara to nara and finally
+ * returns home to its sender. The outbox stores it until then, across page loads.
+ *
+ * | state | meaning | next |
+ * |---|---|---|
+ * | waiting | no nara has accepted it yet | `travelling`, once a nara that can carry it is reachable |
+ * | travelling | it is being sent, or has been sent | deleted when it returns; `waiting` after a rejection, for a limited number of retries; otherwise `failed` |
+ * | failed | it was rejected too often, or is lost | the user resends or deletes it; also deleted if it returns late |
+ *
+ * Delivery is at most once: a postcard that may have been delivered is never resent automatically.
+ */
+
+import * as v from "valibot";
+import { err, ok, type Result } from "../../nara/base/result.ts";
+import { backoffMs, sleep } from "../../nara/base/retry.ts";
+import { cleanText, validatePostcardMessage } from "../../nara/codec/written-text.ts";
+import { builtInService } from "../../nara/runtime/service.ts";
+import { command, shortText } from "../../nara/runtime/service-api.ts";
+import { postcardsService } from "../../nara/services/postcards/postcards.ts";
+import { appPorts, type KeyValueStore } from "../base/app-ports.ts";
+
+const outboxKey = "unsent postcards";
+const storedOutbox = v.object({
+  /** The id of the nara that queued the postcards. */
+  naraId: v.string(),
+  /** The texts of the postcards that are waiting to be sent. */
+  messages: v.array(v.string()),
+  /**
+   * The texts of the postcards that were sent or have failed. After a restart, all of them count as
+   * failed, because their return can no longer be tracked.
+   */
+  left: v.array(v.string()),
+});
+
+export interface QueuedPostcard {
+  /** The postcard's text, which is also its unique key in the outbox. */
+  readonly message: string;
+  readonly state: "waiting" | "travelling" | "failed";
+  /** The reason why no nara accepted the postcard, for display to the user. */
+  readonly error?: string;
+  /** The postcard's id, which is assigned when it is sent. */
+  readonly cardId?: string;
+}
+
+const maxQueued = 10;
+const offlineDelayMs = 3000;
+/**
+ * How long to wait after the plaza opens before sending. A postcard can return only after the
+ * sender has announced itself with hey_there, which takes up to five seconds.
+ */
+const introductionMs = 6000;
+/**
+ * The retries span about a minute, which is how long other naras may need to discover a nara that
+ * has just started or woken up.
+ */
+const backoff = { firstMs: 2000, maxMs: 30_000, maxRetries: 5 };
+
+export const outboxService = (values: KeyValueStore, canReachPeers: () => Promise<boolean>) =>
+  builtInService({
+    name: "outbox",
+    needs: { postcards: postcardsService, ports: appPorts },
+    setup(nara, { postcards, ports }) {
+      const { clock, settings } = nara;
+      const { texts } = ports;
+      let queue: readonly QueuedPostcard[] = [];
+      let isSending = false;
+      let isStopped = false;
+      let plazaOpenedAtMs = 0;
+
+      const firstWaiting = () => queue.find(({ state }) => state === "waiting");
+      const without = (message: string) => queue.filter((card) => card.message !== message);
+      const isIntroduced = (): boolean =>
+        !nara.plaza.isOpen() || clock.monotonicMs() - plazaOpenedAtMs >= introductionMs;
+
+      const store = (next: readonly QueuedPostcard[]): void => {
+        if (isStopped) return;
+        queue = next;
+        const messages = next.filter(({ state }) => state === "waiting").map(messageOf);
+        const left = next.filter(({ state }) => state !== "waiting").map(messageOf);
+        // Ignore storage errors: the postcards remain in memory.
+        values.set(outboxKey, { naraId: nara.me.id, messages, left }).catch(() => {});
+        nara.viewChanged();
+      };
+      const update = (next: QueuedPostcard): void =>
+        store(queue.map((card) => (card.message === next.message ? next : card)));
+
+      const load = async (): Promise<void> => {
+        const stored = await values.get(outboxKey);
+        if (!v.is(storedOutbox, stored)) return;
+        const { naraId, left, messages } = stored;
+        if (left.length + messages.length === 0) return;
+        // Postcards that were queued under another identity still belong to the user, but must not
+        // be sent automatically.
+        const state = naraId === nara.me.id ? "waiting" : "failed";
+        store([
+          ...left.map((message) => ({ message, state: "failed" }) as const),
+          ...messages.map((message) => ({ message, state }) as const),
+        ]);
+      };
+      /** If the stored postcards cannot be read, commands fail, so that they overwrite nothing. */
+      const loaded = load().then(ok, () => err(texts().userData.readFailed));
+
+      const followJourneys = (): void => {
+        for (const { message, state, cardId } of queue) {
+          if (cardId === undefined) continue;
+          const progress = postcards.progressOf(cardId);
+          if (progress === "home") store(without(message));
+          else if (state === "travelling" && progress === "lost")
+            update({ message, cardId, state: "failed" });
+        }
+      };
+
+      /** Sends the waiting postcards sequentially until none is left. */
+      const sendWaiting = async (): Promise<void> => {
+        if (isSending) return;
+        isSending = true;
+        let retries = 0;
+        while (firstWaiting() !== undefined) {
+          const canSend = isIntroduced() && postcards.hasCarrier() && (await canReachPeers());
+          if (isStopped) return;
+          const message = firstWaiting()?.message;
+          if (!canSend || message === undefined) {
+            retries = 0;
+            await sleep(nara, offlineDelayMs);
+            continue;
+          }
+          update({ message, state: "travelling" });
+          const sent = settings.preferences.readOnly
+            ? err(texts().commandErrors.readOnly)
+            : await postcards.send(message, texts());
+          if (isStopped) return;
+          if (sent.ok) update({ message, state: "travelling", cardId: sent.value.id });
+          else if (retries === backoff.maxRetries)
+            update({ message, state: "failed", error: sent.error });
+          else {
+            update({ message, state: "waiting" });
+            await sleep(nara, backoffMs(backoff, retries++));
+            continue;
+          }
+          retries = 0;
+          followJourneys();
+        }
+        isSending = false;
+      };
+
+      const enqueue = async (text: string): Promise<Result<void>> => {
+        if (settings.preferences.readOnly) return err(texts().commandErrors.readOnly);
+        const message = cleanText(text).trim();
+        const error = validatePostcardMessage(message, texts());
+        if (error !== undefined) return err(error);
+        const read = await loaded;
+        if (!read.ok) return read;
+        if (isStopped) return err(texts().commandErrors.notSent);
+        const others = without(message);
+        if (others.length >= maxQueued) return err(texts().host.outboxFull(maxQueued));
+        if (!queue.some((card) => card.message === message && card.state !== "failed")) {
+          store([...others, { message, state: "waiting" }]);
+          void sendWaiting();
+        }
+        return ok(undefined);
+      };
+      const discard = async (message: string): Promise<Result<void>> => {
+        const read = await loaded;
+        return read.ok ? ok(store(without(message))) : read;
+      };
+
+      postcards.onChange(followJourneys);
+      nara.plaza.onOpen(() => {
+        plazaOpenedAtMs = clock.monotonicMs();
+      });
+
+      return {
+        start: () => void loaded.then(sendWaiting),
+        stop() {
+          isStopped = true;
+        },
+        views: {
+          /**
+           * The postcards that have not returned yet, oldest first. The page needs `id` as the key
+           * of list items.
+           */
+          outbox: () => queue.map((card) => ({ ...card, id: card.message })),
+        },
+        commands: {
+          /** Queues a new postcard, or retries a failed one. Works offline. */
+          queuePostcard: command({ takes: [shortText], sends: false, run: enqueue }),
+          discardPostcard: command({ takes: [shortText], sends: false, run: discard }),
+        },
+      };
+    },
+  });
+
+const messageOf = ({ message }: QueuedPostcard): string => message;

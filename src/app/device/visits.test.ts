@@ -1,0 +1,145 @@
+import { expect, test } from "vitest";
+import { createTimers } from "../../nara/runtime/timers.ts";
+import { createVirtualClock, type VirtualClock } from "../../simulation/virtual-clock.ts";
+import { sampleView } from "../../ui/testing/sample-view.ts";
+import { createMemoryValues, type MemoryValues } from "../../worker/testing/memory-values.ts";
+import type { TimelineEntry } from "../view/view.ts";
+import type { NaraViewDelta } from "../view/view-parts.ts";
+import { visitsService } from "./visits.ts";
+
+const minuteMs = 60_000;
+
+/** Starts the service on a fake nara, as if the user had opened the page. */
+function openPage(
+  clock: VirtualClock,
+  values: MemoryValues,
+  { id = "id", state = "open" as "open" | "connecting" } = {},
+) {
+  const caughtUpFromNs: bigint[] = [];
+  const sample = sampleView(7, 1e12);
+  const view = {
+    ...sample,
+    mesh: { ...sample.mesh, error: "no relay" },
+    plaza: state === "open" ? sample.plaza : { state, address: "wss://plaza.example", attempt: 1 },
+  };
+  const catchUp = (sinceNs: bigint) => void caughtUpFromNs.push(sinceNs);
+  const watchers = new Set<(delta: NaraViewDelta) => void>();
+  const watch = (watcher: (delta: NaraViewDelta) => void) => {
+    watchers.add(watcher);
+    return () => watchers.delete(watcher);
+  };
+  const addLine = (isMine: boolean, more: Partial<TimelineEntry> = {}): void => {
+    const line = { ...sample.timeline[0]!, isMine, isEvent: false, ...more };
+    view.timeline = [...view.timeline, line];
+    for (const watcher of watchers) watcher({ timeline: [line] });
+  };
+  const timers = createTimers(clock, console);
+  const service = visitsService(values).setup(
+    { me: { id }, clock, ...timers } as never,
+    { history: { catchUp }, ownClout: { follow() {} } } as never,
+  );
+  service.record({ view: () => view, watch });
+  service.start();
+  const visits = {
+    async last() {
+      const result = await service.commands.readLastVisit.run();
+      return result.ok ? result.value : undefined;
+    },
+    stop() {
+      timers.cancelAll();
+      service.stop();
+    },
+  };
+  return { visits, caughtUpFromNs, addLine };
+}
+
+test("there is no last visit on the first visit", async () => {
+  const { visits } = openPage(createVirtualClock(), createMemoryValues());
+  expect(await visits.last()).toBeNull();
+});
+
+test("the next visit has the neighbours of the last one, and catches up on missed events", async () => {
+  const clock = createVirtualClock();
+  const values = createMemoryValues();
+  const first = openPage(clock, values);
+  await clock.advance(10_000 + 2 * minuteMs);
+  const endedAtMs = Number(clock.nowNs() / 1_000_000n);
+  first.visits.stop();
+  await clock.advance(90 * minuteMs);
+  const { visits, caughtUpFromNs } = openPage(clock, values);
+  const last = await visits.last();
+  expect(last).toMatchObject({ naraId: "id", endedAtMs });
+  expect(last?.neighbours).toHaveLength(sampleView(7, 1e12).neighbours.length);
+  await clock.advance(5 * minuteMs);
+  expect(caughtUpFromNs).toEqual([BigInt(endedAtMs) * 1_000_000n]);
+});
+
+test("a tease just before the browser closes is available on later visits", async () => {
+  const clock = createVirtualClock();
+  const values = createMemoryValues();
+  const first = openPage(clock, values);
+  await clock.advance(40_000);
+  const tease = { id: "the tease", action: "tease", actor: "fox", target: "me" };
+  first.addLine(true, { ...tease, kind: "social", atMs: 2e12 });
+  await clock.advance(5000);
+  first.visits.stop();
+  openPage(clock, values);
+  await clock.advance(minuteMs);
+  expect((await openPage(clock, values).visits.last())?.news.at(-1)).toMatchObject(tease);
+});
+
+test("events in the first seconds do not trigger a save", async () => {
+  const clock = createVirtualClock();
+  const values = createMemoryValues();
+  const { addLine } = openPage(clock, values);
+  await clock.advance(3000);
+  addLine(true);
+  expect(await openPage(clock, values).visits.last()).toBeNull();
+});
+
+test("a short visit is stored too", async () => {
+  const clock = createVirtualClock();
+  const values = createMemoryValues();
+  const { visits } = openPage(clock, values);
+  await clock.advance(15_000);
+  visits.stop();
+  expect(await openPage(clock, values).visits.last()).toMatchObject({ naraId: "id" });
+});
+
+test("a reload does not trigger a catch-up", async () => {
+  const clock = createVirtualClock();
+  const values = createMemoryValues();
+  openPage(clock, values).visits.stop();
+  openPage(clock, values).visits.stop();
+  await clock.advance(2 * minuteMs);
+  const { caughtUpFromNs } = openPage(clock, values);
+  await clock.advance(5000);
+  expect(caughtUpFromNs).toEqual([]);
+});
+
+test("an offline visit does not overwrite the last one", async () => {
+  const clock = createVirtualClock();
+  const values = createMemoryValues();
+  const first = openPage(clock, values);
+  await clock.advance(minuteMs);
+  first.visits.stop();
+  const stored = values.stored.get("last visit");
+  openPage(clock, values, { state: "connecting" });
+  await clock.advance(30 * minuteMs);
+  expect(stored).toBeDefined();
+  expect(values.stored.get("last visit")).toEqual(stored);
+});
+
+test("another nara's visit, an invalid entry and a storage failure all read as no visit", async () => {
+  const clock = createVirtualClock();
+  const values = createMemoryValues();
+  const first = openPage(clock, values);
+  await clock.advance(minuteMs);
+  first.visits.stop();
+  expect(await openPage(clock, values, { id: "other" }).visits.last()).toBeNull();
+  values.stored.set("last visit", { naraId: "id", neighbours: "many" });
+  expect(await openPage(clock, values).visits.last()).toBeNull();
+  values.failWith("no space");
+  expect(await openPage(clock, values).visits.last()).toBeNull();
+  await clock.advance(minuteMs);
+});

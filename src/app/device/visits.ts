@@ -1,0 +1,159 @@
+/**
+ * The service that persists a bounded summary of the user's last visit to the app: the neighbours,
+ * and the latest interactions. The page displays the summary while offline. On start, the nara
+ * requests the events that it has missed since that visit. The service also caches the nara's
+ * clout.
+ */
+
+import * as v from "valibot";
+import { minAbsenceMs } from "../../nara/base/limits.ts";
+import { msOf, nsOfMs } from "../../nara/base/nanoseconds.ts";
+import type { Cancel } from "../../nara/base/ports.ts";
+import { ok } from "../../nara/base/result.ts";
+import type { NaraCore } from "../../nara/nara.ts";
+import { builtInService } from "../../nara/runtime/service.ts";
+import { command } from "../../nara/runtime/service-api.ts";
+import { historyService } from "../../nara/services/history/history.ts";
+import type { KeyValueStore } from "../base/app-ports.ts";
+import { ownCloutService, ownCloutView } from "../services/own-clout/own-clout.ts";
+import { isConnected, isPersonal, type NaraView, type NaraViewDelta } from "../view/view-parts.ts";
+
+const visitKey = "last visit";
+/** The first save happens early, because visits on phones are often short. */
+const firstSaveMs = 10_000;
+const saveIntervalMs = 60_000;
+/**
+ * Delay before requesting the missed events. By then the nara knows which neighbours to ask,
+ * because they respond to its hey_there with howdy within three seconds.
+ */
+const catchUpAfterMs = 4000;
+const maxNeighbours = 60;
+const maxNews = 10;
+
+const text = v.string();
+const neighbour = v.object({
+  name: text,
+  id: text,
+  aura: v.object({ primary: text, secondary: text }),
+  personality: v.object({ agreeableness: v.number(), sociability: v.number(), chill: v.number() }),
+  isOnline: v.boolean(),
+});
+/** One entry of `news`: an interaction between two naras, such as a tease. */
+const line = v.object({
+  id: text,
+  kind: v.literal("social"),
+  atMs: v.number(),
+  icon: text,
+  text,
+  detail: text,
+  about: text,
+  signed: v.boolean(),
+  isEvent: v.boolean(),
+  isMine: v.boolean(),
+  action: text,
+  actor: text,
+  target: text,
+  isOwnIdea: v.exactOptional(v.boolean()),
+});
+const lastVisit = v.object({
+  /** The id of the nara that was running. */
+  naraId: text,
+  endedAtMs: v.number(),
+  /** Sorted with the online neighbours first. */
+  neighbours: v.array(neighbour),
+  /** The latest interactions of the user's nara, oldest first. */
+  news: v.array(line),
+});
+export type LastVisit = v.InferOutput<typeof lastVisit>;
+
+export const visitsService = (values: KeyValueStore) =>
+  builtInService({
+    name: "visits",
+    needs: { history: historyService, ownClout: ownCloutService },
+    setup(nara, { history, ownClout }) {
+      const naraId = nara.me.id;
+      const cloutKey = `clout of ${naraId}`;
+      const nowMs = (): number => msOf(nara.clock.nowNs());
+      const startedAtMs = nowMs();
+      let earlierNews: LastVisit["news"] = [];
+      let cancelSave: Cancel | undefined;
+      let stopWatching: Cancel | undefined;
+
+      // Storage errors are ignored. Their only effect is that every visit looks like the first.
+      const read = async <Value>(key: string, schema: v.GenericSchema<unknown, Value>) => {
+        const parsed = v.safeParse(schema, await values.get(key).catch(() => undefined));
+        return parsed.success ? parsed.output : undefined;
+      };
+      const write = (key: string, value: unknown) => void values.set(key, value).catch(() => {});
+
+      const last = read(visitKey, lastVisit).then((visit) => {
+        if (visit?.naraId !== naraId) return null;
+        earlierNews = visit.news;
+        return visit;
+      });
+
+      const catchUp = async (): Promise<void> => {
+        const visit = await last;
+        if (visit !== null && startedAtMs - visit.endedAtMs >= minAbsenceMs)
+          history.catchUp(nsOfMs(visit.endedAtMs));
+      };
+
+      /**
+       * Starts saving the current visit: first after ten seconds, then every minute and after each
+       * event that involves this nara. Saving on exit is not possible, because a closing browser
+       * leaves no time for it.
+       */
+      const record = (source: Pick<NaraCore<NaraView, NaraViewDelta>, "view" | "watch">): void => {
+        const save = (): void => {
+          const view = source.view();
+          // Do not overwrite the stored visit while offline, because an offline nara knows less
+          // than the stored summary.
+          if (isConnected(view) && view.neighbours.length > 0)
+            write(visitKey, { naraId, endedAtMs: nowMs(), ...summarise(view, earlierNews) });
+          cancelSave = nara.after(saveIntervalMs, save);
+        };
+        nara.after(firstSaveMs, save);
+        stopWatching = source.watch(({ timeline, clout }) => {
+          if (clout?.isCurrent) write(cloutKey, clout);
+          if (cancelSave === undefined || !timeline?.some(({ isMine }) => isMine)) return;
+          // Debounce, so that a burst of events causes one write.
+          cancelSave();
+          cancelSave = nara.after(0, save);
+        });
+      };
+
+      return {
+        record,
+        start() {
+          nara.after(catchUpAfterMs, catchUp);
+          // Restore the cached clout, which the page shows until neighbours have responded.
+          void read(cloutKey, ownCloutView).then(ownClout.follow);
+        },
+        stop: () => void stopWatching?.(),
+        commands: {
+          /** Returns the summary of the last visit, or null if there is none. */
+          readLastVisit: command({ takes: [], sends: false, run: async () => ok(await last) }),
+        },
+      };
+    },
+  });
+
+function summarise({ neighbours, timeline }: NaraView, earlierNews: LastVisit["news"]) {
+  // Skip offline naras without a known appearance, because the user's nara has never met them.
+  const met = neighbours.filter(({ online, aura }) => online === "ONLINE" || aura.primary !== "");
+  const known = met.map(({ name, id, aura, personality, online }) => ({
+    name,
+    id,
+    aura,
+    personality,
+    isOnline: online === "ONLINE",
+  }));
+  const news = timeline.filter(isPersonal).filter((entry) => v.is(line, entry));
+  const newsById = new Map([...earlierNews, ...news].map((entry) => [entry.id, entry]));
+  return {
+    neighbours: known
+      .sort((a, b) => Number(b.isOnline) - Number(a.isOnline))
+      .slice(0, maxNeighbours),
+    news: [...newsById.values()].sort((a, b) => a.atMs - b.atMs).slice(-maxNews),
+  };
+}

@@ -1,0 +1,122 @@
+/**
+ * Looks up friends and blocked naras, and formats their names.
+ *
+ * A friend is identified by its public key, because the name of a long-absent nara expires, and
+ * another nara can then take it. Events, postcards and old links contain only a name, which
+ * resolves to the neighbour that currently holds the name (neighbour-list.ts).
+ */
+import { type Accessor, createMemo } from "solid-js";
+import type { BlockedView } from "../../app/services/friends/friends-view.ts";
+import type { FriendView, NaraCard } from "../../app/view/view.ts";
+import type { NaraView } from "../../app/view/view-parts.ts";
+import { usePage } from "../context/page-context.ts";
+import type { NaraNames } from "../naras/names.ts";
+
+type FriendsAndNeighbours = Pick<NaraView, "friends" | "neighbours">;
+
+/** Returns the route parameter that identifies a friend: its key in base64url. */
+export const subjectOf = ({ key }: Pick<NaraCard, "key">): string =>
+  key.replaceAll("+", "-").replaceAll("/", "_").replace("=", "");
+
+/**
+ * Finds a friend by key, or else by name.
+ * @param subject a key in base64 or base64url, or a name
+ */
+export function findFriend(view: FriendsAndNeighbours, subject: string): FriendView | undefined {
+  const { all } = view.friends;
+  const byKey = all.find((friend) => [friend.key, subjectOf(friend)].includes(subject));
+  return byKey ?? all.find((friend) => hasName(view, friend, subject));
+}
+
+export const isBlockedName = (view: FriendsAndNeighbours, name: string | undefined): boolean =>
+  view.friends.blocked.some((blocked) => hasName(view, blocked, name));
+
+/**
+ * The user's relation to a nara, which determines the available actions. `deleted` is a friend
+ * whose nara has been erased.
+ */
+export type Relation = "deleted" | "blocked" | "friend" | "stranger";
+
+export function relationTo(view: Pick<NaraView, "friends">, key: string | undefined): Relation {
+  const friend = view.friends.all.find((candidate) => candidate.key === key);
+  if (friend?.lastSentState === "erased") return "deleted";
+  if (findBlocked(view, key) !== undefined) return "blocked";
+  return friend === undefined ? "stranger" : "friend";
+}
+
+export const findBlocked = ({ friends }: Pick<NaraView, "friends">, key: string | undefined) =>
+  friends.blocked.find((blocked) => blocked.key === key);
+
+/**
+ * Returns the label of a blocked nara: the nickname that was stored with the block, and its name.
+ * The nara's current nickname is never shown (neighbour-list.ts).
+ */
+export function blockedName(names: NaraNames, { name, card }: BlockedView): string {
+  const shown = names.withoutNicknames().shownName(name);
+  return card?.nickname ? `${names.bareName(card)} (${shown})` : shown;
+}
+
+/** A route parameter, with the name and, for a friend, the key that it stands for. */
+interface ResolvedSubject {
+  readonly subject: string;
+  readonly name: string;
+  readonly key?: string;
+}
+
+/**
+ * Resolves a route parameter: a friend's key, or a name. Once it has led to a friend, it follows
+ * that key, whoever holds the name later. The name remains after the friend has been removed.
+ */
+export function resolveSubject(
+  view: FriendsAndNeighbours,
+  subject: string,
+  before?: ResolvedSubject,
+): ResolvedSubject {
+  const known = before?.subject === subject ? before : undefined;
+  const friend = findFriend(view, known?.key ?? subject);
+  if (friend === undefined) return known ?? { subject, name: subject };
+  return { subject, name: friend.name, key: friend.key };
+}
+
+/** Tracks the nara that a sheet is about (see {@link resolveSubject}). */
+export function useSubject(subject: Accessor<string>) {
+  const { view } = usePage().client;
+  const resolved = createMemo<ResolvedSubject>((before) => resolveSubject(view, subject(), before));
+  return {
+    name: createMemo(() => resolved().name),
+    friend: () => view.friends.all.find(({ key }) => key === resolved().key),
+  };
+}
+
+/**
+ * Returns a function that formats a friend's display name. Friends who share a name are
+ * distinguished by a prefix of their keys.
+ */
+export function useFriendName(): (friend: NaraCard) => string {
+  const { client, names } = usePage();
+  return (friend) => {
+    const blocked = findBlocked(client.view, friend.key);
+    if (!hasNamesake(client.view, friend))
+      return blocked ? blockedName(names, blocked) : names.shownName(friend.name);
+    const tagged = `${friend.name} #${subjectOf(friend).slice(0, 4)}`;
+    return friend.nickname ? `${names.bareName(friend)} (${tagged})` : tagged;
+  };
+}
+
+/** Returns whether another friend has the same name. */
+export const hasNamesake = ({ friends }: FriendsAndNeighbours, { key, name }: NaraCard): boolean =>
+  friends.all.some((candidate) => candidate.name === name && candidate.key !== key);
+
+/**
+ * Returns whether `name` refers to the given `nara`. Returns false if the name has passed to a
+ * neighbour with a different key.
+ */
+function hasName(
+  view: FriendsAndNeighbours,
+  nara: Pick<NaraCard, "key" | "name">,
+  name: string | undefined,
+): boolean {
+  if (nara.name !== name) return false;
+  const holderKey = view.neighbours.find((neighbour) => neighbour.name === name)?.publicKey;
+  return !holderKey || holderKey === nara.key;
+}

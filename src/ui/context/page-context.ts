@@ -1,0 +1,255 @@
+/**
+ * The context that all components of the page share: the nara's client, the translated texts, local
+ * storage, the animated avatars (creatures) and the clock.
+ */
+
+import {
+  type Accessor,
+  createContext,
+  createEffect,
+  createMemo,
+  createSignal,
+  onCleanup,
+  type Signal,
+  useContext,
+} from "solid-js";
+import { createStore } from "solid-js/store";
+import { type Catalogue, languages, loadCatalogue } from "../../locales/catalogue.ts";
+import type { Language } from "../../locales/languages.ts";
+import type { CreatureAppearance } from "../../shared/creature/drawing.ts";
+import { listen } from "../base/scoped.ts";
+import { betweenFrames, createStartQueue, type StartQueue } from "../base/start-queue.ts";
+import { createInstaller, type Installer } from "../browser/installer.ts";
+import { createPageStorage, type PageStorage } from "../browser/page-storage.ts";
+import {
+  createNaraClient,
+  type NaraClient,
+  type NaraConnection,
+  type WrittenPostcard,
+} from "../connection/nara-client.ts";
+import type { Absence } from "../connection/page-visibility.ts";
+import { type ProxyProblem, trackProxyProblem } from "../connection/proxy-problem.ts";
+import {
+  createAppearanceCache,
+  type RememberedNara,
+  rememberedNaras,
+} from "../naras/appearance-cache.ts";
+import { createCreatures, createLandscapeMotion } from "../naras/creatures.ts";
+import { type LastAppearance, readLastAppearance } from "../naras/last-appearance.ts";
+import { createNames, type KnownNara, listKnownNaras } from "../naras/names.ts";
+import { withFriends, withoutHiddenNicknames } from "../naras/neighbour-list.ts";
+import { createRecentLines, loadResidentLines, type RecentLines } from "../naras/spoken-lines.ts";
+import type { DisplayContext } from "./display-context.ts";
+
+/** What {@link usePage} gives a component. */
+export interface PageContext extends DisplayContext {
+  readonly client: NaraClient;
+  /** The naras that earlier visits have cached. */
+  readonly rememberedNaras: readonly RememberedNara[];
+  /** Returns a stable id for a postcard with a character's news, which the album collects. */
+  collectibleIdOf(card: WrittenPostcard): string | undefined;
+  /**
+   * The lines that naras have said recently. Held here because the home page's components are
+   * rebuilt on each navigation to Home.
+   */
+  readonly recentLines: RecentLines;
+  readonly startQueue: StartQueue;
+  /** The nara's name and aura as stored by the previous visit. Undefined on the first visit. */
+  readonly lastAppearance: LastAppearance | undefined;
+  /**
+   * Makes a resident of another village known to `names` and `appearanceOf`, in place of the
+   * previous one. The description must come from the server.
+   */
+  introduceResident(resident: DistantResident): void;
+  /** Returns the resident that was introduced last. */
+  distantResident(): DistantResident | undefined;
+  /** Boolean flags that persist between visits. */
+  readonly flags: PageFlags;
+  readonly pageStorage: PageStorage;
+  readonly installer: Installer;
+  /** How a proxy keeps the nara from its server, if it does. */
+  readonly proxyProblem: Accessor<ProxyProblem | undefined>;
+  readonly isUpdateFailing: Signal<boolean>;
+  /**
+   * The most recent long interval during which the page was hidden. Undefined if there was none.
+   */
+  readonly absence: Signal<Absence | undefined>;
+  /** Held here so that the draft survives closing the notebook. */
+  readonly noteDraft: Signal<NoteDraft | undefined>;
+  /** Held here so that the draft survives navigation to other views. */
+  readonly postcardDraft: Signal<string>;
+  /** The sign-in that the page confirms, until the user dismisses the notice. */
+  readonly lastSignIn: Signal<CompletedSignIn | undefined>;
+  /** The link codes that this page has uploaded the soul for, and that have not expired. */
+  readonly sentCodes: Set<string>;
+}
+
+/** Where a nara comes from: a website's embed, a backup with user data, or any bare soul. */
+export type SignInSource = "guest" | "backup" | "soul";
+
+export interface CompletedSignIn {
+  readonly naraId: string;
+  /** Shown until the nara's own data has arrived. */
+  readonly nickname: string | undefined;
+  readonly source: SignInSource;
+  /** Why the data of a backup could not be restored. */
+  readonly error: string | undefined;
+}
+
+/** Unsaved text in the notebook. */
+export interface NoteDraft {
+  readonly text: string;
+  /** The saved text on which the draft is based, for detecting concurrent changes. */
+  readonly basedOn: string;
+}
+
+/** Reactive boolean flags that are persisted in local storage. */
+export interface PageFlags {
+  has(flag: PageFlag): boolean;
+  /**
+   * Sets a flag. Returns false if it could not be persisted, in which case it lasts until the
+   * page closes.
+   */
+  set(flag: PageFlag, yes: boolean): boolean;
+}
+
+/**
+ * Boolean flags in local storage: which one-time screens the user has seen, and the user's settings
+ * for this browser.
+ */
+export type PageFlag =
+  | "birth-shown"
+  | "name-asked"
+  | "introduced"
+  | "trend-explained"
+  /** Home has offered installation, and does not offer it again. */
+  | "install-offer-closed"
+  | "notifications-offered"
+  /**
+   * The user has closed the offer to restore a replaced nara. The suffix is the time of the
+   * replacement.
+   */
+  | `undo-notice-closed-${number}`
+  /**
+   * A website's embed creates a "guest" nara for each visitor. This flag is set once the visitor
+   * has started to move the guest into the app as their own nara.
+   */
+  | "guest-kept"
+  /** A website's embedded village shows only the visitor's own nara. */
+  | "others-hidden"
+  /** The user has enabled sound or vibration. */
+  | "sound"
+  | "vibration"
+  /** Creatures are drawn without eyes, as in the Go reference implementation. */
+  | "without-eyes";
+
+/** A resident of another village, as the server describes it. */
+type DistantResident = CreatureAppearance & { readonly publicKey?: string | undefined };
+
+export const PageContextProvider = createContext<PageContext>();
+
+export const createPageContext = (
+  host: NaraConnection,
+  catalogue: Catalogue,
+  installer = createInstaller(window),
+  creatures = createCreatures(window, createLandscapeMotion(document)),
+): PageContext => {
+  const pageStorage = createPageStorage(window);
+  const lastAppearance = readLastAppearance(pageStorage);
+  const flags = createPageFlags(pageStorage);
+  createEffect(() =>
+    document.documentElement.toggleAttribute("data-without-eyes", flags.has("without-eyes")),
+  );
+  const deviceNow = createClock(window);
+  const remembered = rememberedNaras(pageStorage);
+  const withCachedAppearance = createAppearanceCache(pageStorage);
+  const client = createNaraClient(host, catalogue.client, ({ neighbours, friends }) =>
+    withoutHiddenNicknames(withCachedAppearance(withFriends(neighbours, friends)), friends),
+  );
+  const [distantResident, introduceResident] = createSignal<DistantResident>();
+  const absent = createMemo(() => [distantResident() ?? [], remembered].flat());
+  const names = createNames(
+    createMemo<readonly KnownNara[]>(
+      (before) =>
+        client.host().status === "running" ? listKnownNaras(client.view, absent()) : before,
+      lastAppearance ? [{ ...lastAppearance, kind: "me" }] : [],
+    ),
+  );
+  const { jokes, collectibleIdOf } = loadResidentLines(
+    client,
+    catalogue,
+    names,
+    remembered.some(({ character }) => character !== undefined),
+  );
+  return {
+    client,
+    names,
+    rememberedNaras: remembered,
+    catalogue: { ...catalogue, jokes },
+    collectibleIdOf,
+    introduceResident,
+    distantResident,
+    creatures,
+    appearanceOf: (name) =>
+      [client.view.me, ...client.view.neighbours, ...absent()].find((nara) => nara.name === name),
+    recentLines: createRecentLines(client.nowMs),
+    startQueue: createStartQueue(betweenFrames(window, lastAppearance === undefined)),
+    lastAppearance,
+    now: () => deviceNow() + client.clockOffsetMs(),
+    reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,
+    flags,
+    pageStorage,
+    installer,
+    proxyProblem: trackProxyProblem(client),
+    isUpdateFailing: createSignal(false),
+    absence: createSignal<Absence>(),
+    noteDraft: createSignal<NoteDraft>(),
+    postcardDraft: createSignal(""),
+    lastSignIn: createSignal<CompletedSignIn>(),
+    sentCodes: new Set(),
+  };
+};
+
+export const usePage = (): PageContext => {
+  const page = useContext(PageContextProvider);
+  if (page === undefined) throw new Error("This component is not inside PageContextProvider.");
+  return page;
+};
+
+/** Returns the device's time, which is updated every second while the page is visible. */
+export const createClock = (page: Window): Accessor<number> => {
+  const [now, setNow] = createSignal(Date.now());
+  let timer: number | undefined;
+  const tick = (): void => {
+    page.clearTimeout(timer);
+    if (page.document.visibilityState !== "visible") return;
+    timer = page.setTimeout(tick, 1000);
+    setNow(Date.now());
+  };
+  tick();
+  listen(page.document, "visibilitychange", tick);
+  onCleanup(() => page.clearTimeout(timer));
+  return now;
+};
+
+export function createPageFlags(pageStorage: PageStorage): PageFlags {
+  const [changed, setChanged] = createStore<Partial<Record<PageFlag, boolean>>>({});
+  return {
+    has: (flag: PageFlag) => changed[flag] ?? pageStorage.read(flag) !== undefined,
+    set(flag: PageFlag, yes: boolean): boolean {
+      setChanged(flag, yes);
+      return pageStorage.write(flag, yes ? "yes" : undefined);
+    },
+  };
+}
+
+/** Loads the texts of a language, and sets the document's `lang` and `dir` attributes. */
+export async function translateDocument(page: Window, language: Language): Promise<Catalogue> {
+  const catalogue = await loadCatalogue(language);
+  const root = page.document.documentElement;
+  const { direction } = languages[catalogue.language];
+  // Write only on change, because even an unchanged value makes the browser recompute all styles.
+  if (root.lang !== catalogue.language) root.lang = catalogue.language;
+  if (root.dir !== direction) root.dir = direction;
+  return catalogue;
+}
