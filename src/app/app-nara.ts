@@ -2,32 +2,40 @@
  * Assembles the nara of a person: the protocol, all services of the app, and the view that pages
  * show. Hosts that need less, such as the library, pass their own selection to `createNara`.
  */
-import { createNara, type NaraCore, type NaraDeps } from "../nara/nara.ts";
-import { provide } from "../nara/runtime/service.ts";
+import type { NaraDeps } from "../nara/nara.ts";
+import { provide, type Service } from "../nara/runtime/service.ts";
 import { type AppPortsOptions, hpkePort, provideAppPorts } from "./base/app-ports.ts";
 import type { Hpke } from "./base/hpke.ts";
-import { appServices, type ServiceCommands } from "./services/service-list.ts";
-import { liveViewsService } from "./view/live-views.ts";
-import { timelineService } from "./view/timeline.ts";
-import type { NaraView, NaraViewDelta } from "./view/view-parts.ts";
+import { type AppService, appServices } from "./services/service-list.ts";
+import { createViewableNara, type ViewableNara } from "./view/viewable-nara.ts";
 
-export interface AppNaraDeps extends Omit<NaraDeps, "texts">, AppPortsOptions {
+export interface AppNaraDeps<Added extends Service = Service>
+  extends Omit<NaraDeps<Added>, "texts">,
+    AppPortsOptions {
   readonly hpke: Hpke;
 }
 
-/** A nara with friends, letters, dreams and the other features of the app. */
-export interface AppNara extends NaraCore<NaraView, NaraViewDelta>, ServiceCommands {}
+type PortProvider = ReturnType<typeof provideAppPorts> | typeof hpkePort;
+
+/**
+ * A nara with friends, letters, dreams and the other features of the app.
+ *
+ * @typeParam Added the union of the services that the host has added
+ */
+export type AppNara<Added extends Service = never> = ViewableNara<
+  PortProvider | AppService | Added
+>;
 
 /** @throws if a service uses a name that is taken, or if its `setup` throws */
-export function createAppNara(deps: AppNaraDeps): AppNara {
-  const services = [
-    provideAppPorts(deps),
-    provide(hpkePort, deps.hpke),
-    ...appServices,
-    timelineService,
-    liveViewsService,
-    ...(deps.services ?? []),
-  ];
-  // The cast adds the types of the patches, which view-parts.ts declares.
-  return createNara({ ...deps, services }) as AppNara;
-}
+export const createAppNara = <Added extends Service = never>(
+  deps: AppNaraDeps<Added>,
+): AppNara<Added> =>
+  createViewableNara<PortProvider | AppService | Added>({
+    ...deps,
+    services: [
+      provideAppPorts(deps),
+      provide(hpkePort, deps.hpke),
+      ...appServices,
+      ...(deps.services ?? []),
+    ],
+  });

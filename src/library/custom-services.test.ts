@@ -112,6 +112,7 @@ test("mistakes that only plain JavaScript allows have clear errors", async () =>
   expect(() => nara.on("stash:recovered" as never, () => {})).toThrow("takes a declaration");
   expect(() => nara.on(shout, 2 as never)).toThrow("must be a function");
   expect(() => nara.onRequest(response as never, () => "")).toThrow("has no response");
+  expect(() => nara.drop({} as never, "boring" as never)).toThrow("not a reason");
   expect(nara.emit(response, "")).toEqual({ ok: false, error: "no service declares reply" });
 });
 

@@ -1,6 +1,6 @@
 /**
- * Texts that the app's services and their host produce, together with those of the protocol. This is
- * the only file of the catalogue that the worker, the server and the library bundle.
+ * Texts that the app's services and their host produce, together with those of the protocol. A host
+ * may replace them with a translation (docs/how-to/translating.md).
  */
 import type { Hand } from "./hands.ts";
 

@@ -4,7 +4,7 @@
  * user has already replaced it elsewhere (docs/explanation/relay.md).
  */
 import type { MeshTransport } from "../../nara/base/ports.ts";
-import { builtInService } from "../../nara/runtime/service.ts";
+import { service } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import type { NameRefusal } from "../../tunnel/handshake.ts";
 import { isProvisional, markEstablished } from "../services/established-name.ts";
@@ -32,7 +32,7 @@ export const ownNameService = (
   tunnel: NameDecision,
   replaceName: (ownedName?: string) => Promise<unknown>,
 ) =>
-  builtInService({
+  service({
     name: "own-name",
     needs: { userData: userDataService },
     setup(nara, { userData }) {

@@ -11,7 +11,7 @@ import { msOf, nsOfMs } from "../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { ok } from "../../nara/base/result.ts";
 import type { NaraCore } from "../../nara/nara.ts";
-import { builtInService } from "../../nara/runtime/service.ts";
+import { service } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import { historyService } from "../../nara/services/history/history.ts";
 import type { KeyValueStore } from "../base/app-ports.ts";
@@ -67,7 +67,7 @@ const lastVisit = v.object({
 export type LastVisit = v.InferOutput<typeof lastVisit>;
 
 export const visitsService = (values: KeyValueStore) =>
-  builtInService({
+  service({
     name: "visits",
     needs: { history: historyService, ownClout: ownCloutService },
     setup(nara, { history, ownClout }) {

@@ -5,7 +5,7 @@
 
 import * as v from "valibot";
 import { err, ok } from "../../nara/base/result.ts";
-import { builtInService, type ServiceContext } from "../../nara/runtime/service.ts";
+import { type PublicContext, service } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import { appPorts } from "../base/app-ports.ts";
 import { tokenSchema } from "../base/schemas.ts";
@@ -26,7 +26,7 @@ const selectionSchema = v.variant("type", [
 ]);
 export type ReportSelection = v.InferOutput<typeof selectionSchema>;
 
-export const abuseReportsService = builtInService({
+export const abuseReportsService = service({
   name: "abuse-reports",
   needs: { userData: userDataService, ports: appPorts },
   setup(nara, { userData, ports }) {
@@ -60,7 +60,7 @@ export const abuseReportsService = builtInService({
  * or was written by the user. `key` is the public key of the reported nara.
  */
 function findItem(
-  nara: ServiceContext,
+  nara: PublicContext,
   userData: UserData,
   key: string,
   selection: ReportSelection,

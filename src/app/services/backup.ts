@@ -3,7 +3,7 @@
 import * as v from "valibot";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
-import { builtInService } from "../../nara/runtime/service.ts";
+import { service } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import { type AppTexts, appPorts } from "../base/app-ports.ts";
 import { type DataRecord, recordKey, recordSchema } from "../user-data/records.ts";
@@ -41,7 +41,7 @@ export const exportSnapshot = (userData: UserData, publicKey: string): Promise<R
     return ok(JSON.stringify({ owner: publicKey, records }));
   });
 
-export const backupService = builtInService({
+export const backupService = service({
   name: "backup",
   needs: { userData: userDataService, ports: appPorts },
   setup(nara, { userData, ports }) {

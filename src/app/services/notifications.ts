@@ -10,7 +10,7 @@ import { ok, type Result } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { createBackgroundTask } from "../../nara/runtime/background-task.ts";
-import { builtInService } from "../../nara/runtime/service.ts";
+import { service } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import { appPorts } from "../base/app-ports.ts";
 import { apiLimits, type PushDevice, pushDeviceSchema } from "../base/server-api.ts";
@@ -35,7 +35,7 @@ const quotaRetryMs = 3_600_000;
 /** How long a command waits for the server. The update then continues in the background. */
 const commandTimeoutMs = 3000;
 
-export const notificationsService = builtInService({
+export const notificationsService = service({
   name: "notifications",
   needs: { userData: userDataService, ports: appPorts },
   setup(nara, { userData, ports }) {

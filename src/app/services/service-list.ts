@@ -43,6 +43,7 @@ export const appServices = [
   rockPaperScissorsService,
 ] as const;
 
-type ListedService = ProtocolService | (typeof appServices)[number];
+export type AppService = (typeof appServices)[number];
+type ListedService = ProtocolService | AppService;
 export type ServiceViews = ViewsOf<ListedService>;
 export type ServiceCommands = CommandsOf<ListedService>;

@@ -15,7 +15,7 @@ import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
-import { builtInService, type Service } from "../../nara/runtime/service.ts";
+import { type Service, service } from "../../nara/runtime/service.ts";
 import { type AppTexts, appPorts, type DeviceStore } from "../base/app-ports.ts";
 import {
   type Collection,
@@ -117,7 +117,7 @@ export const devicePrefixOf = (publicKey: string): string => `data of ${publicKe
  *
  * @category Service storage
  */
-export const userDataService: Service<UserData> = builtInService({
+export const userDataService: Service<UserData> = service({
   name: "user-data",
   needs: { ports: appPorts },
   setup: ({ me, clock, log }, { ports: { device, texts } }): UserData =>

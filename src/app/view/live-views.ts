@@ -5,7 +5,6 @@
  */
 
 import { isSuspicious } from "../../nara/base/drops.ts";
-import { findSupport } from "../../nara/neighbours/extensions.ts";
 import type { Neighbour } from "../../nara/neighbours/neighbour.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { presenceService } from "../../nara/services/presence/presence.ts";
@@ -74,8 +73,8 @@ export const liveViewsService = builtInService({
         memoryMode: status.memoryMode,
         greetedMe,
         supports: {
-          games: findSupport(nara, name, challenge.kind),
-          friends: findSupport(nara, name, directMail.kind),
+          games: nara.supportOf(name, challenge),
+          friends: nara.supportOf(name, directMail),
         },
         userMayTeaseAtMs: social.userMayTeaseAtMs(name),
         isBootstrapPeer,

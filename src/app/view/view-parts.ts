@@ -28,10 +28,10 @@ export const viewParts = {
 };
 
 /**
- * The parts that are sent whole. The parts from live-views.ts are spelled out here, because
+ * The parts from live-views.ts that are sent whole. They are spelled out here, because
  * inferring them would create an import cycle.
  */
-type UnpatchedView = ServiceViews & {
+type UnpatchedView = {
   readonly me: MeView;
   readonly plaza: PlazaView;
   /**
@@ -44,12 +44,15 @@ type UnpatchedView = ServiceViews & {
 type ViewPartTable = typeof viewParts;
 export type ViewPartName = keyof NaraView;
 
-export type NaraView = UnpatchedView & {
+export type NaraView = BaseView & ServiceViews;
+
+/** The parts that every page gets, whichever services its nara runs. */
+export type BaseView = UnpatchedView & {
   readonly [Name in keyof ViewPartTable]: ReturnType<ViewPartTable[Name]["apply"]>;
 };
 
 /** The changes since the last snapshot or delta. Unchanged parts are omitted. */
-export type NaraViewDelta = Partial<UnpatchedView> & {
+export type NaraViewDelta = Partial<UnpatchedView & ServiceViews> & {
   readonly [Name in keyof ViewPartTable]?: Parameters<ViewPartTable[Name]["apply"]>[1];
 };
 
@@ -117,7 +120,7 @@ const changedParts = (delta: NaraViewDelta): readonly ViewPartName[] =>
   (Object.keys(delta) as ViewPartName[]).filter((name) => delta[name] !== undefined);
 
 /** Applies a delta to a view. Unchanged parts keep their object identity. */
-export function withDelta<View extends NaraView>(view: View, delta: NaraViewDelta): View {
+export function withDelta<View extends Partial<NaraView>>(view: View, delta: NaraViewDelta): View {
   const changed: { [Name in ViewPartName]?: unknown } = {};
   for (const name of changedParts(delta)) {
     changed[name] = viewPartOf(name).apply(view[name], delta[name]);

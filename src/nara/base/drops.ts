@@ -36,26 +36,27 @@ const suspiciousDrops = [
 ] as const;
 
 /** Reasons that occur in normal operation. */
-type NormalDrop =
-  | "unknown_sender"
-  | "unknown_subject"
-  | "unknown_voter"
-  | "too_few_voters"
-  | "untrusted_voters"
-  | "repeated_checkpoint"
-  | "stale"
-  | "duplicate"
-  | "own_echo"
-  | "not_for_me"
-  | "rate_limited"
-  | "filtered"
-  | "inbox_full"
-  | "ledger_full"
-  | "outdated"
-  | "stash_full"
-  | "redundant"
-  | "set_aside"
-  | "no_handler";
+const normalDrops = [
+  "unknown_sender",
+  "unknown_subject",
+  "unknown_voter",
+  "too_few_voters",
+  "untrusted_voters",
+  "repeated_checkpoint",
+  "stale",
+  "duplicate",
+  "own_echo",
+  "not_for_me",
+  "rate_limited",
+  "filtered",
+  "inbox_full",
+  "ledger_full",
+  "outdated",
+  "stash_full",
+  "redundant",
+  "set_aside",
+  "no_handler",
+] as const;
 
 /**
  * Why a message or event was dropped. src/locales/en/connection.ts explains each reason.
@@ -63,7 +64,7 @@ type NormalDrop =
  * @category Trace
  * @useDeclaredType
  */
-export type DropReason = (typeof suspiciousDrops)[number] | NormalDrop;
+export type DropReason = (typeof suspiciousDrops)[number] | (typeof normalDrops)[number];
 
 /** The error returned when an event or a message from another nara fails validation. */
 export interface DropError {
@@ -77,6 +78,9 @@ export interface DropError {
 
 export const isSuspicious = (reason: string): boolean =>
   suspiciousDrops.some((suspicious) => suspicious === reason);
+
+export const isDropReason = (reason: string): boolean =>
+  isSuspicious(reason) || normalDrops.some((normal) => normal === reason);
 
 /** Counts dropped messages and events by reason. */
 export interface DropCounters {

@@ -16,6 +16,7 @@ import { eventKinds } from "../events/sync-event.ts";
 import type { Identity } from "../identity/identity.ts";
 import type { Vault } from "../identity/seal.ts";
 import { createMesh, type Mesh } from "../mesh/mesh.ts";
+import { findSupport } from "../neighbours/extensions.ts";
 import type { Ingestion } from "../trust/ingestion.ts";
 import { createRegistry, type Self } from "./behaviour.ts";
 import { createEmitter, createPendingRequests } from "./emitter.ts";
@@ -226,6 +227,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
         const id = keyring.idOf(name) ?? neighbourStore.get(name)?.status.id;
         return id && id !== me.id ? { name, id } : undefined;
       },
+      supportOf: (name, { kind }) => findSupport(state, name, kind),
       onContact: contacts.add,
       customEmits: createListeners<void>(log),
       ingestion: {

@@ -16,7 +16,7 @@
  * `presence.onNeighbourChange`, and any other service through local messages.
  */
 
-import type { DropReason } from "../base/drops.ts";
+import { type DropReason, isDropReason } from "../base/drops.ts";
 import type { Listeners } from "../base/listeners.ts";
 import type { Cancel, Clock, Crypto, KeyPair, Logger, Random } from "../base/ports.ts";
 import type { Result } from "../base/result.ts";
@@ -26,6 +26,7 @@ import type { Personality } from "../identity/appearance.ts";
 import type { Identity } from "../identity/identity.ts";
 import type { Sealed, UnsealError } from "../identity/seal.ts";
 import type { Mesh } from "../mesh/mesh.ts";
+import type { Support } from "../neighbours/extensions.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { EventOrigin } from "../trust/event-verifier.ts";
 import type { Ingestion } from "../trust/ingestion.ts";
@@ -150,6 +151,8 @@ export interface TimelineNote {
 export interface PublicContext {
   /** This nara's public identity. */
   readonly me: Self;
+  /** This nara's character traits, which derive from its soul. */
+  readonly personality: Personality;
   /** The time. Use it instead of `Date`, so that tests can control it. */
   readonly clock: Pick<Clock, "nowNs" | "monotonicMs">;
   /** Random numbers. Use them instead of `Math.random`, so that tests are deterministic. */
@@ -227,6 +230,14 @@ export interface PublicContext {
       message: Message<Payload>,
     ) => NoInfer<Reply> | undefined | Promise<NoInfer<Reply> | undefined>,
   ): void;
+  /** Returns whether the neighbour `name` handles this kind of direct message. */
+  supportOf(name: string, behaviour: Pick<Behaviour, "kind">): Support;
+  /**
+   * Records that a handler has rejected a message, so that the trace and the counters explain why.
+   *
+   * @throws TypeError if the reason is unknown
+   */
+  drop(message: Message, reason: DropReason): void;
   /** Runs a task after a delay, unless the service stops first. */
   after(delayMs: number, task: () => void): Cancel;
   /** Runs a task repeatedly until the service stops. `periodMs` is called before each period. */
@@ -262,7 +273,6 @@ export interface ServiceContext extends PublicContext, SharedNetworkState {
   readonly keyPair: KeyPair;
   readonly crypto: Crypto;
   readonly settings: NaraSettings;
-  readonly personality: Personality;
   /** Sends requests to single peers. */
   readonly mesh: Mesh;
   /** Verifies events from other naras, and adds them to the ledger. */
@@ -489,10 +499,11 @@ export const service = <Api extends object, Needed extends Needs>(
 /** Removes the internals from a context. Types alone would not hide them from plain JavaScript. */
 function withoutInternals(nara: ServiceContext): PublicContext {
   const { me, clock, random, log, texts, neighbours, isQuiet, seal, open } = nara;
-  const { contact, after, every, viewChanged } = nara;
+  const { personality, contact, supportOf, after, every, viewChanged } = nara;
   const { on, emit, request, onRequest } = customMessaging(nara);
   return {
     me,
+    personality,
     clock: { nowNs: clock.nowNs, monotonicMs: clock.monotonicMs },
     random,
     log,
@@ -506,6 +517,11 @@ function withoutInternals(nara: ServiceContext): PublicContext {
     contact,
     request,
     onRequest,
+    supportOf,
+    drop(message, reason) {
+      if (!isDropReason(reason)) throw new TypeError(`“${reason}” is not a reason for nara.drop`);
+      nara.drop(message, reason);
+    },
     after,
     every,
     viewChanged,

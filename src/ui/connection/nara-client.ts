@@ -23,6 +23,7 @@ import {
   type CommandName,
   type CommandResults,
   commandTimeoutMs,
+  type HostedView,
   type HostState,
   type PageView,
   type Settings,
@@ -117,7 +118,7 @@ type HostStatus =
 export const createNaraClient = (
   connection: NaraConnection,
   texts: Catalogue["client"],
-  neighboursIn = (view: NaraView): NaraView["neighbours"] => view.neighbours,
+  neighboursIn = (view: HostedView): NaraView["neighbours"] => view.neighbours,
 ): NaraClient => {
   const [host, setHost] = createSignal<HostStatus>({ status: "starting" });
   const [view, setView] = createStore<Partial<NaraView>>({});
@@ -152,14 +153,14 @@ export const createNaraClient = (
     });
   };
 
-  const showView = (next: NaraView, before: NaraView | undefined): void => {
+  const showView = (next: HostedView, before: HostedView | undefined): void => {
     for (const name of Object.keys(next) as ViewPartName[]) {
       const hasOtherFriends = name === "neighbours" && next.friends !== before?.friends;
       if (next[name] === before?.[name] && !hasOtherFriends) continue;
       const partBefore = name === "neighbours" ? before && shownNeighbours : before?.[name];
       if (name === "neighbours") shownNeighbours = neighboursIn(next);
       const part = name === "neighbours" ? shownNeighbours : next[name];
-      if (name === "postcards")
+      if (name === "postcards" && next.postcards !== undefined)
         setWrittenCards(
           next.postcards.carriedCards.map(({ from, message }) => ({ from, message })),
         );

@@ -164,7 +164,9 @@ export const createPageContext = (
   const remembered = rememberedNaras(pageStorage);
   const withCachedAppearance = createAppearanceCache(pageStorage);
   const client = createNaraClient(host, catalogue.client, ({ neighbours, friends }) =>
-    withoutHiddenNicknames(withCachedAppearance(withFriends(neighbours, friends)), friends),
+    friends === undefined
+      ? neighbours
+      : withoutHiddenNicknames(withCachedAppearance(withFriends(neighbours, friends)), friends),
   );
   const [distantResident, introduceResident] = createSignal<DistantResident>();
   const absent = createMemo(() => [distantResident() ?? [], remembered].flat());

@@ -7,6 +7,7 @@ import type { PlazaView } from "../../app/view/view.ts";
 import type { NaraViewDelta } from "../../app/view/view-parts.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { allCapabilities } from "../../shared/capabilities.ts";
+import type { PageView } from "../../worker/protocol.ts";
 import {
   buildId,
   type CommandResults,
@@ -48,7 +49,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
     send({ type: "state", epoch: "fake", seq, state, capabilities: new Set(allCapabilities) });
 
   const handlers = (): FakeCommands => {
-    const view = state.status === "running" ? state.view : sampleView(0, Date.now());
+    const view = { ...sampleView(0, Date.now()), ...(state.status === "running" && state.view) };
     return {
       ...memoryHandlers(view),
       listAlbumItems: () => ok([]),
@@ -157,7 +158,11 @@ const inspectedNara = (name: string): CommandResults["previewRename"] => {
 /**
  * Returns the state of a running nara with `count` neighbours. `mine` seeds the nara's appearance.
  */
-export const runningState = (count: number, nowMs: number, mine?: number): HostState => {
+export const runningState = (
+  count: number,
+  nowMs: number,
+  mine?: number,
+): HostState & { readonly view: PageView } => {
   const view = sampleView(count, nowMs, mine);
   const outbox = [
     { message: "Greetings from the train", state: "waiting" } as const,

@@ -124,7 +124,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
     const nara = runner.nara();
     if (!nara.ok || !(await nara.value.userData.load()).ok) return false;
     const { sync, plant, outbox } = nara.value.view();
-    return !sync.hasUserData && plant.steps === 0 && outbox.length === 0;
+    return !sync.hasUserData && plant?.steps === 0 && outbox?.length === 0;
   };
 
   const describeFound = async (found: LabelledIdentity): Promise<IncomingNara> => {

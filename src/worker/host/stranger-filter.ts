@@ -30,7 +30,7 @@ import type {
   PostcardsView,
   TimelineEntry,
 } from "../../app/view/view.ts";
-import type { NaraView, NaraViewDelta } from "../../app/view/view-parts.ts";
+import type { BaseView, NaraView, NaraViewDelta } from "../../app/view/view-parts.ts";
 import { jokeKeyOfReason, stamps } from "../../nara/events/gestures.ts";
 import { founderOf } from "../../nara/identity/appearance.ts";
 import { isGeneratedName, isVillageResidentName } from "../../nara/identity/names.ts";
@@ -41,7 +41,7 @@ import type { CommandName, CommandResults } from "./commands.ts";
 
 type Rules = Omit<Strangers, "onChange">;
 
-export function filterView<View extends NaraView>(view: View, strangers: Rules): View {
+export function filterView<View extends BaseView>(view: View, strangers: Rules): View {
   const { neighbours, drops, ...parts } = view;
   return {
     ...view,

@@ -29,7 +29,7 @@ import { updateChannel } from "../base/worker-names.ts";
 import { createInMemoryStore } from "../storage/database.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
 import { type NaraFactoryDeps, preparePlaza, preparePorts } from "./browser-ports.ts";
-import type { DeviceNara, HostedNara, NaraFactory } from "./hosted-nara.ts";
+import type { HostedNara, NaraFactory } from "./hosted-nara.ts";
 import { identifyStrangers } from "./strangers.ts";
 
 const maxWaitForChauMs = 3000;
@@ -86,7 +86,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
           outboxService(serviceValues, canReachPeers),
           eventFilesService(shared.clock, isOnWebsite),
         ],
-      }) as DeviceNara;
+      });
       nara.runtime.apiOf(visits).record(nara);
       // The server allows one mesh connection per nara, so two devices with the same soul keep
       // disconnecting each other. They use the plaza to agree which device stops, so connect to the

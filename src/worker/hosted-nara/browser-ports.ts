@@ -2,13 +2,13 @@ import { chooseCrypto } from "../../adapters/crypto/web-crypto.ts";
 import { loadMqttJs } from "../../adapters/plaza/mqtt-plaza.ts";
 import { delaySubscriptions } from "../../adapters/server-connection.ts";
 import type { ServerTime } from "../../adapters/server-time.ts";
-import type { AppNara } from "../../app/app-nara.ts";
 import type { AppTexts } from "../../app/base/app-ports.ts";
 import { isConnected } from "../../app/view/view-parts.ts";
 import type { Clock, Plaza, PlazaLink, Ports } from "../../nara/base/ports.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import type { PolicyTracker } from "../storage/policy-tracker.ts";
 import type { HostStorage } from "../storage/storage.ts";
+import type { HostedNara } from "./hosted-nara.ts";
 
 /**
  * How long startup waits for the server's time. If the response arrives later and reveals clock
@@ -77,7 +77,7 @@ function watchReachability(plaza: Plaza, clock: Pick<Clock, "after">) {
         return link;
       },
     } satisfies Plaza,
-    async canReachPeers(nara: Pick<AppNara, "view">): Promise<boolean> {
+    async canReachPeers(nara: Pick<HostedNara, "view">): Promise<boolean> {
       const view = nara.view();
       if (view.plaza.state !== "open" || link?.ping === undefined) return isConnected(view);
       let hasResponded = false;

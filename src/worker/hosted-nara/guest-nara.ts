@@ -10,24 +10,18 @@ import { eventFilesService } from "../../app/device/event-files.ts";
 import { connectivityService } from "../../app/services/connectivity.ts";
 import { oneDeviceService } from "../../app/services/one-device.ts";
 import { rockPaperScissorsService } from "../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
-import { liveViewsService } from "../../app/view/live-views.ts";
-import { timelineService } from "../../app/view/timeline.ts";
+import { createViewableNara } from "../../app/view/viewable-nara.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { unknownHost } from "../../nara/identity/host.ts";
-import { createNara } from "../../nara/nara.ts";
-import { builtInService } from "../../nara/runtime/service.ts";
+import { service } from "../../nara/runtime/service.ts";
 import { type NaraFactoryDeps, preparePlaza, preparePorts } from "./browser-ports.ts";
-import type { DeviceNara, NaraFactory, PageView } from "./hosted-nara.ts";
+import type { NaraFactory, PageView } from "./hosted-nara.ts";
 
-/** The parts of the view that a guest's page may read. */
-export type GuestView = Pick<
-  PageView,
-  "me" | "neighbours" | "timeline" | "plaza" | "mesh" | "clockSkewMs" | "ownName" | "sync"
->;
+const withoutUserData = async () => err("A guest has no user data.");
 
 /** Tells the host and the page that no server syncs the guest or can refuse its name. */
-const withoutServerService = builtInService({
+const withoutServerService = service({
   name: "without-server",
   setup: () => ({
     views: {
@@ -56,9 +50,7 @@ export async function createGuestFactory(deps: NaraFactoryDeps): Promise<NaraFac
         }),
       );
       const { plaza, canReachPeers } = preparePlaza(connection.plaza, deps);
-      // The host uses the members that a guest lacks only for the app's commands, the recovery
-      // cookie and sync, none of which a guest's worker has.
-      const nara = createNara({
+      const nara = createViewableNara({
         identity,
         texts,
         ...settings,
@@ -70,18 +62,21 @@ export async function createGuestFactory(deps: NaraFactoryDeps): Promise<NaraFac
           oneDeviceService,
           connectivityService,
           rockPaperScissorsService,
-          timelineService,
-          liveViewsService,
           withoutServerService,
           eventFilesService(ports.clock, true),
         ],
-      }) as unknown as DeviceNara;
+      });
       nara.watch(({ plaza }) => plaza?.state === "open" && void time.check());
       const { me, commands } = nara.runtime;
       return {
         ...nara,
         commands,
         userData: { load: async () => ok(undefined) },
+        syncNow: withoutUserData,
+        addCookieKey: withoutUserData,
+        unsubscribePush: withoutUserData,
+        exportUserData: withoutUserData,
+        importUserData: withoutUserData,
         strangers: {
           policy: policy.current,
           onChange: policy.onChange,

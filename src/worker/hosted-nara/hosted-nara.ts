@@ -15,7 +15,7 @@ import type { outboxService } from "../../app/device/postcard-outbox.ts";
 import type { visitsService } from "../../app/device/visits.ts";
 import type { UserData } from "../../app/user-data/user-data.ts";
 import type { TraceBatch } from "../../app/view/trace-view.ts";
-import type { NaraView } from "../../app/view/view-parts.ts";
+import type { BaseView, NaraView } from "../../app/view/view-parts.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { withDetail } from "../../nara/base/texts.ts";
@@ -33,16 +33,20 @@ type DeviceService = ReturnType<
 export type DeviceCommands = CommandsOf<DeviceService>;
 /** The state that pages see of a nara in a browser. */
 export type PageView = NaraView & ViewsOf<DeviceService>;
-export type DeviceNara = Omit<AppNara, "view"> & { view(): PageView } & DeviceCommands;
+/** The parts of the view that a website's guest has too. */
+export type GuestView = BaseView & Pick<PageView, "mesh" | "ownName" | "sync">;
+/** The view of either kind of nara. */
+export type HostedView = GuestView & Partial<PageView>;
 
 type MethodsUsedByHost =
-  | ("start" | "stop" | "view" | "watch" | "flushView")
+  | ("start" | "stop" | "watch" | "flushView")
   | ("syncNow" | "addCookieKey" | "unsubscribePush")
   | ("stopWithoutChau" | "life")
   | ("setMemory" | "setTransport")
   | ("exportEvents" | "importEvents" | "exportUserData" | "importUserData");
 
-export interface HostedNara extends Pick<DeviceNara, MethodsUsedByHost> {
+export interface HostedNara extends Pick<AppNara<DeviceService>, MethodsUsedByHost> {
+  view(): HostedView;
   readonly commands: AppNara["runtime"]["commands"];
   readonly userData: Pick<UserData, "load">;
   readonly strangers: Strangers;

@@ -32,7 +32,7 @@ import type { Language } from "../../locales/languages.ts";
 import type { Result } from "../../nara/base/result.ts";
 import type { EarlierLife } from "../../nara/runtime/settings.ts";
 import type { Capabilities } from "../../shared/capabilities.ts";
-import type { PageView } from "../hosted-nara/hosted-nara.ts";
+import type { HostedView } from "../hosted-nara/hosted-nara.ts";
 import type { RestoreError } from "../storage/recovery-cookie.ts";
 import type { Settings } from "../storage/settings.ts";
 import type { StorageState } from "../storage/storage.ts";
@@ -164,7 +164,7 @@ export type HostState =
   | { readonly status: "starting"; readonly me?: NaraPreview & { readonly isNewborn: boolean } }
   | {
       readonly status: "running";
-      readonly view: PageView;
+      readonly view: HostedView;
       readonly settings: Settings;
       readonly storage: StorageState;
       /** The village of a third-party website that the nara is visiting, if any. */

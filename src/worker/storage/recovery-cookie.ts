@@ -32,7 +32,9 @@ export interface RecoveryCookie {
    * Keeps the cookie up to date. Sets or renews the cookie while the nara syncs its user data with
    * the server, and deletes the cookie when sync is turned off.
    */
-  follow(nara: Pick<AppNara, "view" | "watch" | "addCookieKey">): Cancel;
+  follow(
+    nara: Pick<AppNara, "watch" | "addCookieKey"> & { view(): { readonly sync: SyncView } },
+  ): Cancel;
   /** Deletes the cookie and cancels `follow`. Resolves with false if the server is unreachable. */
   remove(): Promise<boolean>;
 }

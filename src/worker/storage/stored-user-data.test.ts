@@ -98,7 +98,7 @@ async function expectAnasData({ host, page, view }: Awaited<ReturnType<typeof op
     plant: { steps: 2 },
     recoveryKeys: { hasLink: true },
   });
-  const history = await runCommand(host, page, "historyWith", [view().friends.all[0]!.key]);
+  const history = await runCommand(host, page, "historyWith", [view().friends!.all[0]!.key]);
   expect(history).toMatchObject({
     value: expect.arrayContaining([
       expect.objectContaining({ text: "Dear Ana", isMine: false }),

@@ -8,7 +8,7 @@
  */
 
 import * as v from "valibot";
-import { builtInService } from "../../../nara/runtime/service.ts";
+import { service } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";
 import { type CharacterId, characterName, characters } from "../../base/characters.ts";
 import { collection } from "../../user-data/records.ts";
@@ -66,7 +66,7 @@ export const openedPresents = collection("presents", v.literal(true));
 export const countPresents = (userData: Pick<UserData, "ids">): number =>
   userData.ids(openedPresents).length;
 
-export const presentsService = builtInService({
+export const presentsService = service({
   name: "presents",
   needs: { userData: userDataService },
   setup(nara, { userData }) {

@@ -9,7 +9,6 @@ import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
 import { browserBadge } from "../../../nara/identity/flair.ts";
-import { findSupport } from "../../../nara/neighbours/extensions.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
 import { directMail } from "../../base/direct-mail.ts";
 import type { Transaction } from "../../user-data/user-data.ts";
@@ -113,7 +112,7 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
     const { commandErrors } = nara.texts();
     const flair = nara.neighbours().find((neighbour) => neighbour.name === name)?.status.flair;
     const hasNoUser = flair && !flair.includes(browserBadge);
-    if (hasNoUser || findSupport(nara, name, directMail.kind) === "unsupported")
+    if (hasNoUser || nara.supportOf(name, directMail) === "unsupported")
       return err(texts().notAUser(name));
     // Use the server's directory, which also knows naras that are offline or in another village.
     const owner = await lookUpOwner(server, name);

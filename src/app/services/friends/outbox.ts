@@ -16,7 +16,6 @@
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { ok, type Result } from "../../../nara/base/result.ts";
 import { backoffMs } from "../../../nara/base/retry.ts";
-import { findSupport } from "../../../nara/neighbours/extensions.ts";
 import { createBackgroundTask } from "../../../nara/runtime/background-task.ts";
 import { namePrefix } from "../../../nara/runtime/behaviour.ts";
 import { createItemGuard } from "../../../nara/runtime/item-guard.ts";
@@ -129,7 +128,7 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
   };
 
   const acceptsDirectMail = (to: MailRecipient): boolean =>
-    isOnlineHere(nara, to) && findSupport(nara, to.name, directMail.kind) === "supported";
+    isOnlineHere(nara, to) && nara.supportOf(to.name, directMail) === "supported";
 
   const sendRequest = async (
     to: MailRecipient,

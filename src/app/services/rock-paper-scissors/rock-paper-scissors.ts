@@ -18,10 +18,9 @@ import { err, ok, type Result } from "../../../nara/base/result.ts";
 import { createRateLimit } from "../../../nara/base/token-bucket.ts";
 import { struct, text, type ValueOf } from "../../../nara/codec/go-types.ts";
 import type { Personality } from "../../../nara/identity/appearance.ts";
-import { findSupport } from "../../../nara/neighbours/extensions.ts";
 import type { Message } from "../../../nara/runtime/behaviour.ts";
 import { meshRequest } from "../../../nara/runtime/message-patterns.ts";
-import { type Addressee, builtInService } from "../../../nara/runtime/service.ts";
+import { type Addressee, service } from "../../../nara/runtime/service.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
 import { appPorts } from "../../base/app-ports.ts";
 import { compareHands, type Hand, hands } from "../../base/hands.ts";
@@ -85,7 +84,7 @@ type OpenGame = {
   readonly theirSeal: string;
 };
 
-export const rockPaperScissorsService = builtInService({
+export const rockPaperScissorsService = service({
   name: "rock-paper-scissors",
   needs: { ports: appPorts },
   messages: [challenge, reveal],
@@ -139,7 +138,7 @@ export const rockPaperScissorsService = builtInService({
     };
 
     const play = async (name: string, hand: Hand): Promise<Result<GameResult>> => {
-      if (findSupport(nara, name, challenge.kind) === "unsupported")
+      if (nara.supportOf(name, challenge) === "unsupported")
         return err(ports.texts().rockPaperScissors.notAPlayer(name));
       const to = nara.contact(name);
       if (to === undefined) return err(ports.texts().rockPaperScissors.unknownPlayer(name));

@@ -6,7 +6,7 @@
 
 import * as v from "valibot";
 import { ok } from "../../../nara/base/result.ts";
-import { builtInService } from "../../../nara/runtime/service.ts";
+import { service } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
 import { userDataService } from "../../user-data/user-data.ts";
@@ -68,7 +68,7 @@ const collections = [albumItems, residentPostcards];
 const newestFirst = (a: AlbumItem, b: AlbumItem): number =>
   b.atMs - a.atMs || (a.id < b.id ? -1 : 1);
 
-export const albumService = builtInService({
+export const albumService = service({
   name: "album",
   needs: { userData: userDataService },
   setup(nara, { userData }) {

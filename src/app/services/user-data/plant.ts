@@ -5,7 +5,7 @@
  */
 
 import * as v from "valibot";
-import { builtInService } from "../../../nara/runtime/service.ts";
+import { service } from "../../../nara/runtime/service.ts";
 import { command } from "../../../nara/runtime/service-api.ts";
 import { collection } from "../../user-data/records.ts";
 import { userDataService } from "../../user-data/user-data.ts";
@@ -16,7 +16,7 @@ import { userDataService } from "../../user-data/user-data.ts";
  */
 export const plantDays = collection("plant-days", v.literal(true), { isAutomatic: true });
 
-export const plantService = builtInService({
+export const plantService = service({
   name: "plant",
   needs: { userData: userDataService },
   setup(nara, { userData }) {

@@ -1,6 +1,6 @@
 /** Keeps the stash's note in the user data too, so that it is on every device and in backups. */
 import * as v from "valibot";
-import { builtInService } from "../../../nara/runtime/service.ts";
+import { service } from "../../../nara/runtime/service.ts";
 import { isReplaced, type Note } from "../../../nara/services/stash/note.ts";
 import { stashService } from "../../../nara/services/stash/stash.ts";
 import { collection, recordKey } from "../../user-data/records.ts";
@@ -19,7 +19,7 @@ export const noteVersions = collection<Note>(
   }),
 );
 
-export const storedNoteService = builtInService({
+export const storedNoteService = service({
   name: "stored-note",
   needs: { stash: stashService, userData: userDataService },
   setup(_nara, { stash, userData }) {
