@@ -1,0 +1,152 @@
+/**
+ * Finds out whom a profile is about. A shared link can lead to the user's own nara, a neighbour, a
+ * friend, or a nara that only the server or the user's previous visit knows.
+ */
+import { createEffect, createResource } from "solid-js";
+import type { EmbeddedNara } from "../../../app/view/view.ts";
+import { isValidPeerName } from "../../../nara/identity/names.ts";
+import { shownOnline } from "../../connection/connection-status.ts";
+import { findBlocked, relationTo, subjectOf, useSubject } from "../../contacts/friend-names.ts";
+import { withCharacter } from "../../context/display-context.ts";
+import { type PageContext, usePage } from "../../context/page-context.ts";
+import { isPersonalityKnown } from "../../naras/appearance-cache.ts";
+import { browserBadge } from "../../naras/names.ts";
+import { asNeighbour } from "../../naras/neighbour-list.ts";
+import { iframePathOf } from "../../navigation/embedding.ts";
+
+export type ProfileSubject = ReturnType<typeof createProfileSubject>;
+
+/**
+ * Returns reactive facts about a profile's nara.
+ *
+ * @param subject the route parameter: a name, a friend's key, or arbitrary text
+ */
+export function createProfileSubject(subject: () => string) {
+  const { appearanceOf, client, introduceResident, names } = usePage();
+  const { view } = client;
+  const { name, friend } = useSubject(subject);
+  const isMe = (): boolean => subject() === view.me.name;
+  const neighbour = () => {
+    const found = friend();
+    const listed = view.neighbours.find(({ name, publicKey: key }) =>
+      found ? key === found.key : [name, key, subjectOf({ key })].includes(subject()),
+    );
+    return listed ?? (found && asNeighbour(found));
+  };
+  const requests = () => view.friends.requests.filter(({ from }) => from.name === name());
+  const known = () => (isMe() ? view.me : neighbour());
+  /** Whether the appearance is unknown, because the nara's newspaper has not arrived yet. */
+  const lacksAppearance = (): boolean => {
+    const nara = known();
+    return nara === undefined || !isPersonalityKnown(nara);
+  };
+  const [elsewhere] = createResource(
+    () => lacksAppearance() && name(),
+    (name) => findElsewhere(name, client),
+  );
+  const lookup = () => (lacksAppearance() && elsewhere.state === "ready" ? elsewhere() : undefined);
+  const found = () => {
+    const result = lookup();
+    return result === "failed" ? undefined : result;
+  };
+  createEffect(() => {
+    const remote = found();
+    if (remote?.character !== undefined) introduceResident(remote);
+  });
+  const appearance = () => {
+    const remote = found();
+    return remote && ["", remote.id].includes(known()?.id ?? "")
+      ? withCharacter(remote, appearanceOf)
+      : known();
+  };
+  const isAwake = (): boolean => {
+    const listed = neighbour();
+    if (listed !== undefined) return shownOnline(listed, view) === "ONLINE";
+    return isMe() || (found()?.isOnline === true && found()?.seenAtMs === undefined);
+  };
+  /**
+   * Whether the displayed nara lives in a different village from the user's nara. The user's
+   * village is known only once the user's nara has a mesh address.
+   */
+  const livesElsewhere = (): boolean => {
+    const remote = found();
+    if (neighbour() !== undefined || remote === undefined) return Boolean(friend()?.elsewhere);
+    const { address, village } = view.mesh;
+    return (
+      remote.seenAtMs === undefined && address !== undefined && (remote.village ?? 1) !== village
+    );
+  };
+  /**
+   * Returns the nara's name and public key, or undefined if the key is unknown or the nara is the
+   * user's own.
+   */
+  const withKey = () => {
+    const publicKey = neighbour()?.publicKey || requests()[0]?.from.key || found()?.publicKey;
+    return publicKey && !isMe() ? { name: neighbour()?.name ?? name(), publicKey } : undefined;
+  };
+  const relation = () => relationTo(view, withKey()?.publicKey);
+  const blocked = () => findBlocked(view, withKey()?.publicKey);
+  const isPerson = (): boolean =>
+    names.isPerson(name()) || found()?.flair?.includes(browserBadge) === true;
+
+  return {
+    name,
+    friend,
+    neighbour,
+    requests,
+    isMe,
+    isPerson,
+    isAwake,
+    livesElsewhere,
+    appearance,
+    lacksAppearance,
+    withKey,
+    relation,
+    blocked,
+    /** Whether the user's nara knows it, without a lookup. */
+    isKnown: (): boolean => known() !== undefined,
+    /** The state of the lookup of a nara without an appearance. Undefined if nothing was found. */
+    lookup: () => (elsewhere.loading ? "searching" : lookup()),
+  };
+}
+
+interface FoundNara
+  extends Pick<EmbeddedNara, "name" | "id" | "aura" | "personality" | "isOnline" | "village">,
+    Partial<Pick<EmbeddedNara, "publicKey" | "flair" | "character">> {
+  /**
+   * Set only if the data comes from the user's previous visit: the time at which that visit ended.
+   */
+  readonly seenAtMs?: number | undefined;
+}
+
+/**
+ * Looks up a nara whose newspaper has not arrived: first on the server, and then in the data stored
+ * from the user's previous visit.
+ */
+const findElsewhere = async (
+  name: string,
+  client: PageContext["client"],
+): Promise<FoundNara | "failed" | undefined> => {
+  const onServer = client.lacks("embeds") ? null : await fetchFromServer(name);
+  if (onServer !== null && onServer !== "failed") return onServer;
+  const result = await client.request("readLastVisit", []);
+  const visit = result.ok ? result.value : null;
+  const nara = visit?.neighbours.find((neighbour) => neighbour.name === name);
+  return nara ? { ...nara, seenAtMs: visit?.endedAtMs } : (onServer ?? undefined);
+};
+
+/**
+ * Fetches a nara's state by reading one event from the event stream that the server provides for
+ * embeds. Resolves with null if no resident knows the nara.
+ */
+const fetchFromServer = (name: string): Promise<EmbeddedNara | "failed" | null> =>
+  new Promise((resolve) => {
+    if (!isValidPeerName(name)) return resolve(null);
+    const stream = new EventSource(`${iframePathOf(name)}/news`);
+    const finish = (nara: EmbeddedNara | "failed" | null): void => {
+      stream.close();
+      resolve(nara);
+    };
+    stream.addEventListener("message", ({ data }) => finish(JSON.parse(data)));
+    stream.addEventListener("error", () => finish("failed"));
+  });
