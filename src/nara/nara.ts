@@ -27,7 +27,7 @@ import { createRuntime, type Runtime } from "./runtime/runtime.ts";
 import type { Service } from "./runtime/service.ts";
 import { asMethods, type CommandsOf, joinTables, type ViewsOf } from "./runtime/service-api.ts";
 import { createSettings, type EarlierLife, type SettingsOptions } from "./runtime/settings.ts";
-import { scopeClock } from "./runtime/timers.ts";
+import { createTimers, type Timers } from "./runtime/timers.ts";
 import type { TraceEntry } from "./runtime/trace.ts";
 import { createViewFeed, type ViewDelta } from "./runtime/view-feed.ts";
 import { historyService } from "./services/history/history.ts";
@@ -125,23 +125,20 @@ export interface NaraCore<View, Delta = ViewDelta<View>> extends EventArchive {
 /** @throws if a service uses a name that is taken, or if its `setup` throws */
 export function createNara<Added extends Service = never>(options: NaraDeps<Added>): Nara<Added> {
   const log = createLogger(options.ports.log, "nara");
-  const clock = scopeClock(options.ports.clock, log);
+  const timers = createTimers(options.ports.clock, log);
   try {
-    const core = assembleNara(options, clock, log);
+    const core = assembleNara(options, timers, log);
     return joinTables<object>([asMethods(core.runtime.commands)], core) as Nara<Added>;
   } catch (error) {
     // Cancel the timers of the services that have already been set up.
-    clock.close();
+    timers.close();
     throw error;
   }
 }
 
-function assembleNara(
-  options: NaraDeps,
-  clock: ReturnType<typeof scopeClock>,
-  log: Logger,
-): NaraCore<object> {
+function assembleNara(options: NaraDeps, timers: Timers, log: Logger): NaraCore<object> {
   const { identity, texts = alwaysEnglish } = options;
+  const clock = { ...options.ports.clock, after: timers.after };
   const ports: Ports = { ...options.ports, clock };
   const settings = createSettings(options, identity, ports);
   const { transport } = settings;
@@ -169,7 +166,7 @@ function assembleNara(
   let stopServing: Cancel = () => {};
   let stopping: Promise<void> | undefined;
   const stop = (): Promise<void> => {
-    stopping ??= runtime.stop().finally(stopServing).finally(clock.close);
+    stopping ??= runtime.stop().finally(stopServing).finally(timers.close);
     return stopping;
   };
 

@@ -3,8 +3,10 @@
  * relay. All of its state is in memory.
  */
 
+import { createSystemClock } from "../adapters/clock.ts";
 import type { Log } from "../nara/base/ports.ts";
 import type { Result } from "../nara/base/result.ts";
+import { scopeClock } from "../nara/base/scoped-clock.ts";
 import { defaultStrangerPolicy } from "../shared/server-contract.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import { createArrivalQueue } from "./admission/arrival-queue.ts";
@@ -12,7 +14,7 @@ import { emptyBlocklist } from "./admission/blocklist.ts";
 import { createClientIps } from "./admission/client-ips.ts";
 import { listenOn, readCertificate } from "./admission/http-server.ts";
 import { createRequestRules } from "./admission/request-rules.ts";
-import { createClosableClock, createRelayContext } from "./base/context.ts";
+import { createRelayContext } from "./base/context.ts";
 import { limits } from "./base/limits.ts";
 import { createMemoryNames, createNameQuotas } from "./base/memory-names.ts";
 import { withProvisionalNames } from "./base/provisional-names.ts";
@@ -33,7 +35,7 @@ export function startStandaloneRelay(
   pageFolder = builtPageFolder,
 ): Promise<Result<ListeningRelay>> {
   return startInOrder(async (atStop) => {
-    const clock = createClosableClock();
+    const clock = scopeClock(createSystemClock());
     atStop(clock.close);
     const context = { ...createRelayContext(log, clock), blocklist: emptyBlocklist };
     const builtPage = unwrapOrThrow(loadBuiltPage(pageFolder));

@@ -5,8 +5,10 @@
  */
 
 import type { Server } from "node:net";
+import { createSystemClock } from "../adapters/clock.ts";
 import type { Log, Ports } from "../nara/base/ports.ts";
 import { err, type Result } from "../nara/base/result.ts";
+import { scopeClock } from "../nara/base/scoped-clock.ts";
 import type { MemoryProfile } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { Nara } from "../nara/nara.ts";
@@ -14,7 +16,6 @@ import { createArrivalQueue } from "../relay/admission/arrival-queue.ts";
 import { type ClientIpLimits, createClientIps } from "../relay/admission/client-ips.ts";
 import { hostAndPort, listenOn, readCertificate } from "../relay/admission/http-server.ts";
 import { createRequestRules } from "../relay/admission/request-rules.ts";
-import { createClosableClock } from "../relay/base/context.ts";
 import { quotaPerHolder } from "../relay/base/name-registry.ts";
 import { withProvisionalNames } from "../relay/base/provisional-names.ts";
 import { type AtStop, startInOrder, unwrapOrThrow } from "../relay/base/startup.ts";
@@ -102,7 +103,7 @@ async function startComponents(
 ): Promise<Omit<RunningServer, "stop">> {
   const { options, log, pageFolder, clientIpLimits, createResident } = deps;
   const { host, publicUrl, embedOn, certificateFiles } = options;
-  const clock = createClosableClock();
+  const clock = scopeClock(createSystemClock());
   atStop(clock.close);
   const context = createContext(log, clock);
   const builtPage = unwrapOrThrow(loadBuiltPage(pageFolder));

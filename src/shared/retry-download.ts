@@ -28,11 +28,6 @@ export function retryDownload<Output>(
         return false;
       }
     };
-    void retry(download, {
-      firstMs: 1000,
-      maxMs: 120_000,
-      clock,
-      isCancelled: () => signal.aborted,
-    });
+    void retry(download, { firstMs: 1000, maxMs: 120_000, clock, signal });
   });
 }

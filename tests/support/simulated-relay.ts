@@ -6,12 +6,13 @@ import assert from "node:assert";
 import { createListeners } from "../../src/nara/base/listeners.ts";
 import type { BootstrapPeer, MeshHandler, MeshTransport } from "../../src/nara/base/ports.ts";
 import { err } from "../../src/nara/base/result.ts";
+import { scopeClock } from "../../src/nara/base/scoped-clock.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { emptyResponse } from "../../src/nara/mesh/wire/http.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import type { ClientIp } from "../../src/relay/admission/client-ips.ts";
-import { createClosableClock, createRelayContext } from "../../src/relay/base/context.ts";
+import { createRelayContext } from "../../src/relay/base/context.ts";
 import {
   isOwnAddress,
   labelOfName,
@@ -72,7 +73,7 @@ export function createSimulatedRelay(network: Pick<Simulation, "createPorts">, s
   };
 
   function startRun() {
-    const clock = createClosableClock(ports.clock);
+    const clock = scopeClock(ports.clock);
     const context = { ...createRelayContext(ports.log), ...ports, clock };
     const announced = watchAnnouncements(context, ports.plaza, () => {});
     const ping = { method: "GET", target: "/ping", headers: new Map(), body: new Uint8Array() };

@@ -12,6 +12,15 @@ declare class TextDecoder {
   decode(bytes?: Uint8Array | Uint16Array, options?: { readonly stream: boolean }): string;
 }
 
+interface AbortSignal {
+  readonly aborted: boolean;
+}
+
+declare class AbortController {
+  readonly signal: AbortSignal;
+  abort(): void;
+}
+
 declare class Blob {
   constructor(parts: readonly string[], options: { readonly type: string });
   readonly size: number;

@@ -24,9 +24,16 @@ test("retry gives up after maxRetries", async () => {
 });
 
 test("no attempt follows a cancellation during the delay", async () => {
-  let checks = 0;
-  const isCancelled = () => ++checks > 1;
-  expect(await run({ isCancelled })).toEqual({ succeeded: false, attemptsMs: [0] });
+  const [clock, controller] = [createVirtualClock(), new AbortController()];
+  let attempts = 0;
+  const result = retry(async () => ++attempts > 1, {
+    ...backoff,
+    clock,
+    signal: controller.signal,
+  });
+  clock.after(500, () => controller.abort());
+  await clock.pass({ seconds: 60 });
+  expect([await result, attempts]).toEqual([false, 1]);
 });
 
 test("jitter never exceeds the maximum, however many retries were made", () => {

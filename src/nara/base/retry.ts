@@ -35,24 +35,24 @@ export interface RetryOptions extends Backoff {
   /** Maximum number of retries after the first attempt. Unlimited by default. */
   readonly maxRetries?: number;
   /** Checked before each delay and each retry. */
-  readonly isCancelled?: () => boolean;
+  readonly signal?: AbortSignal;
 }
 
 /**
  * Calls `attempt` until it resolves to true. If `attempt` rejects, the error is propagated without
  * a retry.
  *
- * @returns false if the loop was cancelled or all attempts failed
+ * @returns false if the loop was aborted or all attempts failed
  */
 export async function retry(
   attempt: () => Promise<boolean>,
   options: RetryOptions,
 ): Promise<boolean> {
-  const { clock, random, maxRetries, isCancelled } = options;
+  const { clock, random, maxRetries, signal } = options;
   for (let retries = 0; !(await attempt()); retries++) {
-    if (retries === maxRetries || isCancelled?.()) return false;
+    if (retries === maxRetries || signal?.aborted) return false;
     await sleep(clock, backoffMs(options, retries, random));
-    if (isCancelled?.()) return false;
+    if (signal?.aborted) return false;
   }
   return true;
 }

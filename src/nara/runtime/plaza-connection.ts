@@ -96,11 +96,8 @@ export function createPlazaConnection(deps: PlazaConnectionDeps): PlazaConnectio
   let state: PlazaView = { state: "connecting", address, attempt: 1 };
   /** When the connection was lost. Failed reconnect attempts do not change this time. */
   let lostAtMs: number | undefined;
-  /**
-   * Incremented for each connection, so that timers and callbacks of a previous connection can be
-   * ignored.
-   */
-  let generation = 0;
+  /** Aborted when its connection ends, so that late timers and callbacks are ignored. */
+  let lifetime: AbortController | undefined;
 
   const openings = createListeners<void>(deps.log);
   const changes = createListeners<PlazaView>(deps.log);
@@ -113,19 +110,19 @@ export function createPlazaConnection(deps: PlazaConnectionDeps): PlazaConnectio
 
   const subscribe = async (
     current: PlazaLink,
-    ownGeneration: number,
+    signal: AbortSignal,
     filter: string,
   ): Promise<void> => {
-    const isCancelled = (): boolean => generation !== ownGeneration;
-    const options = { ...subscribeBackoff, clock, isCancelled };
+    const options = { ...subscribeBackoff, clock, signal };
     const isSubscribed = await retry(() => current.subscribe(filter), options);
-    if (!isSubscribed && !isCancelled()) deps.onSubscribeRejected(filter);
+    if (!isSubscribed && !signal.aborted) deps.onSubscribeRejected(filter);
   };
 
   const connect = (): void => {
     attempt += 1;
-    generation += 1;
-    const ownGeneration = generation;
+    lifetime?.abort();
+    lifetime = new AbortController();
+    const { signal } = lifetime;
     cancelRetry = undefined;
     if (state.state !== "waiting") setState({ state: "connecting", address, attempt });
     // `plaza.connect` may invoke its callbacks synchronously, before it has returned the link.
@@ -134,8 +131,8 @@ export function createPlazaConnection(deps: PlazaConnectionDeps): PlazaConnectio
     const finishOpening = async (openLink: PlazaLink): Promise<void> => {
       // Subscribe in parallel, so that the hey_there does not have to wait for a dozen round trips
       // to the broker.
-      await Promise.all(deps.filters.map((filter) => subscribe(openLink, ownGeneration, filter)));
-      if (generation !== ownGeneration || stopped) return;
+      await Promise.all(deps.filters.map((filter) => subscribe(openLink, signal, filter)));
+      if (signal.aborted || stopped) return;
       attempt = 0;
       lostAtMs = undefined;
       setState({ state: "open", address, sinceMs: wallMs() });
@@ -144,16 +141,16 @@ export function createPlazaConnection(deps: PlazaConnectionDeps): PlazaConnectio
     current = plaza.connect({
       clientId: deps.clientId,
       onOpen() {
-        if (generation !== ownGeneration) return;
+        if (signal.aborted) return;
         if (current === undefined) openedEarly = true;
         else void finishOpening(current);
       },
       onFrame(frame) {
-        if (generation === ownGeneration) deps.onFrame(frame);
+        if (!signal.aborted) deps.onFrame(frame);
       },
       onClosed(closed) {
-        if (generation !== ownGeneration) return;
-        generation += 1;
+        if (signal.aborted) return;
+        lifetime?.abort();
         link = undefined;
         if (stopped) return;
         if (closed.retryAfterMs !== undefined) {
@@ -169,8 +166,8 @@ export function createPlazaConnection(deps: PlazaConnectionDeps): PlazaConnectio
         cancelRetry = clock.after(delayMs, connect);
       },
     });
-    if (generation === ownGeneration) link = current;
-    if (openedEarly && generation === ownGeneration) void finishOpening(current);
+    if (!signal.aborted) link = current;
+    if (openedEarly && !signal.aborted) void finishOpening(current);
   };
   return {
     start() {
@@ -187,7 +184,7 @@ export function createPlazaConnection(deps: PlazaConnectionDeps): PlazaConnectio
       if (stopped) return;
       cancelRetry?.();
       cancelRetry = undefined;
-      generation += 1;
+      lifetime?.abort();
       const leaving = link;
       link = undefined;
       lostAtMs = undefined;
@@ -208,7 +205,7 @@ export function createPlazaConnection(deps: PlazaConnectionDeps): PlazaConnectio
       const leaving = link;
       link = undefined;
       await leaving?.close();
-      generation += 1;
+      lifetime?.abort();
     },
     publish(topic, payload, qos) {
       return state.state === "open" && link !== undefined && link.publish(topic, payload, qos);

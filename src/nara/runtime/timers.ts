@@ -1,36 +1,27 @@
 /**
- * Timer scopes: groups of timers that are cancelled together. Exceptions in their tasks are logged.
- * The nara has one scope (`scopeClock`), and each service has a nested scope of its own.
+ * Scoped timers (base/scoped-clock.ts) that log the exceptions of their tasks.
+ * The nara has one scope, and each service has a nested scope of its own.
  */
 import { type ErrorLog, isolated } from "../base/listeners.ts";
 import type { Cancel, Clock } from "../base/ports.ts";
+import { scopeClock, type TimerScope } from "../base/scoped-clock.ts";
 
-export interface Timers {
+export interface Timers extends TimerScope {
   after(delayMs: number, task: () => void): Cancel;
   /**
    * Runs the task repeatedly. `periodMs` is called before each period, so the interval can vary.
    */
   every(periodMs: () => number, task: () => void): Cancel;
-  cancelAll(): void;
 }
 
 export function createTimers(clock: Pick<Clock, "after">, log: ErrorLog): Timers {
-  const pending = new Set<Cancel>();
-
-  const after = (delayMs: number, task: () => void): Cancel => {
-    const cancelTimer = clock.after(delayMs, () => {
-      pending.delete(cancel);
-      isolated(task, log, "A timer")();
-    });
-    const cancel = (): void => {
-      pending.delete(cancel);
-      cancelTimer();
-    };
-    pending.add(cancel);
-    return cancel;
-  };
+  const scope = scopeClock(clock);
+  const after: Timers["after"] = (delayMs, task) =>
+    scope.after(delayMs, isolated(task, log, "A timer"));
 
   return {
+    cancelAll: scope.cancelAll,
+    close: scope.close,
     after,
     every(periodMs, task) {
       let cancelNext: Cancel = () => {};
@@ -42,26 +33,6 @@ export function createTimers(clock: Pick<Clock, "after">, log: ErrorLog): Timers
       };
       next();
       return () => cancelNext();
-    },
-    cancelAll() {
-      for (const cancel of [...pending]) cancel();
-    },
-  };
-}
-
-/**
- * Wraps a clock in a timer scope. `close` cancels all pending timers and ignores new ones, so that
- * a Node process can exit.
- */
-export function scopeClock(clock: Clock, log: ErrorLog): Clock & { close(): void } {
-  const timers = createTimers(clock, log);
-  let isClosed = false;
-  return {
-    ...clock,
-    after: (delayMs, task) => (isClosed ? () => {} : timers.after(delayMs, task)),
-    close() {
-      isClosed = true;
-      timers.cancelAll();
     },
   };
 }

@@ -4,15 +4,7 @@ import { LRUCache } from "lru-cache";
 import { createSystemClock } from "../../adapters/clock.ts";
 import { createNodeCrypto, createServerCrypto } from "../../adapters/crypto/server-crypto.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
-import type {
-  Cancel,
-  Clock,
-  Crypto,
-  Log,
-  LogLevel,
-  LogLine,
-  Random,
-} from "../../nara/base/ports.ts";
+import type { Clock, Crypto, Log, LogLevel, LogLine, Random } from "../../nara/base/ports.ts";
 import { sleep } from "../../nara/base/retry.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
 import { limits } from "./limits.ts";
@@ -35,34 +27,6 @@ export function createRelayContext(log: Log, clock: Clock = createSystemClock())
     log,
     warn: createWarn(log, clock.monotonicMs),
     metrics: noMetrics,
-  };
-}
-
-/**
- * Creates a clock whose `close` cancels all pending timers and ignores new ones, so that a
- * stopped server does not keep the process alive. Unlike `scopeClock`, it catches no exceptions.
- */
-export function createClosableClock(clock: Clock = createSystemClock()): Clock & { close(): void } {
-  const pending = new Set<Cancel>();
-  let isClosed = false;
-  return {
-    ...clock,
-    after(delayMs, task) {
-      if (isClosed) return () => {};
-      const cancelTimer = clock.after(delayMs, () => {
-        pending.delete(cancelTimer);
-        task();
-      });
-      pending.add(cancelTimer);
-      return () => {
-        pending.delete(cancelTimer);
-        cancelTimer();
-      };
-    },
-    close() {
-      isClosed = true;
-      for (const cancelTimer of pending) cancelTimer();
-    },
   };
 }
 

@@ -26,8 +26,9 @@ import type {
 } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { sleep } from "../../nara/base/retry.ts";
+import { scopeClock } from "../../nara/base/scoped-clock.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
-import { createClosableClock, type RelayContext } from "../base/context.ts";
+import type { RelayContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 
 export interface Uplink {
@@ -196,7 +197,7 @@ const openLink = (
     const clientId = newClientId("nara-tab");
     // Every broker for naras must allow this topic, but no nara subscribes to it.
     const probeTopic = `nara/ledger/${clientId}/response`;
-    const timers = createClosableClock(clock);
+    const timers = scopeClock(clock);
     let end: (reason: string) => void;
     const ended = new Promise<string>((onEnded) => {
       end = onEnded;

@@ -62,7 +62,7 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
   const notified = store.table(tables.notified);
   const deliveries = new Map<string, PushDelivery>();
   const nowMs = (): number => msOf(clock.nowNs());
-  let isStopped = false;
+  const lifetime = new AbortController();
 
   const attempt = async ({ id, endpoint, mail }: PushDelivery): Promise<PushResult> => {
     const { to, from, notice, arrivedAtMs } = mail;
@@ -101,7 +101,7 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
    */
   const sendWithRetries = async (delivery: PushDelivery): Promise<void> => {
     const { mail } = delivery;
-    const isCurrent = (): boolean => delivery.mail === mail && !isStopped;
+    const isCurrent = (): boolean => delivery.mail === mail && !lifetime.signal.aborted;
     for (let retries = 0; isCurrent(); retries++) {
       const result = await attempt(delivery).catch(
         setAside<PushResult>(deps, "push", { type: "transient", reason: "a storage failure" }),
@@ -119,7 +119,8 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
       // Newer mail interrupts the backoff, but the push service's `Retry-After` is always honoured.
       const delayMs = backoffMs({ firstMs: limits.push.firstRetryMs }, retries, random);
       if (isCurrent()) await sleep(delivery, delayMs);
-      while (!isStopped && nowMs() < retryAtMs) await sleep(delivery, retryAtMs - nowMs());
+      while (!lifetime.signal.aborted && nowMs() < retryAtMs)
+        await sleep(delivery, retryAtMs - nowMs());
     }
   };
 
@@ -168,11 +169,11 @@ export async function openPushNotifier(deps: PushNotifierDeps) {
         ...storeBackoff,
         clock,
         maxRetries,
-        isCancelled: () => isStopped,
+        signal: lifetime.signal,
       });
     },
     stop() {
-      isStopped = true;
+      lifetime.abort();
       for (const delivery of deliveries.values()) delivery.wake?.();
     },
   };

@@ -204,10 +204,10 @@ function runVillage(
   onJoined?: (resident: Nara) => void,
 ) {
   const { clock, crypto, random, options, relay } = deps;
-  let isStopped = false;
+  const lifetime = new AbortController();
   for (const { name } of keys) {
     const assign = async () => (await deps.assignments.storeAssignment(name, village)) !== "failed";
-    void retry(assign, { ...storeBackoff, clock, isCancelled: () => isStopped });
+    void retry(assign, { ...storeBackoff, clock, signal: lifetime.signal });
   }
   const capped = (memory: MemoryProfile): MemoryProfile =>
     village === firstVillage
@@ -273,7 +273,7 @@ function runVillage(
         setMemory: (memory) => setMemory(capped(memory)),
       })),
     async stop(isReplaced: boolean) {
-      isStopped = true;
+      lifetime.abort();
       for (const stop of tasks) stop();
       if (isReplaced) storedState?.abandon();
       await residents.stop(isReplaced);

@@ -3,9 +3,9 @@
  * and the residents' persisted state. Only the sockets are simulated.
  */
 import type { BootstrapPeer, Cancel } from "../../../src/nara/base/ports.ts";
+import { scopeClock } from "../../../src/nara/base/scoped-clock.ts";
 import { chauTopic } from "../../../src/nara/events/presence.ts";
 import { createNara, type Nara } from "../../../src/nara/nara.ts";
-import { createClosableClock } from "../../../src/relay/base/context.ts";
 import { createLastWills } from "../../../src/relay/plaza/last-wills.ts";
 import { openResidentState, scheduleWrites } from "../../../src/server/residents/resident-state.ts";
 import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
@@ -90,7 +90,7 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
   if (hasOwnPlaza) bootstrapPeers.push(...residents);
 
   function startRun() {
-    const runClock = createClosableClock(clock);
+    const runClock = scopeClock(clock);
     const log = ({ level, text }: { readonly level: string; readonly text: string }): void => {
       if (level === "error") world.judge.report("error", `the server logged: ${text}`);
     };
