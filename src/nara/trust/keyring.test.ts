@@ -208,3 +208,14 @@ test("a list is rejected if the name's key changes during verification", async (
   keyring.pin("bob", undefined, "the key of the real bob");
   expect(await isSigned).toBe(false);
 });
+
+test("a provisional name keeps its key from other names only while its newspapers arrive", () => {
+  let nowMs = 0;
+  const keyring = createKeyring({ name: "me", id: "my id", publicKey: "my key" }, () => nowMs);
+  const receiveNewspaper = (name: string) => keyring.pin(name, "id", "key", false);
+  for (; nowMs < 3_600_000; nowMs += 300_000) receiveNewspaper("alias");
+  expect(receiveNewspaper("bob")).toBe("id_conflict");
+  nowMs += 600_000;
+  expect(receiveNewspaper("bob")).toBe("pinned");
+  expect(keyring.nameOfId("id")).toBe("bob");
+});

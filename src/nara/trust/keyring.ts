@@ -67,7 +67,8 @@ export interface Keyring {
    * - If the id is missing, empty or too long, only the key is pinned. The id can be added later.
    * - If the id belongs to another key, the id is ignored.
    * - If the id belongs to the same key under another name, the call fails, because that
-   *   indicates a newspaper replayed under a different name.
+   *   indicates a newspaper replayed under a different name. If that name is provisional, it may be
+   *   the replay itself, so it gives way once its newspapers have stopped.
    * Ignored and rejected claims are recorded as conflicts.
    * @param nameIsSigned whether the signature covers the author's name. A newspaper's signature
    *   does not. If false, the pin is provisional: another key can replace it until `confirm` is
@@ -128,6 +129,8 @@ const maxIdLength = 100;
  * false claims as well as the true owner's claim.
  */
 const maxClaimsOfId = 4;
+/** A provisional name reserves its key for this long. Newspapers renew it at least twice as often. */
+const provisionalTtlMs = 660_000;
 
 /** Ids come straight from the wire, where a missing id is empty. */
 const isUsableId = (id: string | undefined): id is string =>
@@ -137,6 +140,8 @@ interface PinnedKey {
   readonly publicKey: string;
   /** When the key was pinned, by the monotonic clock. */
   readonly atMs: number;
+  /** When a message last carried this name and key, by the monotonic clock. */
+  renewedAtMs: number;
   id: string | undefined;
   /** Whether a signature with this key has covered the name. */
   isNameProven: boolean;
@@ -187,6 +192,7 @@ export function createKeyring(
   const newPin = (publicKey: string): PinnedKey => ({
     publicKey,
     atMs: nowMs(),
+    renewedAtMs: nowMs(),
     id: undefined,
     isNameProven: false,
     conflicts: 0,
@@ -215,7 +221,8 @@ export function createKeyring(
     const owner = id === undefined ? undefined : ownerOf(id);
     if (owner !== undefined && owner !== current && owner.publicKey === publicKey) {
       const isNamed = nameIsSigned || current?.isNameProven === true;
-      if (!isNamed || owner.isNameProven) return "id_conflict";
+      const isReserved = nowMs() - owner.renewedAtMs < provisionalTtlMs;
+      if (owner.isNameProven || (isReserved && !isNamed)) return "id_conflict";
     }
     return isSameKey ? "known" : "pinned";
   };
@@ -296,6 +303,7 @@ export function createKeyring(
         return result;
       }
       const pin = setKey(name, publicKey);
+      pin.renewedAtMs = nowMs();
       if (nameIsSigned) confirm(name, publicKey);
       if (id === undefined || id === pin.id) return result;
       if (pin.id !== undefined || !winsId(id, { name, publicKey })) {
