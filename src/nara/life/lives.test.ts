@@ -4,7 +4,8 @@ import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { alreadyChecked } from "../ledger/event-trust.ts";
 import { checkpointAt } from "../testing/reports-about-bob.ts";
 import { createWatchedLives } from "../testing/watched-lives.ts";
-import { isForgettable, type Lives } from "./lives.ts";
+import { unknownLife } from "./evidence.ts";
+import { foldInput, isForgettable, type Lives } from "./lives.ts";
 
 const startMs = 1_800_000_000_000;
 
@@ -58,6 +59,24 @@ test("a checkpoint can raise a Go nara's uptime, but a frozen figure does not lo
   agreeOn(5000, 300);
   expect(bobIn(lives).totalUptimeS).toBe(5200);
 });
+
+test.each([
+  { downS: 0, unknownS: 0 },
+  { downS: 100, unknownS: 100 },
+  { downS: 5000, unknownS: 300 },
+])(
+  "a restored life with $downS s of downtime may have $unknownS s more uptime",
+  ({ downS, unknownS }) => {
+    const { lives } = createWatchedLives(startMs, { hasBootstrapPeers: true });
+    const times = {
+      startMs: startMs - 9_000_000,
+      uptimeMs: 9_000_000 - downS * 1000,
+      lastSeenMs: startMs,
+    };
+    lives.restore("bob", { ...unknownLife, ...times, online: "ONLINE" });
+    expect(foldInput(lives.inputOf("bob")).uncertainty.unknownMs).toBe(unknownS * 1000);
+  },
+);
 
 const dayS = 86_400;
 

@@ -541,10 +541,14 @@ export function createLives(deps: LivesDeps): Lives {
       // Record the stop as a synthetic chau. It is dated no later than the end of the grace period,
       // which is when other observers end the run after a crash.
       const atMs = Math.min(stoppedByMs ?? 0, summary.lastSeenMs + livenessTtlMs + 1);
+      // Uncertainty is not stored, but observers may differ by a grace period if there was a gap.
+      const downtimeMs = Math.max(0, summary.lastSeenMs - summary.startMs - summary.uptimeMs);
+      const unknownMs = Math.min(downtimeMs, livenessTtlMs);
       // Do not fold yet, because the timeout depends on mesh addresses that are still unknown.
       tracked.set(name, {
         ...entryOf(name),
         summary,
+        summaryUncertainty: { presumedMs: 0, unknownMs, witnessedMs: 0 },
         evidence: isStopping ? [{ kind: "chau", atMs, timeoutMs: livenessTtlMs }] : [],
         folded: summary,
         atLastEvidence: undefined,

@@ -117,13 +117,9 @@ export const checkpointsService = builtInService({
     /** Returns the vote on a proposal, or undefined to abstain. */
     const decideVote = (proposed: Proposal, stats: CheckpointStats): CheckpointVote | undefined => {
       if (!nara.lives.mayBeGoNara(proposed.subject)) {
-        // Bootstrap peers see their whole village, so only a nara without them has gaps to allow for.
         const { uncertainty } = foldInput(nara.lives.inputOf(proposed.subject));
-        return voteOn(proposed, {
-          me,
-          stats,
-          ...(nara.trust.policy().reconstructsLives && { uncertainty }),
-        });
+        const isStartSettled = !nara.trust.policy().reconstructsLives;
+        return voteOn(proposed, { me, stats, uncertainty, isStartSettled });
       }
       const totalUptimeS = proposed.observation.total_uptime;
       const reports = reportsInLedger(nara.ledger, proposed.subject);

@@ -62,6 +62,14 @@ test("an uncertain voter approves what its gaps allow, but no more than it has w
   expect(approves({ startTimeS: 5100n }, 700)).toBe(false);
 });
 
+test("a voter in a village allows for its gaps, but not for an earlier start", () => {
+  const uncertainty = { presumedMs: 0, unknownMs: 200_000, witnessedMs: 700_000 };
+  const approves = (change: Partial<CheckpointStats>): boolean =>
+    voteOn(proposalOf(change), { ...bob, uncertainty, isStartSettled: true }).approved;
+  expect(approves({ totalUptimeS: 1200n })).toBe(true);
+  expect(approves({ startTimeS: 4800n, totalUptimeS: 1200n })).toBe(false);
+});
+
 test("in round 2, untrusted votes complete only the quorum of the trusted majority", () => {
   const signed = (uptimesS: readonly bigint[]) =>
     uptimesS.map((totalUptimeS) => proposalOf({ totalUptimeS }));

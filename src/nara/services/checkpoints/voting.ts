@@ -25,20 +25,18 @@ export interface VoterKnowledge {
   readonly stats: CheckpointStats;
   /** Default: the statistics are certain. */
   readonly uncertainty?: Uncertainty;
+  /** True in a village, whose bootstrap peers see every nara arrive. Default: false. */
+  readonly isStartSettled?: boolean;
 }
 
 /**
  * Builds the unsigned vote on a proposal. The vote repeats the proposed statistics if they are
  * within the tolerance of what the voter considers possible, and otherwise carries the voter's own.
  */
-export function voteOn(
-  proposal: Proposal,
-  { me, stats, uncertainty }: VoterKnowledge,
-): CheckpointVote {
+export function voteOn(proposal: Proposal, voter: VoterKnowledge): CheckpointVote {
+  const { me, stats } = voter;
   const proposed = toStats(proposal);
-  const possible =
-    uncertainty === undefined ? stats : nearestPossible(proposed, stats, uncertainty);
-  const approved = isWithinTolerance(proposed, possible);
+  const approved = isWithinTolerance(proposed, nearestPossible(proposed, voter));
   return {
     version: attestationVersion,
     subject: proposal.subject,
@@ -64,12 +62,16 @@ export function voteOn(
  */
 function nearestPossible(
   proposed: CheckpointStats,
-  stats: CheckpointStats,
-  uncertainty: Uncertainty,
+  { stats, uncertainty, isStartSettled }: VoterKnowledge,
 ): CheckpointStats {
+  if (uncertainty === undefined) return stats;
   const toS = (ms: number): bigint => BigInt(Math.floor(ms / 1000));
   const witnessedS = toS(uncertainty.witnessedMs);
-  const earlierS = clamp(stats.startTimeS - proposed.startTimeS, 0n, witnessedS);
+  const earlierS = clamp(
+    stats.startTimeS - proposed.startTimeS,
+    0n,
+    isStartSettled ? 0n : witnessedS,
+  );
   const moreS = clamp(toS(uncertainty.unknownMs) + earlierS, 0n, witnessedS);
   const { totalUptimeS } = stats;
   return {
