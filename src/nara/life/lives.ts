@@ -435,14 +435,16 @@ export function createLives(deps: LivesDeps): Lives {
       entry.reportedStartMs = agreedMs || (heyThereMs <= metAtMs ? heyThereMs : 0);
       return;
     }
-    // Whoever has seen a nara first knows best when it started. But one observer alone can only
-    // supply what this nara may have missed in its own time, and cannot outvote the others about
-    // the time before.
+    // Whoever has seen a nara first knows best when it started. But one observer alone cannot
+    // outvote the others about a time at which neither it nor this nara was known to exist.
     const ownTimeMs = offlineTracker.intervals()[0]?.toMs ?? nowMs();
+    const plausible = claims.sightings.filter(
+      ({ observer, atMs }) => atMs >= earliest([ownTimeMs, entryOf(observer).folded.startMs]),
+    );
     const claimedMs = earliest([
       summary.startMs > 0 ? claims.firstHandMs : agreedMs,
       heyThereMs,
-      ...claims.sightingsMs.filter((atMs) => atMs >= ownTimeMs),
+      ...plausible.map(({ atMs }) => atMs),
     ]);
     if (claimedMs === 0) return;
     entry.reportedStartMs = earliest([claimedMs, firstSeenMs]);

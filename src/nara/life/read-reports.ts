@@ -166,7 +166,7 @@ export interface StartClaims {
   /** The same without reports of restarts, which repeat a start time that may be hearsay. */
   readonly firstHandMs: number;
   /** Each start time that an observer has signed as its own first sighting. */
-  readonly sightingsMs: readonly number[];
+  readonly sightings: readonly { readonly observer: string; readonly atMs: number }[];
   /** The time of the nara's earliest hey_there that was not a reconnect. */
   readonly heyThereMs: number;
 }
@@ -177,7 +177,12 @@ export function startClaimsIn(name: string, events: readonly SyncEvent[]): Start
   return {
     agreedMs: reportedStartS(reports) * 1000,
     firstHandMs: reportedStartS({ ...reports, observations: sightings }) * 1000,
-    sightingsMs: sightings.filter(isSigned).map(({ payload }) => Number(payload.start_time) * 1000),
+    sightings: sightings
+      .filter(isSigned)
+      .map(({ emitter, payload }) => ({
+        observer: emitter,
+        atMs: Number(payload.start_time) * 1000,
+      })),
     heyThereMs: earliest(
       events
         .filter(
