@@ -102,7 +102,10 @@ function checkLife(
 
   const trueStartMs = truth.historyOf(subject.name).awake[0]?.fromMs ?? Infinity;
   const startMs = life.startTimeS === 0 ? Infinity : truth.toVirtualMs(life.startTimeS);
-  if (startMs < trueStartMs - toleranceMs || startMs > bounds.latestStartMs + toleranceMs) {
+  // A Go nara's start time is the median of the reports, even if one witness knows an earlier one.
+  const passesForGo = !isUp && lives.mayBeGoNara(subject.name);
+  const isLate = startMs > bounds.latestStartMs + toleranceMs && !passesForGo;
+  if (startMs < trueStartMs - toleranceMs || isLate) {
     const witnessed = `was witnessed at ${seconds(bounds.latestStartMs)}`;
     const belief = life.startTimeS === 0 ? "has no start time" : `started at ${seconds(startMs)}`;
     fail("start-time", belief, `it started at ${seconds(trueStartMs)} and ${witnessed}`);

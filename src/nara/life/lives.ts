@@ -109,7 +109,7 @@ export interface Lives {
   recordEvent(event: SyncEvent): void;
   /**
    * Records a contact with a nara at `atMs` (Unix milliseconds). Ignores contacts older than five
-   * minutes.
+   * minutes, and those that may have waited in a buffer while this nara was suspended.
    */
   recordContact(name: string, atMs: number): void;
   /**
@@ -205,6 +205,8 @@ export const maxLives = 2_000;
 export const settleMs = 600_000;
 /** How long reports can still fill a gap, without bootstrap peers. */
 export const retentionMs = 86_400_000;
+/** For this long after an offline interval, a message may still date from before it. */
+const bufferedMs = 1000;
 /** Bounds the evidence of a flapping nara. The excess is folded into the summary early. */
 const maxEvidence = 64;
 /** Bounds the reports about one nara that still count although the ledger has evicted them. */
@@ -512,7 +514,10 @@ export function createLives(deps: LivesDeps): Lives {
       if (isHeartbeatEvent(event)) recordAsOurs(name);
     },
     recordContact(name, atMs) {
-      if (isRecent(atMs)) addEvidence(name, { kind: "contact", atMs });
+      const mayBeBuffered =
+        offlineTracker.wasOfflineWithin(bufferedMs) &&
+        offlineTracker.lastInterval().toMs !== undefined;
+      if (isRecent(atMs) && !mayBeBuffered) addEvidence(name, { kind: "contact", atMs });
     },
     adoptFromBootstrapPeers(name, summary) {
       const entry = entryOf(name);
