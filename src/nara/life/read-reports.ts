@@ -177,12 +177,10 @@ export function startClaimsIn(name: string, events: readonly SyncEvent[]): Start
   return {
     agreedMs: reportedStartS(reports) * 1000,
     firstHandMs: reportedStartS({ ...reports, observations: sightings }) * 1000,
-    sightings: sightings
-      .filter(isSigned)
-      .map(({ emitter, payload }) => ({
-        observer: emitter,
-        atMs: Number(payload.start_time) * 1000,
-      })),
+    sightings: sightings.filter(isSigned).map(({ emitter, payload }) => ({
+      observer: emitter,
+      atMs: Number(payload.start_time) * 1000,
+    })),
     heyThereMs: earliest(
       events
         .filter(
