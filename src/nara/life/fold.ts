@@ -253,7 +253,10 @@ function advance(
   const endMs = silence === "online" ? atMs : Math.min(atMs, graceEndMs(life, context));
   const upMs = uptimeUntil(life, endMs) - life.uptimeMs;
   const gapMs = Math.max(0, atMs - (last?.atMs ?? (life.startMs || atMs)));
-  const source = item.kind !== "report" ? "observer" : item.isOwnWord ? "subject" : "witness";
+  // A witness reports nothing about a quick restart, so its earlier report still covers the run.
+  const isCovered = last?.source === "witness" && isRunning(life) && silence === "online";
+  const source =
+    item.kind !== "report" ? "observer" : item.isOwnWord && !isCovered ? "subject" : "witness";
 
   const isOwnPair = item.kind !== "report" && last?.source === "observer";
   if (isOwnPair && isRunning(life) && isWitnessed({ kind: "event", atMs: last.atMs }, item)) {
