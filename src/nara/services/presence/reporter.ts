@@ -10,19 +10,21 @@
  */
 
 import { zineSpanNs } from "../../base/limits.ts";
-import { nsOfS } from "../../base/nanoseconds.ts";
+import { msOf, nsOfS } from "../../base/nanoseconds.ts";
 import { observation } from "../../events/observation.ts";
 import { type SyncEvent, targetOf } from "../../events/sync-event.ts";
 import { missingConfirmation, missingCorrection } from "../../life/corrections.ts";
 import { livenessTtlMs, type Stretch, witnessedStretches } from "../../life/evidence.ts";
 import type { LifeChange } from "../../life/fold.ts";
 import { foldInput, settleMs } from "../../life/lives.ts";
+import { isWithin, type OfflineInterval } from "../../life/offline-tracker.ts";
 import { isRefuted, toStatusChange } from "../../life/read-reports.ts";
 import {
   type MissingReport,
   missingChange,
   missingRestart,
   missingStart,
+  type Reports,
   reportsAbout,
   reportsInLedger,
 } from "../../life/reports.ts";
@@ -65,6 +67,22 @@ function recentChanges(
   const stepMs = Math.ceil(sinceMs / livenessTtlMs) * livenessTtlMs;
   const atMs = Math.max(stepMs, stretches.find(({ toMs }) => toMs >= stepMs)?.fromMs ?? Infinity);
   return atMs < (recent[0]?.atMs ?? Infinity) ? [{ ...before, atMs }, ...recent] : recent;
+}
+
+/** Returns whether a report says ONLINE for a moment that the observer has missed while offline. */
+function isPresumption(
+  { fields, atNs }: MissingReport,
+  stretches: readonly Stretch[],
+  offlineIntervals: readonly OfflineInterval[],
+): boolean {
+  const atMs = msOf(atNs);
+  const previous = stretches.findLast(({ fromMs }) => fromMs <= atMs);
+  const isInGap = previous !== undefined && previous.toMs < atMs;
+  return (
+    fields.online_state === "ONLINE" &&
+    isInGap &&
+    offlineIntervals.some((interval) => isWithin(interval, atMs))
+  );
 }
 
 /** A nara that stays online is checked this often, in case a report says that it is absent. */
@@ -131,11 +149,17 @@ export function createReporter(nara: ServiceContext) {
         missingConfirmation(record, reports.observations, me.name)
       );
     };
+    const change = (known: Reports): MissingReport | undefined => {
+      const found = missingChange(life, known, reportsOutages, unknownTimes);
+      if (found === undefined || !isStandalone || isGoNara) return found;
+      // Equal peers fill their gaps with this report, so it must not overrule a real witness.
+      return isPresumption(found, stretches, offlineTracker.intervals()) ? undefined : found;
+    };
     // Compare with the trusted reports first, and then with all reports. An untrusted report may
     // have reached only some naras, and the uptime must be right both with and without it.
     const missing =
-      missingChange(life, reports, reportsOutages, unknownTimes) ??
-      (mayCorrect ? missingChange(life, goReports, reportsOutages, unknownTimes) : undefined) ??
+      change(reports) ??
+      (mayCorrect ? change(goReports) : undefined) ??
       (isStandalone ? correction() : undefined) ??
       (isInformed
         ? (missingRestart(folded, reports) ?? missingStart(life, reports, input.evidence[0]?.atMs))
