@@ -292,8 +292,8 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
       }
     },
     checkConvergence() {
-      // A lost message is a fault too, and a single one can end a postcard's journey.
-      network.setQuality({ loss: 0 });
+      // A lost or duplicated message is a fault too, and one can end a postcard's journey.
+      network.setQuality({ loss: 0, duplicates: 0 });
       return checkConvergence({ naras: honest(), truth, pass, report });
     },
     report,
