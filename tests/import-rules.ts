@@ -40,7 +40,7 @@ const layers = {
     "services",
     "web-api",
   ],
-  "src/app/": ["base", "user-data", "services", "view", "device"],
+  "src/app/": ["base", "activity", "user-data", "services", "view", "device"],
   "src/lab/": ["contract", "experiments", "run"],
   "src/relay/": ["base", "admission", "plaza", "mesh", "web", "options", "process"],
   "src/server/": [
@@ -122,6 +122,8 @@ const naraFilesForPages = sources(
   "nara/identity/names.ts",
   "nara/identity/appearance.ts",
   "(?:nara|app)/base/english.ts",
+  "nara/web-api/quips.ts",
+  "app/activity/(?:activity|journeys).ts",
   "app/view/view-parts.ts",
   "app/base/characters.ts",
   "app/services/dreams/places.ts",

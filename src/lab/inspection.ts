@@ -1,6 +1,7 @@
 /** Collects one nara's own view and trace for the frames. */
-import { type TraceBatch, type TraceWatchDeps, watchTrace } from "../app/view/trace-view.ts";
-import type { Cancel } from "../nara/base/ports.ts";
+
+import { type TraceBatch, watchTrace } from "../app/view/trace-view.ts";
+import type { Cancel, Clock } from "../nara/base/ports.ts";
 import type { InspectedNara } from "./contract/player-api.ts";
 import type { CastName } from "./contract/script.ts";
 import type { LabRun } from "./run/run.ts";
@@ -9,7 +10,7 @@ import type { LabRun } from "./run/run.ts";
 const maxBatches = 10;
 
 /** Returns a function that reads a nara's data, and traces that nara until the next call. */
-export function createInspection(deps: TraceWatchDeps, onBatch: () => void) {
+export function createInspection(clock: Pick<Clock, "after">, onBatch: () => void) {
   let watched: ReturnType<LabRun["instance"]> | undefined;
   let stopWatching: Cancel | undefined;
   let batches: TraceBatch[] = [];
@@ -24,7 +25,7 @@ export function createInspection(deps: TraceWatchDeps, onBatch: () => void) {
     const nara = name && run.instance(name);
     if (nara !== watched) {
       stopWatching?.();
-      stopWatching = nara && watchTrace(nara, deps, addBatch);
+      stopWatching = nara && watchTrace(nara, clock, addBatch);
       watched = nara;
       batches = [];
       generation += 1;

@@ -59,7 +59,7 @@ const virtualTime = {
 export function createPlayer({ clock, texts, build, onFrame, onError }: PlayerDeps): PlayerApi {
   const queue = pLimit(1);
   const traffic = new Map<string, SentMessage[]>();
-  const readInspected = createInspection({ clock, texts }, () => isMoving() || requestFrame());
+  const readInspected = createInspection(clock, () => isMoving() || requestFrame());
   let recording: Recording | undefined;
   let playback: Playback = { state: "paused" };
   let speed = defaultSpeed;

@@ -3,8 +3,7 @@
  * have further commands, which only the page uses.
  */
 
-import type { Hand } from "../app/base/hands.ts";
-import type { GameResult } from "../app/services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { GameResult, Hand } from "../app/base/hands.ts";
 import type { FriendMessageView, InvitationView, NaraCard } from "../app/view/view.ts";
 import type { Result } from "../nara/base/result.ts";
 import type { NaraPreferences } from "../nara/identity/preferences.ts";

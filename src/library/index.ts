@@ -28,9 +28,15 @@ export function createNara<Custom extends Service = never>(
   return createNaraOn({ WebSocket }, options);
 }
 
+export type {
+  Activity,
+  ActivityBase,
+  EventActivity,
+  ServiceFacts,
+} from "../app/activity/activity.ts";
 export type { DeviceStore } from "../app/base/app-ports.ts";
 export type { CharacterId } from "../app/base/characters.ts";
-export type { Hand } from "../app/base/hands.ts";
+export type { GameResult, Hand } from "../app/base/hands.ts";
 export type { Pats } from "../app/services/friends/contacts.ts";
 export type { FriendGame, MailState } from "../app/services/friends/conversations.ts";
 export type {
@@ -42,11 +48,7 @@ export type {
 } from "../app/services/friends/friends-view.ts";
 export type { NaraCard } from "../app/services/friends/mail.ts";
 export type { MailboxState } from "../app/services/friends/mailbox.ts";
-export type { TimelineEntry, TimelineKind } from "../app/services/recall/event-entries.ts";
-export type {
-  GameResult,
-  Score,
-} from "../app/services/rock-paper-scissors/rock-paper-scissors.ts";
+export type { Score } from "../app/services/rock-paper-scissors/rock-paper-scissors.ts";
 export type { SyncState, SyncView } from "../app/services/user-data/device-sync.ts";
 export type { DreamPicture, Portrait } from "../app/user-data/dream-picture.ts";
 export type { Collection } from "../app/user-data/records.ts";
@@ -82,6 +84,7 @@ export {
   text,
   type ValueOf,
 } from "../nara/codec/go-types.ts";
+export type { EventFacts, Participants } from "../nara/events/event-facts.ts";
 export type { Aura, Barrio, OnlineState, Personality } from "../nara/identity/appearance.ts";
 export type { NaraPreferences, QuietHours } from "../nara/identity/preferences.ts";
 export type { Sealed, UnsealError } from "../nara/identity/seal.ts";
@@ -144,6 +147,7 @@ export type {
 } from "../nara/services/postcards/postcards-view.ts";
 export { stashRecovered } from "../nara/services/stash/messages.ts";
 export type { Note } from "../nara/services/stash/note.ts";
+export type { TrendChange } from "../nara/services/trends.ts";
 export type { EventOrigin } from "../nara/trust/event-verifier.ts";
 export type { EmbedNews, NaraEmbedElement, NaraEmbedEvents } from "../ui/embed/embed-element.ts";
 export { collection } from "./collection.ts";

@@ -3,6 +3,8 @@
  * against a server (create-nara.ts) and on the in-memory network (testing.ts).
  */
 
+import { activityFeedService } from "../app/activity/feed.ts";
+import { networkActivityService } from "../app/activity/network-activity.ts";
 import { type DeviceStore, hpkePort, provideAppPorts } from "../app/base/app-ports.ts";
 import { hpke } from "../app/base/hpke.ts";
 import type { ServerApi } from "../app/base/server-api.ts";
@@ -18,7 +20,6 @@ import { preferencesService } from "../app/services/user-data/preferences.ts";
 import { storedNoteService } from "../app/services/user-data/stored-note.ts";
 import { type UserData, userDataService } from "../app/user-data/user-data.ts";
 import { liveViewsService } from "../app/view/live-views.ts";
-import { timelineService } from "../app/view/timeline.ts";
 import { type TraceBatch, watchTrace } from "../app/view/trace-view.ts";
 import type { PlazaView } from "../app/view/view.ts";
 import { isolated } from "../nara/base/listeners.ts";
@@ -26,7 +27,6 @@ import { msOf } from "../nara/base/nanoseconds.ts";
 import { type Cancel, createLogger, type Ports } from "../nara/base/ports.ts";
 import { ok } from "../nara/base/result.ts";
 import { waitAtMost } from "../nara/base/retry.ts";
-import { alwaysEnglish } from "../nara/base/texts.ts";
 import { cleanNickname } from "../nara/codec/written-text.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import { defaultPreferences } from "../nara/identity/preferences.ts";
@@ -150,7 +150,8 @@ const libraryServices = [
   friendsService,
   backupService,
   rockPaperScissorsService,
-  timelineService,
+  activityFeedService,
+  networkActivityService,
   liveViewsService,
   eventsService,
 ] as const;
@@ -294,8 +295,7 @@ export function createLibraryNara<Custom extends Service>(
       // Return the listener's result, so that the nara can log the rejection of an async listener.
       return nara.watch((changes) => changes[part] !== undefined && listener(nara.view()[part]));
     },
-    trace: (listener) =>
-      watchTrace(nara, { clock: ports.clock, texts: alwaysEnglish }, isolated(listener, log)),
+    trace: (listener) => watchTrace(nara, ports.clock, isolated(listener, log)),
   };
   // Hide the secret from `console.log(nara)` and `JSON.stringify(nara)`.
   Object.defineProperty(controls, "soul", { enumerable: false });

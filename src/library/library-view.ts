@@ -3,6 +3,7 @@
  * only the page uses.
  */
 
+import type { Activity } from "../app/activity/activity.ts";
 import type {
   FriendsView,
   MeView,
@@ -11,7 +12,6 @@ import type {
   PostcardsView,
   Score,
   SyncView,
-  TimelineEntry,
 } from "../app/view/view.ts";
 import type { NaraPreferences } from "../nara/identity/preferences.ts";
 
@@ -34,7 +34,7 @@ export interface LibraryView {
   /** The results of the games that this nara has started with `play`. */
   readonly games: Score;
   /** Recent activity in the village, oldest first. */
-  readonly timeline: readonly TimelineEntry[];
+  readonly activities: readonly Activity[];
   /** The preferences, which `setPreferences` changes. */
   readonly preferences: NaraPreferences;
   /** The connection to the plaza, which carries broadcasts. */

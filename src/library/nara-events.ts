@@ -6,6 +6,7 @@
  */
 
 import * as v from "valibot";
+import { activityOf } from "../app/activity/event-activity.ts";
 import {
   findFriend,
   friendships,
@@ -22,16 +23,16 @@ import {
 } from "../app/services/friends/conversations.ts";
 import { friendsService } from "../app/services/friends/friends.ts";
 import { toMessageView } from "../app/services/friends/friends-view.ts";
-import { descriptionOf } from "../app/services/recall/event-entries.ts";
 import { deviceSyncService } from "../app/services/user-data/device-sync.ts";
 import { type UserData, userDataService } from "../app/user-data/user-data.ts";
 import type { FriendMessageView, NaraCard, PostcardHop } from "../app/view/view.ts";
 import { jokes as topicJokes } from "../locales/en/resident-lines.ts";
 import { jokes } from "../locales/en/scene.ts";
+import { jokeOf } from "../locales/event-wording.ts";
 import { msOf } from "../nara/base/nanoseconds.ts";
 import { errorMessage, type Result } from "../nara/base/result.ts";
 import { cleanText } from "../nara/codec/written-text.ts";
-import { jokeKeyOfIndex } from "../nara/events/gestures.ts";
+import type { JokeSource } from "../nara/events/quips.ts";
 import type { SyncEvent } from "../nara/events/sync-event.ts";
 import { isSupportKnown } from "../nara/neighbours/extensions.ts";
 import { isOnline } from "../nara/neighbours/neighbour.ts";
@@ -227,7 +228,7 @@ function createEmitter(log: ServiceContext["log"]) {
 }
 
 function followMail(
-  { log }: ServiceContext,
+  { me, log }: ServiceContext,
   userData: UserData,
   emitter: NaraEmitter,
   { conversations, commands }: ApiOf<typeof friendsService>,
@@ -256,7 +257,10 @@ function followMail(
     };
     const isHandled = await (type === "letter"
       ? emitter.emit("letter", { id, from, text, atMs, reply })
-      : emitter.emit("tease", { from, text: jokeOf(text) }));
+      : emitter.emit("tease", {
+          from,
+          text: englishJokeOf({ id, actor: from.name, target: me.name, reason: "random" }),
+        }));
     if (isHandled) await markAsRead(recordId);
   };
 
@@ -342,23 +346,16 @@ function followNeighbours(
 function followTeases(nara: ServiceContext, userData: UserData, emitter: NaraEmitter): void {
   const createdAtMs = msOf(nara.clock.nowNs());
   nara.onEvent((event: SyncEvent) => {
-    if (event.kind !== "social" || event.payload.type !== "tease") return;
-    const { actor: name, target } = event.payload;
+    const tease = activityOf(event, nara);
     // Skip the teases of earlier runs, which the nara fetches from its neighbours as history.
-    if (target !== nara.me.name || msOf(event.tsNs) < createdAtMs) return;
-    const key = nara.keyring.keyOf(name);
-    const isSignedByActor =
-      event.emitter === name && nara.ledger.trustOf(event.id)?.proof !== "vouched";
+    if (tease.type !== "tease" || tease.target !== nara.me.name || tease.atMs < createdAtMs) return;
+    const [name, key] = [tease.actor, nara.keyring.keyOf(tease.actor)];
+    const isSignedByActor = event.emitter === name && !tease.isHearsay;
     if (key === undefined || !isSignedByActor || isBlocked(userData, key)) return;
-    const text = jokeOf(descriptionOf(event, nara.texts()).detail);
-    void emitter.emit("tease", { from: { name, key }, text });
+    void emitter.emit("tease", { from: { name, key }, text: englishJokeOf(tease) });
   });
 }
 
-const jokesByKey = new Map([
-  ...Object.entries(topicJokes),
-  ...jokes.plain.map((joke, index) => [jokeKeyOfIndex(index), joke] as const),
-]);
-
-/** Resolves a translation key, such as `joke-17`, to its joke. Sanitises any other text. */
-const jokeOf = (keyOrText: string): string => jokesByKey.get(keyOrText) ?? cleanText(keyOrText);
+/** Returns the joke of a tease in English. A reason that has no joke is sanitised. */
+export const englishJokeOf = (tease: JokeSource): string =>
+  cleanText(jokeOf({ ...jokes, about: topicJokes }, tease));

@@ -11,14 +11,7 @@ import * as english from "./en/index.ts";
 import type { Language } from "./languages.ts";
 
 /** All texts in one language, grouped by feature. */
-export type Catalogue = typeof english & {
-  readonly language: Language;
-  /**
-   * `about` holds the residents' jokes by topic. It is undefined until the page has loaded
-   * resident-lines.ts.
-   */
-  readonly jokes: { readonly about?: Readonly<Record<string, string>> | undefined };
-};
+export type Catalogue = typeof english & { readonly language: Language };
 
 interface LanguageEntry {
   /** The native name of the language, such as "Español". */

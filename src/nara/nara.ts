@@ -65,6 +65,7 @@ export type Nara<Added extends Service = never> = NaraCore<ViewsOf<ProtocolServi
 /** The members of a nara other than its commands. */
 export interface NaraCore<View, Delta = ViewDelta<View>> extends EventArchive {
   readonly name: string;
+  readonly personality: Identity["personality"];
   readonly runtime: Runtime;
   /**
    * Changes the memory profile, which sets the capacity of the ledger. Excess events are evicted
@@ -176,6 +177,7 @@ function assembleNara(options: NaraDeps, timers: Timers, log: Logger): NaraCore<
 
   return {
     name: identity.name,
+    personality: identity.personality,
     runtime,
     setMemory: settings.setMemory,
     setTransport: transport.choose,

@@ -22,7 +22,7 @@ export {
 } from "../nara/base/limits.ts";
 export { maxBootstrapPeers } from "../nara/base/ports.ts";
 export { nicknameLimit, postcardLimit } from "../nara/codec/written-text.ts";
-export { jokeKeyOfIndex, stamps } from "../nara/events/gestures.ts";
+export { stamps } from "../nara/events/gestures.ts";
 export { founderOf, trendNameOf } from "../nara/identity/appearance.ts";
 export { maxMemoryEvents, minPageMemoryEvents } from "../nara/identity/host.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";

@@ -6,7 +6,6 @@ import { createNara } from "../../src/nara/nara.ts";
 import { startWebsiteResidents } from "../../src/server/residents/residents.ts";
 import { createSeededRandom } from "../../src/simulation/seeded-random.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
-import { activitiesIn } from "../../src/ui/activity/activity.ts";
 import { createAppNetwork } from "../support/app-network.ts";
 import { seedOf } from "../support/network.ts";
 

@@ -4,7 +4,6 @@
  */
 import { expect, test } from "vitest";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
-import { listActivities } from "../../src/ui/activity/activity.ts";
 import { createNewsReader } from "../../src/ui/features/scene/scene-player.ts";
 import { createSceneQueue } from "../../src/ui/features/scene/scene-queue.ts";
 import type { News } from "../../src/ui/features/scene/scenes.ts";
@@ -31,8 +30,7 @@ test("the first minute plays every kind of scene, later minutes about two scenes
   for (let second = 0; second < minutes * 60; second++) {
     await clock.pass({ seconds: 1 });
     const view = visitor.view();
-    for (const news of readNews(listActivities(view), view.me.lastStartAtMs, nowMs()))
-      queue.add(news);
+    for (const news of readNews(view.activities, view.me.lastStartAtMs, nowMs())) queue.add(news);
     const [news] = queue.next(nowMs()) ?? [];
     if (news !== undefined) played.push({ second, news });
   }

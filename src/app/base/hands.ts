@@ -9,6 +9,19 @@ export const hands = ["rock", "paper", "scissors"] as const;
  */
 export type Hand = (typeof hands)[number];
 
+/**
+ * A finished game against the nara `name`.
+ *
+ * @category Nara
+ */
+export interface GameResult {
+  readonly name: string;
+  readonly mine: Hand;
+  /** Undefined if the opponent forfeited by not revealing the hand that it had committed to. */
+  readonly theirs: Hand | undefined;
+  readonly outcome: "won" | "lost" | "drawn" | "forfeited";
+}
+
 export const handIcons = { rock: "🪨", paper: "📄", scissors: "✂️" } as const;
 
 const beats = { rock: "scissors", paper: "rock", scissors: "paper" } as const;

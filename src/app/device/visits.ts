@@ -14,9 +14,10 @@ import type { NaraCore } from "../../nara/nara.ts";
 import { service } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import { historyService } from "../../nara/services/history/history.ts";
+import { activityFeedService } from "../activity/feed.ts";
 import type { KeyValueStore } from "../base/app-ports.ts";
 import { ownCloutService, ownCloutView } from "../services/own-clout/own-clout.ts";
-import { isConnected, isPersonal, type NaraView, type NaraViewDelta } from "../view/view-parts.ts";
+import { isConnected, type NaraView, type NaraViewDelta } from "../view/view-parts.ts";
 
 const visitKey = "last visit";
 /** The first save happens early, because visits on phones are often short. */
@@ -38,23 +39,28 @@ const neighbour = v.object({
   personality: v.object({ agreeableness: v.number(), sociability: v.number(), chill: v.number() }),
   isOnline: v.boolean(),
 });
-/** One entry of `news`: an interaction between two naras, such as a tease. */
-const line = v.object({
+const interaction = {
   id: text,
-  kind: v.literal("social"),
   atMs: v.number(),
-  icon: text,
-  text,
-  detail: text,
-  about: text,
-  signed: v.boolean(),
-  isEvent: v.boolean(),
-  isMine: v.boolean(),
-  action: text,
   actor: text,
   target: text,
-  isOwnIdea: v.exactOptional(v.boolean()),
-});
+  isMine: v.boolean(),
+  isHearsay: v.exactOptional(v.boolean()),
+};
+const activity = v.variant("type", [
+  v.object({ ...interaction, type: v.literal("tease"), reason: text, isOwnIdea: v.boolean() }),
+  v.object({ ...interaction, type: v.literal("wave") }),
+  v.object({ ...interaction, type: v.literal("stamp"), stamp: text }),
+]);
+/** The first version stored lines of text. `detail` is a joke, its topic, or its number. */
+const lineV1 = v.pipe(
+  v.looseObject({ action: text, icon: text, detail: text, signed: v.boolean() }),
+  v.transform(({ action, icon, detail, signed, ...line }): unknown => {
+    const reason = /^joke-\d+$/.test(detail) ? "random" : detail;
+    return { isOwnIdea: false, ...line, type: action, stamp: icon, reason, isHearsay: !signed };
+  }),
+  activity,
+);
 const lastVisit = v.object({
   /** The id of the nara that was running. */
   naraId: text,
@@ -62,20 +68,19 @@ const lastVisit = v.object({
   /** Sorted with the online neighbours first. */
   neighbours: v.array(neighbour),
   /** The latest interactions of the user's nara, oldest first. */
-  news: v.array(line),
+  news: v.array(v.union([activity, lineV1])),
 });
-export type LastVisit = v.InferOutput<typeof lastVisit>;
+export type LastVisit = Omit<v.InferOutput<typeof lastVisit>, "news">;
 
 export const visitsService = (values: KeyValueStore) =>
   service({
     name: "visits",
-    needs: { history: historyService, ownClout: ownCloutService },
-    setup(nara, { history, ownClout }) {
+    needs: { feed: activityFeedService, history: historyService, ownClout: ownCloutService },
+    setup(nara, { feed, history, ownClout }) {
       const naraId = nara.me.id;
       const cloutKey = `clout of ${naraId}`;
       const nowMs = (): number => msOf(nara.clock.nowNs());
       const startedAtMs = nowMs();
-      let earlierNews: LastVisit["news"] = [];
       let cancelSave: Cancel | undefined;
       let stopWatching: Cancel | undefined;
 
@@ -86,10 +91,11 @@ export const visitsService = (values: KeyValueStore) =>
       };
       const write = (key: string, value: unknown) => void values.set(key, value).catch(() => {});
 
-      const last = read(visitKey, lastVisit).then((visit) => {
+      const last = read(visitKey, lastVisit).then((visit): LastVisit | null => {
         if (visit?.naraId !== naraId) return null;
-        earlierNews = visit.news;
-        return visit;
+        const { news, ...summary } = visit;
+        news.forEach(feed.add);
+        return summary;
       });
 
       const catchUp = async (): Promise<void> => {
@@ -100,22 +106,25 @@ export const visitsService = (values: KeyValueStore) =>
 
       /**
        * Starts saving the current visit: first after ten seconds, then every minute and after each
-       * event that involves this nara. Saving on exit is not possible, because a closing browser
+       * interaction of this nara. Saving on exit is not possible, because a closing browser
        * leaves no time for it.
        */
       const record = (source: Pick<NaraCore<NaraView, NaraViewDelta>, "view" | "watch">): void => {
+        let savedNews = "";
         const save = (): void => {
           const view = source.view();
+          savedNews = JSON.stringify(newsIn(view.activities));
           // Do not overwrite the stored visit while offline, because an offline nara knows less
           // than the stored summary.
           if (isConnected(view) && view.neighbours.length > 0)
-            write(visitKey, { naraId, endedAtMs: nowMs(), ...summarise(view, earlierNews) });
+            write(visitKey, { naraId, endedAtMs: nowMs(), ...summarise(view) });
           cancelSave = nara.after(saveIntervalMs, save);
         };
         nara.after(firstSaveMs, save);
-        stopWatching = source.watch(({ timeline, clout }) => {
+        stopWatching = source.watch(({ activities, clout }) => {
           if (clout?.isCurrent) write(cloutKey, clout);
-          if (cancelSave === undefined || !timeline?.some(({ isMine }) => isMine)) return;
+          if (cancelSave === undefined || activities === undefined) return;
+          if (JSON.stringify(newsIn(activities)) === savedNews) return;
           // Debounce, so that a burst of events causes one write.
           cancelSave();
           cancelSave = nara.after(0, save);
@@ -138,7 +147,11 @@ export const visitsService = (values: KeyValueStore) =>
     },
   });
 
-function summarise({ neighbours, timeline }: NaraView, earlierNews: LastVisit["news"]) {
+/** Mail is omitted, because it is stored with the user's data. */
+const newsIn = (activities: NaraView["activities"]) =>
+  activities.filter((item) => item.isMine && !item.mail && v.is(activity, item)).slice(-maxNews);
+
+function summarise({ neighbours, activities }: NaraView) {
   // Skip offline naras without a known appearance, because the user's nara has never met them.
   const met = neighbours.filter(({ online, aura }) => online === "ONLINE" || aura.primary !== "");
   const known = met.map(({ name, id, aura, personality, online }) => ({
@@ -148,12 +161,10 @@ function summarise({ neighbours, timeline }: NaraView, earlierNews: LastVisit["n
     personality,
     isOnline: online === "ONLINE",
   }));
-  const news = timeline.filter(isPersonal).filter((entry) => v.is(line, entry));
-  const newsById = new Map([...earlierNews, ...news].map((entry) => [entry.id, entry]));
   return {
     neighbours: known
       .sort((a, b) => Number(b.isOnline) - Number(a.isOnline))
       .slice(0, maxNeighbours),
-    news: [...newsById.values()].sort((a, b) => a.atMs - b.atMs).slice(-maxNews),
+    news: newsIn(activities),
   };
 }

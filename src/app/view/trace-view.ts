@@ -1,37 +1,37 @@
 /**
- * The trace as pages receive it: in bounded batches, with events described for display.
+ * The trace as pages receive it: in bounded batches, with events as activities.
  *
  * Entries wait in one short queue per sort, such as "a ping from a sync was stored", and a batch is
  * filled from the queues in turn. So a flood of one sort displaces only entries of that sort.
  */
-import { msOf } from "../../nara/base/nanoseconds.ts";
+
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
-import type { CurrentTexts, Texts } from "../../nara/base/texts.ts";
 import type { MessageEntry } from "../../nara/base/tracer.ts";
-import { socialAction } from "../../nara/events/social.ts";
-import { encodeSyncEvent, namesIn, type SyncEvent } from "../../nara/events/sync-event.ts";
+import { factsOf } from "../../nara/events/event-facts.ts";
+import { encodeSyncEvent, namesIn } from "../../nara/events/sync-event.ts";
+import type { Personality } from "../../nara/identity/appearance.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import type { NaraCore } from "../../nara/nara.ts";
 import type { EventEntry, TraceEntry } from "../../nara/runtime/trace.ts";
 import { withoutContent } from "../../nara/runtime/trace.ts";
-import {
-  descriptionOf,
-  entryFieldsOf,
-  type TimelineEntry,
-} from "../services/recall/event-entries.ts";
+import { findObjectingTrait } from "../../nara/trust/personality-filter.ts";
+import type { EventActivity } from "../activity/activity.ts";
+import { toActivity } from "../activity/event-activity.ts";
 
 /**
- * An event in the trace. `signed` is true only if its signature has been verified.
+ * An event in the trace. It counts as hearsay until its signature has been verified.
  *
  * @category Trace
  */
-export interface TracedEvent extends TimelineEntry {
+export type TracedEvent = EventActivity & {
+  /** The trait because of which the nara's personality has filtered the event out. */
+  readonly objection?: keyof Personality | undefined;
   /**
    * The JSON of a dropped event, which cannot be fetched later. Absent for duplicates, echoes and
    * very long events.
    */
   readonly source?: string | undefined;
-}
+};
 
 /**
  * One entry of a batch. `atMs` is the nara's time in Unix milliseconds.
@@ -61,16 +61,14 @@ export const traceLimits = {
   sourceCharacters: 8 * 1024,
 };
 
-export interface TraceWatchDeps {
-  /** The viewer's clock, which paces the batches. A timer is set only while entries are waiting. */
-  readonly clock: Pick<Clock, "after">;
-  readonly texts: CurrentTexts;
-}
-
-/** Calls `listener` with the trace of a nara, at most ten times a second. */
+/**
+ * Calls `listener` with the trace of a nara, at most ten times a second.
+ *
+ * @param clock the viewer's, which paces the batches. A timer is set only while entries are waiting
+ */
 export function watchTrace(
-  nara: Pick<NaraCore<unknown>, "name" | "trace">,
-  { clock, texts }: TraceWatchDeps,
+  nara: Pick<NaraCore<unknown>, "name" | "personality" | "trace">,
+  clock: Pick<Clock, "after">,
   listener: (batch: TraceBatch) => void,
 ): Cancel {
   const queues = new Map<string, Queued[]>();
@@ -82,7 +80,9 @@ export function watchTrace(
     queues.clear();
     count = 0;
     cancelTimer = undefined;
-    const entries = fillBatch(waiting, (entry) => describeEntry(entry, nara.name, texts()));
+    const entries = fillBatch(waiting, (entry) =>
+      describeEntry(entry, nara.name, nara.personality),
+    );
     listener({ entries, omitted: total - entries.length });
   };
 
@@ -102,19 +102,6 @@ export function watchTrace(
   };
 }
 
-/** Describes an event for display, from the point of view of the nara `myName`. */
-export const describeTracedEvent = (
-  { event, isProven }: Pick<EventEntry<SyncEvent>, "event" | "isProven">,
-  myName: string,
-  texts: Texts,
-): TracedEvent => ({
-  ...descriptionOf(event, texts),
-  ...entryFieldsOf(event, myName),
-  id: event.id,
-  atMs: msOf(event.tsNs),
-  signed: isProven === true,
-});
-
 interface Queued<Entry = TraceEntry> {
   readonly entry: Entry;
   /** The entry's position in the trace. */
@@ -127,9 +114,8 @@ interface Queued<Entry = TraceEntry> {
 function sortOf(entry: TraceEntry): string {
   const outcome = "reason" in entry ? entry.reason : entry.type;
   if ("message" in entry) return `${outcome} ${entry.message.kind} ${entry.message.transport}`;
-  const { kind, payload } = entry.event;
   const path = "origin" in entry ? entry.origin.path : "";
-  return `${outcome} event ${kind === "social" ? socialAction(payload) : kind} ${path}`;
+  return `${outcome} event ${factsOf(entry.event).type} ${path}`;
 }
 
 function fillBatch(
@@ -148,10 +134,14 @@ function fillBatch(
   return chosen.sort((a, b) => a.order - b.order).map(({ entry }) => entry);
 }
 
-function describeEntry(entry: TraceEntry, myName: string, texts: Texts): DescribedEntry {
+function describeEntry(
+  entry: TraceEntry,
+  myName: string,
+  personality: Personality,
+): DescribedEntry {
   if ("message" in entry) return entry;
   const { event } = entry;
-  // The sentence would quote whatever the sender has put in place of a name.
+  // A page would quote whatever the sender has put in place of a name.
   if (
     entry.type === "dropped" &&
     !namesIn(event).every((name) => name === "" || isValidPeerName(name))
@@ -163,7 +153,9 @@ function describeEntry(entry: TraceEntry, myName: string, texts: Texts): Describ
   return {
     ...entry,
     event: {
-      ...describeTracedEvent(entry, myName, texts),
+      ...toActivity(event, myName, entry.isProven !== true),
+      objection:
+        isLost && entry.reason === "filtered" ? findObjectingTrait(personality, event) : undefined,
       source: source && source.length <= traceLimits.sourceCharacters ? source : undefined,
     },
   };

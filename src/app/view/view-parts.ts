@@ -4,36 +4,26 @@
  * are sent as patches. The types of the view, of its deltas and of the page's store are derived
  * from these declarations.
  */
+import type { Activity } from "../activity/activity.ts";
 import type { ServiceViews } from "../services/service-list.ts";
-import type { DropCount, MeView, NeighbourView, PlazaView, TimelineEntry } from "./view.ts";
-
-/**
- * The number of newest timeline entries that are retained (docs/reference/protocol/ui-and-api.md
- * §a, Timeline).
- */
-const timelineLength = 100;
-/**
- * The number of personal entries (`isPersonal`) that are retained in addition to the newest
- * entries. Otherwise routine entries would displace personal entries within minutes.
- */
-const personalLength = 50;
+import type { DropCount, MeView, NeighbourView, PlazaView } from "./view.ts";
 
 export const viewParts = {
   /** One item per name, in no particular order. */
   neighbours: listBy<NeighbourView>("name"),
-  /** The timeline entries, oldest first. */
-  timeline: newestLines(),
   /** One item per drop reason. */
   drops: listBy<DropCount>("reason"),
 };
 
 /**
- * The parts from live-views.ts that are sent whole. They are spelled out here, because
+ * The parts of every page's view that are sent whole. They are spelled out here, because
  * inferring them would create an import cycle.
  */
 type UnpatchedView = {
   readonly me: MeView;
   readonly plaza: PlazaView;
+  /** Oldest first. */
+  readonly activities: readonly Activity[];
   /**
    * This nara's clock minus the median of its neighbours' clocks, or null until a measurement
    * exists.
@@ -93,23 +83,6 @@ function listBy<Item extends object>(
 }
 
 /**
- * Creates the strategy for the timeline, which retains the newest entries in chronological order. A
- * patch contains only new entries. A new entry can have an earlier time than existing entries, for
- * example if its event was fetched after the nara had been offline.
- */
-function newestLines(): ViewPart<readonly TimelineEntry[], readonly TimelineEntry[]> {
-  const newest = (lists: readonly (readonly TimelineEntry[])[]) => {
-    // Use `concat`, because `flat` is many times slower and this runs for every new entry.
-    const all = ([] as TimelineEntry[]).concat(...lists).sort((a, b) => a.atMs - b.atMs);
-    const personal = all.filter(isPersonal).slice(-personalLength);
-    return all.filter(
-      (line, index) => index >= all.length - timelineLength || personal.includes(line),
-    );
-  };
-  return { key: "id", merge: newest, apply: (items, added) => newest([items, added]) };
-}
-
-/**
  * Returns the patch strategy of a part. The types are erased, so that callers can loop over all
  * parts.
  */
@@ -137,23 +110,6 @@ export function mergeDeltas(deltas: readonly NaraViewDelta[]): NaraViewDelta {
   }
   return merged as NaraViewDelta;
 }
-
-/**
- * Returns whether an entry matters to the user personally, and is therefore retained longer: a game
- * that the user played, or a checkpoint, tease, wave or stamp that involves the user's nara.
- */
-export const isPersonal = ({
-  isMine,
-  isChallenger,
-  kind,
-  action,
-}: Pick<TimelineEntry, "isMine" | "isChallenger" | "kind" | "action">): boolean =>
-  isMine &&
-  (isChallenger ||
-    kind === "checkpoint" ||
-    action === "tease" ||
-    action === "wave" ||
-    action === "stamp");
 
 /** Returns whether the nara is connected to the plaza or the mesh. */
 export const isConnected = ({ plaza, mesh }: Pick<NaraView, "plaza" | "mesh">): boolean =>

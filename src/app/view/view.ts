@@ -60,7 +60,6 @@ export type {
   LifeView,
   RelationshipView,
 } from "../services/recall/details.ts";
-export type { TimelineEntry } from "../services/recall/event-entries.ts";
 export type { EventQuery, RecalledPage } from "../services/recall/event-pages.ts";
 export type {
   Belief,

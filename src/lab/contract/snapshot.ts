@@ -77,7 +77,6 @@ export const uptimeToleranceS = 60;
 
 /** The history of one event in the whole network. */
 export interface EventSpread {
-  /** Includes its `source`, which shows why a personality filters it out. */
   readonly event: TracedEvent;
   /** Oldest first. A nara's last entry is its current state. Without one, it has never heard. */
   readonly fates: readonly EventFate[];
@@ -85,7 +84,11 @@ export interface EventSpread {
 
 export type EventFate = { readonly atMs: number; readonly nara: CastName } & (
   | ({ readonly type: "stored" } & EventRoute)
-  | ({ readonly type: "ignored" | "rejected"; readonly reason: DropReason } & EventRoute)
+  | ({ readonly type: "ignored" | "rejected"; readonly reason: DropReason } & Pick<
+      TracedEvent,
+      "objection"
+    > &
+      EventRoute)
   | { readonly type: "forgotten"; readonly cause: "evicted" | "shutdown" }
 );
 

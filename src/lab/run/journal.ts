@@ -1,6 +1,7 @@
 /** The lab's log, and the rules for which events are worth a line in it. */
+
 import { BoundedMap } from "../../nara/base/bounded-map.ts";
-import { isOwnIdea, isSighting } from "../../nara/events/social.ts";
+import { factsOf } from "../../nara/events/event-facts.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { JournalEntry, JournalFact } from "../contract/snapshot.ts";
 
@@ -36,24 +37,20 @@ export function createJournal(nowMs: () => number): Journal {
 
 /** Returns a key that all reports of one occurrence share, or undefined for a routine event. */
 export function dedupKeyOf(event: SyncEvent): string | undefined {
-  const { id, kind, payload } = event;
-  if (isUserInitiated(event)) return id;
-  if (kind === "observation") {
-    if (payload.online_state === "MISSING") return `missing ${payload.subject}`;
-    const isRestart = payload.type === "restart" && payload.restart_num > 0n;
-    return isRestart ? `restart ${payload.subject} ${payload.restart_num}` : undefined;
-  }
-  if (kind === "social") {
-    if (payload.type === "tease" || payload.reason === "journey-timeout")
-      return `${payload.reason} ${payload.target}`;
-    return isSighting(payload) ? undefined : id;
-  }
-  return kind === "hey-there" || kind === "chau" ? `${kind} ${event.emitter}` : undefined;
+  if (isUserInitiated(event)) return event.id;
+  const facts = factsOf(event);
+  const { type, actor, target } = facts;
+  if (type === "tease") return `${facts.reason} ${target}`;
+  if (type === "postcard-lost") return `${type} ${target}`;
+  if (type === "restart")
+    return facts.restarts > 0 ? `${type} ${actor} ${facts.restarts}` : undefined;
+  if (type === "arrival" || type === "goodbye" || type === "missing") return `${type} ${actor}`;
+  return type === "wave" || type === "stamp" || type === "note-kept" ? event.id : undefined;
 }
 
 /** Recognises the result of a user's tease, postcard or checkpoint. */
-export function isUserInitiated({ kind, payload }: SyncEvent): boolean {
-  if (kind !== "social") return kind === "checkpoint";
-  if (payload.type === "tease") return !isOwnIdea(payload);
-  return payload.reason === "journey-complete" && payload.actor === payload.target;
+export function isUserInitiated(event: SyncEvent): boolean {
+  const facts = factsOf(event);
+  if (facts.type === "tease") return !facts.isOwnIdea;
+  return facts.type === "postcard-end" ? facts.actor === facts.target : facts.type === "checkpoint";
 }

@@ -2,15 +2,17 @@
  * A run of the lab: real naras on a simulated network, the actions on them, and the observation of
  * all of them. Only the setup, the actions and their times determine what happens.
  */
-import { describeTracedEvent } from "../../app/view/trace-view.ts";
+
+import { toActivity } from "../../app/activity/event-activity.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { hashId } from "../../nara/codec/hash-id.ts";
-import { encodeSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
+import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { EventEntry, TracedMessage } from "../../nara/runtime/trace.ts";
+import { findObjectingTrait } from "../../nara/trust/personality-filter.ts";
 import { createSimulatedCrypto } from "../../simulation/simulated-crypto.ts";
 import { createSimulation } from "../../simulation/simulation.ts";
 import {
@@ -20,7 +22,13 @@ import {
   type LabAction,
   type LabScript,
 } from "../contract/script.ts";
-import type { GuideState, LabFocus, RunSnapshot, SentMessage } from "../contract/snapshot.ts";
+import type {
+  EventFate,
+  GuideState,
+  LabFocus,
+  RunSnapshot,
+  SentMessage,
+} from "../contract/snapshot.ts";
 import { experiments } from "../experiments/experiments.ts";
 import { createGuide } from "../experiments/guide.ts";
 import { type Creation, createHistories } from "./histories.ts";
@@ -64,7 +72,7 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
 
   // ── Observation ────────────────────────────────────────────────────────────────────────────
 
-  const toTraced = (creation: Creation) => describeTracedEvent(creation, "", texts());
+  const toTraced = ({ event, isProven }: Creation) => toActivity(event, "", !isProven);
 
   const recordFailure = (nara: CastName, error: string): void =>
     journal.add({ type: "failure", nara, error }, error);
@@ -110,6 +118,12 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
 
   const running = () => [...members.values()].filter((member) => member.isRunning());
 
+  const withObjection = (fate: EventFate, event: SyncEvent): EventFate => {
+    const nara = members.get(fate.nara)?.instance();
+    if (nara === undefined || fate.type !== "ignored" || fate.reason !== "filtered") return fate;
+    return { ...fate, objection: findObjectingTrait(nara.personality, event) };
+  };
+
   const snapshot: LabRun["snapshot"] = (focus) => {
     const state = guide?.state();
     const defaultSubject = state && state.phase !== "abandoned" ? state.subject : lastSubject;
@@ -123,8 +137,8 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
       naras: [...members.values()].map((member) => member.truth(holders)),
       journal: journal.entries(),
       spread: history && {
-        event: { ...toTraced(history), source: encodeSyncEvent(history.event) },
-        fates: [...history.fates],
+        event: toTraced(history),
+        fates: history.fates.map((fate) => withObjection(fate, history.event)),
       },
       subject,
       beliefs: holders.flatMap((held) => (held.name === subject ? [] : held.beliefAbout(subject))),

@@ -1,6 +1,6 @@
 /** Texts for the Home page: a nara's birth, the diary, notices, and the install prompt. */
 
-import { rockPaperScissors } from "../../app/base/english.ts";
+import type { GameResult } from "../../app/base/hands.ts";
 import { common, dates } from "./common.ts";
 
 /** Names and explains the two colours of the user's nara. */
@@ -48,6 +48,7 @@ export const birth = {
 };
 
 const neighbours = (count: number): string => `${common.countInWords(count)} neighbours`;
+const outcomes = { won: "a win", lost: "a loss", drawn: "a draw", forfeited: "it gave up" };
 
 /** The diary, a list of recent activity. Each line must fit into one row on a phone. */
 export const diary = {
@@ -98,11 +99,14 @@ export const diary = {
   postcardHome: "your postcard is back",
   postcardPassedOn: (name: string) => `a postcard passed on by ${name}`,
   postcardFrom: (name: string) => `a postcard from ${name}`,
-  /**
-   * Reuses the timeline's wording, so that a game reads the same whether it comes from the album or
-   * from the timeline.
-   */
-  game: rockPaperScissors.played,
+  noteRecovered: { text: "your note is back", detail: "a neighbour looked after it" },
+  trend: {
+    start: "someone has to go first",
+    join: "it's all the rage",
+    leave: "fun while it lasted",
+  },
+  game: ({ mine, theirs, outcome }: GameResult) =>
+    `${mine} against ${theirs ?? "nothing"}: ${outcomes[outcome]}`,
   gameWith: (name: string) => `a game with ${name}`,
 };
 

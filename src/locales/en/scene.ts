@@ -3,7 +3,9 @@
  * captions and speech bubbles.
  */
 
+import type { Jokes } from "../event-wording.ts";
 import { common } from "./common.ts";
+import { quips } from "./quips.ts";
 
 /** The name of a nara, or null for the user's own nara, which the texts call "you". */
 export type Who = string | null;
@@ -60,9 +62,9 @@ export const scene = {
     ownIdea: (actor: string, target: Who) => `${actor} teases ${named(target)}, unprompted`,
     wave: (actor: Who, target: Who) => `${says(actor, "wave")} at ${named(target)}`,
     stamp: (actor: Who, target: Who) => `${says(actor, "answer")} ${owned(target)} postcard`,
-    "postcard-hop": (actor: Who, target: Who) =>
+    postcardHop: (actor: Who, target: Who) =>
       `${says(actor, "stamp")} ${target === null ? "your postcard" : `a postcard for ${target}`}`,
-    "postcard-end": (_carrier: Who, target: Who) =>
+    postcardEnd: (target: Who) =>
       target === null ? "your postcard flies home" : `a postcard flies to ${target}`,
     postcardTravels: "your postcard is doing the rounds…",
     postcardHome: (stamps: number) =>
@@ -89,6 +91,12 @@ export const scene = {
     },
     joinsTrend: (actor: string) => `${actor} tries a new look`,
     leavesTrend: (actor: string) => `${actor} is over that trend`,
+    /** `founder` is undefined if the user's nara started the trend. */
+    ownTrend: {
+      start: () => "you start a style of your own",
+      join: (founder?: string) => `you copy ${founder ? `${founder}'s` : "your own"} style`,
+      leave: (founder?: string) => `you give up ${founder ? `${founder}'s` : "your own"} style`,
+    },
     letter: (actor: Who) => `${named(actor)} sends you a letter`,
     zine: (actor: Who) => `${named(actor)} brings you some gossip`,
   },
@@ -227,6 +235,7 @@ export const scene = {
     /** Shown below the message of a postcard that the user's nara forwards. */
     writtenBy: (writer: string) => `from ${writer}`,
     passedOnBy: (carrier: string) => `passed on by ${carrier}`,
+    rumour: (actor: string, target: string) => `${actor} teases ${target}`,
     foldedPostcard: "Message hidden",
     gotLetter: ["a letter! for me!", "ooh, a letter", "a letter! a real one!"],
     waking: ["…what day is it?", "i was resting my eyes", "five more minutes"],
@@ -264,10 +273,11 @@ export const scene = {
 };
 
 /** What a nara says when it teases. A joke has at most twelve words. */
-export const jokes = {
+export const jokes: Jokes = {
+  quips,
   /**
    * Jokes for teases without a topic. The event id determines which joke is shown
-   * (src/nara/events/gestures.ts).
+   * (src/nara/events/quips.ts).
    */
   plain: [
     "i found your marbles. i'm keeping them",

@@ -1,6 +1,5 @@
 import type * as english from "../en/home.ts";
 import { common, dates } from "./common.ts";
-import { rockPaperScissors } from "./nara.ts";
 
 export const aura: typeof english.aura = {
   title: "Aura",
@@ -46,6 +45,9 @@ export const birth: typeof english.birth = {
 
 const neighbours = (count: number): string => `${common.countInWords(count)} vecinos`;
 
+const hands = { rock: "piedra", paper: "papel", scissors: "tijera" };
+const outcomes = { won: "victoria", lost: "derrota", drawn: "empate", forfeited: "se rindió" };
+
 export const diary: typeof english.diary = {
   title: "Diario",
   missedNews: "Por si te lo perdiste",
@@ -89,7 +91,14 @@ export const diary: typeof english.diary = {
   postcardHome: "volvió tu postal",
   postcardPassedOn: (name) => `una postal reenviada por ${name}`,
   postcardFrom: (name) => `una postal de ${name}`,
-  game: rockPaperScissors.played,
+  noteRecovered: { text: "has recuperado tu nota", detail: "te la guardaba un vecino" },
+  trend: {
+    start: "alguien tenía que empezar",
+    join: "es lo que se lleva",
+    leave: "fue bonito mientras duró",
+  },
+  game: ({ mine, theirs, outcome }) =>
+    `${hands[mine]} contra ${theirs ? hands[theirs] : "nada"}: ${outcomes[outcome]}`,
   gameWith: (name) => `una partida con ${name}`,
 };
 

@@ -1,5 +1,6 @@
 import type * as english from "../en/scene.ts";
 import { common } from "./common.ts";
+import { quips } from "./quips.ts";
 
 const { age, countInWords } = common;
 /**
@@ -51,9 +52,9 @@ export const scene: typeof english.scene = {
     wave: (actor, target) =>
       target === null ? says(actor, "te saluda") : `${says(actor, "saluda")} a ${target}`,
     stamp: (actor, target) => `${says(actor, "responde")} a ${postcardOf(target)}`,
-    "postcard-hop": (actor, target) =>
+    postcardHop: (actor, target) =>
       `${says(actor, "sella")} ${target === null ? "tu postal" : `una postal para ${target}`}`,
-    "postcard-end": (_carrier, target) =>
+    postcardEnd: (target) =>
       target === null ? "tu postal vuela a casa" : `una postal vuela hacia ${target}`,
     postcardTravels: "tu postal va de mano en mano…",
     postcardHome: (stamps) =>
@@ -75,6 +76,11 @@ export const scene: typeof english.scene = {
     },
     joinsTrend: (actor) => `${actor} estrena estilo`,
     leavesTrend: (actor) => `${actor} se ha cansado de esa moda`,
+    ownTrend: {
+      start: () => "estrenas un estilo propio",
+      join: (founder) => `copias ${founder ? `el estilo de ${founder}` : "tu propio estilo"}`,
+      leave: (founder) => `dejas ${founder ? `el estilo de ${founder}` : "tu propio estilo"}`,
+    },
     letter: (actor) => `${says(actor, "te envía")} una carta`,
     zine: (actor) => `${says(actor, "te trae")} un chisme`,
   },
@@ -212,6 +218,7 @@ export const scene: typeof english.scene = {
     },
     writtenBy: (writer) => `de ${writer}`,
     passedOnBy: (carrier) => `reenviada por ${carrier}`,
+    rumour: (actor, target) => `${actor} le hace una broma a ${target}`,
     foldedPostcard: "Mensaje oculto",
     gotLetter: ["¡una carta! ¡para mí!", "uy, una carta", "¡una carta de verdad!"],
     waking: ["…¿qué día es hoy?", "solo descansaba la vista", "cinco minutitos más"],
@@ -249,6 +256,7 @@ export const scene: typeof english.scene = {
 };
 
 export const jokes: typeof english.jokes = {
+  quips,
   plain: [
     "encontré tu tornillo. me lo quedo",
     "solo quería ver si aún te sonrojas",

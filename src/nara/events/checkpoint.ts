@@ -143,16 +143,10 @@ export const checkpoint = storedEvent("checkpoint", {
   priority: () => 0,
   alwaysSampled: () => true,
   isFetchedAfterSleep: true,
-  describe: (p, { events }) => ({
-    icon: "📸",
-    ...events.checkpoint(
-      p.subject,
-      p.voter_ids?.length ?? 0,
-      p.observation.restarts,
-      p.observation.total_uptime / 3600n,
-    ),
-  }),
 });
+
+/** Counts the naras that a checkpoint lists as its signers, which include its subject. */
+export const countSigners = ({ voter_ids }: CheckpointPayload): number => new Set(voter_ids).size;
 
 /** What a nara signs to confirm the restarts and uptime of another nara, or of itself. */
 type AttestedFields = Pick<

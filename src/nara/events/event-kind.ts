@@ -1,21 +1,12 @@
 /**
- * The interface that each kind of event implements: its wire format, signed content, validation,
- * eviction priority and description.
+ * The interface that each kind of event implements: its wire format, signed content, validation
+ * and eviction priority.
  *
  * "§" refers to docs/reference/protocol/events-and-ledger.md unless another document is named.
  */
 import type { DropReason } from "../base/drops.ts";
 import type { PlazaQos } from "../base/ports.ts";
-import type { Texts, Words } from "../base/texts.ts";
 import type { GoType } from "../codec/go-types.ts";
-
-/**
- * The localised description of an event, for one line of the timeline
- * (docs/reference/protocol/ui-and-api.md §b, event table).
- */
-export interface EventDescription extends Words {
-  readonly icon: string;
-}
 
 /** Eviction priority. A full ledger evicts priority 4 first and priority 0 last (§5, Prune). */
 export type Priority = 0 | 1 | 2 | 3 | 4;
@@ -111,8 +102,6 @@ export interface EventKind<
    * save traffic, this is true only for the kinds that determine online state, restarts and uptime.
    */
   readonly isFetchedAfterSleep: boolean;
-  /** Returns an icon and a localised text (src/app/base/english.ts) for the event. */
-  describe(payload: Payload, texts: Texts): EventDescription;
 }
 
 type SetByDeclaration = "type" | "kind";

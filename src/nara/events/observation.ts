@@ -5,9 +5,8 @@
 
 import { maxFutureNs, maxRestarts } from "../base/limits.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
-import type { Texts } from "../base/texts.ts";
 import { bool, int64, omitEmpty, struct, text, uint64, type ValueOf } from "../codec/go-types.ts";
-import { type EventDescription, type Priority, storedEvent } from "./event-kind.ts";
+import { type Priority, storedEvent } from "./event-kind.ts";
 
 const payload = struct({
   observer: omitEmpty(text),
@@ -65,7 +64,6 @@ export const observation = storedEvent("observation", {
   priority,
   alwaysSampled: (p) => p.importance === criticalImportance,
   isFetchedAfterSleep: true,
-  describe,
 });
 
 function validate(p: ObservationPayload): string | undefined {
@@ -78,7 +76,7 @@ function validate(p: ObservationPayload): string | undefined {
     case "first-seen":
       return p.start_time > 0n ? undefined : "start_time must be after 1970";
     case "status-change":
-      return Object.hasOwn(stateIcons, p.online_state)
+      return ["ONLINE", "OFFLINE", "MISSING"].includes(p.online_state)
         ? undefined
         : `"${p.online_state}" is not an online state`;
     default:
@@ -118,18 +116,4 @@ function withoutUnsignedFields(p: ObservationPayload, eventNs: bigint): Observat
 function priority(p: ObservationPayload): Priority {
   if (p.type === "restart" || p.type === "first-seen") return 0;
   return p.type === "status-change" ? 1 : 2;
-}
-
-const stateIcons = { ONLINE: "🟢", OFFLINE: "🔴", MISSING: "❓" };
-
-function describe(p: ObservationPayload, { events }: Texts): EventDescription {
-  // A backfill is an observation that records an already known start time and restart count. Its
-  // type is "restart", but it reports no new restart.
-  if (p.is_backfill) return { icon: "📜", ...events.backfill(p.subject) };
-  if (p.type === "restart") return { icon: "🔄", ...events.restart(p.subject, p.restart_num) };
-  if (p.type === "first-seen") return { icon: "✨", ...events.firstSeen(p.subject) };
-  // Validation guarantees that the state is one of these three.
-  const state =
-    p.online_state === "ONLINE" || p.online_state === "OFFLINE" ? p.online_state : "MISSING";
-  return { icon: stateIcons[state], ...events.state[state](p.subject) };
 }

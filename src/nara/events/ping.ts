@@ -32,15 +32,4 @@ export const ping = storedEvent("ping", {
   target: (p) => p.target,
   priority: () => 4,
   isFetchedAfterSleep: false,
-  describe: (p, { events }) => ({
-    icon: "🏓",
-    ...events.ping(p.observer, p.target, goFixed(p.rtt, 1), distanceOf(p.rtt)),
-  }),
 });
-
-/**
- * Maps a round-trip time to a distance class from 0 (nearest) to 4. The thresholds come from
- * docs/reference/protocol/ui-and-api.md §b, event table.
- */
-const distanceOf = (rttMs: number): number =>
-  [10, 50, 150, 300].filter((limit) => rttMs >= limit).length;

@@ -52,7 +52,6 @@ export const heyThere = storedEvent("hey-there", {
   content: (p) => `hey_there:${p.From}:${p.PublicKey}:${p.MeshIP}`,
   validate: (p) =>
     p.From === "" || p.PublicKey === "" ? "From and PublicKey must not be empty" : undefined,
-  describe: (p, { events }) => ({ icon: "👋", ...events.heyThere(p.From) }),
 });
 
 /**
@@ -90,7 +89,6 @@ export const chau = storedEvent("chau", {
   ...introductionRules,
   content: (p) => `chau:${p.From}:${p.PublicKey}`,
   validate: (p) => (p.From === "" ? "From must not be empty" : undefined),
-  describe: (p, { events }) => ({ icon: "👋", ...events.chau(p.From) }),
 });
 
 export const chauPayload = (me: Introducer) => ({
@@ -125,5 +123,4 @@ export const seen = storedEvent("seen", {
   freeTexts: (p) => [p.via],
   priority: () => 3,
   isFetchedAfterSleep: false,
-  describe: (p, { events }) => ({ icon: "👀", ...events.seen(p.observer, p.subject, p.via) }),
 });

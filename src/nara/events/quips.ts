@@ -1,36 +1,50 @@
 /**
- * Quips: the jokes that the UI shows for teases. A tease carries only a reason, from which each
- * nara picks a quip out of its own catalogue (docs/reference/protocol/ui-and-api.md §b, Quips).
+ * Chooses the joke for a tease. A tease carries only a reason, from which each nara picks a quip out
+ * of its own catalogue (docs/reference/protocol/ui-and-api.md §b, Quips).
  */
-import { quips as englishQuips } from "../base/english.ts";
-import type { Texts } from "../base/texts.ts";
 
-const quipsPerReason = 4;
+const teaseReasons = [
+  "high-restarts",
+  "nice-number",
+  "comeback",
+  "trend-abandon",
+  "random",
+] as const;
 
 /** The tease reasons that have quips. Other naras may send any string as a reason. */
-export type TeaseReason = keyof Texts["quips"];
+export type TeaseReason = (typeof teaseReasons)[number];
+
+/** The quips of one language. `{}` is a placeholder for the name of the teased nara. */
+export type Quips = Readonly<Record<TeaseReason, readonly [string, string, string, string]>>;
+
+const quipsPerReason = 4;
+/** The reason `random` is the most common, so each language has this many plain jokes for it. */
+const plainJokeCount = 40;
 
 export const hasQuips = (reason: string): reason is TeaseReason =>
-  Object.hasOwn(englishQuips, reason);
+  teaseReasons.some((known) => known === reason);
 
-/**
- * Returns the quip for a reason and a target, or "" if the reason has no quips.
- *
- * @param teaser varies the quip by the teasing nara. If omitted, the quip is the one that a Go nara
- *   would pick
- */
-export function quip(
-  reason: string,
-  target: string,
-  { quips }: Pick<Texts, "quips"> = { quips: englishQuips },
-  teaser = "",
-): string {
-  if (!hasQuips(reason)) return "";
-  return withTarget(quips[reason][chosenQuip(reason, target, teaser)], target);
+/** What determines the joke of a tease. */
+export interface JokeSource {
+  /** The id of the event or the mail, in hex. */
+  readonly id: string;
+  readonly actor: string;
+  readonly target: string;
+  readonly reason: string;
 }
 
+/** Returns which of its reason's jokes a tease gets. The choice is the same on all devices. */
+export const jokeIndexOf = ({ id, actor, target, reason }: JokeSource): number =>
+  reason === "random"
+    ? Number.parseInt(id.slice(0, 8), 16) % plainJokeCount
+    : chosenQuip(reason, target, actor);
+
+/** Returns a key that identifies a tease's joke in every language. */
+export const jokeKeyOf = (tease: JokeSource): string =>
+  hasQuips(tease.reason) ? `${tease.reason} ${jokeIndexOf(tease)}` : tease.reason;
+
 /** Returns the index of the quip that `teaser` uses for `target`. */
-export const chosenQuip = (reason: TeaseReason, target: string, teaser: string): number =>
+export const chosenQuip = (reason: string, target: string, teaser: string): number =>
   // The comparison gives a different result when teaser and target swap roles. A nara that teases
   // back therefore does not repeat the quip that it received.
   ((quipIndex(reason, target + teaser) ?? 0) + Number(teaser > target)) % quipsPerReason;

@@ -3,11 +3,9 @@
  * (docs/reference/protocol/events-and-ledger.md §1, §2).
  */
 
-import type { Texts } from "../base/texts.ts";
 import { omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
 import { distinctNames, storedEvent } from "./event-kind.ts";
-import { type Stamp, stamps } from "./gestures.ts";
-import { quip } from "./quips.ts";
+import type { Stamp } from "./gestures.ts";
 
 const payload = struct({
   /** "tease", "observed", "gossip", "observation" or "service". */
@@ -22,28 +20,7 @@ const payload = struct({
 
 export type SocialPayload = ValueOf<typeof payload>;
 
-const icons: ReadonlyMap<string, string> = new Map([
-  ["tease", "😈"],
-  ["observed", "👀"],
-  ["gossip", "🗣️"],
-  ["observation", "💬"],
-  ["service", "💬"],
-]);
-
-type SocialAction = keyof Texts["events"]["social"];
-
-/**
- * The reasons that the protocol uses for social events other than teases
- * (docs/reference/protocol/events-and-ledger.md §2, Actually emitted).
- */
-const newsReasons: readonly SocialAction[] = [
-  "online",
-  "offline",
-  "journey-pass",
-  "journey-complete",
-  "journey-timeout",
-  "stash-stored",
-];
+const socialTypes = ["tease", "observed", "gossip", "observation", "service"];
 
 const stillHere = "still-here";
 
@@ -79,23 +56,6 @@ export type Wave = (typeof waves)[number];
 /** A gesture that a user can send to another nara: a wave, or a stamp in reply to a postcard. */
 export type WaveOrStamp = Wave | `stamp ${Stamp}`;
 
-const wavesAndStamps = new Map<string, { readonly action: SocialAction; readonly icon: string }>([
-  ...waves.map((wave) => [wave, { action: "wave", icon: "👋" }] as const),
-  ...stamps.map((icon) => [`stamp ${icon}`, { action: "stamp", icon }] as const),
-]);
-
-/**
- * Classifies a social event as "tease", "stamp" and so on. Returns "other" for an unknown reason.
- */
-export const socialAction = ({
-  type,
-  reason,
-}: Pick<SocialPayload, "type" | "reason">): SocialAction => {
-  if (type === "tease") return "tease";
-  const news = newsReasons.find((known) => known === reason);
-  return news ?? ((type === "observation" && wavesAndStamps.get(reason)?.action) || "other");
-};
-
 /**
  * Returns the payload of a wave or stamp. Like a heartbeat, such an event is stored by naras of
  * every personality, and changes nobody's clout.
@@ -120,19 +80,6 @@ export const userTeasePayload = (myName: string, target: string) => ({
   witness: myName,
 });
 
-/**
- * Returns whether a tease was the nara's own decision rather than its user's. Always true for
- * teases by Go naras and residents.
- */
-export const isOwnIdea = ({ actor, witness }: SocialPayload): boolean => witness !== actor;
-
-/**
- * Returns whether the event reports something that the actor observed about the target, as opposed
- * to an action of the actor.
- */
-export const isSighting = ({ type, reason }: Pick<SocialPayload, "type" | "reason">): boolean =>
-  type === "observation" && !wavesAndStamps.has(reason) && reason !== "journey-pass";
-
 export const social = storedEvent("social", {
   /**
    * Only heartbeats are published on the plaza automatically (docs/explanation/trust-and-life.md).
@@ -143,7 +90,7 @@ export const social = storedEvent("social", {
   payload,
   content: (p) => `${p.type}:${p.actor}:${p.target}:${p.reason}:${p.witness}`,
   validate: (p) => {
-    if (!icons.has(p.type)) return `"${p.type}" is not a type of social event`;
+    if (!socialTypes.includes(p.type)) return `"${p.type}" is not a type of social event`;
     return p.actor === "" || p.target === "" ? "actor and target must not be empty" : undefined;
   },
   withoutUnsignedFields: (p) =>
@@ -154,18 +101,4 @@ export const social = storedEvent("social", {
   freeTexts: (p) => [p.reason],
   priority: () => 2,
   isFetchedAfterSleep: false,
-  describe: (p, texts) => {
-    const { type, actor, target, reason } = p;
-    const action = socialAction(p);
-    const text = texts.events.social[action](actor, target);
-    const icon =
-      (type === "observation" && wavesAndStamps.get(reason)?.icon) || icons.get(type) || "💬";
-    if (action === "tease" || action === "other")
-      return { icon, text, detail: quip(reason, target, texts, actor) || reason };
-    return {
-      icon,
-      text,
-      detail: isSighting(p) && actor !== target ? texts.events.noticed(actor) : "",
-    };
-  },
 });

@@ -13,7 +13,6 @@ import type { DropReason } from "../base/drops.ts";
 import { maxFieldBytes, maxFutureNs } from "../base/limits.ts";
 import type { KeyPair } from "../base/ports.ts";
 import { err, ok, type Result } from "../base/result.ts";
-import { english, type Texts } from "../base/texts.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import {
   decodeGo,
@@ -32,7 +31,7 @@ import { type PlainReader, plainReader, plainStruct, plainWord } from "../codec/
 import { utf8Length } from "../codec/utf8.ts";
 import { isValidPeerName } from "../identity/names.ts";
 import { checkpoint } from "./checkpoint.ts";
-import type { EventDescription, EventKind, Priority } from "./event-kind.ts";
+import type { EventKind, Priority } from "./event-kind.ts";
 import { observation } from "./observation.ts";
 import { ping } from "./ping.ts";
 import { chau, heyThere, seen } from "./presence.ts";
@@ -220,10 +219,6 @@ export const isAlwaysSampled = (event: SyncEvent): boolean =>
 
 /** Returns whether the payload contains the author's public key. */
 export const embedsKey = (event: SyncEvent): boolean => kindOf(event).embeddedKey !== undefined;
-
-/** Returns an icon and a localised description of the event. */
-export const describeEvent = (event: SyncEvent, texts: Texts = english): EventDescription =>
-  kindOf(event).describe(event.payload, texts);
 
 /** Returns the declaration of the event's kind. */
 export const kindOf = (event: SyncEvent): EventKind<EventPayload> => eventKinds[event.kind];

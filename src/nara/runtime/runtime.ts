@@ -24,7 +24,7 @@ import type { ReceiveResult } from "./inbox.ts";
 import { createNetworkState, type NetworkState } from "./network-state.ts";
 import { createPlazaConnection, type PlazaView, peerTopic } from "./plaza-connection.ts";
 import { createReceiver } from "./receiver.ts";
-import type { Service, TimelineNote } from "./service.ts";
+import type { Service } from "./service.ts";
 import {
   type CheckedCommand,
   checkedCommands,
@@ -136,7 +136,6 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
   const requests = createPendingRequests(clock);
   const contacts = createListeners<string>(log);
   const viewChanges = createListeners<ViewChange>(log);
-  const notes = createListeners<TimelineNote>(log);
   const extensions = new Set<string>();
   let hasStarted = false;
   let hasStopped = false;
@@ -249,8 +248,6 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
       sendEcho: () => receiver.sendEcho(publishEcho),
       onErased: networkState.onErased,
       onEvent: networkState.eventListeners.add,
-      addNote: notes.notify,
-      onNote: notes.add,
       clockSkewMs: clockSkew.medianMs,
       extensions: () => [...extensions],
     },

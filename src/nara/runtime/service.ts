@@ -20,7 +20,7 @@ import { type DropReason, isDropReason } from "../base/drops.ts";
 import type { Listeners } from "../base/listeners.ts";
 import type { Cancel, Clock, Crypto, KeyPair, Logger, Random } from "../base/ports.ts";
 import type { Result } from "../base/result.ts";
-import type { CurrentTexts, Wording, Words } from "../base/texts.ts";
+import type { CurrentTexts } from "../base/texts.ts";
 import type { EventKindName, Payloads, SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import type { Personality } from "../identity/appearance.ts";
 import type { Identity } from "../identity/identity.ts";
@@ -129,18 +129,6 @@ export interface EventArrival {
   readonly source: EventOrigin;
   /** The unsigned nara id in a hey_there or chau, if there is one. */
   readonly claimedId: string | undefined;
-}
-
-/** An entry in the user's timeline that does not come from an event in the ledger. */
-export interface TimelineNote {
-  readonly kind: "howdy" | "howdy-sent" | "met" | "trend" | "checkpoint";
-  /** The name of the nara that the entry is about, if any. */
-  readonly about: string | undefined;
-  readonly icon: string;
-  /** Selects the localised text of the entry (base/english.ts). */
-  readonly words: Wording<Words>;
-  /** For a trend, whether this nara has started, joined or left it. */
-  readonly action?: string;
 }
 
 /**
@@ -319,9 +307,6 @@ export interface ServiceContext extends PublicContext, SharedNetworkState {
    * out of the ledger.
    */
   onEvent(listener: (event: SyncEvent) => void): void;
-  /** Adds an entry to the timeline. */
-  addNote(note: TimelineNote): void;
-  onNote(listener: (note: TimelineNote) => void): void;
   /**
    * Sends an incremental update of the view immediately (view/view-parts.ts), as an alternative to
    * `viewChanged`. `createPatch` is called only while the view has a watcher, and returns undefined

@@ -4,6 +4,7 @@
  * in the nara's published status, and causes no event (docs/reference/protocol/presence-and-life.md
  * §7, Trends).
  */
+import { createListeners } from "../base/listeners.ts";
 import { shuffled } from "../base/random.ts";
 import { founderOf, type Personality, trendNameOf } from "../identity/appearance.ts";
 import { monthAt, vibeOf } from "../identity/barrio.ts";
@@ -15,10 +16,19 @@ import {
   trendEmojis,
   validEmoji,
 } from "../neighbours/status.ts";
-import { builtInService, type TimelineNote } from "../runtime/service.ts";
+import { builtInService } from "../runtime/service.ts";
 import { presenceService } from "./presence/presence.ts";
 
-type TrendStep = "join" | "start" | "leave";
+/**
+ * A nara's decision about a trend.
+ *
+ * @category Events
+ */
+export interface TrendChange {
+  readonly step: "join" | "start" | "leave";
+  /** The nara that started the trend, if that was another nara. */
+  readonly founder?: string | undefined;
+}
 
 /** The interval between decisions (§7). */
 const decidePeriodMs = 30_000;
@@ -29,13 +39,15 @@ export const trendsService = builtInService({
   setup(nara, { presence }) {
     const { clock, random, personality, settings } = nara;
     const me = nara.me.name;
+    const changes = createListeners<TrendChange>(nara.log);
     let ownTrend = noTrend;
     const roll = (sides: number): number => Math.floor(random.fraction() * sides);
 
-    const step = (kind: TrendStep, trend: Trend): void => {
+    const step = (kind: TrendChange["step"], trend: Trend): void => {
       ownTrend = kind === "leave" ? noTrend : trend;
       presence.own.addBuzz(trendBuzz[kind]);
-      nara.addNote(trendNote(kind, trend, me));
+      const founder = trend.name === trendNameOf(me) ? undefined : founderOf(trend.name);
+      changes.notify({ step: kind, founder });
     };
 
     const online = (): readonly Neighbour[] => presence.neighbours().filter(isOnline);
@@ -75,6 +87,7 @@ export const trendsService = builtInService({
 
     presence.contributeToStatus({ trend: () => ownTrend });
     return {
+      onChange: changes.add,
       start() {
         nara.every(() => decidePeriodMs, decide);
       },
@@ -139,19 +152,3 @@ export function startsBelow(
   const rebellion = ((100 - agreeableness) * (topPercent - 50)) / 100;
   return Math.max(0, Math.trunc(chance + rebellion / trendCount));
 }
-
-/** Builds the timeline entry for joining, starting or leaving a trend. */
-export const trendNote = (
-  step: TrendStep,
-  { name, emoji }: Trend,
-  myName: string,
-): TimelineNote => {
-  const founder = name === trendNameOf(myName) ? undefined : founderOf(name);
-  return {
-    kind: "trend",
-    about: founder,
-    action: step,
-    icon: emoji,
-    words: ({ timeline }) => timeline.trend[step](founder),
-  };
-};

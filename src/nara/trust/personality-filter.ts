@@ -23,6 +23,14 @@ export const storesEvent = (personality: Personality, event: SyncEvent): boolean
   (event.kind === "observation" && event.payload.type === "status-change") ||
   passesPersonalityFilter(personality, event);
 
+const averagePersonality: Personality = { chill: 50, agreeableness: 50, sociability: 50 };
+
+/** Returns the trait because of which a nara does not store the event, if there is one. */
+export const findObjectingTrait = (personality: Personality, event: SyncEvent) =>
+  (["chill", "agreeableness", "sociability"] as const).find(
+    (trait) => !storesEvent({ ...averagePersonality, [trait]: personality[trait] }, event),
+  );
+
 /** Applies the reference's filter, which drops only social events and observations. */
 export const passesPersonalityFilter = (personality: Personality, event: SyncEvent): boolean =>
   event.kind === "social"

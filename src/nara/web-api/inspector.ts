@@ -8,7 +8,6 @@ import { nsPerS } from "../base/nanoseconds.ts";
 import type { MeshResponse } from "../base/ports.ts";
 import {
   actorOf,
-  describeEvent,
   encodeSyncEvent,
   isSigned,
   type SyncEvent,
@@ -20,6 +19,7 @@ import { latestCheckpointOf, provenOnly } from "../ledger/queries.ts";
 import { reportedPresence, type UptimePeriod, uptimePeriods } from "../life/reports.ts";
 import { queryValue, rawJsonResponse, textResponse } from "../mesh/wire/http.ts";
 import { isVerifiedVoter } from "../trust/checkpoint-proof.ts";
+import { describeEvent } from "./event-description.ts";
 import {
   goJson,
   type Json,

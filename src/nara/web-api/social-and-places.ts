@@ -2,12 +2,13 @@
  * The web API routes for social events, postcards and network coordinates: `/social/*`,
  * `/world/journeys`, `/network/map` and `/proximity` (docs/reference/protocol/ui-and-api.md §b).
  */
+
 import { nsPerS } from "../base/nanoseconds.ts";
-import { quip } from "../events/quips.ts";
 import { isHeartbeat } from "../events/social.ts";
 import { areInSameBarrio, type BarrioGrid, type Coordinate, monthAt } from "../identity/barrio.ts";
 import type { Postcard } from "../mesh/wire/protocol.ts";
 import { hopsOf, isComplete, rewardsOf } from "../services/postcards/chain.ts";
+import { quip } from "./event-description.ts";
 import {
   type Json,
   jsonRoute,

@@ -12,9 +12,10 @@
  * | `owner.ts` | `/world/start`, `/api/stash/*` |
  * | `web-api.ts` | `/` for health checks, and `/events` if the HTTP server supports streaming |
  */
+
 import { createListeners } from "../base/listeners.ts";
 import type { Cancel, MeshHandler } from "../base/ports.ts";
-import { describeEvent, type SyncEvent } from "../events/sync-event.ts";
+import type { SyncEvent } from "../events/sync-event.ts";
 import {
   anonymousCaller,
   cleanPath,
@@ -22,6 +23,7 @@ import {
   textResponse,
   tooManyRequests,
 } from "../mesh/wire/http.ts";
+import { describeEvent } from "./event-description.ts";
 import { inspectorRoutes } from "./inspector.ts";
 import { metricsRoute } from "./metrics.ts";
 import { naraRoutes } from "./naras.ts";

@@ -10,8 +10,8 @@ import type { EmbeddedNara, LastAction } from "../../app/view/view.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { BootstrapPeer } from "../../nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { factsOf } from "../../nara/events/event-facts.ts";
 import { chosenQuip, hasQuips } from "../../nara/events/quips.ts";
-import { socialAction } from "../../nara/events/social.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import { isGeneratedName, isValidPeerName } from "../../nara/identity/names.ts";
 import type { Ledger } from "../../nara/ledger/ledger.ts";
@@ -243,12 +243,12 @@ function followLastActions(ledger: Ledger, roster: readonly BootstrapPeer[]): La
 function actionIn(event: SyncEvent, roster: readonly BootstrapPeer[]): LastAction | null {
   const atMs = msOf(event.tsNs);
   if (event.kind === "hey-there" || event.kind === "chau") return { action: event.kind, atMs };
-  if (event.kind !== "social") return null;
-  const action = socialAction(event.payload);
-  if (action === "wave") return { action, atMs };
-  const { reason, actor, target } = event.payload;
+  const facts = factsOf(event);
+  if (facts.type === "wave") return { action: facts.type, atMs };
+  if (facts.type !== "tease") return null;
+  const { type: action, reason, actor, target } = facts;
   // A tease can have any reason, but only the known reasons have a quip (a canned line of text).
-  if (action !== "tease" || !hasQuips(reason)) return null;
+  if (!hasQuips(reason)) return null;
   const quipIndex = chosenQuip(reason, target, actor);
   // Hide a user-chosen target name, because it is unmoderated text that would appear on other
   // people's websites.

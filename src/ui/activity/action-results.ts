@@ -3,21 +3,20 @@
  * user.
  */
 
-import type { Hand } from "../../app/base/hands.ts";
-import type { GameResult } from "../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { GameResult, Hand } from "../../app/base/hands.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
-import { type CommandResults, compareHands, handIcons, hands } from "../../worker/protocol.ts";
-import { withJoke } from "../naras/spoken-lines.ts";
+import { jokeOf } from "../../locales/event-wording.ts";
+import { type CommandResults, compareHands } from "../../worker/protocol.ts";
 
 export const teaseResult = (
   texts: Catalogue["interactionResults"],
   jokes: Catalogue["jokes"],
-  { words, route, isStored }: CommandResults["tease"],
+  tease: CommandResults["tease"],
   name: string,
 ): string => {
-  const direct = isStored ? texts.whispered : texts.notRemembered;
-  const joke = withJoke(jokes, { action: "tease", detail: words });
-  return { direct, plaza: texts.called, zine: texts.passedOn }[route](joke, name);
+  const direct = tease.isStored ? texts.whispered : texts.notRemembered;
+  const joke = jokeOf(jokes, tease);
+  return { direct, plaza: texts.called, zine: texts.passedOn }[tease.route](joke, name);
 };
 
 export const waveResult = (
@@ -25,20 +24,6 @@ export const waveResult = (
   { route }: CommandResults["wave"],
   name: string,
 ): string => (route === "direct" ? texts.waved(name) : texts.waveOnItsWay(name));
-
-export const handOf = (icon: string): Hand | undefined =>
-  hands.find((hand) => handIcons[hand] === icon);
-
-/**
- * Returns the result of a game against the nara `name`.
- * @param theirs undefined if the opponent forfeited by not revealing its hand
- */
-export const gameWith = (name: string, mine: Hand, theirs: Hand | undefined): GameResult => ({
-  name,
-  mine,
-  theirs,
-  outcome: theirs ? compareHands(mine, theirs) : "forfeited",
-});
 
 /** Describes the result of a game against a neighbour's nara, followed by that nara's reaction. */
 export function gameResult(

@@ -7,7 +7,6 @@ import { describeEvent, newSyncEvent, type SyncEvent } from "../../nara/events/s
 import { sampleFriend } from "../testing/sample-friends.ts";
 import { quietView, sampleNews } from "../testing/sample-news.ts";
 import { sampleNeighbour } from "../testing/sample-view.ts";
-import { listActivities } from "./activity.ts";
 
 const nowMs = 1e12;
 const view = quietView(nowMs);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Activity } from "./activity.ts";
+import type { Activity } from "../../app/activity/activity.ts";
 import { withoutPassersBy } from "./passers-by.ts";
 
 const atMs = 86_400_000;

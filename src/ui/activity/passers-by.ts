@@ -3,9 +3,9 @@
  * who then signs in to their own nara, leaves a stranger behind. The diary omits these naras, and
  * the list of neighbours shows them last.
  */
+import type { Activity } from "../../app/activity/activity.ts";
 import type { NeighbourView } from "../../app/view/view.ts";
 import type { NaraKind } from "../naras/names.ts";
-import type { Activity } from "./activity.ts";
 
 const maxStayMs = 15 * 60_000;
 

@@ -4,9 +4,12 @@
  */
 
 import { createMemo, Index, Show } from "solid-js";
+import { namesOf } from "../../app/activity/activity.ts";
 import type { NaraCard } from "../../app/view/view.ts";
+import { describeEvent } from "../../locales/event-wording.ts";
+import type { EventFacts } from "../../nara/events/event-facts.ts";
 import { hasNamesake, useFriendName } from "../contacts/friend-names.ts";
-import { useDisplay } from "../context/display-context.ts";
+import { useDisplay, useTexts } from "../context/display-context.ts";
 import { usePage } from "../context/page-context.ts";
 
 /**
@@ -116,3 +119,9 @@ export const hiddenWords = (words: string) => (
     <PlainNamesIn text={words} />
   </span>
 );
+
+/** Says what an event means, with the display names of its naras. */
+export const EventSentence = (props: { readonly facts: EventFacts }) => {
+  const sentences = useTexts("events");
+  return <NamesIn text={describeEvent(sentences, props.facts)} among={namesOf(props.facts)} />;
+};

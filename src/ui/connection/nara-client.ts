@@ -126,7 +126,7 @@ export const createNaraClient = (
   const [clockOffsetMs, setClockOffsetMs] = createSignal(0);
   const [capabilities, setCapabilities] = createSignal<Capabilities>();
   const [storage, setStorage] = createSignal<StorageState>("working");
-  const [writtenCards, setWrittenCards] = createSignal<readonly WrittenPostcard[]>([]);
+  const [writtenCards, setWrittenCards] = createSignal<ReturnType<typeof locateCards>>([]);
   const notRunningYet = (): Error => new Error("no nara has run here yet");
   const [hostError, setHostError] = createSignal<string | undefined>();
   const pendingCommands = new Map<number, (result: Result<unknown>) => void>();
@@ -160,10 +160,7 @@ export const createNaraClient = (
       const partBefore = name === "neighbours" ? before && shownNeighbours : before?.[name];
       if (name === "neighbours") shownNeighbours = neighboursIn(next);
       const part = name === "neighbours" ? shownNeighbours : next[name];
-      if (name === "postcards" && next.postcards !== undefined)
-        setWrittenCards(
-          next.postcards.carriedCards.map(({ from, message }) => ({ from, message })),
-        );
+      if (name === "postcards" || name === "activities") setWrittenCards(locateCards(next));
       const { key } = viewPartOf(name);
       if (isList(part) && isList(partBefore)) showList(name, key, part, partBefore);
       else writeView(name, reconcile(deepCopy(part), { key }));
@@ -256,8 +253,7 @@ export const createNaraClient = (
     translatePostcards: (translate: (card: WrittenPostcard) => string) =>
       // `createComputed` runs before effects, so no effect ever sees the untranslated message.
       createComputed(() => {
-        for (const [index, card] of writtenCards().entries())
-          writeView("postcards", "carriedCards", index, "message", translate(card));
+        for (const { path, card } of writtenCards()) writeView(...path, "message", translate(card));
       }),
     request<Name extends CommandName>(name: Name, input: CommandInputs[Name]) {
       lastId += 1;
@@ -276,6 +272,17 @@ export const createNaraClient = (
     },
   };
 };
+
+/** Lists the forwarded postcards in a view, each with its path in the store. */
+const locateCards = ({ postcards, activities }: HostedView) => [
+  ...(postcards?.carriedCards ?? []).map((card, at) => ({
+    card,
+    path: ["postcards", "carriedCards", at],
+  })),
+  ...activities.flatMap((item, at) =>
+    item.type === "postcard-carried" ? { card: item.card, path: ["activities", at, "card"] } : [],
+  ),
+];
 
 type Items = readonly Readonly<Record<string, unknown>>[];
 const isList = (part: unknown): part is Items => Array.isArray(part);

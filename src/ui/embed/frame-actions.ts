@@ -2,14 +2,13 @@
  * The animation and the speech bubble for the last action of a nara that is embedded in another
  * website. In this file, the stage is the area in which animations are drawn.
  * Only the iframe's entry point (frame.ts) may import this module, because the module bundles the
- * nara's texts in all languages.
+ * quips in all languages.
  */
 
-import { events, quips } from "../../app/base/english.ts";
 import type { LastAction } from "../../app/view/view.ts";
-import { events as spanishEvents, quips as spanishQuips } from "../../locales/es/nara.ts";
+import * as english from "../../locales/en/quips.ts";
+import * as spanish from "../../locales/es/quips.ts";
 import type { Language } from "../../locales/languages.ts";
-import type { Texts } from "../../nara/base/texts.ts";
 import { withTarget } from "../../nara/events/quips.ts";
 import type { Temper } from "../../shared/creature/face.ts";
 import { publicName } from "../../shared/display-name.ts";
@@ -56,10 +55,7 @@ export const playAction = (
   }
 };
 
-const textsIn: Readonly<Record<Language, Pick<Texts, "events" | "quips">>> = {
-  en: { events, quips },
-  es: { events: spanishEvents, quips: spanishQuips },
-};
+const textsIn: Readonly<Record<Language, typeof english>> = { en: english, es: spanish };
 
 /**
  * Returns the text of the speech bubble for an action, in parts with the names at odd indices.
@@ -68,7 +64,7 @@ const textsIn: Readonly<Record<Language, Pick<Texts, "events" | "quips">>> = {
 export function wordsOf(last: LastAction, language: Language, unnamedTarget: string): string[] {
   const texts = textsIn[language];
   if (last.action === "wave") return ["👋"];
-  if (last.action !== "tease") return [texts.events.said[last.action]];
+  if (last.action !== "tease") return [texts.said[last.action]];
   const quip = texts.quips[last.reason][last.quipIndex] ?? "";
   const target = publicName({ name: last.target, character: last.targetCharacter });
   if (target === "") return [withTarget(quip, unnamedTarget)];

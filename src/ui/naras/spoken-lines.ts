@@ -2,8 +2,6 @@
  * Localises what naras say: jokes, and the postcards of residents. Also tracks recently used lines,
  * to avoid repeats.
  *
- * A tease carries only a key, which the page resolves to a joke in the page's language. The key is
- * either the topic of a resident's joke, or the number of a generic joke such as `joke-17`.
  * Residents with a character (a named persona) have their own lines, which are loaded lazily once
  * the nara has met a neighbour (docs/explanation/interface.md).
  */
@@ -14,7 +12,6 @@ import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 import { withTarget } from "../../nara/events/quips.ts";
 import { retryDownload } from "../../shared/retry-download.ts";
-import { jokeKeyOfIndex } from "../../worker/protocol.ts";
 import type { NaraClient, WrittenPostcard } from "../connection/nara-client.ts";
 import type { NaraNames } from "./names.ts";
 
@@ -126,22 +123,6 @@ function findPostcard({ postcards }: Lines, character: CharacterId, message: str
   }
   return undefined;
 }
-
-type KeyedJoke = readonly [key: string, joke: string];
-
-export const keyedJokes = ({ about = {}, plain }: Catalogue["jokes"]): readonly KeyedJoke[] => [
-  ...Object.entries(about),
-  ...plain.map((joke, at): KeyedJoke => [jokeKeyOfIndex(at), joke]),
-];
-
-/**
- * Resolves the key in the `detail` of a tease to its joke. Returns any other `detail` unchanged.
- */
-export const withJoke = (
-  jokes: Catalogue["jokes"],
-  { action, detail }: { readonly action?: string | undefined; readonly detail: string },
-): string =>
-  (action === "tease" && keyedJokes(jokes).find(([key]) => key === detail)?.[1]) || detail;
 
 /**
  * Tracks the lines that naras have said in the animation on the home page, so that no line repeats

@@ -3,7 +3,6 @@
 import type { NaraView, NaraViewDelta } from "../../app/view/view-parts.ts";
 import { quip } from "../../nara/events/quips.ts";
 import { withDelta } from "../../worker/protocol.ts";
-import { listActivities } from "../activity/activity.ts";
 import { hasScene, type News } from "../features/scene/scenes.ts";
 import { sampleFriend } from "./sample-friends.ts";
 import { sampleNeighbour, sampleView } from "./sample-view.ts";
@@ -130,7 +129,7 @@ export const quietView = (nowMs: number): NaraView => {
 /** Applies a sample to a view without activity, and returns the resulting activity and view. */
 export const playedNews = (name: SampleName, quiet: NaraView, isMine = true) => {
   const view = withDelta(quiet, sampleNews(name, quiet, quiet.me.lastStartAtMs, isMine));
-  const news: News | undefined = listActivities(view).findLast(hasScene);
+  const news: News | undefined = view.activities.findLast(hasScene);
   if (news === undefined) throw new Error(`the sample "${name}" has no scene`);
   return { news, view };
 };

@@ -20,6 +20,7 @@
  * it.
  */
 
+import { type Activity, namesOf, type ServiceFacts } from "../../app/activity/activity.ts";
 import type { AlbumItem } from "../../app/services/user-data/album.ts";
 import type { TraceBatch } from "../../app/view/trace-view.ts";
 import type {
@@ -28,10 +29,10 @@ import type {
   NeighbourView,
   PostcardHop,
   PostcardsView,
-  TimelineEntry,
 } from "../../app/view/view.ts";
 import type { BaseView, NaraView, NaraViewDelta } from "../../app/view/view-parts.ts";
-import { jokeKeyOfReason, stamps } from "../../nara/events/gestures.ts";
+import type { EventFacts } from "../../nara/events/event-facts.ts";
+import { stamps } from "../../nara/events/gestures.ts";
 import { founderOf } from "../../nara/identity/appearance.ts";
 import { isGeneratedName, isVillageResidentName } from "../../nara/identity/names.ts";
 import { withoutContent } from "../../nara/runtime/trace.ts";
@@ -76,8 +77,8 @@ export function filterTrace(batch: TraceBatch, strangers: Rules): TraceBatch {
       return [{ ...entry, message: { ...entry.message, eventId } }];
     }
     // Anybody may have written any field of an unverified event, even in the name of a friend.
-    if (entry.type === "dropped" && !entry.event.signed) return [withoutContent(entry)];
-    return filterEntries([entry.event], strangers).map(({ source, ...event }) =>
+    if (entry.type === "dropped" && entry.event.isHearsay) return [withoutContent(entry)];
+    return filterActivities([entry.event], strangers).map(({ source, ...event }) =>
       maskNames({ ...entry, event }, strangers),
     );
   });
@@ -91,11 +92,10 @@ export function filterTrace(batch: TraceBatch, strangers: Rules): TraceBatch {
 type WholeParts = Partial<Omit<PageView, "neighbours" | "drops">>;
 
 function filterParts(parts: WholeParts, strangers: Rules): WholeParts {
-  const { postcards } = parts;
   if (strangers.policy() === "shown") return {};
-  if (strangers.policy() === "folded")
-    return postcards ? { postcards: filterPostcards(postcards, strangers) } : {};
-  const filters = Object.entries(partFilters) as [keyof WholeParts, Filter<unknown>][];
+  const { postcards, activities } = partFilters;
+  const applied = strangers.policy() === "folded" ? { postcards, activities } : partFilters;
+  const filters = Object.entries(applied) as [keyof WholeParts, Filter<unknown>][];
   return Object.fromEntries(
     filters
       .filter(([name]) => parts[name] !== undefined)
@@ -129,7 +129,7 @@ const partFilters: {
 } = {
   postcards: filterPostcards,
   me: filterTrend,
-  timeline: filterEntries,
+  activities: filterFeed,
   mesh: maskNames,
   stash: maskNames,
   checkpoints: maskNames,
@@ -185,41 +185,37 @@ const resultFilters: {
 } = {
   describeUptime: (uptime, strangers) => ({
     ...uptime,
-    changes: filterEntries(uptime.changes, strangers),
+    changes: filterActivities(uptime.changes, strangers),
   }),
   listCheckpoints: maskNames,
   describeLife: maskNames,
   listDistances: dropHidden,
   recallEvents: (page, strangers) => ({
     ...page,
-    entries: maskNames(filterEntries(page.entries, strangers), strangers),
+    entries: maskNames(filterActivities(page.entries, strangers), strangers),
   }),
   explainEvent(event, strangers) {
-    const [shown] = event ? filterEntries([event], strangers) : [];
+    const [shown] = event ? filterActivities([event], strangers) : [];
     if (shown === undefined) return null;
     const { author } = shown;
     const source = author === undefined || strangers.isStrangerName(author) ? "" : shown.source;
     return maskNames({ ...shown, source }, strangers);
   },
   explainBeliefs: (beliefs, strangers) =>
-    beliefs.map((belief) => ({ ...belief, reasons: filterEntries(belief.reasons, strangers) })),
+    beliefs.map((belief) => ({ ...belief, reasons: filterActivities(belief.reasons, strangers) })),
   describeClout: (clout, strangers) => ({
     steps: dropHidden(clout.steps, strangers).map((step) => ({
       ...step,
-      changes: step.changes.filter(({ names }) => !names.some((name) => isHidden(name, strangers))),
+      changes: filterExplained(step.changes, strangers),
     })),
   }),
   listOpinionsOfMe: dropHidden,
   explainOpinion: (opinion, strangers) => ({
     ...opinion,
-    events: opinion.events.filter(({ names }) => !names.some((name) => isHidden(name, strangers))),
+    events: filterExplained(opinion.events, strangers),
   }),
   readLastVisit: (visit, strangers) =>
-    visit && {
-      ...visit,
-      neighbours: dropHidden(visit.neighbours, strangers),
-      news: filterEntries(visit.news, strangers),
-    },
+    visit && { ...visit, neighbours: dropHidden(visit.neighbours, strangers) },
   listAlbumItems: (album, strangers) => album.map((item) => filterAlbumItem(item, strangers)),
   // Keep the inviter's name, because the user has already seen it in the invitation link.
   inspectInvitation: (invitation, strangers) =>
@@ -229,26 +225,26 @@ const resultFilters: {
 };
 
 function filterPostcards(postcards: PostcardsView, strangers: Rules): PostcardsView {
-  const hidesStrangers = strangers.policy() === "hidden";
-  const mask = <Value>(value: Value): Value =>
-    hidesStrangers ? maskNames(value, strangers) : value;
-  const filterHops = <Card extends { readonly hops: readonly PostcardHop[] }>(card: Card) => ({
-    ...card,
-    hops: mask(card.hops.map(withKnownStamp)),
-  });
-  const filterCard = (card: CarriedPostcard): CarriedPostcard | [] => {
-    if (card.from.role === "author" && !strangers.isStrangerKey(card.from.key)) return card;
-    if (hidesStrangers) return [];
-    // Do not fold a card that the user has replied to, and has therefore already read.
-    return card.answer === undefined ? { ...card, message: "", foldedMessage: card.message } : card;
-  };
   return {
     ...postcards,
-    underWay: mask(postcards.underWay),
-    home: postcards.home.map(filterHops),
-    carriedCards: postcards.carriedCards.flatMap(filterCard).map(filterHops),
+    underWay: maskNames(postcards.underWay, strangers),
+    home: postcards.home.map((card) => filterHops(card, strangers)),
+    carriedCards: postcards.carriedCards.flatMap((card) => filterCard(card, strangers)),
   };
 }
+
+function filterCard(carried: CarriedPostcard, strangers: Rules): CarriedPostcard[] {
+  const card = filterHops(carried, strangers);
+  if (card.from.role === "author" && !strangers.isStrangerKey(card.from.key)) return [card];
+  if (strangers.policy() === "hidden") return [];
+  // Do not fold a card that the user has replied to, and has therefore already read.
+  return [card.answer === undefined ? { ...card, message: "", foldedMessage: card.message } : card];
+}
+
+const filterHops = <Card extends { readonly hops: readonly PostcardHop[] }>(
+  card: Card,
+  strangers: Rules,
+): Card => ({ ...card, hops: maskNames(card.hops.map(withKnownStamp), strangers) });
 
 const withKnownStamp = <Hop extends { readonly stamp: string }>(hop: Hop): Hop =>
   stamps.some((stamp) => stamp === hop.stamp) ? hop : { ...hop, stamp: stamps[0] };
@@ -288,17 +284,39 @@ function filterTrend<Appearance extends NaraAppearance>(
     : appearance;
 }
 
-function filterEntries<Entry extends TimelineEntry>(
-  entries: readonly Entry[],
-  strangers: Rules,
-): Entry[] {
-  return entries.flatMap((entry) => {
-    const { id, kind, action, signed, about, actor = "", target = "" } = entry;
-    if ([about, actor, target].some((name) => name && isHidden(name, strangers))) return [];
-    if (signed && !strangers.isStrangerName(actor)) return entry;
-    if (action === "tease") return { ...entry, detail: jokeKeyOfReason("random", id) ?? "" };
-    return action === "other" || kind === "seen" ? { ...entry, detail: "" } : entry;
+function filterFeed(activities: readonly Activity[], strangers: Rules): Activity[] {
+  return activities.flatMap((activity): Activity[] => {
+    if (activity.type === "postcard-home")
+      return [{ ...activity, card: filterHops(activity.card, strangers) }];
+    if (activity.type === "postcard-carried")
+      return filterCard(activity.card, strangers).map((card) => ({ ...activity, card }));
+    const isShown = activity.mail !== undefined || strangers.policy() !== "hidden";
+    return isShown ? [activity] : filterActivities([activity], strangers);
   });
+}
+
+function filterActivities<Item extends (EventFacts | ServiceFacts) & Pick<Activity, "isHearsay">>(
+  items: readonly Item[],
+  strangers: Rules,
+): Item[] {
+  return items.flatMap((item) => {
+    if (namesOf(item).some((name) => isHidden(name, strangers))) return [];
+    if (!item.isHearsay && !strangers.isStrangerName(item.actor)) return item;
+    if ("reason" in item) return { ...item, reason: item.type === "tease" ? "random" : "" };
+    return item.type === "seen" ? { ...item, via: "" } : item;
+  });
+}
+
+/** Filters the events that explain an opinion. */
+function filterExplained<Item extends { readonly facts: EventFacts | undefined }>(
+  items: readonly Item[],
+  strangers: Rules,
+): Item[] {
+  return items.flatMap((item) =>
+    item.facts
+      ? filterActivities([item.facts], strangers).map((facts) => ({ ...item, facts }))
+      : item,
+  );
 }
 
 /**
@@ -322,6 +340,7 @@ function filterAlbumItem(item: AlbumItem, strangers: Rules): AlbumItem {
  * they consist of words from a fixed list.
  */
 const isHidden = (name: string, strangers: Rules): boolean =>
+  strangers.policy() === "hidden" &&
   name !== "" &&
   !isGeneratedName(name) &&
   !isVillageResidentName(name) &&

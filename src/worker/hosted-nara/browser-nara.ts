@@ -133,7 +133,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         commands: nara.runtime.commands,
         userData: nara.runtime.apiOf(userDataService),
         strangers: identifyStrangers(nara, policy),
-        watchTrace: (listener) => watchTrace(nara, { clock: shared.clock, texts }, listener),
+        watchTrace: (listener) => watchTrace(nara, shared.clock, listener),
         setPublicWebApi,
         canReachPeers,
         serverState: server.state,

@@ -1,6 +1,5 @@
 /** View models for friends, conversations and invitations. All times are Unix milliseconds. */
 import { msOf } from "../../../nara/base/nanoseconds.ts";
-import { jokeKeyOfReason } from "../../../nara/events/gestures.ts";
 import type { DreamPicture } from "../../user-data/dream-picture.ts";
 import type { UserData } from "../../user-data/user-data.ts";
 import type { Score } from "../rock-paper-scissors/rock-paper-scissors.ts";
@@ -49,10 +48,7 @@ export interface FriendMessageView {
   readonly atMs: number;
   readonly isMine: boolean;
   readonly state: MailState;
-  /**
-   * For a letter, its text. For a tease, the translation key of its joke. For a move in a game, the
-   * game's id. Empty for other types.
-   */
+  /** For a letter, its text. For a move in a game, the game's id. Empty for other types. */
   readonly text: string;
   /** The dream picture attached to a letter. `text` is then its caption. */
   readonly dream?: DreamPicture | undefined;
@@ -191,7 +187,6 @@ export function toMessageView(
   const view = { id, key, type: content.type, atMs, isMine, state };
   if (content.type === "letter")
     return { ...view, text: content.text, ...(content.dream && { dream: content.dream }) };
-  if (content.type === "tease") return { ...view, text: jokeKeyOfReason("random", id) ?? "" };
   return { ...view, text: content.type === "move" ? (content.game ?? id) : "" };
 }
 

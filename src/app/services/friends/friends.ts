@@ -15,6 +15,7 @@ import { cleanText, excessCharacters, isBlank } from "../../../nara/codec/writte
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
 import { presenceService } from "../../../nara/services/presence/presence.ts";
+import { activityFeedService } from "../../activity/feed.ts";
 import { appPorts, hpkePort } from "../../base/app-ports.ts";
 import { directMail } from "../../base/direct-mail.ts";
 import { type Hand, hands } from "../../base/hands.ts";
@@ -54,6 +55,7 @@ import {
 } from "./friends-view.ts";
 import { letterLimit } from "./letter-limit.ts";
 import { cardSchema, type MessageContent, type NaraCard, newToken } from "./mail.ts";
+import { listMailActivities } from "./mail-activity.ts";
 import { createMailbox, createMailReceiver } from "./mailbox.ts";
 import { createOutbox } from "./outbox.ts";
 import { trackRemoteFriends } from "./remote-friends.ts";
@@ -70,6 +72,7 @@ const maxRecentPats = 10;
 export const friendsService = builtInService({
   name: "friends",
   needs: {
+    feed: activityFeedService,
     presence: presenceService,
     sync: deviceSyncService,
     userData: userDataService,
@@ -77,7 +80,7 @@ export const friendsService = builtInService({
     hpke: hpkePort,
   },
   messages: [directMail],
-  setup(context, { presence, sync, userData, ports, hpke }) {
+  setup(context, { feed, presence, sync, userData, ports, hpke }) {
     const sealedBox = createSealedBox(
       context.keyPair,
       context.identity.soul.seed,
@@ -113,7 +116,15 @@ export const friendsService = builtInService({
       void mailReceiver.receiveDirect(payload.sealed);
       return {};
     });
+    const view = () => friendsView(nara, { conversations, remoteFriends, mailbox, myCard });
     userData.onChange(nara.viewChanged);
+    userData.onChange(feed.addSource(() => listMailActivities(view(), me.name)));
+    // The name of a blocked nara may have passed to another key.
+    feed.hideBlocked((name) => {
+      const key = context.keyring.keyOf(name);
+      if (key !== undefined) return isBlocked(userData, key);
+      return userData.entries(blockedNaras).some(([, blockedName]) => blockedName === name);
+    });
 
     const takePats = async (): Promise<void> => {
       if (!userData.isPersistent || !(await sync.ensurePulled()) || sync.hasGaps()) return;
@@ -165,9 +176,7 @@ export const friendsService = builtInService({
         for (const cancel of subscriptions) cancel();
         for (const part of [mailReceiver, outbox, mailbox, remoteFriends]) part.stop();
       },
-      views: {
-        friends: () => friendsView(nara, { conversations, remoteFriends, mailbox, myCard }),
-      },
+      views: { friends: view },
       commands: {
         ...befriendingCommands(nara, { conversations, mailbox, outbox, myCard }),
         ...conversationCommands(nara, conversations),

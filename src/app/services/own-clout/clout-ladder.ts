@@ -1,6 +1,7 @@
 /** Builds the clout ladder: the ranking of all naras by clout, and the events behind each score. */
+
 import { secondsOf } from "../../../nara/base/nanoseconds.ts";
-import { describeEvent, mentionsOf } from "../../../nara/events/sync-event.ts";
+import { type EventFacts, factsOf } from "../../../nara/events/event-facts.ts";
 import { provenOnly } from "../../../nara/ledger/queries.ts";
 import { isOnline, type Neighbour } from "../../../nara/neighbours/neighbour.ts";
 import { dependsOnResonance } from "../../../nara/projections/clout.ts";
@@ -41,7 +42,7 @@ export function cloutOrder(
   });
 }
 
-type LadderDeps = ReaderDeps<"clock" | "ledger" | "projections" | "texts">;
+type LadderDeps = ReaderDeps<"clock" | "ledger" | "projections">;
 
 /** The maximum number of ladder entries. This nara is listed even if it ranks lower. */
 const maxSteps = 50;
@@ -63,20 +64,18 @@ export function cloutLadder(order: readonly CloutPlace[], nara: LadderDeps) {
   };
 }
 
-/** A change to a nara's clout: the sum of all events with the same description. */
+/** A change to a nara's clout: the sum of all events that say the same. */
 export interface CloutChange {
   /** The id of the latest event. */
   readonly id: string;
-  readonly text: string;
-  /** The names of the naras that `text` mentions. */
-  readonly names: readonly string[];
+  readonly facts: EventFacts;
   readonly points: number;
   /** Whether the points depend on this nara's personality, as they do for a tease. */
   readonly isMatterOfTaste: boolean;
 }
 
-/** Returns the clout changes of each nara, merging events that have the same description. */
-function changesByName({ clock, ledger, projections, texts }: LadderDeps) {
+/** Returns the clout changes of each nara, merging events that say the same. */
+function changesByName({ clock, ledger, projections }: LadderDeps) {
   const nowS = secondsOf(clock.nowNs());
   const found = new Map<string, Map<string, CloutChange>>();
   for (const event of provenOnly(ledger).newest(maxEvents, ({ kind }) => kind === "social")) {
@@ -85,14 +84,14 @@ function changesByName({ clock, ledger, projections, texts }: LadderDeps) {
     const { name, points } = contribution;
     const ofNara = found.get(name) ?? new Map<string, CloutChange>();
     found.set(name, ofNara);
-    const { text } = describeEvent(event, texts());
-    // Separate gains from losses, because teases with the same description can have opposite
-    // effects.
-    const key = `${points < 0} ${text}`;
+    const facts = factsOf(event);
+    // It does not matter which nara has reported the outcome of a journey.
+    const isOutcome = facts.type === "postcard-end" || facts.type === "postcard-lost";
+    // Separate gains from losses, because teases between the same naras can have opposite effects.
+    const key = [points < 0, facts.type, isOutcome ? "" : facts.actor, facts.target].join();
     const sum = ofNara.get(key) ?? {
       id: event.id,
-      text,
-      names: mentionsOf(event),
+      facts,
       points: 0,
       isMatterOfTaste: event.kind === "social" && dependsOnResonance(event.payload.type),
     };

@@ -3,9 +3,10 @@
  * subject). An opinion depends on the giver's secret soul and on its own ledger, so only the giver
  * can compute it exactly. Every value therefore comes with its basis.
  */
+
 import { msOf, secondsOf } from "../../../nara/base/nanoseconds.ts";
-import { isSighting } from "../../../nara/events/social.ts";
-import { describeEvent, mentionsOf, type SyncEvent } from "../../../nara/events/sync-event.ts";
+import { factsOf } from "../../../nara/events/event-facts.ts";
+import type { SyncEvent } from "../../../nara/events/sync-event.ts";
 import type { Personality } from "../../../nara/identity/appearance.ts";
 import { type GoNaraEvidence, looksLikeGoNara } from "../../../nara/life/go-naras.ts";
 import { maxScores } from "../../../nara/mesh/endpoints/resident-endpoints.ts";
@@ -24,9 +25,7 @@ import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import { storesPostcards, storesSocial } from "../../../nara/trust/personality-filter.ts";
 import type { CloutReport } from "./clout-reports.ts";
 
-type OpinionDeps = ReaderDeps<
-  "clock" | "ledger" | "neighbours" | "personality" | "projections" | "texts"
-> &
+type OpinionDeps = ReaderDeps<"clock" | "ledger" | "neighbours" | "personality" | "projections"> &
   GoNaraEvidence;
 
 /**
@@ -161,11 +160,8 @@ export function explainOpinion(giver: OpinionGiver, subject: string, nara: Opini
     return {
       id,
       atMs: msOf(tsNs),
-      /** Undefined for hearsay, because the text would name an unproven author. */
-      text: isProven ? describeEvent(event, nara.texts()).text : undefined,
-      /** Tells apart the reports of several naras about the same occurrence. */
-      witness: isProven && isSighting(payload) ? payload.actor : undefined,
-      names: isProven ? mentionsOf(event) : [],
+      /** Undefined for hearsay, because the facts would name an unproven author. */
+      facts: isProven ? factsOf(event) : undefined,
       isMatterOfTaste: dependsOnResonance(payload.type),
       /** The points before personality and age. */
       base: basePoints(payload),

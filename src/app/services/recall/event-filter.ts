@@ -2,14 +2,16 @@
  * The filter of the event log. The nara applies it to its ledger, and the page to the trace, so both
  * find the same events.
  */
+
 import { hasWords } from "../../../nara/codec/written-text.ts";
+import { jokeKeyOf } from "../../../nara/events/quips.ts";
 import type { TracedOrigin } from "../../../nara/runtime/trace.ts";
-import type { TimelineEntry } from "./event-entries.ts";
+import { type EventActivity, namesOf } from "../../activity/activity.ts";
 
 /** An event matches if it meets all given conditions. */
 export interface LogFilter {
   readonly kinds?: readonly string[] | undefined;
-  /** The name of the event's actor or target. */
+  /** The name of a nara that takes part in the event. */
   readonly nara?: string | undefined;
   readonly terms?: readonly SearchTerm[] | undefined;
 }
@@ -22,39 +24,35 @@ export interface SearchTerm {
   readonly word: string;
   /** The real names of the naras that have the word in any of their names. */
   readonly names: readonly string[];
-  /** The keys of the texts that contain the word: actions, paths, joke keys and "hearsay". */
+  /** The keys of the texts that contain the word: types of events, paths, jokes and "hearsay". */
   readonly keys: readonly string[];
 }
 
-export interface RecalledEvent extends TimelineEntry {
+export type RecalledEvent = EventActivity & {
   /** How the event first arrived. Undefined if that is no longer recorded. */
   readonly arrival: TracedOrigin | undefined;
-}
+};
 
 export const matchesFilter = (
   event: RecalledEvent,
   { kinds, nara, terms = [] }: LogFilter,
 ): boolean =>
   (kinds === undefined || kinds.includes(event.kind)) &&
-  (nara === undefined || nara === event.actor || nara === event.target) &&
+  (nara === undefined || namesOf(event).includes(nara)) &&
   (terms.length === 0 || matchesTerms(event, terms));
 
 function matchesTerms(event: RecalledEvent, terms: readonly SearchTerm[]): boolean {
-  const { action, actor, target, detail, arrival } = event;
+  const { arrival } = event;
   // One peer may have relayed most of the ledger, so its name counts only together with the path,
   // as in "zine from Pim".
   const sender =
     arrival && "from" in arrival && terms.some(({ keys }) => keys.includes(arrival.path))
       ? arrival.from
       : undefined;
-  const names = [actor, target, sender];
-  const keys = [
-    event.isHeartbeat ? "heartbeat" : action,
-    detail,
-    arrival?.path,
-    event.signed ? undefined : "hearsay",
-  ];
-  const text = [event.text, detail.replace(jokeKey, ""), ...names].join(" ");
+  const names = [...namesOf(event), sender];
+  const joke = "reason" in event ? jokeKeyOf(event) : undefined;
+  const keys = [event.type, joke, arrival?.path, event.isHearsay ? "hearsay" : undefined];
+  const text = [...names, "reason" in event ? event.reason : ""].join(" ");
   return terms.every(
     (term) =>
       term.word === event.id ||
@@ -63,5 +61,3 @@ function matchesTerms(event: RecalledEvent, terms: readonly SearchTerm[]): boole
       hasWords(text, term.word),
   );
 }
-
-const jokeKey = /^joke-\d+$/;

@@ -1,11 +1,12 @@
 /** Searches the ledger page by page, newest event first. */
+
 import * as v from "valibot";
 import { wholeNumber } from "../../../nara/base/schemas.ts";
 import type { SyncEvent } from "../../../nara/events/sync-event.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import { shortText } from "../../../nara/runtime/service-api.ts";
 import type { Ingestion } from "../../../nara/trust/ingestion.ts";
-import { entryOf } from "./event-entries.ts";
+import { activityOf } from "../../activity/event-activity.ts";
 import { type LogFilter, matchesFilter, type RecalledEvent } from "./event-filter.ts";
 
 export interface EventQuery extends LogFilter {
@@ -22,7 +23,7 @@ export interface RecalledPage {
   readonly cursor: string | undefined;
 }
 
-type RecallDeps = ReaderDeps<"ledger" | "texts"> & {
+type RecallDeps = ReaderDeps<"ledger"> & {
   readonly ingestion: Pick<Ingestion, "arrivalOf">;
 };
 
@@ -65,7 +66,7 @@ export function eventPage(query: EventQuery, deps: RecallDeps): RecalledPage {
 
 /** Describes an event, and how it arrived. */
 export const recallEvent = (event: SyncEvent, deps: RecallDeps): RecalledEvent => ({
-  ...entryOf(event, deps),
+  ...activityOf(event, deps),
   // After a restart, a nara's own events come back from its peers.
   arrival:
     deps.ingestion.arrivalOf(event.id) ??

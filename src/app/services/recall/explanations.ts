@@ -4,6 +4,7 @@
  * clout, or a part of its life (online state, start time, restarts and uptime). A life is computed
  * from a summary of older events, such as a checkpoint, plus all later events.
  */
+
 import { msOf, nsOfMs, secondsOf } from "../../../nara/base/nanoseconds.ts";
 import {
   actorOf,
@@ -28,11 +29,12 @@ import { startClaimsIn, toReports } from "../../../nara/life/read-reports.ts";
 import { reportedUptime, reportsAbout } from "../../../nara/life/reports.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import type { Ingestion } from "../../../nara/trust/ingestion.ts";
-import { entryOf } from "./event-entries.ts";
+import { findObjectingTrait } from "../../../nara/trust/personality-filter.ts";
+import { activityOf } from "../../activity/event-activity.ts";
 import { recallEvent } from "./event-pages.ts";
 
 type ExplanationDeps = ReaderDeps<
-  "clock" | "ignoredTeases" | "ledger" | "lives" | "projections" | "texts"
+  "clock" | "ignoredTeases" | "ledger" | "lives" | "personality" | "projections"
 > & { readonly ingestion: Pick<Ingestion, "arrivalOf"> };
 
 /** The beliefs about a nara that can be explained. */
@@ -88,7 +90,7 @@ export const explainBeliefs = (name: string, agoMs: number, nara: ExplanationDep
     ...belief,
     reasons: reasons
       .slice(0, maxReasonsShown)
-      .map(({ event, value }) => ({ ...entryOf(event, nara), value })),
+      .map(({ event, value }) => ({ ...activityOf(event, nara), value })),
     /** The total number of events behind the belief, including those not listed. */
     total: reasons.length,
   }));
@@ -106,6 +108,7 @@ export function explainEvent(id: string, nara: ExplanationDeps) {
     ...recallEvent(event, nara),
     /** False for a tease that the personality has filtered out. */
     isStored: nara.ledger.has(id),
+    objection: nara.ledger.has(id) ? undefined : findObjectingTrait(nara.personality, event),
     /** The nara that signed the event. Undefined for an unsigned event or a checkpoint. */
     author: isSigned(event) ? event.emitter : undefined,
     /** For an unsigned event, the naras that relayed it and vouch for it. */

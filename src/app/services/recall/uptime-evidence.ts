@@ -1,9 +1,10 @@
 /** Collects the evidence from which a page draws the timeline of a nara's life. */
+
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { embedsKey, oldestFirst } from "../../../nara/events/sync-event.ts";
 import { foldInput } from "../../../nara/life/lives.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
-import { entryOf } from "./event-entries.ts";
+import { activityOf } from "../../activity/event-activity.ts";
 
 const maxChanges = 200;
 const maxActivities = 1000;
@@ -11,7 +12,7 @@ const maxActivities = 1000;
 export type UptimeEvidence = ReturnType<typeof describeUptime>;
 
 /** Returns what this nara believes about the life of any nara, and the newest trusted evidence. */
-export function describeUptime(name: string, nara: ReaderDeps<"ledger" | "lives" | "texts">) {
+export function describeUptime(name: string, nara: ReaderDeps<"ledger" | "lives">) {
   const input = nara.lives.inputOf(name);
   const { summary, uptimeMs, uncertainty } = foldInput(input);
   const { nowMs, timeoutMs, offlineIntervals } = input.context;
@@ -31,7 +32,7 @@ export function describeUptime(name: string, nara: ReaderDeps<"ledger" | "lives"
     changes: events
       .filter((event) => embedsKey(event) || event.kind === "observation")
       .slice(-maxChanges)
-      .map((event) => entryOf(event, nara)),
+      .map((event) => activityOf(event, nara)),
     /** The times of the other events that the nara signed, such as heartbeats. */
     activeAtMs: events
       .filter(

@@ -13,7 +13,6 @@
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import { sha256Hex } from "#sha256";
-import { createListeners } from "../../../nara/base/listeners.ts";
 import { err, ok, type Result } from "../../../nara/base/result.ts";
 import { createRateLimit } from "../../../nara/base/token-bucket.ts";
 import { struct, text, type ValueOf } from "../../../nara/codec/go-types.ts";
@@ -22,8 +21,9 @@ import type { Message } from "../../../nara/runtime/behaviour.ts";
 import { meshRequest } from "../../../nara/runtime/message-patterns.ts";
 import { type Addressee, service } from "../../../nara/runtime/service.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
+import { activityFeedService } from "../../activity/feed.ts";
 import { appPorts } from "../../base/app-ports.ts";
-import { compareHands, type Hand, hands } from "../../base/hands.ts";
+import { compareHands, type GameResult, type Hand, hands } from "../../base/hands.ts";
 
 /**
  * The results of the games in which the user chose the hand.
@@ -35,24 +35,6 @@ export interface Score {
   readonly won: number;
   readonly lost: number;
   readonly drawn: number;
-}
-
-/**
- * A finished game against the nara `name`.
- *
- * @category Nara
- */
-export interface GameResult {
-  readonly name: string;
-  readonly mine: Hand;
-  /** Undefined if the opponent forfeited by not revealing the hand that it had committed to. */
-  readonly theirs: Hand | undefined;
-  readonly outcome: "won" | "lost" | "drawn" | "forfeited";
-}
-
-export interface FinishedGame extends GameResult {
-  /** Whether this nara started the game. */
-  readonly isChallenger: boolean;
 }
 
 /** `game` is a random game id. `seal` is the result of `commitmentOf`. */
@@ -86,9 +68,9 @@ type OpenGame = {
 
 export const rockPaperScissorsService = service({
   name: "rock-paper-scissors",
-  needs: { ports: appPorts },
+  needs: { ports: appPorts, feed: activityFeedService },
   messages: [challenge, reveal],
-  setup(nara, { ports }) {
+  setup(nara, { ports, feed }) {
     const { me, clock, random } = nara;
     const score = { won: 0, lost: 0, drawn: 0 };
     /**
@@ -99,7 +81,6 @@ export const rockPaperScissorsService = service({
     /** The games that other naras have started, by the challenger's name. */
     const openGames = new Map<string, OpenGame>();
     const isPlaying = (name: string): boolean => challenged.has(name) || openGames.has(name);
-    const finished = createListeners<FinishedGame>(nara.log);
     const mayChallenge = createRateLimit(clock, 100);
     const randomText = (): string => bytesToHex(random.bytes(16));
 
@@ -117,7 +98,7 @@ export const rockPaperScissorsService = service({
       if (isChallenger) score[outcome === "forfeited" ? "won" : outcome] += 1;
       const played: GameResult = { name, mine, theirs, outcome };
       nara.viewChanged();
-      finished.notify({ ...played, isChallenger });
+      feed.report({ type: "game", actor: name, game: played, isPlayedByUser: isChallenger });
       return played;
     };
 
@@ -175,7 +156,6 @@ export const rockPaperScissorsService = service({
     });
 
     return {
-      onFinished: finished.add,
       views: { games: (): Score => ({ ...score }) },
       commands: {
         /** Challenges a neighbour. */

@@ -1,10 +1,42 @@
 /** Texts for the event log. */
+
 import type { Personality } from "../../../app/view/view.ts";
+import type { EventSentences } from "../../event-wording.ts";
 import { withThinSpaces } from "../../formats.ts";
 import { common } from "../common.ts";
+import { counted, events } from "./phrases.ts";
 
-const cameOnline = (observer: string, subject: string) => `${observer} saw ${subject} come online`;
-const wentOffline = (observer: string, subject: string) => `${observer} saw ${subject} go offline`;
+const distances = [
+  "close enough to share a coat",
+  "a stone's throw",
+  "the next village over",
+  "beyond the hills",
+  "somewhere across the sea",
+];
+
+const channels: ReadonlyMap<string, string> = new Map([
+  ["zine", "between the lines of a zine"],
+  ["mesh", "in person"],
+  ["ping", "by its echo"],
+  ["sync", "in someone's memories"],
+]);
+
+function ordinal(count: number): string {
+  const isTeen = count % 100 >= 11 && count % 100 <= 13;
+  return `${count}${(!isTeen && { 1: "st", 2: "nd", 3: "rd" }[count % 10]) || "th"}`;
+}
+
+/** Replace the sentences of `events` where those do not name the observer. */
+const reports: Partial<EventSentences> = {
+  online: ({ observer, actor }) => `${observer} saw ${actor} come online`,
+  offline: ({ observer, actor }) => `${observer} saw ${actor} go offline`,
+  missing: ({ observer, actor }) => `${observer} lost sight of ${actor}`,
+  restart: ({ observer, actor }) => `${observer} saw ${actor} restart`,
+  "first-seen": ({ observer, actor }) => `${observer} first saw ${actor}`,
+  backfill: ({ observer, actor }) => `${observer} remembers ${actor}`,
+  "postcard-end": ({ actor, target }) => `${actor} saw a postcard come home to ${target}`,
+  "postcard-lost": ({ actor, target }) => `${actor} lost track of a postcard for ${target}`,
+};
 
 export const log = {
   title: "Events",
@@ -26,24 +58,37 @@ export const log = {
     `${name} doesn't remember this event. It'll show up here if a neighbour mentions it.`,
   dismiss: "Dismiss",
 
-  /** Sentences for observations, by action. Unlike those in the diary, they name the observer. */
-  reports: {
-    ONLINE: cameOnline,
-    online: cameOnline,
-    OFFLINE: wentOffline,
-    offline: wentOffline,
-    MISSING: (observer: string, subject: string) => `${observer} lost sight of ${subject}`,
-    restart: (observer: string, subject: string) => `${observer} saw ${subject} restart`,
-    "first-seen": (observer: string, subject: string) => `${observer} first saw ${subject}`,
-    backfill: (observer: string, subject: string) => `${observer} remembers ${subject}`,
-    "journey-complete": (observer: string, subject: string) =>
-      `${observer} saw a postcard come home to ${subject}`,
+  reports,
+  /** The remark that an event of each type shows when it is unfolded. */
+  remarks: {
+    arrival: "one more chair",
+    goodbye: "see you later",
+    heartbeat: "a light in the window",
+    online: "the lamp is lit again",
+    offline: "the shutters are closed",
+    missing: "not a peep",
+    "first-seen": "a fresh face",
+    backfill: "from way back",
   },
+  restart: (count: number) =>
+    count > 1 ? `for the ${ordinal(count)} time` : "there's a first time for everything",
+  checkpoint: (restarts: number, hours: number) =>
+    `${counted(restarts, "restart")}, ${hours || "under 1"} h awake`,
+  /** `distance` is a latency class from 0 (nearest) to 4 (farthest). */
+  ping: (ms: string, distance: number) => `${ms} ms, ${distances[distance]}`,
+  seen: (via: string) => channels.get(via) ?? `via ${via}`,
+  travelling: (author: string) => `A postcard for ${author} was passed on`,
+  eventCount: events,
+  unknownRoute: "unknown, because only the postcard itself records it",
   hearsay: (sentence: string) => `Hearsay: ${sentence}`,
   unchecked: (sentence: string) => `${sentence} (unchecked)`,
   claim: (sentence: string) => `Claim: ${sentence}`,
   message: (kind: string, sender: string | undefined) =>
     `${kind === "unknown" ? "Message" : `“${kind}” message`} from ${sender ?? "an unverified sender"}`,
+  sentMessage: (kind: string, recipient: string | undefined) =>
+    `“${kind}” message to ${recipient ?? "everybody"}`,
+  messages: "messages",
+  noMessages: "Nothing found. Messages aren't stored, so only those from now on show up here.",
   heartbeats: "heartbeats",
   run: (pings: number, heartbeats: number): string => {
     if (heartbeats === 0) return `${pings} pings`;

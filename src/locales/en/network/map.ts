@@ -110,7 +110,7 @@ export const map = {
     secondRound: (votes: number, expected: number) =>
       `Round 2, on the average of round 1. Votes: ${votes} of ${expected}.`,
     agreed: (count: number) =>
-      `Checkpoint recorded: ${counted(count, "nara")} agreed on your nara's uptime.`,
+      `Checkpoint recorded: ${counted(count, "nara")} agreed on your nara's uptime, counting itself.`,
     agreedOtherwise: (count: number) =>
       `Checkpoint recorded: ${counted(count, "nara")} agreed on their own figures for your nara.`,
     failed: (reason: string) => `Checkpoint failed: ${reason}.`,

@@ -1,10 +1,23 @@
 import type * as english from "../../en/network/log.ts";
 import { withThinSpaces } from "../../formats.ts";
 import { common } from "../common.ts";
+import { counted, events } from "./phrases.ts";
 
-const cameOnline = (observer: string, subject: string) => `${observer} vio conectarse a ${subject}`;
-const wentOffline = (observer: string, subject: string) =>
-  `${observer} vio desconectarse a ${subject}`;
+const distances = [
+  "como para compartir abrigo",
+  "a tiro de piedra",
+  "en la aldea de al lado",
+  "más allá de las colinas",
+  "al otro lado del mar",
+];
+
+const channels: ReadonlyMap<string, string> = new Map([
+  ["zine", "entre líneas, en un fanzine"],
+  ["mesh", "en persona"],
+  ["ping", "por su eco"],
+  ["sync", "en los recuerdos de alguien"],
+]);
+
 const traitNames = { chill: "calma", agreeableness: "amabilidad", sociability: "sociabilidad" };
 
 export const log: typeof english.log = {
@@ -29,22 +42,42 @@ export const log: typeof english.log = {
   dismiss: "Cerrar",
 
   reports: {
-    ONLINE: cameOnline,
-    online: cameOnline,
-    OFFLINE: wentOffline,
-    offline: wentOffline,
-    MISSING: (observer, subject) => `${observer} perdió de vista a ${subject}`,
-    restart: (observer, subject) => `${observer} vio reiniciarse a ${subject}`,
-    "first-seen": (observer, subject) => `${observer} conoció a ${subject}`,
-    backfill: (observer, subject) => `${observer} recuerda a ${subject}`,
-    "journey-complete": (observer, subject) =>
-      `${observer} vio llegar una postal a casa de ${subject}`,
+    online: ({ observer, actor }) => `${observer} vio conectarse a ${actor}`,
+    offline: ({ observer, actor }) => `${observer} vio desconectarse a ${actor}`,
+    missing: ({ observer, actor }) => `${observer} perdió de vista a ${actor}`,
+    restart: ({ observer, actor }) => `${observer} vio reiniciarse a ${actor}`,
+    "first-seen": ({ observer, actor }) => `${observer} conoció a ${actor}`,
+    backfill: ({ observer, actor }) => `${observer} recuerda a ${actor}`,
+    "postcard-end": ({ actor, target }) => `${actor} vio llegar una postal a casa de ${target}`,
+    "postcard-lost": ({ actor, target }) =>
+      `${actor} perdió el rastro de una postal para ${target}`,
   },
+  remarks: {
+    arrival: "una silla más",
+    goodbye: "hasta luego",
+    heartbeat: "una luz en la ventana",
+    online: "la lámpara vuelve a estar encendida",
+    offline: "las persianas están bajadas",
+    missing: "no dice ni pío",
+    "first-seen": "una cara nueva",
+    backfill: "de otros tiempos",
+  },
+  restart: (count) => (count > 1 ? `por ${count}.ª vez` : "siempre hay una primera vez"),
+  checkpoint: (restarts, hours) =>
+    `${counted(restarts, "reinicio")}, ${hours || "menos de 1"} h despierto`,
+  ping: (ms, distance) => `${ms} ms, ${distances[distance]}`,
+  seen: (via) => channels.get(via) ?? `vía ${via}`,
+  travelling: (author) => `Una postal para ${author} pasó de mano en mano`,
+  eventCount: events,
+  unknownRoute: "desconocida, porque solo consta en la propia postal",
   hearsay: (sentence) => `Rumor: ${sentence}`,
   unchecked: (sentence) => `${sentence} (sin comprobar)`,
   claim: (sentence) => `Supuestamente, ${sentence}`,
   message: (kind, sender) =>
     `Mensaje${kind === "unknown" ? "" : ` «${kind}»`} de ${sender ?? "un remitente sin verificar"}`,
+  sentMessage: (kind, recipient) => `Mensaje «${kind}» para ${recipient ?? "todos"}`,
+  messages: "mensajes",
+  noMessages: "Sin resultados. Los mensajes no se guardan: solo verás los que pasen desde ahora.",
   heartbeats: "latidos",
   run: (pings, heartbeats) => {
     if (heartbeats === 0) return `${pings} pings`;

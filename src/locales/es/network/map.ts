@@ -108,7 +108,7 @@ export const map: typeof english.map = {
     secondRound: (votes, expected) =>
       `Segunda ronda, sobre la media de la primera. Votos: ${votes} de ${expected}.`,
     agreed: (count) =>
-      `Checkpoint creado: ${counted(count, "nara")} confirmaron el tiempo en línea de tu nara.`,
+      `Checkpoint creado: ${counted(count, "nara")} confirmaron el tiempo en línea de tu nara, contándolo a él.`,
     agreedOtherwise: (count) =>
       `Checkpoint creado: ${counted(count, "nara")} acordaron sus propias cifras para tu nara.`,
     failed: (reason) => `No se creó el checkpoint: ${reason}.`,

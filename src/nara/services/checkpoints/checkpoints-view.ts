@@ -47,7 +47,7 @@ export type BallotVoteView = BallotView["votes"][number];
 export type BallotTrigger = "user" | "schedule";
 
 export type BallotOutcome =
-  | { readonly status: "agreed"; readonly id: string }
+  | { readonly status: "agreed"; readonly id: string; readonly signers: number }
   /** `reason` is a localised message for the user. */
   | { readonly status: "failed"; readonly reason: string };
 

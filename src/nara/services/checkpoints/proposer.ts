@@ -23,7 +23,7 @@ import { minCheckpointIntervalS, minNeighboursForVote } from "../../base/limits.
 import { nsPerS } from "../../base/nanoseconds.ts";
 import { err, ok, type Result } from "../../base/result.ts";
 import type { Texts } from "../../base/texts.ts";
-import { type CheckpointPayload, checkpoint } from "../../events/checkpoint.ts";
+import { type CheckpointPayload, checkpoint, countSigners } from "../../events/checkpoint.ts";
 import { newSyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import { latestCheckpointOf } from "../../ledger/queries.ts";
 import type { Neighbour } from "../../neighbours/neighbour.ts";
@@ -223,7 +223,8 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     if (stored?.payload.as_of_time !== payload.as_of_time)
       return fail(round, (texts) => texts.invalidResult);
     nara.publish(checkpoint, event);
-    enter({ status: "idle", round, outcome: { status: "agreed", id: stored.id } });
+    const signers = countSigners(stored.payload);
+    enter({ status: "idle", round, outcome: { status: "agreed", id: stored.id, signers } });
   };
 
   const fail = (round: Round, selectText: (texts: Texts["commandErrors"]) => string): void => {

@@ -43,8 +43,12 @@ export interface Delivery {
  * @category Nara
  */
 export interface TeaseDelivery extends Delivery {
-  /** The text of the tease, or the translation key of a predefined joke (quips.ts). */
-  readonly words: string;
+  /** The id of the event. */
+  readonly id: string;
+  readonly actor: string;
+  readonly target: string;
+  /** Selects the joke. */
+  readonly reason: string;
 }
 
 export const directService = builtInService({

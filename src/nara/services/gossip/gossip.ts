@@ -17,7 +17,7 @@ import { msOf } from "../../base/nanoseconds.ts";
 import { shuffled } from "../../base/random.ts";
 import { ok, type Result } from "../../base/result.ts";
 import { isTrustedTier } from "../../base/tiers.ts";
-import { isHeartbeat, social } from "../../events/social.ts";
+import { isHeartbeat } from "../../events/social.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import {
   goPush,
@@ -51,8 +51,6 @@ export interface ZineCounts {
   readonly received: number;
   readonly lastSentAtMs?: number;
   readonly lastReceivedAtMs?: number;
-  /** The latest tease that first arrived in a zine, and the sender of that zine. */
-  readonly lastTease?: { readonly eventId: string; readonly from: string };
 }
 
 /**
@@ -229,11 +227,6 @@ export const gossipService = builtInService({
       countExchange,
       start() {
         discovery.start();
-        // `countExchange` notifies the listeners of this change, once the zine is ingested.
-        nara.on(social, ({ id, payload }, { source }) => {
-          if (source.path === "zine" && payload.type === "tease")
-            counts = { ...counts, lastTease: { eventId: id, from: source.from } };
-        });
         nara.every(() => goPush.periodMs, pushToGoNaras);
         nara.after(firstRoundDelayMs, () => scheduleRound(presence.own.chattiness()));
       },

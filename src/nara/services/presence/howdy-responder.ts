@@ -132,14 +132,7 @@ export function createHowdyResponder(
       { ...draft, neighbours: neighboursThatFit(draft, introduced) },
       { to: { name: to, id: nara.keyring.idOf(to) } },
     );
-    if (!sent.ok) return;
-    hasSent = true;
-    nara.addNote({
-      kind: "howdy-sent",
-      about: to,
-      icon: "🙋",
-      words: ({ timeline }) => timeline.howdySent(to),
-    });
+    if (sent.ok) hasSent = true;
   };
 
   const sendReply = (greeting: Greeting): void => {

@@ -45,6 +45,7 @@ export function handleMessages(
   neighbourhood: Neighbourhood,
   howdys: HowdyResponder,
   announcer: Announcer,
+  onGreeted: (name: string) => void,
 ): void {
   const { me, clock, keyring, ledger, lives } = nara;
   const { peers } = nara.mesh;
@@ -144,12 +145,7 @@ export function handleMessages(
       const vote = { startTimeS: life.startTimeS, weightS: status.hostStats.uptimeS };
       lives.recordHowdyStart(name, startTimeVotes.cast(name, from, vote) * 1000);
     }
-    nara.addNote({
-      kind: "howdy",
-      about: from,
-      icon: "🤗",
-      words: ({ timeline }) => timeline.howdy(from, neighbours.length),
-    });
+    onGreeted(from);
     howdys.introduceMyself(from);
   };
 

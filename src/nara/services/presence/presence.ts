@@ -32,13 +32,13 @@ import { createListeners } from "../../base/listeners.ts";
 import { nsOfMs } from "../../base/nanoseconds.ts";
 import type { OnlineState } from "../../identity/appearance.ts";
 import type { NaraPreferences } from "../../identity/preferences.ts";
-import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
+import type { Neighbour } from "../../neighbours/neighbour.ts";
 import { type ApiOf, builtInService } from "../../runtime/service.ts";
 import { createAnnouncer } from "./announcer.ts";
 import { howdy } from "./howdy.ts";
 import { createHowdyResponder } from "./howdy-responder.ts";
 import { handleMessages } from "./message-handlers.ts";
-import { createNeighbourhood, forgetPeriodMs, type NeighbourChange } from "./neighbourhood.ts";
+import { createNeighbourhood, forgetPeriodMs } from "./neighbourhood.ts";
 import { newspaper } from "./newspaper.ts";
 import { createOwnState } from "./own-state.ts";
 import { createReporter } from "./reporter.ts";
@@ -68,6 +68,7 @@ export const presenceService = builtInService({
     const ownChanges = createListeners<void>(nara.log);
     const missedMessages = createListeners<bigint>(nara.log);
     const unresponsive = createListeners<string>(nara.log);
+    const greetings = createListeners<string>(nara.log);
     const neighbourhood = createNeighbourhood(nara);
     const own = createOwnState(nara, neighbourhood);
     const announcer = createAnnouncer(nara, own, neighbourhood);
@@ -82,17 +83,6 @@ export const presenceService = builtInService({
      * milliseconds.
      */
     let missedFromMs: number | undefined;
-
-    const noteFirstMeeting = ({ before, after }: NeighbourChange): void => {
-      // A nara that has moved here from another device or worker has already met its neighbours.
-      if (settings.earlierLife !== undefined || before?.life.online || !isOnline(after)) return;
-      nara.addNote({
-        kind: "met",
-        about: after.name,
-        icon: "✨",
-        words: ({ timeline }) => timeline.met(after.name),
-      });
-    };
 
     /**
      * Detects the end of an offline interval, and then resumes heartbeats and triggers the
@@ -143,7 +133,6 @@ export const presenceService = builtInService({
     neighbourhood.onChange(({ before, after }) =>
       reporter.noteChange(after.name, before?.life, after.life),
     );
-    neighbourhood.onChange(noteFirstMeeting);
     return {
       own,
       neighbour: neighbourhood.get,
@@ -157,6 +146,8 @@ export const presenceService = builtInService({
       onOwnChange: ownChanges.add,
       onNeighbourChange: neighbourhood.onChange,
       onNeighbourForgotten: neighbourhood.onForgotten,
+      /** Subscribes to the howdys for this nara. The listener receives the name of the sender. */
+      onGreeted: greetings.add,
       onSighting: neighbourhood.onSighting,
       /**
        * Subscribes to the end of offline intervals. The listener receives the start of the
@@ -227,7 +218,7 @@ export const presenceService = builtInService({
        */
       omitChau: announcer.omitChau,
       start() {
-        handleMessages(nara, own, neighbourhood, howdys, announcer);
+        handleMessages(nara, own, neighbourhood, howdys, announcer, greetings.notify);
         announcer.start();
         neighbourhood.refresh();
         nara.every(() => periodsMs.ownState, updateOwnState);

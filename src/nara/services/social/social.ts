@@ -15,8 +15,7 @@ import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { err, ok, type Result } from "../../base/result.ts";
 import { createRateLimit, perMinute, TokenBucket } from "../../base/token-bucket.ts";
-import { jokeKeyOfReason } from "../../events/gestures.ts";
-import { quip, type TeaseReason } from "../../events/quips.ts";
+import type { TeaseReason } from "../../events/quips.ts";
 import {
   type SocialPayload,
   userTeasePayload,
@@ -137,11 +136,7 @@ export const socialService = builtInService({
       cooldown.forgetOld();
       cooldown.record(me.name, target);
       own.addBuzz(buzzOfTease);
-      return ok({
-        ...delivery.value,
-        words:
-          jokeKeyOfReason(reason, delivery.value.id) ?? quip(reason, target, nara.texts(), me.name),
-      });
+      return ok({ ...delivery.value, actor: me.name, target, reason });
     };
 
     const sendAutoTease = (target: string, reason: string) =>

@@ -9,7 +9,6 @@ import { createEffect, createMemo, createSignal, type JSX, on, Show } from "soli
 import type { NeighbourView } from "../../../app/view/view.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
 import { gameResult, teaseResult } from "../../activity/action-results.ts";
-import { activitiesIn } from "../../activity/activity.ts";
 import { listen, runAfter } from "../../base/scoped.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
@@ -79,8 +78,7 @@ export const Guests = (props: GuestsProps) => {
   const startPlayer = () =>
     createScenePlayer({
       page,
-      activities: () =>
-        activitiesIn(client.view.timeline, me.name).filter(({ actor }) => !isBlocked(actor)),
+      activities: () => client.view.activities.filter(({ actor }) => !isBlocked(actor)),
       isBlocked,
       names,
       // Animate only the avatar and its name, so that the buttons do not move away from the

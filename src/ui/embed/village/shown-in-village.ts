@@ -4,7 +4,7 @@
  * shows no user-written text, such as nicknames, custom names or the jokes in teases.
  */
 
-import type { GameResult } from "../../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { GameResult } from "../../../app/base/hands.ts";
 import type { NeighbourView } from "../../../app/view/view.ts";
 import type { NaraView } from "../../../app/view/view-parts.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
@@ -57,7 +57,7 @@ const shownTypes: readonly News["type"][] = [
 export const shownPartOf = (news: News): News | undefined => {
   const isShown = shownTypes.includes(news.type) && narasIn(news).every(isShownName);
   if (!isShown || news.mail !== undefined) return undefined;
-  return news.type === "tease" ? { ...news, joke: "" } : news;
+  return news.type === "tease" ? { ...news, reason: "" } : news;
 };
 
 /** Returns the result of the game, or undefined if the activity is not a game. */

@@ -3,9 +3,9 @@
  * automatically and immediately. Against a friend, the other user chooses, and the moves are
  * exchanged asynchronously as mail.
  */
+
 import { createSignal, For, type JSX, Show } from "solid-js";
-import type { Hand } from "../../../app/base/hands.ts";
-import type { GameResult } from "../../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { GameResult, Hand } from "../../../app/base/hands.ts";
 import type { FriendView } from "../../../app/view/view.ts";
 import type { Mood } from "../../../shared/creature/face.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";

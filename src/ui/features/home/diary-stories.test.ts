@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
+import type { Activity } from "../../../app/activity/activity.ts";
+import { fromReturnedCard } from "../../../app/activity/journeys.ts";
 import { loadCatalogue } from "../../../locales/catalogue.ts";
-import { type Activity, fromReturnedCard, listActivities } from "../../activity/activity.ts";
 import type { NaraKind } from "../../naras/names.ts";
 import { samplePostcard } from "../../testing/sample-postcard.ts";
 import { sampleView } from "../../testing/sample-view.ts";

@@ -4,13 +4,13 @@
  * to a human, as opposed to a resident or another program.
  */
 
+import { type Activity, type ActivityOf, namesOf } from "../../../app/activity/activity.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
+import { jokeOf } from "../../../locales/event-wording.ts";
 import type { ViewName } from "../../../shared/addresses.ts";
-import type { Activity, ActivityOf } from "../../activity/activity.ts";
 import { subjectOf } from "../../contacts/friend-names.ts";
 import { dayOf } from "../../context/time.ts";
 import { isNotableOwnIdea, type NaraKind } from "../../naras/names.ts";
-import { withJoke } from "../../naras/spoken-lines.ts";
 import { replyLink } from "../post/journey.ts";
 
 export interface Story {
@@ -82,7 +82,7 @@ export function buildStories(
     const story: Story = {
       id,
       atMs,
-      naras: target === undefined ? [actor] : [actor, target],
+      naras: namesOf(activity),
       detail: "",
       link: subject === undefined ? { view: "me" } : { view: "nara", subject },
       isAboutMe: isMine,
@@ -141,9 +141,7 @@ function describeActivity(
       return describePresence(activity.type, activity, all, context);
     case "tease": {
       const isOwnIdea = isNotableOwnIdea(activity, kindOf);
-      const joke = texts.quoted(
-        withJoke(catalogue.jokes, { action: "tease", detail: activity.joke }),
-      );
+      const joke = texts.quoted(jokeOf(catalogue.jokes, activity));
       const text = describeAction("tease", activity.target, isOwnIdea);
       if (isOwnIdea) return { text, detail: texts.ownIdea(joke), isByUser: false };
       // Residents repeat their jokes. If a nara teased without a user's command (`isOwnIdea`), show
@@ -176,24 +174,18 @@ function describeActivity(
     }
     case "game": {
       if (!activity.isPlayedByUser) return undefined;
-      const { mine, theirs, outcome } = activity.game;
-      const { detail } = texts.game(actor, mine, theirs, outcome);
+      const detail = texts.game(activity.game);
       const id = mail ? activity.id : `game ${actor} ${day}`;
       return { id, text: texts.gameWith(actor), detail, link: { view: "game", subject } };
     }
     case "my-turn":
       return { ...friendNews.myTurn(actor), link: { view: "game", subject }, isWaiting: true };
     case "trend": {
-      if (activity.words === undefined) return undefined;
-      const { founder, ...words } = activity.words;
-      return {
-        ...words,
-        naras: founder === undefined ? [myName] : [myName, founder],
-        isAboutMe: false,
-      };
+      const text = catalogue.scene.sentences.ownTrend[activity.step](activity.founder);
+      return { text, detail: texts.trend[activity.step], isAboutMe: false };
     }
     case "note-recovered":
-      return { ...activity.words, id: `note-recovered ${day}`, link: { view: "notebook" } };
+      return { ...texts.noteRecovered, id: `note-recovered ${day}`, link: { view: "notebook" } };
     case "letter":
       return {
         id: letterStoryId(mail?.friendKey ?? actor),

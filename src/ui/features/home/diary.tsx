@@ -3,7 +3,6 @@
 import { type Accessor, createEffect, createMemo, For, Show } from "solid-js";
 import { roundedAgeMs } from "../../../locales/formats.ts";
 import { minAbsenceMs } from "../../../worker/protocol.ts";
-import { listActivities } from "../../activity/activity.ts";
 import { withoutPassersBy } from "../../activity/passers-by.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
@@ -106,7 +105,7 @@ export const useStories = (): Accessor<readonly DiaryStory[]> => {
     const stories = buildStories(
       [
         ...activitiesFromAlbum(albumItems, myName),
-        ...withoutPassersBy(listActivities(view, lastVisit()?.news), view.neighbours, names.kindOf),
+        ...withoutPassersBy(view.activities, view.neighbours, names.kindOf),
       ],
       {
         catalogue,

@@ -2,6 +2,7 @@
  * The clout dialog: a leaderboard of naras, drawn as a ladder, with the events that changed each
  * nara's clout.
  */
+
 import { For, Show } from "solid-js";
 import type { CloutOpinion, CloutStep } from "../../../app/view/view.ts";
 import { formatPoints, withSign } from "../../../locales/formats.ts";
@@ -10,7 +11,7 @@ import { Rows } from "../../components/boundary.tsx";
 import { Bar } from "../../components/controls.tsx";
 import { Face } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
-import { NamesIn, NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
+import { EventSentence, NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
@@ -104,7 +105,7 @@ const Step = (props: { readonly step: CloutStep; readonly highest: number }) => 
                 <strong>{withSign(change.points)}</strong>
                 <NetworkLink select={{ event: change.id }}>
                   {" "}
-                  <NamesIn text={change.text} among={change.names} />{" "}
+                  <EventSentence facts={change.facts} />{" "}
                   <Show when={change.isMatterOfTaste}>
                     <span class="soft">{change.points > 0 ? texts.liked : texts.disliked}</span>
                   </Show>

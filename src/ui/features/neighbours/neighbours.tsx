@@ -14,7 +14,6 @@ import {
 } from "solid-js";
 import type { FriendView, NeighbourView } from "../../../app/view/view.ts";
 import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
-import { listActivities } from "../../activity/activity.ts";
 import { findPassersBy } from "../../activity/passers-by.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
@@ -68,9 +67,7 @@ export const Neighbours = () => {
     if (isCutOff(view)) return isServerBusy(view) ? busy : texts.cutOff;
     return view.neighbours.length === 0 ? texts.none : texts.areOnline(online, found().length);
   };
-  const passersBy = createMemo(() =>
-    findPassersBy(listActivities(view), view.neighbours, names.kindOf),
-  );
+  const passersBy = createMemo(() => findPassersBy(view.activities, view.neighbours, names.kindOf));
   const kindOf = (name: string) => {
     if (view.friends.all.some((friend) => friend.name === name)) return "friend";
     return passersBy().has(name) ? "passerBy" : names.kindOf(name);

@@ -2,6 +2,7 @@
 
 import { createSignal, Show } from "solid-js";
 import type { FriendView, NeighbourView } from "../../../app/view/view.ts";
+import { jokeOf } from "../../../locales/event-wording.ts";
 import type { Result } from "../../../nara/base/result.ts";
 import { fetchText } from "../../../worker/base/own-server.ts";
 import { teaseResult, waveResult } from "../../activity/action-results.ts";
@@ -13,7 +14,6 @@ import { relationTo, subjectOf, useFriendName } from "../../contacts/friend-name
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { minutesUntil } from "../../context/time.ts";
-import { withJoke } from "../../naras/spoken-lines.ts";
 import { iframePathOf } from "../../navigation/embedding.ts";
 import { Link } from "../../navigation/navigation.tsx";
 import { BlockButton, ReportProfileLink } from "../moderation/moderation.tsx";
@@ -104,8 +104,8 @@ export const FriendActions = (props: FriendActionsProps) => {
 
   const greet = async (type: "wave" | "tease"): Promise<void> => {
     const { key, name } = props.friend;
-    const sent = await feedback.sendCommand("greetFriend", [key, type], ({ text }) => {
-      const joke = withJoke(jokes, { action: type, detail: text });
+    const sent = await feedback.sendCommand("greetFriend", [key, type], ({ id }) => {
+      const joke = jokeOf(jokes, { id, actor: "", target: name, reason: "random" });
       const done = type === "wave" ? results.waved(name) : results.whispered(joke, name);
       return props.isAwake ? done : `${done} ${texts.isAsleep}`;
     });

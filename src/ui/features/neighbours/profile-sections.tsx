@@ -50,7 +50,7 @@ export const NeighbourHistory = (props: {
   const { view } = client;
   const texts = useTexts("profile");
   const relationship = createQuery("describeRelationship", () => [props.name], {
-    refetchOn: () => view.timeline.findLast(({ isMine }) => isMine)?.id,
+    refetchOn: () => view.activities.findLast(({ isMine }) => isMine)?.id,
     pollIntervalMs,
   });
   const album = useAlbum();

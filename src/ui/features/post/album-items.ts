@@ -8,7 +8,9 @@
  */
 
 import { type Accessor, createEffect, createMemo, createSignal, on } from "solid-js";
-import type { GameResult } from "../../../app/services/rock-paper-scissors/rock-paper-scissors.ts";
+import type { Activity, ActivityOf } from "../../../app/activity/activity.ts";
+import { fromReturnedCard } from "../../../app/activity/journeys.ts";
+import type { GameResult } from "../../../app/base/hands.ts";
 import type { AlbumItem } from "../../../app/services/user-data/album.ts";
 import type {
   Aura,
@@ -19,14 +21,7 @@ import type {
   NaraAppearance,
 } from "../../../app/view/view.ts";
 import type { NaraView } from "../../../app/view/view-parts.ts";
-import { handIcons } from "../../../worker/protocol.ts";
-import { gameWith, handOf } from "../../activity/action-results.ts";
-import {
-  type Activity,
-  type ActivityOf,
-  fromReturnedCard,
-  listActivities,
-} from "../../activity/activity.ts";
+import { compareHands, handIcons, hands } from "../../../worker/protocol.ts";
 import { relationTo } from "../../contacts/friend-names.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
@@ -229,8 +224,9 @@ export const playedGameOf = ({
   marks: [own, opponent],
 }: AlbumItem): GameResult | undefined => {
   if (kind !== "game" || own === undefined || opponent === undefined) return undefined;
-  const mine = handOf(own.stamp);
-  return mine && gameWith(opponent.nara, mine, handOf(opponent.stamp));
+  const handOf = ({ stamp }: Mark) => hands.find((hand) => handIcons[hand] === stamp);
+  const [name, mine, theirs] = [opponent.nara, handOf(own), handOf(opponent)];
+  return mine && { name, mine, theirs, outcome: theirs ? compareHands(mine, theirs) : "forfeited" };
 };
 
 const markOf = (name: string, stamp: string, { me, neighbours }: AlbumNaras): Mark => {
@@ -273,7 +269,6 @@ export const collectAlbumItems = (): Accessor<string | undefined> => {
   const { client, collectibleIdOf } = usePage();
   const [error, setError] = createSignal<string>();
   const { view } = client;
-  const activities = createMemo(() => listActivities(view));
   const fromResidents = () =>
     view.postcards.carriedCards.flatMap((card) => {
       const id = collectibleIdOf(card);
@@ -283,10 +278,10 @@ export const collectAlbumItems = (): Accessor<string | undefined> => {
   const fingerprint = (): string =>
     [
       view.me.id,
-      ...[...albumItemsFromActivities(activities(), [], view), ...fromResidents()].map(
+      ...[...albumItemsFromActivities(view.activities, [], view), ...fromResidents()].map(
         ({ id }) => id,
       ),
-      activities().findLast(({ type, isMine }) => type === "stamp" && isMine)?.id,
+      view.activities.findLast(({ type, isMine }) => type === "stamp" && isMine)?.id,
       requestedCheckpointId(view.checkpoints.ballot),
     ].join();
 
@@ -294,7 +289,10 @@ export const collectAlbumItems = (): Accessor<string | undefined> => {
     const album = await client.request("listAlbumItems", []);
     if (!album.ok) return album;
     const ownCards = returnedCards(albumItemsOf(album.value, view.me.id), view.postcards.home);
-    const found = [...albumItemsFromActivities(activities(), ownCards, view), ...fromResidents()];
+    const found = [
+      ...albumItemsFromActivities(view.activities, ownCards, view),
+      ...fromResidents(),
+    ];
     const checkpoints = await client.request("listCheckpoints", [view.me.name]);
     const requestedId = requestedCheckpointId(view.checkpoints.ballot);
     const requested = checkpoints.ok && checkpoints.value.find(({ id }) => id === requestedId);

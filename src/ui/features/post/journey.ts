@@ -4,10 +4,10 @@
  * stamp reply is a further emoji that such a nara sends to the author afterwards.
  */
 
+import type { Activity, ActivityOf } from "../../../app/activity/activity.ts";
 import type { CompletedPostcard, PendingPostcard, PostcardHop } from "../../../app/view/view.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import { charactersOf, cleanText } from "../../../nara/codec/written-text.ts";
-import type { Activity, ActivityOf } from "../../activity/activity.ts";
 
 /**
  * Returns the status text of one of the user's postcards that has not returned yet.

@@ -14,7 +14,6 @@ import type {
 import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
 import { tokensFromAura } from "../../../shared/tokens.ts";
 import { postcardLimit, stamps } from "../../../worker/protocol.ts";
-import { listActivities } from "../../activity/activity.ts";
 import { Creature, Face } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
@@ -61,12 +60,7 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
     [client.view.me, ...client.view.neighbours].find((nara) => nara.name === name)?.aura;
   const hidden = (): number => props.card.hops.length - maxPostmarks;
   const stampReplies = createMemo(() =>
-    listStampReplies(
-      props.card.id,
-      props.ownCards,
-      listActivities(client.view),
-      client.view.me.name,
-    ),
+    listStampReplies(props.card.id, props.ownCards, client.view.activities, client.view.me.name),
   );
   return (
     <li class="card-home">

@@ -4,10 +4,12 @@
  * stage has a fixed position, its slot. Each function schedules all movements, moods and speech
  * bubbles of one scene. Times are in milliseconds from the start of the scene.
  */
+
+import type { ActivityOf } from "../../../app/activity/activity.ts";
 import type { Personality } from "../../../app/view/view.ts";
+import { type Jokes, jokeOf } from "../../../locales/event-wording.ts";
 import { type Mood, type Temper, temperOf } from "../../../shared/creature/face.ts";
 import { handIcons } from "../../../worker/protocol.ts";
-import type { ActivityOf } from "../../activity/activity.ts";
 import type { RecentLines } from "../../naras/spoken-lines.ts";
 import {
   arc,
@@ -31,8 +33,7 @@ export interface PlayContext {
   readonly me: string;
   readonly spoken: Spoken;
   readonly recentLines: RecentLines;
-  /** Translates the joke of a tease event into the user's language. */
-  jokeOf(joke: string): string;
+  readonly jokes: Jokes;
   shownName(name: string): string;
   personalityOf(name: string): Personality | undefined;
 }
@@ -146,13 +147,15 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
     }
   },
 
-  tease(stage, [{ actor, target, joke }], players) {
+  tease(stage, [tease], players) {
+    const { actor, target } = tease;
+    const joke = jokeOf(players.jokes, tease);
     const [teaser, teased] = [stage.body(actor), stage.body(target)];
     if (teaser === undefined || teased === undefined) return;
     const isMine = players.me === target;
     const [from, to] = [stage.centreOf(teaser), stage.centreOf(teased)];
     const jokeTiming = { atMs: 300, durationMs: 4000 };
-    stage.say(teaser, players.jokeOf(joke), jokeTiming);
+    stage.say(teaser, joke, jokeTiming);
     stage.move(teaser, windUp, { atMs: 300, durationMs: 900 });
     stage.look(teaser, to, 0);
     const flight = { atMs: 900, durationMs: 800, easing: "linear" };
@@ -169,8 +172,17 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
     react(stage, players, target, "teased", { atMs: replyAtMs, durationMs: 2200 });
   },
 
-  "postcard-hop": carryPostcard,
-  "postcard-end": carryPostcard,
+  postcard(stage, [{ actor, carriers }]) {
+    const owner = stage.body(actor);
+    const carrier = stage.body(carriers.at(-1) ?? actor) ?? owner;
+    if (carrier === undefined) return;
+    const from = stage.centreOf(carrier);
+    const sky = { x: from.x + stage.scaled(300), y: stage.scaled(-60) };
+    const to = owner && owner !== carrier ? stage.centreOf(owner) : sky;
+    stage.move(carrier, hop, { atMs: entranceMs, durationMs: 700 });
+    const flight = { atMs: entranceMs + 500, durationMs: 2600 };
+    stage.add("postcard", arc(from, to, stage.scaled(90)), flight, "💌");
+  },
 
   /**
    * Animates the flight of a stamp (an emoji sent in reply to a postcard) to the postcard's author.
@@ -264,11 +276,12 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
     }
   },
 
-  zine(stage, [{ actor, rumour }], { me }) {
+  zine(stage, [{ actor, rumour }], { me, spoken }) {
     const [bringer, mine] = [stage.body(actor), stage.body(me)];
     if (bringer === undefined || mine === undefined) return;
     const spot = approach(stage, bringer, mine, 0.4, { atMs: entranceMs, durationMs: 4600 });
-    stage.say(bringer, rumour, { atMs: entranceMs + 600, durationMs: 3900 }, spot);
+    const words = spoken.rumour(rumour.actor, rumour.target);
+    stage.say(bringer, words, { atMs: entranceMs + 600, durationMs: 3900 }, spot);
     const [from, to] = [stage.centreOf(bringer), stage.centreOf(mine)];
     const given = { x: from.x + (to.x - from.x) * 0.5, y: from.y + (to.y - from.y) * 0.5 };
     stage.add("zine", arc(given, to, stage.scaled(40)), {
@@ -479,18 +492,3 @@ const standsInFront = (stage: Stage, body: HTMLElement, other: HTMLElement): boo
 
 const bow = (stage: Stage, body: Element, temper: Temper, atMs: number): void =>
   stage.move(body, bows[temper], { atMs, durationMs: temper === "lively" ? 1700 : 1400 });
-
-function carryPostcard(
-  stage: Stage,
-  [{ actor, target }]: readonly [ActivityOf<"postcard-hop" | "postcard-end">, ...unknown[]],
-): void {
-  const owner = stage.body(target);
-  const carrier = stage.body(actor) ?? owner;
-  if (carrier === undefined) return;
-  const from = stage.centreOf(carrier);
-  const sky = { x: from.x + stage.scaled(300), y: stage.scaled(-60) };
-  const to = owner && owner !== carrier ? stage.centreOf(owner) : sky;
-  stage.move(carrier, hop, { atMs: entranceMs, durationMs: 700 });
-  const flight = { atMs: entranceMs + 500, durationMs: 2600 };
-  stage.add("postcard", arc(from, to, stage.scaled(90)), flight, "💌");
-}

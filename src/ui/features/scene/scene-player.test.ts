@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { type NaraView, withDelta } from "../../../app/view/view-parts.ts";
-import { listActivities } from "../../activity/activity.ts";
 import { sampleFriend } from "../../testing/sample-friends.ts";
 import { quietView, type SampleName, sampleNews } from "../../testing/sample-news.ts";
 import { sampleNeighbour } from "../../testing/sample-view.ts";
@@ -15,8 +14,8 @@ test("returns each activity once, and ignores activities from before the nara st
   const read = createNewsReader();
   read([], nowMs - 1000, nowMs);
   const teased = after(after(view, "social wave", nowMs - 5000), "social tease");
-  expect(read(listActivities(teased), nowMs - 1000, nowMs)).toMatchObject([{ type: "tease" }]);
-  expect(read(listActivities(teased), nowMs - 1000, nowMs)).toEqual([]);
+  expect(read(teased.activities, nowMs - 1000, nowMs)).toMatchObject([{ type: "tease" }]);
+  expect(read(teased.activities, nowMs - 1000, nowMs)).toEqual([]);
 });
 
 test.each([
@@ -27,7 +26,7 @@ test.each([
 ] as const)(
   "%s (mine: %s) that happened while another page was open yields %i scenes, for one minute",
   (name, isMine, count) => {
-    const activities = listActivities(after(view, name, nowMs, isMine));
+    const activities = after(view, name, nowMs, isMine).activities;
     expect(createNewsReader()(activities, 0, nowMs + 59_000)).toHaveLength(count);
     expect(createNewsReader()(activities, 0, nowMs + 60_000)).toEqual([]);
   },
@@ -52,7 +51,7 @@ test("reports a neighbour's change of trend, but not the trend that it arrives w
 });
 
 test("the latest news about the user's nara groups the same action of several neighbours", () => {
-  const latest = (seen: NaraView) => latestNews(listActivities(seen)).map(({ type }) => type);
+  const latest = (seen: NaraView) => latestNews(seen.activities).map(({ type }) => type);
   const greeted = [1, 2, 3].reduce(
     (before, index) => after(before, "howdy", nowMs + index * 1000),
     view,

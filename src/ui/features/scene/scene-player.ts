@@ -7,16 +7,15 @@
  */
 
 import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
+import { type Activity, namesOf } from "../../../app/activity/activity.ts";
 import type { NeighbourView } from "../../../app/view/view.ts";
 import type { VillageCatalogue } from "../../../locales/village-catalogue.ts";
 import type { GuestView } from "../../../worker/protocol.ts";
-import type { Activity } from "../../activity/activity.ts";
 import { listen } from "../../base/scoped.ts";
 import { shownOnline } from "../../connection/connection-status.ts";
 import type { NaraClient } from "../../connection/nara-client.ts";
 import type { PageContext } from "../../context/page-context.ts";
 import type { NaraNames } from "../../naras/names.ts";
-import { withJoke } from "../../naras/spoken-lines.ts";
 import { play, playFarAway } from "./plays.ts";
 import { createSceneQueue, outdatedAfterMs } from "./scene-queue.ts";
 import {
@@ -107,7 +106,6 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
   const { catalogue, client, creatures, recentLines, reducedMotion } = options.page;
   const { jokes } = catalogue;
   const { spoken } = catalogue.scene;
-  const jokeOf = (detail: string): string => withJoke(jokes, { action: "tease", detail });
   const { view } = client;
   const { names, isBlocked, slotCount, idleAnimation, shownPartOf = (news) => news } = options;
   const me = view.me.name;
@@ -198,7 +196,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
       me,
       spoken,
       recentLines,
-      jokeOf,
+      jokes,
       shownName: names.shownName,
       personalityOf,
     });
@@ -243,11 +241,10 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     [...cast(), ...castBefore].some((placed) => placed.name === name) || queue.hasNewsOf(name);
 
   const onStage = createMemo(() => cast().flatMap(({ name }) => neighbour(name) ?? []));
-  const activities = createMemo(options.activities);
   createEffect(() => {
     const nowMs = client.nowMs();
     const found = [
-      ...readNews(activities(), view.me.lastStartAtMs, nowMs),
+      ...readNews(options.activities(), view.me.lastStartAtMs, nowMs),
       ...readTrends(onStage(), nowMs),
     ];
     for (const news of found.flatMap((whole) => shownPartOf(whole) ?? [])) {
@@ -329,7 +326,7 @@ export function createTrendReader() {
         atMs: nowMs,
         actor: name,
         isMine: false,
-        isJoined: trend !== "",
+        step: trend === "" ? "leave" : "join",
       }));
   };
 }
@@ -360,8 +357,6 @@ export function latestNews(activities: readonly Activity[]): readonly News[] {
   );
 }
 
-/** Returns the naras that a scene's speech bubbles may name. A zine's rumour may name any nara. */
-const spokenOf = (crowd: readonly News[]): readonly string[] | undefined =>
-  crowd.some(({ type }) => type === "zine")
-    ? undefined
-    : crowd.filter(({ type }) => type === "tease").flatMap(narasIn);
+/** Returns the naras that a scene's speech bubbles may name. */
+const spokenOf = (crowd: readonly News[]): readonly string[] =>
+  crowd.filter(({ type }) => type === "tease" || type === "zine").flatMap(namesOf);

@@ -6,6 +6,7 @@
  * minute of a visit, ambient news is throttled to one scene every 30 seconds. The same ambient
  * content is not repeated within half an hour.
  */
+import { jokeKeyOf } from "../../../nara/events/quips.ts";
 import type { RecentLines } from "../../naras/spoken-lines.ts";
 import { isAddressedTo, type News, narasIn, onePerActor, sceneOf } from "./scenes.ts";
 
@@ -113,7 +114,7 @@ export function createSceneQueue(deps: SceneQueueDeps) {
    */
   const withoutRepeatedJoke = (news: News): News =>
     recentLines.take([repetitionKeyOf(news)]) === undefined && news.type === "tease"
-      ? { ...news, joke: "" }
+      ? { ...news, reason: "" }
       : news;
 
   return {
@@ -193,11 +194,11 @@ function originOf(news: News, { myName, isPerson, isFriend }: SceneQueueDeps): O
 }
 
 /**
- * Returns the key by which repeated scenes are detected: the text of the news, or else its type,
+ * Returns the key by which repeated scenes are detected: what the news says, or else its type,
  * actor and target.
  */
 function repetitionKeyOf(news: News): string {
-  if (news.type === "tease" && news.joke !== "") return news.joke;
-  if (news.type === "zine") return news.rumour;
+  if (news.type === "tease" && news.reason !== "") return jokeKeyOf(news);
+  if (news.type === "zine") return `rumour ${news.rumour.actor} ${news.rumour.target}`;
   return "card" in news ? news.card.message : `${news.type} ${news.actor} ${news.target}`;
 }

@@ -7,7 +7,6 @@
 
 import { createEffect, createMemo, createSignal, For, Match, Show, Switch } from "solid-js";
 import { type Mood, temperOf } from "../../../shared/creature/face.ts";
-import { listActivities } from "../../activity/activity.ts";
 import { runAfter } from "../../base/scoped.ts";
 import { Creature } from "../../components/creature.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
@@ -59,7 +58,7 @@ export const Scene = (props: SceneProps) => {
   const { view } = client;
   const [isNew, setNew] = createSignal(!flags.has("introduced"));
   const me = view.me.name;
-  const [lastScene, setLastScene] = createSignal<readonly News[]>(latestNews(listActivities(view)));
+  const [lastScene, setLastScene] = createSignal<readonly News[]>(latestNews(view.activities));
   const [lastSceneAboutMe, setLastSceneAboutMe] = createSignal(lastScene());
   const [newsInSentence, setNewsInSentence] = createSignal(lastScene());
   let hill!: HTMLUListElement;
@@ -123,7 +122,7 @@ export const Scene = (props: SceneProps) => {
   ]);
   const { cast, neighbour, isActing } = createScenePlayer({
     page: usePage(),
-    activities: () => listActivities(view),
+    activities: () => view.activities,
     isBlocked: (name) => isBlockedName(view, name),
     returnedAtMs: () => absence[0]()?.returnedAtMs,
     names,

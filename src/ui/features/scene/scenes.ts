@@ -4,9 +4,9 @@
  * describes it, and which neighbours stand on the hill (docs/explanation/interface.md).
  */
 
+import type { Activity, ActivityOf } from "../../../app/activity/activity.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Who } from "../../../locales/en/scene.ts";
-import type { Activity, ActivityOf } from "../../activity/activity.ts";
 
 type SceneTexts = Catalogue["scene"];
 /** The lines that naras say in speech bubbles. */
@@ -41,8 +41,7 @@ export const scenes = {
   tease: { durationMs: 6500 },
   wave: { durationMs: 5500 },
   stamp: { durationMs: 5500, crowd: "answerPostcard" },
-  "postcard-hop": { durationMs: 4500, crowd: "stampPostcard" },
-  "postcard-end": { durationMs: 4500 },
+  postcard: { durationMs: 4500 },
   "postcard-home": { durationMs: 9000, openingMs: postcardHomeAtMs },
   "postcard-carried": { durationMs: 7000 },
   "note-kept": { durationMs: 4500 },
@@ -57,7 +56,9 @@ export const scenes = {
 export type News = ActivityOf<keyof typeof scenes>;
 
 export const hasScene = (activity: Activity): activity is News =>
-  activity.type in scenes && !(activity.type === "game" && activity.game.outcome === "forfeited");
+  activity.type in scenes &&
+  !(activity.type === "game" && activity.game.outcome === "forfeited") &&
+  !(activity.type === "postcard" && activity.state === "lost");
 
 export const sceneOf = ({ type }: Pick<News, "type">): Scene => scenes[type];
 
@@ -75,6 +76,7 @@ export const routeOf = (
 export const narasIn = (news: News): readonly string[] => [
   news.actor,
   ...(news.target === undefined ? [] : [news.target]),
+  ...(news.type === "postcard" ? news.carriers.slice(-1) : []),
   ...routeOf(news).map(({ nara }) => nara),
 ];
 
@@ -106,6 +108,12 @@ export function sentenceOf(
       return news.isOwnIdea
         ? sentences.ownIdea(news.actor, target)
         : sentences.tease(actor, target);
+    case "postcard": {
+      const [carrier, ...others] = news.carriers;
+      if (news.state === "home" || carrier === undefined) return sentences.postcardEnd(actor);
+      if (others.length > 0) return crowds.stampPostcard(news.carriers.length);
+      return sentences.postcardHop(who(carrier), actor);
+    }
     case "postcard-home":
       return isOpening ? sentences.postcardTravels : sentences.postcardHome(news.card.hops.length);
     case "postcard-carried":
@@ -121,9 +129,8 @@ export function sentenceOf(
       return sentences.game[step](news.actor, news.isPlayedByUser);
     }
     case "trend":
-      return (
-        news.words?.text ?? sentences[news.isJoined ? "joinsTrend" : "leavesTrend"](news.actor)
-      );
+      if (news.isMine) return sentences.ownTrend[news.step](news.founder);
+      return sentences[news.step === "leave" ? "leavesTrend" : "joinsTrend"](news.actor);
     default:
       return sentences[news.type](actor, target);
   }

@@ -8,6 +8,7 @@
  */
 
 import { createEffect, createMemo, createSignal, on, Show } from "solid-js";
+import { namesOf } from "../../../app/activity/activity.ts";
 import { runAfter } from "../../base/scoped.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { LabLink } from "../../components/lab-link.tsx";
@@ -20,7 +21,7 @@ import { isNotableOwnIdea } from "../../naras/names.ts";
 import { Link } from "../../navigation/navigation.tsx";
 import { replyLink } from "../post/journey.ts";
 import { createReplyOffer, type Reply, replyTo } from "./reply.ts";
-import { type News, narasIn, sceneOf, sentenceOf } from "./scenes.ts";
+import { type News, sceneOf, sentenceOf } from "./scenes.ts";
 
 /** If the activity is older than this, its age is shown beside the sentence. */
 const freshMs = 60_000;
@@ -79,11 +80,7 @@ export const Sentence = (props: SentenceProps) => {
     shown().map((news) =>
       news.type === "tease" ? { ...news, isOwnIdea: isNotableOwnIdea(news, names.kindOf) } : news,
     );
-  const naras = (): readonly string[] =>
-    shown().flatMap((news) => [
-      ...narasIn(news),
-      ...(news.type === "trend" && news.words?.founder ? [news.words.founder] : []),
-    ]);
+  const naras = (): readonly string[] => shown().flatMap(namesOf);
   const text = (): string =>
     isOffline()
       ? texts.offline

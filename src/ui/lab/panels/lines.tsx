@@ -1,16 +1,16 @@
 /** Puts the journal and the fates of an event into words, as lines of a log. */
+
 import type { TracedEvent } from "../../../app/view/trace-view.ts";
 import type { LabAction } from "../../../lab/contract/script.ts";
 import type { EventFate, EventSpread, JournalEntry } from "../../../lab/contract/snapshot.ts";
-import { unknownAppearance } from "../../../shared/creature/drawing.ts";
 import type { EventCategory } from "../../../worker/protocol.ts";
 import { Face } from "../../components/creature.tsx";
 import { NamesIn } from "../../components/nara-name.tsx";
 import { useDisplay } from "../../context/display-context.ts";
 import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
-import { categoryOf, toStoredItem } from "../../features/network/log/log-items.ts";
+import { categoryOf } from "../../features/network/log/log-items.ts";
 import { LogLine } from "../../features/network/log/log-list.tsx";
-import { describeItem, describeReason } from "../../features/network/log/log-wording.ts";
+import { describeReason, describeReport } from "../../features/network/log/log-wording.ts";
 import { useLab } from "../base/lab-context.ts";
 import { formatRunTime } from "../base/run-time.ts";
 
@@ -39,16 +39,14 @@ export const LabLine = (props: Line) => (
 
 export function useWording() {
   const { journal, fates } = useLab().texts.panels;
-  const { catalogue, names, appearanceOf } = useDisplay();
+  const { catalogue } = useDisplay();
   const texts = useNetworkTexts("log");
   const { messages } = useNetworkTexts("map");
 
   const describeEvent = (event: TracedEvent): string => {
     // The log would call an unsigned event hearsay, but here it may be a forgery.
-    const sentence = describeItem(toStoredItem({ ...event, signed: true, arrival: undefined }), {
-      texts,
-    });
-    return event.signed ? sentence : texts.claim(sentence);
+    const sentence = describeReport(event, { texts, catalogue });
+    return event.isHearsay ? texts.claim(sentence) : sentence;
   };
   const describeEntry = (entry: JournalEntry): Line => {
     const { key, atMs, type } = entry;
@@ -73,22 +71,14 @@ export function useWording() {
       eventId: event.id,
     };
   };
-  const describeFate = (fate: EventFate, event: TracedEvent) => {
+  const describeFate = (fate: EventFate) => {
     const { nara, type } = fate;
     if (type === "forgotten")
       return { sentence: fates[type](nara), note: fates.causes[fate.cause] };
     const { path } = fate;
     const sentence = fates[type === "stored" && path === "own" ? "created" : type](nara, fate.from);
-    if (type !== "stored") {
-      const item = {
-        ...fate,
-        key: event.id,
-        outcome: type,
-        event: { ...event, arrival: undefined },
-      };
-      const me = appearanceOf(nara) ?? unknownAppearance;
-      return { sentence, note: describeReason(item, { texts, catalogue, names, me }) };
-    }
+    if (type !== "stored")
+      return { sentence, note: describeReason(fate.reason, fate.objection, { texts, catalogue }) };
     if (path === "own") return { sentence };
     return {
       sentence,
@@ -101,7 +91,7 @@ export function useWording() {
       atMs: fate.atMs,
       nara: fate.nara,
       category: categoryOf(event),
-      ...describeFate(fate, event),
+      ...describeFate(fate),
     }));
   return { describeEvent, describeEntry, describeFates };
 }

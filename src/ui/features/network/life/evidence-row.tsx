@@ -1,7 +1,8 @@
 /** An event that supports a belief or a milestone. */
+
 import { type ParentProps, Show } from "solid-js";
-import type { TimelineEntry } from "../../../../app/view/view.ts";
-import { NamesIn } from "../../../components/nara-name.tsx";
+import type { EventActivity } from "../../../../app/activity/activity.ts";
+import { EventSentence } from "../../../components/nara-name.tsx";
 import { Time } from "../../../components/time.tsx";
 import { useDisplay } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
@@ -13,7 +14,7 @@ export interface OpensEvents {
 
 /** @param props.children content to show before the event's time. */
 export const EvidenceRow = (
-  props: ParentProps<OpensEvents & { readonly entry: TimelineEntry }>,
+  props: ParentProps<OpensEvents & { readonly entry: EventActivity }>,
 ) => {
   const texts = useNetworkTexts("life");
   const { now, catalogue, names } = useDisplay();
@@ -21,13 +22,13 @@ export const EvidenceRow = (
     <p class="life-evidence">
       <button type="button" class="link" onClick={() => props.onOpenEvent(props.entry.id)}>
         {/* The text may name the author, which only a signature proves. */}
-        <Show when={props.entry.signed} fallback={texts.unsigned}>
-          <NamesIn text={props.entry.text} among={[props.entry.actor, props.entry.target]} />
+        <Show when={!props.entry.isHearsay} fallback={texts.unsigned}>
+          <EventSentence facts={props.entry} />
         </Show>
       </button>
       <small>
         {props.children}
-        <Show when={props.entry.signed && props.entry.kind === "observation" && props.entry.actor}>
+        <Show when={!props.entry.isHearsay && props.entry.observer}>
           {(observer) => (
             <>{texts.reportedBy(<bdi translate="no">{names.shownName(observer())}</bdi>)} · </>
           )}

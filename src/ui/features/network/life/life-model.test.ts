@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import type { EventActivity } from "../../../../app/activity/activity.ts";
 import type { UptimeEvidence } from "../../../../app/services/recall/uptime-evidence.ts";
-import type { TimelineEntry } from "../../../../app/view/view.ts";
 import { sampleEntry } from "../../../testing/sample-view.ts";
 import { clipPeriods, lastDaysOf, milestonesOf, periodsOf } from "./life-model.ts";
 
 const min = 60_000;
-const event = (minute: number, kind: TimelineEntry["kind"], action?: string): TimelineEntry => ({
+const event = (minute: number, kind: EventActivity["kind"], action?: string): EventActivity => ({
   ...sampleEntry(minute, "bob", 0),
   atMs: minute * min,
   kind,

@@ -14,8 +14,9 @@
  * become unknown if they contradict the total uptime, which does not depend on old events. Unknown
  * time before the latest checkpoint is "summarised": its total is attested, but not its course.
  */
+import type { EventActivity } from "../../../../app/activity/activity.ts";
 import type { UptimeEvidence } from "../../../../app/services/recall/uptime-evidence.ts";
-import type { CheckpointView, TimelineEntry } from "../../../../app/view/view.ts";
+import type { CheckpointView } from "../../../../app/view/view.ts";
 
 export const periodStates = ["online", "presumed", "offline", "summarised", "unknown"] as const;
 export type PeriodState = (typeof periodStates)[number];
@@ -35,7 +36,7 @@ export interface Milestone {
   readonly type: "firstSeen" | "restart" | "arrival" | "departure" | "checkpoint";
   readonly atMs: number;
   /** The events that show the change. Empty for a checkpoint, and if only a summary records it. */
-  readonly events: readonly TimelineEntry[];
+  readonly events: readonly EventActivity[];
   readonly checkpoint?: CheckpointView;
 }
 
@@ -43,7 +44,7 @@ interface Signal {
   /** `active` and `absent` only confirm a state. The other types announce a change. */
   readonly type: Exclude<Milestone["type"], "checkpoint"> | "active" | "absent";
   readonly atMs: number;
-  readonly event?: TimelineEntry;
+  readonly event?: EventActivity;
 }
 
 /** Returns consecutive periods from the first evidence to the present, oldest first. */
@@ -187,11 +188,11 @@ function signalsOf({
   );
 }
 
-function signalTypeOf({ kind, action, signed }: TimelineEntry): Signal["type"] | undefined {
-  if (kind === "chau" || action === "OFFLINE" || action === "MISSING") return "departure";
-  if (kind === "hey-there" || action === "ONLINE" || action === "first-seen") return "arrival";
+function signalTypeOf({ type, isHearsay }: EventActivity): Signal["type"] | undefined {
+  if (type === "goodbye" || type === "offline" || type === "missing") return "departure";
+  if (type === "arrival" || type === "online" || type === "first-seen") return "arrival";
   // Unsigned reports come from Go naras, which also report restarts that did not happen.
-  return action === "restart" && signed ? "restart" : undefined;
+  return type === "restart" && !isHearsay ? "restart" : undefined;
 }
 
 const isReport = ({ event }: Signal): boolean => event?.kind === "observation";

@@ -1,8 +1,10 @@
 /** The search field and the category filter of the event log. */
+
 import { For, onCleanup } from "solid-js";
 import { type EventCategory, eventCategories } from "../../../../worker/protocol.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { CategoryDot } from "../base/panel.tsx";
+import { messagesKind } from "./log-items.ts";
 
 const debounceMs = 250;
 
@@ -28,19 +30,22 @@ export const SearchField = (props: { readonly onSearch: (text: string) => void }
   );
 };
 
+export type LogCategory = EventCategory | typeof messagesKind;
+
 export const CategoryFilter = (props: {
-  readonly chosen: readonly EventCategory[];
-  readonly onChange: (chosen: readonly EventCategory[]) => void;
+  readonly chosen: readonly LogCategory[];
+  readonly onChange: (chosen: readonly LogCategory[]) => void;
 }) => {
+  const texts = useNetworkTexts("log");
   const { categories } = useNetworkTexts("page");
-  const toggle = (category: EventCategory): void =>
+  const toggle = (category: LogCategory): void =>
     props.onChange(
       props.chosen.includes(category)
         ? props.chosen.filter((other) => other !== category)
         : [...props.chosen, category],
     );
   return (
-    <fieldset class="log-categories" aria-label={useNetworkTexts("log").categories}>
+    <fieldset class="log-categories" aria-label={texts.categories}>
       <For each={eventCategories}>
         {(category) => (
           <button
@@ -52,6 +57,13 @@ export const CategoryFilter = (props: {
           </button>
         )}
       </For>
+      <button
+        type="button"
+        aria-pressed={props.chosen.includes(messagesKind)}
+        onClick={[toggle, messagesKind]}
+      >
+        {texts.messages}
+      </button>
     </fieldset>
   );
 };

@@ -1,17 +1,18 @@
 /**
  * The contents of the event log: a window onto the newest part of the ledger, merged by time with
- * the latest drops.
+ * the latest drops and messages.
  *
  * The trace never changes the list directly. Its changes are buffered, and applied on a tick at
  * which the user is not reading. Whenever the changes are incomplete (after a gap in the trace, or
  * an overflow of the buffer) or the window has grown too large, the window is reloaded instead.
  */
+
 import type { LogFilter } from "../../../../app/services/recall/event-filter.ts";
 import type { TraceBatch } from "../../../../app/view/trace-view.ts";
 import type { EventQuery, RecalledPage } from "../../../../app/view/view.ts";
 import { BoundedMap } from "../../../../nara/base/bounded-map.ts";
 import type { Result } from "../../../../nara/base/result.ts";
-import type { TracedOrigin } from "../../../../nara/runtime/trace.ts";
+import type { TracedMessage, TracedOrigin } from "../../../../nara/runtime/trace.ts";
 import { type LogItem, type TracedDrop, toDroppedItem, toStoredItem } from "./log-items.ts";
 
 export interface LogState {
@@ -47,8 +48,8 @@ export interface LogFeed {
   invalidate(): void;
   /** Updates the list or, if it is held, only the number of new items. Call it periodically. */
   tick(): Promise<void>;
-  /** Returns a recent drop, whether or not it matches the filter. */
-  findDrop(key: string): LogItem | undefined;
+  /** Returns a recent drop or message, whether or not it matches the filter. */
+  findUnstored(key: string): LogItem | undefined;
 }
 
 export const emptyLog: LogState = {
@@ -64,6 +65,7 @@ const pageSize = 500;
 /** The capacity of the buffer, and of the window unless the user scrolls further. */
 export const maxLiveEvents = 5000;
 const maxDrops = 500;
+const maxMessagesPerKind = 50;
 const maxCopies = 3;
 /** Spaces out automatic reloads in proportion to their cost. */
 const cooldownTicksPerRequest = 3;
@@ -81,7 +83,10 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
     ignored: new BoundedMap<string, LogItem>(maxDrops),
     rejected: new BoundedMap<string, LogItem>(maxDrops),
   };
-  let listedDrops: readonly LogItem[] = [];
+  /** The latest messages of each kind, so that frequent kinds cannot displace a rare one. */
+  const messages = new Map<string, readonly LogItem[]>();
+  let messageCount = 0;
+  let listedUnstored: readonly LogItem[] = [];
   const copies = new BoundedMap<string, readonly TracedOrigin[]>(maxLiveEvents);
   let newCount = 0;
   let isStale = false;
@@ -95,12 +100,15 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
 
   const publishItems = (): void =>
     publish({
-      items: [...stored.values(), ...listedDrops]
+      items: [...stored.values(), ...listedUnstored]
         .filter(({ atMs }) => end === undefined || atMs >= end.atMs)
         .sort((a, b) => b.atMs - a.atMs),
       storedCount: stored.size,
       loaded: end === undefined ? "all" : "part",
     });
+
+  const listUnstored = (): readonly LogItem[] =>
+    [...drops.rejected.values(), ...drops.ignored.values(), ...messages.values()].flat();
 
   const applyChanges = (): void => {
     for (const [id, item] of changes) {
@@ -108,9 +116,7 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
       else stored.set(id, item);
     }
     changes.clear();
-    listedDrops = [...drops.rejected.values(), ...drops.ignored.values()].filter((item) =>
-      matches(item, filter),
-    );
+    listedUnstored = listUnstored().filter((item) => matches(item, filter));
     newCount = 0;
     publishItems();
   };
@@ -172,6 +178,18 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
     }
   };
 
+  const recordMessage = (
+    outcome: "sent" | "received",
+    atMs: number,
+    message: TracedMessage,
+  ): void => {
+    messageCount += 1;
+    const item = { key: `message.${atMs}.${messageCount}`, atMs, outcome, message };
+    const earlier = messages.get(message.kind) ?? [];
+    messages.set(message.kind, [item, ...earlier].slice(0, maxMessagesPerKind));
+    if (matches(item, filter)) newCount += 1;
+  };
+
   const recordStored = (item: LogItem): void => {
     if (!matches(item, filter)) return;
     changes.set(item.key, item);
@@ -195,6 +213,8 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
     record({ entries, omitted }) {
       for (const entry of entries) {
         if (entry.type === "dropped") recordDrop(entry);
+        if (entry.type === "sent" || entry.type === "received")
+          recordMessage(entry.type, entry.atMs, entry.message);
         if (entry.type === "forgotten") changes.set(entry.event.id, undefined);
         if (entry.type === "stored")
           recordStored(toStoredItem({ ...entry.event, arrival: entry.origin }));
@@ -212,6 +232,6 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
       else if ((isStale || stored.size > maxLiveEvents) && cooldownTicks <= 0) await reload();
       else if (state.loaded !== "nothing" && changes.size + newCount > 0) applyChanges();
     },
-    findDrop: (key) => drops.rejected.get(key) ?? drops.ignored.get(key),
+    findUnstored: (key) => listUnstored().find((item) => item.key === key),
   };
 }

@@ -1,4 +1,6 @@
 /** The items of the event log, and their arrangement in rows. */
+import type { Activity } from "../../../../app/activity/activity.ts";
+import { findJourneys, type Journey } from "../../../../app/activity/journeys.ts";
 import type { RecalledEvent } from "../../../../app/services/recall/event-filter.ts";
 import type { TraceBatch, TracedEvent } from "../../../../app/view/trace-view.ts";
 import type { DropReason } from "../../../../nara/base/drops.ts";
@@ -26,12 +28,21 @@ export type LogItem = { readonly key: string; readonly atMs: number } & (
       readonly event?: undefined;
       readonly message: TracedMessage;
     }
+  | {
+      readonly outcome: "sent" | "received";
+      readonly event?: undefined;
+      readonly message: TracedMessage;
+    }
 );
-export type DroppedItem = Exclude<LogItem, { readonly outcome: "stored" }>;
+export type DroppedItem = Extract<LogItem, { readonly reason: DropReason }>;
 export type TracedDrop = Extract<TraceBatch["entries"][number], { readonly type: "dropped" }>;
 
-/** Consecutive pings and heartbeats, which share one row. */
-export interface Run {
+/** In `LogFilter.kinds`, selects the messages. They are too many to be listed by default. */
+export const messagesKind = "messages";
+
+/** Items that share one row: the events of a postcard, or consecutive pings and heartbeats. */
+export interface Group {
+  readonly journey?: Journey;
   readonly key: string;
   readonly atMs: number;
   readonly items: readonly LogItem[];
@@ -45,7 +56,7 @@ export const toStoredItem = (event: LoggedEvent): LogItem => ({
 });
 
 export const categoryOf = (event: TracedEvent | undefined): EventCategory | undefined =>
-  Object.entries(categoryOfKind).find(([kind]) => kind === event?.kind)?.[1];
+  event && categoryOfKind[event.kind];
 
 /** The reasons which mean that the nara already has the event. */
 const repeats: readonly DropReason[] = [
@@ -78,24 +89,48 @@ export const eventIdOf = (key: string): string => key.replace(/\..*/, "");
 /** Bounds the number of events that must be loaded to fill the screen with rows. */
 const maxRunLength = 50;
 
-const isRoutine = ({ outcome, event }: LogItem): boolean =>
-  outcome !== "rejected" && (event.kind === "ping" || event.isHeartbeat === true);
+/** A rejected event may be a forgery, so it always has a row of its own. */
+const acceptedEventOf = ({ outcome, event }: LogItem) =>
+  outcome === "rejected" ? undefined : event;
 
-/** Collapses pings and heartbeats into runs. The open run is followed by its items. */
-export function collapseRuns(
+const isRoutine = (item: LogItem): boolean =>
+  ["ping", "heartbeat"].includes(acceptedEventOf(item)?.type ?? "");
+
+/**
+ * Arranges the items in rows. The open group is followed by its items.
+ *
+ * @param cards the postcards that the nara has seen
+ */
+export function groupItems(
   items: readonly LogItem[],
-  openRunKey?: string,
-): readonly (LogItem | Run)[] {
-  const groups: [LogItem, ...LogItem[]][] = [];
+  cards: readonly Activity[],
+  openKey?: string,
+): readonly (LogItem | Group)[] {
+  const postcards = new Map<Activity | undefined, { journey: Journey; items: LogItem[] }>();
+  for (const journey of findJourneys([
+    ...cards,
+    ...items.flatMap((item) => acceptedEventOf(item) ?? []),
+  ])) {
+    const group = { journey, items: [] };
+    for (const event of journey.events) postcards.set(event, group);
+  }
+  const groups: { journey?: Journey; items: LogItem[] }[] = [];
   for (const item of items) {
     const last = groups.at(-1);
-    if (last && last.length < maxRunLength && isRoutine(last[0]) && isRoutine(item))
-      last.push(item);
-    else groups.push([item]);
+    const extendsRun =
+      last?.items[0] &&
+      last.items.length < maxRunLength &&
+      isRoutine(last.items[0]) &&
+      isRoutine(item);
+    const group: (typeof groups)[number] =
+      postcards.get(item.event) ?? (extendsRun ? last : { items: [] });
+    if (group.items.length === 0) groups.push(group);
+    group.items.push(item);
   }
-  return groups.flatMap((group): readonly (LogItem | Run)[] => {
-    if (group.length === 1) return group;
-    const run = { key: `run.${group[0].key}`, atMs: group[0].atMs, items: group };
-    return run.key === openRunKey ? [run, ...group] : [run];
+  return groups.flatMap((group): readonly (LogItem | Group)[] => {
+    const [first] = group.items;
+    if (first === undefined || (group.items.length === 1 && !group.journey)) return group.items;
+    const row = { ...group, key: `group.${first.key}`, atMs: first.atMs };
+    return row.key === openKey ? [row, ...group.items] : [row];
   });
 }

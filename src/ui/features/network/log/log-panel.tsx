@@ -1,7 +1,9 @@
 /** The event log: connects the feed to the source, and decides when the list holds still. */
+
 import { batch, createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
+import { listSeenCards } from "../../../../app/activity/journeys.ts";
 import type { LogFilter } from "../../../../app/services/recall/event-filter.ts";
-import { categoryOfKind, type EventCategory } from "../../../../worker/protocol.ts";
+import { categoryOfKind } from "../../../../worker/protocol.ts";
 import { listen, runEvery } from "../../../base/scoped.ts";
 import { PlainNamesIn } from "../../../components/nara-name.tsx";
 import { isCutOff } from "../../../connection/connection-status.ts";
@@ -10,11 +12,11 @@ import { createQueryWith } from "../../../context/query.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { Panel, Principle, QueryError } from "../base/panel.tsx";
 import type { PanelProps } from "../base/source.ts";
-import { CategoryFilter, SearchField } from "./log-controls.tsx";
+import { CategoryFilter, type LogCategory, SearchField } from "./log-controls.tsx";
 import { createLogFeed, emptyLog } from "./log-feed.ts";
-import { collapseRuns, type LogItem, type Run, toStoredItem } from "./log-items.ts";
+import { type Group, groupItems, type LogItem, messagesKind, toStoredItem } from "./log-items.ts";
 import { LogList } from "./log-list.tsx";
-import { ItemDetails, ItemRow, RunRow } from "./log-rows.tsx";
+import { GroupRow, ItemDetails, ItemRow } from "./log-rows.tsx";
 import { matchesItem, parseSearch } from "./log-search.ts";
 import type { LogWording } from "./log-wording.ts";
 import "./log-panel.css";
@@ -37,7 +39,7 @@ export const LogPanel = (props: PanelProps) => {
   let scroller: HTMLElement | undefined;
 
   const [searchText, setSearchText] = createSignal("");
-  const [categories, setCategories] = createSignal<readonly EventCategory[]>([]);
+  const [categories, setCategories] = createSignal<readonly LogCategory[]>([]);
   const filter = createMemo<LogFilter>(
     () => ({
       kinds: kindsOf(categories()),
@@ -55,7 +57,7 @@ export const LogPanel = (props: PanelProps) => {
   const loaded = createMemo(() => log().loaded);
   const [isPaused, setPaused] = createSignal(false);
   const [isReading, setReading] = createSignal(false);
-  const [openRun, setOpenRun] = createSignal<string>();
+  const [openGroup, setOpenGroup] = createSignal<string>();
   const feed = createLogFeed({
     fetchPage: (query) => source.request("recallEvents", [query]),
     matches: (item, filter) => matchesItem(item, filter, wording),
@@ -86,7 +88,7 @@ export const LogPanel = (props: PanelProps) => {
     const key = pinnedKey();
     if (key === undefined) return undefined;
     const event = explanation()?.value();
-    if (!event) return feed.findDrop(key);
+    if (!event) return feed.findUnstored(key);
     return event.isStored
       ? toStoredItem(event)
       : { key, atMs: event.atMs, outcome: "ignored", reason: "filtered", event };
@@ -106,14 +108,15 @@ export const LogPanel = (props: PanelProps) => {
 
   const rows = createMemo(() => {
     const first = pinned();
-    const others = collapseRuns(
+    const others = groupItems(
       items().filter(({ key }) => key !== first?.key),
-      openRun(),
+      listSeenCards(source.view.postcards, source.view.me.name),
+      openGroup(),
     );
     return first ? [first, ...others] : others;
   });
   const isUnfolded = createMemo(() =>
-    rows().some(({ key }) => key === selectedKey() || key === openRun()),
+    rows().some(({ key }) => key === selectedKey() || key === openGroup()),
   );
   const mode = (): keyof typeof texts.modes => {
     if (isPaused()) return "paused";
@@ -135,7 +138,7 @@ export const LogPanel = (props: PanelProps) => {
   const showNewest = (): void =>
     batch(() => {
       scroller?.scrollTo(0, 0);
-      setOpenRun(undefined);
+      setOpenGroup(undefined);
       setClickedKeys([]);
       void feed.search(filter());
     });
@@ -148,6 +151,7 @@ export const LogPanel = (props: PanelProps) => {
 
   const summary = (): string => {
     if (loaded() === "nothing") return log().error === undefined ? texts.loading : "";
+    if (items().length === 0 && categories().includes(messagesKind)) return texts.noMessages;
     if (items().length === 0) return isFiltered() ? texts.nothingFound : texts.empty;
     return isFiltered() ? texts.found(items().length, loaded() === "part") : "";
   };
@@ -171,11 +175,12 @@ export const LogPanel = (props: PanelProps) => {
       />
     </ItemRow>
   );
-  const renderRun = (run: () => Run) => (
-    <RunRow
-      run={run()}
-      isOpen={run().key === openRun()}
-      onToggle={() => setOpenRun(run().key === openRun() ? undefined : run().key)}
+  const renderGroup = (group: () => Group) => (
+    <GroupRow
+      group={group()}
+      wording={wording}
+      isOpen={group().key === openGroup()}
+      onToggle={() => setOpenGroup(group().key === openGroup() ? undefined : group().key)}
     />
   );
 
@@ -237,9 +242,9 @@ export const LogPanel = (props: PanelProps) => {
           onNearEnd={feed.loadMore}
           onReading={setReading}
         >
-          {/* The casts are safe, because a run and an item never share a key. */}
+          {/* The casts are safe, because a group and an item never share a key. */}
           {(row) =>
-            "items" in row() ? renderRun(row as () => Run) : renderItem(row as () => LogItem)
+            "items" in row() ? renderGroup(row as () => Group) : renderItem(row as () => LogItem)
           }
         </LogList>
       </div>
@@ -247,10 +252,10 @@ export const LogPanel = (props: PanelProps) => {
   );
 };
 
-/** Returns the event kinds in these categories, or undefined if no category is chosen. */
-const kindsOf = (categories: readonly EventCategory[]): readonly string[] | undefined =>
+/** Returns the kinds in these categories, or undefined if no category is chosen. */
+const kindsOf = (categories: readonly LogCategory[]): readonly string[] | undefined =>
   categories.length === 0
     ? undefined
-    : Object.entries(categoryOfKind).flatMap(([kind, category]) =>
-        categories.includes(category) ? kind : [],
+    : Object.entries({ ...categoryOfKind, [messagesKind]: messagesKind } as const).flatMap(
+        ([kind, category]) => (categories.includes(category) ? kind : []),
       );

@@ -1,5 +1,8 @@
 /** Draws the rows of the event log, and the details into which an item unfolds. */
+
 import { For, type ParentProps, Show } from "solid-js";
+import { type Activity, namesOf } from "../../../../app/activity/activity.ts";
+import type { Journey } from "../../../../app/activity/journeys.ts";
 import type { EventView } from "../../../../app/view/view.ts";
 import type { TracedOrigin } from "../../../../nara/runtime/trace.ts";
 import { categoryOfKind } from "../../../../worker/protocol.ts";
@@ -7,19 +10,19 @@ import { Face } from "../../../components/creature.tsx";
 import { NamesIn, PlainNamesIn } from "../../../components/nara-name.tsx";
 import { Time } from "../../../components/time.tsx";
 import { useDisplay } from "../../../context/display-context.ts";
-import { isNotableOwnIdea } from "../../../naras/names.ts";
-import { withJoke } from "../../../naras/spoken-lines.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
-import { categoryOf, type LoggedEvent, type LogItem, type Run } from "./log-items.ts";
+import { categoryOf, type Group, type LogItem } from "./log-items.ts";
 import { LogLine } from "./log-list.tsx";
 import {
   describeEffect,
   describeItem,
+  describeJourney,
   describeOutcome,
   describeRoute,
   describeSignature,
   explainDrop,
   type LogWording,
+  remarkOn,
 } from "./log-wording.ts";
 
 interface DisclosureProps {
@@ -32,9 +35,16 @@ interface ItemProps {
   readonly wording: LogWording;
 }
 
-export const RunRow = (props: DisclosureProps & { readonly run: Run }) => {
-  const texts = useNetworkTexts("log");
-  const pings = () => props.run.items.filter(({ event }) => event?.kind === "ping").length;
+interface GroupProps extends DisclosureProps {
+  readonly group: Group;
+  readonly wording: LogWording;
+}
+
+/** The row of several items, which follow it as rows of their own while it is open. */
+export const GroupRow = (props: GroupProps) => {
+  const { texts, names } = props.wording;
+  const describeStops = ({ summary, route }: Journey): string =>
+    route ? [summary.actor, ...route].map(names.shownName).join(" → ") : texts.unknownRoute;
   return (
     <div class="log-row">
       <button
@@ -43,20 +53,55 @@ export const RunRow = (props: DisclosureProps & { readonly run: Run }) => {
         aria-expanded={props.isOpen}
         onClick={() => props.onToggle()}
       >
-        <LogLine
-          time={<RowTime atMs={props.run.atMs} />}
-          category={categoryOfKind[pings() > 0 ? "ping" : "social"]}
-          picture={
-            <svg class="log-pulse" viewBox="0 0 28 28" aria-hidden="true">
-              <path d="M6 14h4l2.5-5 3 10 2.5-5h4" />
-            </svg>
-          }
-          note={<span class="log-chevron" />}
-        >
-          <span class="soft">{texts.run(pings(), props.run.items.length - pings())}</span>
-        </LogLine>
+        <Show when={props.group.journey} fallback={<RunLine run={props.group} />}>
+          {(journey) => (
+            <LogLine
+              time={<RowTime atMs={props.group.atMs} />}
+              category="social"
+              picture={<Face name={faceOf(journey().summary)} size={28} />}
+              note={
+                <>
+                  {texts.eventCount(props.group.items.length)} <span class="log-chevron" />
+                </>
+              }
+            >
+              <NamesIn
+                text={describeJourney(journey(), props.wording)}
+                among={[journey().summary.actor]}
+              />
+            </LogLine>
+          )}
+        </Show>
       </button>
+      <Show when={props.isOpen && props.group.journey}>
+        {(journey) => (
+          <div class="log-details">
+            <dl>
+              <Fact name={texts.facts.route} values={[describeStops(journey())]} />
+            </dl>
+          </div>
+        )}
+      </Show>
     </div>
+  );
+};
+
+const RunLine = (props: { readonly run: Group }) => {
+  const texts = useNetworkTexts("log");
+  const pings = () => props.run.items.filter(({ event }) => event?.kind === "ping").length;
+  return (
+    <LogLine
+      time={<RowTime atMs={props.run.atMs} />}
+      category={categoryOfKind[pings() > 0 ? "ping" : "social"]}
+      picture={
+        <svg class="log-pulse" viewBox="0 0 28 28" aria-hidden="true">
+          <path d="M6 14h4l2.5-5 3 10 2.5-5h4" />
+        </svg>
+      }
+      note={<span class="log-chevron" />}
+    >
+      <span class="soft">{texts.run(pings(), props.run.items.length - pings())}</span>
+    </LogLine>
   );
 };
 
@@ -74,7 +119,7 @@ export const ItemRow = (props: ParentProps<DisclosureProps & ItemProps>) => (
         category={categoryOf(props.item.event)}
         picture={
           <Face
-            name={props.item.event?.signed === false ? undefined : narasOf(props.item)[0]}
+            name={props.item.event ? faceOf(props.item.event) : props.item.message.peer}
             size={28}
           />
         }
@@ -99,7 +144,7 @@ export const ItemDetails = (props: DetailsProps) => {
   const texts = useNetworkTexts("log");
   const effects = (): readonly string[] => {
     const { item, explanation, wording } = props;
-    if (item.outcome !== "stored") return [explainDrop(item, wording)];
+    if ("reason" in item) return [explainDrop(item, wording)];
     if (explanation === undefined) return ["…"];
     if (explanation === null) return [texts.effects.forgotten];
     if (explanation.effects.length === 0) return [texts.effects.none];
@@ -109,18 +154,12 @@ export const ItemDetails = (props: DetailsProps) => {
     item.event === undefined
       ? texts.transports[item.message.transport]
       : describeRoute(item.event.arrival, copies, wording);
-  const remark = (event: LoggedEvent): string => {
-    if (event.action === "stamp") return event.icon;
-    if (event.action !== "tease") return event.detail;
-    const joke = texts.quote(withJoke(catalogue.jokes, event));
-    return event.signed && isNotableOwnIdea(event, names.kindOf)
-      ? catalogue.diary.ownIdea(joke)
-      : joke;
-  };
+  const remark = ({ item: { outcome, event }, wording }: DetailsProps) =>
+    outcome !== "rejected" && event && remarkOn(event, wording);
   const sentAtMs = () => props.item.event?.atMs ?? props.item.atMs;
   return (
     <div class="log-details">
-      <Show when={props.item.outcome !== "rejected" && remark(props.item.event)}>
+      <Show when={remark(props)}>
         {(text) => (
           <p class="log-remark">
             <NamesIn text={text()} among={narasOf(props.item)} />
@@ -133,7 +172,7 @@ export const ItemDetails = (props: DetailsProps) => {
             <Fact
               name={texts.facts.signature}
               values={[
-                props.item.outcome === "ignored" && !event().signed
+                props.item.outcome === "ignored" && event().isHearsay
                   ? texts.signatures.unchecked
                   : describeSignature(event(), props.explanation?.vouchers ?? [], props.wording),
               ]}
@@ -141,7 +180,9 @@ export const ItemDetails = (props: DetailsProps) => {
           )}
         </Show>
         <Fact name={texts.facts.route} values={[route(props)]} />
-        <Fact name={texts.facts.effect} values={effects()} />
+        <Show when={props.item.event || props.item.outcome === "rejected"}>
+          <Fact name={texts.facts.effect} values={effects()} />
+        </Show>
         <Show
           when={
             props.explanation?.effects.some(({ belief }) => belief === "clout") && props.explanation
@@ -210,8 +251,9 @@ const RowTime = (props: { readonly atMs: number }) => {
 };
 
 /** Returns the naras that an item mentions, starting with its author. */
-function narasOf(item: LogItem): readonly string[] {
-  const names =
-    item.event === undefined ? [item.message.peer] : [item.event.actor, item.event.target];
-  return [...new Set(names)].flatMap((name) => name || []);
-}
+const narasOf = (item: LogItem): readonly string[] =>
+  item.event ? namesOf(item.event) : [item.message.peer ?? []].flat();
+
+/** Hearsay gets no face, because a face suggests authorship. */
+const faceOf = (activity: Activity): string | undefined =>
+  activity.isHearsay ? undefined : namesOf(activity)[0];

@@ -1,16 +1,18 @@
 /** Turns what the user types into search terms, and filters the items of the trace. */
+
 import {
   type LogFilter,
   matchesFilter,
   type SearchTerm,
 } from "../../../../app/services/recall/event-filter.ts";
+import { blankFacts, jokesByKey } from "../../../../locales/event-wording.ts";
 import { hasWords } from "../../../../nara/codec/written-text.ts";
-import { keyedJokes } from "../../../naras/spoken-lines.ts";
 import type { LogItem } from "./log-items.ts";
+import { messagesKind } from "./log-items.ts";
 import { describeItem, describeOutcome, type LogWording } from "./log-wording.ts";
 
 interface SearchDeps extends Pick<LogWording, "texts"> {
-  readonly catalogue: Pick<LogWording["catalogue"], "jokes">;
+  readonly catalogue: Pick<LogWording["catalogue"], "events" | "jokes">;
   readonly names: Pick<LogWording["names"], "namesMatching">;
 }
 
@@ -19,11 +21,15 @@ export function parseSearch(
   text: string,
   { texts, catalogue, names }: SearchDeps,
 ): readonly SearchTerm[] {
-  const templates = Object.entries({ ...texts.reports, ...texts.paths, hearsay: texts.hearsay });
+  const sentences = [...Object.entries(catalogue.events), ...Object.entries(texts.reports)];
+  const labels = Object.entries({ ...texts.paths, hearsay: texts.hearsay });
   const keyedTexts = [
-    ...keyedJokes(catalogue.jokes),
+    ...jokesByKey(catalogue.jokes),
+    ...Object.entries(texts.remarks),
     ["heartbeat", texts.heartbeats] as const,
-    ...templates.map(([key, template]) => [key, template("", "")] as const),
+    ["postcard-hop", texts.travelling("")] as const,
+    ...sentences.map(([type, sentence]) => [type, sentence(blankFacts)] as const),
+    ...labels.map(([key, label]) => [key, label("")] as const),
   ];
   return (text.match(/[^\s'’"“”«»():,]+/g) ?? []).map((word) => ({
     word,
@@ -35,6 +41,8 @@ export function parseSearch(
 /** Returns whether an item passes the filter. A drop is also found by its reason. */
 export function matchesItem(item: LogItem, filter: LogFilter, wording: LogWording): boolean {
   if (item.outcome === "stored") return matchesFilter(item.event, filter);
+  const wantsMessages = filter.kinds?.includes(messagesKind);
+  if (!("reason" in item) && !wantsMessages) return false;
   const terms = (filter.terms ?? []).filter(
     ({ word }) =>
       !hasWords(`${describeItem(item, wording)} ${describeOutcome(item, wording)}`, word),
@@ -42,7 +50,7 @@ export function matchesItem(item: LogItem, filter: LogFilter, wording: LogWordin
   if (item.event !== undefined) return matchesFilter(item.event, { ...filter, terms });
   const { kind, peer } = item.message;
   return (
-    (filter.kinds?.includes(kind) ?? true) &&
+    (wantsMessages || (filter.kinds?.includes(kind) ?? true)) &&
     (filter.nara === undefined || filter.nara === peer) &&
     terms.every(({ names }) => names.some((name) => name === peer))
   );

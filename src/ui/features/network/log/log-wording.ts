@@ -1,81 +1,114 @@
 /** Puts the items of the event log into words. */
-import * as v from "valibot";
+
+import { namesOf } from "../../../../app/activity/activity.ts";
+import type { Journey } from "../../../../app/activity/journeys.ts";
 import type { EventView, Personality } from "../../../../app/view/view.ts";
 import type { Catalogue } from "../../../../locales/catalogue.ts";
+import { describeEvent, jokeOf } from "../../../../locales/event-wording.ts";
 import { withSign } from "../../../../locales/formats.ts";
+import type { EventFacts } from "../../../../nara/events/event-facts.ts";
 import type { TracedOrigin } from "../../../../nara/runtime/trace.ts";
-import { storesSocial } from "../../../../worker/protocol.ts";
 import type { NaraNames } from "../../../naras/names.ts";
+import { isNotableOwnIdea } from "../../../naras/names.ts";
 import type { NetworkTexts } from "../base/network-texts.ts";
 import type { DroppedItem, LoggedEvent, LogItem } from "./log-items.ts";
 
 export interface LogWording {
   readonly texts: NetworkTexts["log"];
-  readonly catalogue: Pick<Catalogue, "common" | "dates" | "drops" | "jokes">;
-  readonly names: Pick<NaraNames, "shownName" | "namesMatching">;
+  readonly catalogue: Pick<Catalogue, "common" | "dates" | "diary" | "drops" | "events" | "jokes">;
+  readonly names: Pick<NaraNames, "shownName" | "namesMatching" | "kindOf">;
   /** The nara whose log this is. */
   readonly me: { readonly name: string; readonly personality: Personality };
 }
 
 /** Returns the sentence of a row. It contains real names, which `NamesIn` replaces. */
-export function describeItem(item: LogItem, { texts }: Pick<LogWording, "texts">): string {
-  if (item.event === undefined) return texts.message(item.message.kind, item.message.peer);
-  const { action, actor = "", target = "", text, signed } = item.event;
-  const report = Object.entries(texts.reports).find(([key]) => key === action)?.[1];
-  const sentence = report && actor !== target ? report(actor, target) : text;
-  if (signed) return sentence;
-  return { stored: texts.hearsay, ignored: texts.unchecked, rejected: texts.claim }[item.outcome](
-    sentence,
-  );
+export function describeItem(item: LogItem, wording: LogWording): string {
+  const { texts } = wording;
+  if (item.event === undefined) {
+    const { kind, peer } = item.message;
+    return (item.outcome === "sent" ? texts.sentMessage : texts.message)(kind, peer);
+  }
+  const sentence = describeReport(item.event, wording);
+  const doubts = { stored: texts.hearsay, ignored: texts.unchecked, rejected: texts.claim };
+  return item.event.isHearsay ? doubts[item.outcome](sentence) : sentence;
+}
+
+/** Describes an event, and names its observer unless a nara reports on itself. */
+export const describeReport = (
+  facts: EventFacts,
+  { texts, catalogue: { events } }: Pick<LogWording, "texts" | "catalogue">,
+): string =>
+  describeEvent(namesOf(facts).length > 1 ? { ...events, ...texts.reports } : events, facts);
+
+export function describeJourney({ summary }: Journey, { texts, catalogue }: LogWording): string {
+  const { actor, state, isHearsay } = summary;
+  const type = state === "home" ? "postcard-end" : "postcard-lost";
+  const sentence =
+    state === "travelling"
+      ? texts.travelling(actor)
+      : describeEvent(catalogue.events, { type, actor, target: actor });
+  return isHearsay ? texts.hearsay(sentence) : sentence;
+}
+
+/** The round-trip times between the distance classes (docs/reference/protocol/ui-and-api.md §b). */
+const distanceLimitsMs = [10, 50, 150, 300];
+
+/** Returns the remark that an unfolded event shows, if it has one. */
+export function remarkOn(
+  event: LoggedEvent,
+  { texts, catalogue, names }: LogWording,
+): string | undefined {
+  switch (event.type) {
+    case "tease": {
+      const joke = texts.quote(jokeOf(catalogue.jokes, event));
+      const isOwnIdea = !event.isHearsay && isNotableOwnIdea(event, names.kindOf);
+      return isOwnIdea ? catalogue.diary.ownIdea(joke) : joke;
+    }
+    case "gossip":
+      return jokeOf(catalogue.jokes, event);
+    case "stamp":
+      return event.stamp;
+    case "restart":
+      return texts.restart(event.restarts);
+    case "checkpoint":
+      return texts.checkpoint(event.restarts, Math.floor(event.uptimeS / 3600));
+    case "ping": {
+      const distance = distanceLimitsMs.filter((limit) => event.rttMs >= limit).length;
+      return texts.ping(event.rttMs.toFixed(1), distance);
+    }
+    case "seen":
+      return event.via && texts.seen(event.via);
+    default:
+      return Object.entries(texts.remarks).find(([type]) => type === event.type)?.[1];
+  }
 }
 
 /** Returns the note at the end of a row: how the item arrived, or why it was dropped. */
 export function describeOutcome(item: LogItem, wording: LogWording): string {
   const { texts, names } = wording;
-  if (item.outcome !== "stored") return texts[item.outcome](describeReason(item, wording));
+  if ("reason" in item)
+    return texts[item.outcome](describeReason(item.reason, item.event?.objection, wording));
+  if (item.event === undefined) return texts.transports[item.message.transport];
   const { arrival } = item.event;
   return arrival ? texts.paths[arrival.path](senderOf(arrival, names)) : "";
 }
 
 /** Returns in a few words why an item was dropped. */
-export function describeReason(item: DroppedItem, { texts, catalogue, me }: LogWording): string {
-  const trait = findObjectingTrait(item, me.personality);
-  return trait ? texts.traits[trait] : catalogue.drops.meanings[item.reason];
-}
+export const describeReason = (
+  reason: DroppedItem["reason"],
+  objection: LoggedEvent["objection"],
+  { texts, catalogue }: Pick<LogWording, "texts" | "catalogue">,
+): string => (objection ? texts.traits[objection] : catalogue.drops.meanings[reason]);
 
 /** Explains why a dropped item had no effect. */
 export function explainDrop(
   item: DroppedItem,
   { texts, catalogue, names, me }: LogWording,
 ): string {
-  const trait = findObjectingTrait(item, me.personality);
+  const trait = item.event?.objection;
   return trait
     ? texts.effects.filtered(names.shownName(me.name), trait, me.personality[trait])
     : texts.effects.dropped(catalogue.drops.meanings[item.reason]);
-}
-
-const socialSource = v.pipe(
-  v.string(),
-  v.parseJson(),
-  v.object({ social: v.object({ type: v.string(), reason: v.optional(v.string(), "") }) }),
-);
-const averagePersonality: Personality = { chill: 50, agreeableness: 50, sociability: 50 };
-
-/** Returns the trait with which an otherwise average nara would have filtered the event too. */
-function findObjectingTrait({ reason, event }: DroppedItem, personality: Personality) {
-  if (reason !== "filtered") return undefined;
-  if (event?.kind === "observation") return "chill";
-  const parsed = v.safeParse(socialSource, event?.source);
-  if (!parsed.success) return undefined;
-  const { social } = parsed.output;
-  return (["chill", "agreeableness", "sociability"] as const).find(
-    (trait) =>
-      !storesSocial(
-        { ...averagePersonality, [trait]: personality[trait] },
-        social.type,
-        social.reason,
-      ),
-  );
 }
 
 /** Describes how an event first arrived, and how its copies did. */
@@ -96,12 +129,12 @@ const senderOf = (origin: TracedOrigin, names: LogWording["names"]): string =>
 
 /** Describes what proves an event's authorship. `vouchers` relayed an unsigned event. */
 export function describeSignature(
-  { signed, kind, actor = "" }: LoggedEvent,
+  { isHearsay, kind, actor, observer: author = actor }: LoggedEvent,
   vouchers: readonly string[],
   { texts: { signatures }, names }: LogWording,
 ): string {
-  if (signed)
-    return kind === "checkpoint" ? signatures.voted : signatures.valid(names.shownName(actor));
+  if (!isHearsay)
+    return kind === "checkpoint" ? signatures.voted : signatures.valid(names.shownName(author));
   return vouchers.length === 0
     ? signatures.unproven
     : signatures.vouched(vouchers.map(names.shownName));

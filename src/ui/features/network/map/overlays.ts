@@ -95,7 +95,8 @@ function ballotStatus({ votes, expected, outcome, round }: BallotView, texts: Ba
     return (round === 1 ? texts.firstRound : texts.secondRound)(votes.length, expected);
   if (outcome.status === "failed") return texts.failed(outcome.reason);
   const group = largestGroup(votes.filter((vote) => verdictOf(vote) !== "notCounted"));
-  return (group.every(({ agrees }) => agrees) ? texts.agreed : texts.agreedOtherwise)(group.length);
+  const isAsProposed = group.every(({ agrees }) => agrees);
+  return (isAsProposed ? texts.agreed : texts.agreedOtherwise)(outcome.signers);
 }
 
 /** Returns the largest group of votes that signed identical values. */

@@ -67,15 +67,15 @@ export const narasIn = (signal: SkySignal): readonly (string | undefined)[] => [
 function newEventOf(entry: BatchEntry): TracedEvent | undefined {
   if (!("event" in entry) || (entry.type !== "stored" && entry.reason !== "filtered")) return;
   const { event, atMs } = entry;
-  return event.signed && atMs - event.atMs <= maxRemarkAgeMs ? event : undefined;
+  return !event.isHearsay && atMs - event.atMs <= maxRemarkAgeMs ? event : undefined;
 }
 
 function remarkOn(
-  { action, actor, target }: TracedEvent,
+  { type, actor, target }: TracedEvent,
   { texts, shownName }: SignalDeps,
 ): SkySignal | undefined {
-  if ((action !== "tease" && action !== "wave") || !actor || !target) return undefined;
-  const label = texts.remarks[action](shownName(target));
+  if (type !== "tease" && type !== "wave") return undefined;
+  const label = texts.remarks[type](shownName(target));
   return {
     type: "remark",
     from: actor,

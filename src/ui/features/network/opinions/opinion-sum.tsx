@@ -1,7 +1,8 @@
 /** Draws one opinion as a sum of events, each weighed by the giver's personality and by its age. */
+
 import { createMemo, For, Show } from "solid-js";
 import type { OpinionExplanation } from "../../../../app/view/view.ts";
-import { NamesIn, PlainNamesIn } from "../../../components/nara-name.tsx";
+import { EventSentence, PlainNamesIn } from "../../../components/nara-name.tsx";
 import { useDisplay, useTexts } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { breakDown, formatDecimal, personalityFactor, type WeighedEvent } from "./breakdown.ts";
@@ -27,7 +28,9 @@ export const OpinionSum = (props: OpinionSumProps) => {
   };
   const detailsOf = (event: WeighedEvent): string =>
     [
-      event.witness && texts.witness(names.shownName(event.witness)),
+      event.facts &&
+        event.facts.type !== "tease" &&
+        texts.witness(names.shownName(event.facts.observer ?? event.facts.actor)),
       common.timeAgo(now(), event.atMs),
       remarkOn(event),
     ]
@@ -56,7 +59,7 @@ export const OpinionSum = (props: OpinionSumProps) => {
                       class="link"
                       onClick={() => props.onSelectEvent(event.id)}
                     >
-                      <NamesIn text={event.text ?? texts.hearsay} among={event.names} />
+                      {event.facts ? <EventSentence facts={event.facts} /> : texts.hearsay}
                       <small>
                         <PlainNamesIn text={detailsOf(event)} />
                       </small>

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import type { Activity } from "../../../../app/activity/activity.ts";
 import { loadCatalogue } from "../../../../locales/catalogue.ts";
-import type { Activity } from "../../../activity/activity.ts";
 import { samplePostcard } from "../../../testing/sample-postcard.ts";
 import { sampleChain, sampleView } from "../../../testing/sample-view.ts";
 import {

@@ -1,0 +1,100 @@
+/**
+ * The activity feed: the recent activities that are worth showing, grouped and without duplicates.
+ * Other services fill it.
+ */
+import { msOf } from "../../nara/base/nanoseconds.ts";
+import { service } from "../../nara/runtime/service.ts";
+import type { Activity, ServiceFacts } from "./activity.ts";
+import { findJourneys, isJourneyEvent } from "./journeys.ts";
+
+/** The number of newest activities that are retained. */
+const maxNewest = 100;
+/** Personal activities have their own capacity, or others would displace them within minutes. */
+const maxPersonal = 50;
+/** Reports of the same thing are duplicates if they are this close in time. */
+const sameReportMs = 600_000;
+/** A restart that is reported within this time of the same nara's arrival is a duplicate. */
+const sameStartMs = 300_000;
+
+type Source = () => readonly Activity[];
+
+export const activityFeedService = service({
+  name: "activity-feed",
+  viewIntervalMs: 100,
+  setup(nara) {
+    let retained: readonly Activity[] = [];
+    /** The cached activities of each source. Undefined after a change. */
+    const sources = new Map<Source, readonly Activity[] | undefined>();
+    let isBlocked = (_name: string): boolean => false;
+    let reportCount = 0;
+
+    const add = (activity: Activity): void => {
+      if (retained.some((other) => isSameReport(activity, other))) return;
+      const all = [...retained.filter(({ id }) => id !== activity.id), activity].sort(byTime);
+      const personal = new Set(all.filter(isPersonal).slice(-maxPersonal));
+      retained = all.filter((item, index) => index >= all.length - maxNewest || personal.has(item));
+      nara.viewChanged();
+    };
+
+    const list = (): readonly Activity[] => {
+      for (const [source, cached] of sources) sources.set(source, cached ?? source());
+      const all = [retained, ...sources.values()].flatMap((activities = []) => activities);
+      const isShown = ({ actor, mail }: Activity) => mail !== undefined || !isBlocked(actor);
+      // Filter twice, because a journey's events name the carriers, and its summary the author.
+      return group(all.filter(isShown)).filter(isShown).sort(byTime);
+    };
+
+    return {
+      /** Adds an activity, or replaces the one with the same id. */
+      add,
+      /** Adds something that has just happened to this nara. */
+      report(facts: ServiceFacts): void {
+        reportCount += 1;
+        const atMs = msOf(nara.clock.nowNs());
+        add({ ...facts, id: `${facts.type} ${atMs} ${reportCount}`, atMs, isMine: true });
+      },
+      /**
+       * Includes activities that derive from a service's state.
+       *
+       * @returns a function to call whenever that state changes
+       */
+      addSource(source: Source): () => void {
+        sources.set(source, undefined);
+        return () => {
+          sources.set(source, undefined);
+          nara.viewChanged();
+        };
+      },
+      /** Hides the activities of blocked naras. Mail is identified by key, and is not affected. */
+      hideBlocked(predicate: typeof isBlocked): void {
+        isBlocked = predicate;
+      },
+      views: { activities: list },
+    };
+  },
+});
+
+/** Returns whether an activity matters to the user personally, and is therefore retained longer. */
+export const isPersonal = (activity: Activity): boolean =>
+  activity.type === "game"
+    ? activity.isPlayedByUser
+    : activity.isMine && ["checkpoint", "tease", "wave", "stamp"].includes(activity.type);
+
+const byTime = (a: Activity, b: Activity): number => a.atMs - b.atMs;
+
+const isNear = (a: Activity, b: Activity, spanMs: number): boolean =>
+  a.actor === b.actor && Math.abs(a.atMs - b.atMs) < spanMs;
+
+const isSameReport = (a: Activity, b: Activity): boolean =>
+  a.observer !== undefined && a.type === b.type && isNear(a, b, sameReportMs);
+
+/** Replaces the events of each journey with its summary, and omits what the nara saw for itself. */
+function group(all: readonly Activity[]): readonly Activity[] {
+  const repeatsArrival = (report: Activity): boolean =>
+    report.type === "restart" &&
+    all.some((other) => other.type === "arrival" && isNear(report, other, sameStartMs));
+  return [
+    ...all.filter((activity) => !isJourneyEvent(activity) && !repeatsArrival(activity)),
+    ...findJourneys(all).flatMap(({ summary, route }) => (route === undefined ? summary : [])),
+  ];
+}

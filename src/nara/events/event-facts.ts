@@ -1,0 +1,118 @@
+/**
+ * Says what an event means. The wire format spreads that over the kind, a type and a reason, and has
+ * several encodings for some facts.
+ */
+import { countSigners } from "./checkpoint.ts";
+import { stamps } from "./gestures.ts";
+import type { ObservationPayload } from "./observation.ts";
+import { isHeartbeat, type SocialPayload, waves } from "./social.ts";
+import type { SyncEvent } from "./sync-event.ts";
+
+/**
+ * The naras that take part in something, by name.
+ *
+ * @category Events
+ */
+export interface Participants {
+  /** The nara that acts, or to which something happens. */
+  readonly actor: string;
+  /** The nara at which the action is directed. */
+  readonly target?: string;
+  /** The nara that reports what it saw of the actor. */
+  readonly observer?: string;
+}
+
+/**
+ * What an event says, discriminated by `type`.
+ *
+ * @category Events
+ */
+export type EventFacts = Participants &
+  (
+    | { readonly type: "arrival" | "goodbye" | "heartbeat" }
+    | {
+        /** A backfill restates a known start time and restart count. */
+        readonly type: "online" | "offline" | "missing" | "first-seen" | "backfill";
+        readonly observer: string;
+      }
+    | { readonly type: "restart"; readonly observer: string; readonly restarts: number }
+    | {
+        readonly type: "checkpoint";
+        /** The number of naras that have signed it, including the actor. */
+        readonly signers: number;
+        readonly restarts: number;
+        readonly uptimeS: number;
+      }
+    | {
+        readonly type: "tease";
+        readonly target: string;
+        /** Selects the joke. The sender can choose any text. */
+        readonly reason: string;
+        /** False if the actor's user asked for the tease. */
+        readonly isOwnIdea: boolean;
+      }
+    | { readonly type: "gossip"; readonly target: string; readonly reason: string }
+    | { readonly type: "wave" | "note-kept"; readonly target: string }
+    | { readonly type: "stamp"; readonly target: string; readonly stamp: string }
+    | {
+        /** The actor has passed a postcard on, seen it return, or given up waiting for that. */
+        readonly type: "postcard-hop" | "postcard-end" | "postcard-lost";
+        /** The postcard's author. */
+        readonly target: string;
+      }
+    | { readonly type: "ping"; readonly target: string; readonly rttMs: number }
+    | { readonly type: "seen"; readonly target: string; readonly via: string }
+  );
+
+export function factsOf({ kind, payload }: SyncEvent): EventFacts {
+  switch (kind) {
+    case "hey-there":
+      return { type: "arrival", actor: payload.From };
+    case "chau":
+      return { type: "goodbye", actor: payload.From };
+    case "social":
+      return socialFacts(payload);
+    case "observation":
+      return observationFacts(payload);
+    case "ping":
+      return { type: kind, actor: payload.observer, target: payload.target, rttMs: payload.rtt };
+    case "seen":
+      return { type: kind, actor: payload.observer, target: payload.subject, via: payload.via };
+    case "checkpoint":
+      return {
+        type: kind,
+        actor: payload.subject,
+        signers: countSigners(payload),
+        restarts: Number(payload.observation.restarts),
+        uptimeS: Number(payload.observation.total_uptime),
+      };
+  }
+}
+
+/** Source: docs/reference/protocol/events-and-ledger.md §2, Actually emitted. */
+function socialFacts(payload: SocialPayload): EventFacts {
+  const { type, actor, target, reason, witness } = payload;
+  if (type === "tease") return { type, actor, target, reason, isOwnIdea: witness !== actor };
+  if (isHeartbeat(payload)) return { type: "heartbeat", actor };
+  if (reason === "online" || reason === "offline")
+    return { type: reason, actor: target, observer: actor };
+  if (reason === "journey-pass") return { type: "postcard-hop", actor, target };
+  if (reason === "journey-complete") return { type: "postcard-end", actor, target };
+  if (reason === "journey-timeout") return { type: "postcard-lost", actor, target };
+  if (reason === "stash-stored") return { type: "note-kept", actor, target };
+  if (type === "observation") {
+    if (waves.some((wave) => wave === reason)) return { type: "wave", actor, target };
+    const stamp = stamps.find((known) => reason === `stamp ${known}`);
+    if (stamp !== undefined) return { type: "stamp", actor, target, stamp };
+  }
+  return { type: "gossip", actor, target, reason };
+}
+
+function observationFacts(payload: ObservationPayload): EventFacts {
+  const { type, subject: actor, observer, online_state: state } = payload;
+  if (payload.is_backfill) return { type: "backfill", actor, observer };
+  if (type === "restart") return { type, actor, observer, restarts: Number(payload.restart_num) };
+  if (type === "first-seen") return { type, actor, observer };
+  if (state === "ONLINE") return { type: "online", actor, observer };
+  return { type: state === "OFFLINE" ? "offline" : "missing", actor, observer };
+}
