@@ -53,13 +53,14 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
     lives: { lifeOf: () => ({ online: "ONLINE" }) },
   } as unknown as ServiceContext;
 
+  const feed = { addSource: () => () => {}, hideBlocked() {} };
   const presence = { own: { aura: () => ({ primary: "#336699", secondary: "#996633" }) } };
   const ports = provideAppPorts({ device, server }).setup(context, {} as never);
   const userData = userDataService.setup(context, { ports } as never);
   const sync = deviceSyncService.setup(context, { ports, userData } as never);
   const running = [
     sync,
-    friendsService.setup(context, { ports, userData, presence, sync, hpke } as never),
+    friendsService.setup(context, { feed, ports, userData, presence, sync, hpke } as never),
     notificationsService.setup(context, { ports, userData } as never),
   ];
   for (const service of running) await service.start?.();

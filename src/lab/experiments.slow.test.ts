@@ -11,7 +11,7 @@ const lostSightSince = (run: LabRun, { nowMs }: RunSnapshot) =>
   run
     .snapshot({})
     .journal.filter(
-      (entry) => entry.atMs > nowMs && entry.type === "event" && entry.event.action === "MISSING",
+      (entry) => entry.atMs > nowMs && entry.type === "event" && entry.event.type === "missing",
     );
 
 test("a partition holds back a tease and divides beliefs until it heals", async () => {

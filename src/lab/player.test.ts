@@ -75,7 +75,7 @@ test("a new tease replaces the followed event", async () => {
   await player.pause();
   await player.focus({ event: "another" });
   const { spread } = await after(player.act({ type: "tease", nara: "oda", target: "pim" }));
-  expect(spread?.event.action).toBe("tease");
+  expect(spread?.event.type).toBe("tease");
 });
 
 test("a hidden lab stands still, and a stalled one does not catch up", async () => {

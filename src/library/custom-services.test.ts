@@ -78,7 +78,7 @@ test("a write that could not be read back is rejected", async () => {
   await expect(userData.update(async () => {})).rejects.toThrow("must not be async");
 });
 
-test("a custom service and the timeline learn that the note is back", async () => {
+test("a custom service and the feed learn that the note is back", async () => {
   const counts: number[] = [];
   const setup = (nara: ServiceContext) => {
     nara.on(stashRecovered, ({ payload }) => void counts.push(payload.count));
@@ -97,9 +97,9 @@ test("a custom service and the timeline learn that the note is back", async () =
   const reopened = join("alice", 1, [service({ name: "reader", setup })]);
   await network.clock.advance(60_000);
   expect(counts).toEqual([1]);
-  expect(reopened.view().timeline.filter(({ kind }) => kind === "stash")).toMatchObject([
-    { text: "your note is back" },
-  ]);
+  expect(reopened.view().activities.filter(({ type }) => type === "note-recovered")).toHaveLength(
+    1,
+  );
 });
 
 test("mistakes that only plain JavaScript allows have clear errors", async () => {

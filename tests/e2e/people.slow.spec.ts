@@ -68,18 +68,12 @@ test("the diary marks a spontaneous tease by the user's nara as unprompted", asy
   await storeSoul(page, server.url, soul);
   const tease = {
     id: "1",
-    kind: "social",
-    action: "tease",
+    type: "tease",
     actor: "zebra-1",
     target: "fox",
-    about: "zebra-1",
     atMs: Date.now(),
-    icon: "",
-    text: "",
-    detail: "boo",
+    reason: "boo",
     isOwnIdea: true,
-    signed: true,
-    isEvent: true,
     isMine: true,
   };
   const lastVisit = { naraId: soul.id, endedAtMs: Date.now(), neighbours: [], news: [tease] };

@@ -2,12 +2,14 @@
  * Tests checkpoint consensus in a network of eight naras
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §5, Weaknesses 1 to 3).
  */
+
 import { expect, test } from "vitest";
 import type { CheckpointView } from "../../src/app/view/view.ts";
 import type { KeyPair, Plaza } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { formatAttestation } from "../../src/nara/events/checkpoint.ts";
+import { factsOf } from "../../src/nara/events/event-facts.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { listCheckpointsAbout } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
@@ -92,10 +94,12 @@ test("eight naras create a checkpoint about one of them, with at least five veri
     const startedAtS = BigInt((checkpoint?.stats.firstSeenAtMs ?? 0) / 1000);
     expect(startedAtS - aliceStartS).toBeLessThanOrEqual(60n);
   }
-  expect(alice.view().checkpoints.ballot?.outcome).toEqual({
-    status: "agreed",
-    id: chain(alice)[0]?.id,
-  });
+  // The ballot and the log show the same number.
+  const agreed = { id: chain(alice)[0]?.id, signers: chain(alice)[0]?.voters.length };
+  expect(alice.view().checkpoints.ballot?.outcome).toEqual({ status: "agreed", ...agreed });
+  expect(alice.runtime.ledger.ofKind("checkpoint").map(factsOf)).toMatchObject([
+    { signers: agreed.signers },
+  ]);
   expect(all[1]?.view().checkpoints.castVotes).toMatchObject([{ subject: "alice", agreed: true }]);
   expect(network.published("nara/checkpoint/propose")).toHaveLength(1);
   expect(network.published("nara/checkpoint/final")).toHaveLength(1);

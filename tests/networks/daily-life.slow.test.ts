@@ -5,6 +5,7 @@
 
 import { expect, test } from "vitest";
 import { characters, topicsByCharacter } from "../../src/app/base/characters.ts";
+import { events, jokes } from "../../src/locales/en/index.ts";
 import { log } from "../../src/locales/en/network/log.ts";
 import * as englishLines from "../../src/locales/en/resident-lines.ts";
 import * as spanishLines from "../../src/locales/es/resident-lines.ts";
@@ -92,10 +93,10 @@ test("a visitor learns immediately that one resident has teased another", async 
   for (let second = 0; second < 59 && actions.length < 4; second++)
     await clock.pass({ seconds: 1 });
   await clock.pass({ ms: 100 });
-  const { actor, subject: target, topic: detail } = actions.at(-1) ?? {};
+  const { actor, subject: target, topic: reason } = actions.at(-1) ?? {};
   expect(target).toMatch(/^resident/);
-  expect(visitor.view().timeline).toContainEqual(
-    expect.objectContaining({ action: "tease", actor, target, detail }),
+  expect(visitor.view().activities).toContainEqual(
+    expect.objectContaining({ type: "tease", actor, target, reason }),
   );
 });
 
@@ -105,7 +106,7 @@ test("residents reply to a visitor's postcard with exactly one stamp", async () 
   await clock.pass({ seconds: 70 });
   void visitor.sendPostcard("hello");
   const stamps = () =>
-    visitor.view().timeline.filter(({ action, target }) => action === "stamp" && target === "vera");
+    visitor.view().activities.filter(({ type, target }) => type === "stamp" && target === "vera");
   await clock.pass({ seconds: 36 });
   expect(stamps()).toHaveLength(1);
   await clock.pass({ minutes: 2 });
@@ -147,7 +148,7 @@ test("a visitor that returns after an hour learns within ten seconds what happen
   await clock.pass({ seconds: 4 });
   returned.catchUp(leftAtNs);
   await clock.pass({ seconds: 2 });
-  const lines = returned.view().timeline.filter(({ isEvent, atMs }) => isEvent && atMs < toMs);
+  const lines = returned.view().activities.filter(({ atMs }) => atMs < toMs);
   expect(lines.length).toBeGreaterThanOrEqual(3);
 });
 
@@ -160,11 +161,11 @@ test("a teased visitor can find the tease by searching its events for the words 
   for (const { jokes: about } of [englishLines, spanishLines]) {
     const terms = parseSearch(about.soup, {
       texts: log,
-      catalogue: { jokes: { about, plain: [] } },
+      catalogue: { events, jokes: { ...jokes, about } },
       names: { namesMatching: () => [] },
     });
     expect(await visitor.recallEvents({ terms, limit: 10 })).toMatchObject({
-      value: { entries: [{ action: "tease", target: visitor.name }] },
+      value: { entries: [{ type: "tease", target: visitor.name }] },
     });
   }
 });

@@ -31,8 +31,11 @@ function createVillage({ isQuiet = false } = {}) {
 
 /** Returns the waves and teases that the guest's page shows as aimed at it. */
 const gesturesAt = (guest: AppNara): readonly string[] =>
-  activitiesIn(guest.view().timeline, guest.name)
-    .filter(({ type, target }) => target === guest.name && ["wave", "tease"].includes(type))
+  guest
+    .view()
+    .activities.filter(
+      ({ type, target }) => target === guest.name && ["wave", "tease"].includes(type),
+    )
     .map(({ type }) => type);
 
 test.each(["ana", "ben"])(

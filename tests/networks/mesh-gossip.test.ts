@@ -170,7 +170,7 @@ test("a tease is sent directly, at most once in five minutes", async () => {
   await network.clock.pass({ minutes: 1 });
   const result = await tease(network, alice, "dave");
   expect(result).toMatchObject({ ok: true, value: { route: "direct", isStored: true } });
-  expect(result?.ok && result.value.words).not.toBe("");
+  expect(result?.ok && result.value.reason).toBe("random");
   const events = dave?.runtime.ledger.ofKind("social").filter(({ emitter }) => emitter === "alice");
   expect(events?.map(({ payload }) => payload)).toContainEqual(
     expect.objectContaining({ type: "tease", actor: "alice", target: "dave" }),
@@ -212,8 +212,7 @@ test("the view shows the last tease that arrived in a zine, and its sender", asy
   // Use the reason "comeback", because every personality stores such a tease.
   void alice?.tease("bob", "comeback");
   await network.clock.pass({ minutes: 5 });
-  const { mesh, timeline } = carol!.view();
-  const { eventId, from } = mesh.zines.lastTease ?? {};
-  expect(timeline.find(({ id }) => id === eventId)?.text).toBe("alice teases bob");
-  expect(["alice", "bob"]).toContain(from);
+  expect(carol!.view().activities.filter(({ type }) => type === "zine")).toMatchObject([
+    { actor: expect.toBeOneOf(["alice", "bob"]), rumour: { actor: "alice", target: "bob" } },
+  ]);
 });

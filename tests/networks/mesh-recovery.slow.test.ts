@@ -328,7 +328,9 @@ test("after a suspend, a nara requests the teases that it missed", async () => {
   network.mesh.plugIn("100.64.0.9");
   machine.thaw();
   await network.clock.pass({ minutes: 1 });
-  expect(tab.view().timeline.map(({ text }) => text)).toContain("teaser teases tab");
+  expect(tab.view().activities).toContainEqual(
+    expect.objectContaining({ type: "tease", actor: "teaser", target: "tab" }),
+  );
 });
 
 /**
@@ -356,7 +358,9 @@ test("a returning nara waits for its first neighbours, and then requests its tea
   await network.clock.pass({ seconds: 0 });
   tab.catchUp(leftAtNs);
   await network.clock.pass({ seconds: 10 });
-  expect(tab.view().timeline.map(({ text }) => text)).toContain("witness teases tab");
+  expect(tab.view().activities).toContainEqual(
+    expect.objectContaining({ type: "tease", actor: "witness", target: "tab" }),
+  );
 });
 
 test("after a suspend, a nara sends no zines for a minute", async () => {

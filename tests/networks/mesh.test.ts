@@ -30,7 +30,7 @@ test("a nara without an address is unreachable", async () => {
   expect(result).toMatchObject({ ok: false, error: { type: "no_address" } });
 });
 
-test("duplicate events are not shown as dropped, and pings are not in the timeline", async () => {
+test("duplicate events are not shown as dropped, and pings are not in the feed", async () => {
   const network = createAppNetwork({ meshLatencyMs: 5 });
   const naras = ["alice", "bob", "carol", "dave", "erin", "fox"].map((name, index) =>
     network.join(name, { meshIp: `100.64.0.${index + 1}` }),
@@ -41,5 +41,5 @@ test("duplicate events are not shown as dropped, and pings are not in the timeli
   expect(alice?.runtime.drops.of("outdated")).toBeGreaterThan(0);
   expect(alice?.view().drops).toEqual([]);
   expect(alice?.runtime.ledger.countsByKind().get("ping")).toBeGreaterThan(0);
-  expect(alice?.view().timeline.map(({ kind }) => kind)).not.toContain("ping");
+  expect(alice?.view().activities.map(({ type }) => type)).not.toContain("ping");
 });

@@ -180,11 +180,12 @@ test("a nara that is offline for more than a day is pruned from the neighbours, 
   expect(ana.runtime.keyring.keyOf("brief")).toBeDefined();
 });
 
-test("a backfilled restart is not shown in the timeline, but a live one is", async () => {
+test("a backfilled restart is not shown in the feed, but a live one is", async () => {
   const { clock, join } = createAppNetwork({ crypto });
   const alice = join("alice");
   for (const name of ["bob", "carol", "dave"]) join(name);
-  await clock.pass({ minutes: 1 });
+  // A restart right after an arrival would count as a duplicate.
+  await clock.pass({ minutes: 6 });
   const reports = [
     { subject: "carol", is_backfill: true },
     { subject: "dave", is_backfill: false },
@@ -203,6 +204,6 @@ test("a backfilled restart is not shown in the timeline, but a live one is", asy
   await clock.pass({ seconds: 1 });
   const shown = alice
     .view()
-    .timeline.filter(({ id }) => reports.some((report) => report.id === id));
-  expect(shown.map(({ about }) => about)).toEqual(["dave"]);
+    .activities.filter(({ id }) => reports.some((report) => report.id === id));
+  expect(shown.map(({ actor }) => actor)).toEqual(["dave"]);
 });

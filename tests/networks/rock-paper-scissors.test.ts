@@ -19,7 +19,8 @@ async function startTwoNaras({ haveMesh = true } = {}) {
   return { network, alice, bob, play };
 }
 
-const gameEntriesOf = (nara: AppNara) => nara.view().timeline.filter(({ kind }) => kind === "game");
+const gameEntriesOf = (nara: AppNara) =>
+  nara.view().activities.filter((item) => item.type === "game");
 
 test("two naras play and agree on the winner, and only the games that a user played count", async () => {
   const { network, alice, bob, play } = await startTwoNaras();
@@ -30,14 +31,10 @@ test("two naras play and agree on the winner, and only the games that a user pla
   const [ours, theirs] = [alice.view().games, bob.view().games];
   expect(ours.won + ours.lost + ours.drawn).toBe(hands.length);
   expect(theirs).toEqual({ won: 0, lost: 0, drawn: 0 });
-  expect(gameEntriesOf(bob).filter(({ action }) => action === "lost")).toHaveLength(ours.won);
+  expect(gameEntriesOf(bob).filter(({ game }) => game.outcome === "lost")).toHaveLength(ours.won);
   expect(gameEntriesOf(alice)).toHaveLength(hands.length);
-  expect(gameEntriesOf(bob)[0]).toMatchObject({
-    about: "alice",
-    signed: true,
-    isChallenger: false,
-  });
-  expect(gameEntriesOf(alice)[0]).toMatchObject({ about: "bob", isChallenger: true });
+  expect(gameEntriesOf(bob)[0]).toMatchObject({ actor: "alice", isPlayedByUser: false });
+  expect(gameEntriesOf(alice)[0]).toMatchObject({ actor: "bob", isPlayedByUser: true });
   expect(network.errors).toEqual([]);
 });
 

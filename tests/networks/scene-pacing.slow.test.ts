@@ -2,8 +2,10 @@
  * Tests the pacing of the scenes that the home screen plays during a long session in a village with
  * active residents.
  */
+
 import { expect, test } from "vitest";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
+import { jokeKeyOf } from "../../src/nara/events/quips.ts";
 import { createNewsReader } from "../../src/ui/features/scene/scene-player.ts";
 import { createSceneQueue } from "../../src/ui/features/scene/scene-queue.ts";
 import type { News } from "../../src/ui/features/scene/scenes.ts";
@@ -43,7 +45,7 @@ test("the first minute plays every kind of scene, later minutes about two scenes
   expect(laterCount / (minutes - 1)).toBeGreaterThan(1.4);
   expect(laterCount / (minutes - 1)).toBeLessThan(2.1);
   const texts = played.flatMap(({ news }) =>
-    news.type === "tease" ? news.joke : "card" in news ? news.card.message : [],
+    news.type === "tease" ? jokeKeyOf(news) : "card" in news ? news.card.message : [],
   );
   expect(texts).toEqual([...new Set(texts)]);
 });

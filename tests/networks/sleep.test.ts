@@ -153,9 +153,9 @@ test("a service that teases a browser nara about a comeback sends a random tease
   await clock.pass({ seconds: 10 });
   const [sent] = await Promise.all([resident.tease("ana", "comeback"), clock.pass({ seconds: 5 })]);
   expect(sent.ok).toBe(true);
-  const teases = ana.view().timeline.filter(({ action }) => action === "tease");
+  const teases = ana.view().activities.filter(({ type }) => type === "tease");
   expect(teases).toContainEqual(
-    expect.objectContaining({ actor: resident.name, detail: expect.stringMatching(/^joke-/) }),
+    expect.objectContaining({ actor: resident.name, reason: "random" }),
   );
   expect(remarks()).toEqual([]);
 });

@@ -94,16 +94,20 @@ test("an automatic tease does not start the user's cooldown, and a rejection sta
   });
 });
 
-test("a plain tease has the same joke in the command's result and in the target's timeline", async () => {
+const shownTeases = (nara: AppNara, actor: string, target: string) =>
+  nara
+    .view()
+    .activities.filter((item) => item.type === "tease")
+    .filter((tease) => tease.actor === actor && tease.target === target);
+
+test("a plain tease has the same joke in the command's result and in the target's feed", async () => {
   const { clock, naras } = startNaras(["ana", "bob"]);
   await clock.pass({ minutes: 3 });
   const result = await waitFor(clock, naras[0]!.tease("bob"));
   await clock.pass({ seconds: 5 });
-  const received = naras[1]!
-    .view()
-    .timeline.findLast(({ action, actor }) => action === "tease" && actor === "ana");
-  expect(received?.detail).toMatch(/^joke-\d\d$/);
-  expect(result).toMatchObject({ value: { words: received?.detail } });
+  const { id, actor, target, reason } = shownTeases(naras[1]!, "ana", "bob").at(-1)!;
+  expect(reason).toBe("random");
+  expect(result).toMatchObject({ value: { id, actor, target, reason } });
 });
 
 test("both naras know whether a tease was automatic or manual", async () => {
@@ -114,9 +118,7 @@ test("both naras know whether a tease was automatic or manual", async () => {
   await waitFor(clock, ana.tease("bob", "random"));
   await waitFor(clock, ana.tease("bob"));
   for (const nara of naras) {
-    const teases = nara
-      .view()
-      .timeline.filter((entry) => entry.action === "tease" && entry.actor === "ana");
+    const teases = shownTeases(nara, "ana", "bob");
     expect(teases.map(({ isOwnIdea }) => isOwnIdea)).toEqual([true, false]);
   }
 });
@@ -169,8 +171,7 @@ test.each([
   }
   // If ana uses only the plaza, cleo learns of the tease from dora's zine.
   await clock.pass({ minutes: 5 });
-  const isShown = (nara: AppNara): boolean =>
-    nara.view().timeline.filter(({ text }) => text === `ana teases ${nara.name}`).length === 1;
+  const isShown = (nara: AppNara): boolean => shownTeases(nara, "ana", nara.name).length === 1;
   expect(teased.map(isShown)).toEqual([true, true, true]);
   // The personalities of bob and cleo ignore such teases, so their ledgers do not store them.
   expect(teased.map((nara) => teasesIn(nara).length > 0)).toEqual([false, false, true]);
@@ -183,8 +184,8 @@ test("a user sees their own tease once, even if their nara's personality ignores
   join("dora", { preferences });
   await clock.pass({ minutes: 3 });
   expect(await waitFor(clock, bob.tease("dora"))).toMatchObject({ ok: true });
-  const shown = () => bob.view().timeline.filter(({ text }) => text === "bob teases dora");
-  expect(shown()).toMatchObject([{ action: "tease", isMine: true }]);
+  const shown = () => shownTeases(bob, "bob", "dora");
+  expect(shown()).toMatchObject([{ isMine: true }]);
   await clock.pass({ minutes: 5 });
   expect(shown()).toHaveLength(1);
   expect(teasesIn(bob)).toEqual([]);
@@ -211,10 +212,7 @@ test("trends start, spread and end, and followers show them in their Status and 
   expect(seen.size).toBeGreaterThan(0);
   expect(isTrendInNewspaper()).toBe(true);
   const steps = naras.flatMap((nara) =>
-    nara
-      .view()
-      .timeline.filter(({ kind }) => kind === "trend")
-      .map(({ text }) => text.split(" ")[1]),
+    nara.view().activities.filter(({ type }) => type === "trend"),
   );
   expect(steps.length).toBeGreaterThan(0);
 });
@@ -361,8 +359,8 @@ test("a wave reaches its target, and changes no clout", async () => {
   await clock.pass({ minutes: 1 });
   const [ana, bob] = naras as [AppNara, AppNara];
   expect(await waitFor(clock, ana.wave("bob"))).toMatchObject({ ok: true });
-  const line = bob.view().timeline.find(({ text }) => text === "ana waves at bob");
-  expect(line).toMatchObject({ icon: "👋", about: "ana", signed: true });
+  const wave = bob.view().activities.find(({ type }) => type === "wave");
+  expect(wave).toMatchObject({ actor: "ana", target: "bob", isHearsay: false });
   const { steps } = await unwrap(bob.describeClout());
   expect(steps.find(({ name }) => name === "ana")?.points ?? 0).toBe(0);
   await waitFor(clock, ana.wave("bob"));
@@ -420,6 +418,7 @@ test("a nara that has carried a postcard can reply to it with a stamp", async ()
   });
   expect((await waitFor(clock, bob.answerPostcard(card?.id ?? "", "🌸"))).ok).toBe(true);
   expect(bob.view().postcards.carriedCards).toMatchObject([{ answer: "🌸" }]);
-  const texts = ana.view().timeline.map(({ text }) => text);
-  expect(texts).toContain("bob answers ana's postcard");
+  expect(ana.view().activities).toContainEqual(
+    expect.objectContaining({ type: "stamp", actor: "bob", target: "ana", stamp: "🌸" }),
+  );
 });

@@ -7,7 +7,6 @@ import { beforeAll, expect, test } from "vitest";
 import type { AppNara } from "../../src/app/app-nara.ts";
 import { type TraceBatch, watchTrace } from "../../src/app/view/trace-view.ts";
 import { type NaraViewDelta, withDelta } from "../../src/app/view/view-parts.ts";
-import { alwaysEnglish } from "../../src/nara/base/texts.ts";
 import { social } from "../../src/nara/events/social.ts";
 import { newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { generateName } from "../../src/nara/identity/names.ts";
@@ -52,7 +51,7 @@ async function startVillage() {
   const [firstView, deltas] = [ana.view(), [] as NaraViewDelta[]];
   ana.watch((delta) => deltas.push(delta));
   const trace: TraceBatch[] = [];
-  watchTrace(ana, { clock, texts: alwaysEnglish }, (batch) => trace.push(batch));
+  watchTrace(ana, clock, (batch) => trace.push(batch));
   const [ben, ...strangers] = [
     await open("ben", { host }),
     await open(stranger, { host, services: [spammer()] }),
@@ -109,6 +108,16 @@ test("only the postcards of friends and residents are exempt from folding and hi
   const forwarded = { ...view, postcards: { ...view.postcards, carriedCards } };
   expect(filterView(forwarded, strangersOf(ana, "hidden")).postcards.carriedCards).toEqual([]);
 });
+
+test.each(["shown", "folded", "hidden"] as const)(
+  "the policy %s also applies to the postcards in the activities",
+  (policy) => {
+    const { ana } = village;
+    const { activities, postcards } = filterView(ana.view(), strangersOf(ana, policy));
+    const cards = activities.flatMap((item) => ("card" in item ? item.card : []));
+    expect(new Set(cards)).toEqual(new Set([...postcards.home, ...postcards.carriedCards]));
+  },
+);
 
 test("no free text of a hidden stranger reaches a page", async () => {
   const { ana, firstView, deltas, during } = village;

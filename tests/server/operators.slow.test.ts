@@ -259,7 +259,7 @@ test.concurrent("on an external broker, residents welcome their own server's vis
       expect(doneTo(visitor.name)).toEqual(
         expect.arrayContaining([expect.toBeOneOf([...teaseTopics]), "wave"]),
       );
-      expect(visitor.view().timeline.map(({ action }) => action)).toContain("wave");
+      expect(visitor.view().activities.map(({ type }) => type)).toContain("wave");
     },
     { timeout: 60_000, interval: 1000 },
   );

@@ -37,7 +37,9 @@ export function findJourneys(activities: readonly Activity[]): readonly Journey[
   for (const event of activities.filter(isJourneyEvent).sort((a, b) => a.atMs - b.atMs)) {
     const journeys = byAuthor.get(event.target) ?? [];
     byAuthor.set(event.target, journeys);
-    const journey = journeys.slice(-maxConcurrentJourneys).find((open) => belongsTo(open, event));
+    const matches = journeys.slice(-maxConcurrentJourneys).filter((open) => belongsTo(open, event));
+    // A loss is reported minutes later, when other postcards of the author may have come home.
+    const journey = (event.type === "postcard-lost" && matches.find(isAway)) || matches[0];
     if (journey === undefined) journeys.push([event]);
     else journey.push(event);
   }
@@ -48,6 +50,8 @@ export function findJourneys(activities: readonly Activity[]): readonly Journey[
     route: findCard(events[0], cards)?.card.hops.map(({ nara }) => nara),
   }));
 }
+
+const isAway = (journey: Events): boolean => journey.every(({ type }) => type !== "postcard-end");
 
 /** A nara reports at most one hop and one outcome for each postcard. */
 function belongsTo(journey: Events, { type, actor, atMs }: JourneyEvent): boolean {

@@ -3,11 +3,13 @@ import { createTimers } from "../../nara/runtime/timers.ts";
 import { createVirtualClock, type VirtualClock } from "../../simulation/virtual-clock.ts";
 import { sampleView } from "../../ui/testing/sample-view.ts";
 import { createMemoryValues, type MemoryValues } from "../../worker/testing/memory-values.ts";
-import type { TimelineEntry } from "../view/view.ts";
+import type { Activity } from "../activity/activity.ts";
 import type { NaraViewDelta } from "../view/view-parts.ts";
 import { visitsService } from "./visits.ts";
 
 const minuteMs = 60_000;
+const base = { id: "1", atMs: 2e12, actor: "fox", target: "me", isMine: true };
+const tease: Activity = { ...base, type: "tease", reason: "random", isOwnIdea: false };
 
 /** Starts the service on a fake nara, as if the user had opened the page. */
 function openPage(
@@ -19,6 +21,7 @@ function openPage(
   const sample = sampleView(7, 1e12);
   const view = {
     ...sample,
+    activities: [] as Activity[],
     mesh: { ...sample.mesh, error: "no relay" },
     plaza: state === "open" ? sample.plaza : { state, address: "wss://plaza.example", attempt: 1 },
   };
@@ -28,15 +31,14 @@ function openPage(
     watchers.add(watcher);
     return () => watchers.delete(watcher);
   };
-  const addLine = (isMine: boolean, more: Partial<TimelineEntry> = {}): void => {
-    const line = { ...sample.timeline[0]!, isMine, isEvent: false, ...more };
-    view.timeline = [...view.timeline, line];
-    for (const watcher of watchers) watcher({ timeline: [line] });
+  const add = (activity: Activity): void => {
+    view.activities = [...view.activities, activity];
+    for (const watcher of watchers) watcher({ activities: view.activities });
   };
   const timers = createTimers(clock, console);
   const service = visitsService(values).setup(
     { me: { id }, clock, ...timers } as never,
-    { history: { catchUp }, ownClout: { follow() {} } } as never,
+    { feed: { add }, history: { catchUp }, ownClout: { follow() {} } } as never,
   );
   service.record({ view: () => view, watch });
   service.start();
@@ -50,7 +52,7 @@ function openPage(
       service.stop();
     },
   };
-  return { visits, caughtUpFromNs, addLine };
+  return { visits, caughtUpFromNs, add, view };
 }
 
 test("there is no last visit on the first visit", async () => {
@@ -79,21 +81,36 @@ test("a tease just before the browser closes is available on later visits", asyn
   const values = createMemoryValues();
   const first = openPage(clock, values);
   await clock.advance(40_000);
-  const tease = { id: "the tease", action: "tease", actor: "fox", target: "me" };
-  first.addLine(true, { ...tease, kind: "social", atMs: 2e12 });
+  first.add(tease);
   await clock.advance(5000);
   first.visits.stop();
   openPage(clock, values);
   await clock.advance(minuteMs);
-  expect((await openPage(clock, values).visits.last())?.news.at(-1)).toMatchObject(tease);
+  const { visits, view } = openPage(clock, values);
+  await visits.last();
+  expect(view.activities).toEqual([tease]);
+});
+
+test("news that was stored as lines of text is still available", async () => {
+  const values = createMemoryValues();
+  const line = { ...base, kind: "social", text: "", about: "fox", isEvent: true, signed: true };
+  const news = [
+    { ...line, action: "tease", icon: "😈", detail: "joke-17" },
+    { ...line, action: "stamp", icon: "🌸", detail: "", signed: false },
+  ];
+  values.stored.set("last visit", { naraId: "id", endedAtMs: 1, neighbours: [], news });
+  const { visits, view } = openPage(createVirtualClock(), values);
+  await visits.last();
+  expect(view.activities).toMatchObject([tease, { type: "stamp", stamp: "🌸", isHearsay: true }]);
 });
 
 test("events in the first seconds do not trigger a save", async () => {
   const clock = createVirtualClock();
   const values = createMemoryValues();
-  const { addLine } = openPage(clock, values);
+  const { add } = openPage(clock, values);
   await clock.advance(3000);
-  addLine(true);
+  add(tease);
+  await clock.advance(1);
   expect(await openPage(clock, values).visits.last()).toBeNull();
 });
 

@@ -45,7 +45,7 @@ test("the device that opened a soul last takes over, and neighbours see no resta
   expect(bob.view().neighbours[0]?.restarts).toBe(0);
 });
 
-test("a nara that moves to another device keeps its start time, and does not announce its neighbours as new", async () => {
+test("a nara that moves to another device keeps its start time", async () => {
   const { clock, join, open } = setUp();
   join("bob");
   const laptop = open("laptop");
@@ -54,9 +54,6 @@ test("a nara that moves to another device keeps its start time, and does not ann
   const phone = open("phone", { earlierLife: laptop.life() });
   await clock.pass({ seconds: 20 });
   expect(phone.view().me).toMatchObject({ lastStartAtMs, booting: true });
-  const kindsOfNews = (nara: AppNara) => nara.view().timeline.map(({ kind }) => kind);
-  expect(kindsOfNews(laptop)).toContain("met");
-  expect(kindsOfNews(phone)).not.toContain("met");
   await clock.pass({ minutes: 6 });
   expect(phone.view().me).toMatchObject({ lastStartAtMs, booting: false });
 });

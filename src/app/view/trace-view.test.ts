@@ -1,6 +1,5 @@
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import type { DropReason } from "../../nara/base/drops.ts";
-import { alwaysEnglish } from "../../nara/base/texts.ts";
 import { encodeSyncEvent, newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { createTrace } from "../../nara/runtime/trace.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
@@ -13,13 +12,12 @@ const tease = teaseOf("comeback");
 function startWatching() {
   const clock = createVirtualClock();
   const trace = createTrace(clock, console);
-  const texts = vi.fn(alwaysEnglish);
+  const personality = { chill: 90, agreeableness: 50, sociability: 50 };
   const batches: TraceBatch[] = [];
-  const nara = { name: "ana", trace: trace.listen };
+  const nara = { name: "ana", personality, trace: trace.listen };
   return {
     trace,
-    texts,
-    cancel: watchTrace(nara, { clock, texts }, (batch) => batches.push(batch)),
+    cancel: watchTrace(nara, clock, (batch) => batches.push(batch)),
     drop(reason: DropReason, count = 1, event: SyncEvent = tease) {
       for (let index = 0; index < count; index++)
         trace.record?.({ type: "dropped", reason, event, origin: { path: "plaza" } });
@@ -31,19 +29,18 @@ function startWatching() {
   };
 }
 
-test("floods do not displace a rare entry, and omitted entries are not described", async () => {
-  const { drop, nextBatch, texts } = startWatching();
+test("floods do not displace a rare entry", async () => {
+  const { drop, nextBatch } = startWatching();
   for (const reason of ["duplicate", "filtered", "outdated", "stale", "ledger_full"] as const)
     drop(reason, 16_000);
   drop("invalid_signature");
   const { entries, omitted } = (await nextBatch())!;
   expect(entries).toHaveLength(traceLimits.entries);
   expect(omitted).toBe(80_001 - entries.length);
-  expect(texts).toHaveBeenCalledTimes(entries.length);
   expect(entries[0]).toMatchObject({ reason: "duplicate", event: { source: undefined } });
   expect(entries.at(-1)).toMatchObject({
     reason: "invalid_signature",
-    event: { signed: false, source: encodeSyncEvent(tease) },
+    event: { isHearsay: true, source: encodeSyncEvent(tease) },
   });
   expect(await nextBatch()).toBeUndefined();
 });
@@ -51,12 +48,12 @@ test("floods do not displace a rare entry, and omitted entries are not described
 test("long events do not make a batch exceed its size", async () => {
   const { drop, nextBatch } = startWatching();
   drop("invalid_signature", 50, teaseOf("x".repeat(7000)));
-  drop("filtered");
+  drop("filtered", 1, teaseOf("random"));
   const { entries } = (await nextBatch())!;
   expect(entries.map((entry) => JSON.stringify(entry)).join("").length).toBeLessThanOrEqual(
     traceLimits.characters,
   );
-  expect(entries.at(-1)).toMatchObject({ reason: "filtered" });
+  expect(entries.at(-1)).toMatchObject({ reason: "filtered", event: { objection: "chill" } });
 });
 
 test("after cancelling, nothing is recorded or delivered", async () => {

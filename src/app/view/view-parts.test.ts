@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { DropReason } from "../../nara/base/drops.ts";
 import { sampleView } from "../../ui/testing/sample-view.ts";
-import type { NeighbourView, TimelineEntry } from "./view.ts";
+import type { NeighbourView } from "./view.ts";
 import { mergeDeltas, type NaraView, type NaraViewDelta, withDelta } from "./view-parts.ts";
 
 const start = sampleView(0, 0);
@@ -47,34 +47,12 @@ test("without changes, the delta is empty", () => {
   expect(mergeDeltas([])).toEqual({});
 });
 
-test("the timeline keeps the newest hundred entries", () => {
-  const deltas = Array.from({ length: 250 }, (_, index) => ({ timeline: [entry(String(index))] }));
-  const newest = Array.from({ length: 100 }, (_, index) => entry(String(150 + index)));
-  expect(mergeDeltas(deltas).timeline).toEqual(newest);
-  expect(deltas.reduce(withDelta, start).timeline).toEqual(newest);
-});
-
-test("the timeline also retains the newest fifty personal entries", () => {
-  const personal: readonly TimelineEntry[] = [
-    ...Array.from({ length: 60 }, (_, index) => ({ ...entry(`tease ${index}`), action: "tease" })),
-    { ...entry("game"), kind: "game", isChallenger: true },
-    { ...entry("checkpoint"), kind: "checkpoint", isEvent: true },
-  ];
-  const ofOthers = { ...entry("tease of others"), action: "tease", isMine: false };
-  const routine = Array.from({ length: 100 }, (_, index) => entry(String(index)));
-  const deltas = [...personal, ofOthers, ...routine].map((line) => ({ timeline: [line] }));
-  const expected = [...personal.slice(-50), ...routine];
-  expect(mergeDeltas(deltas).timeline).toEqual(expected);
-  expect(deltas.reduce(withDelta, start).timeline).toEqual(expected);
-});
-
 function delta(): fc.Arbitrary<NaraViewDelta> {
   const name = fc.constantFrom("fox", "owl", "elk");
   return fc.record(
     {
       me: fc.nat(9).map((buzz) => ({ ...start.me, buzz })),
       neighbours: changes(name, (key) => fc.nat(9).map((buzz) => neighbour(key, buzz))),
-      timeline: fc.array(fc.string().map(entry), { maxLength: 40 }),
       plaza: fc
         .nat(9)
         .map((attempt) => ({ state: "connecting", address: "ws://plaza", attempt }) as const),
@@ -119,11 +97,6 @@ function neighbour(name: string, buzz: number): NeighbourView {
     isBootstrapPeer: false,
     keyConflicts: 0,
   };
-}
-
-function entry(id: string): TimelineEntry {
-  const fields = { icon: "👋", text: "", detail: "", about: undefined, signed: true };
-  return { id, kind: "howdy", atMs: 0, isEvent: false, isMine: true, ...fields };
 }
 
 /** Sorts the neighbours and drops, whose order is unspecified, so that views can be compared. */

@@ -1,8 +1,5 @@
 import { expect, test } from "vitest";
-import * as spanish from "../../locales/es/nara.ts";
-import { english } from "../base/texts.ts";
 import { trendNameOf } from "../identity/appearance.ts";
-import { trendNote } from "../services/trends.ts";
 import { noLife } from "./life-record.ts";
 import {
   decodeStatus,
@@ -121,18 +118,6 @@ test("an invalid trend is removed, and an invalid emoji is replaced by the defau
   expect(withoutBadTrend(wearing("<i>-style", "🎷"))).toEqual(wearing("", ""));
   expect(withoutBadTrend(wearing("", "🎷"))).toEqual(wearing("", ""));
   expect(withoutBadTrend(wearing("bob-style", "<i>"))).toEqual(wearing("bob-style", "🕶️"));
-});
-
-test("a nara calls the style that it has started its own", () => {
-  const left = (founder: string) =>
-    trendNote("leave", { name: trendNameOf(founder), emoji: "🎹" }, "me").words;
-  expect(left("me")(english).text).toBe("you give up your own style");
-  expect(left("me")(spanish).text).toBe("dejas tu propio estilo");
-  expect(left("acme")(english).text).toBe("you give up acme's style");
-});
-
-test("the line about a trend is about its founder, so that a page can show that nara's name", () => {
-  expect(trendNote("join", { name: "bob-style", emoji: "🎩" }, "alice").about).toBe("bob");
 });
 
 test.each([

@@ -1,8 +1,9 @@
 /** Describes events for dashboards (docs/reference/protocol/ui-and-api.md §b, event table). */
+
 import { goFixed } from "../codec/go-format.ts";
 import { factsOf } from "../events/event-facts.ts";
 import { chosenQuip, hasQuips, withTarget } from "../events/quips.ts";
-import type { SyncEvent } from "../events/sync-event.ts";
+import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import { quips } from "./quips.ts";
 
 /**
@@ -17,8 +18,9 @@ export function describeEvent(event: SyncEvent) {
   const facts = factsOf(event);
   const { actor, target = "" } = facts;
   const line = (icon: string, text: string, detail = "") => ({ icon, text, detail });
+  const witness = actorOf(event) === targetOf(event) ? "" : `spotted by ${actorOf(event)}`;
   const report = (icon: string, text: string) =>
-    line(event.kind === "social" ? "💬" : icon, text, `spotted by ${facts.observer ?? actor}`);
+    line(event.kind === "social" ? "💬" : icon, text, witness);
   const jokeFor = (reason: string): string => quip(reason, target, actor) || reason;
   switch (facts.type) {
     case "arrival":

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { games as gameTexts, interactionResults as texts } from "../../locales/en/neighbours.ts";
 import { jokes as jokeTexts } from "../../locales/en/scene.ts";
-import { jokeKeyOfIndex } from "../../worker/protocol.ts";
 import { gameResult, teaseResult } from "./action-results.ts";
 
+const teased = { id: "0", actor: "me", target: "fox", reason: "hey, fox", isStored: true };
+
 test("the result of a tease names the route by which it was delivered", () => {
-  const teased = { words: "hey, fox", isStored: true };
   expect(teaseResult(texts, jokeTexts, { ...teased, route: "direct" }, "fox")).toBe(
     "“hey, fox”, you whisper to fox.",
   );
@@ -21,8 +21,8 @@ test("the result of a tease names the route by which it was delivered", () => {
 });
 
 test("the result of a plain tease contains its joke", () => {
-  const teased = { words: jokeKeyOfIndex(0), isStored: true, route: "direct" } as const;
-  expect(teaseResult(texts, jokeTexts, teased, "fox")).toContain(jokeTexts.plain[0]);
+  const plain = { ...teased, reason: "random", route: "direct" } as const;
+  expect(teaseResult(texts, jokeTexts, plain, "fox")).toContain(jokeTexts.plain[0]);
 });
 
 test("the result says what the winning hand does", () => {

@@ -1,3 +1,4 @@
+import { createRoot } from "solid-js";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { NeighbourView } from "../../app/view/view.ts";
 import { client as clientTexts } from "../../locales/en/startup.ts";
@@ -275,3 +276,14 @@ test.each([
     expect(syncStateOf(client)).toBe(shown);
   },
 );
+
+test("forwarded postcards are translated, also inside the activities", () => {
+  const host = createQuietHost();
+  const client = createNaraClient(host, clientTexts);
+  host.say({ type: "welcome", protocol: buildId, epoch: "a" });
+  host.say(alive("a"));
+  createRoot(() => client.translatePostcards(() => "hola"));
+  const { activities, postcards } = client.view;
+  const cards = activities.flatMap((item) => (item.type === "postcard-carried" ? item.card : []));
+  expect([...cards, ...postcards.carriedCards]).toMatchObject(Array(6).fill({ message: "hola" }));
+});

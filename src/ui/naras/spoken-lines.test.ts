@@ -5,9 +5,9 @@ import * as englishLines from "../../locales/en/resident-lines.ts";
 import * as englishScene from "../../locales/en/scene.ts";
 import * as spanish from "../../locales/es/resident-lines.ts";
 import * as spanishScene from "../../locales/es/scene.ts";
-import { jokeKeyOfReason } from "../../nara/events/gestures.ts";
+import { type Jokes, jokeOf } from "../../locales/event-wording.ts";
 import { withTarget } from "../../nara/events/quips.ts";
-import { createRecentLines, findNewsId, translatePostcard, withJoke } from "./spoken-lines.ts";
+import { createRecentLines, findNewsId, translatePostcard } from "./spoken-lines.ts";
 
 const shownName = (name: string): string => (name === "salty-donut-996" ? "Ana $&" : name);
 
@@ -43,11 +43,17 @@ test("a postcard that matches no known template is left unchanged", () => {
 
 const jokeTexts = { ...englishScene.jokes, about: englishLines.jokes };
 const spanishJokes = { ...spanishScene.jokes, about: spanish.jokes };
+const tease = { id: "0", actor: "ann", target: "bob" };
 
-test("the topic of a tease is resolved to a joke, and all other details are left unchanged", () => {
-  expect(withJoke(jokeTexts, { action: "tease", detail: "soup" })).toBe(jokeTexts.about.soup);
-  expect(withJoke(jokeTexts, { action: "tease", detail: "toString" })).toBe("toString");
-  expect(withJoke(jokeTexts, { action: "journey-pass", detail: "soup" })).toBe("soup");
+test("a translated quip names the teased nara if and only if the English one does", () => {
+  const naming = ({ quips }: Jokes) =>
+    Object.values(quips).flatMap((four) => four.map((quip) => quip.includes("{}")));
+  expect(naming(spanishJokes)).toEqual(naming(jokeTexts));
+});
+
+test("the topic of a tease is resolved to a joke, and all other reasons are left unchanged", () => {
+  expect(jokeOf(jokeTexts, { ...tease, reason: "soup" })).toBe(jokeTexts.about.soup);
+  expect(jokeOf(jokeTexts, { ...tease, reason: "toString" })).toBe("toString");
 });
 
 test("the ids of plain teases cover all plain jokes, in each language", () => {
@@ -55,9 +61,7 @@ test("the ids of plain teases cover all plain jokes, in each language", () => {
     at.toString(16).padStart(8, "0").padEnd(32, "f"),
   );
   for (const jokes of [jokeTexts, spanishJokes]) {
-    const resolved = ids.map((id) =>
-      withJoke(jokes, { action: "tease", detail: jokeKeyOfReason("random", id) ?? "" }),
-    );
+    const resolved = ids.map((id) => jokeOf(jokes, { ...tease, id, reason: "random" }));
     expect(new Set(resolved)).toEqual(new Set(jokes.plain));
   }
 });

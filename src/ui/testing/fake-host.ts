@@ -21,7 +21,6 @@ import {
   sampleAppearance,
   sampleChain,
   sampleClout,
-  sampleEntry,
   sampleLife,
   sampleNeighbour,
   sampleOpinions,
@@ -60,8 +59,8 @@ export const createFakeHost = (first: HostState): FakeHost => {
       describeRelationship: (name) => ok(sampleRelationship(name, view, Date.now())),
       describeLife: (name) => ok(sampleLife(name, view)),
       wave: () => ok({ route: "direct", isStored: true }),
-      tease: () =>
-        ok({ route: "direct", isStored: true, words: "a small pebble, thrown with affection" }),
+      tease: (target, reason = "random") =>
+        ok({ route: "direct", isStored: true, id: "0", actor: view.me.name, target, reason }),
       listDistances: () =>
         ok(
           view.neighbours
@@ -194,7 +193,7 @@ export const greeting = (at: number, nowMs: number): NaraViewDelta => {
   const neighbour = { ...sampleNeighbour(at, nowMs), online: "ONLINE", greetedMe: true } as const;
   return {
     neighbours: new Map([[neighbour.name, neighbour]]),
-    timeline: [sampleEntry(at * 6, neighbour.name, nowMs)],
+    activities: [{ type: "howdy", id: `${at}`, atMs: nowMs, actor: neighbour.name, isMine: true }],
   };
 };
 

@@ -2,18 +2,20 @@
  * A development page that renders the app with sample data, for example
  * `gallery.html?scene=home&count=12&mine=5`. It is not part of a build.
  *
- * - `scene`: home, birth, offline, alone, busy, games, starting, no-nara, unreadable, elsewhere or
+ * - `scene`: home, birth, offline, alone, busy, starting, no-nara, unreadable, elsewhere or
  *   other-device.
  * - `count`: the number of neighbours.
  * - `mine`: the seed for the appearance of the user's nara.
  */
+
 import { render } from "solid-js/web";
 import type { HostState } from "../../worker/protocol.ts";
 import { App } from "../app/app.tsx";
 import { preferredLanguage } from "../browser/page-language.ts";
 import { translateDocument } from "../context/page-context.ts";
 import { createFakeHost, greeting, newbornState, offlinePlaza, runningState } from "./fake-host.ts";
-import { sampleEntry, sampleNeighbour } from "./sample-view.ts";
+import { sampleEvent } from "./sample-event.ts";
+import { sampleNeighbour } from "./sample-view.ts";
 
 const query = new URLSearchParams(location.search);
 const scene = query.get("scene") ?? "home";
@@ -57,15 +59,6 @@ const catalogue = await translateDocument(window, preferredLanguage(window));
 if (root !== null) render(() => <App host={host} catalogue={catalogue} />, root);
 
 if (scene === "offline") host.sendDelta({ plaza: offlinePlaza(now), clockSkewMs: 130_000 });
-if (scene === "games") {
-  const timeline = (["won", "lost", "drawn", "forfeited"] as const).map((action, at) => ({
-    ...sampleEntry(900 + at, sampleNeighbour(at, now).name, now - at * 5_400_000),
-    kind: "game" as const,
-    action,
-    icon: ["🪨", "📄", "✂️"][at % 3] ?? "",
-  }));
-  host.sendDelta({ timeline });
-}
 if (scene === "birth") {
   for (let at = 0; at < 5; at++)
     setTimeout(() => host.sendDelta(greeting(at, Date.now())), 6500 + at * 900);
@@ -76,6 +69,7 @@ if (scene === "birth") {
  */
 if (scene === "busy") {
   let sentCount = 0;
+  let { activities } = runningState(count, now, mine).view;
   setInterval(() => {
     sentCount += 1;
     const at = (sentCount * 7) % count;
@@ -84,8 +78,11 @@ if (scene === "busy") {
       buzz: sentCount % 100,
       lastSeenAtMs: Date.now(),
     };
-    const timeline = [sampleEntry(1000 + sentCount, neighbour.name, Date.now())];
-    host.sendDelta({ neighbours: new Map([[neighbour.name, neighbour]]), timeline });
+    activities = [
+      ...activities.slice(-99),
+      sampleEvent(1000 + sentCount, neighbour.name, Date.now()),
+    ];
+    host.sendDelta({ neighbours: new Map([[neighbour.name, neighbour]]), activities });
   }, 50);
   setTimeout(() => host.setState(runningState(count, Date.now(), mine + 1)), 5000);
 }

@@ -8,13 +8,12 @@ import type {
   BeliefView,
   EventQuery,
   EventView,
-  ReasonView,
   RecalledPage,
-  TimelineEntry,
 } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
 import { ok, type Result } from "../../nara/base/result.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
+import { sampleEvent } from "./sample-event.ts";
 
 export type FakeCommands = {
   readonly [Name in CommandName]?: (...args: CommandInputs[Name]) => Result<CommandResults[Name]>;
@@ -25,10 +24,7 @@ const newestAtMs = 1_795_000_000_000;
 export const memoryHandlers = (view: NaraView) =>
   ({
     recallEvents: (query) => ok(samplePage(query, view)),
-    explainEvent: (id) => {
-      const entry = view.timeline.find((candidate) => candidate.id === id);
-      return ok(entry === undefined ? null : sampleEvent(entry));
-    },
+    explainEvent: (id) => ok(sampleExplanation(recalledAt(Number.parseInt(id, 16), view))),
     explainBeliefs: (name) => ok(sampleBeliefs(name)),
     describeMemory: () => ok(sampleStats(view.memory.held, Date.now())),
     describeUptime: (name) => ok(sampleUptime(name, Date.now())),
@@ -44,55 +40,34 @@ export const memoryHandlers = (view: NaraView) =>
       }),
   }) satisfies FakeCommands;
 
-const sampleEvent = (entry: TimelineEntry): EventView => ({
+const recalledAt = (at: number, { neighbours }: NaraView): RecalledEvent => ({
+  ...sampleEvent(at, neighbours[at % neighbours.length]?.name ?? "", newestAtMs - at * 31_000),
+  arrival: { path: "zine", from: "velvet-fern-386" },
+});
+
+const sampleExplanation = (entry: RecalledEvent): EventView => ({
   ...entry,
   isStored: true,
   cloutHalfLifeS: 86_400,
-  author: entry.signed ? entry.about : undefined,
-  vouchers: entry.signed ? [] : ["velvet-fern-386", "brave-panda-238"],
-  arrival: { path: "zine", from: "velvet-fern-386" },
-  effects:
-    entry.about === undefined
-      ? []
-      : [
-          { about: entry.about, belief: "online", value: 1 },
-          { about: entry.about, belief: "restarts", value: undefined },
-        ],
+  objection: undefined,
+  author: entry.isHearsay ? undefined : entry.actor,
+  vouchers: entry.isHearsay ? ["velvet-fern-386", "brave-panda-238"] : [],
+  effects: [
+    { about: entry.actor, belief: "online", value: 1 },
+    { about: entry.actor, belief: "restarts", value: undefined },
+  ],
   source:
     '{"id":"0f2ab94c1de83b6f5a7c9e2d4b6f8a01","ts":1795000000123456789,"svc":"social","emitter":"velvet-fern-386","sig":"r8uXyMiSrvEVD/ZQYBG8lbNOzwk9FQ+5X9emkjTVRCQ=","social":{"type":"tease","reason":"comeback"}}',
 });
 
 const samplePage = (query: EventQuery, view: NaraView): RecalledPage => {
-  const names = view.neighbours.map((nara) => nara.name);
   const from = Number(query.cursor ?? 0);
   const to = Math.min(from + query.limit, view.memory.held);
-  const entries = Array.from({ length: to - from }, (_, offset): RecalledEvent => {
-    const at = from + offset;
-    const [kind, about, icon, text, detail] = sampleAt(at, names);
-    const atMs = newestAtMs - at * 31_000;
-    const line = { id: `m${at}`, kind, icon, text, detail, about, actor: about, atMs };
-    return { ...line, signed: at % 9 !== 4, isEvent: true, isMine: false, arrival: undefined };
-  });
+  const entries = Array.from({ length: to - from }, (_, offset) => recalledAt(from + offset, view));
   return {
     entries: entries.filter((entry) => matchesFilter(entry, query)),
     cursor: to < view.memory.held ? String(to) : undefined,
   };
-};
-
-const sampleAt = (at: number, names: readonly string[]) => {
-  const actor = names[at % names.length] ?? "nobody";
-  const target = names[(at * 7 + 3) % names.length] ?? "nobody";
-  const kinds = [
-    ["social", "😈", `${actor} teases ${target}`, "back again? we kept your chair warm"],
-    ["ping", "🏓", `${actor} pinged ${target}`, "23.4 ms, a stone's throw"],
-    ["observation", "🔄", `${actor} woke up again`, "for the 4th time"],
-    ["hey-there", "👋", `${actor} says hey there`, "one more chair"],
-    ["seen", "👀", `${actor} came across ${target}`, "between the lines of a zine"],
-    ["chau", "👋", `${actor} says chau`, "see you later"],
-    ["checkpoint", "📸", `5 naras agreed on ${actor}'s uptime`, "7 restarts, 12 h awake"],
-  ] as const;
-  const [kind, icon, text, detail] = kinds[(at * 5 + (at >> 3)) % kinds.length] ?? kinds[0];
-  return [kind, actor, icon, text, detail] as const;
 };
 
 const sampleBeliefs = (name: string): readonly BeliefView[] => {
@@ -105,21 +80,10 @@ const sampleBeliefs = (name: string): readonly BeliefView[] => {
         : { source: "bootstrapPeers", value: values.at(-2) ?? 0, untilMs: 1_800_000_000_000 },
     online: belief === "online" ? "ONLINE" : undefined,
     total: values.length,
-    reasons: values.map(
-      (value, at): ReasonView => ({
-        id: `${belief}${at}`,
-        kind: "observation",
-        icon: "🔄",
-        text: `${name} woke up again`,
-        detail: "for the 4th time",
-        about: "velvet-otter-204",
-        atMs: newestAtMs - at * 3_600_000,
-        signed: at !== 2,
-        isEvent: true,
-        isMine: false,
-        value,
-      }),
-    ),
+    reasons: values.map((value, at) => ({
+      ...sampleEvent(at, name, newestAtMs - at * hourMs),
+      value,
+    })),
   });
   const startS = newestAtMs / 1000 - 400_000;
   return [
@@ -165,19 +129,6 @@ const sampleStats = (held: number, atMs: number): MemoryStats => {
 
 const sampleUptime = (name: string, nowMs: number): UptimeEvidence => {
   const ago = (hours: number): number => (Math.floor(nowMs / hourMs) - hours) * hourMs;
-  const change = (kind: "hey-there" | "chau", hours: number): TimelineEntry => ({
-    id: `${kind}${hours}`,
-    kind,
-    atMs: ago(hours),
-    icon: "👋",
-    text: `${name} says ${kind}`,
-    detail: "",
-    about: name,
-    actor: name,
-    signed: true,
-    isEvent: true,
-    isMine: false,
-  });
   return {
     nowMs,
     watchedUntilMs: nowMs,
@@ -191,7 +142,7 @@ const sampleUptime = (name: string, nowMs: number): UptimeEvidence => {
       uptimeMs: 70 * hourMs,
       lastSeenMs: nowMs,
     },
-    changes: [80, 62, 55, 30, 20].map((hours, at) => change(at % 2 ? "chau" : "hey-there", hours)),
+    changes: [80, 62, 55, 30, 20].map((hours, at) => sampleEvent(at % 2, name, ago(hours))),
     activeAtMs: Array.from({ length: 200 }, (_, at) => nowMs - at * 250_000),
   };
 };

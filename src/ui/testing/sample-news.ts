@@ -1,43 +1,54 @@
 /** Sample view deltas, one to trigger each animation ("scene") of the home page. */
 
+import { listSeenCards } from "../../app/activity/journeys.ts";
+import { compareHands, type Hand } from "../../app/base/hands.ts";
+import { listMailActivities } from "../../app/services/friends/mail-activity.ts";
 import type { NaraView, NaraViewDelta } from "../../app/view/view-parts.ts";
-import { quip } from "../../nara/events/quips.ts";
-import { withDelta } from "../../worker/protocol.ts";
+import { stamps, withDelta } from "../../worker/protocol.ts";
 import { hasScene, type News } from "../features/scene/scenes.ts";
 import { sampleFriend } from "./sample-friends.ts";
+import { samplePostcard } from "./sample-postcard.ts";
 import { sampleNeighbour, sampleView } from "./sample-view.ts";
 
-/**
- * The available samples. A name is either the kind and the action of a timeline entry, or names a
- * change to another part of the view.
- */
+const game = (name: string, theirs: Hand) =>
+  ({
+    type: "game",
+    game: { name, mine: "scissors", theirs, outcome: compareHands("scissors", theirs) },
+    isPlayedByUser: false,
+    isMine: true,
+  }) as const;
+
+/** Returns the samples that need no other part of the view. `other` is a neighbour. */
+const sampleFacts = (actor: string, target: string, other: string, me: string) =>
+  ({
+    howdy: { type: "howdy", isMine: true },
+    arrival: { type: "arrival", isMine: false },
+    goodbye: { type: "goodbye", isMine: false },
+    tease: { type: "tease", target, reason: "random", isOwnIdea: false },
+    wave: { type: "wave", target },
+    stamp: { type: "stamp", target, stamp: "🌸" },
+    "postcard hop": { type: "postcard", actor: target, carriers: [actor], state: "travelling" },
+    "postcard end": { type: "postcard", actor: target, carriers: [actor], state: "home" },
+    "note-kept": { type: "note-kept", target },
+    restart: { type: "restart", observer: other, restarts: 4, isMine: false },
+    missing: { type: "missing", observer: other, isMine: false },
+    checkpoint: { type: "checkpoint", actor: target, signers: 5, restarts: 4, uptimeS: 7500 },
+    "game won": game(actor, "paper"),
+    "game lost": game(actor, "rock"),
+    "game drawn": game(actor, "scissors"),
+    "trend join": { type: "trend", actor: me, step: "join", founder: other, isMine: true },
+    "trend leave": { type: "trend", actor: me, step: "leave", founder: other, isMine: true },
+    zine: { type: "zine", rumour: { actor: other, target: actor }, isMine: true },
+  }) as const;
+
 export const sampleNames = [
-  "howdy",
-  "hey-there",
-  "chau",
-  "social tease",
-  "social wave",
-  "social stamp",
-  "social journey-pass",
-  "social journey-complete",
-  "social stash-stored",
-  "observation restart",
-  "observation MISSING",
-  "checkpoint",
-  "game won",
-  "game lost",
-  "game drawn",
-  "trend join",
-  "trend leave",
+  ...(Object.keys(sampleFacts("", "", "", "")) as (keyof ReturnType<typeof sampleFacts>)[]),
   "postcard-home",
-  "postcard-passes",
+  "postcard-carried",
   "letter",
-  "zine",
 ] as const;
 export type SampleName = (typeof sampleNames)[number];
 
-const stamps = ["🌟", "🎉", "🚀", "💫", "🌈", "🌸"];
-const icons: Readonly<Record<string, string>> = { game: "✂️", trend: "🎩", social: "💌" };
 let played = 0;
 
 /**
@@ -57,18 +68,10 @@ export const sampleNews = (
   if (first === undefined || second === undefined) return {};
   if (name === "letter") {
     const letter = { type: "letter", id: `letter-${played}`, atMs: nowMs } as const;
-    return { friends: { ...view.friends, ...sampleFriend(first, [letter]) } };
+    const friends = { ...view.friends, ...sampleFriend(first, [letter]) };
+    return { friends, activities: [...view.activities, ...listMailActivities(friends, me.name)] };
   }
-  if (name === "zine") {
-    // Date the tease before the start of the user's nara, so that the tease does not trigger a
-    // scene of its own.
-    const [tease] = sampleNews("social tease", view, me.lastStartAtMs - 1, false).timeline ?? [];
-    if (tease === undefined) return {};
-    const zines = { ...view.mesh.zines, lastTease: { eventId: tease.id, from: first.name } };
-    const text = `${tease.actor} teases ${tease.target}`;
-    return { mesh: { ...view.mesh, zines }, timeline: [{ ...tease, text }] };
-  }
-  if (name === "postcard-home" || name === "postcard-passes") {
+  if (name === "postcard-home" || name === "postcard-carried") {
     const hops = online.slice(0, 5).map((nara, at) => ({
       nara: nara.name,
       stamp: stamps[at] ?? "",
@@ -77,42 +80,17 @@ export const sampleNews = (
     }));
     const card = { id: `card-${played}`, message: "who has my umbrella?", hops };
     const from = { name: first.name, key: first.publicKey, role: "author" } as const;
-    const { home, carriedCards } = view.postcards;
-    const change =
-      name === "postcard-home"
-        ? { home: [{ ...card, sentAtMs: nowMs - 9000, homeAtMs: nowMs }, ...home] }
-        : {
-            carriedCards: [
-              { ...card, from, signedCard: "", answer: undefined, atMs: nowMs },
-              ...carriedCards,
-            ],
-          };
-    return { postcards: { ...view.postcards, ...change } };
+    const isHome = name === "postcard-home";
+    const postcards = {
+      ...view.postcards,
+      home: isHome ? [{ ...card, sentAtMs: nowMs - 9000, homeAtMs: nowMs }] : [],
+      carriedCards: isHome ? [] : [samplePostcard(first.name, "", { ...card, from, atMs: nowMs })],
+    };
+    return { postcards, activities: [...view.activities, ...listSeenCards(postcards, me.name)] };
   }
-  const [kind = "", action = ""] = name.split(" ");
-  const isReport = kind === "observation" || kind === "checkpoint";
-  const isNeverMine = kind === "observation" || action === "journey-complete";
-  const isPresence = kind === "hey-there" || kind === "chau";
-  const other = isMine && !isNeverMine ? me.name : second.name;
-  const target = isPresence ? first.name : other;
-  const isNote = ["howdy", "game", "trend"].includes(kind);
-  const entry = {
-    id: `news-${played}`,
-    atMs: nowMs,
-    signed: true,
-    icon: icons[kind] ?? "👋",
-    text: `you copy ${second.name}'s style`,
-    detail: quip("random", `${target}${played}`),
-    kind: kind as NaraView["timeline"][number]["kind"],
-    action,
-    about: kind === "trend" ? undefined : isReport ? target : first.name,
-    ...(isNote ? {} : { actor: kind === "checkpoint" ? "" : first.name }),
-    ...(isNote ? {} : { target }),
-    ...(kind === "checkpoint" && { uptimeS: 7500 }),
-    isEvent: !isNote,
-    isMine: isNote || target === me.name,
-  };
-  return { timeline: [entry] };
+  const facts = sampleFacts(first.name, isMine ? me.name : second.name, second.name, me.name)[name];
+  const base = { id: `${played}`, atMs: nowMs, actor: first.name, isMine };
+  return { activities: [...view.activities, { ...base, ...facts }] };
 };
 
 /** Returns a view with neighbours, but without any activity. */
@@ -120,7 +98,7 @@ export const quietView = (nowMs: number): NaraView => {
   const view = sampleView(8, nowMs);
   return {
     ...view,
-    timeline: [],
+    activities: [],
     postcards: { ...view.postcards, home: [], carriedCards: [] },
     friends: { ...view.friends, news: [], pats: [] },
   };
@@ -145,6 +123,6 @@ export const sampleFarNews = (view: NaraView, nowMs: number): readonly NaraViewD
   const strangers = [100, 101].map((seed) => online(seed + played * 2, false));
   return [
     { neighbours: new Map([...drawn, ...strangers].map((nara) => [nara.name, nara])) },
-    sampleNews("social tease", { ...view, neighbours: strangers }, nowMs, false),
+    sampleNews("tease", { ...view, neighbours: strangers }, nowMs, false),
   ];
 };

@@ -1,5 +1,6 @@
 /** Deterministic sample data for the view of a nara, for tests and the development gallery. */
 
+import { listSeenCards } from "../../app/activity/journeys.ts";
 import { createIdleNara } from "../../app/testing/idle-nara.ts";
 import type {
   CheckpointsView,
@@ -13,12 +14,12 @@ import type {
   OnlineState,
   PostcardsView,
   RelationshipView,
-  TimelineEntry,
 } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
 import { createAvatarRandom } from "../../shared/creature/silhouette.ts";
 import { oklchToHex } from "../../shared/oklch.ts";
 import type { PageView, Settings } from "../../worker/protocol.ts";
+import { sampleEvent } from "./sample-event.ts";
 
 const adjectives = [
   "mystic",
@@ -112,31 +113,6 @@ export const sampleNeighbour = (seed: number, nowMs: number): NeighbourView => {
     userMayTeaseAtMs: 0,
     isBootstrapPeer: !isPerson,
     keyConflicts: seed === 3 ? 2 : 0,
-  };
-};
-
-const happenings = [
-  ["howdy", "👋", "NAME says howdy", "and told me of 3 others"],
-  ["met", "🤝", "you see NAME", ""],
-  ["hey-there", "👋", "NAME came to the plaza", "hello there, everyone"],
-  ["social", "😈", "NAME teases noisy-bear-189", "back again? we kept your chair warm"],
-  ["chau", "👋", "NAME left", "chau, until next time"],
-  ["observation", "🔄", "NAME woke up again", "restart number 7"],
-] as const;
-
-export const sampleEntry = (at: number, about: string, atMs: number): TimelineEntry => {
-  const [kind, icon, text, detail] = happenings[at % happenings.length] ?? happenings[0];
-  return {
-    id: at.toString(16).padStart(32, "0"),
-    kind,
-    icon,
-    text: text.replace("NAME", about),
-    detail,
-    about,
-    atMs,
-    signed: at % 3 !== 0,
-    isEvent: kind !== "howdy" && kind !== "met",
-    isMine: kind === "howdy" || kind === "met",
   };
 };
 
@@ -302,11 +278,12 @@ export const sampleClout = ({ me, neighbours }: Pick<NaraView, "me" | "neighbour
       name,
       place: at + 1,
       points: 42 / (at + 1) - 2.6,
-      changes: [
-        { text: `${name}'s postcard came home`, points: 4.6 },
-        { text: `${name} teases ${names[(at + 3) % names.length]}`, points: 0.9 },
-        { text: `${name} teases ${names[(at + 1) % names.length]}`, points: -0.3 },
-      ].map((change, which) => ({ ...change, names, isMatterOfTaste: which > 0, id: `c${which}` })),
+      changes: [0.9, -0.3].map((points) => ({
+        id: `c${points}`,
+        facts: sampleEvent(2, name, 0),
+        points,
+        isMatterOfTaste: true,
+      })),
     })),
   };
 };
@@ -326,7 +303,10 @@ const firstView = createIdleNara().view();
 
 export const sampleView = (count: number, nowMs: number, mine = 5): PageView => {
   const neighbours = Array.from({ length: count }, (_, at) => sampleNeighbour(at, nowMs));
-  const entries = Math.min(100, count * 3);
+  const events = neighbours
+    .slice(0, 100)
+    .map(({ name }, at) => sampleEvent(at, name, nowMs - (at + 1) * 21_000));
+  const postcards = samplePostcards(neighbours, mine, nowMs);
   return {
     ...structuredClone(firstView),
     me: {
@@ -340,8 +320,8 @@ export const sampleView = (count: number, nowMs: number, mine = 5): PageView => 
       restarts: 0,
     },
     neighbours,
-    timeline: Array.from({ length: entries }, (_, at) =>
-      sampleEntry(at, neighbours[at % count]?.name ?? "", nowMs - (entries - at) * 21_000),
+    activities: [...events, ...listSeenCards(postcards, sampleAppearance(mine).name)].sort(
+      (a, b) => a.atMs - b.atMs,
     ),
     plaza: { state: "open", address: "ws://localhost:8080/plaza", sinceMs: nowMs - 255_000 },
     mesh: {
@@ -366,7 +346,7 @@ export const sampleView = (count: number, nowMs: number, mine = 5): PageView => 
     },
     outbox: [],
     ownName: { refusal: undefined, formerName: undefined },
-    postcards: samplePostcards(neighbours, mine, nowMs),
+    postcards,
     stash: {
       isSearching: false,
       exists: true,

@@ -307,14 +307,17 @@ function filterActivities<Item extends (EventFacts | ServiceFacts) & Pick<Activi
   });
 }
 
-/** Filters the events that explain an opinion. */
+/** Filters the events that explain an opinion. Bare facts carry no proof of their author. */
 function filterExplained<Item extends { readonly facts: EventFacts | undefined }>(
   items: readonly Item[],
   strangers: Rules,
 ): Item[] {
   return items.flatMap((item) =>
     item.facts
-      ? filterActivities([item.facts], strangers).map((facts) => ({ ...item, facts }))
+      ? filterActivities([{ ...item.facts, isHearsay: true }], strangers).map((facts) => ({
+          ...item,
+          facts,
+        }))
       : item,
   );
 }

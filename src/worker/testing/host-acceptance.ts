@@ -2,9 +2,10 @@
  * Contract tests for the host's side of the page protocol (messaging/messages.ts). Every kind of
  * host must pass them.
  */
+
 import { describe, expect, test } from "vitest";
-import type { TimelineEntry } from "../../app/view/view.ts";
 import { buildId } from "../../shared/build-id.ts";
+import { sampleNeighbour } from "../../ui/testing/sample-view.ts";
 import type { ToPage } from "../messaging/messages.ts";
 import { hello, type TestHost, type TestPage } from "./test-host.ts";
 
@@ -48,13 +49,13 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
       const before = page.received.length;
       const nara = host.naras.first();
       for (let frame = 0; frame < 3; frame++) {
-        for (const id of ["a", "b", "c"]) nara.change({ timeline: [entry(`${id}${frame}`)] });
+        for (const id of ["a", "b", "c"]) nara.change(arrivalOf(`${id}${frame}`));
         await host.pass(16);
       }
       const deltas = page.received.slice(before);
       expect(deltas.map((delta) => delta.type)).toEqual(["delta", "delta", "delta"]);
       expect(deltas.map(seqOf)).toEqual([1, 2, 3].map((step) => seqOf(snapshot) + step));
-      expect(deltas[1]).toMatchObject({ delta: { timeline: ["a1", "b1", "c1"].map(entry) } });
+      expect(deltas[1]).toMatchObject({ delta: arrivalOf("a1", "b1", "c1") });
     });
 
     test("there is never more than one delta in a frame", async () => {
@@ -73,12 +74,12 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
     test("a page that says hello again gets a new snapshot", async () => {
       const host = createTestHost();
       const page = await connectPage(host);
-      host.naras.first().change({ timeline: [entry("a")] });
+      host.naras.first().change(arrivalOf("a"));
       await host.pass(20);
       page.send(hello);
       await host.pass(20);
       expect(page.received.slice(-2).map((message) => message.type)).toEqual(["welcome", "state"]);
-      expect(timelineOf(page)).toEqual(["a"]);
+      expect(neighboursOf(page)).toEqual(["a"]);
       expect(host.naras.all).toHaveLength(1);
     });
 
@@ -184,7 +185,7 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
         const host = createTestHost();
         await connectPage(host);
         const silent = host.open();
-        host.naras.first().change({ timeline: [entry("a")] });
+        host.naras.first().change(arrivalOf("a"));
         await host.pass(100);
         expect(silent.received).toEqual([]);
       });
@@ -193,15 +194,15 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
         const host = createTestHost();
         const early = await connectPage(host);
         const nara = host.naras.first();
-        nara.change({ timeline: [entry("before")] });
+        nara.change(arrivalOf("before"));
         const late = host.open();
         late.send(hello);
-        nara.change({ timeline: [entry("after")] });
+        nara.change(arrivalOf("after"));
         await host.pass(40);
-        nara.change({ timeline: [entry("later")] });
+        nara.change(arrivalOf("later"));
         await host.pass(40);
-        expect(timelineOf(late)).toEqual(["before", "after", "later"]);
-        expect(timelineOf(early)).toEqual(["before", "after", "later"]);
+        expect(neighboursOf(late)).toEqual(["before", "after", "later"]);
+        expect(neighboursOf(early)).toEqual(["before", "after", "later"]);
         expect(seqOf(late.received.at(-1))).toBe(seqOf(early.received.at(-1)));
       });
 
@@ -307,9 +308,8 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
   }
 }
 
-function entry(id: string): TimelineEntry {
-  const content = { icon: "👋", text: id, detail: "", about: undefined, signed: true };
-  return { id, kind: "hey-there", atMs: 1, isEvent: true, isMine: false, ...content };
+function arrivalOf(...names: readonly string[]) {
+  return { neighbours: new Map(names.map((name) => [name, { ...sampleNeighbour(0, 0), name }])) };
 }
 
 function epochOf(message: ToPage | undefined): string | undefined {
@@ -320,14 +320,14 @@ function seqOf(message: ToPage | undefined): number {
   return message !== undefined && "seq" in message ? message.seq : Number.NaN;
 }
 
-/** Returns the ids in a page's timeline, by applying all deltas to its last snapshot. */
-function timelineOf(page: TestPage): readonly string[] {
-  let ids: string[] = [];
+/** Returns the names of a page's neighbours, by applying all deltas to its last snapshot. */
+function neighboursOf(page: TestPage): readonly string[] {
+  let names: string[] = [];
   for (const message of page.received) {
     if (message.type === "state" && message.state.status === "running") {
-      ids = message.state.view.timeline.map(({ id }) => id);
+      names = message.state.view.neighbours.map(({ name }) => name);
     }
-    if (message.type === "delta") ids.push(...(message.delta.timeline ?? []).map(({ id }) => id));
+    if (message.type === "delta") names.push(...(message.delta.neighbours?.keys() ?? []));
   }
-  return ids;
+  return names;
 }

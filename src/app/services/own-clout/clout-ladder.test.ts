@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { secondsOf } from "../../../nara/base/nanoseconds.ts";
-import { alwaysEnglish } from "../../../nara/base/texts.ts";
 import { newSyncEvent, type SyncEvent } from "../../../nara/events/sync-event.ts";
 import { createLedger } from "../../../nara/ledger/ledger.ts";
 import { noLife } from "../../../nara/neighbours/life-record.ts";
@@ -31,7 +30,6 @@ function ladderAfter(eventsAt: (nowNs: bigint) => readonly SyncEvent[], names: r
   const order = cloutOrder({ name: "ann", points: scores.get("ann") ?? 0 }, neighbours(), scores);
   return cloutLadder(order, {
     me: { name: "ann" },
-    texts: alwaysEnglish,
     clock,
     ledger,
     projections,
@@ -58,7 +56,7 @@ test("the ladder includes this nara, and lists what changed each nara's clout", 
   expect(steps.map(({ name }) => name)).toEqual(["bob", "ann", "dave", "carol"]);
   const [bob, ann] = steps;
   expect(ann).toMatchObject({ points: 0, changes: [] });
-  expect(bob?.changes).toMatchObject([{ text: "A postcard came home to bob" }]);
+  expect(bob?.changes).toMatchObject([{ facts: { type: "postcard-end", target: "bob" } }]);
   expect(bob?.changes[0]?.points).toBeCloseTo(bob?.points ?? 0, 9);
   expect(steps.map(({ place }) => place)).toEqual([1, 0, 0, 4]);
 });

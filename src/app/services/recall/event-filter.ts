@@ -4,7 +4,7 @@
  */
 
 import { hasWords } from "../../../nara/codec/written-text.ts";
-import { jokeKeyOf } from "../../../nara/events/quips.ts";
+import { hasQuips, jokeKeyOf } from "../../../nara/events/quips.ts";
 import type { TracedOrigin } from "../../../nara/runtime/trace.ts";
 import { type EventActivity, namesOf } from "../../activity/activity.ts";
 
@@ -52,7 +52,9 @@ function matchesTerms(event: RecalledEvent, terms: readonly SearchTerm[]): boole
   const names = [...namesOf(event), sender];
   const joke = "reason" in event ? jokeKeyOf(event) : undefined;
   const keys = [event.type, joke, arrival?.path, event.isHearsay ? "hearsay" : undefined];
-  const text = [...names, "reason" in event ? event.reason : ""].join(" ");
+  const text = [...names, "reason" in event && !hasQuips(event.reason) ? event.reason : ""].join(
+    " ",
+  );
   return terms.every(
     (term) =>
       term.word === event.id ||

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
-import { alwaysEnglish } from "../../../nara/base/texts.ts";
 import { newSyncEvent, type SyncEvent } from "../../../nara/events/sync-event.ts";
 import { createLedger } from "../../../nara/ledger/ledger.ts";
 import { createProjections } from "../../../nara/projections/projections.ts";
@@ -8,7 +7,7 @@ import { addEvent } from "../../../nara/testing/add-event.ts";
 import { createWatchedLives } from "../../../nara/testing/watched-lives.ts";
 import { createIgnoredTeases } from "../../../nara/trust/ingestion.ts";
 import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
-import type { TimelineEntry } from "./event-entries.ts";
+import type { RecalledEvent } from "./event-filter.ts";
 import { type EventQuery, eventPage } from "./event-pages.ts";
 import { explainBeliefs, explainEvent, maxReasonsShown } from "./explanations.ts";
 
@@ -27,7 +26,7 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
   const ignoredTeases = createIgnoredTeases("me");
   for (const event of events) addEvent(ledger, event);
   const nara = {
-    texts: alwaysEnglish,
+    personality: giver.personality,
     me: { name: "ann" },
     clock,
     ledger,
@@ -57,7 +56,7 @@ const chau = (atS: number, name: string): SyncEvent =>
 
 /** Reads all pages of a query. */
 function readAllPages(recall: ReturnType<typeof memoryOf>["recall"], query: EventQuery) {
-  const entries: TimelineEntry[] = [];
+  const entries: RecalledEvent[] = [];
   let cursor: string | undefined;
   for (let pages = 0; pages < 100; pages++) {
     const page = recall.page({ ...query, cursor });
@@ -80,7 +79,7 @@ test("pagination returns every event once, newest first", () => {
 test("an event is found by its id, and an unknown id returns undefined", () => {
   const event = tease(1000, "ann", "bob");
   const { recall } = memoryOf([event]);
-  expect(recall.event(event.id)).toMatchObject({ id: event.id, atMs: 1_000_000, about: "ann" });
+  expect(recall.event(event.id)).toMatchObject({ id: event.id, atMs: 1_000_000, actor: "ann" });
   expect(recall.event("unknown")).toBeUndefined();
 });
 
@@ -103,8 +102,8 @@ test("a tease that the personality discarded can be looked up, but is not listed
   const event = tease(1000, "ann", "me");
   ignoredTeases.add(event);
   expect(recall.event(event.id)).toMatchObject({
-    text: "ann teases me",
-    signed: true,
+    type: "tease",
+    isHearsay: false,
     isStored: false,
   });
   expect(recall.page(everything).entries).toEqual([]);
@@ -160,20 +159,10 @@ test("an invalid cursor starts at the first page, and the page size is limited",
   expect(recall.page({ ...everything, limit: 1e9 }).entries).toHaveLength(500);
 });
 
-test("a heartbeat has its own text", () => {
-  const still = { type: "observation", actor: "ann", target: "ann", reason: "still-here" };
-  const { recall } = memoryOf([newSyncEvent("social", s, still)]);
-  expect(recall.page(everything).entries[0]).toMatchObject({
-    icon: "🕯️",
-    text: "ann is still here",
-    about: "ann",
-  });
-});
-
-test("hearsay is marked as unsigned", () => {
+test("hearsay is marked", () => {
   const { recall, ledger } = memoryOf([]);
   addEvent(ledger, tease(1, "ann", "bob"), { proof: "vouched", voucher: "carla" });
-  expect(recall.page(everything).entries[0]?.signed).toBe(false);
+  expect(recall.page(everything).entries[0]?.isHearsay).toBe(true);
 });
 
 test("each belief comes with its summary, and with the later events that changed it", async () => {
@@ -229,9 +218,9 @@ test("clout is explained by the newest teases, whose points add up to it", () =>
 test("a search covers the whole ledger, a part of it in each request", () => {
   const newer = Array.from({ length: 4500 }, (_, index) => chau(index + 2, "bob"));
   const { recall } = memoryOf([tease(1, "ann", "bob"), ...newer], 5000);
-  const query = { ...everything, terms: [{ word: "TEASES", names: [], keys: [] }] };
+  const query = { ...everything, terms: [{ word: "ANN", names: [], keys: [] }] };
   expect(recall.page(query)).toEqual({ entries: [], cursor: expect.any(String) });
-  expect(readAllPages(recall, query)).toMatchObject([{ text: "ann teases bob" }]);
+  expect(readAllPages(recall, query)).toMatchObject([{ type: "tease" }]);
 });
 
 test("an event's explanation includes its arrival path and its effects on beliefs", () => {

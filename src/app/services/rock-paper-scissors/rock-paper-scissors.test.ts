@@ -1,6 +1,7 @@
 /**
  * Tests the game on the mock runtime. Alice is the nara under test, and bob is a simulated peer.
  */
+
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { unknownHost } from "../../../nara/identity/host.ts";
@@ -13,15 +14,15 @@ import {
   mockAddressOf,
 } from "../../../nara/testing/mock-runtime.ts";
 import { createSeededRandom } from "../../../simulation/seeded-random.ts";
+import { activityFeedService } from "../../activity/feed.ts";
 import { provideAppPorts } from "../../base/app-ports.ts";
 import { rockPaperScissors } from "../../base/english.ts";
-import { compareHands, hands } from "../../base/hands.ts";
+import { compareHands, type GameResult, hands } from "../../base/hands.ts";
 import {
   challenge,
   chooseHand,
   commit,
   commitmentOf,
-  type FinishedGame,
   gamesPerMinute,
   maxOpenGames,
   openCommitment,
@@ -34,7 +35,7 @@ import {
 
 function scene({ mood = true } = {}) {
   const mock = createMockRuntime({
-    services: [rockPaperScissorsService, provideAppPorts({})],
+    services: [rockPaperScissorsService, activityFeedService, provideAppPorts({})],
     crypto: createNobleCrypto(),
     settings: {
       preferences: {
@@ -52,8 +53,7 @@ function scene({ mood = true } = {}) {
   const last = (kind: string) => sentMessages().findLast((message) => message.kind === kind);
   /** Delivers all messages in flight. */
   const pass = () => mock.clock.advance(1);
-  const finished: FinishedGame[] = [];
-  mock.runtime.apiOf(rockPaperScissorsService).onFinished((game) => finished.push(game));
+  const finished = () => mock.viewOf(activityFeedService).activities;
   return { mock, game, finished, sentMessages, last, pass, bob: mock.peer("bob") };
 }
 
@@ -92,7 +92,9 @@ test("both players commit, then both reveal, and the better hand wins", async ()
   await respondAsBob(setup, "scissors", {});
   const played = { name: "bob", mine: "rock", theirs: "scissors", outcome: "won" };
   expect(await playing).toEqual({ ok: true, value: played });
-  expect(setup.finished).toMatchObject([{ name: "bob", outcome: "won", isChallenger: true }]);
+  expect(setup.finished()).toMatchObject([
+    { actor: "bob", game: { outcome: "won" }, isPlayedByUser: true },
+  ]);
   expect(setup.game.view()).toMatchObject({ won: 1, lost: 0, drawn: 0 });
 });
 
@@ -162,7 +164,7 @@ test("a nara that stops during a game has not won", async () => {
     ok: false,
     error: "Your nara has stopped. Reload the page.",
   });
-  expect(setup.finished).toEqual([]);
+  expect(setup.finished()).toEqual([]);
 });
 
 test("a response with another game id counts as declining", async () => {
@@ -230,8 +232,8 @@ test("a challenged nara plays automatically, and reveals the hand that it commit
   await setup.pass();
   const shown = setup.last("rps:result").payload;
   expect(commitmentOf(setup.mock.me.id, shown)).toBe(seal);
-  expect(setup.finished).toMatchObject([
-    { name: "bob", outcome: compareHands(shown.hand, "rock"), isChallenger: false },
+  expect(setup.finished()).toMatchObject([
+    { actor: "bob", game: { outcome: compareHands(shown.hand, "rock") }, isPlayedByUser: false },
   ]);
 });
 
@@ -240,7 +242,7 @@ test("a challenger whose reveal does not match its commitment forfeits", async (
   const { opened, heard } = challenged(setup, setup.bob);
   await heard;
   await setup.mock.deliver(setup.bob, reveal, { ...opened, hand: "paper" });
-  expect(setup.finished).toMatchObject([{ outcome: "forfeited" }]);
+  expect(setup.finished()).toMatchObject([{ game: { outcome: "forfeited" } }]);
   expect(setup.mock.runtime.drops.of("broken_seal")).toBe(1);
 });
 
@@ -256,7 +258,7 @@ test("a hand is revealed only once, and not after the game has expired", async (
   await setup.mock.deliver(setup.bob, reveal, again.opened);
   await setup.mock.clock.advance(1);
   await setup.mock.deliver(setup.bob, reveal, again.opened);
-  expect(setup.finished).toHaveLength(1);
+  expect(setup.finished()).toHaveLength(1);
   expect(setup.mock.runtime.drops.of("stale")).toBe(2);
 });
 
@@ -362,7 +364,7 @@ test("each nara plays all hands, weighted by its personality", () => {
 });
 
 test("the diary says who showed which hand", () => {
-  const detail = ({ theirs, outcome }: Pick<FinishedGame, "theirs" | "outcome">) =>
+  const detail = ({ theirs, outcome }: Pick<GameResult, "theirs" | "outcome">) =>
     rockPaperScissors.played("fox", "rock", theirs, outcome).detail;
   expect(detail({ theirs: "paper", outcome: "lost" })).toBe("rock against paper: a loss");
   expect(detail({ theirs: "scissors", outcome: "won" })).toBe("rock against scissors: a win");

@@ -31,10 +31,10 @@ test("a village plays a tease without its joke", () => {
     ...howdy,
     type: "tease",
     target: "calm-owl",
-    joke: "buy pills",
+    reason: "buy pills",
     isOwnIdea: true,
   };
-  expect(shownPartOf(tease)).toEqual({ ...tease, joke: "" });
+  expect(shownPartOf(tease)).toEqual({ ...tease, reason: "" });
 });
 
 test("a village plays no trends, postcards or other scenes with user-written text", () => {

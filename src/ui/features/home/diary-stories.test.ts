@@ -22,7 +22,7 @@ const tease = (minutesAgo: number, actor: string, target: string, isOwnIdea = fa
   ...base(minutesAgo, actor),
   type: "tease",
   target,
-  joke: "boo",
+  reason: "boo",
   isOwnIdea,
   isMine: [actor, target].includes("mochi"),
 });
@@ -51,11 +51,8 @@ test("a new nara has a story about its start", () => {
 });
 
 test("a recovered note links to the notebook", () => {
-  const view = sampleView(3, evening);
-  const text = "your note is back";
-  const entry = { ...view.timeline[0]!, kind: "stash", about: undefined, text } as const;
-  expect(stories(listActivities({ ...view, timeline: [entry] }))).toContainEqual(
-    expect.objectContaining({ text, link: { view: "notebook" } }),
+  expect(stories([{ ...base(1, "mochi"), type: "note-recovered" }])).toContainEqual(
+    expect.objectContaining({ text: "your note is back", link: { view: "notebook" } }),
   );
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { compareHands } from "../../../app/base/hands.ts";
 import { profile as texts } from "../../../locales/en/neighbours.ts";
 import { profile as spanish } from "../../../locales/es/neighbours.ts";
-import { gameWith } from "../../activity/action-results.ts";
 import { sampleView } from "../../testing/sample-view.ts";
 import { createGameItem, createPostcardItem } from "../post/album-items.ts";
 import { describeSharedHistory } from "./shared-history.ts";
@@ -38,7 +38,18 @@ test("the shared history lists only interactions that have happened", () => {
 test("games and postcards in the album count even if the nara has forgotten them", () => {
   const view = sampleView(1, nowMs);
   const game = (name: string, theirs: "rock" | "paper" | undefined) =>
-    createGameItem({ atMs: nowMs, game: gameWith(name, "rock", theirs) }, view);
+    createGameItem(
+      {
+        atMs: nowMs,
+        game: {
+          name,
+          mine: "rock",
+          theirs,
+          outcome: theirs ? compareHands("rock", theirs) : "forfeited",
+        },
+      },
+      view,
+    );
   const hops = [{ nara: "ann", stamp: "🌟", atMs: 0, signature: "" }];
   const card = { id: "1", message: "", sentAtMs: 0, homeAtMs: nowMs - 7_200_000, hops };
   const album = [

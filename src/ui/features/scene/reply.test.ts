@@ -16,19 +16,19 @@ const offered = (name: SampleName, isMine = true, later = (view: NaraView) => vi
 };
 
 test("offers a reply to a neighbour's action on the user's nara", () => {
-  const names = ["social tease", "social wave", "game lost", "postcard-passes"] as const;
+  const names = ["tease", "wave", "game lost", "postcard-carried"] as const;
   expect(names.map((name) => offered(name))).toEqual(["tease", "wave", "game", "post"]);
 });
 
 test("a folded postcard must be read before it can be stamped", () => {
-  const { news, view } = playedNews("postcard-passes", quietView(nowMs));
+  const { news, view } = playedNews("postcard-carried", quietView(nowMs));
   if (news.type !== "postcard-carried") throw new Error(`the sample is a ${news.type}`);
   const card = { ...news.card, message: "", foldedMessage: "buy my pebbles" };
   expect(replyTo({ ...news, card }, view, nowMs)?.kind).toBe("read");
 });
 
 test("offers a wave instead of a tease, with the reason, only during the tease cooldown", () => {
-  const { news, view } = playedNews("social tease", quietView(nowMs));
+  const { news, view } = playedNews("tease", quietView(nowMs));
   const nextTeaseAtMs = nowMs + 120_000;
   expect(replyTo(news, view, nowMs, nextTeaseAtMs)).toMatchObject({ kind: "wave", nextTeaseAtMs });
   expect(replyTo(news, view, nextTeaseAtMs + 1, nextTeaseAtMs)).toEqual({
@@ -39,7 +39,7 @@ test("offers a wave instead of a tease, with the reason, only during the tease c
 
 test("offers no reply after a won game, or to interactions between other naras", () => {
   expect(offered("game won")).toBeUndefined();
-  expect(offered("social tease", false)).toBeUndefined();
+  expect(offered("tease", false)).toBeUndefined();
 });
 
 test("offers no reply if the neighbour is offline or its postcard already has a reply", () => {
@@ -51,12 +51,12 @@ test("offers no reply if the neighbour is offline or its postcard already has a 
     const carriedCards = postcards.carriedCards.map((card) => ({ ...card, answer: "🌸" }));
     return { ...view, postcards: { ...postcards, carriedCards } };
   };
-  expect(offered("social wave", true, allLeft)).toBeUndefined();
-  expect(offered("postcard-passes", true, answered)).toBeUndefined();
+  expect(offered("wave", true, allLeft)).toBeUndefined();
+  expect(offered("postcard-carried", true, answered)).toBeUndefined();
 });
 
 test("keeps showing a sent reply until another activity is shown", () => {
-  const { news } = playedNews("social tease", quietView(nowMs));
+  const { news } = playedNews("tease", quietView(nowMs));
   const tease = { kind: "tease", name: "owl" } as const;
   const wave = { kind: "wave", name: "owl" } as const;
   const offer = createReplyOffer();

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { listMailActivities } from "../../../app/services/friends/mail-activity.ts";
 import { type NaraView, withDelta } from "../../../app/view/view-parts.ts";
 import { sampleFriend } from "../../testing/sample-friends.ts";
 import { quietView, type SampleName, sampleNews } from "../../testing/sample-news.ts";
@@ -13,7 +14,7 @@ const after = (before: NaraView, name: SampleName, atMs = nowMs, isMine = true):
 test("returns each activity once, and ignores activities from before the nara started", () => {
   const read = createNewsReader();
   read([], nowMs - 1000, nowMs);
-  const teased = after(after(view, "social wave", nowMs - 5000), "social tease");
+  const teased = after(after(view, "wave", nowMs - 5000), "tease");
   expect(read(teased.activities, nowMs - 1000, nowMs)).toMatchObject([{ type: "tease" }]);
   expect(read(teased.activities, nowMs - 1000, nowMs)).toEqual([]);
 });
@@ -22,7 +23,7 @@ test.each([
   ["postcard-home", true, 1],
   ["checkpoint", true, 1],
   ["checkpoint", false, 0],
-  ["social tease", true, 0],
+  ["tease", true, 0],
 ] as const)(
   "%s (mine: %s) that happened while another page was open yields %i scenes, for one minute",
   (name, isMine, count) => {
@@ -37,7 +38,7 @@ test("plays old mail from a friend once, unless the user has read it", () => {
     { type: "wave", state: "read" },
     { type: "letter" },
   ]);
-  const activities = listActivities({ ...view, friends: { ...view.friends, ...friends } });
+  const activities = listMailActivities({ ...friends, pats: [] }, view.me.name);
   const read = createNewsReader();
   expect(read(activities, nowMs, nowMs)).toMatchObject([{ type: "letter", atMs: nowMs }]);
   expect(read(activities, nowMs, nowMs)).toEqual([]);
@@ -47,7 +48,7 @@ test("reports a neighbour's change of trend, but not the trend that it arrives w
   const read = createTrendReader();
   const fox = { ...sampleNeighbour(1, nowMs), trend: "hats" };
   expect(read([fox], nowMs)).toEqual([]);
-  expect(read([{ ...fox, trend: "" }], nowMs)).toMatchObject([{ type: "trend", isJoined: false }]);
+  expect(read([{ ...fox, trend: "" }], nowMs)).toMatchObject([{ type: "trend", step: "leave" }]);
 });
 
 test("the latest news about the user's nara groups the same action of several neighbours", () => {
@@ -57,8 +58,8 @@ test("the latest news about the user's nara groups the same action of several ne
     view,
   );
   expect(latest(greeted)).toEqual(["howdy", "howdy", "howdy"]);
-  const teased = after(greeted, "social tease", nowMs + 9000);
+  const teased = after(greeted, "tease", nowMs + 9000);
   expect(latest(teased)).toEqual(["tease"]);
-  expect(latest(after(teased, "social wave", nowMs + 9500, false))).toEqual(["tease"]);
+  expect(latest(after(teased, "wave", nowMs + 9500, false))).toEqual(["tease"]);
   expect(latest(after(teased, "howdy", nowMs + 10_000))).toEqual(["tease"]);
 });

@@ -34,10 +34,10 @@ function createTestQueue() {
 const between = (actor: string, target: string) =>
   ({ id: "", atMs: 0, actor, target, isMine: [actor, target].includes("me") }) as const;
 const wave = (actor: string, target: string): News => ({ ...between(actor, target), type: "wave" });
-const tease = (actor: string, target: string, joke = `joke of ${actor}`): News => ({
+const tease = (actor: string, target: string, reason = `joke of ${actor}`): News => ({
   ...between(actor, target),
   type: "tease",
-  joke,
+  reason,
   isOwnIdea: actor !== "ben",
 });
 const presence = (type: "howdy" | "arrival" | "goodbye", actor: string): News => ({
@@ -92,8 +92,8 @@ test("interactions between other humans and a friend's arrival wait only for the
 
 test("always plays a human's tease, but omits a repeated joke", () => {
   const { playAt } = createTestQueue();
-  expect(playAt(100, tease("ben", "me"))).toMatchObject([{ joke: "joke of ben" }]);
-  expect(playAt(200, tease("ben", "me"))).toMatchObject([{ joke: "" }]);
+  expect(playAt(100, tease("ben", "me"))).toMatchObject([{ reason: "joke of ben" }]);
+  expect(playAt(200, tease("ben", "me"))).toMatchObject([{ reason: "" }]);
 });
 
 test("does not throttle the reaction to the user's action", () => {

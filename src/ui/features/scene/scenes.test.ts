@@ -51,7 +51,7 @@ test("a postcard mentions the user's nara only if it contains the name as a whol
 
 test("each language has its own grammar for the user's nara", () => {
   const tease = (actor: string, target: string, isOwnIdea = false) =>
-    sentences({ ...base, type: "tease", actor, target, joke: "", isOwnIdea });
+    sentences({ ...base, type: "tease", actor, target, reason: "", isOwnIdea });
   expect(tease("fox", me)).toEqual(["fox teases you", "fox te hace una broma"]);
   expect(tease(me, "fox")).toEqual(["you tease fox", "le haces una broma a fox"]);
   expect(tease(me, "fox", true)).toEqual([
@@ -65,10 +65,9 @@ test("each language has its own grammar for the user's nara", () => {
 });
 
 test("the sentence about a checkpoint states the agreed uptime", () => {
-  expect(sentences({ ...base, type: "checkpoint", uptimeS: 750 })).toEqual([
-    "it's official: fox has been awake for 12 min",
-    "es oficial: fox lleva despierto 12 min",
-  ]);
+  expect(sentences({ ...base, type: "checkpoint", signers: 5, restarts: 0, uptimeS: 750 })).toEqual(
+    ["it's official: fox has been awake for 12 min", "es oficial: fox lleva despierto 12 min"],
+  );
 });
 
 test("a game is attributed to the user only if the user chose the hand", () => {
@@ -77,6 +76,12 @@ test("a game is attributed to the user only if the user chose the hand", () => {
     sentences({ ...base, type: "game", game, isPlayedByUser })[0];
   expect(sentence(true)).toBe("you beat fox at rock-paper-scissors");
   expect(sentence(false)).toBe("your nara beats fox at rock-paper-scissors");
+});
+
+test("a nara calls the style that it has started its own", () => {
+  const left = (founder?: string) => sentences({ ...base, type: "trend", step: "leave", founder });
+  expect(left()).toEqual(["you give up your own style", "dejas tu propio estilo"]);
+  expect(left("acme")[0]).toBe("you give up acme's style");
 });
 
 const slotsOf = (cast: ReturnType<typeof withNaras>) =>

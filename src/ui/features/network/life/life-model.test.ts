@@ -1,16 +1,14 @@
 import { expect, test } from "vitest";
-import type { EventActivity } from "../../../../app/activity/activity.ts";
 import type { UptimeEvidence } from "../../../../app/services/recall/uptime-evidence.ts";
-import { sampleEntry } from "../../../testing/sample-view.ts";
+import { sampleEvent } from "../../../testing/sample-event.ts";
 import { clipPeriods, lastDaysOf, milestonesOf, periodsOf } from "./life-model.ts";
 
 const min = 60_000;
-const event = (minute: number, kind: EventActivity["kind"], action?: string): EventActivity => ({
-  ...sampleEntry(minute, "bob", 0),
-  atMs: minute * min,
-  kind,
-  action,
-  signed: true,
+const event = (minute: number, type: "arrival" | "goodbye" | "online" | "offline" | "restart") => ({
+  ...sampleEvent(type === "arrival" ? 0 : 3, "bob", minute * min),
+  type,
+  observer: "ann",
+  restarts: 1,
 });
 
 /** By default, bob has been online from minute 10 until now, which is minute 100. */
@@ -40,7 +38,7 @@ const periods = (...args: Parameters<typeof evidence>): string =>
     .map(({ state, fromMs }) => `${fromMs / min} ${state}`)
     .join(", ");
 const restarted = { restarts: 1, lastRestartMs: 96 * min, uptimeMs: 8 * min };
-const changes = [event(14, "chau"), event(96, "hey-there")];
+const changes = [event(14, "goodbye"), event(96, "arrival")];
 
 test("time between heartbeats is online, and the rest of a run is only presumed", () => {
   expect(periods({}, { activeAtMs: [92 * min, 96 * min] })).toBe("10 presumed, 92 online");
@@ -52,7 +50,7 @@ test("a nara is offline between a chau and a hey_there", () => {
 
 test("time is unknown if the departure or the return is not remembered", () => {
   expect(periods(restarted)).toBe("10 unknown, 96 online");
-  expect(periods({ uptimeMs: 8 * min }, { changes: [event(14, "chau")] })).toBe(
+  expect(periods({ uptimeMs: 8 * min }, { changes: [event(14, "goodbye")] })).toBe(
     "10 online, 14 unknown",
   );
 });
@@ -80,9 +78,9 @@ test("an unknown nara has no timeline", () => {
 
 test("reports of one change are one milestone, and an unsigned report makes no restart", () => {
   const reports = [
-    event(15, "observation", "OFFLINE"),
-    { ...event(50, "observation", "restart"), signed: false },
-    event(97, "observation", "restart"),
+    event(15, "offline"),
+    { ...event(50, "restart"), isHearsay: true },
+    event(97, "restart"),
   ];
   const milestones = milestonesOf(evidence(restarted, { changes: [...changes, ...reports] }), []);
   expect(milestones.map(({ type, events }) => `${type} ${events.length}`)).toEqual([
@@ -93,7 +91,7 @@ test("reports of one change are one milestone, and an unsigned report makes no r
 });
 
 test("an earlier restart is found even if a report of it arrived first", () => {
-  const earlier = [event(11, "chau"), event(12, "observation", "ONLINE"), event(12, "hey-there")];
+  const earlier = [event(11, "goodbye"), event(12, "online"), event(12, "arrival")];
   const life = evidence({ ...restarted, restarts: 2 }, { changes: [...earlier, ...changes] });
   expect(milestonesOf(life, []).filter(({ type }) => type === "restart")).toHaveLength(2);
 });

@@ -1,25 +1,22 @@
 import { describe, expect, test } from "vitest";
-import { entryOf } from "../../../../app/services/recall/event-entries.ts";
+import { activityOf } from "../../../../app/activity/event-activity.ts";
 import { eventPage } from "../../../../app/services/recall/event-pages.ts";
 import type { TraceBatch } from "../../../../app/view/trace-view.ts";
 import { loadCatalogue } from "../../../../locales/catalogue.ts";
 import { log as texts } from "../../../../locales/en/network/log.ts";
+import { jokeOf } from "../../../../locales/event-wording.ts";
 import type { DropReason } from "../../../../nara/base/drops.ts";
 import { nsOfMs } from "../../../../nara/base/nanoseconds.ts";
 import { err, ok } from "../../../../nara/base/result.ts";
-import { alwaysEnglish } from "../../../../nara/base/texts.ts";
 import { hasWords } from "../../../../nara/codec/written-text.ts";
 import { heartbeatPayload } from "../../../../nara/events/social.ts";
-import {
-  encodeSyncEvent,
-  newSyncEvent,
-  type SyncEvent,
-} from "../../../../nara/events/sync-event.ts";
+import { newSyncEvent, type SyncEvent } from "../../../../nara/events/sync-event.ts";
 import { createLedger } from "../../../../nara/ledger/ledger.ts";
 import { addEvent } from "../../../../nara/testing/add-event.ts";
-import { withJoke } from "../../../naras/spoken-lines.ts";
+import { findObjectingTrait } from "../../../../nara/trust/personality-filter.ts";
+import { sampleEvent } from "../../../testing/sample-event.ts";
 import { createLogFeed, emptyLog, maxLiveEvents } from "./log-feed.ts";
-import { collapseRuns } from "./log-items.ts";
+import { groupItems, messagesKind } from "./log-items.ts";
 import { matchesItem, parseSearch } from "./log-search.ts";
 import {
   describeEffect,
@@ -28,6 +25,7 @@ import {
   describeRoute,
   describeSignature,
   type LogWording,
+  remarkOn,
 } from "./log-wording.ts";
 
 const wording: LogWording = {
@@ -35,6 +33,7 @@ const wording: LogWording = {
   catalogue: await loadCatalogue("en"),
   names: {
     shownName: (name) => (name === "ann" ? "Lumi" : String(name)),
+    kindOf: () => "resident",
     namesMatching: (text) => (hasWords("Lumi", text) ? ["ann"] : []),
   },
   me: { name: "me", personality: { chill: 75, agreeableness: 90, sociability: 10 } },
@@ -53,7 +52,6 @@ async function openLog(history: readonly SyncEvent[] = []) {
   const nara = {
     ledger,
     me: wording.me,
-    texts: alwaysEnglish,
     ingestion: { arrivalOf: () => zine },
   };
   for (const event of history) addEvent(ledger, event);
@@ -69,7 +67,7 @@ async function openLog(history: readonly SyncEvent[] = []) {
     feed.record({ entries: [entry], omitted: 0 });
   ledger.onRemove(({ event, reason }) => {
     if (reason !== "exchanged")
-      trace({ type: "forgotten", atMs: nowMs, reason, event: entryOf(event, nara) });
+      trace({ type: "forgotten", atMs: nowMs, reason, event: activityOf(event, nara) });
   });
   const log = {
     feed,
@@ -81,10 +79,12 @@ async function openLog(history: readonly SyncEvent[] = []) {
     search: (text: string) => feed.search({ terms: parseSearch(text, wording) }),
     store(event: SyncEvent) {
       addEvent(ledger, event);
-      trace({ type: "stored", atMs: nowMs, origin: zine, event: entryOf(event, nara) });
+      trace({ type: "stored", atMs: nowMs, origin: zine, event: activityOf(event, nara) });
     },
     drop(dropped: SyncEvent, reason: DropReason) {
-      const event = { ...entryOf(dropped, nara), signed: false, source: encodeSyncEvent(dropped) };
+      const objection =
+        reason === "filtered" ? findObjectingTrait(wording.me.personality, dropped) : undefined;
+      const event = { ...activityOf(dropped, nara), isHearsay: true, objection };
       trace({ type: "dropped", atMs: nowMs, origin: zine, reason, event });
     },
     async settle() {
@@ -221,6 +221,38 @@ describe("the rows", () => {
     ]);
   });
 
+  test("an accepted message of any kind is listed only with the messages filter", async () => {
+    const log = await openLog([social(1)]);
+    const message = { kind: "knock", transport: "mesh", peer: "pim" } as const;
+    log.trace({ type: "received", atMs: 2, message });
+    await log.settle();
+    expect(log.times()).toEqual([1]);
+    await log.feed.search({ kinds: [messagesKind] });
+    expect(log.lines()).toEqual([`“knock” message from pim | ${texts.transports.mesh}`]);
+  });
+
+  test("a postcard is one row that unfolds, and a rejected event never joins it", async () => {
+    const report = (atMs: number, actor: string) =>
+      social(atMs, actor, atMs < 5 ? "journey-pass" : "journey-complete", "observation");
+    const log = await openLog();
+    for (const atMs of [7, 2, 9, 4, 1, 8, 3, 6, 5]) log.store(report(atMs, `nara-${atMs % 5}`));
+    log.drop(report(3, "eve"), "invalid_signature");
+    await log.settle();
+    const rows = groupItems(log.state.items, []);
+    expect(rows).toMatchObject([{ outcome: "rejected" }, { items: { length: 9 } }]);
+    expect(groupItems(log.state.items, [], rows[1]?.key)).toHaveLength(11);
+  });
+
+  test("remarks show the distance of a ping, and the ordinal of a restart", () => {
+    const ping = { ...sampleEvent(0, "ann", 0), target: "bob", arrival: undefined };
+    const distances = [9.9, 10, 50, 150, 300].map(
+      (rttMs) => remarkOn({ ...ping, type: "ping", rttMs }, wording)?.split(", ")[1],
+    );
+    expect(new Set(distances).size).toBe(5);
+    for (const ordinal of ["2nd", "3rd", "4th", "11th", "12th", "113th", "121st"])
+      expect(texts.restart(Number.parseInt(ordinal, 10))).toContain(ordinal);
+  });
+
   test("pings and heartbeats collapse, unless they are rejected", async () => {
     const ping = newSyncEvent("ping", nsOfMs(3), { observer: "ann", target: "bob", rtt: 1 });
     const log = await openLog([
@@ -230,9 +262,9 @@ describe("the rows", () => {
     ]);
     log.drop(ping, "invalid_signature");
     await log.settle();
-    const rows = collapseRuns(log.state.items);
+    const rows = groupItems(log.state.items, []);
     expect(rows).toMatchObject([{ outcome: "rejected" }, { items: { length: 2 } }, { atMs: 1 }]);
-    expect(collapseRuns(log.state.items, rows[1]?.key)).toHaveLength(5);
+    expect(groupItems(log.state.items, [], rows[1]?.key)).toHaveLength(5);
   });
 
   test.each([
@@ -255,7 +287,7 @@ describe("a search", () => {
     ["eve saw bob go offline", [2]],
     ["zine from pim", [2, 1]],
     ["pim", []],
-    ["joke-", []],
+    ["random", []],
   ])("for %j finds the same in the ledger and in the trace", async (text, times) => {
     const [past, live] = [await openLog(events), await openLog()];
     await Promise.all([past.search(text), live.search(text)]);
@@ -266,7 +298,14 @@ describe("a search", () => {
 
   test("finds jokes, and the reasons of drops", async () => {
     const log = await openLog(events);
-    await log.search(withJoke(wording.catalogue.jokes, log.state.items[1]!.event!));
+    await log.search(
+      jokeOf(wording.catalogue.jokes, {
+        id: social(1).id,
+        actor: "ann",
+        target: "bob",
+        reason: "random",
+      }),
+    );
     expect(log.times()).toEqual([1]);
     log.drop(social(3), "invalid_signature");
     await log.search("rejected Lumi");

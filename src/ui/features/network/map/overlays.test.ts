@@ -38,9 +38,9 @@ test("an open vote shows each vote so far, and names the second round", () => {
 });
 
 test("a finished vote shows its result", () => {
-  const outcome = { status: "agreed", id: "b" } as const;
+  const outcome = { status: "agreed", id: "b", signers: 3 } as const;
   expect(ballot({ outcome }).status).toBe(
-    "Checkpoint recorded: 2 naras agreed on your nara's uptime.",
+    "Checkpoint recorded: 3 naras agreed on your nara's uptime, counting itself.",
   );
   expect(ballot({ outcome, votes: [vote("bob", 9), vote("carol", 9)] }).status).toContain(
     "their own figures",

@@ -1,19 +1,12 @@
 import { expect, test } from "vitest";
-import type { TraceBatch, TracedEvent } from "../../../../app/view/trace-view.ts";
+import type { TraceBatch } from "../../../../app/view/trace-view.ts";
 import { map as texts } from "../../../../locales/en/network/map.ts";
-import { sampleEntry } from "../../../testing/sample-view.ts";
+import { sampleEvent } from "../../../testing/sample-event.ts";
 import { signalsOf } from "./signals.ts";
 
 const atMs = 1_000_000;
 const origin = { path: "plaza" } as const;
-const tease: TracedEvent = {
-  ...sampleEntry(0, "lumi", atMs),
-  kind: "social",
-  action: "tease",
-  actor: "lumi",
-  target: "bram",
-  signed: true,
-};
+const tease = { ...sampleEvent(2, "lumi", atMs), target: "bram" };
 const signals = (...entries: TraceBatch["entries"]) =>
   signalsOf(entries, { me: "me", texts, shownName: (name) => name.toUpperCase() });
 
@@ -47,7 +40,7 @@ test("nothing is drawn for an unproven sender, or for an old or repeated tease",
   expect(
     signals(
       { atMs, type: "received", message: { kind: "social", transport: "plaza" } },
-      { atMs, type: "stored", event: { ...tease, signed: false }, origin },
+      { atMs, type: "stored", event: { ...tease, isHearsay: true }, origin },
       { atMs, type: "stored", event: { ...tease, atMs: 0 }, origin },
       { atMs, type: "dropped", reason: "duplicate", event: tease, origin },
     ),

@@ -7,9 +7,7 @@ const sumOf = (values: readonly number[]) => values.reduce((sum, value) => sum +
 const event = {
   id: "",
   atMs: 0,
-  text: "",
-  witness: "",
-  names: [],
+  facts: undefined,
   isMatterOfTaste: false,
   base: 1,
   decay: 1,

@@ -76,7 +76,10 @@ test("a checkpoint has a postmark for each nara that signed it", () => {
 });
 
 test("a checkpoint is added to the album only if the user requested it", () => {
-  const agreed = { ...view.checkpoints.ballot!, outcome: { status: "agreed", id: "c" } } as const;
+  const agreed = {
+    ...view.checkpoints.ballot!,
+    outcome: { status: "agreed", id: "c", signers: 6 },
+  } as const;
   expect(requestedCheckpointId({ ...agreed, trigger: "user" })).toBe("c");
   expect(requestedCheckpointId({ ...agreed, trigger: "schedule" })).toBeUndefined();
 });
