@@ -144,7 +144,7 @@ function installProbe(): void {
         listen((message) => {
           if (message.type !== "result" || message.id !== id) return;
           if (message.result.ok) resolve(message.result.value as never);
-          else reject(new Error(message.result.error));
+          else reject(new Error(message.result.error.code));
         });
         port.postMessage({ type: "command", id, name, input });
       }),

@@ -8,4 +8,4 @@ nara.on("letter", ({ from, reply }) => reply(`Thank you, ${from.nickname || from
 await nara.start();
 
 const invitation = await nara.invite();
-console.log(invitation.ok ? `Become my friend: ${invitation.value.url}` : invitation.error);
+console.log(invitation.ok ? `Become my friend: ${invitation.value.url}` : invitation.error.message);

@@ -108,7 +108,7 @@ export const testCode = [
 
 /** The general helpers that every layer may import. */
 const helpers = [
-  sources("nara/base/(?:retry|token-bucket|bounded-map|listeners).ts"),
+  sources("nara/base/(?:retry|token-bucket|bounded-map|listeners|failure).ts"),
   packages("p-limit"),
 ];
 const pureLibraries = packages("@noble/hashes", "@noble/ciphers", "@scure/base", "valibot");
@@ -121,7 +121,7 @@ const naraFilesForPages = sources(
   // The first screen must not import this file, because its word lists are large.
   "nara/identity/names.ts",
   "nara/identity/appearance.ts",
-  "(?:nara|app)/base/english.ts",
+  "nara/base/english.ts",
   "app/view/view-parts.ts",
   "app/base/characters.ts",
   "app/services/dreams/places.ts",
@@ -240,9 +240,12 @@ export const importRules: Rule[] = [
     [naraAndApp],
   ),
   ...allowOnly(
-    "an adapter uses only the protocol, the app's contracts and the tunnel",
+    "an adapter uses only the protocol, the tunnel, and the contracts of the app and the server",
     sources("adapters/"),
-    [sources("adapters/", "nara/", "app/base/", "tunnel/"), anyPackage],
+    [
+      sources("adapters/", "nara/", "app/base/", "tunnel/", "shared/server-contract.ts"),
+      anyPackage,
+    ],
   ),
   ...allowOnly(
     "the relay uses only the protocol's wire formats, identity and utilities",

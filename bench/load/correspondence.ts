@@ -6,11 +6,10 @@
 
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { friendsService } from "../../src/app/services/friends/friends.ts";
 import type { SyncState } from "../../src/app/services/user-data/device-sync.ts";
 import type { NaraCommands } from "../../src/library/index.ts";
+import type { Failure } from "../../src/nara/base/failure.ts";
 import type { Result } from "../../src/nara/base/result.ts";
-import type { CommandsOf } from "../../src/nara/runtime/service-api.ts";
 import type { LoadOptions } from "./options.ts";
 
 export interface LoadUser {
@@ -18,8 +17,7 @@ export interface LoadUser {
   readonly commands: Pick<
     NaraCommands,
     "acceptInvitation" | "writeLetter" | "historyWith" | "markRead"
-  > &
-    Pick<CommandsOf<typeof friendsService>, "invite">;
+  > & { invite(): Promise<Result<{ readonly code: string }, Failure>> };
   syncState(): SyncState;
 }
 
@@ -55,11 +53,11 @@ export function startCorrespondence({ visitors, minutes, lettersPerHour }: LoadO
   }, sampleIntervalMs);
 
   /** Retries a command every 10 s until it succeeds, as a user would, and counts its errors. */
-  const retry = async <Value>(command: () => Promise<Result<Value>>): Promise<Value> => {
+  const retry = async <Value>(command: () => Promise<Result<Value, Failure>>): Promise<Value> => {
     for (;;) {
       const result = await command();
       if (result.ok) return result.value;
-      commandErrors[result.error] = (commandErrors[result.error] ?? 0) + 1;
+      commandErrors[result.error.code] = (commandErrors[result.error.code] ?? 0) + 1;
       await sleep(10_000);
     }
   };

@@ -70,7 +70,7 @@ export async function runLetterProbe(server: string): Promise<void> {
   const [alice, bob] = [await connect(), await connect()];
   const invitation = await alice.invite();
   const accepted = invitation.ok ? await bob.acceptInvitation(invitation.value.code) : invitation;
-  if (!accepted.ok) throw new Error(accepted.error);
+  if (!accepted.ok) throw new Error(accepted.error.code);
   while (!(await alice.historyWith(bob.key)).ok) await sleep(100);
 
   const latenciesOf = (wanted: Phase): number[] =>

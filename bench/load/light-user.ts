@@ -13,7 +13,6 @@ import { deviceSyncService } from "../../src/app/services/user-data/device-sync.
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { userDataService } from "../../src/app/user-data/user-data.ts";
 import { type Crypto, createLogger, noMesh } from "../../src/nara/base/ports.ts";
-import { alwaysEnglish as texts } from "../../src/nara/base/texts.ts";
 import type { ServiceContext } from "../../src/nara/runtime/service.ts";
 import { asMethods, checkedCommands } from "../../src/nara/runtime/service-api.ts";
 import { createSettings } from "../../src/nara/runtime/settings.ts";
@@ -35,7 +34,6 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
     after,
     every,
     log,
-    texts,
     crypto,
     keyPair: me.keyPair,
     neighbours: () => [],
@@ -65,7 +63,7 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
   for (const service of running) await service.start?.();
   return {
     publicKey,
-    commands: asMethods(checkedCommands(running, texts, () => false)) as LoadUser["commands"],
+    commands: asMethods(checkedCommands(running, () => false)) as LoadUser["commands"],
     syncState: () => sync.views.sync().state,
   };
 }

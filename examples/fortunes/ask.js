@@ -7,7 +7,7 @@ nara.on("neighbour", async function ask({ name, isResident }) {
   if (!isResident) return;
   nara.off("neighbour", ask);
   const fortune = await nara.askFortune(name);
-  console.log(fortune.ok ? `${name} says: ${fortune.value}` : fortune.error);
+  console.log(fortune.ok ? `${name} says: ${fortune.value}` : fortune.error.message);
   await nara.stop();
 });
 await nara.start();

@@ -19,9 +19,9 @@ export default service({
     /** @param {string} name */
     const askFortune = async (name) => {
       const to = nara.contact(name);
-      if (to === undefined) return err(`${name} is not a neighbour.`);
+      if (to === undefined) return err({ code: "not-met", name });
       const reply = await nara.request(request, {}, { to, timeoutMs: 8000 });
-      return reply.ok ? ok(reply.value.payload.fortune) : err(`${name} does not tell fortunes.`);
+      return reply.ok ? ok(reply.value.payload.fortune) : err({ code: "no-fortune", name });
     };
 
     return {

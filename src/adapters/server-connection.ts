@@ -21,20 +21,17 @@ import {
   type Ports,
 } from "../nara/base/ports.ts";
 import { backoffMs, waitAtMost } from "../nara/base/retry.ts";
-import type { CurrentTexts } from "../nara/base/texts.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
 import { type Identity, nextNamesOf } from "../nara/identity/identity.ts";
 import { serverBusy } from "../tunnel/busy-reason.ts";
 import { firstVillage } from "../tunnel/handshake.ts";
 import { createTunnelClient, type TunnelClient } from "./mesh/tunnel-client.ts";
-import { lastWillTopic, withNewClientIds } from "./plaza/mqtt-plaza.ts";
+import { lastWillTopic, parseCloseReason, withNewClientIds } from "./plaza/mqtt-plaza.ts";
 import { createFailingPlaza, createWebSocketPlaza } from "./plaza/mqtt-web-socket.ts";
 
 export interface ServerConnectionOptions extends Pick<Ports, "clock" | "random"> {
   readonly identity: Identity;
   readonly keyPair: KeyPair;
-  /** Provides the translations of connection errors. Defaults to English. */
-  readonly texts?: CurrentTexts;
   /** The broker's `ws://` or `wss://` URL. */
   readonly plazaUrl: string;
   /** `ws://…/tunnel` or `wss://…/tunnel`, or undefined to connect without a relay. */
@@ -74,7 +71,7 @@ export function connectToServer(options: ServerConnectionOptions): ServerConnect
   const { identity, keyPair, plazaUrl, relayUrl, clock, random } = options;
   const { name, id } = identity;
   const { openSocket = (url, protocols) => new WebSocket(url, protocols) } = options;
-  const plazaAt = (url: string) => createWebSocketPlaza({ url, texts: options.texts, openSocket });
+  const plazaAt = (url: string) => createWebSocketPlaza({ url, openSocket });
   if (options.isOnWebsite) return connectOnWebsite(plazaAt(plazaUrl));
   if (relayUrl === undefined) return { plaza: withNewClientIds(plazaAt(plazaUrl)), mesh: noRelay };
   const isPlazaOfServer = new URL("/", plazaUrl).href === new URL("/", relayUrl).href;
@@ -136,7 +133,7 @@ const maxWaitForWelcomeMs = 60_000;
  */
 const maxAbsence = { firstMs: 90_000 };
 /** While the tunnel waits for its turn, the plaza checks on it at this interval, without a socket. */
-const tunnelIsWaiting: PlazaClosed = { reason: serverBusy, retryAfterMs: 250 };
+const tunnelIsWaiting: PlazaClosed = { error: parseCloseReason(serverBusy), retryAfterMs: 250 };
 
 /**
  * Returns a plaza that connects to the nara's village, but reports that it is open only after the
@@ -184,7 +181,7 @@ export function plazaAfterWelcome(
     if (mustWait()) return createFailingPlaza(tunnelIsWaiting).connect(attempt);
     let state: "waiting" | "open" | "closed" = "waiting";
     let village = mesh.village();
-    let error: PlazaClosed | undefined;
+    let refusal: PlazaClosed | undefined;
     const join = (wanted: number): PlazaLink =>
       plazaIn(wanted).connect({
         ...attempt,
@@ -194,17 +191,17 @@ export function plazaAfterWelcome(
           const reason = mesh.unreachableReason();
           const isOverloaded =
             mesh.address() === undefined && mesh.lastCloseReason() === "overloaded";
-          if (mustWait()) error = tunnelIsWaiting;
+          if (mustWait()) refusal = tunnelIsWaiting;
           else if ((isOverloaded || mesh.nameRefusal() === "taken") && reason !== undefined)
-            error = { reason, isRejected: true };
-          if (error !== undefined) return link.close();
+            refusal = { error: parseCloseReason(reason), isRejected: true };
+          if (refusal !== undefined) return link.close();
           state = "open";
           attempt.onOpen();
         },
         onClosed(closed) {
           if (wanted !== village) return;
           end();
-          attempt.onClosed(error ?? (mustWait() ? tunnelIsWaiting : closed));
+          attempt.onClosed(refusal ?? (mustWait() ? tunnelIsWaiting : closed));
         },
       });
     const end = (): void => {

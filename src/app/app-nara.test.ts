@@ -1,7 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import { type AppNetwork, createAppNetwork } from "../../tests/support/app-network.ts";
 import { seedOf } from "../../tests/support/network.ts";
-import * as spanish from "../locales/es/nara.ts";
 import { msOf } from "../nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../nara/codec/base64.ts";
 import {
@@ -16,7 +15,6 @@ import { addEvent } from "../nara/testing/add-event.ts";
 import { unwrap } from "../nara/testing/unwrap.ts";
 import { createSimulatedCrypto } from "../simulation/simulated-crypto.ts";
 import type { AppNara } from "./app-nara.ts";
-import * as english from "./base/english.ts";
 import { withDelta } from "./view/view-parts.ts";
 
 const crypto = createSimulatedCrypto();
@@ -222,35 +220,6 @@ test("a smaller capacity evicts events immediately, and is reported in the next 
   await clock.pass({ minutes: 10 });
   expect(published("nara/newspaper", "alice").at(-1)).toMatchObject({
     Status: { memory_mode: "custom", memory_max_events: 2 },
-  });
-});
-
-test("after a change of language, the existing timeline, the search and errors use the new language", async () => {
-  const { clock, join } = network();
-  let texts = english;
-  const alice = join("alice", { texts: () => texts });
-  await clock.pass({ seconds: 20 });
-  join("bob");
-  await clock.pass({ seconds: 20 });
-  alice.setTransport("gossip");
-  const before = alice.view().timeline;
-  const found = async (word: string) =>
-    (await unwrap(alice.recallEvents({ terms: [{ word, names: [], keys: [] }], limit: 9 }))).entries
-      .length;
-
-  texts = spanish;
-  const { timeline, plaza, mesh } = alice.view();
-  expect(timeline.map(({ id }) => id)).toEqual(before.map(({ id }) => id));
-  expect(timeline.filter(({ text }, index) => text === before[index]?.text)).toEqual([]);
-  expect(timeline.map(({ text }) => text)).toContain("ves a bob");
-  expect(plaza).toMatchObject({ reason: "la plaza está desactivada" });
-  expect(mesh.error).toBe("este nara no está conectado a la malla");
-  expect([await found("bob anuncia su llegada"), await found("bob says hey there")]).toEqual([
-    1, 0,
-  ]);
-  expect(await alice.tease("zoe")).toEqual({
-    ok: false,
-    error: spanish.commandErrors.notMet("zoe"),
   });
 });
 

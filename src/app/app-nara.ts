@@ -10,7 +10,7 @@ import { type AppService, appServices } from "./services/service-list.ts";
 import { createViewableNara, type ViewableNara } from "./view/viewable-nara.ts";
 
 export interface AppNaraDeps<Added extends Service = Service>
-  extends Omit<NaraDeps<Added>, "texts">,
+  extends NaraDeps<Added>,
     AppPortsOptions {
   readonly hpke: Hpke;
 }

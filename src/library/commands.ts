@@ -10,10 +10,11 @@ import type { Result } from "../nara/base/result.ts";
 import type { NaraPreferences } from "../nara/identity/preferences.ts";
 import type { Delivery, TeaseDelivery } from "../nara/services/gossip/direct.ts";
 import type { Note } from "../nara/services/stash/note.ts";
+import type { NaraError } from "./errors.ts";
 
 /**
- * What a nara can do. Commands never reject: each resolves with a `Result`, whose `error` is an
- * English sentence for users. Friends are addressed by their public key, and neighbours by name.
+ * What a nara can do. Commands never reject: each resolves with a `Result`, whose `error` is a
+ * {@link NaraError}. Friends are addressed by their public key, and neighbours by name.
  *
  * @category Nara
  */
@@ -22,64 +23,67 @@ export interface NaraCommands {
    * Returns an invitation, which anyone can accept for up to seven days. An invitation from the last
    * day is reused if nobody has accepted it, so that restarts do not exhaust the limit of twenty.
    */
-  invite(): Promise<Result<InvitationLink>>;
+  invite(): Promise<Result<InvitationLink, NaraError>>;
   /** Accepts an invitation link or code, and resolves with the inviter. */
-  acceptInvitation(linkOrCode: string): Promise<Result<NaraCard>>;
+  acceptInvitation(linkOrCode: string): Promise<Result<NaraCard, NaraError>>;
   /** Withdraws an invitation that this nara has created. */
-  dismissInvitation(linkOrCode: string): Promise<Result<void>>;
+  dismissInvitation(linkOrCode: string): Promise<Result<void, NaraError>>;
   /**
    * Sends an end-to-end encrypted letter to a friend. Succeeds when the letter is stored locally.
    * The nara then retries until the friend has received it, also after a restart if it has sync,
    * `dataDir` or `device`.
    */
-  writeLetter(key: string, text: string): Promise<Result<FriendMessageView>>;
+  writeLetter(key: string, text: string): Promise<Result<FriendMessageView, NaraError>>;
   /** Waves at a friend or teases it, even while the friend is offline. */
-  greetFriend(key: string, greeting: "wave" | "tease"): Promise<Result<FriendMessageView>>;
+  greetFriend(
+    key: string,
+    greeting: "wave" | "tease",
+  ): Promise<Result<FriendMessageView, NaraError>>;
   /** Completes the game of rock-paper-scissors that a friend has started, or starts a new one. */
-  playWithFriend(key: string, hand: Hand): Promise<Result<FriendMessageView>>;
+  playWithFriend(key: string, hand: Hand): Promise<Result<FriendMessageView, NaraError>>;
   /** Returns all messages exchanged with a friend, oldest first, with their delivery states. */
-  historyWith(key: string): Promise<Result<readonly FriendMessageView[]>>;
+  historyWith(key: string): Promise<Result<readonly FriendMessageView[], NaraError>>;
   /** Marks a friend's letters, or its other messages, as read. */
-  markRead(key: string, what: "letters" | "others"): Promise<Result<void>>;
+  markRead(key: string, what: "letters" | "others"): Promise<Result<void, NaraError>>;
   /** Removes a friend and deletes the conversation. The friend is not notified. */
-  removeFriend(key: string): Promise<Result<void>>;
+  removeFriend(key: string): Promise<Result<void, NaraError>>;
   /** Blocks or unblocks a nara. The letters, teases and postcards of a blocked nara are not emitted. */
-  block(key: string, name: string, shouldBlock: boolean): Promise<Result<void>>;
+  block(key: string, name: string, shouldBlock: boolean): Promise<Result<void, NaraError>>;
 
   /** Teases a neighbour. Fails if this nara has teased it in the last five minutes. */
-  tease(name: string): Promise<Result<TeaseDelivery>>;
+  tease(name: string): Promise<Result<TeaseDelivery, NaraError>>;
   /** Waves at a neighbour. */
-  wave(name: string): Promise<Result<Delivery>>;
+  wave(name: string): Promise<Result<Delivery, NaraError>>;
   /** Plays rock-paper-scissors with a neighbour that is online. Go naras do not play. */
-  play(name: string, hand: Hand): Promise<Result<GameResult>>;
+  play(name: string, hand: Hand): Promise<Result<GameResult, NaraError>>;
   /**
    * Sends a public postcard around the village, and resolves with its id. The `postcard` event
    * reports its return.
    */
-  sendPostcard(text: string): Promise<Result<string>>;
+  sendPostcard(text: string): Promise<Result<string, NaraError>>;
 
   /** Replaces the nara's private note. */
-  writeNote(text: string): Promise<Result<void>>;
+  writeNote(text: string): Promise<Result<void, NaraError>>;
   /** Returns the note. `earlier` is a conflicting version that another device has written. */
   readNote(): Promise<
-    Result<{ readonly note: Note | undefined; readonly earlier: Note | undefined }>
+    Result<{ readonly note: Note | undefined; readonly earlier: Note | undefined }, NaraError>
   >;
   /** Changes and stores the given preferences, and leaves the others unchanged. */
-  setPreferences(changes: Partial<NaraPreferences>): Promise<Result<void>>;
+  setPreferences(changes: Partial<NaraPreferences>): Promise<Result<void, NaraError>>;
   /**
    * Succeeds when the server has durably stored an encrypted copy of all changes made so far. Fails
    * if sync is off, or if the server does not offer it.
    */
-  syncNow(): Promise<Result<void>>;
+  syncNow(): Promise<Result<void, NaraError>>;
   /**
    * Turns the server's encrypted copy on or off. Without it, `dataDir` or `device` holds the only
    * copy, and no quota applies.
    */
-  setSyncEnabled(isEnabled: boolean): Promise<Result<void>>;
+  setSyncEnabled(isEnabled: boolean): Promise<Result<void, NaraError>>;
   /** Returns all user data, except the soul, as unencrypted JSON. */
-  exportUserData(): Promise<Result<string>>;
+  exportUserData(): Promise<Result<string, NaraError>>;
   /** Merges the output of `exportUserData`. The newer version of each record wins. */
-  importUserData(json: string): Promise<Result<void>>;
+  importUserData(json: string): Promise<Result<void, NaraError>>;
 }
 
 /**

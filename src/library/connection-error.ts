@@ -1,6 +1,8 @@
 /** The error with which `nara.start` rejects, and the diagnosis of a failed connection. */
 import type { TunnelClient } from "../adapters/mesh/tunnel-client.ts";
 import type { PlazaView } from "../app/view/view.ts";
+import { errorText } from "../nara/base/failure.ts";
+import { connectionErrors } from "../shared/connection-errors.ts";
 
 /**
  * Why a nara could not connect.
@@ -66,5 +68,8 @@ export function findConnectionFailure(
     if (tunnel.lastCloseReason() !== "lost") return { code: "REJECTED", reason };
   }
   if (plaza.state !== "offline") return undefined;
-  return { code: plaza.isRejected ? "REJECTED" : "UNREACHABLE", reason: plaza.reason };
+  return {
+    code: plaza.isRejected ? "REJECTED" : "UNREACHABLE",
+    reason: errorText(connectionErrors, plaza.error),
+  };
 }

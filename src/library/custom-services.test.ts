@@ -3,7 +3,9 @@ import { expect, test } from "vitest";
 import { createAppNetwork } from "../../tests/support/app-network.ts";
 import {
   collection,
+  command,
   ephemeral,
+  err,
   local,
   meshRequest,
   type Service,
@@ -123,4 +125,23 @@ test.for([
   [service({ name: "late", setup: (async () => ({})) as never }), "not be async"],
 ] as const)("an invalid service is rejected when its nara is created (%#)", ([custom, message]) => {
   expect(() => createTestNetwork().create({ services: [custom] })).toThrow(message);
+});
+
+test("every failure has a code, its details and a message", async () => {
+  const commands = {
+    doze: command({ takes: [], sends: false, run: () => err({ code: "asleep", forS: 5 }) }),
+    sulk: command({ takes: [], sends: false, run: () => err({ code: "blocked", message: "No." }) }),
+  };
+  const network = createTestNetwork();
+  const nara = network.create({
+    services: [service({ name: "moods", setup: () => ({ commands }) })],
+  });
+  await network.run(nara.start());
+  expect(await nara.doze()).toEqual(err({ code: "asleep", forS: 5, message: "asleep" }));
+  expect(await nara.sulk()).toEqual(err({ code: "blocked", message: "No." }));
+  expect(await nara.wave("zoe")).toEqual(
+    err({ code: "not-met", name: "zoe", message: expect.stringContaining("met zoe") }),
+  );
+  await network.run(nara.stop());
+  expect(await nara.invite()).toEqual(err({ code: "stopped", message: "The nara has stopped." }));
 });

@@ -58,6 +58,7 @@ export type {
 } from "../app/view/trace-view.ts";
 export type { MeView, NaraAppearance, NeighbourView } from "../app/view/view.ts";
 export type { DropReason } from "../nara/base/drops.ts";
+export type { Failure, StorageError } from "../nara/base/failure.ts";
 export type {
   Cancel,
   Clock,
@@ -66,6 +67,7 @@ export type {
   LogLevel,
   LogLine,
   PlazaClosed,
+  PlazaError,
   Random,
 } from "../nara/base/ports.ts";
 export { err, ok, type Result } from "../nara/base/result.ts";
@@ -124,6 +126,7 @@ export {
   service,
 } from "../nara/runtime/service.ts";
 export {
+  type CommandError,
   type CommandsOf,
   command,
   type SchemasOf,
@@ -149,6 +152,7 @@ export type { EmbedNews, NaraEmbedElement, NaraEmbedEvents } from "../ui/embed/e
 export { collection } from "./collection.ts";
 export type { InvitationLink, NaraCommands } from "./commands.ts";
 export { ConnectionError, type ConnectionErrorCode } from "./connection-error.ts";
+export type { NaraError } from "./errors.ts";
 export type { LibraryNara as Nara, NaraControls } from "./library-nara.ts";
 export type { LibraryView as NaraView } from "./library-view.ts";
 export type {

@@ -33,17 +33,13 @@ import { defaultPreferences } from "../nara/identity/preferences.ts";
 import { createNara } from "../nara/nara.ts";
 import type { Service } from "../nara/runtime/service.ts";
 import { provide } from "../nara/runtime/service.ts";
-import {
-  asMethods,
-  type CommandsOf,
-  joinTables,
-  type ViewsOf,
-} from "../nara/runtime/service-api.ts";
+import { type CommandsOf, joinTables, type ViewsOf } from "../nara/runtime/service-api.ts";
 import type { ProtocolService } from "../nara/services/service-list.ts";
 import { addressOf } from "../shared/addresses.ts";
 import type { NaraCommands } from "./commands.ts";
 import { ConnectionError, type ConnectionFailure } from "./connection-error.ts";
-import type { LibraryView } from "./library-view.ts";
+import { withMessage } from "./errors.ts";
+import { type LibraryView, toLibraryView } from "./library-view.ts";
 import { eventsService, type NaraEvents, type NaraListener } from "./nara-events.ts";
 import { codeIn, type StartOptions, validateStartOptions } from "./options.ts";
 
@@ -61,7 +57,7 @@ export type LibraryNara<Custom extends Service = never> = NaraControls<
   LibraryView & ViewsOf<Custom>
 > &
   NaraCommands &
-  CommandsOf<Custom>;
+  CommandsOf<Custom, { readonly message: string }>;
 
 /**
  * The lifecycle, events and state of a nara.
@@ -288,11 +284,13 @@ export function createLibraryNara<Custom extends Service>(
       events.unsubscribe(name, listener);
       return controls;
     },
-    view: nara.view,
+    view: () => toLibraryView(nara.view()),
     watch(part, listener) {
       if (!(part in nara.view())) throw new TypeError(`The view has no part "${part}".`);
       // Return the listener's result, so that the nara can log the rejection of an async listener.
-      return nara.watch((changes) => changes[part] !== undefined && listener(nara.view()[part]));
+      return nara.watch(
+        (changes) => changes[part] !== undefined && listener(controls.view()[part]),
+      );
     },
     trace: (listener) =>
       watchTrace(nara, { clock: ports.clock, texts: alwaysEnglish }, isolated(listener, log)),
@@ -300,9 +298,15 @@ export function createLibraryNara<Custom extends Service>(
   // Hide the secret from `console.log(nara)` and `JSON.stringify(nara)`.
   Object.defineProperty(controls, "soul", { enumerable: false });
 
+  const methods = Object.fromEntries(
+    [...runtime.commands].map(([name, { run }]) => [
+      name,
+      (...args: unknown[]) => run(args).then(withMessage),
+    ]),
+  ) as CommandsOf<ProtocolService | LibraryService, { readonly message: string }>;
   // The type annotation proves that the services implement the documented commands.
   const commands: NaraCommands = {
-    ...(asMethods(runtime.commands) as CommandsOf<ProtocolService | LibraryService>),
+    ...methods,
     async invite() {
       const nowMs = msOf(ports.clock.nowNs());
       const unused = nara
@@ -313,13 +317,13 @@ export function createLibraryNara<Custom extends Service>(
             acceptedCount === 0 &&
             expiresAtMs - nowMs > invitationTtlMs - reuseInvitationMs,
         );
-      const invitation = unused === undefined ? await nara.invite() : ok(unused);
+      const invitation = unused === undefined ? await methods.invite() : ok(unused);
       if (!invitation.ok) return invitation;
       const { code, from, expiresAtMs } = invitation.value;
       return ok({ code, from, expiresAtMs, url: `${serverUrl}${addressOf("accept")}#${code}` });
     },
-    acceptInvitation: (link) => nara.acceptInvitation(codeIn(String(link))),
-    dismissInvitation: (link) => nara.dismissInvitation(codeIn(String(link))),
+    acceptInvitation: (link) => methods.acceptInvitation(codeIn(String(link))),
+    dismissInvitation: (link) => methods.dismissInvitation(codeIn(String(link))),
   };
   return {
     nara: joinTables<object>([commands], controls) as LibraryNara<Custom>,

@@ -13,7 +13,10 @@ import type {
   SyncView,
   TimelineEntry,
 } from "../app/view/view.ts";
+import type { NaraView } from "../app/view/view-parts.ts";
+import { errorText, type Failure } from "../nara/base/failure.ts";
 import type { NaraPreferences } from "../nara/identity/preferences.ts";
+import { connectionErrors } from "../shared/connection-errors.ts";
 
 /**
  * The state of a nara, as plain data. `nara.view()` returns a snapshot, and `nara.watch` follows one
@@ -38,7 +41,9 @@ export interface LibraryView {
   /** The preferences, which `setPreferences` changes. */
   readonly preferences: NaraPreferences;
   /** The connection to the plaza, which carries broadcasts. */
-  readonly plaza: PlazaView;
+  readonly plaza:
+    | Exclude<PlazaView, { state: "offline" }>
+    | (Extract<PlazaView, { state: "offline" }> & { readonly error: { readonly message: string } });
   /** The connection to the mesh, which carries messages to single naras. */
   readonly mesh: {
     /** The number of this nara's village on its server, starting at 1. */
@@ -46,8 +51,22 @@ export interface LibraryView {
     /** This nara's mesh address, if it has one. */
     readonly address: string | undefined;
     /** Why other naras cannot reach this nara. Undefined if they can. */
-    readonly error: string | undefined;
+    readonly error: (Failure<"no-mesh"> & { readonly message: string }) | undefined;
   };
   /** The state of the server's encrypted copy of the user data. */
   readonly sync: SyncView;
 }
+
+/** Adds English messages to the failures in a view. */
+export const toLibraryView = ({
+  plaza,
+  mesh,
+  ...parts
+}: Pick<NaraView, keyof LibraryView>): LibraryView => ({
+  ...parts,
+  plaza:
+    plaza.state === "offline"
+      ? { ...plaza, error: { ...plaza.error, message: errorText(connectionErrors, plaza.error) } }
+      : plaza,
+  mesh: { ...mesh, error: mesh.error && { ...mesh.error, message: mesh.error.detail } },
+});

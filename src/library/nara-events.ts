@@ -30,6 +30,7 @@ import { jokes as topicJokes } from "../locales/en/resident-lines.ts";
 import { jokes } from "../locales/en/scene.ts";
 import { msOf } from "../nara/base/nanoseconds.ts";
 import { errorMessage, type Result } from "../nara/base/result.ts";
+import { english } from "../nara/base/texts.ts";
 import { cleanText } from "../nara/codec/written-text.ts";
 import { jokeKeyOfIndex } from "../nara/events/gestures.ts";
 import type { SyncEvent } from "../nara/events/sync-event.ts";
@@ -38,6 +39,7 @@ import { isOnline } from "../nara/neighbours/neighbour.ts";
 import { type ApiOf, builtInService, type ServiceContext } from "../nara/runtime/service.ts";
 import { postcardsService } from "../nara/services/postcards/postcards.ts";
 import { presenceService } from "../nara/services/presence/presence.ts";
+import { type BuiltInError, type NaraError, withMessage } from "./errors.ts";
 
 /**
  * The events of `nara.on`, and the value that each passes to its listeners.
@@ -95,7 +97,7 @@ export interface LetterEvent {
   /** When the letter was written, in Unix milliseconds. */
   readonly atMs: number;
   /** Sends a letter to `from`, like `nara.writeLetter`. */
-  reply(text: string): Promise<Result<FriendMessageView>>;
+  reply(text: string): Promise<Result<FriendMessageView, NaraError>>;
 }
 
 /**
@@ -138,7 +140,10 @@ interface Subscription {
   readonly isOnce: boolean;
 }
 
-const failedResult = v.object({ ok: v.literal(false), error: v.string() });
+const failedResult = v.object({
+  ok: v.literal(false),
+  error: v.object({ code: v.string(), message: v.optional(v.string()) }),
+});
 
 type NaraEmitter = ReturnType<typeof createEmitter>;
 
@@ -214,7 +219,8 @@ function createEmitter(log: ServiceContext["log"]) {
       const calls = [...subscriptions[name]].map(async (subscription) => {
         if (subscription.isOnce) subscriptions[name].delete(subscription);
         const returned = await subscription.listener(event as never);
-        if (v.is(failedResult, returned)) throw new Error(returned.error);
+        if (v.is(failedResult, returned))
+          throw new Error(returned.error.message ?? returned.error.code);
       });
       const failures = (await Promise.allSettled(calls)).filter(
         (call) => call.status === "rejected",
@@ -240,7 +246,7 @@ function followMail(
       transaction.set(messageStates, recordId, "read"),
     );
     if (marked.ok) emitted.delete(recordId);
-    else log.warn(`Failed to mark a message as read: ${marked.error}`);
+    else log.warn(`Failed to mark a message as read: ${marked.error.code}`);
   };
 
   const emitMessage = async (from: NaraCard, message: FriendMessage): Promise<void> => {
@@ -252,7 +258,7 @@ function followMail(
     const reply = async (answer: string) => {
       const sent = await commands.writeLetter.run(from.key, answer);
       if (sent.ok) await markAsRead(recordId);
-      return sent;
+      return withMessage<FriendMessageView, BuiltInError>(sent);
     };
     const isHandled = await (type === "letter"
       ? emitter.emit("letter", { id, from, text, atMs, reply })
@@ -350,7 +356,7 @@ function followTeases(nara: ServiceContext, userData: UserData, emitter: NaraEmi
     const isSignedByActor =
       event.emitter === name && nara.ledger.trustOf(event.id)?.proof !== "vouched";
     if (key === undefined || !isSignedByActor || isBlocked(userData, key)) return;
-    const text = jokeOf(descriptionOf(event, nara.texts()).detail);
+    const text = jokeOf(descriptionOf(event, english).detail);
     void emitter.emit("tease", { from: { name, key }, text });
   });
 }

@@ -3,6 +3,8 @@
 import * as v from "valibot";
 import type { DeviceStore } from "../app/base/app-ports.ts";
 import { inviterIn } from "../app/services/friends/invitation.ts";
+import { errors } from "../locales/en/errors.ts";
+import { errorText } from "../nara/base/failure.ts";
 import type { Log } from "../nara/base/ports.ts";
 import { type Identity, identityOf } from "../nara/identity/identity.ts";
 import { validateCustomTopics } from "../nara/runtime/custom-topics.ts";
@@ -137,7 +139,8 @@ export function parseIdentity({
 }: Pick<NaraOptions, "soul" | "name">): Identity | undefined {
   if (soul === undefined) return undefined;
   const parsed = identityOf({ soul, name });
-  if (!parsed.ok) throw new TypeError(`Invalid "soul" or "name": ${parsed.error}`);
+  if (!parsed.ok)
+    throw new TypeError(`Invalid "soul" or "name": ${errorText(errors, parsed.error)}`);
   return parsed.value;
 }
 

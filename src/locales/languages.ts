@@ -1,5 +1,5 @@
 /** The supported languages, each with the texts of the nara and its host. */
-import * as english from "../app/base/english.ts";
+import * as english from "../nara/base/english.ts";
 import * as spanish from "./es/nara.ts";
 
 export const textsByLanguage = { en: english, es: spanish } satisfies Readonly<

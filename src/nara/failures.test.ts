@@ -8,7 +8,6 @@ import { createNetwork, onlineStates } from "../../tests/support/network.ts";
 import { createSimulatedCrypto } from "../simulation/simulated-crypto.ts";
 import { createListeners } from "./base/listeners.ts";
 import { err, ok } from "./base/result.ts";
-import { english } from "./base/texts.ts";
 import type { Nara } from "./nara.ts";
 import { createNaraWebApi } from "./nara-web-api.ts";
 import { builtInService, type ServiceContext } from "./runtime/service.ts";
@@ -113,7 +112,7 @@ test("after stop, no timer of the nara remains or can be set", async () => {
   expect(fired).toEqual([]);
 });
 
-const stopped = err(english.commandErrors.stopped);
+const stopped = err({ code: "stopped" });
 
 test("after stop, commands are rejected unless they are read-only", async () => {
   const { clock, alice } = await startWithContext();

@@ -11,7 +11,6 @@
 
 import { type Cancel, createLogger, type Logger, type Ports } from "./base/ports.ts";
 import type { Result } from "./base/result.ts";
-import { alwaysEnglish, type CurrentTexts } from "./base/texts.ts";
 import { encodeBase64 } from "./codec/base64.ts";
 import { withKnownId } from "./events/sync-event.ts";
 import type { MemoryProfile } from "./identity/host.ts";
@@ -41,8 +40,6 @@ export type { WebApiFactory } from "./nara-requests.ts";
 export interface NaraDeps<Added extends Service = Service> extends SettingsOptions {
   readonly identity: Identity;
   readonly ports: Ports;
-  /** Returns the localised texts for the view and for error messages. Default: English. */
-  readonly texts?: CurrentTexts | undefined;
   /**
    * Additional mesh endpoints, such as `residentEndpoints`. They are injected, so that the browser
    * bundle omits them.
@@ -137,7 +134,7 @@ export function createNara<Added extends Service = never>(options: NaraDeps<Adde
 }
 
 function assembleNara(options: NaraDeps, timers: Timers, log: Logger): NaraCore<object> {
-  const { identity, texts = alwaysEnglish } = options;
+  const { identity } = options;
   const clock = { ...options.ports.clock, after: timers.after };
   const ports: Ports = { ...options.ports, clock };
   const settings = createSettings(options, identity, ports);
@@ -151,7 +148,6 @@ function assembleNara(options: NaraDeps, timers: Timers, log: Logger): NaraCore<
     keyPair,
     identity,
     me: { name: identity.name, id: identity.id, publicKey: encodeBase64(keyPair.publicKey) },
-    texts,
     services: listServices(options.services ?? []),
   });
   const presence = runtime.apiOf(presenceService);

@@ -97,7 +97,7 @@ export function createInMemoryPlaza(settings: InMemoryPlazaSettings = {}): InMem
       members.delete(clientId);
       connections.notify({ clientId, isOpen: false });
     }
-    member.attempt.onClosed({ reason });
+    member.attempt.onClosed({ error: { code: "closed", detail: reason } });
   };
 
   const cut: InMemoryPlaza["cut"] = (clientId, reason = "the connection to the plaza was lost") => {

@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
+import { errorText } from "../nara/base/failure.ts";
 import { createListeners } from "../nara/base/listeners.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
+import { connectionErrors } from "../shared/connection-errors.ts";
 import { createMachine } from "./machine.ts";
 import { createSimulatedCrypto } from "./simulated-crypto.ts";
 import { createSimulation } from "./simulation.ts";
@@ -14,7 +16,7 @@ async function aliceOnThePlaza() {
     clientId: "alice",
     onOpen: () => void heard.push("open"),
     onFrame: ({ topic }) => void heard.push(topic),
-    onClosed: ({ reason }) => void heard.push(reason),
+    onClosed: ({ error }) => void heard.push(errorText(connectionErrors, error)),
   });
   await clock.settle();
   await clock.advance(1);

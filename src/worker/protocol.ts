@@ -28,7 +28,13 @@ export { maxMemoryEvents, minPageMemoryEvents } from "../nara/identity/host.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";
 export { storesPostcards, storesSocial } from "../nara/trust/personality-filter.ts";
 export { buildId } from "../shared/build-id.ts";
-export type { CommandInputs, CommandName, CommandResults, ReplacedNara } from "./host/commands.ts";
+export type {
+  CommandErrors,
+  CommandInputs,
+  CommandName,
+  CommandResults,
+  ReplacedNara,
+} from "./host/commands.ts";
 export type { GuestView, HostedView, PageView } from "./hosted-nara/hosted-nara.ts";
 export type { HostState, ToHost, ToPage } from "./messaging/messages.ts";
 export type { MemoryChoice, SettingChange, Settings } from "./storage/settings.ts";

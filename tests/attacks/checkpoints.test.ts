@@ -461,7 +461,7 @@ test("after a suspend, a nara neither votes nor proposes until it has been conne
   expect(nara.published("vote")).toEqual([]);
   expect(await nara.requestCheckpoint()).toEqual({
     ok: false,
-    error: "This nara was offline recently. Try again in a few minutes.",
+    error: { code: "was-disconnected" },
   });
   await nara.pass(330);
   await nara.receive("propose", proposalBy(bob, { as_of_time: nara.nowS() }));

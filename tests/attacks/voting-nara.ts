@@ -5,6 +5,7 @@
 
 import type { CheckpointView } from "../../src/app/view/view.ts";
 import type { DropReason } from "../../src/nara/base/drops.ts";
+import type { Failure } from "../../src/nara/base/failure.ts";
 import type { Result } from "../../src/nara/base/result.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
@@ -31,7 +32,7 @@ export interface VotingNara {
   /** Ingests an event as if it came in a sync response from bob. */
   ingestFromSync(event: SyncEvent): Promise<void>;
   learnKeyOf(peer: SigningNara): void;
-  requestCheckpoint(): Promise<Result<void>>;
+  requestCheckpoint(): Promise<Result<void, Failure>>;
   /** Returns the number of accepted votes in the current ballot. */
   countedVotes(): number;
   chain(name: string): readonly CheckpointView[];
@@ -109,7 +110,7 @@ export async function openVote(
 ): Promise<{ readonly nara: VotingNara; readonly proposal: Proposal }> {
   const nara = await createVotingNara(known);
   const result = await nara.requestCheckpoint();
-  if (!result.ok) throw new Error(result.error);
+  if (!result.ok) throw new Error(result.error.code);
   return { nara, proposal: proposalIn(nara.published("propose")[0] ?? "") };
 }
 

@@ -29,7 +29,7 @@ async function connectAndPublish(url: string) {
     path
   )) as typeof import("../../src/adapters/plaza/mqtt-web-socket.ts");
   const plaza = createWebSocketPlaza({ url });
-  return new Promise<{ readonly received: readonly string[]; readonly reason: string }>(
+  return new Promise<{ readonly received: readonly string[]; readonly error: unknown }>(
     (resolve) => {
       const received: string[] = [];
       const link = plaza.connect({
@@ -42,7 +42,7 @@ async function connectAndPublish(url: string) {
           received.push(new TextDecoder().decode(payload));
           void link.close();
         },
-        onClosed: ({ reason }) => resolve({ received, reason }),
+        onClosed: ({ error }) => resolve({ received, error }),
       });
     },
   );
@@ -60,5 +60,5 @@ test("the browser's MQTT adapter connects, publishes and disconnects", async ({ 
 test("the browser's MQTT adapter reports a wrong password", async ({ page }) => {
   const result = await page.evaluate(connectAndPublish, withPassword("open barley"));
   expect(result.received).toEqual([]);
-  expect(result.reason).toContain("password");
+  expect(result.error).toMatchObject({ code: "refused" });
 });

@@ -60,7 +60,7 @@ test("a user enables notifications, leaves, and is notified of a letter", async 
 
     await expect.poll(() => friend.view().friends.mailbox).toBe("open");
     const invitation = await friend.invite();
-    if (!invitation.ok) throw new Error(invitation.error);
+    if (!invitation.ok) throw new Error(invitation.error.code);
     await page.goto(`${server.url}/accept#${invitation.value.code}`);
     await page.getByRole("button", { name: "Accept" }).click();
     await expect.poll(() => friend.view().friends.all).toHaveLength(1);

@@ -283,8 +283,8 @@ function restartsSeenBy(nara: Nara): Readonly<Record<string, number>> {
   return Object.fromEntries([me, ...neighbours].map(({ name, restarts }) => [name, restarts]));
 }
 
-function resultOf<Value>(result: Result<Value>): Value {
-  if (!result.ok) throw new Error(result.error);
+function resultOf<Value>(result: Result<Value, unknown>): Value {
+  if (!result.ok) throw new Error(JSON.stringify(result.error));
   return result.value;
 }
 

@@ -153,6 +153,6 @@ test("reports have a daily quota per client IP", async () => {
     ),
   );
   expect(results.flatMap((result) => (result.ok ? [] : result.error))).toEqual([
-    expect.stringContaining("any more reports today"),
+    { code: "report-quota" },
   ]);
 });

@@ -189,12 +189,12 @@ test("a plaza outage during a vote yields no checkpoint, and a later vote succee
   for (const nara of all) expect(chain(nara)).toEqual([]);
   expect(alice.view().checkpoints.ballot?.outcome).toEqual({
     status: "failed",
-    reason: "the plaza connection dropped during the vote",
+    error: { code: "vote-cut-off" },
   });
   const result = await alice.proposeCheckpoint();
   expect(result).toEqual({
     ok: false,
-    error: "This nara was offline recently. Try again in a few minutes.",
+    error: { code: "was-disconnected" },
   });
   await network.clock.pass({ minutes: 10 });
   expect((await alice.proposeCheckpoint()).ok).toBe(true);
@@ -209,7 +209,7 @@ test("a vote with too few voters fails and reports their number", async () => {
   await network.clock.pass({ minutes: 5 });
   expect(alice.view().checkpoints.ballot?.outcome).toEqual({
     status: "failed",
-    reason: "only 4 of the 5 required votes came in",
+    error: { code: "too-few-votes", votes: 4, needed: 5 },
   });
 });
 
@@ -229,12 +229,12 @@ test("a proposal requires six online neighbours and two minutes of being connect
   await network.clock.pass({ minutes: 1 });
   expect(await alice.proposeCheckpoint()).toEqual({
     ok: false,
-    error: "This nara has only just started. Try again in a few minutes.",
+    error: { code: "just-started" },
   });
   await network.clock.pass({ minutes: 5 });
   expect(await alice.proposeCheckpoint()).toEqual({
     ok: false,
-    error: "A vote needs 6 neighbours online (currently 5). Try again later.",
+    error: { code: "too-few-online", needed: 6, online: 5 },
   });
   expect(network.published("nara/checkpoint")).toEqual([]);
 });
@@ -244,12 +244,12 @@ test("a nara runs one vote at a time, and none while its last checkpoint is rece
   expect((await alice.proposeCheckpoint()).ok).toBe(true);
   expect(await alice.proposeCheckpoint()).toEqual({
     ok: false,
-    error: "A vote is already in progress. Wait for the result.",
+    error: { code: "still-voting" },
   });
   await network.clock.pass({ minutes: 1 });
   expect(await alice.proposeCheckpoint()).toEqual({
     ok: false,
-    error: "This nara already has a recent checkpoint. Try again in ten minutes.",
+    error: { code: "has-checkpoint" },
   });
 });
 

@@ -198,6 +198,8 @@ test("a friend request fails if its recipient is erased after the look-up", asyn
       },
     }),
   });
-  expect(await post.during(bob.sendFriendRequest("ana"))).toEqual(err("ana has been deleted."));
+  expect(await post.during(bob.sendFriendRequest("ana"))).toEqual(
+    err({ code: "erased-recipient", name: "ana" }),
+  );
   expect(bob.view().friends.invitations).toEqual([]);
 });

@@ -48,7 +48,7 @@ async function startVillage() {
 test("a Go nara is sent no game, mail, custom message or search for a note", async () => {
   const { alice, finish, kindsSentTo, knockAt } = await startVillage();
   expect(await finish(alice.play("gopher", "rock"))).toMatchObject({
-    error: "gopher doesn't play games.",
+    error: { code: "not-a-player", name: "gopher" },
   });
   expect(await finish(alice.sendFriendRequest("gopher"))).toMatchObject({ ok: false });
   expect(await finish(knockAt("gopher"))).toMatchObject({ error: { type: "not-sent" } });

@@ -52,7 +52,7 @@ test("pending requests are capped, with one per sender, until their recipient re
   }
   const late = await open("late");
   expect(await during(late.sendFriendRequest("ana"))).toMatchObject({
-    error: expect.stringContaining("too many friend requests"),
+    error: expect.objectContaining({ code: "too-many-friend-requests" }),
   });
   expect(late.view().friends.invitations).toEqual([]);
 
@@ -69,7 +69,7 @@ test("a request from a blocked nara is discarded", async () => {
     await open("eve", { host: inBrowser }),
   ];
   await done(ana.block(eve.runtime.me.publicKey, "eve", true));
-  await expect(done(ana.sendFriendRequest("eve"))).rejects.toThrow("Unblock");
+  await expect(done(ana.sendFriendRequest("eve"))).rejects.toThrow("blocked");
   await close(ana);
   await done(eve.sendFriendRequest("ana"));
   expect(requestersOf(await open("ana"))).toEqual([]);
@@ -87,7 +87,7 @@ test("mail to and from a blocked friend is rejected until the friend is unblocke
   await done(eve.writeLetter(anaKey, "Hello?"));
   expect(eve.view().friends.all[0]?.lastSentState).toBe("rejected");
   expect(ana.view().friends.all[0]?.lastLetter).toBeNull();
-  await expect(done(ana.writeLetter(eveKey, "Bye"))).rejects.toThrow("Unblock");
+  await expect(done(ana.writeLetter(eveKey, "Bye"))).rejects.toThrow("blocked");
 
   await done(ana.block(eveKey, "eve", false));
   await close(eve);

@@ -96,9 +96,12 @@ test("a withdrawn invitation is rejected, and creates no friendship", async () =
   const carl = await open("carl");
   const full = await done(carl.inspectInvitation(code));
   await done((await open("ana")).dismissInvitation(code));
-  for (const withdrawn of [code, full.code])
+  for (const [withdrawn, expected] of [
+    [code, "unknown-invitation"],
+    [full.code, "withdrawn-invitation"],
+  ] as const)
     expect(await during(carl.acceptInvitation(withdrawn))).toMatchObject({
-      error: expect.stringContaining("withdrawn"),
+      error: { code: expected },
     });
   expect(carl.view().friends.all).toEqual([]);
 });
@@ -120,9 +123,7 @@ test("two neighbours can send and accept a friend request without a mail server"
     news: [{ type: "wave" }],
   });
   expect(friendOf(ben)?.standing).toBe("friend");
-  await expect(done(ana.sendFriendRequest("resident-0"))).rejects.toThrow(
-    "can't take friend requests",
-  );
+  await expect(done(ana.sendFriendRequest("resident-0"))).rejects.toThrow("not-a-user");
 });
 
 test("the order of a conversation does not depend on clock skew", async () => {
@@ -175,7 +176,7 @@ test("a mailbox update that exceeds the quota is reported", async () => {
         method === "mailbox.update" ? err("quota") : server.request(method, params),
     }),
   });
-  await expect(done(ana.invite())).rejects.toThrow("no space for new friendships");
+  await expect(done(ana.invite())).rejects.toThrow("server-full");
   expect(ana.view().friends).toMatchObject({ mailbox: "full", invitations: [] });
 });
 
@@ -189,7 +190,7 @@ test("contacts that are temporarily unreadable are not overwritten, and reappear
   const list = (prefix: string) => (isBroken ? Promise.reject("broken") : device.list(prefix));
   const reopened = await open("carl", { deviceStore: { ...device, list } });
   expect(await during(reopened.invite())).toMatchObject({
-    error: expect.stringContaining("Can't read your data"),
+    error: expect.objectContaining({ code: "read-failed" }),
   });
   isBroken = false;
   await done(reopened.invite());

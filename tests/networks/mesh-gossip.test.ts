@@ -201,7 +201,7 @@ test("a tease without plaza and mesh is rejected with a reason", async () => {
   await network.clock.pass({ seconds: 1 });
   expect(await tease(network, alice, dave.name)).toMatchObject({
     ok: false,
-    error: "Your nara is offline. Try again in a minute.",
+    error: { code: "not-connected" },
   });
 });
 

@@ -369,15 +369,15 @@ test("a postcard that cannot be sent is rejected with a reason", async () => {
   const send = (message: string) => alone.sendPostcard(message);
   expect(await send("  ")).toEqual({
     ok: false,
-    error: "Your postcard is empty. Write a message first.",
+    error: { code: "empty-postcard" },
   });
   expect(await send("💌".repeat(281))).toEqual({
     ok: false,
-    error: "A postcard fits 280 characters. Shorten yours by 1.",
+    error: { code: "long-postcard", max: 280, excess: 1 },
   });
   expect(await send("hello?")).toEqual({
     ok: false,
-    error: "No one can carry a postcard right now. Try again in a minute.",
+    error: { code: "no-carrier" },
   });
   const bob = network.join("bob");
   await network.clock.advance(30_000);

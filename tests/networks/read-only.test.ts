@@ -122,7 +122,7 @@ test("a read-only nara rejects its user's commands to send, with a reason (refer
   const { ana } = await startNaras();
   const rejected = {
     ok: false,
-    error: "Your nara is in read-only mode. Turn it off in Me › Settings › Network and memory.",
+    error: { code: "read-only" },
   };
   expect(await ana.tease("bob")).toEqual(rejected);
   expect(await ana.play("bob", "rock")).toEqual(rejected);

@@ -55,7 +55,7 @@ test("two naras that challenge each other at the same time both decline, and can
   const both = [alice.play("bob", "rock"), bob.play("alice", "paper")];
   await network.clock.advance(20_000);
   for (const result of await Promise.all(both)) {
-    expect(result).toMatchObject({ error: expect.stringContaining("doesn't feel like playing") });
+    expect(result).toMatchObject({ error: expect.objectContaining({ code: "unwilling-player" }) });
   }
   expect(await play(alice, "bob", "rock")).toMatchObject({ ok: true });
 });
@@ -67,12 +67,12 @@ test("a departed nara cannot be challenged, and a read-only nara cannot challeng
   await stopping;
   expect(await play(alice, "bob", "rock")).toEqual({
     ok: false,
-    error: "Can't reach bob. Try again in a minute.",
+    error: { code: "unreachable", name: "bob" },
   });
   await alice.setPreferences({ ...defaultPreferences, readOnly: true });
   expect(await play(alice, "bob", "rock")).toEqual({
     ok: false,
-    error: "Your nara is in read-only mode. Turn it off in Me › Settings › Network and memory.",
+    error: { code: "read-only" },
   });
   expect(alice.view().games).toEqual({ won: 0, lost: 0, drawn: 0 });
 });

@@ -90,7 +90,7 @@ test("an automatic tease does not start the user's cooldown, and a rejection sta
   await clock.pass({ seconds: 190 });
   expect(await waitFor(clock, ana.tease("bob"))).toEqual({
     ok: false,
-    error: "You've just teased bob. Try again in 2 min.",
+    error: { code: "tease-cooldown", name: "bob", remainingMin: 2 },
   });
 });
 
@@ -368,7 +368,7 @@ test("a wave reaches its target, and changes no clout", async () => {
   await waitFor(clock, ana.wave("bob"));
   expect(await waitFor(clock, ana.wave("bob"))).toEqual({
     ok: false,
-    error: expect.stringContaining("Too many waves"),
+    error: expect.objectContaining({ code: "too-many-waves" }),
   });
 });
 

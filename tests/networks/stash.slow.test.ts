@@ -118,7 +118,7 @@ test("with fewer than three confidants, a save reports that the note is not safe
   const { network, of, join } = await startNaras("alice", "bob", "carol");
   expect(await writeNote(network, of("alice"), "hello")).toEqual({
     ok: false,
-    error: "Your note isn't safe yet. Keep this page open until a neighbour has a copy.",
+    error: expect.objectContaining({ code: "note-not-replicated" }),
   });
   expect(confidantsOf(of("alice"))).toEqual(["bob", "carol"]);
   join("dave");

@@ -167,7 +167,7 @@ test("friend requests are rejected on every path, and invitation links still wor
   await close(await open("cleo", options));
   const [ana, ben] = [await open("ana", options), await open("ben", options)];
   expect(await during(ben.sendFriendRequest("ana"))).toMatchObject({
-    error: expect.stringContaining("Friend requests are turned off"),
+    error: expect.objectContaining({ code: "friend-requests-off" }),
   });
 
   // Mallory uses a modified client that ignores the policy.

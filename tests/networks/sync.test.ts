@@ -109,7 +109,7 @@ test("the soul alone restores everything, including a change made just before st
 test("a failed save is an error, and incoming mail stays on the server until storage works again", async () => {
   const { phone, ben, faults, write, lettersOf, clock } = await startFriends();
   faults.disk = true;
-  await expect(write(phone, "lost")).rejects.toThrow("Couldn't save that");
+  await expect(write(phone, "lost")).rejects.toThrow("write-failed");
   await write(ben, "waits");
   expect(friendOf(ben).lastLetter?.state).toBe("sent");
   delete faults.disk;
@@ -243,7 +243,7 @@ test("mail that is only in memory is not acknowledged", async () => {
   await write(ben, "Hello");
   expect(await lettersOf(ana)).toEqual(["Hello"]);
   expect(friendOf(ben).lastLetter?.state).not.toBe("delivered");
-  expect(await during(ana.syncNow())).toEqual(err(expect.stringContaining("no storage")));
+  expect(await during(ana.syncNow())).toEqual(err(expect.objectContaining({ code: "not-stored" })));
   await close(ana);
   await open("ana", { deviceStore });
   expect(friendOf(ben).lastLetter?.state).toBe("delivered");
@@ -323,6 +323,6 @@ test("restoring an old backup reverts nothing, and an invalid backup is rejected
   await done(phone.removeFriend(friendOf(phone).key));
   await done(phone.importUserData(backup));
   expect(phone.view().friends).toMatchObject({ all: [], invitations: [] });
-  await expect(done(phone.importUserData(backup.slice(0, -9)))).rejects.toThrow("damaged");
-  await expect(done(ben.importUserData(backup))).rejects.toThrow("different nara");
+  await expect(done(phone.importUserData(backup.slice(0, -9)))).rejects.toThrow("damaged-backup");
+  await expect(done(ben.importUserData(backup))).rejects.toThrow("foreign-backup");
 });

@@ -5,7 +5,6 @@
 import fc from "fast-check";
 import * as v from "valibot";
 import { expect, test } from "vitest";
-import * as english from "../../src/app/base/english.ts";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { collection, type DataRecord } from "../../src/app/user-data/records.ts";
 import { createUserData } from "../../src/app/user-data/user-data.ts";
@@ -27,7 +26,7 @@ const edits = fc.array(edit);
 function createReplica(device = createMemoryDevice()) {
   let nowMs = 0;
   const clock = { nowNs: () => BigInt(nowMs * 1e6) };
-  const data = createUserData({ device, publicKey: "key", clock, texts: () => english, warn() {} });
+  const data = createUserData({ device, publicKey: "key", clock, warn() {} });
   return {
     data,
     async apply(changes: readonly Edit[]): Promise<DataRecord[]> {

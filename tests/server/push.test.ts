@@ -122,7 +122,7 @@ test("the server logs a 502 without the endpoint, and still pushes the next lett
     await expect.poll(() => view().notifications.serverKey).toBeDefined();
   }
   const invitation = await ben.invite();
-  if (!invitation.ok) throw new Error(invitation.error);
+  if (!invitation.ok) throw new Error(invitation.error.code);
   // Subscribing is a command of the page, and not part of the library's API.
   await (ana as typeof ana & ServiceCommands).subscribePush({
     subscription,

@@ -216,7 +216,7 @@ test.concurrent("a letter reaches a friend in another village", async (context) 
   const relay = await relayFor(context, "--village-size 1 --residents 1 --passive-residents");
   const [alice, bob] = [await naraAt(context, relay), await naraAt(context, relay)];
   const made = await alice.invite();
-  const invitation = made.ok ? made.value : expect.fail(made.error);
+  const invitation = made.ok ? made.value : expect.fail(made.error.code);
   await bob.acceptInvitation(invitation.code);
   await bob.writeLetter(invitation.from.key, "Greetings from the second village");
   await eventually(() => expect(alice.view().friends.unreadLetters).toBe(1));

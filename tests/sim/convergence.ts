@@ -295,15 +295,16 @@ async function checkPostcardAndCheckpoints(
   if (card !== undefined && !isHome)
     report(
       "postcard",
-      `the postcard of ${sender?.name} ${card.ok ? "is not home" : `was not sent: ${card.error}`}`,
+      `the postcard of ${sender?.name} ${card.ok ? "is not home" : `was not sent: ${JSON.stringify(card.error)}`}`,
     );
   for (const [index, { name, instance }] of proposers.entries()) {
     const proposed = await proposals[index];
     const { outcome, votes = [] } = instance().view().checkpoints.ballot ?? {};
-    if (proposed?.ok === false) report("checkpoint", `${name} cannot propose: ${proposed.error}`);
+    if (proposed?.ok === false)
+      report("checkpoint", `${name} cannot propose: ${proposed.error.code}`);
     else if (outcome?.status !== "agreed") {
       const figures = votes.map((vote) => `${vote.name} ${JSON.stringify(vote.signed)}`).join(", ");
-      const reason = outcome?.reason ?? "It is still open.";
+      const reason = outcome ? JSON.stringify(outcome.error) : "It is still open.";
       report("checkpoint", `the checkpoint of ${name} has failed. ${reason} Votes: ${figures}`);
     }
   }

@@ -67,7 +67,7 @@ export interface World extends Simulation {
   resetCounts(): void;
 }
 
-export type CreateInstance = (deps: Omit<NaraDeps, "texts">) => Nara;
+export type CreateInstance = (deps: NaraDeps) => Nara;
 
 export interface SimulatedNaraOptions {
   readonly hasMeshAddress?: boolean;

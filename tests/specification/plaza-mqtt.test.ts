@@ -421,7 +421,7 @@ describe("Test Oracle", () => {
       broker.cut("ana", "connection lost");
       const plaza = ana.runtime.plaza();
       if (plaza.state !== "offline") throw new Error(`expected offline, not ${plaza.state}`);
-      expect(plaza.reason).toBe("connection lost");
+      expect(plaza.error).toEqual({ code: "closed", detail: "connection lost" });
       const delayS = (Number(plaza.nextTryAtMs) - plaza.sinceMs) / 1000;
       delaysS.add(delayS);
       await clock.advance(delayS * 1000 - 1);

@@ -20,21 +20,13 @@ export const createAppNetwork = (settings: NetworkSettings = {}): AppNetwork =>
   createNetworkOf(
     (
       deps,
-      {
-        deviceStore,
-        server,
-        texts,
-        hidesStrangers,
-        onReplaced,
-        hpke = realHpke,
-      }: AppJoinOptions = {},
+      { deviceStore, server, hidesStrangers, onReplaced, hpke = realHpke }: AppJoinOptions = {},
     ) =>
       createAppNara({
         hpke,
         ...deps,
         device: deviceStore,
         server,
-        texts,
         hidesStrangers,
         onReplaced,
       }),

@@ -21,7 +21,7 @@ export function createHostilePlaza(): HostilePlaza {
     deliver(topic, payload, retained = false) {
       connection?.onFrame({ topic, payload, retained });
     },
-    cut: () => connection?.onClosed({ reason: "disconnected" }),
+    cut: () => connection?.onClosed({ error: { code: "closed", detail: "disconnected" } }),
     plaza: {
       address: "memory://hostile",
       connect(attempt) {
@@ -35,7 +35,7 @@ export function createHostilePlaza(): HostilePlaza {
           },
           async close() {
             connection = undefined;
-            attempt.onClosed({ reason: "left" });
+            attempt.onClosed({ error: { code: "closed", detail: "left" } });
           },
         };
       },

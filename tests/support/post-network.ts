@@ -99,9 +99,9 @@ export async function startPostNetwork(
      *
      * @throws if the command returns an error.
      */
-    async done<Value>(command: Promise<Result<Value>>, seconds = 2): Promise<Value> {
+    async done<Value>(command: Promise<Result<Value, unknown>>, seconds = 2): Promise<Value> {
       const result = await during(command, seconds);
-      if (!result.ok) throw new Error(result.error);
+      if (!result.ok) throw new Error(JSON.stringify(result.error));
       return result.value;
     },
   };

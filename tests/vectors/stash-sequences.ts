@@ -295,7 +295,8 @@ async function errorTextFor(text: string, results: readonly Result<unknown>[]): 
     return errorOf(createConfidantClient(nara).storeWith({ name: "", id: unregistered }, nothing));
   }
   if (text.startsWith("failed to auto-select")) {
-    return errorOf(createNoteWithCandidates(nara, number).write("hello"));
+    const written = await createNoteWithCandidates(nara, number).write("hello");
+    return written.ok ? "done" : (written.error.detail ?? "");
   }
   return errors.at(-1) ?? "";
 }

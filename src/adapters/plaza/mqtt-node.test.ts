@@ -1,7 +1,9 @@
 import { createServer } from "node:http";
 import { expect, test } from "vitest";
+import { errorText } from "../../nara/base/failure.ts";
 import type { Plaza, PlazaClosed } from "../../nara/base/ports.ts";
 import type { Result } from "../../nara/base/result.ts";
+import { connectionErrors } from "../../shared/connection-errors.ts";
 import { createNodePlaza } from "./mqtt-node.ts";
 import { plazaAcceptance } from "./plaza-acceptance.ts";
 import { closedPort, listen, startTestBroker } from "./testing/test-broker.ts";
@@ -76,8 +78,8 @@ async function tryConnect(plaza: Plaza): Promise<string> {
         void link.close();
       },
       onFrame: () => {},
-      onClosed: ({ reason }: PlazaClosed) => {
-        outcome ||= reason;
+      onClosed: ({ error }: PlazaClosed) => {
+        outcome ||= errorText(connectionErrors, error);
         resolve();
       },
     });

@@ -2,14 +2,13 @@
 
 import { connect as connectTcp, isIP } from "node:net";
 import { connect as connectTls } from "node:tls";
-import type { Plaza } from "../../nara/base/ports.ts";
+import type { Plaza, PlazaError } from "../../nara/base/ports.ts";
 import { ok, type Result } from "../../nara/base/result.ts";
 import { requireMqttClient, webSockets } from "../commonjs.ts";
 import {
   type BrokerConnection,
   createMqttPlaza,
   describeNodeSocketError,
-  describeUpgradeFailure,
   describeWebSocketClose,
 } from "./mqtt-plaza.ts";
 import { type PlazaUrl, parsePlazaUrl } from "./plaza-url.ts";
@@ -90,11 +89,12 @@ function openWebSocket(url: PlazaUrl, insecure: boolean): BrokerConnection {
     ...messageLimits(maxMessageBytes),
   });
   let socketError: Error | undefined;
-  let closeReason: string | undefined;
-  let upgradeError: string | undefined;
+  let closeReason: PlazaError | undefined;
+  let upgradeError: PlazaError | undefined;
   let isOpen = false;
   socket.once("unexpected-response", (_request, { statusCode }) => {
-    upgradeError = describeUpgradeFailure(statusCode, url.address);
+    const detail = `${url.address} rejected the WebSocket upgrade (HTTP ${statusCode})`;
+    upgradeError = { code: "closed", detail };
     socket.terminate();
   });
   socket.once("open", () => {

@@ -8,8 +8,14 @@
 import type { Duplex } from "node:stream";
 import { bytesToHex } from "@noble/hashes/utils.js";
 import type { IClientOptions, MqttClient } from "mqtt";
-import type { Plaza, PlazaAttempt, PlazaClosed, PlazaLink } from "../../nara/base/ports.ts";
-import { type CurrentTexts, english, type Texts } from "../../nara/base/texts.ts";
+import type {
+  Plaza,
+  PlazaAttempt,
+  PlazaClosed,
+  PlazaError,
+  PlazaLink,
+} from "../../nara/base/ports.ts";
+import { parseBlockedReason } from "../../shared/server-contract.ts";
 import { createSystemRandom } from "../random.ts";
 
 /**
@@ -44,9 +50,9 @@ export interface BrokerConnection {
    * Resolves to the reason why the connection closed, if known. Call it only after the stream has
    * closed.
    */
-  explain(): Promise<string | undefined>;
+  explain(): Promise<PlazaError | undefined>;
   /** Returns how the server turned this client away, if it did. Call it only after `explain`. */
-  refusal?(): Omit<PlazaClosed, "reason"> | undefined;
+  refusal?(): Omit<PlazaClosed, "error"> | undefined;
 }
 
 export interface MqttPlazaOptions {
@@ -56,8 +62,6 @@ export interface MqttPlazaOptions {
   readonly password?: string | undefined;
   /** The client class of mqtt.js. By default, it is imported on demand. */
   readonly clientClass?: typeof MqttClient;
-  /** Provides the translations of close reasons. Defaults to English. */
-  readonly texts?: CurrentTexts | undefined;
   openConnection(): BrokerConnection;
 }
 
@@ -98,14 +102,16 @@ function openLink(settings: MqttPlazaOptions, attempt: PlazaAttempt): PlazaLink 
     const [isClosedLocally, wasOpen] = [state === "closing", state === "open"];
     state = "closed";
     clearTimeout(connectDeadline);
-    const explanation = isClosedLocally ? leftReason : await connection?.explain();
-    const texts = settings.texts?.() ?? english;
-    const { silentPlaza, timeout } = texts.unreachable;
-    const timeoutReason = wasOpen ? silentPlaza : timeout(settings.address);
-    const errorReason = hasTimedOut ? timeoutReason : describeMqttError(firstError, texts);
+    const explanation = isClosedLocally
+      ? parseCloseReason(leftReason)
+      : await connection?.explain();
+    const timeout: PlazaError = wasOpen
+      ? { code: "silent" }
+      : { code: "timeout", address: settings.address };
+    const error = hasTimedOut ? timeout : describeMqttError(firstError);
     markEnded();
     attempt.onClosed({
-      reason: hasSpecificReturnCode(firstError) ? errorReason : (explanation ?? errorReason),
+      error: hasSpecificReturnCode(firstError) ? error : (explanation ?? error),
       ...connection?.refusal?.(),
     });
   };
@@ -286,7 +292,7 @@ export const withNewClientIds = (plaza: Plaza): Plaza => ({
   connect: (attempt) => plaza.connect({ ...attempt, clientId: newClientId(attempt.clientId) }),
 });
 
-// ── Human-readable messages for library and socket errors ──
+// ── Errors of mqtt.js and of sockets ──
 
 /**
  * Messages for Node's socket error codes. They never appear in a browser, and are therefore not
@@ -322,30 +328,35 @@ export const noBrokerCode = 4502;
  */
 export const rejectionCloseCodes: readonly number[] = [1008, 1013];
 
-/** Returns a translated message for an error from mqtt.js or its stream. */
-export function describeMqttError(error: unknown, { unreachable }: Texts = english): string {
+/** Classifies an error from mqtt.js or its stream. */
+export function describeMqttError(error: unknown): PlazaError {
   const { code, message = "" } = readErrorFields(error);
-  return typeof code === "number" ? unreachable.refused(code) : unreachable.lost(message);
+  return typeof code === "number"
+    ? { code: "refused", returnCode: code }
+    : { code: "lost", detail: message };
 }
 
 /**
- * Returns an English message for an error of a Node socket, including DNS and TLS errors.
+ * Explains an error of a Node socket for the server's log, including DNS and TLS errors.
  *
  * @param address the broker's URL, without credentials
  */
-export function describeNodeSocketError(error: unknown, address: string): string {
+export function describeNodeSocketError(error: unknown, address: string): PlazaError {
   const { code, message = "" } = readErrorFields(error);
-  if (typeof code === "string") {
-    const known = networkReasons[code];
-    if (known !== undefined) return `${known} ${address}`;
-    // An alert comes from the other side (RFC 8446 §6). During a write, Node reports it as EPROTO.
-    if (/^ERR_SSL_.*ALERT_/.test(code) || /SSL routines.* alert /.test(message))
-      return `the broker at ${address} refused our TLS handshake (${code}). If it requires a client certificate, ask its owner for a password instead`;
-    if (/CERT|SELF_SIGNED|ISSUER|ALTNAME|UNABLE_TO_VERIFY|^ERR_TLS/.test(code))
-      return `nara-tab refused the certificate of ${address} (${code}). ${certificateRemedy(code)}, or skip the check with --plaza-insecure, as Go naras do`;
-    if (code === "EPROTO" || code.startsWith("ERR_SSL")) return `${address} does not support TLS`;
-  }
-  return describeMqttError(error);
+  const detail = typeof code === "string" && explainSocketCode(code, message, address);
+  return detail ? { code: "closed", detail } : describeMqttError(error);
+}
+
+function explainSocketCode(code: string, message: string, address: string): string | undefined {
+  const known = networkReasons[code];
+  if (known !== undefined) return `${known} ${address}`;
+  // An alert comes from the other side (RFC 8446 §6). During a write, Node reports it as EPROTO.
+  if (/^ERR_SSL_.*ALERT_/.test(code) || /SSL routines.* alert /.test(message))
+    return `the broker at ${address} refused our TLS handshake (${code}). If it requires a client certificate, ask its owner for a password instead`;
+  if (/CERT|SELF_SIGNED|ISSUER|ALTNAME|UNABLE_TO_VERIFY|^ERR_TLS/.test(code))
+    return `nara-tab refused the certificate of ${address} (${code}). ${certificateRemedy(code)}, or skip the check with --plaza-insecure, as Go naras do`;
+  if (code === "EPROTO" || code.startsWith("ERR_SSL")) return `${address} does not support TLS`;
+  return undefined;
 }
 
 function certificateRemedy(code: string): string {
@@ -355,13 +366,15 @@ function certificateRemedy(code: string): string {
   return "Name the PEM file of its CA in NODE_EXTRA_CA_CERTS";
 }
 
-/** Returns the message for a WebSocket upgrade that failed with this HTTP status. */
-export const describeUpgradeFailure = (status: number | undefined, address: string): string =>
-  `${address} rejected the WebSocket upgrade (HTTP ${status})`;
+/** Parses the reason with which a server has closed a connection. */
+export function parseCloseReason(detail: string): PlazaError {
+  const block = parseBlockedReason(detail);
+  return block ? { code: "blocked", contact: block.contact } : { code: "closed", detail };
+}
 
 /**
- * Returns a translated message for a WebSocket `close` event, or undefined if an established
- * connection closed without a reason.
+ * Classifies a WebSocket `close` event. Returns undefined if an established connection closed
+ * without a reason.
  *
  * @param opened whether the socket had been open
  */
@@ -369,14 +382,13 @@ export function describeWebSocketClose(
   closed: { readonly code: number; readonly reason: string },
   opened: boolean,
   address: string,
-  { unreachable }: Texts = english,
-): string | undefined {
-  const reason = closed.reason.replace(/[\p{C}\s]+/gu, " ").trim();
-  if (closed.code === noBrokerCode) return unreachable.noBroker(reason);
-  if (closed.code === 1001) return unreachable.goingAway;
-  if (closed.code === 1012) return unreachable.restarting(reason);
-  if (reason !== "") return unreachable.closedByPlaza(reason);
-  return opened ? undefined : unreachable.noResponse(address);
+): PlazaError | undefined {
+  const detail = closed.reason.replace(/[\p{C}\s]+/gu, " ").trim();
+  if (closed.code === noBrokerCode) return { code: "no-broker", detail };
+  if (closed.code === 1001) return { code: "going-away" };
+  if (closed.code === 1012) return { code: "restarting", detail };
+  if (detail !== "") return parseCloseReason(detail);
+  return opened ? undefined : { code: "no-response", address };
 }
 
 function readErrorFields(error: unknown): {

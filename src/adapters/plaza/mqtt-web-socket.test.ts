@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
 import { WebSocket as NodeWebSocket, WebSocketServer } from "ws";
-import * as spanish from "../../locales/es/nara.ts";
+import { errorText } from "../../nara/base/failure.ts";
+import { connectionErrors } from "../../shared/connection-errors.ts";
+import { blockedReason } from "../../shared/server-contract.ts";
 import { describeWebSocketClose } from "./mqtt-plaza.ts";
 import { createWebSocketPlaza } from "./mqtt-web-socket.ts";
 import { plazaAcceptance } from "./plaza-acceptance.ts";
@@ -43,16 +45,18 @@ test("with a non-WebSocket URL, every attempt closes with an explanatory reason"
 
 test("control characters are removed from the server's close reason", () => {
   const closed = { code: 1013, reason: "too\u0000 \u001b[31mbusy\n" };
-  expect(describeWebSocketClose(closed, true, "ws://x/")).toBe("too [31mbusy");
+  expect(describeWebSocketClose(closed, true, "ws://x/")).toEqual({
+    code: "closed",
+    detail: "too [31mbusy",
+  });
 });
 
 test.each([
-  [1001, spanish.unreachable.goingAway],
-  [1012, "el servidor de la plaza se está reiniciando"],
-])("the close code %i is translated, even if the server adds a reason", (code, expected) => {
-  expect(describeWebSocketClose({ code, reason: "in English" }, true, "ws://x/", spanish)).toBe(
-    expected,
-  );
+  [1001, "bye", { code: "going-away" }],
+  [1012, "soon", { code: "restarting", detail: "soon" }],
+  [1008, blockedReason("help@example.org"), { code: "blocked", contact: "help@example.org" }],
+])("the close code %i with the reason “%s” is classified", (code, reason, expected) => {
+  expect(describeWebSocketClose({ code, reason }, true, "ws://x/")).toEqual(expected);
 });
 
 function reasonAt(plaza: ReturnType<typeof createWebSocketPlaza>): Promise<string> {
@@ -61,7 +65,7 @@ function reasonAt(plaza: ReturnType<typeof createWebSocketPlaza>): Promise<strin
       clientId: "alice",
       onOpen: () => {},
       onFrame: () => {},
-      onClosed: ({ reason }) => resolve(reason),
+      onClosed: ({ error }) => resolve(errorText(connectionErrors, error)),
     });
   });
 }

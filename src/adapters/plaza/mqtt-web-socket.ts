@@ -8,7 +8,6 @@ import { concatBytes } from "@noble/hashes/utils.js";
 import type { Plaza, PlazaClosed } from "../../nara/base/ports.ts";
 import { err } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
-import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { parseBusyReason } from "../../tunnel/busy-reason.ts";
 import { after } from "../clock.ts";
@@ -17,7 +16,6 @@ import {
   createMqttPlaza,
   describeMqttError,
   describeWebSocketClose,
-  type MqttPlazaOptions,
   rejectionCloseCodes,
 } from "./mqtt-plaza.ts";
 import { createPacketSplitter } from "./packet-splitter.ts";
@@ -32,7 +30,7 @@ const protocols = ["mqtt"];
  */
 const closeEventTimeoutMs = 1_000;
 
-export interface WebSocketPlazaOptions extends Pick<MqttPlazaOptions, "texts"> {
+export interface WebSocketPlazaOptions {
   /** A `ws://` or `wss://` URL, which may contain credentials. */
   readonly url: string;
   /** Opens a socket. Defaults to the global `WebSocket`. */
@@ -45,20 +43,18 @@ export interface WebSocketPlazaOptions extends Pick<MqttPlazaOptions, "texts"> {
  */
 export function createWebSocketPlaza(settings: WebSocketPlazaOptions): Plaza {
   const parsed = parsePlazaUrl(settings.url, ["ws", "wss"]);
-  if (!parsed.ok) return createFailingPlaza({ reason: parsed.error });
+  if (!parsed.ok) return createFailingPlaza({ error: { code: "closed", detail: parsed.error } });
   const { address, query, user, password } = parsed.value;
   const openSocket = settings.openSocket ?? ((url, protocols) => new WebSocket(url, protocols));
   return createMqttPlaza({
     address,
     user,
     password,
-    texts: settings.texts,
-    openConnection: () =>
-      wrapSocket(openSocket(address + query, protocols), address, settings.texts),
+    openConnection: () => wrapSocket(openSocket(address + query, protocols), address),
   });
 }
 
-function wrapSocket(socket: WebSocket, address: string, texts?: CurrentTexts): BrokerConnection {
+function wrapSocket(socket: WebSocket, address: string): BrokerConnection {
   let isOpened = false;
   let closeEvent: { readonly code: number; readonly reason: string } | undefined;
   let streamError: unknown;
@@ -84,9 +80,9 @@ function wrapSocket(socket: WebSocket, address: string, texts?: CurrentTexts): B
       return retryAfterMs === undefined ? { isRejected: true } : { retryAfterMs };
     },
     explain: async () => {
-      if (streamError !== undefined) return describeMqttError(streamError, texts?.());
+      if (streamError !== undefined) return describeMqttError(streamError);
       await waitAtMost({ after }, closeEventTimeoutMs, closed);
-      return closeEvent && describeWebSocketClose(closeEvent, isOpened, address, texts?.());
+      return closeEvent && describeWebSocketClose(closeEvent, isOpened, address);
     },
   };
 }

@@ -1,6 +1,8 @@
 /** Contract tests for the `Plaza` port. The test file of each adapter runs them. */
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { errorText } from "../../nara/base/failure.ts";
 import type { Plaza, PlazaClosed, PlazaFrame, PlazaLink } from "../../nara/base/ports.ts";
+import { connectionErrors } from "../../shared/connection-errors.ts";
 
 /** A message that the broker received. */
 export interface ReceivedMessage {
@@ -150,7 +152,7 @@ export function plazaAcceptance(name: string, open: () => Promise<PlazaFixture>)
       alice.link.publish("nara/plaza/chau", bytes("chau"), 0);
       await alice.link.close();
       await bob.frame("nara/plaza/chau");
-      expect(alice.closings).toEqual([{ reason: "left the plaza" }]);
+      expect(alice.closings).toEqual([{ error: { code: "closed", detail: "left the plaza" } }]);
     });
 
     test("neither publishes nor subscribes once it is closed", async () => {
@@ -173,14 +175,16 @@ export function plazaAcceptance(name: string, open: () => Promise<PlazaFixture>)
     test("can be closed while connecting", async () => {
       const connection = connectAndRecord(fixture.plaza, "alice");
       await connection.link.close();
-      expect(await connection.closed).toEqual({ reason: "left the plaza" });
+      expect(await connection.closed).toEqual({
+        error: { code: "closed", detail: "left the plaza" },
+      });
       expect(connection.closings.length).toBe(1);
     });
 
     test("closes once, with a reason, when nothing listens at the address", async () => {
       const connection = connectAndRecord(fixture.unreachable, "alice");
       // The WebSocket API does not expose the cause of a failed connection.
-      expect((await connection.closed).reason).toMatch(
+      expect(errorText(connectionErrors, (await connection.closed).error)).toMatch(
         /^(connection refused by|no response from) /,
       );
       await connection.link.close();
@@ -189,7 +193,9 @@ export function plazaAcceptance(name: string, open: () => Promise<PlazaFixture>)
 
     test("closes once, with a reason, when the broker rejects the credentials", async () => {
       const connection = connectAndRecord(fixture.rejecting, "alice");
-      expect((await connection.closed).reason).toBe("wrong username or password");
+      expect(errorText(connectionErrors, (await connection.closed).error)).toBe(
+        "wrong username or password",
+      );
       await connection.link.close();
       expect(connection.closings.length).toBe(1);
     });
@@ -197,7 +203,9 @@ export function plazaAcceptance(name: string, open: () => Promise<PlazaFixture>)
     test("closes once, with a reason, when the connection is lost", async () => {
       const alice = await join("alice");
       fixture.cut("alice");
-      expect((await alice.closed).reason).toMatch(/^the connection to the plaza was /);
+      expect(errorText(connectionErrors, (await alice.closed).error)).toMatch(
+        /^the connection to the plaza was /,
+      );
       expect(alice.link.publish("nara/plaza/chau", bytes("late"), 0)).toBe(false);
       expect(await alice.link.subscribe("nara/plaza/chau")).toBe(false);
       expect(alice.closings.length).toBe(1);

@@ -2,7 +2,9 @@
 import fc from "fast-check";
 import mqttPacket, { type Packet } from "mqtt-packet";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { errorText } from "../../nara/base/failure.ts";
 import type { PlazaLink } from "../../nara/base/ports.ts";
+import { connectionErrors } from "../../shared/connection-errors.ts";
 import { loadMqttJs } from "./mqtt-plaza.ts";
 import { createWebSocketPlaza } from "./mqtt-web-socket.ts";
 
@@ -90,7 +92,7 @@ async function connect(): Promise<Harness> {
     onOpen: markOpened,
     onFrame: ({ topic, payload, retained }) =>
       received.push(`${topic} ${new TextDecoder().decode(payload)}${retained ? " retained" : ""}`),
-    onClosed: ({ reason }) => markClosed(reason),
+    onClosed: ({ error }) => markClosed(errorText(connectionErrors, error)),
   });
   expect(await connected).toMatchObject({
     cmd: "connect",

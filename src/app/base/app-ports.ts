@@ -3,14 +3,9 @@
  * it lists `appPorts` in its `needs`.
  */
 
-import type { Texts } from "../../nara/base/texts.ts";
 import { hostPort, provide, type Service } from "../../nara/runtime/service.ts";
-import * as english from "./english.ts";
 import type { Hpke } from "./hpke.ts";
 import { noServer, type ServerApi } from "./server-api.ts";
-
-/** The texts of the protocol and of the app, in one language. */
-export type AppTexts = Texts & typeof english;
 
 /**
  * The port for persistent storage on the user's device: a key-value store of strings. Several naras
@@ -40,8 +35,6 @@ export interface AppPorts {
   readonly device: DeviceStore | undefined;
   /** Mail, device sync and lookups on the nara's own server. Default: `noServer`. */
   readonly server: ServerApi;
-  /** Returns the texts of the current language. Default: English. */
-  readonly texts: () => AppTexts;
   /**
    * Returns whether the server is configured to show users only to their friends. If so, the nara
    * neither sends nor accepts friend requests. Default: false.
@@ -68,8 +61,7 @@ export const hpkePort = hostPort<Hpke>("hpke");
 export const provideAppPorts = ({
   device,
   server = noServer,
-  texts = () => english,
   hidesStrangers = () => false,
   onReplaced,
 }: AppPortsOptions): Service<AppPorts> =>
-  provide(appPorts, { device, server, texts, hidesStrangers, onReplaced });
+  provide(appPorts, { device, server, hidesStrangers, onReplaced });

@@ -22,7 +22,7 @@ test("events are exported as JSON Lines, and imported in another browser", async
   await runCommand(there, from, "importEvents", [dumpOf(events)]);
 
   const exported = await runCommand(there, from, "exportEvents", []);
-  if (!exported.ok) throw new Error(exported.error);
+  if (!exported.ok) throw new Error(exported.error.code);
   const { dump, events: count } = exported.value;
   expect(count).toBe(1200);
   expect(await dump.text()).toBe([...dumpLines(events)].join(""));
@@ -66,14 +66,14 @@ test("an import needs a file and a running nara", async () => {
   for (const noFile of ["text", null, { size: 1 }]) {
     const dump = noFile as Blob;
     expect(await runCommand(host, page, "importEvents", [dump])).toMatchObject({
-      error: expect.stringContaining("invalid or too large"),
+      error: expect.objectContaining({ code: "invalid-input" }),
     });
   }
   const unreadable = createTestHost(createProfile({ soul: "garbage" }));
   const lost = await openPage(unreadable);
   for (const name of ["exportEvents", "importEvents"] as const) {
     expect(await runCommand(unreadable, lost, name, [new Blob([])])).toMatchObject({
-      error: expect.stringContaining("don't have a nara yet"),
+      error: expect.objectContaining({ code: "no-nara" }),
     });
   }
 });
@@ -86,7 +86,7 @@ test("an import is aborted when the nara is replaced", async () => {
     runCommand(host, page, "startAnew", []),
   ]);
   expect(result).toMatchObject({
-    error: expect.stringContaining("The import didn't finish"),
+    error: expect.objectContaining({ code: "import-stopped" }),
   });
   expect(host.naras.running().map(({ memories }) => memories)).toEqual([[]]);
 });

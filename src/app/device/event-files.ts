@@ -4,13 +4,11 @@ import * as v from "valibot";
 import { maxDumpBytes } from "../../nara/base/limits.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok } from "../../nara/base/result.ts";
-import { withDetail } from "../../nara/base/texts.ts";
 import { mentionsOf, type SyncEvent, withKnownId } from "../../nara/events/sync-event.ts";
 import { exportableEvents } from "../../nara/ledger/queries.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import { dumpLines, restoreDump } from "../../nara/sync/dump.ts";
-import { appPorts } from "../base/app-ports.ts";
 
 /**
  * JSON Lines, with one event per line (docs/reference/protocol/ui-and-api.md §c, "Backup tool").
@@ -38,10 +36,8 @@ const eventFileSchema = v.pipe(
 export const eventFilesService = (clock: Pick<Clock, "yieldToEventLoop">, isGuest: boolean) =>
   builtInService({
     name: "event-files",
-    needs: { ports: appPorts },
-    setup(nara, { ports }) {
+    setup(nara) {
       const { me, ledger, keyring } = nara;
-      const { texts } = ports;
       let isStopped = false;
 
       const exportEvents = async () => {
@@ -62,7 +58,7 @@ export const eventFilesService = (clock: Pick<Clock, "yieldToEventLoop">, isGues
 
       const importEvents = (dump: Blob) =>
         restoreDump(() => readText(dump), ingest).then(ok, (error: unknown) =>
-          err(withDetail(texts(), texts().host.importStopped, errorMessage(error))),
+          err({ code: "import-stopped", detail: errorMessage(error) }),
         );
 
       return {

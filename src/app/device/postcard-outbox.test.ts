@@ -3,7 +3,6 @@ import { createListeners } from "../../nara/base/listeners.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { createMemoryValues } from "../../worker/testing/memory-values.ts";
-import * as english from "../base/english.ts";
 import { createIdleNara } from "../testing/idle-nara.ts";
 import { outboxService } from "./postcard-outbox.ts";
 
@@ -21,7 +20,7 @@ function openPage(clock = createVirtualClock(), values = createMemoryValues(), i
     hasCarrier: () => !world.isAlone,
     progressOf: () => (world.outcome === "lost" ? "lost" : "home"),
     async send(message: string) {
-      if (world.isAlone || world.outcome === "rejected") return err("nobody is here");
+      if (world.isAlone || world.outcome === "rejected") return err({ code: "no-carrier" });
       sent.push(message);
       return ok({ id: message });
     },
@@ -30,16 +29,13 @@ function openPage(clock = createVirtualClock(), values = createMemoryValues(), i
     me: { id },
     clock,
     after: clock.after,
-    texts: () => english,
+    log: { info() {} },
     settings: { preferences: { readOnly: false } },
     plaza: { isOpen: () => false, onOpen() {} },
     viewChanged() {},
   };
   const service = outboxService(values, async () => world.isConnected);
-  const { start, stop, views, commands } = service.setup(
-    nara as never,
-    { ports: nara, postcards } as never,
-  );
+  const { start, stop, views, commands } = service.setup(nara as never, { postcards } as never);
   start();
   const outbox = { stop, send: commands.queuePostcard.run, postcards: views.outbox };
   return { outbox, sent, world, clock, values, notify: changes.notify };
@@ -130,6 +126,6 @@ test("postcards that could not be read are not overwritten", async () => {
   const { outbox, clock } = openPage(undefined, values);
   await clock.advance(0);
   values.failWith(undefined);
-  expect(await outbox.send("two")).toEqual(err(expect.stringContaining("Can't read")));
+  expect(await outbox.send("two")).toEqual(err(expect.objectContaining({ code: "read-failed" })));
   expect(await values.get("unsent postcards")).toEqual(stored);
 });

@@ -12,13 +12,14 @@
  */
 
 import * as v from "valibot";
-import { err, ok, type Result } from "../../nara/base/result.ts";
+import { type Failure, withDetail } from "../../nara/base/failure.ts";
+import { err, ok } from "../../nara/base/result.ts";
 import { backoffMs, sleep } from "../../nara/base/retry.ts";
 import { cleanText, validatePostcardMessage } from "../../nara/codec/written-text.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { command, shortText } from "../../nara/runtime/service-api.ts";
-import { postcardsService } from "../../nara/services/postcards/postcards.ts";
-import { appPorts, type KeyValueStore } from "../base/app-ports.ts";
+import { type PostcardError, postcardsService } from "../../nara/services/postcards/postcards.ts";
+import type { KeyValueStore } from "../base/app-ports.ts";
 
 const outboxKey = "unsent postcards";
 const storedOutbox = v.object({
@@ -37,8 +38,8 @@ export interface QueuedPostcard {
   /** The postcard's text, which is also its unique key in the outbox. */
   readonly message: string;
   readonly state: "waiting" | "travelling" | "failed";
-  /** The reason why no nara accepted the postcard, for display to the user. */
-  readonly error?: string;
+  /** The reason why no nara accepted the postcard. */
+  readonly error?: PostcardError | Failure<"read-only">;
   /** The postcard's id, which is assigned when it is sent. */
   readonly cardId?: string;
 }
@@ -59,10 +60,9 @@ const backoff = { firstMs: 2000, maxMs: 30_000, maxRetries: 5 };
 export const outboxService = (values: KeyValueStore, canReachPeers: () => Promise<boolean>) =>
   builtInService({
     name: "outbox",
-    needs: { postcards: postcardsService, ports: appPorts },
-    setup(nara, { postcards, ports }) {
+    needs: { postcards: postcardsService },
+    setup(nara, { postcards }) {
       const { clock, settings } = nara;
-      const { texts } = ports;
       let queue: readonly QueuedPostcard[] = [];
       let isSending = false;
       let isStopped = false;
@@ -99,7 +99,7 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
         ]);
       };
       /** If the stored postcards cannot be read, commands fail, so that they overwrite nothing. */
-      const loaded = load().then(ok, () => err(texts().userData.readFailed));
+      const loaded = load().then(ok, () => err({ code: "read-failed" }));
 
       const followJourneys = (): void => {
         for (const { message, state, cardId } of queue) {
@@ -127,9 +127,11 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
           }
           update({ message, state: "travelling" });
           const sent = settings.preferences.readOnly
-            ? err(texts().commandErrors.readOnly)
-            : await postcards.send(message, texts());
+            ? err({ code: "read-only" })
+            : await postcards.send(message);
           if (isStopped) return;
+          if (!sent.ok)
+            nara.log.info(`failed to send a postcard: ${withDetail(sent.error.code, sent.error)}`);
           if (sent.ok) update({ message, state: "travelling", cardId: sent.value.id });
           else if (retries === backoff.maxRetries)
             update({ message, state: "failed", error: sent.error });
@@ -144,23 +146,23 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
         isSending = false;
       };
 
-      const enqueue = async (text: string): Promise<Result<void>> => {
-        if (settings.preferences.readOnly) return err(texts().commandErrors.readOnly);
+      const enqueue = async (text: string) => {
+        if (settings.preferences.readOnly) return err({ code: "read-only" });
         const message = cleanText(text).trim();
-        const error = validatePostcardMessage(message, texts());
+        const error = validatePostcardMessage(message);
         if (error !== undefined) return err(error);
         const read = await loaded;
         if (!read.ok) return read;
-        if (isStopped) return err(texts().commandErrors.notSent);
+        if (isStopped) return err({ code: "not-sent" });
         const others = without(message);
-        if (others.length >= maxQueued) return err(texts().host.outboxFull(maxQueued));
+        if (others.length >= maxQueued) return err({ code: "outbox-full", max: maxQueued });
         if (!queue.some((card) => card.message === message && card.state !== "failed")) {
           store([...others, { message, state: "waiting" }]);
           void sendWaiting();
         }
         return ok(undefined);
       };
-      const discard = async (message: string): Promise<Result<void>> => {
+      const discard = async (message: string) => {
         const read = await loaded;
         return read.ok ? ok(store(without(message))) : read;
       };

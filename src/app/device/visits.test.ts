@@ -19,7 +19,7 @@ function openPage(
   const sample = sampleView(7, 1e12);
   const view = {
     ...sample,
-    mesh: { ...sample.mesh, error: "no relay" },
+    mesh: { ...sample.mesh, error: { code: "no-mesh", detail: "no relay" } as const },
     plaza: state === "open" ? sample.plaza : { state, address: "wss://plaza.example", attempt: 1 },
   };
   const catchUp = (sinceNs: bigint) => void caughtUpFromNs.push(sinceNs);

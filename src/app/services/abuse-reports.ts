@@ -35,11 +35,10 @@ export const abuseReportsService = service({
       selection: ReportSelection,
       comment: string,
     ) => {
-      const texts = ports.texts().friends.reportErrors;
       const item = findItem(nara, userData, reported.key, selection);
-      if (item === undefined) return err(texts.invalid);
+      if (item === undefined) return err({ code: "report-invalid" });
       const response = await ports.server.request("report.send", { reported, item, comment });
-      return response.ok ? ok(undefined) : err(texts[response.error]);
+      return response.ok ? ok(undefined) : err({ code: `report-${response.error}` });
     };
     return {
       commands: {

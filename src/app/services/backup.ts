@@ -1,11 +1,10 @@
 /** Exports all user data for a backup file, and imports it again. */
 
 import * as v from "valibot";
-import { err, ok, type Result } from "../../nara/base/result.ts";
+import { err, ok } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { service } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
-import { type AppTexts, appPorts } from "../base/app-ports.ts";
 import { type DataRecord, recordKey, recordSchema } from "../user-data/records.ts";
 import { type UserData, userDataService } from "../user-data/user-data.ts";
 import { preferences } from "./user-data/preferences.ts";
@@ -14,17 +13,12 @@ const snapshotSchema = v.object({ owner: v.string(), records: v.array(recordSche
 
 /**
  * Parses an export, and checks that it belongs to the nara with `publicKey`. Does not need a
- * running nara. The error is a localised message for the user.
+ * running nara.
  */
-export function parseSnapshot(
-  json: string,
-  publicKey: string,
-  texts: AppTexts,
-): Result<v.InferOutput<typeof snapshotSchema>> {
-  const { damagedBackup, foreignBackup } = texts.userData;
+export function parseSnapshot(json: string, publicKey: string) {
   const snapshot = parseJsonAs(snapshotSchema, json);
-  if (snapshot === undefined) return err(damagedBackup);
-  return snapshot.owner === publicKey ? ok(snapshot) : err(foreignBackup);
+  if (snapshot === undefined) return err({ code: "damaged-backup" });
+  return snapshot.owner === publicKey ? ok(snapshot) : err({ code: "foreign-backup" });
 }
 
 /** Returns the nickname among the records of an export, if there is one. */
@@ -35,7 +29,7 @@ export function findNickname(records: readonly DataRecord[]): string | undefined
 }
 
 /** Exports the user data of the nara with `publicKey`. Does not need a running nara. */
-export const exportSnapshot = (userData: UserData, publicKey: string): Promise<Result<string>> =>
+export const exportSnapshot = (userData: UserData, publicKey: string) =>
   userData.transact(() => {
     const records = [...userData.records.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
     return ok(JSON.stringify({ owner: publicKey, records }));
@@ -43,14 +37,14 @@ export const exportSnapshot = (userData: UserData, publicKey: string): Promise<R
 
 export const backupService = service({
   name: "backup",
-  needs: { userData: userDataService, ports: appPorts },
-  setup(nara, { userData, ports }) {
+  needs: { userData: userDataService },
+  setup(nara, { userData }) {
     const { me } = nara;
 
     const exportUserData = () => exportSnapshot(userData, me.publicKey);
 
     const importUserData = (json: string) => {
-      const parsed = parseSnapshot(json, me.publicKey, ports.texts());
+      const parsed = parseSnapshot(json, me.publicKey);
       return parsed.ok ? userData.merge(parsed.value.records) : parsed;
     };
 

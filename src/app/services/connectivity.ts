@@ -3,7 +3,7 @@
  * currently unavailable.
  */
 
-import type { RelayStatus } from "../../nara/base/ports.ts";
+import type { MeshError, RelayStatus } from "../../nara/base/ports.ts";
 import type { TransportChoice, TransportMode } from "../../nara/mesh/transport-mode.ts";
 import { reachableNeighbours } from "../../nara/neighbours/neighbour.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
@@ -21,8 +21,8 @@ export interface MeshView {
    * The number of this nara's village on its server. It is 1 until the nara first gets an address.
    */
   readonly village: number;
-  /** Why other naras cannot reach this nara, as a localised message. Undefined if they can. */
-  readonly error: string | undefined;
+  /** Why other naras cannot reach this nara. Undefined if they can. */
+  readonly error: MeshError | undefined;
   readonly chosen: TransportChoice;
   /**
    * The transport mode that results from `chosen`: whether the nara uses the plaza, zines or both.
@@ -73,16 +73,16 @@ export const connectivityService = builtInService({
         nara.viewChanged();
     });
 
-    const errorText = (): string | undefined => {
-      const reason = mesh.unreachableReason();
-      return reason === undefined ? undefined : nara.texts().unreachable.noMesh(reason);
+    const findError = (): MeshError | undefined => {
+      const detail = mesh.unreachableReason();
+      return detail === undefined ? undefined : { code: "no-mesh", detail };
     };
 
     const view = (): MeshView => ({
       address: mesh.address(),
       relay: mesh.relayStatus?.(),
       village: mesh.village(),
-      error: errorText(),
+      error: findError(),
       chosen: transport.chosen(),
       mode: transport.mode(),
       missing: findMissingAbilities(mesh.address(), transport.mode()),

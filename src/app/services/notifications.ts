@@ -6,7 +6,7 @@
 
 import * as v from "valibot";
 import type { Cancel } from "../../nara/base/ports.ts";
-import { ok, type Result } from "../../nara/base/result.ts";
+import { ok } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { createBackgroundTask } from "../../nara/runtime/background-task.ts";
@@ -79,7 +79,7 @@ export const notificationsService = service({
      * @param choose Returns the new subscription. It runs inside the transaction, so it sees the
      *   effects of all earlier commands.
      */
-    const setDevice = async (choose: () => PushDevice | undefined): Promise<Result<void>> => {
+    const setDevice = async (choose: () => PushDevice | undefined) => {
       const saved = await userData.transact(({ setLocal }) => {
         const device = choose();
         setLocal(deviceKey, device && JSON.stringify(device));

@@ -10,13 +10,14 @@
 
 import pLimit from "p-limit";
 import * as v from "valibot";
+import type { StorageError } from "../../nara/base/failure.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { type Service, service } from "../../nara/runtime/service.ts";
-import { type AppTexts, appPorts, type DeviceStore } from "../base/app-ports.ts";
+import { appPorts, type DeviceStore } from "../base/app-ports.ts";
 import {
   type Collection,
   createRecord,
@@ -55,7 +56,7 @@ export interface Transaction {
 }
 
 /**
- * The API for reading and writing user data. Errors are localised messages for the user.
+ * The API for reading and writing user data.
  *
  * @category Service storage
  */
@@ -63,7 +64,7 @@ export interface UserData {
   /** False if the records are in memory only, because the `DeviceStore` is missing or volatile. */
   readonly isPersistent: boolean;
   /** Loads the stored records once. After a failure, the next call tries again. */
-  load(): Promise<Result<void>>;
+  load(): Promise<Result<void, StorageError>>;
   /**
    * Returns a record's value; undefined if the record is absent, deleted or invalid. Do not mutate
    * the value.
@@ -76,9 +77,11 @@ export interface UserData {
   /** The values that were written with `setLocal`, by name. */
   readonly local: ReadonlyMap<string, string>;
   /** Runs a transaction. Nothing is written if `run` returns an error. */
-  transact<Output>(run: (transaction: Transaction) => Result<Output>): Promise<Result<Output>>;
+  transact<Outcome extends Result<unknown, unknown>>(
+    run: (transaction: Transaction) => Outcome,
+  ): Promise<Outcome | Result<never, StorageError>>;
   /** Runs a transaction that has no result of its own. */
-  update(run: (transaction: Transaction) => void): Promise<Result<void>>;
+  update(run: (transaction: Transaction) => void): Promise<Result<void, StorageError>>;
   /**
    * Calls `listener` with the ids of records that were loaded, changed locally, or merged from
    * another device.
@@ -92,7 +95,7 @@ export interface UserData {
    */
   readonly records: ReadonlyMap<string, DataRecord>;
   /** @internal */
-  merge(records: readonly DataRecord[]): Promise<Result<void>>;
+  merge(records: readonly DataRecord[]): Promise<Result<void, StorageError>>;
   /** @internal */
   onChange(listener: (changed: readonly DataRecord[]) => void): Cancel;
 }
@@ -102,7 +105,6 @@ export interface UserDataDeps {
   /** Base64. */
   readonly publicKey: string;
   readonly clock: Pick<Clock, "nowNs">;
-  readonly texts: () => AppTexts;
   warn(text: string): void;
 }
 
@@ -120,11 +122,11 @@ export const devicePrefixOf = (publicKey: string): string => `data of ${publicKe
 export const userDataService: Service<UserData> = service({
   name: "user-data",
   needs: { ports: appPorts },
-  setup: ({ me, clock, log }, { ports: { device, texts } }): UserData =>
-    createUserData({ device, texts, clock, publicKey: me.publicKey, warn: log.warn }),
+  setup: ({ me, clock, log }, { ports: { device } }): UserData =>
+    createUserData({ device, clock, publicKey: me.publicKey, warn: log.warn }),
 });
 
-export function createUserData({ device, publicKey, clock, texts, warn }: UserDataDeps): UserData {
+export function createUserData({ device, publicKey, clock, warn }: UserDataDeps): UserData {
   const recordPrefix = `${devicePrefixOf(publicKey)}record `;
   const localPrefix = `${devicePrefixOf(publicKey)}local `;
   const records = new Map<string, DataRecord>();
@@ -148,11 +150,11 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
   const commit = async (
     incoming: readonly DataRecord[],
     otherEntries: readonly Entry[] = [],
-  ): Promise<Result<void>> => {
+  ): Promise<Result<void, StorageError>> => {
     const winners = new Map<string, DataRecord>();
     for (const record of incoming) {
       if (!supersedes(record, winners.get(record.key) ?? records.get(record.key))) continue;
-      if (recordBytes(record) > maxRecordBytes) return err(texts().userData.tooLarge);
+      if (recordBytes(record) > maxRecordBytes) return err({ code: "too-large" });
       winners.set(record.key, record);
     }
     const entries = [...winners]
@@ -162,7 +164,7 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
       if (entries.length > 0) await device?.write(entries);
     } catch (error) {
       warn(`failed to write user data: ${errorMessage(error)}`);
-      return err(texts().userData.writeFailed);
+      return err({ code: "write-failed" });
     }
     cacheLocal(otherEntries);
     publish([...winners.values()]);
@@ -214,14 +216,14 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
     publish(valid.filter((record) => supersedes(record, records.get(record.key))));
   };
 
-  const exclusively = <Output>(task: () => Promise<Result<Output>>): Promise<Result<Output>> =>
+  const exclusively = <Outcome>(task: () => Promise<Outcome>) =>
     mutex(async () => {
       if (isLoaded || device === undefined) return task();
       try {
         await loadFrom(device);
       } catch (error) {
         warn(`failed to read user data: ${errorMessage(error)}`);
-        return err(texts().userData.readFailed);
+        return err({ code: "read-failed" });
       }
       isLoaded = true;
       return task();
@@ -231,7 +233,8 @@ export function createUserData({ device, publicKey, clock, texts, warn }: UserDa
     exclusively(async () => {
       const batch = begin();
       const result = assertSynchronous(run(batch.transaction));
-      const committed = result.ok ? await batch.commit() : result;
+      if (!result.ok) return result;
+      const committed = await batch.commit();
       return committed.ok ? result : committed;
     });
 

@@ -4,13 +4,12 @@
  * the user's note.
  */
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import type { Texts, Wording, Words } from "../../nara/base/texts.ts";
+import { alwaysEnglish, type Texts, type Wording, type Words } from "../../nara/base/texts.ts";
 import { isHeartbeat } from "../../nara/events/social.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import { builtInService, type TimelineNote } from "../../nara/runtime/service.ts";
 import { stashRecovered } from "../../nara/services/stash/messages.ts";
 import type { KeyConflict } from "../../nara/trust/keyring.ts";
-import { appPorts } from "../base/app-ports.ts";
 import { handIcons } from "../base/hands.ts";
 import { descriptionOf, entryFieldsOf, isReport } from "../services/recall/event-entries.ts";
 import {
@@ -36,10 +35,10 @@ const duplicateWindowMs = 600_000;
 
 export const timelineService = builtInService({
   name: "timeline",
-  needs: { games: rockPaperScissorsService, ports: appPorts },
-  setup(nara, { games, ports }) {
+  needs: { games: rockPaperScissorsService },
+  setup(nara, { games }) {
     const { me, clock, ledger } = nara;
-    const { texts } = ports;
+    const texts = alwaysEnglish;
     let timeline: NaraView["timeline"] = [];
     /** The translations with which `timeline` was last rendered. */
     let timelineTexts: Texts | undefined;

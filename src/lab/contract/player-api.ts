@@ -1,6 +1,7 @@
 /** What the lab's page can ask of the player in its worker, and what the player reports. */
 import type { TraceBatch } from "../../app/view/trace-view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
+import type { Failure } from "../../nara/base/failure.ts";
 import type { Result } from "../../nara/base/result.ts";
 import type { CastName, ExperimentId, LabAction, LabScript } from "./script.ts";
 import type { LabFocus, RunSnapshot, SentMessage } from "./snapshot.ts";
@@ -30,7 +31,11 @@ export interface PlayerApi {
   /** Chooses the nara whose own view and trace the frames include. */
   inspect(nara: CastName | undefined): Promise<void>;
   /** Runs a read-only command of a nara. A nara that is down answers with what it knew. */
-  query(nara: CastName, command: string, input: readonly unknown[]): Promise<Result<unknown>>;
+  query(
+    nara: CastName,
+    command: string,
+    input: readonly unknown[],
+  ): Promise<Result<unknown, Failure>>;
   /** Time stands still while the page is hidden. */
   setVisible(isVisible: boolean): Promise<void>;
 }

@@ -3,8 +3,12 @@
 import type { TracedEvent } from "../../app/view/trace-view.ts";
 import type { NeighbourView } from "../../app/view/view.ts";
 import type { DropReason } from "../../nara/base/drops.ts";
+import type { ErrorsOf } from "../../nara/base/failure.ts";
 import type { TracedMessage } from "../../nara/base/tracer.ts";
+import type { CommandsOf } from "../../nara/runtime/service-api.ts";
 import type { TracedOrigin } from "../../nara/runtime/trace.ts";
+import type { BallotError } from "../../nara/services/checkpoints/checkpoints-view.ts";
+import type { ProtocolService } from "../../nara/services/service-list.ts";
 import type { CreatureAppearance } from "../../shared/creature/drawing.ts";
 import type { CastName, ExperimentId, LabAction } from "./script.ts";
 
@@ -101,7 +105,7 @@ export type JournalEntry = { readonly key: string; readonly atMs: number } & Jou
 export type JournalFact =
   | { readonly type: "action"; readonly action: LabAction }
   /** A nara has refused a command, or could not complete it. `error` is for the user. */
-  | { readonly type: "failure"; readonly nara: CastName; readonly error: string }
+  | { readonly type: "failure"; readonly nara: CastName; readonly error: LabError }
   /** A nara has emitted an event that is neither routine nor a repeat. */
   | { readonly type: "event"; readonly nara: CastName; readonly event: TracedEvent }
   | { readonly type: "unreachable"; readonly nara: CastName; readonly peer: CastName };
@@ -136,3 +140,6 @@ export interface GuideState {
   /** The measurements of the previous step, which the current text quotes. */
   readonly figures: readonly number[];
 }
+
+/** Why a command or a vote of a nara has failed. */
+export type LabError = ErrorsOf<CommandsOf<ProtocolService>> | BallotError;

@@ -10,9 +10,9 @@ import { memoryService } from "../../app/services/memory/memory.ts";
 import { ownCloutService } from "../../app/services/own-clout/own-clout.ts";
 import { recallService } from "../../app/services/recall/recall.ts";
 import { liveViewsService } from "../../app/view/live-views.ts";
+import type { Failure } from "../../nara/base/failure.ts";
 import { secondsOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { criticalImportance, observation } from "../../nara/events/observation.ts";
 import { chauPayload } from "../../nara/events/presence.ts";
 import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../nara/events/sync-event.ts";
@@ -23,6 +23,7 @@ import { builtInService } from "../../nara/runtime/service.ts";
 import { checkedCommands } from "../../nara/runtime/service-api.ts";
 import { createSeededRandom } from "../../simulation/seeded-random.ts";
 import { type CastName, cast } from "../contract/script.ts";
+import type { LabError } from "../contract/snapshot.ts";
 
 export type LabNara = Nara<(typeof labServices)[number]>;
 
@@ -46,14 +47,14 @@ export const attacksService = builtInService({
   name: "attacks",
   setup(nara) {
     const { clock, keyring } = nara;
-    const notMet = (name: string) => err(nara.texts().commandErrors.notMet(name));
-    const sendToAll = (event: SyncEvent): Result<SyncEvent> => {
+    const notMet = (name: string) => err({ code: "not-met", name });
+    const sendToAll = (event: SyncEvent): Result<SyncEvent, LabError> => {
       for (const { name } of nara.neighbours()) void nara.mesh.client.sendEvent(name, event);
       return ok(event);
     };
     return {
       /** Says chau in the name of another nara, with the only private key that this nara has. */
-      forge(name: string): Result<SyncEvent> {
+      forge(name: string): Result<SyncEvent, LabError> {
         const publicKey = keyring.keyOf(name);
         if (publicKey === undefined) return notMet(name);
         const payload = chauPayload({ name, publicKey, id: keyring.idOf(name) ?? "" });
@@ -64,7 +65,7 @@ export const attacksService = builtInService({
        * Reports, with a valid signature, that another nara has restarted 99 more times. Naras rely on
        * reports only for the time that they have not witnessed (life/fold.ts).
        */
-      lie(name: string): Result<SyncEvent> {
+      lie(name: string): Result<SyncEvent, LabError> {
         const { startTimeS, restarts } = nara.lives.lifeOf(name);
         if (startTimeS === 0) return notMet(name);
         const report = nara.emit(observation, {
@@ -76,7 +77,7 @@ export const attacksService = builtInService({
           restart_num: BigInt(restarts + 99),
           last_restart: BigInt(secondsOf(clock.nowNs())),
         });
-        return report.ok ? sendToAll(report.value) : err(nara.texts().commandErrors.saidSame);
+        return report.ok ? sendToAll(report.value) : err({ code: "duplicate" });
       },
     };
   },
@@ -99,10 +100,9 @@ export async function queryNara(
   { runtime }: LabNara,
   name: string,
   input: readonly unknown[],
-  texts: CurrentTexts,
-): Promise<Result<unknown>> {
-  const command = checkedCommands([...runtime.apis.values()], texts, () => true).get(name);
+): Promise<Result<unknown, Failure>> {
+  const command = checkedCommands([...runtime.apis.values()], () => true).get(name);
   return command && (command.onlyReads || opinionCommands.includes(name))
     ? command.run(input)
-    : err(texts().commandErrors.readOnly);
+    : err({ code: "read-only" });
 }

@@ -1,7 +1,6 @@
 /** One member of the cast across its restarts: its current instance, and the truth about it. */
 import { secondsOf } from "../../nara/base/nanoseconds.ts";
 import type { MeshTransport } from "../../nara/base/ports.ts";
-import type { CurrentTexts } from "../../nara/base/texts.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import { auraOf } from "../../nara/identity/aura.ts";
 import { memoryProfile } from "../../nara/identity/host.ts";
@@ -15,7 +14,7 @@ import { stashService } from "../../nara/services/stash/stash.ts";
 import { createSimulatedNara } from "../../simulation/simulated-nara.ts";
 import type { Simulation } from "../../simulation/simulation.ts";
 import { type CastName, cast, labLimits } from "../contract/script.ts";
-import type { HeldBelief, NaraTruth } from "../contract/snapshot.ts";
+import type { HeldBelief, LabError, NaraTruth } from "../contract/snapshot.ts";
 import { identityOf, type LabNara, labServices } from "./lab-nara.ts";
 
 export interface CastMember {
@@ -33,16 +32,15 @@ export interface CastMember {
 
 interface MemberDeps {
   readonly simulation: Simulation;
-  readonly texts: CurrentTexts;
   onSent(message: TracedMessage): void;
   onEvent(entry: EventEntry<SyncEvent>): void;
   /** Called for a logged error, and for a vote on a checkpoint that has failed. */
-  onFailure(error: string): void;
+  onFailure(error: LabError): void;
 }
 
 /** Creates a member that is not running yet. */
 export function createMember(name: CastName, deps: MemberDeps): CastMember {
-  const { simulation, texts, onSent, onEvent, onFailure } = deps;
+  const { simulation, onSent, onEvent, onFailure } = deps;
   const { clock } = simulation;
   const identity = identityOf(name);
   const { id, personality } = identity;
@@ -60,13 +58,13 @@ export function createMember(name: CastName, deps: MemberDeps): CastMember {
       const nara = createNara({
         identity,
         memory,
-        texts,
         services: labServices,
         mayHaveNote: node.starts() > 1,
         ports: {
           ...ports,
           mesh: tapRequests(ports.mesh, onSent),
-          log: ({ level, text }) => level === "error" && onFailure(text),
+          log: ({ level, text }) =>
+            level === "error" && onFailure({ code: "unexpected", detail: text }),
         },
       });
       nara.trace((entry) => {
@@ -154,12 +152,12 @@ const tapRequests = (mesh: MeshTransport, onSent: MemberDeps["onSent"]): MeshTra
 });
 
 /** A vote ends long after its command has returned, and only the view has its outcome. */
-function onBallotFailure({ runtime }: LabNara, listener: (reason: string) => void): void {
+function onBallotFailure({ runtime }: LabNara, listener: (error: LabError) => void): void {
   let previous: unknown;
   runtime.onViewChange(({ service }) => {
     if (service !== checkpointsService) return;
     const outcome = runtime.apiOf(checkpointsService).views.checkpoints().ballot?.outcome;
-    if (outcome !== previous && outcome?.status === "failed") listener(outcome.reason);
+    if (outcome !== previous && outcome?.status === "failed") listener(outcome.error);
     previous = outcome;
   });
 }

@@ -3,6 +3,7 @@
  * all of them. Only the setup, the actions and their times determine what happens.
  */
 import { describeTracedEvent } from "../../app/view/trace-view.ts";
+import type { Failure } from "../../nara/base/failure.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
@@ -20,7 +21,13 @@ import {
   type LabAction,
   type LabScript,
 } from "../contract/script.ts";
-import type { GuideState, LabFocus, RunSnapshot, SentMessage } from "../contract/snapshot.ts";
+import type {
+  GuideState,
+  LabError,
+  LabFocus,
+  RunSnapshot,
+  SentMessage,
+} from "../contract/snapshot.ts";
 import { experiments } from "../experiments/experiments.ts";
 import { createGuide } from "../experiments/guide.ts";
 import { type Creation, createHistories } from "./histories.ts";
@@ -44,7 +51,11 @@ export interface LabRun {
   /** Returns the instance that is running or ran last, or undefined if the nara has not joined. */
   instance(name: CastName): LabNara | undefined;
   /** Runs a command that changes nothing. A nara that is down responds with what it knew. */
-  query(name: CastName, command: string, input: readonly unknown[]): Promise<Result<unknown>>;
+  query(
+    name: CastName,
+    command: string,
+    input: readonly unknown[],
+  ): Promise<Result<unknown, Failure>>;
   /** Returns a hash of all ledgers. */
   checksum(): string;
 }
@@ -66,8 +77,8 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
 
   const toTraced = (creation: Creation) => describeTracedEvent(creation, "", texts());
 
-  const recordFailure = (nara: CastName, error: string): void =>
-    journal.add({ type: "failure", nara, error }, error);
+  const recordFailure = (nara: CastName, error: LabError): void =>
+    journal.add({ type: "failure", nara, error }, JSON.stringify(error));
 
   const recordCreation = (
     creation: Creation,
@@ -137,7 +148,6 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
   const join = (name: CastName): void => {
     const member = createMember(name, {
       simulation,
-      texts,
       onFailure: (error) => recordFailure(name, error),
       onSent: (message) => recordMessage(name, message),
       onEvent: (entry) => recordEvent(name, entry),
@@ -186,10 +196,10 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
   const actAs = (member: CastMember, action: Extract<LabAction, { nara: CastName }>): void => {
     const { name } = member;
     const nara = member.instance();
-    const reportFailure = (command: Promise<Result<unknown>>): void =>
+    const reportFailure = (command: Promise<Result<unknown, LabError>>): void =>
       void command.then(
         (result) => result.ok || recordFailure(name, result.error),
-        (error) => recordFailure(name, errorMessage(error)),
+        (error) => recordFailure(name, { code: "unexpected", detail: errorMessage(error) }),
       );
     lastSubject = name;
     switch (action.type) {
@@ -276,9 +286,7 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
     },
     async query(name, command, input) {
       const nara = members.get(name)?.instance();
-      return nara
-        ? queryNara(nara, command, input, texts)
-        : err(texts().commandErrors.notMet(name));
+      return nara ? queryNara(nara, command, input) : err({ code: "not-met", name });
     },
     checksum() {
       const ledgers = [...members.values()].map((member) => member.instance().runtime.ledger);

@@ -1,6 +1,6 @@
 /** Texts for the Home page: a nara's birth, the diary, notices, and the install prompt. */
 
-import { rockPaperScissors } from "../../app/base/english.ts";
+import { rockPaperScissors } from "../../nara/base/english.ts";
 import { common, dates } from "./common.ts";
 
 /** Names and explains the two colours of the user's nara. */

@@ -1,10 +1,11 @@
 /** The English catalogue. Modules that are loaded on demand are not exported here. */
 
-export { commandErrors, friends, host, quips, rockPaperScissors } from "../../app/base/english.ts";
+export { quips } from "../../nara/base/english.ts";
 export * from "./common.ts";
 export * from "./connection.ts";
 export * from "./devices.ts";
 export * from "./embed.ts";
+export * from "./errors.ts";
 export * from "./home.ts";
 export * from "./neighbours.ts";
 export * from "./notifications.ts";

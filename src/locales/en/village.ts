@@ -3,6 +3,7 @@ import { linkErrors } from "./devices.ts";
 
 export { common } from "./common.ts";
 export { embed, village } from "./embed.ts";
+export { errors } from "./errors.ts";
 export { notices } from "./home.ts";
 export { games, interactionResults } from "./neighbours.ts";
 export { jokes, scene, touch } from "./scene.ts";

@@ -1,6 +1,4 @@
-import type * as english from "../../app/base/english.ts";
-
-export * from "./host.ts";
+import type * as english from "../../nara/base/english.ts";
 
 export const events: typeof english.events = {
   said: { "hey-there": "buenas", chau: "chau" },
@@ -129,134 +127,12 @@ export const timeline: typeof english.timeline = {
   },
 };
 
-export const commandErrors: typeof english.commandErrors = {
-  readOnly: "Tu nara está en modo de solo lectura. Desactívalo en Yo › Ajustes › Red y memoria.",
-  notConnected: "Tu nara no tiene conexión. Inténtalo en un minuto.",
-  saidSame: "Acabas de decir eso. Inténtalo más tarde.",
-  notSent: "No se pudo enviar. Inténtalo más tarde.",
-  cannotReach: (name) => `No se puede contactar con ${name}. Inténtalo en un minuto.`,
-  notMet: (name) => `Aún no conoces a ${name}. Inténtalo cuando se despierte.`,
-  teasesItself: "No puedes hacerte una broma a ti. Elige a un vecino.",
-  justTeased: (name, minutes) =>
-    `Acabas de hacerle una broma a ${name}. Inténtalo en ${minutes} min.`,
-  tooManyTeases: "Demasiadas bromas. Inténtalo en un minuto.",
-  tooManyWaves: "Demasiados saludos. Inténtalo en un minuto.",
-  noteNotReplicated:
-    "Tu nota aún no está a salvo. No cierres esta página hasta que un vecino la guarde.",
-
-  emptyPostcard: "La postal está en blanco. Escribe algo primero.",
-  longPostcard: (max, over) => `En una postal caben ${max} caracteres. Quita ${over}.`,
-  noWayHome: "Ahora mismo la postal no podría volver. Inténtalo en un minuto.",
-  noCarrier: "Ahora mismo nadie puede llevar tu postal. Inténtalo en un minuto.",
-  notTaken: "Nadie ha recogido tu postal. Inténtalo en un minuto.",
-  forgottenPostcard: "Esa postal ya no está disponible. Elige otra.",
-
-  invalidInput: "No es válido o es demasiado grande. Cámbialo y vuelve a intentarlo.",
-  stopped: "Tu nara se ha detenido. Recarga la página.",
-
-  stillVoting: "Ya hay una votación en curso. Espera al resultado.",
-  justStarted: "Este nara acaba de arrancar. Inténtalo en unos minutos.",
-  notReportedYet:
-    "Ningún vecino ha informado aún de cuándo vio a este nara por primera vez. Inténtalo en unos minutos.",
-  wasDisconnected: "Este nara ha estado sin conexión. Inténtalo en unos minutos.",
-  hasCheckpoint: "Este nara ya tiene un checkpoint reciente. Inténtalo en diez minutos.",
-  tooFewOnline: (needed, online) =>
-    `Para votar hacen falta ${needed} vecinos en línea y hay ${online}. Inténtalo más tarde.`,
-  voteCutOff: "se perdió la conexión con la plaza durante la votación",
-  noVotes: "no votó ningún vecino de confianza. Puede que aún no conozcan a este nara",
-  tooFewVotes: (votes, needed) => `solo hubo ${votes} de los ${needed} votos necesarios`,
-  noAgreement: (votes, needed) =>
-    `tras dos rondas, menos de ${needed} de los ${votes} votos eran válidos y coincidían`,
-  invalidResult: "el resultado acordado no es válido",
-};
-
 export const rockPaperScissors: typeof english.rockPaperScissors = {
   played: (name, mine, theirs, outcome) => ({
     text: `tu nara jugó a piedra, papel o tijera con ${name}`,
     detail: `${handNames[mine]} contra ${theirs ? handNames[theirs] : "nada"}: ${ends[outcome]}`,
   }),
-  unknownPlayer: (name) => `Podrás jugar cuando conozcas a ${name}.`,
-  notAPlayer: (name) => `${name} no sabe jugar.`,
-  stillPlaying: (name) => `Termina primero tu partida con ${name}.`,
-  tooManyGames: "Demasiadas partidas. Inténtalo en un minuto.",
-  silentPlayer: (name) => `${name} no responde. Prueba con otro vecino.`,
-  unreachablePlayer: (name) => `No se puede contactar con ${name}. Inténtalo en un minuto.`,
-  unwillingPlayer: (name) => `${name} no tiene ganas de jugar. Inténtalo más tarde.`,
 };
 
 const handNames = { rock: "piedra", paper: "papel", scissors: "tijera" };
 const ends = { won: "victoria", lost: "derrota", drawn: "empate", forfeited: "se rindió" };
-
-export const friends: typeof english.friends = {
-  noFriend: "Aún no es tu amigo. Envíale antes una invitación.",
-  tooManyFriends: (max) => `Has llegado al límite de ${max} amigos. Quita a alguno primero.`,
-  tooManyInvitations: (max) => `Tienes ${max} invitaciones pendientes. Retira alguna primero.`,
-  tooManyBlocked: (max) => `Has bloqueado a ${max} naras. Desbloquea a uno primero.`,
-  isBlocked: "Has bloqueado a esta persona. Desbloquéala primero.",
-  reportErrors: {
-    unavailable:
-      "No hay conexión con el servidor y la denuncia no se ha enviado. Inténtalo en un momento.",
-    quota: "El servidor no admite más denuncias por hoy. Inténtalo mañana.",
-    unsupported: "Este sitio no admite denuncias.",
-    invalid: "Ya no se puede denunciar este contenido.",
-  },
-  erasedRecipient: (name) => `Se ha eliminado a ${name}.`,
-  tooManyRequests: (name) =>
-    `${name} tiene demasiadas solicitudes pendientes. Inténtalo más tarde o envíale una invitación.`,
-  unknownInvitation:
-    "Esta invitación ha caducado o se ha retirado, o el enlace está incompleto. Pide una nueva.",
-  requestsAreOff:
-    "Las solicitudes de amistad están desactivadas en este servidor. Comparte un enlace de invitación.",
-  notAUser: (name) => `${name} no recibe solicitudes de amistad.`,
-  damagedInvitation:
-    "Esta invitación está incompleta. Pide que te envíen otra vez el enlace entero.",
-  ownInvitation: "Esta invitación es tuya. Envíasela a un amigo.",
-  falseInvitation: (name) => `Esta invitación no es del ${name} que vive aquí. Pide una nueva.`,
-  unknownInviter: (name) =>
-    `Aquí no hay nadie que se llame ${name}. Pídele que abra su nara e inténtalo de nuevo.`,
-  expiredInvitation: "Esta invitación ha caducado. Pide una nueva.",
-  withdrawnInvitation: "Esta invitación se ha retirado. Pide una nueva.",
-  emptyLetter: "La carta está en blanco. Escribe algo primero.",
-  longLetter: (max, over) => `En una carta caben ${max} caracteres. Quita ${over}.`,
-  stillOnItsWay: "Tu último envío sigue en camino. Inténtalo cuando se entregue.",
-  theirTurn: "Le toca a tu amigo.",
-  serverFull: "El servidor no tiene espacio para más amistades por ahora. Inténtalo otro día.",
-};
-
-export const userData: typeof english.userData = {
-  readFailed: "No se pueden leer tus datos. No se ha borrado nada. Recarga la página.",
-  writeFailed:
-    "No se pudo guardar. Comprueba que tu dispositivo tenga espacio y vuelve a intentarlo.",
-  onlyOnDevice:
-    "La sincronización está desactivada o no está disponible aquí, así que tus cambios solo están en este dispositivo.",
-  notStored:
-    "La sincronización está desactivada y este dispositivo no tiene almacenamiento, así que tus cambios no se guardan.",
-  tooLarge: "Es demasiado largo para guardarlo. Acórtalo.",
-  quota:
-    "Este sitio no tiene más espacio para tu copia en línea: los últimos cambios solo están en este dispositivo. Guarda una copia en un archivo.",
-  damagedBackup: "Esta copia está dañada o su formato no es compatible. Prueba con otra.",
-  foreignBackup: "Esta copia es de otro nara. Prueba con otra.",
-};
-
-export const unreachable: typeof english.unreachable = {
-  offPlaza: "la plaza está desactivada",
-  refused: (code) => connackReasons[code] ?? `la plaza rechazó la conexión (código ${code})`,
-  noBroker: () => connackReasons[3],
-  noResponse: (address) => `${address} no responde`,
-  timeout: (address) => `se agotó el tiempo de conexión con ${address}`,
-  silentPlaza: "la plaza dejó de responder",
-  goingAway: "el servidor de la plaza se está apagando",
-  restarting: () => "el servidor de la plaza se está reiniciando",
-  closedByPlaza: () => "la plaza cerró la conexión",
-  lost: () => "se perdió la conexión con la plaza",
-  noMesh: () => "este nara no está conectado a la malla",
-};
-
-const connackReasons = [
-  undefined,
-  "la plaza no admite MQTT 3.1.1",
-  "la plaza rechazó el ID de cliente",
-  "el servidor no puede conectar con su bróker",
-  "usuario o contraseña incorrectos",
-  "sin autorización: el usuario o la contraseña faltan o son incorrectos",
-] as const;

@@ -1,5 +1,5 @@
 /**
- * The words of the protocol: descriptions of events, quips and error messages. A host may replace
+ * The words of the protocol: descriptions of events and quips. A host may replace
  * them with a translation (docs/how-to/translating.md).
  */
 
@@ -152,90 +152,18 @@ export const timeline = {
   },
 };
 
-/** Errors that a nara returns when it rejects a user's command. */
-export const commandErrors = {
-  readOnly: "Your nara is in read-only mode. Turn it off in Me › Settings › Network and memory.",
-  notConnected: "Your nara is offline. Try again in a minute.",
-  saidSame: "You've just said that. Try again later.",
-  notSent: "Couldn't send that. Try again later.",
-  cannotReach: (name: string) => `Can't reach ${name}. Try again in a minute.`,
-  notMet: (name: string) => `You haven't met ${name} yet. Try again when they're awake.`,
-  teasesItself: "You can't tease yourself. Pick a neighbour.",
-  justTeased: (name: string, minutes: number) =>
-    `You've just teased ${name}. Try again in ${minutes} min.`,
-  tooManyTeases: "Too many teases. Try again in a minute.",
-  tooManyWaves: "Too many waves. Try again in a minute.",
-  noteNotReplicated: "Your note isn't safe yet. Keep this page open until a neighbour has a copy.",
-
-  emptyPostcard: "Your postcard is empty. Write a message first.",
-  longPostcard: (max: number, over: number) =>
-    `A postcard fits ${max} characters. Shorten yours by ${over}.`,
-  noWayHome: "Postcards can't get back to you right now. Try again in a minute.",
-  noCarrier: "No one can carry a postcard right now. Try again in a minute.",
-  notTaken: "No one took your postcard. Try again in a minute.",
-  forgottenPostcard: "That postcard is no longer available. Pick another one.",
-
-  invalidInput: "That's invalid or too large. Change it and try again.",
-  stopped: "Your nara has stopped. Reload the page.",
-
-  stillVoting: "A vote is already in progress. Wait for the result.",
-  justStarted: "This nara has only just started. Try again in a few minutes.",
-  notReportedYet:
-    "No neighbour has reported when it first saw this nara. Try again in a few minutes.",
-  wasDisconnected: "This nara was offline recently. Try again in a few minutes.",
-  hasCheckpoint: "This nara already has a recent checkpoint. Try again in ten minutes.",
-  tooFewOnline: (needed: number, online: number) =>
-    `A vote needs ${needed} neighbours online (currently ${online}). Try again later.`,
-  // The following errors complete the sentence "Checkpoint failed: …".
-  voteCutOff: "the plaza connection dropped during the vote",
-  noVotes: "no trusted neighbour voted. They may not know this nara yet",
-  tooFewVotes: (votes: number, needed: number) =>
-    `only ${votes} of the ${needed} required votes came in`,
-  noAgreement: (votes: number, needed: number) =>
-    `fewer than ${needed} of ${votes} votes were valid and in agreement after two rounds`,
-  invalidResult: "the agreed result is invalid",
+/** Rock-paper-scissors with a neighbour. */
+export const rockPaperScissors = {
+  /** Describes a game. `theirs` is undefined if the opponent never revealed its hand. */
+  played: (
+    name: string,
+    mine: "rock" | "paper" | "scissors",
+    theirs: "rock" | "paper" | "scissors" | undefined,
+    outcome: keyof typeof ends,
+  ) => ({
+    text: `your nara and ${name} played rock-paper-scissors`,
+    detail: `${mine} against ${theirs ?? "nothing"}: ${ends[outcome]}`,
+  }),
 };
 
-/** Errors for an invalid soul or name. */
-export const identityErrors = {
-  emptySoul: "That isn't a soul: it's empty.",
-  soulLength: (length: number) =>
-    `That isn't a soul: it has ${length} characters, and a soul has about 55.`,
-  soulCharacter: (character: string) =>
-    `That isn't a soul: souls never contain “${character}”. Check for typos.`,
-  badName: (name: string) =>
-    `“${name}” isn't a valid name. Use 1 to 63 lowercase letters, numbers and hyphens, starting with a letter or number.`,
-  genericName: (name: string) => `“${name}” is too common a name. Choose another one.`,
-};
-
-/**
- * Reasons why a nara is not connected to the plaza or the mesh. They may be technical, because they
- * appear only on the Network page, in Settings and in logs.
- */
-export const unreachable = {
-  offPlaza: "the plaza is turned off",
-  /** Describes a CONNACK return code (MQTT 3.1.1 §3.2.2.3). */
-  refused: (code: number): string =>
-    connackReasons[code] ?? `the plaza refused the connection (code ${code})`,
-  noBroker: (untranslatedDetail: string): string =>
-    untranslatedDetail === "" ? connackReasons[3] : `${connackReasons[3]}: ${untranslatedDetail}`,
-  noResponse: (address: string) => `no response from ${address}`,
-  timeout: (address: string) => `timed out connecting to ${address}`,
-  silentPlaza: "the plaza stopped responding",
-  goingAway: "the plaza's server is shutting down",
-  restarting: (untranslatedDetail: string) =>
-    untranslatedDetail || "the plaza's server is restarting",
-  closedByPlaza: (untranslatedDetail: string) => untranslatedDetail,
-  lost: (untranslatedDetail: string) =>
-    `the connection to the plaza was lost${untranslatedDetail && ` (${untranslatedDetail})`}`,
-  noMesh: (untranslatedDetail: string) => untranslatedDetail,
-};
-
-const connackReasons = [
-  undefined,
-  "the plaza does not support MQTT 3.1.1",
-  "the plaza rejected the client ID",
-  "the server cannot reach its broker",
-  "wrong username or password",
-  "not authorised: missing or wrong username or password",
-] as const;
+const ends = { won: "a win", lost: "a loss", drawn: "a draw", forfeited: "it gave up" };

@@ -95,13 +95,27 @@ export interface PlazaFrame {
 export type PlazaQos = 0 | 1;
 
 /**
+ * Why the plaza is not connected. `returnCode` is that of a CONNACK (MQTT 3.1.1 §3.2.2.3), and
+ * `detail` is what the server or the socket reported, which may be empty.
+ *
+ * @category View
+ */
+export type PlazaError =
+  | { readonly code: "turned-off" | "silent" | "going-away" }
+  | { readonly code: "refused"; readonly returnCode: number }
+  | { readonly code: "no-response" | "timeout"; readonly address: string }
+  | { readonly code: "blocked"; readonly contact: string | undefined }
+  | { readonly code: "no-broker" | "restarting" | "closed" | "lost"; readonly detail: string };
+
+export type MeshError = { readonly code: "no-mesh"; readonly detail: string };
+
+/**
  * Describes why a connection closed or could not be opened.
  *
  * @category View
  */
 export interface PlazaClosed {
-  /** A short, human-readable sentence. */
-  readonly reason: string;
+  readonly error: PlazaError;
   /**
    * Set if the server was reachable but rejected this client because of a limit or an operator's
    * rule.

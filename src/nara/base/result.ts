@@ -3,9 +3,9 @@
  *
  * @category Nara
  */
-export type Result<Value, Failure = string> =
+export type Result<Value, Reason = string> =
   | { readonly ok: true; readonly value: Value }
-  | { readonly ok: false; readonly error: Failure };
+  | { readonly ok: false; readonly error: Reason };
 
 /**
  * Creates a successful {@link Result}.
@@ -18,11 +18,13 @@ export const ok = <Value>(value: Value): { readonly ok: true; readonly value: Va
 });
 
 /**
- * Creates a failed {@link Result}.
+ * Creates a failed {@link Result}. A command fails with a code: `err({ code: "asleep", name })`.
  *
  * @category Services
  */
-export const err = <Failure>(error: Failure): { readonly ok: false; readonly error: Failure } => ({
+export const err = <const Reason>(
+  error: Reason,
+): { readonly ok: false; readonly error: Reason } => ({
   ok: false,
   error,
 });

@@ -7,7 +7,6 @@
  * verification.
  */
 import { maxStringBytes } from "../base/limits.ts";
-import type { Texts } from "../base/texts.ts";
 import { utf8Length } from "./utf8.ts";
 
 export interface TextLimit {
@@ -128,17 +127,12 @@ export const nicknameLimit: TextLimit = { characters: 32, bytes: 1024 };
  */
 export const postcardLimit: TextLimit = { characters: 280, bytes: maxStringBytes };
 
-/**
- * Validates the text of a postcard. Returns a localised error message, or undefined if the text is
- * valid.
- */
-export function validatePostcardMessage(
-  message: string,
-  { commandErrors }: Texts,
-): string | undefined {
-  if (isBlank(cleanText(message))) return commandErrors.emptyPostcard;
-  const over = excessCharacters(cleanText(message), postcardLimit);
-  return over === 0 ? undefined : commandErrors.longPostcard(postcardLimit.characters, over);
+/** Returns why the text of a postcard is invalid, or undefined if it is valid. */
+export function validatePostcardMessage(message: string) {
+  if (isBlank(cleanText(message))) return { code: "empty-postcard" } as const;
+  const excess = excessCharacters(cleanText(message), postcardLimit);
+  const max = postcardLimit.characters;
+  return excess === 0 ? undefined : ({ code: "long-postcard", max, excess } as const);
 }
 
 /**

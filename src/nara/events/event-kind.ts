@@ -111,7 +111,7 @@ export interface EventKind<
    * save traffic, this is true only for the kinds that determine online state, restarts and uptime.
    */
   readonly isFetchedAfterSleep: boolean;
-  /** Returns an icon and a localised text (src/app/base/english.ts) for the event. */
+  /** Returns an icon and a localised text (src/nara/base/english.ts) for the event. */
   describe(payload: Payload, texts: Texts): EventDescription;
 }
 

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { english } from "../base/texts.ts";
 import { mintSoul } from "../testing/mint-soul.ts";
 import {
   createIdentity,
@@ -45,8 +44,8 @@ test("a soul accepts any valid own name, but a name that only peers may have req
 });
 
 function renamed(identity: Identity, name: string): Identity {
-  const result = renamedIdentity(identity, name, english);
-  if (!result.ok) throw new Error(result.error);
+  const result = renamedIdentity(identity, name);
+  if (!result.ok) throw new Error(result.error.code);
   return result.value;
 }
 

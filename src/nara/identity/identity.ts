@@ -5,7 +5,6 @@
 
 import { sha256 } from "#sha256";
 import { err, ok, type Result } from "../base/result.ts";
-import { english, type Texts } from "../base/texts.ts";
 import { hash64 } from "../codec/hash-id.ts";
 import { utf8 } from "../codec/utf8.ts";
 import type { Personality } from "./appearance.ts";
@@ -95,32 +94,34 @@ export function identityNamed(soul: Soul, givenName: string): Identity | undefin
   return isName ? createIdentity(soul, givenName) : undefined;
 }
 
+export type IdentityError =
+  | { readonly code: "empty-soul" }
+  | { readonly code: "soul-length"; readonly length: number }
+  | { readonly code: "soul-character"; readonly character: string }
+  | { readonly code: "invalid-name" | "generic-name"; readonly name: string };
+
 /**
- * Parses a soul and a name into an identity. The error is a localised message that never contains
- * the soul, because the soul is secret.
+ * Parses a soul and a name into an identity. The error never contains the soul, because the soul
+ * is secret.
  */
-export function identityOf(
-  given: {
-    readonly soul: string;
-    readonly name: string;
-  },
-  texts: Texts = english,
-): Result<Identity> {
+export function identityOf(given: {
+  readonly soul: string;
+  readonly name: string;
+}): Result<Identity, IdentityError> {
   const parsed = parseSoul(given.soul);
-  if (!parsed.ok) return err(soulError(given.soul, parsed.error, texts));
+  if (!parsed.ok) return err(soulError(given.soul, parsed.error));
   const identity = identityNamed(parsed.value, given.name);
-  return identity === undefined ? err(nameError(given.name, texts)) : ok(identity);
+  return identity === undefined ? err(nameError(given.name)) : ok(identity);
 }
 
 /**
- * Returns the identity that a nara gets when it is renamed, or a localised error if the name is not
- * allowed.
+ * Returns the identity that a nara gets when it is renamed, or an error if the name is not allowed.
  * The seed changes, so that the old and the new nara do not share a key. The seed is XORed with the
  * hashes of both names, so returning to an earlier name restores the earlier key.
  */
-export function renamedIdentity(current: Identity, name: string, texts: Texts): Result<Identity> {
-  if (!isValidOwnName(name)) return err(nameError(name, texts));
-  if (isGenericName(name)) return err(texts.identityErrors.genericName(name));
+export function renamedIdentity(current: Identity, name: string): Result<Identity, IdentityError> {
+  if (!isValidOwnName(name)) return err(nameError(name));
+  if (isGenericName(name)) return err({ code: "generic-name", name });
   let { seed } = current.soul;
   for (const hash of [sha256(current.name), sha256(name)])
     seed = seed.map((byte, index) => byte ^ (hash[index] ?? 0));
@@ -145,14 +146,16 @@ export function withNextName(identity: Identity, ownedName?: string): Identity |
   return next === undefined ? undefined : createIdentity(bindSoul(seed, next), next);
 }
 
-function soulError(text: string, error: SoulError, { identityErrors }: Texts): string {
-  if (text === "") return identityErrors.emptySoul;
-  if (error === "not 40 bytes") return identityErrors.soulLength(text.length);
-  return identityErrors.soulCharacter(findNonBase58(text) ?? "");
+function soulError(text: string, error: SoulError): IdentityError {
+  if (text === "") return { code: "empty-soul" };
+  if (error === "not 40 bytes") return { code: "soul-length", length: text.length };
+  return { code: "soul-character", character: findNonBase58(text) ?? "" };
 }
 
-const nameError = (name: string, { identityErrors }: Texts): string =>
-  identityErrors.badName(name.slice(0, 80));
+const nameError = (name: string): IdentityError => ({
+  code: "invalid-name",
+  name: name.slice(0, 80),
+});
 
 /**
  * Derives the personality from the soul (docs/reference/protocol/identity.md §3). The order of the

@@ -95,12 +95,12 @@ test("disconnects on `leave`, and reconnects on `start`", async () => {
   const { clock, broker, connection, states, opened } = alice();
   connection.start();
   await clock.advance(10);
-  connection.leave(() => "enough of crowds");
+  connection.leave();
   await clock.pass({ hours: 1 });
   expect(broker.clients()).toEqual([]);
   expect(states.at(-1)).toMatchObject({
     state: "offline",
-    reason: "enough of crowds",
+    error: { code: "turned-off" },
     nextTryAtMs: undefined,
   });
   expect(connection.publish("nara/plaza/chau", utf8("{}"), 0)).toBe(false);
@@ -120,7 +120,7 @@ test("reconnectNow skips the retry delay, but does not rejoin a plaza that was l
   connection.reconnectNow();
   await clock.advance(10);
   expect(opened()).toBe(2);
-  connection.leave(() => "on purpose");
+  connection.leave();
   connection.reconnectNow();
   await clock.pass({ minutes: 1 });
   expect(opened()).toBe(2);

@@ -52,12 +52,8 @@ export interface PlazaConnection {
   start(): void;
   /** Skips the retry delay, if one is running. */
   reconnectNow(): void;
-  /**
-   * Disconnects until `start` is called again.
-   * @param reason returns the text to show to the user. It is a function so that it follows
-   *   language changes
-   */
-  leave(reason: () => string): void;
+  /** Disconnects until `start` is called again. */
+  leave(): void;
   /** Flushes pending messages and disconnects permanently. */
   stop(): Promise<void>;
   /**
@@ -180,7 +176,7 @@ export function createPlazaConnection(deps: PlazaConnectionDeps): PlazaConnectio
       cancelRetry();
       connect();
     },
-    leave(reason) {
+    leave() {
       if (stopped) return;
       cancelRetry?.();
       cancelRetry = undefined;
@@ -192,9 +188,7 @@ export function createPlazaConnection(deps: PlazaConnectionDeps): PlazaConnectio
         state: "offline",
         address,
         sinceMs: wallMs(),
-        get reason() {
-          return reason();
-        },
+        error: { code: "turned-off" },
         nextTryAtMs: undefined,
       });
       void leaving?.close();

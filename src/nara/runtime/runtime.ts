@@ -10,7 +10,6 @@
 import { createListeners, isolated } from "../base/listeners.ts";
 import { type Cancel, createLogger, type KeyPair, type Ports } from "../base/ports.ts";
 import type { Result } from "../base/result.ts";
-import { alwaysEnglish, type CurrentTexts } from "../base/texts.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { eventKinds } from "../events/sync-event.ts";
 import type { Identity } from "../identity/identity.ts";
@@ -41,7 +40,6 @@ export interface RuntimeDeps {
   readonly keyPair: KeyPair;
   readonly vault: Vault;
   readonly ports: Ports;
-  readonly texts?: CurrentTexts;
   readonly settings: NaraSettings;
   readonly services: readonly Service[];
 }
@@ -107,7 +105,7 @@ export interface Runtime extends ExposedNetworkState {
 
 /** @throws if a service uses a name that is taken, or if its `setup` throws */
 export function createRuntime(deps: RuntimeDeps): Runtime {
-  const { me, identity, keyPair, vault, ports, settings, texts = alwaysEnglish } = deps;
+  const { me, identity, keyPair, vault, ports, settings } = deps;
   const { clock, random, crypto } = ports;
   const { personality } = identity;
   const isReadOnly = (): boolean => settings.preferences.readOnly;
@@ -215,7 +213,6 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
       clock,
       random,
       crypto,
-      texts,
       seal: vault.seal,
       open: vault.open,
       neighbours: neighbourStore.all,
@@ -257,8 +254,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
   });
 
   const commands = scopeCommands(
-    checkedCommands([...services.apis.values()], texts, isReadOnly),
-    texts,
+    checkedCommands([...services.apis.values()], isReadOnly),
     () => hasStopped,
   );
 
@@ -293,7 +289,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
     setPlazaEnabled(isEnabled: boolean): void {
       isPlazaEnabled = isEnabled;
       updateConnected();
-      if (!isEnabled) connection.leave(() => texts().unreachable.offPlaza);
+      if (!isEnabled) connection.leave();
       else if (hasStarted && !hasStopped) connection.start();
     },
     receiveFromPeer: receiver.receiveFromPeer,

@@ -6,11 +6,10 @@ import type { LibraryNara } from "../../library/library-nara.ts";
 import { createSimulatedCrypto } from "../../simulation/simulated-crypto.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { err, ok, type Result } from "../base/result.ts";
-import { english } from "../base/texts.ts";
 import { defaultPreferences } from "../identity/preferences.ts";
 import { createMockRuntime, stub } from "../testing/mock-runtime.ts";
 import { service } from "./service.ts";
-import { type CommandsOf, command } from "./service-api.ts";
+import { type CommandError, type CommandsOf, command } from "./service-api.ts";
 
 const createCounter = () =>
   service({
@@ -47,7 +46,9 @@ test("the commands of a service are methods of its nara, and its views are parts
 
 test("the library knows the types of the views and commands of a given service", () => {
   type Mine = LibraryNara<Counter>;
-  expectTypeOf<Mine["add"]>().toEqualTypeOf<(amount: number) => Promise<Result<number>>>();
+  expectTypeOf<Mine["add"]>().toEqualTypeOf<
+    (amount: number) => Promise<Result<number, CommandError & { readonly message: string }>>
+  >();
   expectTypeOf<ReturnType<Mine["view"]>["count"]>().toEqualTypeOf<number>();
   // @ts-expect-error The schema does not match the parameter type.
   command({ takes: [v.string()], sends: false, run: (amount: number) => ok(amount) });
@@ -65,7 +66,7 @@ test.each([[["2"]], [[]], [{ amount: 2 }], [null]])(
 test("in read-only mode, only commands that send are rejected", async () => {
   const { nara } = naraWithCounter();
   await nara.setPreferences({ ...defaultPreferences, readOnly: true });
-  expect(await nara.addAloud(1)).toEqual(err(english.commandErrors.readOnly));
+  expect(await nara.addAloud(1)).toEqual(err({ code: "read-only" }));
   expect(await nara.add(1)).toEqual(ok(1));
 });
 
@@ -121,7 +122,7 @@ test("the context of a service has no internals, also at run time", () => {
   const curious = service({ name: "curious", setup: (nara) => ({ nara }) });
   const { nara } = createIdleNara([curious]).runtime.apiOf(curious);
   expect(Object.keys(nara).sort().join(" ")).toBe(
-    "after clock contact drop emit every isQuiet log me neighbours on onRequest open personality random request seal supportOf texts viewChanged",
+    "after clock contact drop emit every isQuiet log me neighbours on onRequest open personality random request seal supportOf viewChanged",
   );
   expect(Object.keys(nara.clock)).toEqual(["nowNs", "monotonicMs"]);
 });

@@ -9,9 +9,9 @@
  * - Views, arguments and results are plain data, because they are cloned between threads.
  */
 import * as v from "valibot";
+import type { Failure } from "../base/failure.ts";
 import { maxStringBytes } from "../base/limits.ts";
 import { err, ok, type Result } from "../base/result.ts";
-import { type CurrentTexts, withDetail } from "../base/texts.ts";
 
 /**
  * What a service offers to users. The names must be unique within a nara.
@@ -24,7 +24,7 @@ export interface ServiceApi {
    */
   readonly views?: Readonly<Record<string, () => NonNullable<unknown> | null>>;
   /** The commands, declared with `command`. Each becomes a method of the nara. */
-  readonly commands?: Readonly<Record<string, ServiceCommand<never, unknown>>>;
+  readonly commands?: Readonly<Record<string, ServiceCommand<never>>>;
 }
 
 /**
@@ -32,7 +32,10 @@ export interface ServiceApi {
  *
  * @category Services
  */
-export interface ServiceCommand<Args extends readonly unknown[], Output> {
+export interface ServiceCommand<
+  Args extends readonly unknown[],
+  Returned = Result<unknown, Failure> | Promise<Result<unknown, Failure>>,
+> {
   /** One schema for each parameter of `run`. */
   readonly takes: readonly v.GenericSchema[];
   /**
@@ -45,9 +48,16 @@ export interface ServiceCommand<Args extends readonly unknown[], Output> {
    * nara has stopped.
    */
   readonly onlyReads?: boolean;
-  /** Runs the command. An error is a message for the user. */
-  readonly run: (...args: Args) => Result<Output> | Promise<Result<Output>>;
+  /** Runs the command. It fails with `err({ code, …details })`. */
+  readonly run: (...args: Args) => Returned;
 }
+
+/**
+ * The failures that any command may have, besides its own.
+ *
+ * @category Services
+ */
+export type CommandError = Failure<"read-only" | "invalid-input" | "stopped" | "unexpected">;
 
 /**
  * One schema for each parameter.
@@ -63,18 +73,21 @@ export type SchemasOf<Args> = NoInfer<{
  *
  * @category Services
  */
-export const command = <Args extends readonly unknown[], Output>(
-  declared: Omit<ServiceCommand<Args, Output>, "takes"> & {
+export const command = <
+  Args extends readonly unknown[],
+  Returned extends ReturnType<ServiceCommand<never>["run"]>,
+>(
+  declared: Omit<ServiceCommand<Args, Returned>, "takes"> & {
     readonly takes: SchemasOf<Args>;
   },
-): ServiceCommand<Args, Output> => declared;
+): ServiceCommand<Args, Returned> => declared;
 
 /** Declares a synchronous, read-only command that cannot fail. */
 export const query = <Args extends readonly unknown[], Output>(
   takes: SchemasOf<Args>,
   read: (...args: Args) => Output,
 ) =>
-  command<Args, Readonly<Output>>({
+  command<Args, Result<Readonly<Output>, never>>({
     takes,
     sends: false,
     onlyReads: true,
@@ -108,16 +121,23 @@ export type ViewsOf<Services> = {
 /**
  * The commands of a union of services, as methods.
  *
+ * @typeParam Added the properties that the host adds to each failure
  * @category Services
  */
-export type CommandsOf<Services> = {
+export type CommandsOf<Services, Added = unknown> = {
   readonly [Name in keyof Offered<Services, "commands">]: Offered<
     Services,
     "commands"
-  >[Name] extends ServiceCommand<infer Args, infer Output>
-    ? (...args: Args) => Promise<Result<Output>>
+  >[Name] extends ServiceCommand<infer Args, infer Returned>
+    ? (...args: Args) => Promise<ResultOf<Awaited<Returned>, Added>>
     : never;
 };
+
+/** Merges the results that a command can return, and adds the failures of every command. */
+type ResultOf<Returned, Added> = Result<
+  Extract<Returned, { value: unknown }>["value"],
+  (Extract<Returned, { error: Failure }>["error"] | CommandError) & Added
+>;
 
 /**
  * The views or commands of all services as one type. Inference in a parameter position converts the
@@ -135,7 +155,7 @@ type Offered<Services, Kind extends keyof ServiceApi> = (
 export interface CheckedCommand {
   readonly sends: boolean;
   readonly onlyReads: boolean;
-  run(args: unknown): Promise<Result<unknown>>;
+  run(args: unknown): Promise<Result<unknown, Failure>>;
 }
 
 /**
@@ -144,7 +164,6 @@ export interface CheckedCommand {
  */
 export function checkedCommands(
   apis: readonly ServiceApi[],
-  texts: CurrentTexts,
   isReadOnly: () => boolean,
 ): ReadonlyMap<string, CheckedCommand> {
   const checked = ({
@@ -152,15 +171,15 @@ export function checkedCommands(
     sends,
     onlyReads = false,
     run,
-  }: ServiceCommand<never, unknown>): CheckedCommand => ({
+  }: ServiceCommand<never>): CheckedCommand => ({
     sends,
     onlyReads,
     async run(args) {
-      if (sends && isReadOnly()) return err(texts().commandErrors.readOnly);
+      if (sends && isReadOnly()) return err({ code: "read-only" });
       const parsed = v.safeParse(v.tuple(takes), args);
       // The cast is safe, because `command` has checked that the schemas match the parameters.
       if (parsed.success) return run(...(parsed.output as never));
-      return err(withDetail(texts(), texts().commandErrors.invalidInput, parsed.issues[0].message));
+      return err({ code: "invalid-input", detail: parsed.issues[0].message });
     },
   });
   const all = joinTables(apis.map(({ commands = {} }) => commands));
@@ -174,11 +193,10 @@ export function checkedCommands(
  */
 export function scopeCommands(
   commands: ReadonlyMap<string, CheckedCommand>,
-  texts: CurrentTexts,
   hasStopped: () => boolean,
 ) {
-  const pending = new Set<(result: Result<unknown>) => void>();
-  const stopped = () => err(texts().commandErrors.stopped);
+  const pending = new Set<(result: Result<unknown, Failure>) => void>();
+  const stopped = () => err({ code: "stopped" });
   const scoped = (inner: CheckedCommand): CheckedCommand => ({
     ...inner,
     run: (args) =>

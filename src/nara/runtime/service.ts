@@ -20,7 +20,7 @@ import { type DropReason, isDropReason } from "../base/drops.ts";
 import type { Listeners } from "../base/listeners.ts";
 import type { Cancel, Clock, Crypto, KeyPair, Logger, Random } from "../base/ports.ts";
 import type { Result } from "../base/result.ts";
-import type { CurrentTexts, Wording, Words } from "../base/texts.ts";
+import type { Wording, Words } from "../base/texts.ts";
 import type { EventKindName, Payloads, SyncEvent, SyncEventOf } from "../events/sync-event.ts";
 import type { Personality } from "../identity/appearance.ts";
 import type { Identity } from "../identity/identity.ts";
@@ -159,12 +159,6 @@ export interface PublicContext {
   readonly random: Random;
   /** Writes to the nara's log, under the name of the service. */
   readonly log: Logger;
-  /**
-   * Returns the localised texts for the user. Do not use them in logs or in responses to peers.
-   *
-   * @internal
-   */
-  readonly texts: CurrentTexts;
   /** Returns all known naras, in the order in which they became known. */
   neighbours(): readonly Neighbour[];
   /**
@@ -498,7 +492,7 @@ export const service = <Api extends object, Needed extends Needs>(
 
 /** Removes the internals from a context. Types alone would not hide them from plain JavaScript. */
 function withoutInternals(nara: ServiceContext): PublicContext {
-  const { me, clock, random, log, texts, neighbours, isQuiet, seal, open } = nara;
+  const { me, clock, random, log, neighbours, isQuiet, seal, open } = nara;
   const { personality, contact, supportOf, after, every, viewChanged } = nara;
   const { on, emit, request, onRequest } = customMessaging(nara);
   return {
@@ -507,7 +501,6 @@ function withoutInternals(nara: ServiceContext): PublicContext {
     clock: { nowNs: clock.nowNs, monotonicMs: clock.monotonicMs },
     random,
     log,
-    texts,
     neighbours,
     isQuiet,
     seal,

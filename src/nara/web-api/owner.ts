@@ -4,12 +4,15 @@
  * like a mesh request (mesh/wire/auth.ts). The Go reference implementation leaves these routes
  * unauthenticated (docs/reference/protocol/ui-and-api.md §d).
  */
+
+import { type ErrorTexts, errorText, withDetail } from "../base/failure.ts";
 import type { MeshResponse } from "../base/ports.ts";
 import { decodeGo, decodeGoStream, encodeGo, map, raw, struct, text } from "../codec/go-types.ts";
 import { fromUtf8 } from "../codec/utf8.ts";
 import { createReplayGuard } from "../mesh/router.ts";
 import { verifyRequest } from "../mesh/wire/auth.ts";
 import { bodyTooLarge, methodNotAllowed, textResponse } from "../mesh/wire/http.ts";
+import type { PostcardError } from "../services/postcards/postcards.ts";
 import type { Note } from "../services/stash/note.ts";
 import {
   type Json,
@@ -19,6 +22,15 @@ import {
   type WebRequest,
   type WebRoute,
 } from "./route.ts";
+
+const journeyErrors: ErrorTexts<PostcardError> = {
+  "empty-postcard": "Your postcard is empty. Write a message first.",
+  "long-postcard": ({ max, excess }) =>
+    `A postcard fits ${max} characters. Shorten yours by ${excess}.`,
+  "no-way-home": "Postcards can't get back to you right now. Try again in a minute.",
+  "no-carrier": "No one can carry a postcard right now. Try again in a minute.",
+  "postcard-not-taken": "No one took your postcard. Try again in a minute.",
+};
 
 /**
  * Builds a 401 response. The reference's web interface displays the `message` field of the
@@ -79,7 +91,8 @@ export function ownerRoutes(deps: WebApiDeps): readonly WebRoute[] {
       return textResponse(503, "World journey not initialized");
     }
     const started = await deps.startJourney(decoded.value.message);
-    if (!started.ok) return textResponse(500, started.error);
+    if (!started.ok)
+      return textResponse(500, withDetail(errorText(journeyErrors, started.error), started.error));
     const { id, message } = started.value;
     return jsonResponse({ success: true, id, message });
   };
@@ -147,6 +160,6 @@ async function updateStash(body: Uint8Array, { stash }: WebApiDeps): Promise<Mes
   const written = await stash.write(decoded.value);
   const message = written.ok
     ? "Stash updated and distributed to confidants"
-    : `Failed to distribute stash: ${written.error}`;
+    : `Failed to distribute stash: ${written.error.detail}`;
   return jsonResponse({ success: written.ok, message });
 }

@@ -21,6 +21,7 @@ import type { Postcard } from "../mesh/wire/protocol.ts";
 import type { Neighbour } from "../neighbours/neighbour.ts";
 import type { NaraStatus } from "../neighbours/status.ts";
 import type { Projections } from "../projections/projections.ts";
+import type { PostcardError } from "../services/postcards/postcards.ts";
 import type { Stash } from "../services/stash/stash.ts";
 import type { Keyring } from "../trust/keyring.ts";
 
@@ -60,7 +61,7 @@ export interface WebApiDeps {
    * undefined while this nara cannot send postcards.
    */
   readonly startJourney?:
-    | ((message: string) => Promise<Result<Pick<Postcard, "id" | "message">>>)
+    | ((message: string) => Promise<Result<Pick<Postcard, "id" | "message">, PostcardError>>)
     | undefined;
   readonly stash: Pick<Stash, "note" | "views" | "write">;
   readonly workBudget: WorkBudget;

@@ -164,7 +164,9 @@ test("the owner reads and writes the stash", async () => {
         views: { stash: () => view },
         async write(text) {
           written.push(text);
-          return text === "null" ? err("nobody is here") : ok(undefined);
+          return text === "null"
+            ? err({ code: "note-not-replicated", detail: "nobody is here" })
+            : ok(undefined);
         },
       },
     },

@@ -281,7 +281,7 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
       if (!isOpen) return;
       isOpen = false;
       membership.leave();
-      attempt.onClosed({ reason });
+      attempt.onClosed({ error: { code: "closed", detail: reason } });
     };
     const membership = broker.join({
       deliver: ({ topic, payload }) =>

@@ -16,6 +16,7 @@
 import { createNodePlaza } from "../../adapters/plaza/mqtt-node.ts";
 import { newClientId } from "../../adapters/plaza/mqtt-plaza.ts";
 import type { PlazaUrl } from "../../adapters/plaza/plaza-url.ts";
+import { errorText } from "../../nara/base/failure.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type {
   Cancel,
@@ -28,6 +29,7 @@ import { err, ok, type Result } from "../../nara/base/result.ts";
 import { sleep } from "../../nara/base/retry.ts";
 import { scopeClock } from "../../nara/base/scoped-clock.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
+import { connectionErrors } from "../../shared/connection-errors.ts";
 import type { RelayContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 
@@ -241,7 +243,7 @@ const openLink = (
         resetProbeTimeout(echo.timeoutMs);
         resolve(ok({ link, ended }));
       },
-      onClosed: ({ reason }) => abort(reason),
+      onClosed: ({ error }) => abort(errorText(connectionErrors, error)),
     });
   });
 

@@ -21,7 +21,7 @@ interface Guest {
 type WelcomeStep = (
   actor: Nara,
   names: { guest: string; partner: string },
-) => Promise<Result<unknown>>;
+) => Promise<Result<unknown, unknown>>;
 
 const pollIntervalMs = 3000;
 /**

@@ -186,10 +186,10 @@ function resolveDriver(): string {
   }
 }
 
-type Failure = "busy" | "damaged" | "full" | "forbidden" | "other";
+type SqliteFailure = "busy" | "damaged" | "full" | "forbidden" | "other";
 
 /** The keys are system error codes, and SQLite's primary result codes (sqlite.org/rescode.html). */
-const failures: Readonly<Record<string, Failure>> = {
+const failures: Readonly<Record<string, SqliteFailure>> = {
   5: "busy",
   8: "forbidden",
   11: "damaged",
@@ -208,7 +208,7 @@ const failures: Readonly<Record<string, Failure>> = {
  * Some methods of `@photostructure/sqlite` omit the result code, which leaves SQLite's message. Our
  * statements are fixed, so one that does not fit the schema also reveals damage.
  */
-const failuresByMessage: readonly (readonly [RegExp, Failure])[] = [
+const failuresByMessage: readonly (readonly [RegExp, SqliteFailure])[] = [
   [/^database is locked/, "busy"],
   [/^(database disk image is malformed|file is not a database|unsupported file format)/, "damaged"],
   [/^(malformed database schema|no such (table|index|column))/, "damaged"],
@@ -223,7 +223,7 @@ export const createDamageError = (reason: string): Error =>
 const resultCodeOf = (error: unknown): number | undefined =>
   error instanceof Error && "errcode" in error ? Number(error.errcode) & 0xff : undefined;
 
-export const classifyFailure = (error: unknown): Failure =>
+export const classifyFailure = (error: unknown): SqliteFailure =>
   failures[resultCodeOf(error) ?? errorCode(error) ?? ""] ??
   failuresByMessage.find(([pattern]) => pattern.test(errorMessage(error)))?.[1] ??
   "other";

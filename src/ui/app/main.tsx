@@ -48,7 +48,6 @@ async function start(root: HTMLElement): Promise<void> {
   const host = connectToHost(
     { url: workerUrl, name: mainWorkerName },
     hasNaraElsewhere,
-    language,
     findInvitationCode(location.hash),
   );
   const [nara, setNara] = createSignal(cachedPreview(lastAppearance));

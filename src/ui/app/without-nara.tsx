@@ -12,6 +12,7 @@ import {
   Show,
   Switch,
 } from "solid-js";
+import { errorText } from "../../nara/base/failure.ts";
 import type { HostState } from "../../worker/protocol.ts";
 import { Fold } from "../components/controls.tsx";
 import { createFeedback, Feedback } from "../components/feedback.tsx";
@@ -42,7 +43,7 @@ export const WithoutNara = () => {
     <Switch>
       <Match when={hostIf("no-nara")}>{(host) => <NoNara reason={host().reason} />}</Match>
       <Match when={hostIf("soul-unreadable")}>
-        {(host) => <SoulUnreadable stored={host().stored} reason={host().message} />}
+        {(host) => <SoulUnreadable stored={host().stored} error={host().error} />}
       </Match>
       <Match when={hostIf("erased")}>{(host) => <Erased name={host().name} />}</Match>
       <Match when={hostIf("elsewhere")}>{(host) => <Elsewhere name={host().name} />}</Match>
@@ -182,12 +183,15 @@ const Elsewhere = (props: { readonly name: string }) => {
  * Shown when the stored soul cannot be parsed. The stored value is not overwritten until the user
  * imports or creates a nara.
  */
-const SoulUnreadable = (props: { readonly stored: string; readonly reason: string }) => {
+const SoulUnreadable = (
+  props: Omit<Extract<HostState, { status: "soul-unreadable" }>, "status">,
+) => {
+  const errors = useTexts("errors");
   const texts = useTexts("unreadable");
   return (
     <CardScreen title={texts.title}>
       <p>
-        {props.reason} {texts.nothingChanges}
+        {errorText(errors, props.error)} {texts.nothingChanges}
       </p>
       <Show when={props.stored !== ""}>
         <label for="stored-soul">{texts.stored}</label>

@@ -4,10 +4,9 @@
  */
 
 import { createEffect, createSignal, Show } from "solid-js";
-import type { Result } from "../../nara/base/result.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
 import { explainError } from "../connection/connection-status.ts";
-import type { NaraClient } from "../connection/nara-client.ts";
+import type { NaraClient, ShownResult } from "../connection/nara-client.ts";
 import { usePage } from "../context/page-context.ts";
 import { NamesIn } from "./nara-name.tsx";
 
@@ -21,13 +20,16 @@ export interface CommandFeedback {
    * Sets `busy` and shows `busyText` until the promise resolves. Then shows the error, if any,
    * and returns the result.
    */
-  waitFor<Output>(pending: Promise<Result<Output>>, busyText?: string): Promise<Result<Output>>;
+  waitFor<Output>(
+    pending: Promise<ShownResult<Output>>,
+    busyText?: string,
+  ): Promise<ShownResult<Output>>;
   /** Sends a command to the nara, and tracks it with `waitFor`. */
   request<Name extends CommandName>(
     name: Name,
     input: CommandInputs[Name],
     busyText?: string,
-  ): Promise<Result<CommandResults[Name]>>;
+  ): Promise<ShownResult<CommandResults[Name]>>;
   /**
    * Runs a button's action, and shows the text that `textOf` returns for its result. Calls are
    * ignored while an earlier action is pending, so the button does not need to be disabled, which
@@ -36,7 +38,7 @@ export interface CommandFeedback {
    * @returns the result, or undefined if the action failed or was ignored
    */
   send<Output>(
-    execute: () => Promise<Result<Output>>,
+    execute: () => Promise<ShownResult<Output>>,
     textOf: (result: Output) => string,
   ): Promise<Output | undefined>;
   /** Sends a command to the nara through `send`. */
@@ -51,24 +53,24 @@ export interface CommandFeedback {
 
 export const createFeedback = (): CommandFeedback => {
   const { catalogue, client } = usePage();
-  return createFeedbackFor(client, (error) => explainError(catalogue, error, client));
+  return createFeedbackFor(client, (failed) => explainError(catalogue, failed, client));
 };
 
 /** @param explain returns the text to show for an error */
 export const createFeedbackFor = (
   client: Pick<NaraClient, "request">,
-  explain = (error: string): string => error,
+  explain = (failed: ShownResult<unknown> & { ok: false }): string => failed.error,
 ): CommandFeedback => {
   const [busy, setBusy] = createSignal(false);
   const [text, setText] = createSignal("");
   const [hasFailed, setFailed] = createSignal(false);
-  const waitFor = async <Output,>(pending: Promise<Result<Output>>, busyText = "") => {
+  const waitFor = async <Output,>(pending: Promise<ShownResult<Output>>, busyText = "") => {
     setBusy(true);
     setText(busyText);
     setFailed(false);
     const result = await pending;
     setBusy(false);
-    setText(result.ok ? "" : explain(result.error));
+    setText(result.ok ? "" : explain(result));
     setFailed(!result.ok);
     return result;
   };
@@ -77,7 +79,7 @@ export const createFeedbackFor = (
     setText(shown);
   };
   async function send<Output>(
-    execute: () => Promise<Result<Output>>,
+    execute: () => Promise<ShownResult<Output>>,
     textOf: (result: Output) => string,
   ) {
     if (busy()) return undefined;

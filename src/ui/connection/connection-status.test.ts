@@ -13,7 +13,10 @@ test("while the nara is disconnected, no neighbour is shown as online", () => {
   const cutOff: NaraView = {
     ...view,
     plaza: { state: "connecting", address: "ws://localhost", attempt: 2 },
-    mesh: { ...view.mesh, error: "the relay does not answer" },
+    mesh: {
+      ...view.mesh,
+      error: { code: "no-mesh", detail: "the relay does not answer" } as const,
+    },
   };
   expect(shownOnline(neighbour!, cutOff)).toBe("UNKNOWN");
 });
@@ -29,10 +32,17 @@ test("the offline notice shows the duration of the outage and the time until the
 
 test("an error does not blame the user's connection if the server has refused it", async () => {
   const catalogue = await loadCatalogue("en");
-  const plaza = { state: "offline", reason: "storage failed", isRejected: true, nextTryAtMs: 1 };
+  const plaza = {
+    state: "offline",
+    error: { code: "closed", detail: "storage failed" },
+    isRejected: true,
+    nextTryAtMs: 1,
+  };
   const view = { ...sampleView(1, 1e12), ownName: {}, plaza };
   const client = { host: () => ({ status: "running" }), view } as NaraClient;
-  expect(explainError(catalogue, catalogue.host.eraseOffline, client)).toContain(plaza.reason);
+  expect(
+    explainError(catalogue, { ok: false, error: "", code: "erase-offline" }, client),
+  ).toContain("storage failed");
 });
 
 test("clock skew is reported only above the threshold", () => {

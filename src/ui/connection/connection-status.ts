@@ -6,9 +6,10 @@
 import type { FriendView, NeighbourView, OnlineState, PlazaView } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
-import { parseBlockedReason } from "../../shared/server-contract.ts";
+import { errorText } from "../../nara/base/failure.ts";
+import { connectionErrors } from "../../shared/connection-errors.ts";
 import type { GuestView } from "../../worker/protocol.ts";
-import type { NaraClient } from "./nara-client.ts";
+import type { NaraClient, ShownResult } from "./nara-client.ts";
 
 type ShownRefusal = NaraClient["view"]["ownName"]["refusal"];
 
@@ -87,13 +88,14 @@ export const refusalOf = (client: NaraClient): ShownRefusal =>
  * Returns the text to show for a command's error. Commands cannot tell a refusal or a busy server
  * from a lost connection, so the real cause replaces an error that blames the connection.
  */
-export function explainError(texts: Catalogue, error: string, client: NaraClient): string {
-  const connectionErrors = [
-    texts.commandErrors.notConnected,
-    texts.host.eraseOffline,
-    texts.friends.reportErrors.unavailable,
-  ];
-  if (!connectionErrors.includes(error) || client.host().status !== "running") return error;
+export function explainError(
+  texts: Catalogue,
+  { error, code }: ShownResult<unknown> & { ok: false },
+  client: NaraClient,
+): string {
+  const blamesConnection =
+    code === "not-connected" || code === "erase-offline" || code === "report-unavailable";
+  if (!blamesConnection || client.host().status !== "running") return error;
   if (isServerBusy(client.view)) return texts.notices.busyTryAgain;
   const refusal = refusalOf(client);
   if (refusal) return texts.notices.nameRefused[refusal].reason;
@@ -105,9 +107,9 @@ export function explainError(texts: Catalogue, error: string, client: NaraClient
 
 function disconnectedText(texts: Catalogue["notices"], plaza: OfflinePlaza): string {
   if (isOfflineByChoice(plaza)) return texts.switchedOff;
-  const block = parseBlockedReason(plaza.reason);
-  if (block !== undefined) return texts.blocked(block.contact);
-  return plaza.isRejected ? texts.refused(plaza.reason) : texts.noConnection;
+  const { error } = plaza;
+  if (error.code === "blocked") return texts.blocked(error.contact);
+  return plaza.isRejected ? texts.refused(errorText(connectionErrors, error)) : texts.noConnection;
 }
 
 /** Returns a notice that says how long the nara has been offline, and when it will retry. */

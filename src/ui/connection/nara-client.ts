@@ -13,12 +13,14 @@ import type { TraceBatch } from "../../app/view/trace-view.ts";
 import type { CarriedPostcard } from "../../app/view/view.ts";
 import type { NaraView, ViewPartName } from "../../app/view/view-parts.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
+import { errorText, type Failure, withDetail } from "../../nara/base/failure.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import type { Result } from "../../nara/base/result.ts";
 import type { Capabilities, Capability } from "../../shared/capabilities.ts";
 import type { HostError } from "../../worker/page/connect.ts";
 import {
+  type CommandErrors,
   type CommandInputs,
   type CommandName,
   type CommandResults,
@@ -105,9 +107,25 @@ export interface NaraClient<View = PageView> {
   request<Name extends CommandName>(
     name: Name,
     input: CommandInputs[Name],
-  ): Promise<Result<CommandResults[Name]>>;
+  ): Promise<ShownResult<CommandResults[Name]>>;
   /** Subscribes to the nara's trace. The host records it only while a page is subscribed. */
   onTrace(listener: (batch: TraceBatch) => void): Cancel;
+}
+
+/** A result whose error is a text for the user. If the host reported it, `code` identifies it. */
+export type ShownResult<Value> = Result<Value> & { readonly code?: CommandErrors["code"] };
+
+/** Translates the failure of a command. Its technical detail goes only to the console. */
+export function translateResult(
+  errors: Catalogue["errors"],
+  result: Result<unknown, Failure>,
+): ShownResult<unknown> {
+  if (result.ok) return result;
+  const error = result.error as CommandErrors;
+  // If this does not compile, a command has a code that locales/en/errors.ts lacks.
+  const text = errorText(errors, error);
+  if (result.error.detail) console.warn(withDetail(text, error));
+  return { ok: false, error: text, code: error.code };
 }
 
 type HostStatus =
@@ -117,7 +135,7 @@ type HostStatus =
 /** @param neighboursIn returns the neighbours to show, whenever they or the friends change */
 export const createNaraClient = (
   connection: NaraConnection,
-  texts: Catalogue["client"],
+  { client: texts, errors }: Pick<Catalogue, "client" | "errors">,
   neighboursIn = (view: HostedView): NaraView["neighbours"] => view.neighbours,
 ): NaraClient => {
   const [host, setHost] = createSignal<HostStatus>({ status: "starting" });
@@ -203,7 +221,7 @@ export const createNaraClient = (
     // The welcome may come from a new host, which does not know the subscription.
     if (message.type === "welcome" && traceListeners.size > 0) sendTraceSubscription();
     if (message.type === "result") {
-      pendingCommands.get(message.id)?.(message.result);
+      pendingCommands.get(message.id)?.(translateResult(errors, message.result));
       pendingCommands.delete(message.id);
       return;
     }

@@ -163,7 +163,7 @@ export const createPageContext = (
   const deviceNow = createClock(window);
   const remembered = rememberedNaras(pageStorage);
   const withCachedAppearance = createAppearanceCache(pageStorage);
-  const client = createNaraClient(host, catalogue.client, ({ neighbours, friends }) =>
+  const client = createNaraClient(host, catalogue, ({ neighbours, friends }) =>
     friends === undefined
       ? neighbours
       : withoutHiddenNicknames(withCachedAppearance(withFriends(neighbours, friends)), friends),

@@ -2,7 +2,7 @@
 import { createEffect, createMemo, createSignal, on, untrack } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
-import type { NaraClient } from "../connection/nara-client.ts";
+import type { NaraClient, ShownResult } from "../connection/nara-client.ts";
 import { useDisplay } from "./display-context.ts";
 import { usePage } from "./page-context.ts";
 
@@ -34,7 +34,7 @@ export const createQueryWith = <Name extends CommandName>(
 ) => {
   const { now, pollKey } = useDisplay();
   const [response, setResponse] = createStore<{ value?: CommandResults[Name] }>({});
-  const [error, setError] = createSignal<string>();
+  const [failure, setFailure] = createSignal<ShownResult<unknown> & { ok: false }>();
   const queryKey = createMemo(() =>
     JSON.stringify([
       input(),
@@ -48,7 +48,7 @@ export const createQueryWith = <Name extends CommandName>(
     const requestId = latestRequestId;
     const result = await client.request(name, untrack(input));
     if (requestId !== latestRequestId) return;
-    setError(result.ok ? undefined : result.error);
+    setFailure(result.ok ? undefined : result);
     if (result.ok) setResponse(reconcile({ value: result.value }, { key }));
   };
   createEffect(on(queryKey, () => void refetch()));
@@ -59,6 +59,7 @@ export const createQueryWith = <Name extends CommandName>(
      */
     value: () => response.value,
     /** The user-facing error message of the latest request, or undefined if it succeeded. */
-    error,
+    error: createMemo(() => failure()?.error),
+    errorCode: () => failure()?.code,
   };
 };

@@ -5,10 +5,10 @@
  * nara's texts in all languages.
  */
 
-import { events, quips } from "../../app/base/english.ts";
 import type { LastAction } from "../../app/view/view.ts";
 import { events as spanishEvents, quips as spanishQuips } from "../../locales/es/nara.ts";
 import type { Language } from "../../locales/languages.ts";
+import { events, quips } from "../../nara/base/english.ts";
 import type { Texts } from "../../nara/base/texts.ts";
 import { withTarget } from "../../nara/events/quips.ts";
 import type { Temper } from "../../shared/creature/face.ts";

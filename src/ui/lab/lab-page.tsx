@@ -4,6 +4,7 @@ import type { LabFrame } from "../../lab/contract/player-api.ts";
 import { cast } from "../../lab/contract/script.ts";
 import { type Catalogue, languages } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
+import { errorText } from "../../nara/base/failure.ts";
 import { Boundary } from "../components/boundary.tsx";
 import { type DisplayContext, DisplayContextProvider } from "../context/display-context.ts";
 import { createCreatures } from "../naras/creatures.ts";
@@ -51,7 +52,9 @@ export const LabPage = (props: { readonly catalogue: Catalogue; readonly texts: 
           {({ type, detail, failure }) => (
             <div class="notice">
               <p id="notice">
-                {texts.notices[type]} {failure && `${capitalise(failure.nara)}: ${failure.error}`}
+                {texts.notices[type]}{" "}
+                {failure &&
+                  `${capitalise(failure.nara)}: ${errorText(props.catalogue.errors, failure.error)}`}
               </p>
               {type === "workerFailed" ? (
                 <button type="button" onClick={() => location.reload()}>

@@ -2,6 +2,7 @@
 import { createEffect, createMemo, createSignal } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import type { LabFrame } from "../../lab/contract/player-api.ts";
+import type { LabError } from "../../lab/contract/snapshot.ts";
 import type { Language } from "../../locales/languages.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { listen } from "../base/scoped.ts";
@@ -13,7 +14,7 @@ export interface LabNotice {
   readonly type: keyof LabTexts["page"]["notices"];
   /** A text for the user to copy: a link or an error message. */
   readonly detail?: string;
-  readonly failure?: { readonly nara: string; readonly error: string };
+  readonly failure?: { readonly nara: string; readonly error: LabError };
 }
 
 export interface LabSession {

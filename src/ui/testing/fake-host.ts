@@ -5,6 +5,7 @@
 
 import type { PlazaView } from "../../app/view/view.ts";
 import type { NaraViewDelta } from "../../app/view/view-parts.ts";
+import type { Failure } from "../../nara/base/failure.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { allCapabilities } from "../../shared/capabilities.ts";
 import type { PageView } from "../../worker/protocol.ts";
@@ -59,7 +60,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
         ok(sampleChain([name, ...view.neighbours.map((nara) => nara.name)], Date.now())),
       describeRelationship: (name) => ok(sampleRelationship(name, view, Date.now())),
       describeLife: (name) => ok(sampleLife(name, view)),
-      wave: () => ok({ route: "direct", isStored: true }),
+      wave: () => ok({ route: "direct", isStored: true, id: "wave" }),
       tease: () =>
         ok({ route: "direct", isStored: true, words: "a small pebble, thrown with affection" }),
       listDistances: () =>
@@ -86,7 +87,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
       },
       queuePostcard: () => ok(undefined),
       inspectSoul: (typed) => {
-        if (typed.soul.length < 40) return err("That isn't a soul: it's too short.");
+        if (typed.soul.length < 40) return err({ code: "soul-length", length: typed.soul.length });
         return ok({
           ...inspectedNara(typed.name || "velvet-otter-204"),
           bondValid: typed.name === "",
@@ -117,7 +118,7 @@ export const createFakeHost = (first: HostState): FakeHost => {
   };
 
   /** Runs a command. Commands without a handler succeed and do nothing. */
-  const runCommand = async (name: string, input: unknown): Promise<Result<unknown>> => {
+  const runCommand = async (name: string, input: unknown): Promise<Result<unknown, Failure>> => {
     const run = handlers()[name as keyof FakeCommands];
     return run === undefined ? ok(undefined) : Reflect.apply(run, undefined, input as unknown[]);
   };
@@ -202,6 +203,6 @@ export const offlinePlaza = (nowMs: number): PlazaView => ({
   state: "offline",
   address: "wss://plaza.example/mqtt",
   sinceMs: nowMs - 130_000,
-  reason: "the broker closed the connection",
+  error: { code: "closed", detail: "the broker closed the connection" },
   nextTryAtMs: nowMs + 14_000,
 });

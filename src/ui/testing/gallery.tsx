@@ -32,7 +32,7 @@ const initialState = (): HostState => {
       return {
         status: "soul-unreadable",
         stored: "not!a!soul",
-        message: "It contains characters that no soul has.",
+        error: { code: "soul-character", character: "!" },
       };
     case "no-nara":
       return { status: "no-nara", reason: "requested" };

@@ -13,11 +13,14 @@ import type {
   TimelineEntry,
 } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
+import type { Failure } from "../../nara/base/failure.ts";
 import { ok, type Result } from "../../nara/base/result.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
 
 export type FakeCommands = {
-  readonly [Name in CommandName]?: (...args: CommandInputs[Name]) => Result<CommandResults[Name]>;
+  readonly [Name in CommandName]?: (
+    ...args: CommandInputs[Name]
+  ) => Result<CommandResults[Name], Failure>;
 };
 
 const newestAtMs = 1_795_000_000_000;

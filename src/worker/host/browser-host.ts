@@ -22,7 +22,6 @@ import { createRecoveryCookie, noRecoveryCookie } from "../storage/recovery-cook
 import { createSoulStore } from "../storage/soul-store.ts";
 import { createHostStorage } from "../storage/storage.ts";
 import { createHost, type Host } from "./host.ts";
-import { createHostLanguage } from "./host-language.ts";
 import type { HostRuntime } from "./host-runtime.ts";
 
 type CreateRuntime = (deps: NaraFactoryDeps) => Promise<HostRuntime>;
@@ -102,9 +101,6 @@ type WorkerScope = Pick<WorkerGlobalScope, "addEventListener" | "crypto" | "navi
 };
 
 function createBrowserHost(scope: WorkerScope, createRuntime: CreateRuntime, locks: Locks): Host {
-  const { texts, ...language } = createHostLanguage((text) =>
-    logToConsole({ level: "warn", service: "host", text }),
-  );
   const storage = createHostStorage(createIndexedDbStore(scope.name, () => void storage.check()));
   const policy = trackStrangerPolicy(storage);
   const capabilities = trackCapabilities(storage, hasServer ? undefined : new Set());
@@ -130,7 +126,7 @@ function createBrowserHost(scope: WorkerScope, createRuntime: CreateRuntime, loc
   let runtime: Promise<HostRuntime> | undefined;
   const loadRuntime = (): Promise<HostRuntime> => {
     const { subtle } = scope.crypto;
-    runtime ??= createRuntime({ ...shared, values: storage, texts, policy, subtle, time }).catch(
+    runtime ??= createRuntime({ ...shared, values: storage, policy, subtle, time }).catch(
       (error: unknown) => {
         shared.log({ level: "error", service: "host", text: stackOf(error) });
         host.abort();
@@ -141,12 +137,10 @@ function createBrowserHost(scope: WorkerScope, createRuntime: CreateRuntime, loc
   };
   const host = createHost({
     ...shared,
-    texts,
-    ...language,
     workerName: scope.name,
     loadedAtMs: Date.now(),
     storage,
-    store: createSoulStore(storage, texts),
+    store: createSoulStore(storage),
     locks,
     // The recovery cookie restores the user's nara, so only the app's worker may use it. An embed
     // must run a separate nara, even where the browser would send the cookie.

@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import * as english from "../../app/base/english.ts";
 import { eventFilesService } from "../../app/device/event-files.ts";
 import { outboxService } from "../../app/device/postcard-outbox.ts";
 import { visitsService } from "../../app/device/visits.ts";
@@ -30,7 +29,7 @@ test("no host command shadows a service command", () => {
 test("an unknown command is rejected", async () => {
   const host = createTestHost();
   const result = await runCommand(host, await openPage(host), "dance" as "wave", ["fox"]);
-  expect(result).toEqual(err("There is no command “dance”."));
+  expect(result).toEqual(err({ code: "unexpected", detail: "no command “dance”" }));
 });
 
 const { soulText: soul, name } = mintIdentity(new Uint8Array(32).fill(7));
@@ -69,7 +68,7 @@ test("the souls that commit 844327d5 pinned never expire, even after switching b
 test("a command that throws returns an error result", async () => {
   const host = createTestHost();
   const result = await runCommand(host, await openPage(host), "play", ["defect", "rock"]);
-  expect(result).toEqual(err(english.host.error));
+  expect(result).toEqual(err({ code: "unexpected" }));
 });
 
 test("a game returns its outcome, or the reason why it failed", async () => {
@@ -77,7 +76,7 @@ test("a game returns its outcome, or the reason why it failed", async () => {
   const page = await openPage(host);
   const played = { name: "fox", mine: "rock", theirs: "scissors", outcome: "won" };
   expect(await runCommand(host, page, "play", ["fox", "rock"])).toEqual(ok(played));
-  const rejected = err("nobody is not here");
+  const rejected = err({ code: "unknown-player", name: "nobody" });
   expect(await runCommand(host, page, "play", ["nobody", "rock"])).toEqual(rejected);
   expect((await runCommand(host, page, "play", ["fox", "well" as "rock"])).ok).toBe(false);
 });
@@ -106,5 +105,5 @@ test("if the connection dies during a game, the error blames the connection and 
   const page = await openPage(host);
   host.naras.first().loseConnectionAfter(1);
   const result = await runCommand(host, page, "play", ["nobody", "rock"]);
-  expect(result).toEqual(err(english.commandErrors.notConnected));
+  expect(result).toEqual(err({ code: "not-connected" }));
 });

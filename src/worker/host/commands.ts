@@ -8,6 +8,7 @@ import * as v from "valibot";
 import { type LabelledIdentity, unwrapSoul } from "../../app/base/ciphers.ts";
 import { findNickname, parseSnapshot } from "../../app/services/backup.ts";
 import type { ServiceCommands } from "../../app/services/service-list.ts";
+import type { ErrorsOf, StorageError } from "../../nara/base/failure.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { type Identity, identityOf, renamedIdentity } from "../../nara/identity/identity.ts";
 import { command, shortText } from "../../nara/runtime/service-api.ts";
@@ -43,6 +44,8 @@ export type CommandResults = {
     { ok: true }
   >["value"];
 };
+/** The failures of all commands. */
+export type CommandErrors = ErrorsOf<Commands>;
 
 export interface InspectedSoul extends NaraPreview {
   readonly bondValid: boolean;
@@ -60,7 +63,7 @@ export interface IncomingNara extends InspectedSoul {
 }
 
 export interface ReplacedNara extends InspectedSoul {
-  readonly summary: Result<UserDataSummary>;
+  readonly summary: Result<UserDataSummary, StorageError>;
   readonly replacedAtMs: number;
   /** True if the server has erased the nara, so that it can only be saved or removed. */
   readonly isErased: boolean;
@@ -84,9 +87,9 @@ type Backup = v.InferOutput<typeof backupSchema>;
 export type CommandDeps = StoredUserDataDeps & Pick<NaraRunnerDeps, "random" | "store">;
 
 export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
-  const { random, store, texts } = deps;
+  const { random, store } = deps;
 
-  const queued = queuedCommandsOf(runner, deps);
+  const queued = queuedCommandsOf(runner);
 
   const describeSoul = (identity: Identity): InspectedSoul => {
     const current = runner.identity();
@@ -98,25 +101,26 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
    * Returns the identity that a rename would produce. A neighbour's name is rejected, because other
    * naras have already bound that name to the neighbour's key.
    */
-  const resolveRename = (input: string): Result<Identity> => {
+  const resolveRename = (input: string) => {
     const current = runner.identity();
     if (!current.ok) return current;
-    const next = renamedIdentity(current.value, input.trim(), texts());
+    const next = renamedIdentity(current.value, input.trim());
     if (!next.ok) return next;
     const { name, id } = next.value;
     const nara = runner.nara();
     const neighbours = nara.ok ? nara.value.view().neighbours : [];
     return neighbours.some((neighbour) => neighbour.name === name && neighbour.id !== id)
-      ? err(texts().host.takenName(name))
+      ? err({ code: "name-taken", name })
       : next;
   };
 
-  const validateBackup = ({ soul, name, userData }: Backup): Result<LabelledIdentity> => {
-    const identity = identityOf({ soul: soul.trim(), name: name.trim() }, texts());
+  const validateBackup = ({ soul, name, userData }: Backup) => {
+    const identity = identityOf({ soul: soul.trim(), name: name.trim() });
     if (!identity.ok || userData === undefined) return identity;
-    const parsed = parseSnapshot(userData, deps.naraFactory.publicKeyOf(identity.value), texts());
+    const parsed = parseSnapshot(userData, deps.naraFactory.publicKeyOf(identity.value));
     if (!parsed.ok) return parsed;
-    return ok({ ...identity.value, nickname: findNickname(parsed.value.records) });
+    const nickname = findNickname(parsed.value.records);
+    return ok({ ...identity.value, nickname });
   };
 
   /** Returns whether the user has neither made anything with this nara nor returned to it. */
@@ -143,10 +147,10 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
    * Returns the replaced naras that can be restored. Excludes the current nara, which is in the
    * list if it was replaced and restored earlier.
    */
-  const readArchive = async (): Promise<Result<readonly ArchiveEntry[]>> => {
+  const readArchive = async () => {
     const souls = await store.readReplaced();
     if (!souls.ok) return souls;
-    return ok(
+    return ok<readonly ArchiveEntry[]>(
       souls.value.flatMap((replaced) => {
         const identity = identityOf(replaced);
         if (!identity.ok || describeSoul(identity.value).same) return [];
@@ -156,15 +160,15 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
   };
 
   /** Returns the replaced nara with this id, or the newest one if no id is given. */
-  const findReplaced = async (id: string | undefined): Promise<Result<ArchiveEntry>> => {
+  const findReplaced = async (id: string | undefined) => {
     const archive = await readArchive();
     if (!archive.ok) return archive;
     const found = archive.value.find(({ identity }) => id === undefined || identity.id === id);
-    return found === undefined ? err(texts().host.alreadyRemoved) : ok(found);
+    return found === undefined ? err({ code: "already-removed" }) : ok(found);
   };
 
   /** Deletes a replaced nara's data, unless this device has its key under another name too. */
-  const deleteUnsharedData = async (removed: Identity): Promise<Result<void>> => {
+  const deleteUnsharedData = async (removed: Identity) => {
     const [current, archive] = [runner.identity(), await readArchive()];
     if (!current.ok) return current;
     if (!archive.ok) return archive;
@@ -235,7 +239,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       return nara.ok ? nara.value.importUserData(backup.userData) : nara;
     }),
     /** Lists the replaced naras, newest first. */
-    listReplacedNaras: queued([], async (): Promise<Result<readonly ReplacedNara[]>> => {
+    listReplacedNaras: queued([], async () => {
       const archive = await readArchive();
       if (!archive.ok) return archive;
       const naras: ReplacedNara[] = [];
@@ -245,7 +249,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
         const summary = await summariseUserData(deps, identity);
         naras.push({ ...describeSoul(identity), summary, replacedAtMs, isErased: isErased.value });
       }
-      return ok(naras);
+      return ok<readonly ReplacedNara[]>(naras);
     }),
     /**
      * Restores the replaced nara with this id, or the newest one if no id is given. The current
@@ -258,7 +262,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
       return runner.changeIdentity(identity, { settings });
     }),
     /** Deletes a replaced nara from this device. Its soul goes last, so the user can retry. */
-    removeReplaced: queued([shortText], async (id: string): Promise<Result<void>> => {
+    removeReplaced: queued([shortText], async (id: string) => {
       const replaced = await findReplaced(id);
       if (!replaced.ok) return replaced;
       const deleted = await deleteUnsharedData(replaced.value.identity);
@@ -267,7 +271,7 @@ export function createHostCommands(runner: NaraRunner, deps: CommandDeps) {
     /** Decrypts a soul with a link code or a recovery key, without storing it. */
     unwrapSoul: queued([shortText, shortText], async (key: string, wrappedSoul: string) => {
       const identity = unwrapSoul(wrappedSoul, key, random);
-      if (identity === undefined) return err(texts().host.badWrappedSoul);
+      if (identity === undefined) return err({ code: "invalid-wrapped-soul" });
       return ok(await describeFound(identity));
     }),
     /** Gives the nara a generated name in place of one that is taken. */

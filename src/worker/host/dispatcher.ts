@@ -1,8 +1,10 @@
 /** Runs the commands that pages send: those of the host, and those of the nara's services. */
 import { wrapSoul } from "../../app/base/ciphers.ts";
+import type { Failure } from "../../nara/base/failure.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
 import {
+  type CommandError,
   checkedCommands,
   command,
   type SchemasOf,
@@ -13,8 +15,7 @@ import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
 import type { NaraRunner } from "./nara-runner.ts";
 import type { NaraRunnerDeps } from "./runner-startup.ts";
 
-type DispatcherDeps = Pick<NaraRunnerDeps, "random" | "texts">;
-type MaybeAsync<Output> = Result<Output> | Promise<Result<Output>>;
+type CommandResult = Result<unknown, Failure>;
 
 /**
  * Returns a function that validates untrusted arguments, and runs the host command or service
@@ -22,23 +23,22 @@ type MaybeAsync<Output> = Result<Output> | Promise<Result<Output>>;
  */
 export function createDispatcher(
   runner: NaraRunner,
-  { texts }: DispatcherDeps,
   commands: NonNullable<ServiceApi["commands"]>,
 ) {
-  const hostCommands = checkedCommands([{ commands }], texts, () => false);
+  const hostCommands = checkedCommands([{ commands }], () => false);
 
   /**
    * Runs a command that sends to other naras. Returns a connection error if this nara is offline.
    */
-  const whileConnected = async (nara: HostedNara, run: () => MaybeAsync<unknown>) => {
-    const notConnected = err(texts().commandErrors.notConnected);
+  const whileConnected = async (nara: HostedNara, run: () => Promise<CommandResult>) => {
+    const notConnected = err({ code: "not-connected" });
     if (!(await nara.canReachPeers())) return notConnected;
     const result = await run();
     // After a failure, check again, because the connection may have died during the command.
     return result.ok || (await nara.canReachPeers()) ? result : notConnected;
   };
 
-  return async (name: string, args: unknown): Promise<Result<unknown>> => {
+  return async (name: string, args: unknown): Promise<CommandResult> => {
     const hostCommand = hostCommands.get(name);
     if (hostCommand !== undefined) return hostCommand.run(args);
     // Wait for queued changes, which may replace the nara. The command itself runs outside the
@@ -47,7 +47,7 @@ export function createDispatcher(
     const nara = runner.nara();
     if (!nara.ok) return nara;
     const found = nara.value.commands.get(name);
-    if (found === undefined) return err(`There is no command “${name}”.`);
+    if (found === undefined) return err({ code: "unexpected", detail: `no command “${name}”` });
     return found.sends ? whileConnected(nara.value, () => found.run(args)) : found.run(args);
   };
 }
@@ -57,22 +57,24 @@ export function createDispatcher(
  * command that accesses the soul or the settings must.
  */
 export const queuedCommandsOf =
-  (runner: NaraRunner, { texts }: DispatcherDeps) =>
-  <Args extends readonly unknown[], Output>(
+  (runner: NaraRunner) =>
+  <Args extends readonly unknown[], Outcome extends CommandResult>(
     takes: SchemasOf<Args>,
-    run: (...args: Args) => MaybeAsync<Output>,
+    run: (...args: Args) => Outcome | Promise<Outcome>,
   ) =>
-    command<Args, Output>({
+    command<Args, Promise<Outcome | Result<never, CommandError>>>({
       takes,
       sends: false,
       run: async (...args) =>
-        (await runner.enqueue(async () => run(...args))) ?? err(texts().host.error),
+        (await runner.enqueue(async () => run(...args))) ?? err({ code: "unexpected" }),
     });
 
 /** Creates the commands of every host. A guest's host has no others. */
-export function createCommonCommands(runner: NaraRunner, deps: DispatcherDeps) {
-  const { random } = deps;
-  const queued = queuedCommandsOf(runner, deps);
+export function createCommonCommands(
+  runner: NaraRunner,
+  { random }: Pick<NaraRunnerDeps, "random">,
+) {
+  const queued = queuedCommandsOf(runner);
   return {
     /** Replaces the stored soul with a newly minted one. */
     startAnew: queued([], () => runner.changeIdentity(mintIdentity(random.bytes(32)))),

@@ -19,8 +19,7 @@ export interface HostRuntime extends RunnerRuntime {
 
 export const createHostRuntime = (naraFactory: NaraFactory): HostRuntime => ({
   naraFactory,
-  createDispatcher: (runner, deps) =>
-    createDispatcher(runner, deps, createHostCommands(runner, deps)),
+  createDispatcher: (runner, deps) => createDispatcher(runner, createHostCommands(runner, deps)),
   inviterIn,
   markNameEstablished,
   unwrapSoul,

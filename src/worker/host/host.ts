@@ -10,7 +10,6 @@
  * | event | reaction |
  * |---|---|
  * | the first page says hello | start the nara |
- * | a page says hello in another language | switch the language, and send a new snapshot to all pages |
  * | the last page leaves, and the worker outlives it | wait {@link reloadWaitMs}, say chau, and close the worker |
  * | the last page leaves, and the worker ends with it | say chau immediately |
  * | a dedicated worker's own tab leaves, and other pages remain | close the worker without a chau; another page resumes the nara |
@@ -21,7 +20,6 @@ import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import type { ServerTime } from "../../adapters/server-time.ts";
 import { mergeDeltas, type NaraViewDelta } from "../../app/view/view-parts.ts";
-import type { Language } from "../../locales/languages.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { err, ok } from "../../nara/base/result.ts";
 import { wholeNumber } from "../../nara/base/schemas.ts";
@@ -36,13 +34,12 @@ import {
   type ToHost,
 } from "../messaging/messages.ts";
 import type { CapabilityTracker } from "../storage/capability-tracker.ts";
-import { type HostLanguage, translations } from "./host-language.ts";
 import type { HostRuntime } from "./host-runtime.ts";
 import { createNaraRunner, type NaraRunner } from "./nara-runner.ts";
 import type { NaraRunnerDeps } from "./runner-startup.ts";
 import { filterDelta, filterResult, filterTrace, filterView } from "./stranger-filter.ts";
 
-interface HostDeps extends NaraRunnerDeps, Omit<HostLanguage, "texts"> {
+interface HostDeps extends NaraRunnerDeps {
   /**
    * The offset between the device clock and the server's clock. Absent if the clock is not
    * corrected.
@@ -90,7 +87,6 @@ const messageSchema = v.union([
     // The invitation code comes from the page's URL. If it is too long, ignore it instead of
     // dropping the hello.
     invitation: v.fallback(v.optional(shortText), undefined),
-    language: v.picklist(Object.keys(translations) as Language[]),
     copy: v.optional(
       v.object({
         naraId: shortText,
@@ -197,7 +193,6 @@ export function createHost(deps: HostDeps): Host {
     sendStateToAll();
     if (isFirstResponse && runner.nara().ok) void runner.enqueue(runner.restart);
   });
-  deps.onTranslated(sendStateToAll);
   deps.storage.onState(sendStateToAll);
   deps.capabilities.onChange(sendStateToAll);
 
@@ -252,7 +247,6 @@ export function createHost(deps: HostDeps): Host {
     outlivesPages = hello.outlivesPages;
     page.stopWatching();
     page.stopWatching = watchPage(page, hello.pageLock);
-    deps.chooseLanguage(hello.language);
     // Pages also say hello when they become visible, which is a good time to check whether the
     // browser has cleared the storage.
     if (runner.nara().ok) void deps.storage.check();
@@ -310,7 +304,7 @@ export function createHost(deps: HostDeps): Host {
         result.ok && nara.ok ? ok(filterResult(name, result.value, nara.value.strangers)) : result;
       page.port.post({ type: "result", id, result: filtered });
     } catch (error) {
-      page.port.post({ type: "result", id, result: err(deps.texts().host.error) });
+      page.port.post({ type: "result", id, result: err({ code: "unexpected" }) });
       deps.log({ level: "warn", service: "host", text: `${name}: ${String(error)}` });
     }
   };

@@ -67,7 +67,7 @@ test("a second host of the profile waits, and takes over when the first one ends
   expect(stateOf(second)).toEqual({ status: "elsewhere", name: "zorro" });
   expect(await runCommand(hostB, second, "rename", ["other"])).toEqual({
     ok: false,
-    error: "zorro is open in another tab. Switch to that tab or close it.",
+    error: { code: "use-other-tab", name: "zorro" },
   });
 
   await runCommand(hostA, first, "rename", ["diego"]);
@@ -101,24 +101,28 @@ test("a host whose only page closed while it waited starts no nara", async () =>
   expect(await profile.locks.tryAcquire(`nara ${keyOf(hostA)}`)).toBeDefined();
 });
 
-const corrupt: readonly [string, unknown, string][] = [
-  ["an invalid character", { soul: "0OIl", name: "zorro" }, "never contain “0”"],
-  ["too short", { soul: "abc", name: "zorro" }, "it has 3 characters"],
-  ["an empty text", { soul: "", name: "zorro" }, "it's empty"],
-  ["a number", 42, "isn't a valid nara"],
-  ["null", null, "isn't a valid nara"],
-  ["a name with MQTT wildcards", { soul: zorroSoul, name: "a/+/#" }, "“a/+/#” isn't a valid name"],
+const corrupt: readonly [string, unknown, object][] = [
+  [
+    "an invalid character",
+    { soul: "0OIl", name: "zorro" },
+    { code: "soul-character", character: "0" },
+  ],
+  ["too short", { soul: "abc", name: "zorro" }, { code: "soul-length", length: 3 }],
+  ["an empty text", { soul: "", name: "zorro" }, { code: "empty-soul" }],
+  ["a number", 42, { code: "not-a-soul" }],
+  ["null", null, { code: "not-a-soul" }],
+  ["a name with MQTT wildcards", { soul: zorroSoul, name: "a/+/#" }, { code: "invalid-name" }],
 ];
 
 test.each(corrupt)(
   "a corrupt stored soul (%s) is reported, and preserved until the user decides",
-  async (_, stored, reason) => {
+  async (_, stored, error) => {
     const profile = createProfile({ soul: stored });
     const host = createTestHost(profile);
     const page = await openPage(host);
     expect(stateOf(page)).toMatchObject({
       status: "soul-unreadable",
-      message: expect.stringContaining(reason),
+      error,
     });
     expect(await runCommand(host, page, "exportSoul", [])).toMatchObject({ ok: false });
     expect(await runCommand(host, page, "rename", ["fox"])).toMatchObject({ ok: false });
@@ -182,7 +186,7 @@ test("with a damaged database, no nara is created until the user requests one, w
   const page = await openPage(host);
   expect(stateOf(page)).toMatchObject({
     status: "soul-unreadable",
-    message: expect.stringContaining("Can't read"),
+    error: { code: "storage-unreadable" },
   });
   expect(host.naras.all).toEqual([]);
   await runCommand(host, page, "startAnew", []);
@@ -220,7 +224,7 @@ test.each([
   const host = createTestHost();
   const page = await openPage(host);
   const result = await runCommand(host, page, "rename", [name]);
-  expect(result).toMatchObject({ ok: false, error: expect.stringContaining(`“${name}”`) });
+  expect(result).toMatchObject({ ok: false, error: { name } });
   expect(host.naras.all).toHaveLength(1);
 });
 
@@ -229,7 +233,7 @@ test("a neighbour's name is rejected as a new name, but the nara's own earlier n
   const page = await openPage(host);
   const neighbour = { ...sampleNeighbour(1, 0), name: "diego" };
   host.naras.first().change({ neighbours: new Map([["diego", neighbour]]) });
-  const rejected = err("A neighbour is already called diego. Choose another name.");
+  const rejected = err({ code: "name-taken", name: "diego" });
   expect(await runCommand(host, page, "previewRename", ["diego"])).toEqual(rejected);
   expect(await runCommand(host, page, "rename", ["diego"])).toEqual(rejected);
 
@@ -315,7 +319,7 @@ test("an unreadable archive is an error, and is not overwritten", async () => {
   host.values.failWith("Internal error", "replaced soul");
   for (const name of ["listReplacedNaras", "startAnew"] as const)
     expect(await runCommand(host, page, name, [])).toEqual(
-      err(expect.stringContaining("Can't read")),
+      err(expect.objectContaining({ code: "storage-unreadable" })),
     );
   host.values.failWith(undefined);
   await runCommand(host, page, "storeAgain", []);
@@ -432,7 +436,7 @@ test("a nara that is opened on another device stops here, until the user chooses
   expect(host.naras.first().calls).toEqual(["start", "stop without chau"]);
   expect(other.naras.all).toEqual([]);
   expect(await runCommand(host, page, "play", ["bob", "rock"])).toMatchObject({
-    error: "zorro is open on another device. Choose “Use here” first.",
+    error: { code: "on-other-device", name: "zorro" },
   });
   expect(await runCommand(host, page, "useHere", [])).toEqual(okResult);
   expect(stateOf(page)).toMatchObject({ status: "running" });
@@ -469,7 +473,7 @@ test("a nara with a custom name cannot visit a website village, where it would b
   const host = createTestHost(createProfile({ soul: { soul: zorroSoul, name: "zorro" } }));
   const page = await openPage(host);
   expect(await runCommand(host, page, "goToVillage", ["blog.example"])).toMatchObject({
-    error: expect.stringContaining("no one would see zorro"),
+    error: expect.objectContaining({ code: "hidden-name" }),
   });
   expect(host.naras.running()).toEqual([host.naras.first()]);
 });
@@ -504,7 +508,7 @@ test("another device can unwrap a soul only with the right code", async () => {
     createTestHost(),
   ];
   const wrapped = await runCommand(from, await openPage(from), "wrapSoul", ["right"]);
-  if (!wrapped.ok) throw new Error(wrapped.error);
+  if (!wrapped.ok) throw new Error(wrapped.error.code);
   const page = await openPage(to);
   const unwrap = (key: string) => runCommand(to, page, "unwrapSoul", [key, wrapped.value]);
   expect(await unwrap("wrong")).toMatchObject({ ok: false });

@@ -20,12 +20,13 @@ import type { Identity } from "../../nara/identity/identity.ts";
 import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
 import type { HostState, NaraCopy, NaraPreview } from "../messaging/messages.ts";
 import type { SettingChange } from "../storage/settings.ts";
-import type { ChangeIdentityOptions, RunnerContext } from "./runner-changes.ts";
+import type { ChangeIdentityOptions, ChangeResult, RunnerContext } from "./runner-changes.ts";
 import * as changes from "./runner-changes.ts";
 import { createRunnerMachine } from "./runner-machine.ts";
 import { claim, load, type NaraRunnerDeps, prepare, recover } from "./runner-startup.ts";
 import {
   isTransient,
+  type NoNaraError,
   noNaraError,
   type RunnerEvent,
   type RunnerState,
@@ -51,9 +52,9 @@ export interface NaraRunner {
    */
   stop(): Promise<void>;
   /** Returns the running nara, or an error that explains why there is none. */
-  nara(): Result<HostedNara>;
+  nara(): Result<HostedNara, NoNaraError>;
   /** Returns the current identity, even if the runtime has not loaded or the nara runs elsewhere. */
-  identity(): Result<Identity>;
+  identity(): Result<Identity, NoNaraError>;
   /**
    * Returns a copy from which another host can resume the nara, or undefined if the nara is not
    * running here or cannot be copied. Pages then retain their previous copy.
@@ -67,24 +68,24 @@ export interface NaraRunner {
    */
   enqueue<Output>(task: () => Promise<Output>): Promise<Output | undefined>;
   /** Replaces the stored identity, and runs the new nara. */
-  changeIdentity(next: Identity, options?: ChangeIdentityOptions): Promise<Result<void>>;
+  changeIdentity(next: Identity, options?: ChangeIdentityOptions): Promise<ChangeResult>;
   /** Resumes the nara on this device after another device has taken it over. */
-  useHere(): Promise<Result<void>>;
+  useHere(): Promise<ChangeResult>;
   /** Stops the nara, and deletes the cookie and all stored data. */
-  signOut(): Promise<Result<void>>;
+  signOut(): Promise<ChangeResult>;
   /** Erases the nara on its server, and then signs out. */
-  erase(): Promise<Result<void>>;
+  erase(): Promise<ChangeResult>;
   /**
    * Moves the nara to a website village, or back to its usual plaza if `village` is undefined. On
    * return, the nara's earlier ledger is restored, and the events from the village are discarded.
    */
-  goToVillage(village: string | undefined): Promise<Result<void>>;
+  goToVillage(village: string | undefined): Promise<ChangeResult>;
   /** Restarts the nara with an empty ledger. */
-  restart(): Promise<Result<void>>;
+  restart(): Promise<ChangeResult>;
   /** Restarts the nara under a generated name if its name is taken. */
-  takeNextName(): Promise<Result<void>>;
+  takeNextName(): Promise<ChangeResult>;
   /** Stores a setting and applies it to the running nara. */
-  changeSetting(change: SettingChange): Promise<Result<void>>;
+  changeSetting(change: SettingChange): Promise<ChangeResult>;
 }
 
 interface RunnerListeners {
@@ -165,12 +166,12 @@ export function createNaraRunner(
     }
   }
 
-  const noNara = () => err(noNaraError(machine.state(), deps.texts()));
+  const noNara = () => err(noNaraError(machine.state()));
 
   /** Wraps a change that needs a running nara, so that it returns an error in all other states. */
   const whileRunning =
-    <Args extends readonly unknown[]>(change: Change<Args, Result<void>>) =>
-    async (...args: Args): Promise<Result<void>> => {
+    <Args extends readonly unknown[]>(change: Change<Args, ChangeResult>) =>
+    async (...args: Args): Promise<ChangeResult> => {
       const state = machine.state();
       return state.status === "running" ? change(context, state, ...args) : noNara();
     };

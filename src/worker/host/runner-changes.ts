@@ -6,18 +6,18 @@
  * change's remaining events, and retains the lock until the change is complete.
  */
 
-import type { AppTexts } from "../../app/base/app-ports.ts";
 import { awaitsConnection } from "../../app/base/server-api.ts";
-
+import type { Failure } from "../../nara/base/failure.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import { type Identity, identityOf, withNextName } from "../../nara/identity/identity.ts";
 import { isGeneratedName } from "../../nara/identity/names.ts";
-import { parseBlockedReason } from "../../shared/server-contract.ts";
+import type { CommandError } from "../../nara/runtime/service-api.ts";
 import { villageOf } from "../base/worker-names.ts";
 import {
   type HostedNara,
+  type PlazaUrlError,
   type StartSettings,
   settingAppliers,
   startSettings,
@@ -33,6 +33,7 @@ import {
   isIn,
   isTransient,
   type Launch,
+  type NoNaraError,
   noNaraError,
   type StateOf,
   type StopMode,
@@ -54,6 +55,16 @@ export interface ChangeIdentityOptions {
   readonly settings?: Settings;
 }
 
+type ChangeError =
+  | NoNaraError
+  | PlazaUrlError
+  | CommandError
+  | Failure<"storage-unreadable" | "stored-meanwhile" | "sign-out-offline" | "sign-out-failed">
+  | Failure<"erase-offline" | "erase-quota" | "erase-unconfirmed">
+  | { readonly code: "erase-blocked"; readonly contact: string | undefined }
+  | { readonly code: "close-other-tab" | "name-taken" | "hidden-name"; readonly name: string };
+export type ChangeResult = Result<void, ChangeError>;
+
 type Running = StateOf<"running">;
 
 const unsubscribeTimeoutMs = 3000;
@@ -62,20 +73,20 @@ export async function changeIdentity(
   context: RunnerContext,
   next: Identity,
   { settings }: ChangeIdentityOptions = {},
-): Promise<Result<void>> {
-  const { machine, texts } = context;
+): Promise<ChangeResult> {
+  const { machine } = context;
   const old = machine.state();
-  if (isTransient(old) || old.status === "elsewhere") return err(noNaraError(old, texts()));
+  if (isTransient(old) || old.status === "elsewhere") return err(noNaraError(old));
   const current = "identity" in old ? old.identity : undefined;
   const isSame = current !== undefined && isSameIdentity(next, current);
   if (isSame && old.status === "running" && settings === undefined) return ok(undefined);
   // Another tab may have stored a soul in the meantime.
   if (current === undefined && (await hasValidSoul(context.store))) {
     await machine.send({ type: "load" });
-    return err(texts().host.storedMeanwhile);
+    return err({ code: "stored-meanwhile" });
   }
   const lock = await lockOf(context, next);
-  if (!(await machine.tryLock(lock))) return err(texts().host.closeOtherTab(next.name));
+  if (!(await machine.tryLock(lock))) return err({ code: "close-other-tab", name: next.name });
   const replaced = isSame ? undefined : current;
   // A guest is replaced once the app has adopted it. An embed could never remove an archived soul.
   const isDiscarded = villageOf(context.workerName) !== undefined;
@@ -100,15 +111,15 @@ export async function takeNextName(
   context: RunnerContext,
   old: Running,
   ownedName?: string,
-): Promise<Result<void>> {
+): Promise<ChangeResult> {
   const identity = withNextName(old.identity, ownedName);
-  if (identity === undefined) return err(context.texts().host.takenName(old.identity.name));
+  if (identity === undefined) return err({ code: "name-taken", name: old.identity.name });
   await suspend(context);
   await context.store.write(namedSoulOf(identity));
   return run(context, { identity, lock: old.lock });
 }
 
-export async function restart(context: RunnerContext, old: Running): Promise<Result<void>> {
+export async function restart(context: RunnerContext, old: Running): Promise<ChangeResult> {
   await suspend(context);
   return run(context, old, { villageVisit: old.villageVisit });
 }
@@ -117,10 +128,10 @@ export async function changeSetting(
   context: RunnerContext,
   old: Running,
   { setting, value }: SettingChange,
-): Promise<Result<void>> {
+): Promise<ChangeResult> {
   const signal = context.machine.signal();
   const settings: Settings = { ...old.settings, [setting]: value };
-  const plaza = validatePlazaUrl(settings.plazaUrl, context.origin, context.texts());
+  const plaza = validatePlazaUrl(settings.plazaUrl, context.origin);
   if (!plaza.ok) return plaza;
   const apply = settingAppliers[setting];
   if (apply === "restart" && value === old.settings[setting]) return ok(undefined);
@@ -134,14 +145,14 @@ export async function goToVillage(
   context: RunnerContext,
   old: Running,
   village: string | undefined,
-): Promise<Result<void>> {
+): Promise<ChangeResult> {
   if (village === old.villageVisit?.village) return ok(undefined);
   if (village !== undefined && !isGeneratedName(old.identity.name))
-    return err(context.texts().host.hiddenName(old.identity.name));
+    return err({ code: "hidden-name", name: old.identity.name });
   const signal = context.machine.signal();
   const copy = await copyOf(old);
   if (!copy.ok) return copy;
-  if (signal.aborted) return err(context.texts().host.starting);
+  if (signal.aborted) return err({ code: "starting" });
   const { memories } = copy.value;
   await suspend(context);
   return run(
@@ -170,7 +181,7 @@ export async function yieldToOtherDevice({ machine }: RunnerContext, old: Runnin
   });
 }
 
-export async function useHere(context: RunnerContext): Promise<Result<void>> {
+export async function useHere(context: RunnerContext): Promise<ChangeResult> {
   const old = context.machine.state();
   if (old.status !== "on-other-device") return ok(undefined);
   return run(context, old, { continuation: old.continuation });
@@ -186,10 +197,10 @@ export async function handleErasure(context: RunnerContext, old: Running): Promi
   await context.machine.send({ type: "erased" });
 }
 
-export async function erase(context: RunnerContext, old: Running): Promise<Result<void>> {
-  const { store, texts } = context;
+export async function erase(context: RunnerContext, old: Running): Promise<ChangeResult> {
+  const { store } = context;
   if (old.villageVisit !== undefined || awaitsConnection(old.nara.serverState()))
-    return err(eraseUnavailableError(old.nara, texts()));
+    return err(eraseUnavailableError(old.nara));
   if (old.nara.serverState() === "unsupported") return signOut(context);
   await suspend(context, "by-caller");
   const erased = await old.nara.erase();
@@ -197,7 +208,7 @@ export async function erase(context: RunnerContext, old: Running): Promise<Resul
     // Restart the nara. If the erasure succeeded and only the response was lost, the nara finds
     // out when it reconnects.
     await run(context, old);
-    return err(texts().host[erased.error === "quota" ? "eraseQuota" : "eraseUnconfirmed"]);
+    return err({ code: erased.error === "quota" ? "erase-quota" : "erase-unconfirmed" });
   }
   await store.markErased(old.identity);
   return signOut(context, { isErased: true });
@@ -206,16 +217,15 @@ export async function erase(context: RunnerContext, old: Running): Promise<Resul
 export async function signOut(
   context: RunnerContext,
   options?: { readonly isErased: true },
-): Promise<Result<void>> {
-  const { machine, cookie, storage, clock, texts } = context;
+): Promise<ChangeResult> {
+  const { machine, cookie, storage, clock } = context;
   const old = machine.state();
-  if (!isIn(old, "running", "suspended", "on-other-device", "erased"))
-    return err(noNaraError(old, texts()));
+  if (!isIn(old, "running", "suspended", "on-other-device", "erased")) return err(noNaraError(old));
   const isErased = options?.isErased ?? old.status === "erased";
   // Only the server can delete the HttpOnly cookie. Abort if the request fails, because the
   // cookie would sign in the next user of this browser.
   const isCookieHarmless = (await cookie.remove()) || isErased;
-  if (!isCookieHarmless) return err(texts().host.signOutOffline);
+  if (!isCookieHarmless) return err({ code: "sign-out-offline" });
   if (old.status === "running") {
     // A failure is harmless: pages also cancel the browser's push subscription, so the server
     // only retains a stale entry.
@@ -224,11 +234,15 @@ export async function signOut(
   }
   if (await storage.clear()) return ok(await machine.send({ type: "cleared", isErased }));
   await run(context, old);
-  return err(texts().host.signOutFailed);
+  return err({ code: "sign-out-failed" });
 }
 
 /** Exports the state from which the nara can resume, without the events of a website village. */
-export async function copyOf({ identity, nara, villageVisit }: Running): Promise<Result<NaraCopy>> {
+export async function copyOf({
+  identity,
+  nara,
+  villageVisit,
+}: Running): Promise<Result<NaraCopy, CommandError>> {
   const life = nara.life();
   const exported = villageVisit ? ok({ dump: villageVisit.memories }) : await nara.exportEvents();
   return exported.ok ? ok({ naraId: identity.id, life, memories: exported.value.dump }) : exported;
@@ -251,7 +265,7 @@ const run = (
   { machine }: RunnerContext,
   { identity, lock }: Claim,
   launch?: Launch,
-): Promise<Result<void>> => machine.send({ type: "run", identity, lock, ...launch }).then(ok);
+): Promise<ChangeResult> => machine.send({ type: "run", identity, lock, ...launch }).then(ok);
 
 /**
  * Stores the next soul. The old soul and its settings are archived first, so that the user can
@@ -262,7 +276,7 @@ async function replaceSoul(
   next: Identity,
   old: Identity | undefined,
   nextSettings: Settings | undefined,
-): Promise<Result<undefined>> {
+): Promise<ChangeResult> {
   if (old !== undefined) {
     const replacedAtMs = msOf(clock.nowNs());
     // Fail while the old nara is still running, if the next one could not start.
@@ -282,14 +296,10 @@ async function hasValidSoul(store: SoulStore): Promise<boolean> {
   return read.status === "found" && identityOf(read.value).ok;
 }
 
-/**
- * Returns the error message for an erasure that cannot reach the server. If the operator has
- * blocked the nara, the message says so.
- */
-function eraseUnavailableError(nara: HostedNara, { host }: AppTexts): string {
+/** Returns why an erasure cannot reach the server. */
+function eraseUnavailableError(nara: HostedNara): ChangeError {
   const { plaza } = nara.view();
-  const block = plaza.state === "offline" ? parseBlockedReason(plaza.reason) : undefined;
-  if (block === undefined) return host.eraseOffline;
-  if (block.contact === undefined) return host.eraseBlocked;
-  return `${host.eraseBlocked} ${host.operatorContact} ${block.contact}`;
+  return plaza.state === "offline" && plaza.error.code === "blocked"
+    ? { code: "erase-blocked", contact: plaza.error.contact }
+    : { code: "erase-offline" };
 }

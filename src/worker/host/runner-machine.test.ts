@@ -9,7 +9,6 @@ import { createSoulStore, namedSoulOf } from "../storage/soul-store.ts";
 import { createHostStorage } from "../storage/storage.ts";
 import { createFakeNaras } from "../testing/fake-naras.ts";
 import { createProfile, hello } from "../testing/test-host.ts";
-import { createHostLanguage } from "./host-language.ts";
 import { createHostRuntime } from "./host-runtime.ts";
 import { createNaraRunner } from "./nara-runner.ts";
 import type { RunnerState } from "./runner-states.ts";
@@ -20,7 +19,6 @@ const bob = mintIdentity(new Uint8Array(32).fill(2));
 /** Creates a runner with alice's soul, whose dependencies a test can block until `unblock`. */
 function setUp({ isRuntimeBlocked = false } = {}) {
   const profile = createProfile({ soul: namedSoulOf(alice) });
-  const { texts } = createHostLanguage(() => {});
   const storage = createHostStorage(profile.values);
   const naras = createFakeNaras();
   const factory: NaraFactory = { ...naras.naraFactory };
@@ -33,9 +31,8 @@ function setUp({ isRuntimeBlocked = false } = {}) {
   });
   const deps = {
     ...profile,
-    texts,
     storage,
-    store: createSoulStore(storage, texts),
+    store: createSoulStore(storage),
     cookie: { ...profile.cookie },
     random: createSeededRandom(1),
     log: ({ text }: { text: string }) => void errors.push(text),

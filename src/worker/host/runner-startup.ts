@@ -4,15 +4,19 @@
  * `load` do not need the runtime (host-runtime.ts).
  */
 
-import type { AppTexts } from "../../app/base/app-ports.ts";
 import type { Clock, Log, Random } from "../../nara/base/ports.ts";
-import { ok, type Result } from "../../nara/base/result.ts";
+import { ok } from "../../nara/base/result.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { Locks } from "../base/locks.ts";
 import { validatePlazaUrl } from "../hosted-nara/hosted-nara.ts";
 import type { RecoveryCookie } from "../storage/recovery-cookie.ts";
 import type { Settings } from "../storage/settings.ts";
-import { loadIdentity, namedSoulOf, type SoulStore } from "../storage/soul-store.ts";
+import {
+  loadIdentity,
+  namedSoulOf,
+  type SoulStore,
+  type StoreResult,
+} from "../storage/soul-store.ts";
 import type { HostStorage } from "../storage/storage.ts";
 import type { RunnerMachine } from "./runner-machine.ts";
 import type { RunnerEvent, RunnerRuntime, StartingHello, StateOf } from "./runner-states.ts";
@@ -26,7 +30,6 @@ export interface NaraRunnerDeps {
   readonly clock: Clock;
   readonly random: Random;
   readonly log: Log;
-  readonly texts: () => AppTexts;
   readonly storage: HostStorage;
   readonly store: SoulStore;
   readonly locks: Locks;
@@ -48,7 +51,7 @@ export async function recover(
 ): Promise<RunnerEvent> {
   const read = await store.read();
   if (read.status === "unreadable")
-    return { type: "unreadable", stored: read.stored, message: read.message };
+    return { type: "unreadable", stored: read.stored, error: read.error };
   if (read.status === "found") return { type: "load", copy: hello.copy };
   const restored = await cookie.restore();
   if (restored.ok) {
@@ -63,14 +66,14 @@ export async function recover(
 
 /** Loads the stored identity. If there is none, stores the restored identity or a new one. */
 export async function load(
-  { store, random, texts }: NaraRunnerDeps,
+  { store, random }: NaraRunnerDeps,
   { restored }: StateOf<"loading">,
 ): Promise<RunnerEvent> {
   if (restored !== undefined) {
     const written = await store.writeIfNone(namedSoulOf(restored));
-    if (!written.ok) return { type: "unreadable", message: written.error };
+    if (!written.ok) return { type: "unreadable", error: written.error };
   }
-  const loaded = await loadIdentity(store, random, texts());
+  const loaded = await loadIdentity(store, random);
   return loaded.ok
     ? { type: "identified", identity: loaded.value }
     : { type: "unreadable", ...loaded.error };
@@ -95,10 +98,10 @@ export async function prepare(
   origin: string,
 ): Promise<RunnerEvent> {
   const conditions = await readStartConditions(deps.store, identity);
-  if (!conditions.ok) return { type: "unreadable", message: conditions.error };
+  if (!conditions.ok) return { type: "unreadable", error: conditions.error };
   const { settings: stored, isErased } = conditions.value;
   if (isErased) return { type: "erased" };
-  const plaza = validatePlazaUrl(stored.plazaUrl, origin, deps.texts());
+  const plaza = validatePlazaUrl(stored.plazaUrl, origin);
   const settings = { ...stored, plazaUrl: plaza.ok ? plaza.value : "" };
   return { type: "prepared", settings, runtime: await deps.loadRuntime() };
 }
@@ -113,7 +116,7 @@ export const lockOf = async (deps: NaraRunnerDeps, identity: Identity): Promise<
 export async function readStartConditions(
   store: SoulStore,
   identity: Identity,
-): Promise<Result<{ settings: Settings; isErased: boolean }>> {
+): Promise<StoreResult<{ settings: Settings; isErased: boolean }>> {
   const settings = await store.readSettings();
   if (!settings.ok) return settings;
   const isErased = await store.isErased(identity);

@@ -22,11 +22,11 @@
  * that was interrupted by a stop cannot start a nara.
  */
 
-import type { AppTexts } from "../../app/base/app-ports.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { HostedNara, NaraFactory } from "../hosted-nara/hosted-nara.ts";
 import type { HostState, NaraCopy, ToHost } from "../messaging/messages.ts";
 import type { Settings } from "../storage/settings.ts";
+import type { StoredSoulError } from "../storage/soul-store.ts";
 import type { StoredUserDataDeps } from "../storage/stored-user-data.ts";
 
 export type StartingHello = Pick<
@@ -107,7 +107,7 @@ export type RunnerState =
   | State<"queued", { hello: StartingHello }>
   | State<"recovering", { hello: StartingHello }>
   | State<"no-nara", NoSoul>
-  | State<"soul-unreadable", { stored: string; message: string }>
+  | State<"soul-unreadable", { stored: string; error: StoredSoulError }>
   | State<"loading", Load>
   | State<"locking", { identity: Identity } & Launch>
   | State<"elsewhere", Claim>
@@ -132,7 +132,7 @@ export type RunnerEvent =
   | Event<"dequeued">
   | Event<"load", Load>
   | Event<"no-soul", NoSoul>
-  | Event<"unreadable", { stored?: string; message: string }>
+  | Event<"unreadable", { stored?: string; error: StoredSoulError }>
   | Event<"identified", { identity: Identity }>
   | Event<"lock-busy", { lock: string }>
   | Event<"run", Claim & Launch>
@@ -218,11 +218,15 @@ export const isTransient = (state: RunnerState) =>
     "suspended",
   );
 
-/** Explains to the user why no nara is running. */
-export function noNaraError(state: RunnerState, { host }: AppTexts): string {
-  if (isIn(state, "elsewhere")) return host.useOtherTab(state.identity.name);
-  if (isIn(state, "on-other-device")) return host.onOtherDevice(state.identity.name);
-  return isIn(state, "erased", ...withoutNara) ? host.noNara : host.starting;
+export type NoNaraError =
+  | { readonly code: "no-nara" | "starting" }
+  | { readonly code: "use-other-tab" | "on-other-device"; readonly name: string };
+
+/** Returns why no nara is running. */
+export function noNaraError(state: RunnerState): NoNaraError {
+  if (isIn(state, "elsewhere")) return { code: "use-other-tab", name: state.identity.name };
+  if (isIn(state, "on-other-device")) return { code: "on-other-device", name: state.identity.name };
+  return isIn(state, "erased", ...withoutNara) ? { code: "no-nara" } : { code: "starting" };
 }
 
 const claimOf = ({ identity, lock }: Claim): Claim => ({ identity, lock });

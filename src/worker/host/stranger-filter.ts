@@ -177,7 +177,7 @@ type UnfilteredCommand =
   | "writeLetter";
 
 type CommandWithResult = {
-  [Name in CommandName]: keyof NonNullable<CommandResults[Name]> extends never ? never : Name;
+  [Name in CommandName]: CommandResults[Name] extends void ? never : Name;
 }[CommandName];
 
 const resultFilters: {

@@ -10,8 +10,7 @@ import { createCommonCommands, createDispatcher } from "./dispatcher.ts";
 
 startHost(async (factoryDeps) => ({
   naraFactory: await createGuestFactory(factoryDeps),
-  createDispatcher: (runner, deps) =>
-    createDispatcher(runner, deps, createCommonCommands(runner, deps)),
+  createDispatcher: (runner, deps) => createDispatcher(runner, createCommonCommands(runner, deps)),
   unwrapSoul,
   // Nobody invites a guest, and no server registers its name.
   inviterIn: () => undefined,

@@ -21,6 +21,7 @@ import { watchTrace } from "../../app/view/trace-view.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
+import { alwaysEnglish } from "../../nara/base/texts.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { unknownHost } from "../../nara/identity/host.ts";
 import { retryDownload } from "../../shared/retry-download.ts";
@@ -41,7 +42,7 @@ const lazyHpke: Hpke = {
 };
 
 export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFactory> {
-  const { values, texts, policy, time } = deps;
+  const { values, policy, time } = deps;
   const { crypto, ...shared } = await preparePorts(deps);
   const machine = createBrowserMachine(globalThis);
   const configuredPlaza = hasServer ? "" : await findPlazaOfStaticHost(shared.log);
@@ -59,7 +60,6 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         relayUrl,
         isOnWebsite,
         invitedBy,
-        texts,
         ...shared,
       });
       const { plaza, ...reachability } = preparePlaza(connection.plaza, deps);
@@ -70,7 +70,6 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
       const visits = visitsService(serviceValues);
       const nara = createAppNara({
         identity,
-        texts,
         ...settings,
         ...continuation,
         device: values,
@@ -133,7 +132,8 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         commands: nara.runtime.commands,
         userData: nara.runtime.apiOf(userDataService),
         strangers: identifyStrangers(nara, policy),
-        watchTrace: (listener) => watchTrace(nara, { clock: shared.clock, texts }, listener),
+        watchTrace: (listener) =>
+          watchTrace(nara, { clock: shared.clock, texts: alwaysEnglish }, listener),
         setPublicWebApi,
         canReachPeers,
         serverState: server.state,

@@ -2,7 +2,6 @@ import { chooseCrypto } from "../../adapters/crypto/web-crypto.ts";
 import { loadMqttJs } from "../../adapters/plaza/mqtt-plaza.ts";
 import { delaySubscriptions } from "../../adapters/server-connection.ts";
 import type { ServerTime } from "../../adapters/server-time.ts";
-import type { AppTexts } from "../../app/base/app-ports.ts";
 import { isConnected } from "../../app/view/view-parts.ts";
 import type { Clock, Plaza, PlazaLink, Ports } from "../../nara/base/ports.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
@@ -23,7 +22,6 @@ const maxPublishDelayMs = 30_000;
 
 export interface NaraFactoryDeps extends Pick<Ports, "clock" | "random" | "log"> {
   readonly values: HostStorage;
-  readonly texts: () => AppTexts;
   readonly policy: PolicyTracker;
   readonly subtle: SubtleCrypto | undefined;
   readonly time: ServerTime;

@@ -18,7 +18,7 @@ import { service } from "../../nara/runtime/service.ts";
 import { type NaraFactoryDeps, preparePlaza, preparePorts } from "./browser-ports.ts";
 import type { NaraFactory, PageView } from "./hosted-nara.ts";
 
-const withoutUserData = async () => err("A guest has no user data.");
+const withoutUserData = async () => err({ code: "unexpected", detail: "a guest has no user data" });
 
 /** Tells the host and the page that no server syncs the guest or can refuse its name. */
 const withoutServerService = service({
@@ -37,7 +37,7 @@ const withoutServerService = service({
 });
 
 export async function createGuestFactory(deps: NaraFactoryDeps): Promise<NaraFactory> {
-  const { texts, policy, time } = deps;
+  const { policy, time } = deps;
   const ports = await preparePorts(deps);
   return {
     publicKeyOf: ({ soul }) => encodeBase64(ports.crypto.keyPair(soul.seed).publicKey),
@@ -45,20 +45,18 @@ export async function createGuestFactory(deps: NaraFactoryDeps): Promise<NaraFac
       const connection = connectOnWebsite(
         createWebSocketPlaza({
           url: settings.plazaUrl,
-          texts,
           openSocket: (url, protocols) => new WebSocket(url, protocols),
         }),
       );
       const { plaza, canReachPeers } = preparePlaza(connection.plaza, deps);
       const nara = createViewableNara({
         identity,
-        texts,
         ...settings,
         earlierLife,
         host: unknownHost,
         ports: { ...ports, mesh: connection.mesh, plaza },
         services: [
-          provideAppPorts({ texts, onReplaced }),
+          provideAppPorts({ onReplaced }),
           oneDeviceService,
           connectivityService,
           rockPaperScissorsService,

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import * as english from "../../app/base/english.ts";
 import { plazaAddresses, validatePlazaUrl, villageAddresses } from "./hosted-nara.ts";
 
 const secure = "https://nara.example";
@@ -14,7 +13,7 @@ test("wss is always allowed, and ws only from an http page or to a loopback addr
     ["ws://[::1]:9001/mqtt", secure],
     ["ws://192.168.1.7:9001/mqtt", plain],
   ] as const) {
-    expect(validatePlazaUrl(`  ${url}\n`, origin, english)).toEqual({ ok: true, value: url });
+    expect(validatePlazaUrl(`  ${url}\n`, origin)).toEqual({ ok: true, value: url });
   }
 });
 
@@ -27,16 +26,19 @@ test.each([
   ["ws://127.evil.example/mqtt", secure],
   ["ws://10.0.0.1/mqtt", secure],
 ])("%s is rejected on a page at %s", (url, origin) => {
-  const checked = validatePlazaUrl(url, origin, english);
-  expect(checked).toMatchObject({ ok: false, error: expect.stringContaining("wss://") });
+  const checked = validatePlazaUrl(url, origin);
+  expect(checked).toMatchObject({
+    ok: false,
+    error: { code: expect.stringMatching(/^(invalid|insecure)-address$/) },
+  });
 });
 
 test("an address with a fragment is rejected", () => {
-  expect(validatePlazaUrl("wss://broker.example/mqtt#x", secure, english).ok).toBe(false);
+  expect(validatePlazaUrl("wss://broker.example/mqtt#x", secure).ok).toBe(false);
 });
 
 test("the plaza defaults to the page's server", () => {
-  expect(validatePlazaUrl("  ", secure, english)).toEqual({ ok: true, value: "" });
+  expect(validatePlazaUrl("  ", secure)).toEqual({ ok: true, value: "" });
   expect(plazaAddresses("", secure).plazaUrl).toBe("wss://nara.example/mqtt");
   expect(plazaAddresses("", plain).plazaUrl).toBe("ws://192.168.1.5:8080/mqtt");
   expect(plazaAddresses("wss://broker.example/", plain).plazaUrl).toBe("wss://broker.example/");

@@ -7,7 +7,6 @@
  */
 import { parsePlazaUrl, socketUrl } from "../../adapters/plaza/plaza-url.ts";
 import type { AppNara, AppNaraDeps } from "../../app/app-nara.ts";
-import type { AppTexts } from "../../app/base/app-ports.ts";
 import type { ApiError, ServerApi } from "../../app/base/server-api.ts";
 import type { eventFilesService } from "../../app/device/event-files.ts";
 import type { ownNameService } from "../../app/device/own-name.ts";
@@ -18,7 +17,6 @@ import type { TraceBatch } from "../../app/view/trace-view.ts";
 import type { BaseView, NaraView } from "../../app/view/view-parts.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { withDetail } from "../../nara/base/texts.ts";
 import type { MemoryProfile } from "../../nara/identity/host.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import type { CommandsOf, ViewsOf } from "../../nara/runtime/service-api.ts";
@@ -132,25 +130,25 @@ export const settingAppliers: { readonly [Name in SettingName]: ApplySetting } =
 const plazaPath = `${import.meta.env.BASE_URL}mqtt`;
 const relayPath = `${import.meta.env.BASE_URL}tunnel`;
 
+export type PlazaUrlError =
+  | { readonly code: "invalid-address"; readonly detail: string }
+  | { readonly code: "hash-in-address" | "insecure-address"; readonly address: string };
+
 /**
  * Validates a broker URL that the user has entered. An empty string selects the page's server.
  *
  * @param pageOrigin the page's origin. Because of mixed content rules, an HTTPS page may use
  *   `ws://` only for loopback hosts.
  */
-export function validatePlazaUrl(
-  input: string,
-  pageOrigin: string,
-  texts: AppTexts,
-): Result<string> {
+export function validatePlazaUrl(input: string, pageOrigin: string): Result<string, PlazaUrlError> {
   const text = input.trim();
   if (text === "") return ok("");
   const parsed = parsePlazaUrl(text, ["wss", "ws"]);
-  if (!parsed.ok) return err(withDetail(texts, texts.host.badAddress, parsed.error));
+  if (!parsed.ok) return err({ code: "invalid-address", detail: parsed.error });
   const { scheme, host, address } = parsed.value;
-  if (text.includes("#")) return err(texts.host.hashInAddress(address));
+  if (text.includes("#")) return err({ code: "hash-in-address", address });
   if (pageOrigin.startsWith("https:") && scheme === "ws" && !isLoopback(host)) {
-    return err(texts.host.insecureAddress(address));
+    return err({ code: "insecure-address", address });
   }
   return ok(text);
 }

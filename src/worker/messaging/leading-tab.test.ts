@@ -118,7 +118,6 @@ function setUp() {
       pageLock: `page ${tabs}`,
       bringsNara: false,
       isVisible: () => true,
-      language: "en",
       openWorker: host.openPort,
     });
     const tab = watch(link);

@@ -28,13 +28,14 @@
 import type { TraceBatch } from "../../app/view/trace-view.ts";
 import type { NaraAppearance } from "../../app/view/view.ts";
 import type { NaraViewDelta } from "../../app/view/view-parts.ts";
-import type { Language } from "../../locales/languages.ts";
+import type { Failure } from "../../nara/base/failure.ts";
 import type { Result } from "../../nara/base/result.ts";
 import type { EarlierLife } from "../../nara/runtime/settings.ts";
 import type { Capabilities } from "../../shared/capabilities.ts";
 import type { HostedView } from "../hosted-nara/hosted-nara.ts";
 import type { RestoreError } from "../storage/recovery-cookie.ts";
 import type { Settings } from "../storage/settings.ts";
+import type { StoredSoulError } from "../storage/soul-store.ts";
 import type { StorageState } from "../storage/storage.ts";
 
 /**
@@ -72,8 +73,6 @@ export type ToHost =
        * The invitation code that the page was opened with. A new nara joins the inviter's village.
        */
       readonly invitation?: string | undefined;
-      /** The page's language. The most recent hello sets the language for all pages. */
-      readonly language: Language;
       /** The latest copy of the nara that the page has received. */
       readonly copy?: NaraCopy | undefined;
     }
@@ -117,7 +116,7 @@ export type ToPage =
     }
   | { readonly type: "trace"; readonly batch: TraceBatch }
   /** The type of `result` is the return type of the command. */
-  | { readonly type: "result"; readonly id: number; readonly result: Result<unknown> };
+  | { readonly type: "result"; readonly id: number; readonly result: Result<unknown, Failure> };
 
 /** Every message that a host sends. page/host-link.ts passes only those of `ToPage` to the UI. */
 export type ToLink =
@@ -188,7 +187,7 @@ export type HostState =
    */
   | { readonly status: "signed-out"; readonly isErased: boolean }
   /** The soul or its settings are unreadable. Nothing is overwritten until the user decides. */
-  | { readonly status: "soul-unreadable"; readonly stored: string; readonly message: string }
+  | { readonly status: "soul-unreadable"; readonly stored: string; readonly error: StoredSoulError }
   /** Another host in this browser profile is running the nara. */
   | { readonly status: "elsewhere"; readonly name: string }
   /** Another device has opened the same soul more recently, and is running the nara. */

@@ -3,7 +3,6 @@
  * the browser supports.
  */
 import { after } from "../../adapters/clock.ts";
-import type { Language } from "../../locales/languages.ts";
 import { createWebLocks, type Locks } from "../base/locks.ts";
 import {
   connectToOtherTab,
@@ -34,13 +33,11 @@ const reloadIntervalMs = 15_000;
  *
  * @param bringsNara true if the user may be about to sign in. Signing in restores an existing nara,
  *   so the host must not create a new one
- * @param language the language of the nara's texts
  * @param invitation the invitation code in the page's URL, if any
  */
 export function connectToHost(
   script: WorkerScript,
   bringsNara: boolean,
-  language: Language,
   invitation?: string,
 ): Omit<HostLink, "leave"> {
   const link = createHostLink({
@@ -51,7 +48,6 @@ export function connectToHost(
     reload: reloadOutdatedPage,
     bringsNara,
     invitation,
-    language,
     pageLock: `tab ${[...crypto.getRandomValues(new Uint32Array(4))].join("-")}`,
     isVisible: () => document.visibilityState === "visible",
     openWorker: (wasUnresponsive, mayBeStalled) =>

@@ -25,7 +25,6 @@ test("a page acquires its lock before it says hello, and holds it", async () => 
       loadedAtMs: 1000,
       pageLock: "page 1",
       bringsNara: false,
-      language: "en",
       outlivesPages: true,
       origin: "https://nara.example",
     },
@@ -292,7 +291,6 @@ function setUp({ hasLocks = true, isVisible = false } = {}) {
     origin: "https://nara.example",
     pageLock: "page 1",
     bringsNara: false,
-    language: "en",
     openWorker,
     isVisible: () => isVisible,
   });

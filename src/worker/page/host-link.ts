@@ -3,7 +3,6 @@
  * hello/welcome handshake, and replaces a worker that dies or does not respond.
  */
 
-import type { Language } from "../../locales/languages.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
@@ -37,7 +36,6 @@ export interface HostLinkDeps {
   readonly pageLock: string;
   readonly bringsNara: boolean;
   readonly invitation?: string | undefined;
-  readonly language: Language;
   /**
    * Opens a worker.
    *
@@ -138,7 +136,7 @@ export function createHostLink(deps: HostLinkDeps): HostLink {
   };
 
   const sendHello = (): void => {
-    const { origin, loadedAtMs, bringsNara, invitation, language } = deps;
+    const { origin, loadedAtMs, bringsNara, invitation } = deps;
     state.worker?.post({
       type: "hello",
       protocol: buildId,
@@ -148,7 +146,6 @@ export function createHostLink(deps: HostLinkDeps): HostLink {
       origin,
       bringsNara,
       invitation,
-      language,
       copy,
     });
   };

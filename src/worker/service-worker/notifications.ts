@@ -3,7 +3,6 @@
  * the user taps one.
  */
 import { createSystemClock } from "../../adapters/clock.ts";
-import * as english from "../../app/base/english.ts";
 import { isBlocked, listFriends } from "../../app/services/friends/contacts.ts";
 import { indexConversations } from "../../app/services/friends/conversations.ts";
 import type { NaraCard } from "../../app/services/friends/mail.ts";
@@ -87,7 +86,6 @@ async function readFriends(database: Database, publicKey: string) {
       write: () => Promise.reject(new Error("the service worker only reads user data")),
     },
     clock: createSystemClock(),
-    texts: () => english,
     warn() {},
   });
   const conversations = indexConversations(userData);

@@ -3,7 +3,6 @@ import { createSystemRandom } from "../../adapters/random.ts";
 import { unwrapSoul, wrapSoul } from "../../app/base/ciphers.ts";
 import type { SyncState } from "../../app/services/user-data/device-sync.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
-import { blockedReason } from "../../shared/server-contract.ts";
 import {
   createProfile,
   createTestHost,
@@ -111,7 +110,7 @@ test("signing out fails and changes nothing if the cookie cannot be deleted", as
   const { browser, host, page } = await open({ cookie: aliceKey });
   browser.failure = "offline";
   expect(await runCommand(host, page, "signOut", [])).toMatchObject({
-    error: expect.stringContaining("need to be online"),
+    error: expect.objectContaining({ code: "sign-out-offline" }),
   });
   expect(host.naras.first().calls).toEqual(["start"]);
   expect(host.values.stored.has("soul")).toBe(true);
@@ -121,7 +120,7 @@ test("signing out fails if the database cannot be cleared", async () => {
   const { host, page } = await open();
   host.values.failWith("broken");
   expect(await runCommand(host, page, "signOut", [])).toMatchObject({
-    error: expect.stringContaining("Couldn't remove"),
+    error: expect.objectContaining({ code: "sign-out-failed" }),
   });
   expect(stateOf(page)?.status).toBe("running");
 });
@@ -138,14 +137,14 @@ test("erasing deletes the cookie and all data of the device", async () => {
 });
 
 test.each([
-  { state: "disconnected", message: "Can't reach the server" },
-  { state: "connected", error: "unavailable", message: "hasn't confirmed" },
-  { state: "connected", error: "quota", message: "Nothing was deleted" },
+  { state: "disconnected", code: "erase-offline" },
+  { state: "connected", error: "unavailable", code: "erase-unconfirmed" },
+  { state: "connected", error: "quota", code: "erase-quota" },
 ] as const)("the nara is preserved if the server does not erase it: %o", async (server) => {
   const { browser, host, page } = await open({ cookie: aliceKey });
   Object.assign(host.naras.first().server, server);
   expect(await runCommand(host, page, "erase", [])).toMatchObject({
-    error: expect.stringContaining(server.message),
+    error: { code: server.code },
   });
   expect(host.naras.running().map(({ identity }) => identity.id)).toEqual([alice.id]);
   expect([browser.cookie, host.values.stored.has("soul")]).toEqual([aliceKey, true]);
@@ -155,11 +154,11 @@ test("a blocked user who tries to erase their nara gets the operator's contact",
   const { host, page } = await open({ cookie: aliceKey });
   const nara = host.naras.first();
   nara.server.state = "disconnected";
-  const reason = blockedReason("help@example.org");
-  const plaza = { address: "", reason, sinceMs: 0, nextTryAtMs: undefined };
+  const error = { code: "blocked", contact: "help@example.org" } as const;
+  const plaza = { address: "", error, sinceMs: 0, nextTryAtMs: undefined };
   nara.change({ plaza: { ...plaza, state: "offline" } });
   expect(await runCommand(host, page, "erase", [])).toMatchObject({
-    error: expect.stringMatching(/blocked you.* help@example.org$/),
+    error: { code: "erase-blocked", contact: "help@example.org" },
   });
 });
 

@@ -6,10 +6,15 @@
  */
 
 import * as v from "valibot";
-import type { AppTexts } from "../../app/base/app-ports.ts";
+import type { Failure } from "../../nara/base/failure.ts";
 import type { Random } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { type Identity, identityOf, mintIdentity } from "../../nara/identity/identity.ts";
+import {
+  type Identity,
+  type IdentityError,
+  identityOf,
+  mintIdentity,
+} from "../../nara/identity/identity.ts";
 import { parseSettings, type Settings } from "./settings.ts";
 import { type HostStorage, namedSoul, soulKey } from "./storage.ts";
 
@@ -19,11 +24,14 @@ export interface NamedSoul {
   readonly name: string;
 }
 
+export type StoreResult<Value> = Result<Value, Failure<"storage-unreadable">>;
+export type StoredSoulError = IdentityError | Failure<"storage-unreadable" | "not-a-soul">;
+
 export type StoredSoul =
   | { readonly status: "none" }
   /** The value has the right shape. The soul's text is not validated yet. */
   | { readonly status: "found"; readonly value: NamedSoul }
-  | { readonly status: "unreadable"; readonly stored: string; readonly message: string };
+  | { readonly status: "unreadable"; readonly stored: string; readonly error: StoredSoulError };
 
 /** An archived soul. It may be the only copy, so it stays until the user removes it. */
 export interface ReplacedSoul extends NamedSoul {
@@ -48,37 +56,34 @@ const replacedSoul = v.object({
   replacedAtMs: v.number(),
 });
 
-/**
- * The methods never reject. A failed read is an error with a message for the user. If a value could
- * not be persisted, `storage.state()` reports that.
- */
+/** The methods never reject. If a value could not be persisted, `storage.state()` reports that. */
 export interface SoulStore {
   read(): Promise<StoredSoul>;
   write(soul: NamedSoul): Promise<void>;
   /** Writes the soul only if none is stored. Atomic across tabs. */
-  writeIfNone(soul: NamedSoul): Promise<Result<void>>;
+  writeIfNone(soul: NamedSoul): Promise<StoreResult<void>>;
   /** Returns the valid replaced souls, newest first. */
-  readReplaced(): Promise<Result<readonly ReplacedSoul[]>>;
+  readReplaced(): Promise<StoreResult<readonly ReplacedSoul[]>>;
   /** Archives a soul. Atomic across tabs. */
-  addReplaced(soul: ReplacedSoul): Promise<Result<void>>;
-  removeReplaced(soul: NamedSoul): Promise<Result<void>>;
+  addReplaced(soul: ReplacedSoul): Promise<StoreResult<void>>;
+  removeReplaced(soul: NamedSoul): Promise<StoreResult<void>>;
   /** Returns whether this device has a tombstone for the nara. */
-  isErased(identity: Identity): Promise<Result<boolean>>;
+  isErased(identity: Identity): Promise<StoreResult<boolean>>;
   markErased(identity: Identity): Promise<void>;
   /** Returns the settings, with defaults for those that are missing or invalid. */
-  readSettings(): Promise<Result<Settings>>;
+  readSettings(): Promise<StoreResult<Settings>>;
   writeSettings(next: Settings): Promise<void>;
 }
 
-export function createSoulStore(storage: HostStorage, texts: () => AppTexts): SoulStore {
-  const asResult = <Value>(access: Promise<Value>): Promise<Result<Value>> =>
-    access.then(ok, () => err(texts().host.cannotRead));
+export function createSoulStore(storage: HostStorage): SoulStore {
+  const asResult = <Value>(access: Promise<Value>): Promise<StoreResult<Value>> =>
+    access.then(ok, () => err({ code: "storage-unreadable" }));
 
   return {
     read: (): Promise<StoredSoul> =>
       storage.get(soulKey).then(
-        (stored) => readSoul(stored, texts()),
-        () => ({ status: "unreadable", stored: "", message: texts().host.cannotRead }),
+        (stored) => readSoul(stored),
+        () => ({ status: "unreadable", stored: "", error: { code: "storage-unreadable" } }),
       ),
     write: (soul: NamedSoul): Promise<void> => storage.set(soulKey, { ...soul }),
     writeIfNone: (soul: NamedSoul) =>
@@ -100,11 +105,11 @@ export function createSoulStore(storage: HostStorage, texts: () => AppTexts): So
   };
 }
 
-function readSoul(stored: unknown, texts: AppTexts): StoredSoul {
+function readSoul(stored: unknown): StoredSoul {
   if (stored === undefined) return { status: "none" };
   if (v.is(namedSoul, stored))
     return { status: "found", value: { soul: stored.soul, name: stored.name } };
-  return { status: "unreadable", stored: printable(stored), message: texts.host.notASoul };
+  return { status: "unreadable", stored: printable(stored), error: { code: "not-a-soul" } };
 }
 
 const archiveEntries = (stored: unknown): unknown[] => [stored ?? []].flat();
@@ -126,21 +131,14 @@ function printable(stored: unknown): string {
   return text.slice(0, maxShownCharacters);
 }
 
-/**
- * On failure, the error contains a printable excerpt of the stored value, and a message for the
- * user.
- */
+/** On failure, `stored` is a printable excerpt of the stored value. */
 export type LoadedIdentity = Result<
   Identity,
-  { readonly stored: string; readonly message: string }
+  { readonly stored: string; readonly error: StoredSoulError }
 >;
 
 /** Loads the stored identity. If there is none, mints and stores a new one. */
-export async function loadIdentity(
-  store: SoulStore,
-  random: Random,
-  texts: AppTexts,
-): Promise<LoadedIdentity> {
+export async function loadIdentity(store: SoulStore, random: Random): Promise<LoadedIdentity> {
   let read = await store.read();
   let minted: Identity | undefined;
   if (read.status === "none") {
@@ -149,11 +147,11 @@ export async function loadIdentity(
     // Read again, because another tab may have won the race to store its soul.
     read = await store.read();
   }
-  if (read.status === "none") return err({ stored: "", message: texts.host.cannotRead });
-  if (read.status === "unreadable") return err({ stored: read.stored, message: read.message });
+  if (read.status === "none") return err({ stored: "", error: { code: "storage-unreadable" } });
+  if (read.status === "unreadable") return err({ stored: read.stored, error: read.error });
   if (read.value.soul === minted?.soulText) return ok(minted);
-  const identity = identityOf(read.value, texts);
-  return identity.ok ? identity : err({ stored: read.value.soul, message: identity.error });
+  const identity = identityOf(read.value);
+  return identity.ok ? identity : err({ stored: read.value.soul, error: identity.error });
 }
 
 export const namedSoulOf = ({ soulText, name }: Identity): NamedSoul => ({ soul: soulText, name });

@@ -164,15 +164,15 @@ test("a backup file of commit 844327d5 is restored", async () => {
 });
 
 test.each([
-  ["that is truncated", backup.userData?.slice(0, -9), /damaged/],
-  ["in another format", '{"sealedNote":"","friends":"{}"}', /unsupported format/],
-  ["of another nara", '{"owner":"other","records":[]}', /different nara/],
-])("a backup %s is rejected before anything changes", async (_, userData, error) => {
+  ["that is truncated", backup.userData?.slice(0, -9), "damaged-backup"],
+  ["in another format", '{"sealedNote":"","friends":"{}"}', "damaged-backup"],
+  ["of another nara", '{"owner":"other","records":[]}', "foreign-backup"],
+])("a backup %s is rejected before anything changes", async (_, userData, code) => {
   const { host, page } = await openBrowser(createProfile());
   const before = new Map(host.values.stored);
   for (const name of ["inspectSoul", "importSoul"] as const)
     expect(await runCommand(host, page, name, [{ ...backup, userData }])).toMatchObject({
-      error: expect.stringMatching(error),
+      error: { code },
     });
   expect(host.values.stored).toEqual(before);
 });

@@ -1,6 +1,5 @@
 /** Copies, summarises, exports and deletes stored user data without a running nara. */
 
-import type { AppTexts } from "../../app/base/app-ports.ts";
 import { exportSnapshot } from "../../app/services/backup.ts";
 import { dreams } from "../../app/services/dreams/dreams.ts";
 import { meetings, openedPresents } from "../../app/services/dreams/presents.ts";
@@ -10,6 +9,7 @@ import { albumItems, residentPostcards } from "../../app/services/user-data/albu
 import { preferences } from "../../app/services/user-data/preferences.ts";
 import { splitKey, syncSetting } from "../../app/user-data/records.ts";
 import { createUserData, devicePrefixOf, type UserData } from "../../app/user-data/user-data.ts";
+import type { Failure, StorageError } from "../../nara/base/failure.ts";
 import type { Clock, Log } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
@@ -19,7 +19,6 @@ export interface StoredUserDataDeps {
   readonly storage: HostStorage;
   readonly naraFactory: { publicKeyOf(identity: Identity): string };
   readonly clock: Clock;
-  readonly texts: () => AppTexts;
   readonly log: Log;
 }
 
@@ -40,7 +39,7 @@ export async function copyForRename(
   deps: StoredUserDataDeps,
   from: Identity,
   to: Identity,
-): Promise<Result<void>> {
+): Promise<Result<void, StorageError>> {
   const source = openUserData(deps, from);
   const loaded = await source.load();
   if (!loaded.ok) return loaded;
@@ -59,7 +58,7 @@ export interface UserDataSummary {
 export async function summariseUserData(
   deps: StoredUserDataDeps,
   identity: Identity,
-): Promise<Result<UserDataSummary>> {
+): Promise<Result<UserDataSummary, StorageError>> {
   const userData = openUserData(deps, identity);
   const loaded = await userData.load();
   if (!loaded.ok) return loaded;
@@ -76,28 +75,27 @@ export const markNameEstablished = async (deps: StoredUserDataDeps, identity: Id
 export const exportUserData = async (
   deps: StoredUserDataDeps,
   identity: Identity,
-): Promise<Result<string>> =>
+): Promise<Result<string, StorageError>> =>
   exportSnapshot(openUserData(deps, identity), deps.naraFactory.publicKeyOf(identity));
 
 export async function deleteUserData(
-  { storage, naraFactory, texts }: StoredUserDataDeps,
+  { storage, naraFactory }: StoredUserDataDeps,
   identity: Identity,
-): Promise<Result<void>> {
+): Promise<Result<void, Failure<"remove-failed">>> {
   const prefix = devicePrefixOf(naraFactory.publicKeyOf(identity));
   return storage
     .list(prefix)
     .then((entries) => storage.write(Array.from(entries, ([key]) => [key, undefined])))
-    .then(ok, () => err(texts().host.removeFailed));
+    .then(ok, () => err({ code: "remove-failed" }));
 }
 
 const openUserData = (
-  { storage, naraFactory, clock, texts, log }: StoredUserDataDeps,
+  { storage, naraFactory, clock, log }: StoredUserDataDeps,
   identity: Identity,
 ): UserData =>
   createUserData({
     device: storage,
     publicKey: naraFactory.publicKeyOf(identity),
     clock,
-    texts,
     warn: (text) => log({ level: "warn", service: "host", text }),
   });

@@ -4,7 +4,6 @@
  */
 
 import * as v from "valibot";
-import * as english from "../../app/base/english.ts";
 import { type Hand, hands } from "../../app/base/hands.ts";
 import type { ApiError, ServerApi } from "../../app/base/server-api.ts";
 import { eventFilesService } from "../../app/device/event-files.ts";
@@ -95,7 +94,7 @@ const fakeCommands = (identity: Identity) => ({
     sends: true,
     run(name: string, mine: Hand) {
       if (name === "defect") throw new Error("a defect");
-      if (name === "nobody") return err("nobody is not here");
+      if (name === "nobody") return err({ code: "unknown-player", name: "nobody" });
       return ok({ name, mine, theirs: "scissors", outcome: "won" });
     },
   }),
@@ -163,11 +162,7 @@ function createFakeNara(
     setPublicWebApi: (next) => {
       settings = { ...settings, publicWebApi: next };
     },
-    commands: checkedCommands(
-      [{ commands: fakeCommands(identity) }, eventFiles],
-      () => english,
-      () => false,
-    ),
+    commands: checkedCommands([{ commands: fakeCommands(identity) }, eventFiles], () => false),
     exportEvents: async () => eventFiles.commands.exportEvents.run(),
     async importEvents(dump) {
       const imported = eventFiles.commands.importEvents.run(dump);
@@ -205,7 +200,6 @@ function createFakeNara(
 function setUpEventFiles(me: Identity, memories: SyncEvent[]) {
   const nara = {
     me,
-    texts: () => english,
     ledger: { events: () => memories },
     keyring: { idOf: () => undefined },
     ingestion: {

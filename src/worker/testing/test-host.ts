@@ -4,7 +4,7 @@
  */
 import { randomInt } from "node:crypto";
 import { vi } from "vitest";
-import { textsByLanguage } from "../../locales/languages.ts";
+import type { Failure } from "../../nara/base/failure.ts";
 import type { Result } from "../../nara/base/result.ts";
 import { buildId } from "../../shared/build-id.ts";
 import { createVirtualClock, type VirtualClock } from "../../simulation/virtual-clock.ts";
@@ -12,7 +12,6 @@ import type { Locks } from "../base/locks.ts";
 import { mainWorkerName } from "../base/worker-names.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../host/commands.ts";
 import { createHost, type Host } from "../host/host.ts";
-import { createHostLanguage } from "../host/host-language.ts";
 import { createHostRuntime } from "../host/host-runtime.ts";
 import type { HostState, ToLink, ToPage } from "../messaging/messages.ts";
 import { type CapabilityTracker, trackCapabilities } from "../storage/capability-tracker.ts";
@@ -78,13 +77,8 @@ export function createTestHost(
   onClose: () => void = () => {},
 ): ConnectableTestHost {
   let closed = 0;
-  const language = createHostLanguage(
-    () => {},
-    async (chosen) => textsByLanguage[chosen],
-  );
   const storage = createHostStorage(profile.values);
   const host = createHost({
-    ...language,
     workerName: profile.workerName,
     loadedAtMs: hello.loadedAtMs + 1,
     clock: profile.clock,
@@ -96,7 +90,7 @@ export function createTestHost(
       if (level === "error") throw new Error(text);
     },
     storage,
-    store: createSoulStore(storage, language.texts),
+    store: createSoulStore(storage),
     locks: profile.locks,
     cookie: profile.cookie,
     capabilities: profile.capabilities,
@@ -140,7 +134,6 @@ export const hello = {
   outlivesPages: false,
   origin: "https://plaza.example",
   bringsNara: false,
-  language: "en",
 } as const;
 
 /** Opens a page, says hello, and waits for the response. */
@@ -160,7 +153,7 @@ export async function runCommand<Name extends CommandName>(
   page: TestPage,
   name: Name,
   input: CommandInputs[Name],
-): Promise<Result<CommandResults[Name]>> {
+): Promise<Result<CommandResults[Name], Failure>> {
   const id = randomInt(2 ** 32);
   page.send({ type: "command", id, name, input });
   return vi.waitUntil(
@@ -169,7 +162,9 @@ export async function runCommand<Name extends CommandName>(
       const response = page.received.find(
         (message) => message.type === "result" && message.id === id,
       );
-      return response?.type === "result" && (response.result as Result<CommandResults[Name]>);
+      return (
+        response?.type === "result" && (response.result as Result<CommandResults[Name], Failure>)
+      );
     },
     { interval: 10, timeout: 60_000 },
   );

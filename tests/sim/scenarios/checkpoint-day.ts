@@ -24,7 +24,7 @@ export const checkpointDay = scenario("checkpoint-day", {
         const result = await nara.instance().proposeCheckpoint();
         expect(
           result.ok,
-          `${nara.name} may ask for a checkpoint${result.ok ? "" : `: ${result.error}`}`,
+          `${nara.name} may ask for a checkpoint${result.ok ? "" : `: ${result.error.code}`}`,
         );
         await world.pass({ minutes: (0.4 * 60 * size.hours) / naras.length });
       }

@@ -6,6 +6,7 @@
  */
 
 import * as v from "valibot";
+import type { StorageError } from "../../../nara/base/failure.ts";
 import type { Cancel } from "../../../nara/base/ports.ts";
 import { ok, type Result } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
@@ -158,7 +159,7 @@ export const dreamsService = builtInService({
      * Creates a command that passes `run` the day on which the current visit began, even after
      * midnight. Before `beginVisit`, the command does nothing.
      */
-    const duringVisit = (run: (day: number) => Promise<Result<void>>) =>
+    const duringVisit = (run: (day: number) => Promise<Result<void, StorageError>>) =>
       command({
         takes: [],
         sends: false,

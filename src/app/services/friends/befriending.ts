@@ -6,7 +6,7 @@
 
 import * as v from "valibot";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
-import { err, ok, type Result } from "../../../nara/base/result.ts";
+import { err, ok } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
 import { browserBadge } from "../../../nara/identity/flair.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
@@ -30,7 +30,7 @@ import {
   verifyCard,
 } from "./contacts.ts";
 import { type Conversations, messageRecordId, messages } from "./conversations.ts";
-import { type InvitationView, invitationView, ownInvitationView } from "./friends-view.ts";
+import { invitationView, ownInvitationView } from "./friends-view.ts";
 import {
   decryptInvitation,
   type Invitation,
@@ -55,7 +55,6 @@ const serverTimeoutMs = 8000;
 export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps) {
   const { userData, server } = nara;
   const { conversations, mailbox, outbox, myCard } = deps;
-  const texts = () => nara.texts().friends;
   const nowMs = (): number => msOf(nara.clock.nowNs());
   const hasMaxFriends = (): boolean => listFriends(userData).length >= maxFriends;
 
@@ -68,7 +67,7 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
     if (invitation !== undefined && invitation.expiresAtMs >= nowMs())
       transaction.set(invitations, secret, { ...invitation, expiresAtMs: nowMs() - 1 });
   };
-  const abandon = async (secret: string, error: string) => {
+  const abandon = async <const Reason>(secret: string, error: Reason) => {
     const withdrawn = await userData.update((transaction) => withdraw(transaction, secret));
     return withdrawn.ok ? err(error) : withdrawn;
   };
@@ -77,10 +76,7 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
    * Creates an invitation and registers it with the server. Fails if the registration fails,
    * because the server reports an unregistered invitation as withdrawn.
    */
-  const createInvitation = async (
-    ttlMs: number,
-    askedKey?: string,
-  ): Promise<Result<Invitation>> => {
+  const createInvitation = async (ttlMs: number, askedKey?: string) => {
     const [secret, expiresAtMs] = [newToken(nara.random), nowMs() + ttlMs];
     const stored = await userData.transact((transaction) => {
       const open = listOpenInvitations(userData, nowMs());
@@ -89,90 +85,91 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
       const replaced =
         requests.find((request) => request.askedKey === askedKey) ??
         (open.length >= maxInvitations ? requests[0] : undefined);
-      if (hasMaxFriends()) return err(texts().tooManyFriends(maxFriends));
+      if (hasMaxFriends()) return err({ code: "too-many-friends", max: maxFriends });
       if (replaced !== undefined) withdraw(transaction, replaced.secret);
       else if (open.length >= maxInvitations)
-        return err(texts().tooManyInvitations(maxInvitations));
+        return err({ code: "too-many-invitations", max: maxInvitations });
       return ok(transaction.set(invitations, secret, { expiresAtMs, askedKey }));
     });
     if (!stored.ok) return stored;
     const state = await mailbox.update();
-    if (state === "full") return abandon(secret, texts().serverFull);
-    if (state === "unreachable") return abandon(secret, nara.texts().commandErrors.notConnected);
-    return ok({ secret, expiresAtMs, from: myCard() });
+    if (state === "full") return abandon(secret, { code: "server-full" });
+    if (state === "unreachable") return abandon(secret, { code: "not-connected" });
+    return ok<Invitation>({ secret, expiresAtMs, from: myCard() });
   };
 
-  const invite = async (): Promise<Result<InvitationView>> => {
+  const invite = async () => {
     const created = await createInvitation(invitationTtlMs);
     return created.ok ? ok(ownInvitationView(created.value, mailbox)) : created;
   };
 
-  const sendFriendRequest = async (name: string): Promise<Result<void>> => {
-    if (nara.hidesStrangers()) return err(texts().requestsAreOff);
-    const { commandErrors } = nara.texts();
+  const sendFriendRequest = async (name: string) => {
+    if (nara.hidesStrangers()) return err({ code: "friend-requests-off" });
     const flair = nara.neighbours().find((neighbour) => neighbour.name === name)?.status.flair;
     const hasNoUser = flair && !flair.includes(browserBadge);
     if (hasNoUser || nara.supportOf(name, directMail) === "unsupported")
-      return err(texts().notAUser(name));
+      return err({ code: "not-a-user", name });
     // Use the server's directory, which also knows naras that are offline or in another village.
     const owner = await lookUpOwner(server, name);
-    if (!owner.ok && server.state() !== "unsupported") return err(commandErrors.notConnected);
+    if (!owner.ok && server.state() !== "unsupported") return err({ code: "not-connected" });
     const key = owner.ok ? owner.value : nara.keyring.keyOf(name);
-    if (key === undefined || key === nara.me.publicKey) return err(commandErrors.cannotReach(name));
-    if (isBlocked(userData, key)) return err(texts().isBlocked);
+    if (key === undefined || key === nara.me.publicKey) return err({ code: "unreachable", name });
+    if (isBlocked(userData, key)) return err({ code: "blocked" });
     const created = await createInvitation(friendRequestTtlMs, key);
     if (!created.ok) return created;
     const { secret, expiresAtMs } = created.value;
     const result = await outbox.sendRequest({ key, name }, { type: "ask", secret, expiresAtMs });
     if (result === "sent") return ok(undefined);
-    const errors = {
-      full: texts().tooManyRequests,
-      erased: texts().erasedRecipient,
-      unreachable: commandErrors.cannotReach,
-    };
-    return abandon(secret, errors[result](name));
+    const codes = {
+      full: "too-many-friend-requests",
+      erased: "erased-recipient",
+      unreachable: "unreachable",
+    } as const;
+    return abandon(secret, { code: codes[result], name });
   };
 
   /** Resolves a code to its invitation. A short code is looked up on the server. */
-  const resolveCode = async (code: string): Promise<Result<Invitation>> => {
+  const resolveCode = async (code: string) => {
     const full = parseFullCode(code);
     if (full !== undefined) return ok(full);
     const reference = parseCode(code);
     if (reference === undefined || server.state() === "unsupported")
-      return err(texts().damagedInvitation);
+      return err({ code: "damaged-invitation" });
     const { name, secret } = reference;
     const stored = await server.request("invitation.read", { name, ticket: ticketOf(secret) });
-    if (!stored.ok) return err(nara.texts().commandErrors.notConnected);
+    if (!stored.ok) return err({ code: "not-connected" });
     const invitation = stored.value === null ? undefined : decryptInvitation(stored.value, secret);
-    return invitation === undefined ? err(texts().unknownInvitation) : ok(invitation);
+    return invitation === undefined ? err({ code: "unknown-invitation" }) : ok(invitation);
   };
 
-  const validateInvitation = async (code: string): Promise<Result<Invitation>> => {
+  const validateInvitation = async (code: string) => {
     const resolved = await resolveCode(code);
     if (!resolved.ok) return resolved;
     const invitation = resolved.value;
     const { from, expiresAtMs } = invitation;
-    if (from.key === nara.me.publicKey) return err(texts().ownInvitation);
-    if (expiresAtMs <= nowMs()) return err(texts().expiredInvitation);
+    if (from.key === nara.me.publicKey) return err({ code: "own-invitation" });
+    if (expiresAtMs <= nowMs()) return err({ code: "expired-invitation" });
     const verdict = await verifyCard(nara, from);
-    if (verdict === "unavailable") return err(nara.texts().commandErrors.notConnected);
-    if (verdict === "unknown") return err(texts().unknownInviter(from.name));
-    return verdict === "valid" ? ok(invitation) : err(texts().falseInvitation(from.name));
+    if (verdict === "unavailable") return err({ code: "not-connected" });
+    if (verdict === "unknown") return err({ code: "unknown-inviter", name: from.name });
+    return verdict === "valid"
+      ? ok(invitation)
+      : err({ code: "false-invitation", name: from.name });
   };
 
-  const inspectInvitation = async (code: string): Promise<Result<InvitationView>> => {
+  const inspectInvitation = async (code: string) => {
     const invitation = await validateInvitation(code);
     return invitation.ok ? ok(invitationView(invitation.value)) : invitation;
   };
 
-  const acceptInvitation = async (code: string): Promise<Result<NaraCard>> => {
+  const acceptInvitation = async (code: string) => {
     const invitation = await validateInvitation(code);
     if (!invitation.ok) return invitation;
     const { from: card, secret } = invitation.value;
     const { key } = card;
     const acceptance = await userData.transact((transaction) => {
       const known = findFriend(userData, key);
-      if (!known && hasMaxFriends()) return err(texts().tooManyFriends(maxFriends));
+      if (!known && hasMaxFriends()) return err({ code: "too-many-friends", max: maxFriends });
       // Store the invitation's secret even for an existing friend. The friend may have lost its
       // contact list. In that case, the friend rejects all mail that lacks the secret.
       transaction.set(friendships, key, { card, sinceMs: nowMs(), ...known, secret });
@@ -189,12 +186,12 @@ export function befriendingCommands(nara: FriendsContext, deps: BefriendingDeps)
       transaction.delete(messages, messageRecordId(key, acceptance.value.id));
       if (conversations.with(key).all.length === 1) transaction.delete(friendships, key);
     });
-    return undone.ok ? err(texts().withdrawnInvitation) : undone;
+    return undone.ok ? err({ code: "withdrawn-invitation" }) : undone;
   };
 
-  const dismissInvitation = async (code: string): Promise<Result<void>> => {
+  const dismissInvitation = async (code: string) => {
     const secret = parseCode(code)?.secret;
-    if (secret === undefined) return err(texts().damagedInvitation);
+    if (secret === undefined) return err({ code: "damaged-invitation" });
     const stored = await userData.update((transaction) => {
       const sender = parseFullCode(code)?.from;
       if (sender !== undefined) deleteRequestFrom(userData, transaction, sender.key);

@@ -22,7 +22,7 @@ import { cardSchema, type NaraCard } from "./mail.ts";
 import type { SealedBox } from "./sealed-box.ts";
 
 /** What the modules of the friends service share: its context, and the services that it needs. */
-export interface FriendsContext extends Omit<ServiceContext, "texts">, AppPorts {
+export interface FriendsContext extends ServiceContext, AppPorts {
   readonly userData: UserData;
   readonly sealedBox: SealedBox;
 }

@@ -7,6 +7,7 @@
  */
 
 import * as v from "valibot";
+import type { Failure } from "../../../nara/base/failure.ts";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../../nara/base/result.ts";
@@ -46,12 +47,7 @@ import {
   messages,
   sequenceFloors,
 } from "./conversations.ts";
-import {
-  conversationView,
-  type FriendMessageView,
-  friendsView,
-  toMessageView,
-} from "./friends-view.ts";
+import { conversationView, friendsView, toMessageView } from "./friends-view.ts";
 import { letterLimit } from "./letter-limit.ts";
 import { cardSchema, type MessageContent, type NaraCard, newToken } from "./mail.ts";
 import { createMailbox, createMailReceiver } from "./mailbox.ts";
@@ -178,10 +174,9 @@ export const friendsService = builtInService({
 
 function conversationCommands(nara: FriendsContext, conversations: Conversations) {
   const { userData } = nara;
-  const texts = () => nara.texts().friends;
 
   const send = (transaction: Transaction, key: string, content: MessageContent) => {
-    if (isBlocked(userData, key)) return err(texts().isBlocked);
+    if (isBlocked(userData, key)) return err({ code: "blocked" });
     const [id, atMs] = [newToken(nara.random), msOf(nara.clock.nowNs())];
     const message = conversations.append(transaction, key, { id, atMs, content });
     return ok(toMessageView(conversations, key, message));
@@ -195,21 +190,21 @@ function conversationCommands(nara: FriendsContext, conversations: Conversations
   ) => {
     const text = cleanText(written).trim();
     const excess = excessCharacters(text, letterLimit);
-    if (isBlank(text)) return err(texts().emptyLetter);
-    if (excess > 0) return err(texts().longLetter(letterLimit.characters, excess));
+    if (isBlank(text)) return err({ code: "empty-letter" });
+    if (excess > 0) return err({ code: "long-letter", max: letterLimit.characters, excess });
     return send(transaction, key, { type: "letter", text, ...(dream && { dream }) });
   };
 
   const greet = (transaction: Transaction, key: string, type: "wave" | "tease") => {
     const { mine, undelivered } = conversations.with(key);
     const last = mine[type].at(-1);
-    if (last !== undefined && undelivered.has(last)) return err(texts().stillOnItsWay);
+    if (last !== undefined && undelivered.has(last)) return err({ code: "still-on-its-way" });
     return send(transaction, key, { type });
   };
 
   const play = (transaction: Transaction, key: string, hand: Hand) => {
     const game = findCurrentGame(listGames(conversations.with(key)));
-    if (game?.state === "their turn") return err(texts().theirTurn);
+    if (game?.state === "their turn") return err({ code: "their-turn" });
     const reply = game?.state === "my turn" && { game: game.id };
     return send(transaction, key, { type: "move", hand, ...reply });
   };
@@ -252,7 +247,7 @@ function conversationCommands(nara: FriendsContext, conversations: Conversations
         return ok(transaction.delete(blockedNaras, key));
       }
       if (userData.entries(blockedNaras).length >= maxBlocked)
-        return err(texts().tooManyBlocked(maxBlocked));
+        return err({ code: "too-many-blocked", max: maxBlocked });
       deleteRequestFrom(userData, transaction, key);
       const card = findCard(key);
       if (card !== undefined) transaction.set(blockedCards, key, card);
@@ -269,13 +264,13 @@ function conversationCommands(nara: FriendsContext, conversations: Conversations
   /**
    * Wraps a command so that it runs in a transaction, and fails unless `key` belongs to a friend.
    */
-  const withFriend = <Args extends readonly unknown[], Output>(
-    run: (transaction: Transaction, key: string, ...args: Args) => Result<Output>,
+  const withFriend = <Args extends readonly unknown[], Outcome extends Result<unknown, Failure>>(
+    run: (transaction: Transaction, key: string, ...args: Args) => Outcome,
   ) => ({
     sends: false,
     run: (key: string, ...args: Args) =>
       userData.transact((transaction) =>
-        findFriend(userData, key) ? run(transaction, key, ...args) : err(texts().noFriend),
+        findFriend(userData, key) ? run(transaction, key, ...args) : err({ code: "not-a-friend" }),
       ),
   });
 
@@ -286,12 +281,12 @@ function conversationCommands(nara: FriendsContext, conversations: Conversations
      */
     writeLetter: command({
       takes: [keySchema, v.string()],
-      ...withFriend<[string], FriendMessageView>(writeLetter),
+      ...withFriend<[string], ReturnType<typeof writeLetter>>(writeLetter),
     }),
     /** Sends a letter with a dream picture. The text is the picture's caption. */
     sendDream: command({
       takes: [keySchema, v.string(), dreamPictureSchema],
-      ...withFriend<[string, DreamPicture], FriendMessageView>(writeLetter),
+      ...withFriend<[string, DreamPicture], ReturnType<typeof writeLetter>>(writeLetter),
     }),
     greetFriend: command({
       takes: [keySchema, v.picklist(["wave", "tease"])],

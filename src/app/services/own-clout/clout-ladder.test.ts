@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { secondsOf } from "../../../nara/base/nanoseconds.ts";
-import { alwaysEnglish } from "../../../nara/base/texts.ts";
 import { newSyncEvent, type SyncEvent } from "../../../nara/events/sync-event.ts";
 import { createLedger } from "../../../nara/ledger/ledger.ts";
 import { noLife } from "../../../nara/neighbours/life-record.ts";
@@ -31,7 +30,6 @@ function ladderAfter(eventsAt: (nowNs: bigint) => readonly SyncEvent[], names: r
   const order = cloutOrder({ name: "ann", points: scores.get("ann") ?? 0 }, neighbours(), scores);
   return cloutLadder(order, {
     me: { name: "ann" },
-    texts: alwaysEnglish,
     clock,
     ledger,
     projections,

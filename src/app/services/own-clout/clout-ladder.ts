@@ -1,5 +1,6 @@
 /** Builds the clout ladder: the ranking of all naras by clout, and the events behind each score. */
 import { secondsOf } from "../../../nara/base/nanoseconds.ts";
+import { english } from "../../../nara/base/texts.ts";
 import { describeEvent, mentionsOf } from "../../../nara/events/sync-event.ts";
 import { provenOnly } from "../../../nara/ledger/queries.ts";
 import { isOnline, type Neighbour } from "../../../nara/neighbours/neighbour.ts";
@@ -41,7 +42,7 @@ export function cloutOrder(
   });
 }
 
-type LadderDeps = ReaderDeps<"clock" | "ledger" | "projections" | "texts">;
+type LadderDeps = ReaderDeps<"clock" | "ledger" | "projections">;
 
 /** The maximum number of ladder entries. This nara is listed even if it ranks lower. */
 const maxSteps = 50;
@@ -76,7 +77,7 @@ export interface CloutChange {
 }
 
 /** Returns the clout changes of each nara, merging events that have the same description. */
-function changesByName({ clock, ledger, projections, texts }: LadderDeps) {
+function changesByName({ clock, ledger, projections }: LadderDeps) {
   const nowS = secondsOf(clock.nowNs());
   const found = new Map<string, Map<string, CloutChange>>();
   for (const event of provenOnly(ledger).newest(maxEvents, ({ kind }) => kind === "social")) {
@@ -85,7 +86,7 @@ function changesByName({ clock, ledger, projections, texts }: LadderDeps) {
     const { name, points } = contribution;
     const ofNara = found.get(name) ?? new Map<string, CloutChange>();
     found.set(name, ofNara);
-    const { text } = describeEvent(event, texts());
+    const { text } = describeEvent(event, english);
     // Separate gains from losses, because teases with the same description can have opposite
     // effects.
     const key = `${points < 0} ${text}`;

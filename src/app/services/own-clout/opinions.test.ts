@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { alwaysEnglish } from "../../../nara/base/texts.ts";
 import { newSyncEvent } from "../../../nara/events/sync-event.ts";
 import { createLedger } from "../../../nara/ledger/ledger.ts";
 import { maxScores } from "../../../nara/mesh/endpoints/resident-endpoints.ts";
@@ -39,7 +38,6 @@ function createAnn(sociability = 50) {
     clock,
     ledger,
     projections: createProjections(ledger, { soulText: "s", personality }),
-    texts: alwaysEnglish,
     lives: { mayBeGoNara: (name: string) => name === "go" },
     trust: { tierOf: () => "new" as const },
     neighbours: () => neighbours,

@@ -4,6 +4,7 @@
  * can compute it exactly. Every value therefore comes with its basis.
  */
 import { msOf, secondsOf } from "../../../nara/base/nanoseconds.ts";
+import { english } from "../../../nara/base/texts.ts";
 import { isSighting } from "../../../nara/events/social.ts";
 import { describeEvent, mentionsOf, type SyncEvent } from "../../../nara/events/sync-event.ts";
 import type { Personality } from "../../../nara/identity/appearance.ts";
@@ -24,9 +25,7 @@ import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import { storesPostcards, storesSocial } from "../../../nara/trust/personality-filter.ts";
 import type { CloutReport } from "./clout-reports.ts";
 
-type OpinionDeps = ReaderDeps<
-  "clock" | "ledger" | "neighbours" | "personality" | "projections" | "texts"
-> &
+type OpinionDeps = ReaderDeps<"clock" | "ledger" | "neighbours" | "personality" | "projections"> &
   GoNaraEvidence;
 
 /**
@@ -162,7 +161,7 @@ export function explainOpinion(giver: OpinionGiver, subject: string, nara: Opini
       id,
       atMs: msOf(tsNs),
       /** Undefined for hearsay, because the text would name an unproven author. */
-      text: isProven ? describeEvent(event, nara.texts()).text : undefined,
+      text: isProven ? describeEvent(event, english).text : undefined,
       /** Tells apart the reports of several naras about the same occurrence. */
       witness: isProven && isSighting(payload) ? payload.actor : undefined,
       names: isProven ? mentionsOf(event) : [],

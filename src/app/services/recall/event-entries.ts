@@ -1,6 +1,6 @@
 /** Converts events to the entries that pages show in the timeline and in event lists. */
 import { msOf } from "../../../nara/base/nanoseconds.ts";
-import type { Texts } from "../../../nara/base/texts.ts";
+import { english, type Texts } from "../../../nara/base/texts.ts";
 import type { EventDescription } from "../../../nara/events/event-kind.ts";
 import { jokeKeyOfReason } from "../../../nara/events/gestures.ts";
 import { isHeartbeat, isOwnIdea, isSighting, socialAction } from "../../../nara/events/social.ts";
@@ -67,11 +67,8 @@ export interface TimelineEntry {
 }
 
 /** Builds the entry for an event in the ledger. */
-export const entryOf = (
-  event: SyncEvent,
-  { me, texts, ledger }: ReaderDeps<"ledger" | "texts">,
-): TimelineEntry => ({
-  ...descriptionOf(event, texts()),
+export const entryOf = (event: SyncEvent, { me, ledger }: ReaderDeps<"ledger">): TimelineEntry => ({
+  ...descriptionOf(event, english),
   ...entryFieldsOf(event, me.name),
   id: event.id,
   atMs: msOf(event.tsNs),

@@ -22,7 +22,7 @@ export interface RecalledPage {
   readonly cursor: string | undefined;
 }
 
-type RecallDeps = ReaderDeps<"ledger" | "texts"> & {
+type RecallDeps = ReaderDeps<"ledger"> & {
   readonly ingestion: Pick<Ingestion, "arrivalOf">;
 };
 

@@ -32,7 +32,7 @@ import { entryOf } from "./event-entries.ts";
 import { recallEvent } from "./event-pages.ts";
 
 type ExplanationDeps = ReaderDeps<
-  "clock" | "ignoredTeases" | "ledger" | "lives" | "projections" | "texts"
+  "clock" | "ignoredTeases" | "ledger" | "lives" | "projections"
 > & { readonly ingestion: Pick<Ingestion, "arrivalOf"> };
 
 /** The beliefs about a nara that can be explained. */

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
-import { alwaysEnglish } from "../../../nara/base/texts.ts";
 import { newSyncEvent, type SyncEvent } from "../../../nara/events/sync-event.ts";
 import { createLedger } from "../../../nara/ledger/ledger.ts";
 import { createProjections } from "../../../nara/projections/projections.ts";
@@ -27,7 +26,6 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
   const ignoredTeases = createIgnoredTeases("me");
   for (const event of events) addEvent(ledger, event);
   const nara = {
-    texts: alwaysEnglish,
     me: { name: "ann" },
     clock,
     ledger,

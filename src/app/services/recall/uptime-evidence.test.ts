@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { nsOfMs } from "../../../nara/base/nanoseconds.ts";
-import { alwaysEnglish } from "../../../nara/base/texts.ts";
 import { newSyncEvent } from "../../../nara/events/sync-event.ts";
 import { createLedger } from "../../../nara/ledger/ledger.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
@@ -27,9 +26,7 @@ test("the evidence consists of the nara's own events and the reports of trusted 
     ["ann", newSyncEvent("observation", nsOfMs(5000), { ...absence, observer: "ann" })],
   ] as const)
     addEvent(ledger, { ...event, emitter });
-  expect(
-    describeUptime("bob", { me: { name: "me" }, ledger, lives, texts: alwaysEnglish }),
-  ).toMatchObject({
+  expect(describeUptime("bob", { me: { name: "me" }, ledger, lives })).toMatchObject({
     changes: [{ kind: "hey-there" }, { actor: "ann", action: "MISSING" }],
     activeAtMs: [2000],
     watchedUntilMs: 9000,

@@ -11,7 +11,7 @@ const maxActivities = 1000;
 export type UptimeEvidence = ReturnType<typeof describeUptime>;
 
 /** Returns what this nara believes about the life of any nara, and the newest trusted evidence. */
-export function describeUptime(name: string, nara: ReaderDeps<"ledger" | "lives" | "texts">) {
+export function describeUptime(name: string, nara: ReaderDeps<"ledger" | "lives">) {
   const input = nara.lives.inputOf(name);
   const { summary, uptimeMs, uncertainty } = foldInput(input);
   const { nowMs, timeoutMs, offlineIntervals } = input.context;

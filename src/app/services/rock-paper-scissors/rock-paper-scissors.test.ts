@@ -3,6 +3,7 @@
  */
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
+import { rockPaperScissors } from "../../../nara/base/english.ts";
 import { unknownHost } from "../../../nara/identity/host.ts";
 import { defaultPreferences } from "../../../nara/identity/preferences.ts";
 import type { Neighbour } from "../../../nara/neighbours/neighbour.ts";
@@ -14,7 +15,6 @@ import {
 } from "../../../nara/testing/mock-runtime.ts";
 import { createSeededRandom } from "../../../simulation/seeded-random.ts";
 import { provideAppPorts } from "../../base/app-ports.ts";
-import { rockPaperScissors } from "../../base/english.ts";
 import { compareHands, hands } from "../../base/hands.ts";
 import {
   challenge,
@@ -160,7 +160,7 @@ test("a nara that stops during a game has not won", async () => {
   await setup.mock.runtime.stop();
   expect(await playing).toEqual({
     ok: false,
-    error: "Your nara has stopped. Reload the page.",
+    error: { code: "stopped" },
   });
   expect(setup.finished).toEqual([]);
 });
@@ -173,7 +173,7 @@ test("a response with another game id counts as declining", async () => {
   await setup.mock.deliver(setup.bob, commit, { game: "another", seal: "x" }, { inReplyTo });
   expect(await playing).toEqual({
     ok: false,
-    error: "bob doesn't feel like playing. Try again later.",
+    error: { code: "unwilling-player", name: "bob" },
   });
 });
 
@@ -183,11 +183,11 @@ test("the error distinguishes a timeout from an unknown nara", async () => {
   await setup.mock.clock.advance(responseTimeoutMs);
   expect(await playing).toEqual({
     ok: false,
-    error: "bob isn't answering. Try another neighbour.",
+    error: { code: "silent-player", name: "bob" },
   });
   expect(await setup.game.play("nobody", "rock")).toEqual({
     ok: false,
-    error: "You can play once you've met nobody.",
+    error: { code: "unknown-player", name: "nobody" },
   });
   expect(setup.game.view()).toMatchObject({ won: 0, lost: 0, drawn: 0 });
 });
@@ -265,7 +265,7 @@ test("only one game per neighbour runs at a time", async () => {
   void setup.game.play("bob", "rock");
   expect(await setup.game.play("bob", "paper")).toEqual({
     ok: false,
-    error: "Finish your game with bob first.",
+    error: { code: "still-playing", name: "bob" },
   });
   await challenged(setup, setup.bob).heard;
   await setup.pass();
@@ -302,7 +302,7 @@ test("incoming and outgoing challenges are rate-limited", async () => {
     await playing;
   }
   expect(await mine.game.play("bob", "rock")).toMatchObject({
-    error: "Too many games. Try again in a minute.",
+    error: { code: "too-many-games" },
   });
 });
 

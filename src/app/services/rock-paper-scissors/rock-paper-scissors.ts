@@ -14,7 +14,7 @@ import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import { sha256Hex } from "#sha256";
 import { createListeners } from "../../../nara/base/listeners.ts";
-import { err, ok, type Result } from "../../../nara/base/result.ts";
+import { err, ok } from "../../../nara/base/result.ts";
 import { createRateLimit } from "../../../nara/base/token-bucket.ts";
 import { struct, text, type ValueOf } from "../../../nara/codec/go-types.ts";
 import type { Personality } from "../../../nara/identity/appearance.ts";
@@ -22,7 +22,6 @@ import type { Message } from "../../../nara/runtime/behaviour.ts";
 import { meshRequest } from "../../../nara/runtime/message-patterns.ts";
 import { type Addressee, service } from "../../../nara/runtime/service.ts";
 import { command, shortText } from "../../../nara/runtime/service-api.ts";
-import { appPorts } from "../../base/app-ports.ts";
 import { compareHands, type Hand, hands } from "../../base/hands.ts";
 
 /**
@@ -86,9 +85,8 @@ type OpenGame = {
 
 export const rockPaperScissorsService = service({
   name: "rock-paper-scissors",
-  needs: { ports: appPorts },
   messages: [challenge, reveal],
-  setup(nara, { ports }) {
+  setup(nara) {
     const { me, clock, random } = nara;
     const score = { won: 0, lost: 0, drawn: 0 };
     /**
@@ -121,30 +119,29 @@ export const rockPaperScissorsService = service({
       return played;
     };
 
-    const playWith = async (to: Addressee, hand: Hand): Promise<Result<GameResult>> => {
-      const { silentPlayer, unreachablePlayer, unwillingPlayer } = ports.texts().rockPaperScissors;
+    const playWith = async (to: Addressee, hand: Hand) => {
       const mine = { game: randomText(), hand, nonce: randomText() };
       const sealed = { game: mine.game, seal: commitmentOf(me.id, mine) };
       const response = await nara.request(challenge, sealed, { to, timeoutMs: responseTimeoutMs });
-      if (!response.ok && response.error.type === "timed-out") return err(silentPlayer(to.name));
-      if (!response.ok) return err(unreachablePlayer(to.name));
+      if (!response.ok && response.error.type === "timed-out")
+        return err({ code: "silent-player", name: to.name });
+      if (!response.ok) return err({ code: "unreachable", name: to.name });
       const { game, seal: theirSeal } = response.value.payload;
-      if (game !== mine.game || theirSeal === "") return err(unwillingPlayer(to.name));
+      if (game !== mine.game || theirSeal === "")
+        return err({ code: "unwilling-player", name: to.name });
       const shown = await nara.request(reveal, mine, { to, timeoutMs: responseTimeoutMs });
-      if (!shown.ok && shown.error.type === "stopped")
-        return err(ports.texts().commandErrors.stopped);
+      if (!shown.ok && shown.error.type === "stopped") return err({ code: "stopped" });
       const state = { mine, theirId: to.id, theirSeal };
       return ok(finish(to.name, state, shown.ok ? shown.value : undefined));
     };
 
-    const play = async (name: string, hand: Hand): Promise<Result<GameResult>> => {
+    const play = async (name: string, hand: Hand) => {
       if (nara.supportOf(name, challenge) === "unsupported")
-        return err(ports.texts().rockPaperScissors.notAPlayer(name));
+        return err({ code: "not-a-player", name });
       const to = nara.contact(name);
-      if (to === undefined) return err(ports.texts().rockPaperScissors.unknownPlayer(name));
-      if (isPlaying(name)) return err(ports.texts().rockPaperScissors.stillPlaying(name));
-      if (!mayChallenge(name, gamesPerMinute))
-        return err(ports.texts().rockPaperScissors.tooManyGames);
+      if (to === undefined) return err({ code: "unknown-player", name });
+      if (isPlaying(name)) return err({ code: "still-playing", name });
+      if (!mayChallenge(name, gamesPerMinute)) return err({ code: "too-many-games" });
       challenged.add(name);
       return playWith(to, hand).finally(() => challenged.delete(name));
     };

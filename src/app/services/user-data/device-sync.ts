@@ -7,7 +7,7 @@
 import * as v from "valibot";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../../nara/base/ports.ts";
-import { err, ok, type Result } from "../../../nara/base/result.ts";
+import { err, ok } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
 import { createBackgroundTask } from "../../../nara/runtime/background-task.ts";
 import { createItemGuard } from "../../../nara/runtime/item-guard.ts";
@@ -192,20 +192,19 @@ export const deviceSyncService = builtInService({
       return state === "quota" && replication.hasPending() ? "quota" : "durable";
     };
 
-    const syncNow = async (): Promise<Result<void>> => {
+    const syncNow = async () => {
       const result = await flush();
-      const { commandErrors, userData: texts } = ports.texts();
       // Fail even if only a wrapped soul exceeded the quota. The caller may have just added a
       // recovery key, which does not work without its wrapped soul.
-      if (state === "quota") return err(texts.quota);
+      if (state === "quota") return err({ code: "sync-quota" });
       if (result === "durable" && state !== "off" && state !== "unsupported") return ok(undefined);
-      const errors = {
-        durable: texts.onlyOnDevice,
-        offline: commandErrors.notConnected,
-        quota: texts.quota,
-        volatile: texts.notStored,
-      };
-      return err(errors[result]);
+      const codes = {
+        durable: "only-on-device",
+        offline: "not-connected",
+        quota: "sync-quota",
+        volatile: "not-stored",
+      } as const;
+      return err({ code: codes[result] });
     };
 
     return {

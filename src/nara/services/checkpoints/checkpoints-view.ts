@@ -48,8 +48,15 @@ export type BallotTrigger = "user" | "schedule";
 
 export type BallotOutcome =
   | { readonly status: "agreed"; readonly id: string }
-  /** `reason` is a localised message for the user. */
-  | { readonly status: "failed"; readonly reason: string };
+  | { readonly status: "failed"; readonly error: BallotError };
+
+export type BallotError =
+  | { readonly code: "vote-cut-off" | "no-votes" | "invalid-checkpoint" }
+  | {
+      readonly code: "too-few-votes" | "no-agreement";
+      readonly votes: number;
+      readonly needed: number;
+    };
 
 export function ballotView(
   { proposal, expected, votes }: Round,

@@ -82,9 +82,9 @@ export const checkpointsService = builtInService({
     const latestOf = (name: string) => latestCheckpointOf(provenOnly(nara.ledger), name);
 
     const staleReason = () => {
-      if (!nara.plaza.isOpen()) return "notConnected";
-      if (presence.own.booting()) return "justStarted";
-      return nara.offlineTracker.wasOfflineWithin(livenessTtlMs) ? "wasDisconnected" : undefined;
+      if (!nara.plaza.isOpen()) return "not-connected";
+      if (presence.own.booting()) return "just-started";
+      return nara.offlineTracker.wasOfflineWithin(livenessTtlMs) ? "was-disconnected" : undefined;
     };
 
     const proposer = createProposer(nara, {

@@ -21,8 +21,7 @@
 
 import { minCheckpointIntervalS, minNeighboursForVote } from "../../base/limits.ts";
 import { nsPerS } from "../../base/nanoseconds.ts";
-import { err, ok, type Result } from "../../base/result.ts";
-import type { Texts } from "../../base/texts.ts";
+import { err, ok } from "../../base/result.ts";
 import { type CheckpointPayload, checkpoint } from "../../events/checkpoint.ts";
 import { newSyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import { latestCheckpointOf } from "../../ledger/queries.ts";
@@ -30,6 +29,7 @@ import type { Neighbour } from "../../neighbours/neighbour.ts";
 import type { Message } from "../../runtime/behaviour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import {
+  type BallotError,
   type BallotOutcome,
   type BallotTrigger,
   type BallotView,
@@ -63,7 +63,7 @@ interface ProposerDeps {
   isTrusted(name: string): boolean;
   onlineNeighbours(): readonly Neighbour[];
   /** Returns why this nara's statistics may be stale, or undefined if they are current. */
-  staleReason(): "notConnected" | "justStarted" | "wasDisconnected" | undefined;
+  staleReason(): "not-connected" | "just-started" | "was-disconnected" | undefined;
 }
 
 type ProposerState =
@@ -117,21 +117,20 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     return Math.max(dueAtS, triedAtS + (last.round === 1n ? retryS : intervalS));
   };
 
-  const openBallot = (by: BallotTrigger): Result<void> => {
-    const texts = nara.texts().commandErrors;
-    if (state.status !== "idle") return err(texts.stillVoting);
+  const openBallot = (by: BallotTrigger) => {
+    if (state.status !== "idle") return err({ code: "still-voting" });
     const reason = deps.staleReason();
-    if (reason !== undefined) return err(texts[reason]);
-    if (nowS() - latestAtS() < minCheckpointIntervalS) return err(texts.hasCheckpoint);
+    if (reason !== undefined) return err({ code: reason });
+    if (nowS() - latestAtS() < minCheckpointIntervalS) return err({ code: "has-checkpoint" });
     const onlineCount = deps.onlineNeighbours().length;
     if (onlineCount < minNeighboursForVote)
-      return err(texts.tooFewOnline(minNeighboursForVote, onlineCount));
+      return err({ code: "too-few-online", needed: minNeighboursForVote, online: onlineCount });
     const stats = statsOf(me.name);
-    if (stats === undefined) return err(texts.notReportedYet);
+    if (stats === undefined) return err({ code: "not-reported-yet" });
     // Use the whole ledger, including unverified checkpoints: Go voters sign the id of the latest
     // checkpoint that they accepted, even if this nara could not verify it.
     const previousId = latestCheckpointOf(nara.ledger, me.name)?.id ?? "";
-    if (!propose("first vote", stats, previousId)) return err(texts.notSent);
+    if (!propose("first vote", stats, previousId)) return err({ code: "not-sent" });
     trigger = by;
     return ok(undefined);
   };
@@ -193,15 +192,15 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     const [votes, trusted] = [round.votes(), trustedVotesOf(round)];
     const counted = countedVotes(round.proposal, votes, trusted);
     const agreed = findAgreement(round.proposal, counted, uptimeOf);
-    const disagreement = votes.length < votesNeeded ? "tooFewVotes" : "noAgreement";
+    const disagreement = votes.length < votesNeeded ? "too-few-votes" : "no-agreement";
     if (deps.staleReason() !== undefined) {
-      fail(round, (texts) => texts.voteCutOff);
+      fail(round, { code: "vote-cut-off" });
     } else if (agreed !== undefined) {
       void publish(round, agreed);
     } else if (trusted.length === 0) {
-      fail(round, (texts) => texts.noVotes);
+      fail(round, { code: "no-votes" });
     } else if (state.status === "second vote") {
-      fail(round, (texts) => texts[disagreement](votes.length, votesNeeded));
+      fail(round, { code: disagreement, votes: votes.length, needed: votesNeeded });
     } else {
       const elapsedS = BigInt(nowS()) - round.proposal.as_of_time;
       // Among Go naras, round 2 follows the protocol to the letter.
@@ -209,7 +208,7 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
         ? trimmedMeans(trusted)
         : secondProposal(round.proposal, trusted, elapsedS);
       if (!propose("second vote", stats, previousIdOfVoters(round.proposal, trusted)))
-        fail(round, (texts) => texts.voteCutOff);
+        fail(round, { code: "vote-cut-off" });
     }
   };
 
@@ -221,21 +220,13 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     // with a different id.
     const stored = latest();
     if (stored?.payload.as_of_time !== payload.as_of_time)
-      return fail(round, (texts) => texts.invalidResult);
+      return fail(round, { code: "invalid-checkpoint" });
     nara.publish(checkpoint, event);
     enter({ status: "idle", round, outcome: { status: "agreed", id: stored.id } });
   };
 
-  const fail = (round: Round, selectText: (texts: Texts["commandErrors"]) => string): void => {
-    const outcome = {
-      status: "failed",
-      // A getter, because the user may switch languages while the message is shown.
-      get reason() {
-        return selectText(nara.texts().commandErrors);
-      },
-    } as const;
-    enter({ status: "idle", round, outcome });
-  };
+  const fail = (round: Round, error: BallotError): void =>
+    enter({ status: "idle", round, outcome: { status: "failed", error } });
 
   const followSchedule = (): void => {
     const waitS = nextProposalAtS() - nowS();
@@ -248,11 +239,11 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
       nara.on(vote, countVote);
       nara.plaza.onOpen(() => {
         const round = openRound();
-        if (round !== undefined) fail(round, (texts) => texts.voteCutOff);
+        if (round !== undefined) fail(round, { code: "vote-cut-off" });
       });
       followSchedule();
     },
-    /** Proposes a checkpoint now. The error is a localised message for the user. */
+    /** Proposes a checkpoint now. */
     proposeNow: () => openBallot("user"),
     ballot: (): BallotView | null =>
       state.round === undefined

@@ -47,6 +47,10 @@ export interface TeaseDelivery extends Delivery {
   readonly words: string;
 }
 
+type DeliveryError =
+  | { readonly code: "not-connected" | "duplicate" | "not-sent" }
+  | { readonly code: "unreachable"; readonly name: string };
+
 export const directService = builtInService({
   name: "direct",
   setup(nara) {
@@ -54,22 +58,19 @@ export const directService = builtInService({
       nara.settings.transport.mode() !== "mqtt" && nara.mesh.address() !== undefined;
 
     /**
-     * Signs a social event and delivers it to `name`. Resolves with the event id and the route, or
-     * with an error message for the user.
+     * Signs a social event and delivers it to `name`. Resolves with the event id and the route.
      */
     const deliver = async (
       name: string,
       payload: Partial<SocialPayload>,
-    ): Promise<Result<Delivery & { readonly id: string }>> => {
+    ): Promise<Result<Delivery & { readonly id: string }, DeliveryError>> => {
       const isReachable = canReach(nara, name);
       if (!isReachable && !nara.plaza.isOpen() && !hasZines()) {
-        return err(nara.texts().commandErrors.notConnected);
+        return err({ code: "not-connected" });
       }
       const emitted = nara.emit(social, payload);
-      if (!emitted.ok) {
-        const { saidSame, notSent } = nara.texts().commandErrors;
-        return err(emitted.error === "duplicate" ? saidSame : notSent);
-      }
+      if (!emitted.ok)
+        return err({ code: emitted.error === "duplicate" ? "duplicate" : "not-sent" });
       const { id } = emitted.value;
       const sent = isReachable ? await nara.mesh.client.sendEvent(name, emitted.value) : undefined;
       if (sent?.ok) return ok({ id, route: "direct", isStored: sent.value });
@@ -82,7 +83,7 @@ export const directService = builtInService({
       if (hasZines() && nara.ledger.has(id)) {
         return ok({ id, route: "zine", isStored: false });
       }
-      return err(nara.texts().commandErrors.cannotReach(name));
+      return err({ code: "unreachable", name });
     };
     return { deliver };
   },

@@ -17,10 +17,10 @@
  */
 
 import * as v from "valibot";
+import type { Failure } from "../../base/failure.ts";
 import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { err, ok, type Result } from "../../base/result.ts";
-import { english, type Texts, withDetail } from "../../base/texts.ts";
 import { lowestTier, trustTiers } from "../../base/tiers.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { decodeBase64 } from "../../codec/base64.ts";
@@ -40,7 +40,6 @@ import {
 import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
 import { coordinatesService } from "../coordinates/coordinates.ts";
-import type { Delivery } from "../gossip/direct.ts";
 import { presenceService } from "../presence/presence.ts";
 import { socialService } from "../social/social.ts";
 import { findSigner, hopsOf, newPostcard, type PostcardSigner, signAsAuthor } from "./chain.ts";
@@ -78,6 +77,10 @@ const maxPostcardsPerSenderPerMinute = 30;
 const maxPostcardsPerTierPerMinute = { bootstrap: 120, trusted: 120, stayed: 30, new: 30 };
 /** The maximum number of senders that the rate limiter tracks. */
 const maxSenders = 1000;
+
+export type PostcardError =
+  | Failure<"empty-postcard" | "no-way-home" | "no-carrier" | "postcard-not-taken">
+  | { readonly code: "long-postcard"; readonly max: number; readonly excess: number };
 
 export const postcardsService = builtInService({
   name: "postcards",
@@ -233,19 +236,17 @@ export const postcardsService = builtInService({
     /**
      * Creates a postcard and sends it to its first carrier. The postcard may return before the
      * promise resolves. An error means that the postcard is not in transit.
-     *
-     * @param texts The language of errors. The default is English, which the web API uses.
      */
-    const send = async (text: string, texts: Texts = english): Promise<Result<Postcard>> => {
+    const send = async (text: string): Promise<Result<Postcard, PostcardError>> => {
       const message = cleanText(text);
-      const error = validatePostcardMessage(message, texts);
+      const error = validatePostcardMessage(message);
       if (error !== undefined) return err(error);
       if (mesh.address() === undefined) {
-        return err(withDetail(texts, texts.commandErrors.noWayHome, mesh.unreachableReason()));
+        return err({ code: "no-way-home", detail: mesh.unreachableReason() });
       }
       const card = signAsAuthor(newPostcard(me, message, clock.nowNs()), keyPair);
       const next = nextCarriers(card);
-      if (next.length === 0) return err(texts.commandErrors.noCarrier);
+      if (next.length === 0) return err({ code: "no-carrier" });
       // Register before sending, because the postcard may return before the first carrier responds.
       journeys.start(card, nowMs(nara));
       changes.notify();
@@ -261,17 +262,17 @@ export const postcardsService = builtInService({
       changes.notify();
       if (result.ok || mayTravel || journeys.progressOf(card.id) === "home") return ok(card);
       const detail = `${result.error.name}: ${result.error.message}`;
-      return err(withDetail(texts, texts.commandErrors.notTaken, detail));
+      return err({ code: "postcard-not-taken", detail });
     };
 
-    const sendForUser = async (text: string): Promise<Result<string>> => {
-      const sent = await send(text, nara.texts());
+    const sendForUser = async (text: string) => {
+      const sent = await send(text);
       return sent.ok ? ok(sent.value.id) : sent;
     };
 
-    const replyWithStamp = async (id: string, stamp: Stamp): Promise<Result<Delivery>> => {
+    const replyWithStamp = async (id: string, stamp: Stamp) => {
       const card = carriedCards.find((carried) => carried.id === id);
-      if (card?.from.role !== "author") return err(nara.texts().commandErrors.forgottenPostcard);
+      if (card?.from.role !== "author") return err({ code: "forgotten-postcard" });
       const delivery = await teases.waveOrStamp(card.from.name, `stamp ${stamp}`);
       if (delivery.ok) {
         carriedCards = carriedCards.map((carried) =>

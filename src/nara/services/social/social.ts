@@ -13,7 +13,8 @@ import { BoundedMap } from "../../base/bounded-map.ts";
 import { teaseCooldownS } from "../../base/limits.ts";
 import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
-import { err, ok, type Result } from "../../base/result.ts";
+import { err, ok } from "../../base/result.ts";
+import { english } from "../../base/texts.ts";
 import { createRateLimit, perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { jokeKeyOfReason } from "../../events/gestures.ts";
 import { quip, type TeaseReason } from "../../events/quips.ts";
@@ -33,7 +34,7 @@ import {
 } from "../../neighbours/neighbour.ts";
 import { builtInService } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
-import { type Delivery, directService, type TeaseDelivery } from "../gossip/direct.ts";
+import { directService, type TeaseDelivery } from "../gossip/direct.ts";
 import type { NeighbourChange } from "../presence/neighbourhood.ts";
 import { presenceService } from "../presence/presence.ts";
 import {
@@ -124,11 +125,11 @@ export const socialService = builtInService({
 
     const sendTease = async (
       payload: Pick<SocialPayload, "type" | "actor" | "target" | "reason">,
-    ): Promise<Result<TeaseDelivery>> => {
+    ) => {
       const { target, reason } = payload;
       if (!teaseBudget.take()) {
         nara.drops.count("rate_limited");
-        return err(nara.texts().commandErrors.tooManyTeases);
+        return err({ code: "too-many-teases" });
       }
       teasing.add(target);
       const delivery = await direct.deliver(target, payload);
@@ -137,10 +138,9 @@ export const socialService = builtInService({
       cooldown.forgetOld();
       cooldown.record(me.name, target);
       own.addBuzz(buzzOfTease);
-      return ok({
+      return ok<TeaseDelivery>({
         ...delivery.value,
-        words:
-          jokeKeyOfReason(reason, delivery.value.id) ?? quip(reason, target, nara.texts(), me.name),
+        words: jokeKeyOfReason(reason, delivery.value.id) ?? quip(reason, target, english, me.name),
       });
     };
 
@@ -193,10 +193,10 @@ export const socialService = builtInService({
       nara.after(waitMs + delayMs, () => teaseUnlessDuplicate(target, reason));
     };
 
-    const sendUserTease = async (name: string): Promise<Result<TeaseDelivery>> => {
+    const sendUserTease = async (name: string) => {
       const nowMs = msOf(clock.nowNs());
       const minutesLeft = Math.ceil((userMayTeaseAtMs(name) - nowMs) / 60_000);
-      if (minutesLeft > 0) return err(nara.texts().commandErrors.justTeased(name, minutesLeft));
+      if (minutesLeft > 0) return err({ code: "tease-cooldown", name, remainingMin: minutesLeft });
       // Start the cooldown before sending, so that a double click sends only one tease.
       userCooldownEndsMs.set(name, nowMs + teaseCooldownS * 1000);
       const sent = await sendTease(userTeasePayload(me.name, name));
@@ -205,29 +205,29 @@ export const socialService = builtInService({
       return sent;
     };
 
-    const tease = async (name: string, reason?: string): Promise<Result<TeaseDelivery>> => {
+    const tease = async (name: string, reason?: string) => {
       nara.contact(name);
-      if (name === me.name) return err(nara.texts().commandErrors.teasesItself);
-      if (presence.neighbour(name) === undefined)
-        return err(nara.texts().commandErrors.notMet(name));
+      if (name === me.name) return err({ code: "self-tease" });
+      if (presence.neighbour(name) === undefined) return err({ code: "not-met", name });
       if (reason === undefined) return sendUserTease(name);
       if (mayTease(name)) return sendAutoTease(name, isUnfair(name, reason) ? "random" : reason);
-      return err(nara.texts().commandErrors.justTeased(name, cooldown.minutesLeft(me.name, name)));
+      const remainingMin = cooldown.minutesLeft(me.name, name);
+      return err({ code: "tease-cooldown", name, remainingMin });
     };
 
     /** Waves at a neighbour, or sends a stamp in reply to its postcard. */
-    const waveOrStamp = async (name: string, action: WaveOrStamp): Promise<Result<Delivery>> => {
+    const waveOrStamp = async (name: string, action: WaveOrStamp) => {
       if (name === me.name || presence.neighbour(name) === undefined) {
-        return err(nara.texts().commandErrors.notMet(name));
+        return err({ code: "not-met", name });
       }
       const { perNeighbour, total } = wavesAndStampsPerMinute;
       if (!mayWaveOrStamp(`to ${name}`, perNeighbour) || !mayWaveOrStamp("to anybody", total)) {
-        return err(nara.texts().commandErrors.tooManyWaves);
+        return err({ code: "too-many-waves" });
       }
       return direct.deliver(name, waveOrStampPayload(me.name, name, action));
     };
 
-    const wave = (name: string, reason: Wave = "wave"): Promise<Result<Delivery>> => {
+    const wave = (name: string, reason: Wave = "wave") => {
       nara.contact(name);
       return waveOrStamp(name, reason);
     };

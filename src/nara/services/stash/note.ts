@@ -8,6 +8,7 @@
  * Of the remaining versions, the newest is the note, and the others are offered one at a time.
  */
 
+import type { StorageError } from "../../base/failure.ts";
 import { err, ok, type Result } from "../../base/result.ts";
 import {
   decodeGo,
@@ -42,7 +43,7 @@ export interface NoteStorage {
   /** Returns whether stored versions survive a restart. */
   isPersistent(): boolean;
   /** Stores the versions, and leaves a tombstone for each version that one of them replaces. */
-  store(versions: readonly Note[]): Promise<Result<void>>;
+  store(versions: readonly Note[]): Promise<Result<void, StorageError>>;
   hasTombstone(version: Note): boolean;
   /** Calls `listener` with all stored versions when they have been loaded, and when they change. */
   watch(listener: (versions: readonly Note[]) => void): void;

@@ -9,6 +9,7 @@
  */
 
 import { BoundedMap } from "../../base/bounded-map.ts";
+import type { Failure, StorageError } from "../../base/failure.ts";
 import { maxNoteBytes } from "../../base/limits.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
@@ -71,10 +72,13 @@ export interface OwnNote {
   /**
    * Saves a new version of the note. By default, resolves when a confidant has stored it.
    *
-   * @param durability With `device`, resolves when the device has persisted the note, and errors
-   *   are localised. A device without storage still waits for a confidant.
+   * @param durability With `device`, resolves when the device has persisted the note. A device
+   *   without storage still waits for a confidant.
    */
-  write(text: string, durability?: "device"): Promise<Result<void>>;
+  write(
+    text: string,
+    durability?: "device",
+  ): Promise<Result<void, StorageError | Failure<"note-not-replicated">>>;
   /**
    * Verifies the confidants' copies. Without a note, stores an empty one, unless a note from an
    * earlier run may still be found.
@@ -334,20 +338,26 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
   };
 
   /**
-   * Waits until at least one confidant holds the current version. Errors are worded as in the Go
+   * Waits until at least one confidant holds the current version. Details are worded as in the Go
    * reference implementation.
    */
-  const waitForConfidant = async (): Promise<Result<void>> => {
+  const waitForConfidant = async () => {
     if (peers.size < wantedConfidants && confidantsAmong(situation().peers).length === 0) {
       const reason = `need at least ${wantedConfidants} online peers, only found ${peers.size}`;
-      return err(`failed to auto-select confidants: ${reason}`);
+      return err({
+        code: "note-not-replicated",
+        detail: `failed to auto-select confidants: ${reason}`,
+      });
     }
     await new Promise<void>((resolve) => {
       onReplicated = resolve;
       nara.after(firstConfidantTimeoutMs, resolve);
     });
     if (upToDateConfidants(situation()).length > 0) return ok(undefined);
-    return err(`only found 0 willing confidants, need ${wantedConfidants}`);
+    return err({
+      code: "note-not-replicated",
+      detail: `only found 0 willing confidants, need ${wantedConfidants}`,
+    });
   };
 
   return {
@@ -358,9 +368,9 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
     step,
     useStorage,
 
-    async write(text: string, durability?: "device"): Promise<Result<void>> {
+    async write(text: string, durability?: "device") {
       if (utf8Length(text) > maxNoteBytes) {
-        return err(`a note may have at most ${maxNoteBytes} bytes`);
+        return err({ code: "too-large", detail: `a note may have at most ${maxNoteBytes} bytes` });
       }
       const known = [createVersion(versions, text, msOf(clock.nowNs())), ...versions];
       versions = selectCurrent(known, storage.hasTombstone);
@@ -370,7 +380,7 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
       const isWithConfidant = waitForConfidant();
       if (durability !== "device") return isWithConfidant;
       if (storage.isPersistent() || (await isWithConfidant).ok) return stored;
-      return err(nara.texts().commandErrors.noteNotReplicated);
+      return isWithConfidant;
     },
 
     refresh(): void {

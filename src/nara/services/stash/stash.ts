@@ -198,7 +198,7 @@ export const stashService = builtInService({
           sends: false,
           run: (text: string) =>
             nara.settings.preferences.readOnly
-              ? err(nara.texts().commandErrors.readOnly)
+              ? err({ code: "read-only" })
               : own.write(text, "device"),
         }),
         /** Starts to verify or create the stash, but never changes a note. The view has the result. */

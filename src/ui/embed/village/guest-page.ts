@@ -12,7 +12,7 @@ export interface GuestPage extends ScenePage, Pick<PageContext, "flags" | "appea
 
 /** Must be called under a Solid owner. */
 export function createGuestPage(host: NaraConnection, catalogue: VillageCatalogue): GuestPage {
-  const client: GuestPage["client"] = createNaraClient(host, catalogue.client);
+  const client: GuestPage["client"] = createNaraClient(host, catalogue);
   const deviceNow = createClock(window);
   /** Omits the nicknames, which a village never shows. */
   const listNaras = (): readonly KnownNara[] => [

@@ -185,7 +185,7 @@ function createGuestAdoption(page: GuestPage, feedback: CommandFeedback, isRunni
 const village = decodeSubject(location.pathname.split("/").at(-1) ?? "");
 void loadVillageCatalogue(languageOfFrame(window)).then((catalogue) => {
   const worker = { url: workerUrl, name: guestWorkerName(village) };
-  const host = connectToHost(worker, false, catalogue.language);
+  const host = connectToHost(worker, false);
   document.documentElement.lang = catalogue.language;
   document.title = catalogue.embed.villageTitle;
   render(() => {

@@ -29,7 +29,7 @@ import { newLinkCode, sendSoul } from "./link-code.ts";
  * Returns the sign-in URL for a link code or a recovery key. On a secondary domain, the URL leads
  * to the main domain, because the operator may give up the secondary one.
  */
-async function createSignInLink(secret: string, texts: ErrorTexts): Promise<Result<string>> {
+async function createSignInLink(secret: string, texts: DeviceErrorTexts): Promise<Result<string>> {
   const operator = await fetchOperatorInfo();
   if (operator === undefined) return { ok: false, error: texts.noConnection };
   const { origin, pathname, hash } = new URL(linkWithSecret("signIn", secret));
@@ -48,7 +48,7 @@ async function syncRecoveryKey(client: NaraClient, added: Result<string>): Promi
 /** Returns the recovery link, once the server can restore the nara with it. */
 export async function createRecoveryLink(
   client: NaraClient,
-  texts: ErrorTexts,
+  texts: DeviceErrorTexts,
 ): Promise<Result<string>> {
   const key = await syncRecoveryKey(client, await client.request("addLinkKey", []));
   return key.ok ? createSignInLink(key.value, texts) : key;
@@ -121,7 +121,7 @@ export const RecoverySheet = () => (
 // Level 3, §10.1.4). The server never verifies an assertion, so the challenges are arbitrary, and
 // only the domain of the credential is stored.
 
-type ErrorTexts = Catalogue["devices"]["errors"];
+type DeviceErrorTexts = Catalogue["devices"]["errors"];
 
 const extensions = {
   prf: { eval: { first: new TextEncoder().encode("nara:recovery-passkey:v1") } },
@@ -142,7 +142,7 @@ export async function canUsePasskeys(): Promise<boolean> {
 }
 
 /** Creates a passkey, and returns its recovery key. Must be called during a user gesture. */
-async function createPasskey(name: string, texts: ErrorTexts): Promise<Result<string>> {
+async function createPasskey(name: string, texts: DeviceErrorTexts): Promise<Result<string>> {
   const credential = (await navigator.credentials
     .create({
       publicKey: {
@@ -168,7 +168,7 @@ async function createPasskey(name: string, texts: ErrorTexts): Promise<Result<st
  * gesture.
  */
 export async function readPasskey(
-  texts: ErrorTexts,
+  texts: DeviceErrorTexts,
   allowCredentials: PublicKeyCredentialDescriptor[] = [],
 ): Promise<Result<string>> {
   const credential = await navigator.credentials
@@ -184,7 +184,7 @@ export async function readPasskey(
   return keyOf(credential as PublicKeyCredential | null, texts);
 }
 
-function keyOf(credential: PublicKeyCredential | null, texts: ErrorTexts): Result<string> {
+function keyOf(credential: PublicKeyCredential | null, texts: DeviceErrorTexts): Result<string> {
   if (credential === null) return { ok: false, error: texts.passkeyCancelled };
   const output = credential.getClientExtensionResults().prf?.results?.first;
   if (output === undefined) return { ok: false, error: texts.passkeyUnsupported };

@@ -164,7 +164,6 @@ const retryDelayMs = 5000;
 export const Accept = () => {
   const { view } = usePage().client;
   const texts = useTexts("inviting");
-  const { notConnected } = useTexts("commandErrors");
   const { busy } = useTexts("notices");
   const location = useLocation();
   const [pasted, setPasted] = createSignal("");
@@ -175,14 +174,14 @@ export const Accept = () => {
     // Verifying the inviter needs the server, so the request is retried until the nara is
     // connected.
     const [attempt, setAttempt] = createSignal(0);
-    const { value, error: queryError } = createQuery(
-      "inspectInvitation",
-      (): [string] => [props.code],
-      {
-        refetchOn: () => [view.friends.mailbox, attempt()],
-      },
-    );
-    const isConnecting = (): boolean => queryError() === notConnected;
+    const {
+      value,
+      error: queryError,
+      errorCode,
+    } = createQuery("inspectInvitation", (): [string] => [props.code], {
+      refetchOn: () => [view.friends.mailbox, attempt()],
+    });
+    const isConnecting = (): boolean => errorCode() === "not-connected";
     const progress = () => (isConnecting() ? texts.connecting : texts.opening);
     const error = () => !isConnecting() && queryError();
     createEffect(() => error() && setFailed(true));

@@ -43,7 +43,7 @@ const WithNeighbour = (props: { readonly name: string }) => {
   const [mine, setMine] = createSignal<Hand | undefined>();
   const [played, setPlayed] = createSignal<GameResult | undefined>();
   const feedback = createFeedback();
-  const { notAPlayer } = useTexts("rockPaperScissors");
+  const errors = useTexts("errors");
   const opponent = () => client.view.neighbours.find(({ name }) => name === props.name);
 
   const play = async (hand: Hand): Promise<void> => {
@@ -61,7 +61,7 @@ const WithNeighbour = (props: { readonly name: string }) => {
       when={opponent()?.supports.games !== "unsupported"}
       fallback={
         <p>
-          <NamesIn text={notAPlayer(props.name)} among={[props.name]} />
+          <NamesIn text={errors["not-a-player"](props)} among={[props.name]} />
         </p>
       }
     >

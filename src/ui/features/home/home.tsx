@@ -1,7 +1,6 @@
 /** The Home page: the user's nara in its landscape, its aura and clout, notices, and the diary. */
 import { createEffect, createMemo, createSignal, For, onCleanup, Show } from "solid-js";
 import { fogOf, hueNameOf } from "../../../shared/creature/drawing.ts";
-import { parseBlockedReason } from "../../../shared/server-contract.ts";
 import { Deferred } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
@@ -104,7 +103,7 @@ const PlazaNotice = () => {
   const offline = createMemo(() => {
     const { plaza } = client.view;
     // If the operator has blocked the user, omit the retry hint, because retrying would not help.
-    return plaza.state === "offline" && !parseBlockedReason(plaza.reason) ? plaza : undefined;
+    return plaza.state === "offline" && plaza.error.code !== "blocked" ? plaza : undefined;
   });
   return (
     <>

@@ -2,13 +2,13 @@
 
 import { createSignal, Show } from "solid-js";
 import type { FriendView, NeighbourView } from "../../../app/view/view.ts";
-import type { Result } from "../../../nara/base/result.ts";
 import { fetchText } from "../../../worker/base/own-server.ts";
 import { teaseResult, waveResult } from "../../activity/action-results.ts";
 import { Confirmation } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { MailErrorNotice, markNonLettersRead } from "../../components/friend-mail.tsx";
 import { hiddenWords } from "../../components/nara-name.tsx";
+import type { ShownResult } from "../../connection/nara-client.ts";
 import { relationTo, subjectOf, useFriendName } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
@@ -220,7 +220,7 @@ export const StrangerActions = (props: StrangerActionsProps) => {
   const { client } = usePage();
   const { friends } = client.view;
   const texts = useTexts("friendship");
-  const { notConnected } = useTexts("commandErrors");
+  const errors = useTexts("errors");
   const feedback = createFeedback();
   const ownRequest = () =>
     friends.invitations.find(({ askedKey }) => askedKey === props.nara.publicKey);
@@ -244,11 +244,11 @@ export const StrangerActions = (props: StrangerActionsProps) => {
    * Sends a pat to the same endpoint as an embed does. The server counts at most one pat per
    * visitor per day.
    */
-  const sendPat = async (): Promise<Result<void>> => {
+  const sendPat = async (): Promise<ShownResult<void>> => {
     const response = await fetchText(`${iframePathOf(props.nara.name).slice(1)}/pat`, "POST");
     return response?.status === 204
       ? { ok: true, value: undefined }
-      : { ok: false, error: notConnected };
+      : { ok: false, error: errors["not-connected"], code: "not-connected" };
   };
   const pat = () => {
     props.onPat();

@@ -28,6 +28,7 @@ import { isDeliveryError } from "./letters/letter-display.ts";
 import { byLatestLetter, UnreadCount } from "./letters/unread-letters.tsx";
 import { CarriedPostcard, PostcardForm, ReturnedPostcard } from "./postcard.tsx";
 import "./post.css";
+import { errorText } from "../../../nara/base/failure.ts";
 
 /**
  * Scroll to a returned postcard only if its journey took at most this long. After a longer journey,
@@ -178,6 +179,7 @@ export const Postcard = (props: { readonly id: string }) => {
 const OutboxEntry = (props: { readonly postcard: QueuedPostcard }) => {
   const { client } = usePage();
   const texts = useTexts("postcards");
+  const errors = useTexts("errors");
   const feedback = createFeedback();
   const { message } = props.postcard;
   const isTravelling = (): boolean => props.postcard.state === "travelling";
@@ -187,7 +189,7 @@ const OutboxEntry = (props: { readonly postcard: QueuedPostcard }) => {
     ({
       waiting: texts.waits,
       travelling: texts.sending,
-      failed: props.postcard.error ?? texts.notBack,
+      failed: props.postcard.error ? errorText(errors, props.postcard.error) : texts.notBack,
     })[props.postcard.state];
   const commandHandler = (name: "queuePostcard" | "discardPostcard") => () =>
     void feedback.request(name, [message]);

@@ -24,6 +24,7 @@ import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { countImportRejections, recoveryText, webApiUrl } from "./network-status.ts";
 import "./network-settings.css";
+import { errorText } from "../../../nara/base/failure.ts";
 
 /** @param props.isRequested whether the URL asks for this section, which is otherwise collapsed */
 export const NetworkSettings = (props: { readonly isRequested: boolean }) => {
@@ -68,7 +69,8 @@ const Plaza = () => {
     if (plaza.state === "open") return texts.connectedFor(common.duration(now() - plaza.sinceMs));
     if (plaza.state === "waiting") return notices.busy;
     if (plaza.state === "connecting") return texts.connecting;
-    return `${texts.notConnected(plaza.reason)} ${offlineText(notices, now(), plaza)}`;
+    const reason = errorText(catalogue.connectionErrors, plaza.error);
+    return `${texts.notConnected(reason)} ${offlineText(notices, now(), plaza)}`;
   };
   const submit = (event: SubmitEvent): void => {
     event.preventDefault();
@@ -115,7 +117,7 @@ const Mesh = () => {
           >
             <code translate="no">{mesh.address}</code>
           </Show>{" "}
-          <small>{mesh.error}</small>
+          <small>{mesh.error && errorText(catalogue.connectionErrors, mesh.error)}</small>
         </Fact>
         <Show when={mesh.relay}>{(relay) => <RoundTrips relay={relay()} />}</Show>
         <Fact name={texts.peers}>{common.count(mesh.peers)}</Fact>

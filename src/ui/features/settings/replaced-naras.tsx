@@ -1,6 +1,7 @@
 /** The naras that the user has replaced on this device. Each stays until the user removes it. */
 
 import { createSignal, For, Show } from "solid-js";
+import { errorText } from "../../../nara/base/failure.ts";
 import type { ReplacedNara } from "../../../worker/protocol.ts";
 import { Confirmation, Fold } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
@@ -74,7 +75,9 @@ const Entry = ({
           <bdi translate="no">{name}</bdi>
           <small>
             {texts.replacedWhen(timeAgo(page.now(), nara.replacedAtMs))} ·{" "}
-            {summary.ok ? texts.friendCount(summary.value.friendCount) : summary.error}
+            {summary.ok
+              ? texts.friendCount(summary.value.friendCount)
+              : errorText(page.catalogue.errors, summary.error)}
           </small>
         </span>
       </p>

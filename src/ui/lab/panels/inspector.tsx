@@ -10,6 +10,7 @@ import { eventIdOf } from "../../features/network/log/log-items.ts";
 import { useLab } from "../base/lab-context.ts";
 import { formatRunTime } from "../base/run-time.ts";
 import "./panels.css";
+import { translateResult } from "../../connection/nara-client.ts";
 
 const pollIntervalMs = 1000;
 
@@ -41,10 +42,14 @@ export const Inspector = () => {
         ? {}
         : {
             plaza: { ...view.plaza, state: "offline" },
-            mesh: { ...view.mesh, error: title() },
+            mesh: { ...view.mesh, error: { code: "no-mesh", detail: title() } },
           },
     ) as NetworkSource["view"],
-    request: ((command, input) => player.query(name, command, input)) as NetworkSource["request"],
+    request: (async (command, input) =>
+      translateResult(
+        display.catalogue.errors,
+        await player.query(name, command, input),
+      )) as NetworkSource["request"],
     onTrace: (listener) =>
       onFrame(({ inspected }) => inspected?.key === key && inspected.trace.forEach(listener)),
   });

@@ -2,11 +2,12 @@
 import type { TracedEvent } from "../../../app/view/trace-view.ts";
 import type { LabAction } from "../../../lab/contract/script.ts";
 import type { EventFate, EventSpread, JournalEntry } from "../../../lab/contract/snapshot.ts";
+import { errorText, withDetail } from "../../../nara/base/failure.ts";
 import { unknownAppearance } from "../../../shared/creature/drawing.ts";
 import type { EventCategory } from "../../../worker/protocol.ts";
 import { Face } from "../../components/creature.tsx";
 import { NamesIn } from "../../components/nara-name.tsx";
-import { useDisplay } from "../../context/display-context.ts";
+import { useDisplay, useTexts } from "../../context/display-context.ts";
 import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
 import { categoryOf, toStoredItem } from "../../features/network/log/log-items.ts";
 import { LogLine } from "../../features/network/log/log-list.tsx";
@@ -42,6 +43,7 @@ export function useWording() {
   const { catalogue, names, appearanceOf } = useDisplay();
   const texts = useNetworkTexts("log");
   const { messages } = useNetworkTexts("map");
+  const errors = useTexts("errors");
 
   const describeEvent = (event: TracedEvent): string => {
     // The log would call an unsigned event hearsay, but here it may be a forgery.
@@ -63,7 +65,12 @@ export function useWording() {
     }
     const { nara } = entry;
     const line = { key, atMs, nara };
-    if (type === "failure") return { ...line, sentence: journal.failure(nara), note: entry.error };
+    if (type === "failure")
+      return {
+        ...line,
+        sentence: journal.failure(nara),
+        note: withDetail(errorText(errors, entry.error), entry.error),
+      };
     if (type === "unreachable") return { ...line, sentence: journal.unreachable(nara, entry.peer) };
     const { event } = entry;
     return {

@@ -42,7 +42,7 @@ type ActionAttempt = { readonly action: ActionName } & (
 export function createActions(source: NetworkSource, deps: SignalDeps): MapActions {
   const { view } = source;
   const { texts } = deps;
-  const { now } = useDisplay();
+  const { now, catalogue } = useDisplay();
   const [attempt, setAttempt] = createSignal<ActionAttempt>();
   const shown = createMemo(() => attempt()?.action);
 
@@ -69,7 +69,7 @@ export function createActions(source: NetworkSource, deps: SignalDeps): MapActio
     },
     checkpoint: {
       request: () => source.request("proposeCheckpoint", []),
-      overlay: () => ballotOverlay(view.checkpoints.ballot, deps),
+      overlay: () => ballotOverlay(view.checkpoints.ballot, deps, catalogue.errors),
     },
     stash: {
       request: () => source.request("refreshStash", []),

@@ -21,7 +21,7 @@ const situation = (change: Partial<Situation["view"]>, checkpointAtMs?: number):
 test("each action names what it lacks", () => {
   const obstacles = (change: Partial<Situation["view"]>) =>
     actionNames.map((action) => unavailableReason(action, situation(change), texts));
-  const mesh = { ...view.mesh, error: "no relay" };
+  const mesh = { ...view.mesh, error: { code: "no-mesh", detail: "no relay" } as const };
   const plaza = offlinePlaza(nowMs);
   expect(obstacles({ neighbours: [] })).toEqual(actionNames.map(() => texts.alone));
   expect(obstacles({ mesh, plaza })).toEqual(actionNames.map(() => texts.offline));

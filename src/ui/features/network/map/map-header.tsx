@@ -1,5 +1,6 @@
 /** The row above the map: the page's title, the state of the connections, and the Map/Table switch. */
 import { For } from "solid-js";
+import { errorText } from "../../../../nara/base/failure.ts";
 import { useDisplay } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import type { NetworkSource } from "../base/source.ts";
@@ -29,7 +30,11 @@ export const MapHeader = (props: MapHeaderProps) => {
         </li>
         <li
           data-state={hasMesh() ? "open" : "offline"}
-          title={props.view.mesh.error ?? catalogue.mesh.introduction}
+          title={
+            props.view.mesh.error
+              ? errorText(catalogue.connectionErrors, props.view.mesh.error)
+              : catalogue.mesh.introduction
+          }
         >
           {hasMesh() ? texts.mesh(props.view.mesh.peers) : texts.noMesh}
         </li>

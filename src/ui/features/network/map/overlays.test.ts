@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { BallotView } from "../../../../app/view/view.ts";
+import { errors } from "../../../../locales/en/errors.ts";
 import { map as texts } from "../../../../locales/en/network/map.ts";
 import { ballotOverlay, type Overlay, postcardOverlay, stashOverlay } from "./overlays.ts";
 
@@ -26,6 +27,7 @@ const ballot = (change: Partial<BallotView>) => {
       ...change,
     },
     deps,
+    errors,
   );
 };
 
@@ -45,9 +47,10 @@ test("a finished vote shows its result", () => {
   expect(ballot({ outcome, votes: [vote("bob", 9), vote("carol", 9)] }).status).toContain(
     "their own figures",
   );
-  expect(ballot({ outcome: { status: "failed", reason: "nobody voted" } }).status).toBe(
-    "Checkpoint failed: nobody voted.",
-  );
+  expect(
+    ballot({ outcome: { status: "failed", error: { code: "too-few-votes", votes: 4, needed: 5 } } })
+      .status,
+  ).toBe("Checkpoint failed: only 4 of the 5 required votes came in.");
 });
 
 test("a vote without a first-seen date is not counted as agreement", () => {

@@ -1,5 +1,7 @@
 /** Describes the three things that the user can start from the map, as marks and as text. */
 import type { BallotView, BallotVoteView } from "../../../../app/view/view.ts";
+import type { Catalogue } from "../../../../locales/catalogue.ts";
+import { errorText } from "../../../../nara/base/failure.ts";
 import type { NetworkTexts } from "../base/network-texts.ts";
 import type { NetworkSource } from "../base/source.ts";
 import type { SignalDeps } from "./signals.ts";
@@ -64,6 +66,7 @@ export function stashOverlay(
 export function ballotOverlay(
   ballot: BallotView | null,
   { me, texts: { checkpoint: texts }, shownName }: SignalDeps,
+  errors: Catalogue["errors"],
 ): Overlay {
   if (ballot === null) return emptyOverlay;
   const badgeOf = (vote: BallotVoteView): Badge => ({
@@ -75,7 +78,7 @@ export function ballotOverlay(
     return `${shownName(vote.name)}: ${badgeOf(vote).text}${figures}`;
   };
   return {
-    status: ballotStatus(ballot, texts),
+    status: ballotStatus(ballot, texts, errors),
     details: [texts.proposed(texts.stats(ballot.proposed)), ...ballot.votes.map(describe)],
     badges: new Map(ballot.votes.map((vote) => [vote.name, badgeOf(vote)])),
     links: ballot.votes.map((vote) => ({ from: vote.name, to: me, tone: badgeOf(vote).tone })),
@@ -90,10 +93,14 @@ function verdictOf({ agrees, signed }: BallotVoteView): keyof typeof verdictTone
   return agrees ? "agrees" : "disagrees";
 }
 
-function ballotStatus({ votes, expected, outcome, round }: BallotView, texts: BallotTexts) {
+function ballotStatus(
+  { votes, expected, outcome, round }: BallotView,
+  texts: BallotTexts,
+  errors: Catalogue["errors"],
+) {
   if (outcome === null)
     return (round === 1 ? texts.firstRound : texts.secondRound)(votes.length, expected);
-  if (outcome.status === "failed") return texts.failed(outcome.reason);
+  if (outcome.status === "failed") return texts.failed(errorText(errors, outcome.error));
   const group = largestGroup(votes.filter((vote) => verdictOf(vote) !== "notCounted"));
   return (group.every(({ agrees }) => agrees) ? texts.agreed : texts.agreedOtherwise)(group.length);
 }
