@@ -22,7 +22,7 @@ function openPage(
   const view = {
     ...sample,
     activities: [] as Activity[],
-    mesh: { ...sample.mesh, error: "no relay" },
+    mesh: { ...sample.mesh, error: { code: "no-mesh", detail: "no relay" } as const },
     plaza: state === "open" ? sample.plaza : { state, address: "wss://plaza.example", attempt: 1 },
   };
   const catchUp = (sinceNs: bigint) => void caughtUpFromNs.push(sinceNs);

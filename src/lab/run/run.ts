@@ -4,6 +4,7 @@
  */
 
 import { toActivity } from "../../app/activity/event-activity.ts";
+import type { Failure } from "../../nara/base/failure.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
@@ -25,6 +26,7 @@ import {
 import type {
   EventFate,
   GuideState,
+  LabError,
   LabFocus,
   RunSnapshot,
   SentMessage,
@@ -52,7 +54,11 @@ export interface LabRun {
   /** Returns the instance that is running or ran last, or undefined if the nara has not joined. */
   instance(name: CastName): LabNara | undefined;
   /** Runs a command that changes nothing. A nara that is down responds with what it knew. */
-  query(name: CastName, command: string, input: readonly unknown[]): Promise<Result<unknown>>;
+  query(
+    name: CastName,
+    command: string,
+    input: readonly unknown[],
+  ): Promise<Result<unknown, Failure>>;
   /** Returns a hash of all ledgers. */
   checksum(): string;
 }
@@ -74,8 +80,8 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
 
   const toTraced = ({ event, isProven }: Creation) => toActivity(event, "", !isProven);
 
-  const recordFailure = (nara: CastName, error: string): void =>
-    journal.add({ type: "failure", nara, error }, error);
+  const recordFailure = (nara: CastName, error: LabError): void =>
+    journal.add({ type: "failure", nara, error }, JSON.stringify(error));
 
   const recordCreation = (
     creation: Creation,
@@ -151,7 +157,6 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
   const join = (name: CastName): void => {
     const member = createMember(name, {
       simulation,
-      texts,
       onFailure: (error) => recordFailure(name, error),
       onSent: (message) => recordMessage(name, message),
       onEvent: (entry) => recordEvent(name, entry),
@@ -200,10 +205,10 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
   const actAs = (member: CastMember, action: Extract<LabAction, { nara: CastName }>): void => {
     const { name } = member;
     const nara = member.instance();
-    const reportFailure = (command: Promise<Result<unknown>>): void =>
+    const reportFailure = (command: Promise<Result<unknown, LabError>>): void =>
       void command.then(
         (result) => result.ok || recordFailure(name, result.error),
-        (error) => recordFailure(name, errorMessage(error)),
+        (error) => recordFailure(name, { code: "unexpected", detail: errorMessage(error) }),
       );
     lastSubject = name;
     switch (action.type) {
@@ -290,9 +295,7 @@ export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts
     },
     async query(name, command, input) {
       const nara = members.get(name)?.instance();
-      return nara
-        ? queryNara(nara, command, input, texts)
-        : err(texts().commandErrors.notMet(name));
+      return nara ? queryNara(nara, command, input) : err({ code: "not-met", name });
     },
     checksum() {
       const ledgers = [...members.values()].map((member) => member.instance().runtime.ledger);

@@ -1,10 +1,10 @@
 /** The English catalogue. Modules that are loaded on demand are not exported here. */
 
-export { commandErrors, friends, host, rockPaperScissors } from "../../app/base/english.ts";
 export * from "./common.ts";
 export * from "./connection.ts";
 export * from "./devices.ts";
 export * from "./embed.ts";
+export * from "./errors.ts";
 export * from "./events.ts";
 export * from "./home.ts";
 export * from "./neighbours.ts";

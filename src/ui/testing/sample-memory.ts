@@ -11,12 +11,15 @@ import type {
   RecalledPage,
 } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
+import type { Failure } from "../../nara/base/failure.ts";
 import { ok, type Result } from "../../nara/base/result.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
 import { sampleEvent } from "./sample-event.ts";
 
 export type FakeCommands = {
-  readonly [Name in CommandName]?: (...args: CommandInputs[Name]) => Result<CommandResults[Name]>;
+  readonly [Name in CommandName]?: (
+    ...args: CommandInputs[Name]
+  ) => Result<CommandResults[Name], Failure>;
 };
 
 const newestAtMs = 1_795_000_000_000;

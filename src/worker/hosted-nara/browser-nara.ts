@@ -41,7 +41,7 @@ const lazyHpke: Hpke = {
 };
 
 export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFactory> {
-  const { values, texts, policy, time } = deps;
+  const { values, policy, time } = deps;
   const { crypto, ...shared } = await preparePorts(deps);
   const machine = createBrowserMachine(globalThis);
   const configuredPlaza = hasServer ? "" : await findPlazaOfStaticHost(shared.log);
@@ -59,7 +59,6 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         relayUrl,
         isOnWebsite,
         invitedBy,
-        texts,
         ...shared,
       });
       const { plaza, ...reachability } = preparePlaza(connection.plaza, deps);
@@ -70,7 +69,6 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
       const visits = visitsService(serviceValues);
       const nara = createAppNara({
         identity,
-        texts,
         ...settings,
         ...continuation,
         device: values,
