@@ -11,9 +11,9 @@ import {
   computeBuildId,
   inlineFileGuard,
   integrityOf,
+  listChunks,
   markPages,
   precompress,
-  repeatableImports,
   stageOf,
 } from "./scripts/loading-plugins.ts";
 
@@ -93,13 +93,19 @@ export default defineConfig({
     serviceWorker,
     inlineFileGuard(),
     markPages(define.injectedBuildId),
-    { ...repeatableImports(), applyToEnvironment: ({ name }) => name !== "ssr" },
     precompress(),
     lab,
   ],
   define,
   builder: {},
-  build: { outDir: "dist/page" },
+  build: {
+    outDir: "dist/page",
+    // Give every lazy chunk a <link>, through which retry-failed-assets.ts finds its URL.
+    modulePreload: {
+      resolveDependencies: (file, files, { hostType }) =>
+        hostType === "js" ? [...new Set([file, ...files])] : files,
+    },
+  },
   environments: {
     client: {
       // List the workers explicitly, because the dev server does not scan them for dependencies.
@@ -150,7 +156,7 @@ export default defineConfig({
   },
   worker: {
     format: "es",
-    plugins: () => [repeatableImports()],
+    plugins: () => [listChunks()],
     // The worker's file name has no hash, so that pages of different builds connect to the same
     // SharedWorker and can detect the mismatch.
     rolldownOptions: { output: { entryFileNames: "[name].js" } },

@@ -5,7 +5,7 @@
 import { resolve } from "node:path";
 import { defineConfig, type Plugin } from "vite";
 import solid from "vite-plugin-solid";
-import { computeBuildId, markPages, repeatableImports } from "./scripts/loading-plugins.ts";
+import { computeBuildId, markPages } from "./scripts/loading-plugins.ts";
 import { labPolicy, trailingSlashScript } from "./src/shared/lab-policy.ts";
 
 const buildId = computeBuildId();
@@ -36,7 +36,6 @@ export default defineConfig({
     solid({ solid: { moduleName: "/src/ui/base/dom-guard.ts" } }),
     staticHosting,
     markPages(buildId),
-    repeatableImports(),
   ],
   define: { injectedBuildId: buildId },
   build: {
@@ -45,5 +44,5 @@ export default defineConfig({
     // The polyfill calls `fetch`, which the policy forbids.
     modulePreload: { polyfill: false },
   },
-  worker: { format: "es", plugins: () => [repeatableImports()] },
+  worker: { format: "es" },
 });

@@ -5,14 +5,11 @@
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
-import { basename, join, sep } from "node:path";
+import { join, sep } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress } from "node:zlib";
 import type { Plugin, Rolldown } from "vite";
-import { broken as en } from "../src/locales/en/startup.ts";
-import { broken as es } from "../src/locales/es/startup.ts";
 import { withBuildMarker } from "../src/shared/build-marker.ts";
-import { retryFailedAssets } from "../src/ui/app/retry-failed-assets.ts";
 
 /** Returns the Subresource Integrity hash of a file (https://www.w3.org/TR/sri/). */
 export const integrityOf = (folder: string, file: string): string =>
@@ -44,61 +41,20 @@ export function computeBuildId(settings = ""): number {
   return hash.digest().readUIntBE(0, 6);
 }
 
-/**
- * Source code of a replacement for `import()` that retries. A browser caches a failed module URL,
- * and never times out a stalled one, so each retry adds a cache-busting query. The first attempt
- * that succeeds is memoized.
- */
-const importAgain = `
-function importAgain(path) {
-  const modules = (importAgain.modules ??= {});
-  const again = () => import(path + "?try=" + Date.now());
-  let timer;
-  return (modules[path] ??= new Promise((resolve, reject) => {
-    timer = setInterval(() => again().then(resolve, () => {}), 15000);
-    import(path).catch(again).then(resolve, (error) => (delete modules[path], reject(error)));
-  }).finally(() => clearInterval(timer)));
-}`;
-
-/**
- * Source code of a replacement for `import()` of a second stage. Other chunks import that module, so
- * it must keep its URL, and only a new document or worker can retry. After a failure or a stall, this
- * function repairs the HTTP cache for them, and rejects.
- */
-const importStage = `
-function importStage(path) {
-  const repair = () => fetch(new URL(path, import.meta.url), { cache: "reload" }).then((file) => file.blob());
-  let timer;
-  return new Promise((resolve, reject) => {
-    timer = setInterval(() => repair().then(() => reject(new Error(path + " stalled")), () => {}), 15000);
-    import(path).then(resolve, (error) => repair().then(() => reject(error), reject));
-  }).finally(() => clearInterval(timer));
-}`;
-
-/** Lets every dynamic `import()` recover from a download that fails or stalls. */
-export const repeatableImports = (): Plugin => ({
-  name: "repeatable-imports",
-  generateBundle: {
-    // Run after Vite's own plugins, which need the original `import()` to find the styles of each
-    // chunk.
-    order: "post",
-    handler(_options, bundle) {
-      const chunks = Object.values(bundle).filter((file) => file.type === "chunk");
-      const stages = chunks.flatMap(({ imports }) => imports.map((path) => basename(path)));
-      for (const chunk of chunks) {
-        chunk.code = chunk.code.replace(/\bimport\((?=["`](\.\/[^"`]*))/g, (_, path: string) =>
-          stages.includes(basename(path)) ? "importStage(" : "importAgain(",
-        );
-        for (const [name, source] of Object.entries({ importAgain, importStage }))
-          if (chunk.code.includes(`${name}(`)) chunk.code += source;
-      }
-    },
+/** Lists a worker's lazy chunks, because a failed `import()` does not reveal its URL. */
+export const listChunks = (): Plugin => ({
+  name: "list-chunks",
+  generateBundle(_options, bundle) {
+    const chunks = Object.values(bundle).filter((file) => file.type === "chunk");
+    const source = chunks.flatMap(({ isEntry, fileName }) => (isEntry ? [] : fileName)).join("\n");
+    for (const { fileName } of chunks.filter(({ isEntry }) => isEntry))
+      this.emitFile({ type: "asset", fileName: `${fileName}.chunks.txt`, source });
   },
 });
 
 /**
  * Assigns each of the page's two stages to one chunk. The second also gets all code that lazy chunks
- * share, so they have no dependencies of their own, whose failed downloads could not be retried.
+ * share, which would otherwise be split into many small files.
  */
 export function stageOf(id: string, graph: Rolldown.ChunkingContext): "index" | "app" | undefined {
   const dependents = new Set([id]);
@@ -112,18 +68,26 @@ export function stageOf(id: string, graph: Rolldown.ChunkingContext): "index" | 
   return lazyRoots.length > 1 || lazyRoots[0]?.endsWith("/app/app.tsx") ? "app" : undefined;
 }
 
-/**
- * Inlines `retryFailedAssets`, which retries failed script and style downloads, into each HTML
- * page. As a separate file, it could fail to load itself.
- */
+/** Bundles the script that recovers from failed downloads, and inlines it into each HTML page. */
 export const inlineFileGuard = (): Plugin => ({
   name: "inline-file-guard",
   apply: "build",
-  transformIndexHtml: (html) =>
-    html.replace(
-      "</title>",
-      () => `</title>\n    <script>(${retryFailedAssets})(${JSON.stringify({ en, es })})</script>`,
-    ),
+  async transformIndexHtml(html) {
+    const { build } = await import("vite");
+    const { output } = (await build({
+      configFile: false,
+      logLevel: "warn",
+      build: {
+        write: false,
+        rolldownOptions: {
+          input: "src/ui/app/retry-failed-assets.ts",
+          treeshake: { moduleSideEffects: false },
+          output: { format: "iife" },
+        },
+      },
+    })) as Rolldown.RolldownOutput;
+    return html.replace("</title>", () => `</title>\n    <script>${output[0].code}</script>`);
+  },
 });
 
 /** Adds the build marker to each HTML page, including those that Vite only copies from public/. */

@@ -6,7 +6,7 @@
  * returns a list of strings and UI elements, so that each language decides where a link or a name
  * goes. English is part of the main bundle, and other languages are loaded on demand.
  */
-import { retryDownload } from "../shared/retry-download.ts";
+import { tryDownload } from "../shared/retry-download.ts";
 import * as english from "./en/index.ts";
 import type { Language } from "./languages.ts";
 
@@ -32,15 +32,9 @@ export const languages = {
   es: { name: "Español", direction: "ltr", load: () => import("./es/index.ts") },
 } satisfies Readonly<Record<Language, LanguageEntry>>;
 
-/**
- * The timeout for loading a language, including retries. The page cannot render until its texts
- * have loaded.
- */
-const loadTimeoutMs = 10_000;
-
 /** Loads the catalogue of a language. Falls back to English if the download fails. */
 export async function loadCatalogue(language: Language): Promise<Catalogue> {
   const { load }: LanguageEntry = languages[language];
-  const texts = await retryDownload(load, AbortSignal.timeout(loadTimeoutMs));
+  const texts = await tryDownload(load());
   return texts === undefined ? { ...english, language: "en" } : { ...texts, language };
 }

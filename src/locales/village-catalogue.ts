@@ -1,5 +1,5 @@
 /** Defines and loads the part of the catalogue (catalogue.ts) that a website village shows. */
-import { retryDownload } from "../shared/retry-download.ts";
+import { tryDownload } from "../shared/retry-download.ts";
 import type { Catalogue } from "./catalogue.ts";
 import * as english from "./en/village.ts";
 import type { Language } from "./languages.ts";
@@ -11,10 +11,8 @@ const loaders: Readonly<Record<Language, () => Promise<typeof english>>> = {
   es: () => import("./es/village.ts"),
 };
 
-const loadTimeoutMs = 10_000;
-
 /** Falls back to English if the download fails. */
 export async function loadVillageCatalogue(language: Language): Promise<VillageCatalogue> {
-  const texts = await retryDownload(loaders[language], AbortSignal.timeout(loadTimeoutMs));
+  const texts = await tryDownload(loaders[language]());
   return texts === undefined ? { ...english, language: "en" } : { ...texts, language };
 }

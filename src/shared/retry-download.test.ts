@@ -1,31 +1,36 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { retryDownload } from "./retry-download.ts";
+import { onDownloadFailed, retryDownload, tryDownload } from "./retry-download.ts";
 
 beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
+afterEach(() => void vi.useRealTimers().unstubAllGlobals());
 
 test("a download is retried until it succeeds", async () => {
   const attempt = vi.fn().mockRejectedValueOnce(1).mockRejectedValueOnce(2).mockResolvedValue("ok");
-  const result = retryDownload(attempt, new AbortController().signal);
+  retryDownload(attempt, new AbortController().signal);
   await vi.runAllTimersAsync();
-  expect(await result).toBe("ok");
   expect(attempt).toHaveBeenCalledTimes(3);
 });
 
 test("retries back off, and stop when the signal aborts", async () => {
   const attempt = vi.fn().mockRejectedValue(1);
   const controller = new AbortController();
-  const result = retryDownload(attempt, controller.signal);
+  retryDownload(attempt, controller.signal);
   await vi.advanceTimersByTimeAsync(3_600_000);
   controller.abort();
   await vi.runAllTimersAsync();
-  expect(await result).toBeUndefined();
   expect(attempt.mock.calls.length).toBeLessThan(45);
 });
 
-test("aborting also resolves while an attempt hangs", async () => {
-  const controller = new AbortController();
-  const result = retryDownload(() => new Promise(() => {}), controller.signal);
-  controller.abort();
+test("a slow download starts a recovery, which its arrival aborts", async () => {
+  const scope = new EventTarget();
+  vi.stubGlobal("addEventListener", scope.addEventListener.bind(scope));
+  vi.stubGlobal("dispatchEvent", scope.dispatchEvent.bind(scope));
+  const signals: AbortSignal[] = [];
+  onDownloadFailed((signal) => signals.push(signal));
+  const result = tryDownload(new Promise((resolve) => setTimeout(resolve, 30_000, "late")));
+  await vi.advanceTimersByTimeAsync(20_000);
   expect(await result).toBeUndefined();
+  expect(signals.map(({ aborted }) => aborted)).toEqual([false]);
+  await vi.runAllTimersAsync();
+  expect(signals.map(({ aborted }) => aborted)).toEqual([true]);
 });

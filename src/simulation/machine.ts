@@ -59,16 +59,13 @@ export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine 
 
   const after: Clock["after"] = (delayMs, task) => {
     if (state === "dead") return () => {};
-    let isCancelled = false;
-    const cancelTimer = clock.after(delayMs, () => {
-      timers.delete(cancelTimer);
+    const cancelTimer = clock.after(delayMs, () =>
       runWhenAwake(() => {
-        if (!isCancelled) task();
-      });
-    });
+        if (timers.delete(cancelTimer)) task();
+      }),
+    );
     timers.add(cancelTimer);
     return () => {
-      isCancelled = true;
       timers.delete(cancelTimer);
       cancelTimer();
     };

@@ -4,10 +4,8 @@ import { err, ok } from "../nara/base/result.ts";
 import { createVirtualClock } from "../simulation/virtual-clock.ts";
 import { encodeFrame, maxChunkBytes, type RequestHead, type TunnelFrame } from "./frames.ts";
 import {
-  type CancelToken,
   createTunnel,
   type ExchangeResult,
-  signalCancel,
   type TunnelRequestOptions,
   tunnelLimits,
 } from "./tunnel.ts";
@@ -27,7 +25,7 @@ function createPair(memoryBytes = Number.POSITIVE_INFINITY) {
     const unsent: Uint8Array[] = [];
     const served: {
       body: Uint8Array;
-      token: CancelToken | undefined;
+      signal: AbortSignal;
       respond(result: ExchangeResult): void;
     }[] = [];
     const tunnel = createTunnel({
@@ -38,8 +36,8 @@ function createPair(memoryBytes = Number.POSITIVE_INFINITY) {
         unsentBytes: () => sum(unsent.map(({ length }) => length)),
         close: (reason) => Object.assign(state, { closeReason: reason }),
       },
-      serve: (_head, body, token) =>
-        new Promise((respond) => served.push({ body, token, respond })),
+      serve: (_head, body, { signal }) =>
+        new Promise((respond) => served.push({ body, signal, respond })),
       charge(bytes) {
         state.chargedBytes += bytes;
         state.peakBytes = Math.max(state.peakBytes, state.chargedBytes);
@@ -141,17 +139,17 @@ test("an exchange that exceeds the memory limit is cancelled, and the tunnel sta
 
 test("a request above the concurrency limit is rejected until another one is cancelled", async () => {
   const { nara, relay, deliver } = createPair();
-  const token: CancelToken = { isCancelled: false };
-  const first = nara.request(0, { token });
+  const controller = new AbortController();
+  const first = nara.request(0, { signal: controller.signal });
   for (let count = 1; count < tunnelLimits.openRequests; count++) void nara.request(0);
   const excess = nara.request(0);
   await deliver();
   expect(await excess).toEqual(err("busy"));
-  signalCancel(token);
+  controller.abort();
   void nara.request(0);
   await deliver();
   expect(await first).toEqual(err("gone"));
-  expect(relay.served[0]?.token?.isCancelled).toBe(true);
+  expect(relay.served[0]?.signal.aborted).toBe(true);
   expect(relay.served).toHaveLength(tunnelLimits.openRequests + 1);
 });
 
@@ -184,7 +182,7 @@ test("an exchange that times out is cancelled at both ends", async () => {
   await clock.advance(10_000);
   await deliver();
   expect(await result).toEqual(err("deadline"));
-  expect(relay.served[0]?.token?.isCancelled).toBe(true);
+  expect(relay.served[0]?.signal.aborted).toBe(true);
 });
 
 test("a half-sent request and an unread response are released after the timeout", async () => {

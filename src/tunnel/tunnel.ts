@@ -55,37 +55,23 @@ export interface TunnelResponse {
 }
 export type ExchangeResult = Result<TunnelResponse, CancelReason>;
 
-/**
- * Lets a caller cancel its request. It replaces `AbortSignal`, which is too slow to create for
- * every request.
- */
-export interface CancelToken {
-  isCancelled: boolean;
-  /** Set by the callee. */
-  onCancel?: () => void;
-  /**
-   * Set by the caller. Receives the number of response bytes so far, and returns false to cancel
-   * the request.
-   */
-  onProgress?: (bytes: number) => boolean;
-}
-
-export function signalCancel(token: CancelToken): void {
-  token.isCancelled = true;
-  token.onCancel?.();
+export interface ExchangeOptions {
+  /** Aborting cancels the request, with the error "gone". */
+  readonly signal?: AbortSignal;
+  /** Receives the number of response bytes so far. Returning false fails the request as "busy". */
+  readonly onProgress?: (bytes: number) => boolean;
 }
 
 /** Sends one HTTP request on the mesh. The promise never rejects: failures are in the result. */
 export type SendRequest = (
   head: RequestHead,
   body: Uint8Array,
-  token?: CancelToken,
+  options?: ExchangeOptions,
 ) => Promise<ExchangeResult>;
 
-export interface TunnelRequestOptions {
+export interface TunnelRequestOptions extends ExchangeOptions {
   readonly maxResponseBytes: number;
   readonly timeoutMs?: number;
-  readonly token?: CancelToken | undefined;
 }
 
 export interface Tunnel {
@@ -114,8 +100,12 @@ export interface TunnelDeps {
      */
     close(reason: string): void;
   };
-  /** Handles the requests of the other end. */
-  serve(...request: Required<Parameters<SendRequest>>): Promise<ExchangeResult>;
+  /** Handles the requests of the other end. Node creates `signal` only if it is read. */
+  serve(
+    head: RequestHead,
+    body: Uint8Array,
+    options: Pick<AbortController, "signal">,
+  ): Promise<ExchangeResult>;
   /**
    * Reports the memory that the tunnel retains for incomplete incoming messages and unsent
    * responses. Outgoing requests and complete incoming requests are not included.
@@ -127,11 +117,13 @@ export interface TunnelDeps {
   readonly charge?: (bytes: number) => boolean;
 }
 
-interface Exchange extends CancelToken {
+interface Exchange {
   readonly id: number;
   /** Settles an outgoing request. Undefined if the exchange is an incoming request. */
   readonly resolve: ((result: ExchangeResult) => void) | undefined;
-  readonly callerToken: CancelToken | undefined;
+  /** Aborts the handler of an incoming request. */
+  readonly controller: AbortController;
+  readonly onProgress: ExchangeOptions["onProgress"];
   readonly maxIncomingBytes: number;
   readonly stopTimer: Cancel;
   chargedBytes: number;
@@ -186,18 +178,18 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
   function open(
     id: number,
     maxIncomingBytes: number,
-    { timeoutMs = tunnelLimits.exchangeTimeoutMs, token }: Partial<TunnelRequestOptions> = {},
+    { timeoutMs = tunnelLimits.exchangeTimeoutMs, onProgress }: Partial<TunnelRequestOptions> = {},
     resolve?: Exchange["resolve"],
   ): Exchange {
     const exchange: Exchange = {
       id,
       resolve,
-      callerToken: token,
+      controller: new AbortController(),
+      onProgress,
       maxIncomingBytes,
       stopTimer: clock.after(timeoutMs, () => cancel(exchange, "deadline")),
       chargedBytes: 0,
       incoming: undefined,
-      isCancelled: false,
     };
     exchanges.set(id, exchange);
     if (resolve === undefined) servedCount += 1;
@@ -217,8 +209,8 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
     release(exchange);
     if (exchange.resolve === undefined) servedCount -= 1;
     if (result === undefined) return;
-    exchange.resolve?.(result);
-    if (!result.ok) signalCancel(exchange);
+    if (exchange.resolve !== undefined) exchange.resolve(result);
+    else if (!result.ok) exchange.controller.abort(result.error);
   }
 
   /** Ends an exchange at both ends. */
@@ -304,14 +296,15 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
     if (body.length() > bodyLength) close("body exceeds its declared length");
     else if (body.length() === bodyLength) deliver(exchange, head, body.take(bodyLength));
     else if (!retain(exchange, bytesPerExchange + memoryOf(incoming))) cancel(exchange, "busy");
-    else if (exchange.callerToken?.onProgress?.(body.length()) === false) cancel(exchange, "busy");
+    else if (exchange.onProgress?.(body.length()) === false) cancel(exchange, "busy");
   }
 
   function deliver(exchange: Exchange, head: RequestHead | ResponseHead, bytes: Uint8Array): void {
     const body = unpinned(bytes);
     release(exchange);
     if ("status" in head) finish(exchange, ok({ head, body }));
-    else void deps.serve(head, body, exchange).then((result) => respond(exchange, result));
+    else
+      void deps.serve(head, body, exchange.controller).then((result) => respond(exchange, result));
   }
 
   function onFrame(frame: TunnelFrame) {
@@ -361,13 +354,17 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
   return {
     request: (head, body, options) =>
       new Promise((resolve) => {
-        const { maxResponseBytes, token } = options;
-        if (isClosed || token?.isCancelled) return resolve(err("gone"));
+        const { maxResponseBytes, signal } = options;
+        if (isClosed || signal?.aborted) return resolve(err("gone"));
         if (validateHead(head) !== undefined) return resolve(err("failed"));
         if (isCongested()) return resolve(err("busy"));
         lastOwnId = (lastOwnId + 2) % 2 ** 32;
-        const exchange = open(lastOwnId, maxResponseBytes, options, resolve);
-        if (token !== undefined) token.onCancel = () => cancel(exchange, "gone");
+        const onAbort = (): void => cancel(exchange, "gone");
+        const exchange = open(lastOwnId, maxResponseBytes, options, (result) => {
+          signal?.removeEventListener("abort", onAbort);
+          resolve(result);
+        });
+        signal?.addEventListener("abort", onAbort);
         sendMessage(exchange, head, body);
       }),
     receive(bytes) {

@@ -35,7 +35,7 @@ export interface RetryOptions extends Backoff {
   /** Maximum number of retries after the first attempt. Unlimited by default. */
   readonly maxRetries?: number;
   /** Checked before each delay and each retry. */
-  readonly signal?: AbortSignal;
+  readonly signal?: AbortSignal | undefined;
 }
 
 /**

@@ -18,7 +18,7 @@ import { isMeshRequest, meshPort } from "../../nara/mesh/wire/protocol.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
 import { type CancelReason, type RequestHead, validateHead } from "../../tunnel/frames.ts";
 import {
-  type CancelToken,
+  type ExchangeOptions,
   type ExchangeResult,
   type TunnelResponse,
   tunnelLimits,
@@ -182,7 +182,7 @@ export function createEgress(deps: EgressDeps): Egress {
     return ok(nara.body);
   };
 
-  return async (clientIp, head, body, token) => {
+  return async (clientIp, head, body, options) => {
     const target = targetOf(head, body);
     if (!target.ok) return target;
     const address = await addressOf(target.value.authority);
@@ -198,7 +198,7 @@ export function createEgress(deps: EgressDeps): Egress {
             ...head,
             body,
             caller: clientIp,
-            onProgress: token?.onProgress,
+            onProgress: options?.onProgress,
             ...destinationOf(target.value),
             address: address.value,
             timeoutMs: tunnelLimits.exchangeTimeoutMs,
@@ -238,7 +238,7 @@ const isSystemPort = (port: number): boolean => port < 1024 && port !== 80 && po
 
 interface OutgoingRequest extends Pick<RequestHead, "method" | "target" | "fields"> {
   readonly caller: ClientIp;
-  readonly onProgress?: CancelToken["onProgress"];
+  readonly onProgress?: ExchangeOptions["onProgress"];
   readonly authority: Authority;
   /**
    * The IP address that passed the policy. The host name is not resolved again, which prevents DNS

@@ -1,6 +1,6 @@
 import { err } from "../../nara/base/result.ts";
 import type { HeadFields } from "../../tunnel/frames.ts";
-import type { CancelToken, ExchangeResult, SendRequest } from "../../tunnel/tunnel.ts";
+import type { ExchangeResult, SendRequest } from "../../tunnel/tunnel.ts";
 import type { ClientIp } from "../admission/client-ips.ts";
 
 /** Sends a request to a nara outside this server and its cluster. The promise never rejects. */
@@ -30,14 +30,13 @@ const callersShare = 0.5;
 export async function chargeRequest<Output>(
   clientIp: ClientIp,
   bodyBytes: number,
-  token: CancelToken,
-  run: () => Promise<Output>,
+  run: (onProgress: (responseBytes: number) => boolean) => Promise<Output>,
 ): Promise<Output | ExchangeResult> {
   const hold = clientIp.hold();
-  token.onProgress = (responseBytes) =>
+  const onProgress = (responseBytes: number): boolean =>
     clientIp.hasSpareMemory() && hold(bytesPerRequest + bodyBytes + callersShare * responseBytes);
   try {
-    return token.onProgress(0) ? await run() : err("busy");
+    return onProgress(0) ? await run(onProgress) : err("busy");
   } finally {
     hold(0);
   }

@@ -10,7 +10,7 @@ import { err, ok } from "../../nara/base/result.ts";
 import { clientIpHeader } from "../../nara/mesh/wire/http.ts";
 import { fromFieldText, type RequestHead } from "../../tunnel/frames.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
-import type { CancelToken, ExchangeResult, SendRequest } from "../../tunnel/tunnel.ts";
+import type { ExchangeOptions, ExchangeResult, SendRequest } from "../../tunnel/tunnel.ts";
 import type { Blocklist } from "../admission/blocklist.ts";
 import type { ClientIp } from "../admission/client-ips.ts";
 import type { RelayContext } from "../base/context.ts";
@@ -59,7 +59,7 @@ export function createRoutes(deps: RoutesDeps): Routes {
     clientIp: ClientIp,
     { method, authority, target, fields }: RequestHead,
     body: Uint8Array,
-    token: CancelToken | undefined,
+    options: ExchangeOptions | undefined,
   ): Promise<ExchangeResult | undefined> => {
     // Naras apply rate limits per client IP, identified by this header. Overwrite the header, so
     // that the caller cannot spoof its IP.
@@ -67,7 +67,7 @@ export function createRoutes(deps: RoutesDeps): Routes {
     forwarded.push([clientIpHeader, clientIp.code]);
     const head = { method, authority, target, fields: forwarded };
     const here = label === undefined ? undefined : deps.connected.byLabel.get(label);
-    if (here?.village === village) return here.send(head, body, token);
+    if (here?.village === village) return here.send(head, body, options);
     const address = label === undefined ? authority : privateAddressOf(label);
     return otherRelays?.forward(village, address, head, body) ?? Promise.resolve(undefined);
   };
@@ -94,20 +94,20 @@ export function createRoutes(deps: RoutesDeps): Routes {
 
   return {
     inFlight: () => inFlight,
-    fromOutside: (label, clientIp, head, body, token) =>
-      runRequest(head, () => forwardInCluster(firstVillage, label, clientIp, head, body, token)),
+    fromOutside: (label, clientIp, head, body, options) =>
+      runRequest(head, () => forwardInCluster(firstVillage, label, clientIp, head, body, options)),
     fromNara:
       ({ village }: NaraInVillage, clientIp: ClientIp): SendRequest =>
-      (head, body, token) =>
+      (head, body, options) =>
         runRequest(head, async () => {
           const target = parseMeshAddress(head.authority);
           const isOwn = target !== undefined && isOwnAddress(target, deps.endpoint);
           const label = isOwn ? target.label : undefined;
-          const relayed = await forwardInCluster(village, label, clientIp, head, body, token);
+          const relayed = await forwardInCluster(village, label, clientIp, head, body, options);
           if (relayed?.ok) metrics.add("internal_requests", 1);
           if (relayed !== undefined) return relayed;
           const isOutside = !isOwn && village === firstVillage;
-          return isOutside ? deps.egress(clientIp, head, body, token) : err("unreachable");
+          return isOutside ? deps.egress(clientIp, head, body, options) : err("unreachable");
         }),
   };
 }

@@ -181,10 +181,10 @@ async function serveNara(
    * Routes a request from the nara. The relay itself serves the server API, the last will and the
    * directory of peers (§5). Storing a last will costs less than scheduling it.
    */
-  const route: SendRequest = async (head, body, token) => {
+  const route: SendRequest = async (head, body, options) => {
     const schedule = (handle: SendRequest) =>
       clientIp.run<ExchangeResult>(async () =>
-        token?.isCancelled ? err("gone") : handle(head, body, token),
+        options?.signal?.aborted ? err("gone") : handle(head, body, options),
       );
     if (head.authority !== relayAuthority) return schedule(routeToOthers);
     const sequence = parseApiSequence(head);
@@ -304,11 +304,11 @@ function openTunnel(
       retainedBytes += bytes;
       return hold(retainedBytes) && (bytes < 0 || clientIp.hasSpareMemory());
     },
-    async serve(head, body, token) {
+    async serve(head, body, { signal }) {
       if (!clientIp.mayRequest()) return err("busy");
-      return chargeRequest(clientIp, body.length, token, () => route(head, body, token)).catch(
-        onUnavailable((): ExchangeResult => err("failed")),
-      );
+      return chargeRequest(clientIp, body.length, (onProgress) =>
+        route(head, body, { signal, onProgress }),
+      ).catch(onUnavailable((): ExchangeResult => err("failed")));
     },
   });
   connection.onMessage = (bytes, isBinary) =>
@@ -316,6 +316,6 @@ function openTunnel(
       ? tunnel.receive(bytes)
       : connection.close(closeCode.policy, "unexpected text message");
   connection.onClose(tunnel.dispose);
-  return (head, body, token) =>
-    tunnel.request(head, body, { maxResponseBytes: maxBatchBytes, token });
+  return (head, body, options) =>
+    tunnel.request(head, body, { maxResponseBytes: maxBatchBytes, ...options });
 }

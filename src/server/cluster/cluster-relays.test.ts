@@ -15,8 +15,8 @@ test("a caller on another server is charged for its response while the response 
   };
   const address = { village: 1, meshIp: "192.0.2.1" };
   const mayContinue: unknown[] = [];
-  serveOnBus({ bus, clientIps: { forCode } }, address, async (_head, _body, token) => {
-    for (const bytes of [100_000, 3_000_000]) mayContinue.push(token?.onProgress?.(bytes));
+  serveOnBus({ bus, clientIps: { forCode } }, address, async (_head, _body, options) => {
+    for (const bytes of [100_000, 3_000_000]) mayContinue.push(options?.onProgress?.(bytes));
     return err("busy");
   });
   const fields = [[clientIpHeader, "eve"]] as const;

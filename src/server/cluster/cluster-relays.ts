@@ -15,12 +15,7 @@ import { parseMeshAddress } from "../../relay/mesh/addresses.ts";
 import type { NaraInVillage, OtherRelays } from "../../relay/mesh/connected-naras.ts";
 import { chargeRequest } from "../../relay/mesh/forwarding.ts";
 import { decodeFrame, encodeFrame, type RequestHead, validateHead } from "../../tunnel/frames.ts";
-import {
-  type CancelToken,
-  type ExchangeResult,
-  type SendRequest,
-  tunnelLimits,
-} from "../../tunnel/tunnel.ts";
+import { type ExchangeResult, type SendRequest, tunnelLimits } from "../../tunnel/tunnel.ts";
 import type { Bus } from "./bus.ts";
 
 export interface ClusterRelays extends OtherRelays {
@@ -143,10 +138,9 @@ function forwardForRemoteCaller(
   { head, body }: { readonly head: RequestHead; readonly body: Uint8Array },
 ): Promise<ExchangeResult> {
   const code = head.fields.find(([name]) => name === clientIpHeader)?.[1] ?? "";
-  const token: CancelToken = { isCancelled: false };
   const clientIp = clientIps.forCode(code);
-  return chargeRequest(clientIp, body.length, token, () =>
-    clientIp.run(() => send(head, body, token)),
+  return chargeRequest(clientIp, body.length, (onProgress) =>
+    clientIp.run(() => send(head, body, { onProgress })),
   );
 }
 

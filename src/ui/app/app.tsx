@@ -165,7 +165,7 @@ function setUpUpdates(page: PageContext): void {
 
 /**
  * Restores the drafts that the previous page saved in session storage, and saves the current
- * drafts before an update or a login. Drafts of letters are not handled here, because they are
+ * drafts before a reload or a login. Drafts of letters are not handled here, because they are
  * always persisted.
  */
 function preserveDrafts({ client, ...page }: PageContext): void {

@@ -4,6 +4,7 @@
  */
 import { children, createRoot, createSignal } from "solid-js";
 import { findInvitationCode, withDecodedHash } from "../../shared/addresses.ts";
+import { tryDownload, watchDownload } from "../../shared/retry-download.ts";
 import { mainWorkerName } from "../../worker/base/worker-names.ts";
 import workerUrl from "../../worker/host/nara-worker.ts?worker&url";
 import { connectToHost } from "../../worker/page/connect.ts";
@@ -40,7 +41,7 @@ async function start(root: HTMLElement): Promise<void> {
   );
   if (lastAppearance === undefined && !isIosApp(window) && isInAppBrowser(navigator.userAgent)) {
     // If the module fails to load, skip the suggestion and create the nara in the in-app browser.
-    const screen = await import("./in-app-browser.tsx").catch(() => undefined);
+    const screen = await tryDownload(import("./in-app-browser.tsx"));
     await screen?.suggestRealBrowser(root, language);
   }
 
@@ -83,9 +84,7 @@ async function start(root: HTMLElement): Promise<void> {
       host.onError(resolve);
     });
   await new Promise<void>((resolve) => afterNextFrame(window, resolve));
-  const app = await import("./app.tsx").catch((error) => void reportError(error));
+  const app = await watchDownload(import("./app.tsx")).catch((error) => void reportError(error));
   if (app) return app.renderApp(root, language, { host, installer, creatures, startingScreen });
   setAppError(texts.broken.notLoaded);
-  // On this event, retry-failed-assets.ts reloads the page as soon as that can succeed.
-  dispatchEvent(new Event("nara-app-failed"));
 }

@@ -5,12 +5,10 @@
  */
 import {
   type Accessor,
-  createResource,
   createSignal,
   ErrorBoundary,
   For,
   type JSX,
-  onCleanup,
   type ParentComponent,
   type ParentProps,
   Show,
@@ -18,21 +16,10 @@ import {
 } from "solid-js";
 import { Dynamic } from "solid-js/web";
 import type { Language } from "../../locales/languages.ts";
-import { retryDownload } from "../../shared/retry-download.ts";
+import { tryDownload } from "../../shared/retry-download.ts";
+import { saveAndReload } from "../../worker/page/app-updates.ts";
 import { useDisplay, useTexts } from "../context/display-context.ts";
 import { usePage } from "../context/page-context.ts";
-
-/**
- * Thrown when a lazy chunk fails to load. The enclosing boundary retries `load` until it succeeds.
- */
-class ChunkLoadError extends Error {
-  readonly load: () => Promise<unknown>;
-
-  constructor(load: () => Promise<unknown>) {
-    super("Failed to load the chunk of a lazy component.");
-    this.load = load;
-  }
-}
 
 interface BoundaryProps extends ParentProps {
   /**
@@ -45,11 +32,10 @@ interface BoundaryProps extends ParentProps {
 /** An error boundary that shows a notice with buttons to retry and to reload. */
 export const Boundary = (props: BoundaryProps) => (
   <ErrorBoundary
-    fallback={(error: unknown, reset) => (
-      <Dynamic component={props.wrapper ?? Block}>
-        <Notice error={error} reset={reset} />
-      </Dynamic>
-    )}
+    fallback={(error: unknown, reset) => {
+      reportError(error);
+      return <Notice wrapper={props.wrapper} text="notShown" onRetry={reset} />;
+    }}
   >
     {props.children}
   </ErrorBoundary>
@@ -70,25 +56,28 @@ export const Rows = <Item,>(props: RowsProps<Item>) => (
 const Block: ParentComponent = (props) => <div class="broken">{props.children}</div>;
 const Row: ParentComponent = (props) => <li class="broken">{props.children}</li>;
 
-const Notice = (props: { readonly error: unknown; readonly reset: () => void }) => {
+interface NoticeProps extends Pick<BoundaryProps, "wrapper"> {
+  readonly text: "notLoaded" | "notShown";
+  readonly onRetry?: () => void;
+}
+
+const Notice = (props: NoticeProps) => {
   const texts = useTexts("broken");
-  const { error, reset } = props;
-  if (error instanceof ChunkLoadError) {
-    const shown = new AbortController();
-    onCleanup(() => shown.abort());
-    void retryDownload(error.load, shown.signal).then(() => shown.signal.aborted || reset());
-  } else reportError(error);
   return (
-    <p class="notice" role="alert">
-      {error instanceof ChunkLoadError ? texts.notLoaded : texts.notShown}{" "}
-      <button type="button" class="link" onClick={() => reset()}>
-        {texts.tryAgain}
-      </button>
-      {" · "}
-      <button type="button" class="link" onClick={() => location.reload()}>
-        {texts.reload}
-      </button>
-    </p>
+    <Dynamic component={props.wrapper ?? Block}>
+      <p class="notice" role="alert">
+        {texts[props.text]}{" "}
+        <Show when={props.onRetry}>
+          <button type="button" class="link" onClick={() => props.onRetry?.()}>
+            {texts.tryAgain}
+          </button>
+          {" · "}
+        </Show>
+        <button type="button" class="link" onClick={saveAndReload}>
+          {texts.reload}
+        </button>
+      </p>
+    </Dynamic>
   );
 };
 
@@ -112,19 +101,14 @@ export const Deferred = (props: DeferredProps) => {
   );
 };
 
-/** After this time, a chunk that is still loading is reported as failed. The download continues. */
-const timeoutMs = 8000;
-
-interface LazyComponentProps<Views> {
-  /** Wraps the error notice, as for a {@link Boundary}. */
-  readonly wrapper?: ParentComponent | undefined;
+interface LazyComponentProps<Views> extends Pick<BoundaryProps, "wrapper"> {
   readonly children: (views: Views) => JSX.Element;
 }
 
 /**
  * Creates a component that lazily loads a module and passes its exports to a render function. The
  * component renders nothing while loading, and renders synchronously once the module is cached. It
- * includes a {@link Boundary}, so a failed download is reported and retried.
+ * includes a {@link Boundary}, and shows a notice until the page recovers from a failed download.
  *
  * @param importViews calls `import()`. No other module may import the same file statically.
  * @example
@@ -136,42 +120,29 @@ export function createLazyComponent<Views extends object>(
 ) {
   // The cache is not keyed by language, because the language never changes during the lifetime of a
   // document.
-  let cached: Views | undefined;
-  const load = async (language: Language): Promise<Views> => {
-    cached ??= await importViews(language);
-    return cached;
-  };
-  const Loader = (props: LazyComponentProps<Views>) => {
+  const [views, setViews] = createSignal<Views>();
+  const load = (language: Language) =>
+    importViews(language).then((loaded) => setViews((cached) => cached ?? loaded));
+  const WithViews = (props: LazyComponentProps<Views>) => {
     const { language } = useDisplay().catalogue;
-    const [views] = createResource(() => cached ?? loadOrReport(() => load(language)));
+    const [hasFailed, setFailed] = createSignal(false);
+    if (!views()) void tryDownload(load(language)).then((loaded) => setFailed(!loaded));
     return (
-      <Show when={views()} keyed>
-        {(loaded) => props.children(loaded)}
-      </Show>
+      <Boundary wrapper={props.wrapper}>
+        <Show
+          when={views()}
+          keyed
+          fallback={hasFailed() && <Notice wrapper={props.wrapper} text="notLoaded" />}
+        >
+          {(loaded) => props.children(loaded)}
+        </Show>
+      </Boundary>
     );
   };
-  const WithViews = (props: LazyComponentProps<Views>) => (
-    <Boundary wrapper={props.wrapper}>
-      <Loader>{props.children}</Loader>
-    </Boundary>
-  );
   /**
    * Prefetches the module. Errors are ignored here, and reported only when the component is
    * rendered.
    */
   WithViews.preload = (language: Language): void => void load(language).catch(() => {});
   return WithViews;
-}
-
-/** Calls `load`, and rejects with {@link ChunkLoadError} if the download fails or times out. */
-function loadOrReport<Views>(load: () => Promise<Views>): Promise<Views> {
-  return new Promise((resolve, reject) => {
-    const fail = (): void => reject(new ChunkLoadError(load));
-    const timer = setTimeout(fail, timeoutMs);
-    // Clear the timer, because a pending timer would keep the component and its DOM nodes in
-    // memory.
-    void load()
-      .then(resolve, fail)
-      .finally(() => clearTimeout(timer));
-  });
 }

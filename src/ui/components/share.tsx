@@ -43,8 +43,8 @@ export const ShareLink = (props: ShareLinkProps) => {
       await navigator.clipboard.writeText(url);
       feedback.show(texts.linkCopied);
     } catch (error) {
-      const isCancelled = error instanceof DOMException && error.name === "AbortError";
-      if (!isCancelled) feedback.show(url);
+      const isDismissed = error instanceof DOMException && error.name === "AbortError";
+      if (!isDismissed) feedback.show(url);
     }
   };
   return (

@@ -7,13 +7,13 @@
  * Residents with a character (a named persona) have their own lines, which are loaded lazily once
  * the nara has met a neighbour (docs/explanation/interface.md).
  */
-import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
+import { createEffect, createMemo, createSignal } from "solid-js";
 import type { CharacterId } from "../../app/base/characters.ts";
 import type { PostcardSigner } from "../../app/view/view.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 import { withTarget } from "../../nara/events/quips.ts";
-import { retryDownload } from "../../shared/retry-download.ts";
+import { watchDownload } from "../../shared/retry-download.ts";
 import { jokeKeyOfIndex } from "../../worker/protocol.ts";
 import type { NaraClient, WrittenPostcard } from "../connection/nara-client.ts";
 import type { NaraNames } from "./names.ts";
@@ -54,10 +54,7 @@ export function loadResidentLines(
   }, false);
   createEffect(() => {
     if (!areNeeded()) return;
-    const download = new AbortController();
-    onCleanup(() => download.abort());
-    const load = () => Promise.all([loaders.en(), loaders[language]()]);
-    void retryDownload(load, download.signal).then(setLines);
+    watchDownload(Promise.all([loaders.en(), loaders[language]()])).then(setLines, reportError);
   });
 
   const characterOf = ({ key, role }: PostcardSigner): CharacterId | undefined =>

@@ -9,6 +9,12 @@ import { createServerTime, parseDateHeader } from "../../adapters/server-time.ts
 import type { Log } from "../../nara/base/ports.ts";
 import { recoveryCookiePath } from "../../shared/addresses.ts";
 import { capabilitiesHeader } from "../../shared/capabilities.ts";
+import {
+  downloadAgain,
+  onDownloadFailed,
+  retryDownload,
+  watchDownload,
+} from "../../shared/retry-download.ts";
 import { strangerPolicyHeader } from "../../shared/server-contract.ts";
 import { chooseLocks, createNoopLocks, type Locks } from "../base/locks.ts";
 import { fetchFromSite, fetchText, hasServer } from "../base/own-server.ts";
@@ -130,12 +136,15 @@ function createBrowserHost(scope: WorkerScope, createRuntime: CreateRuntime, loc
   let runtime: Promise<HostRuntime> | undefined;
   const loadRuntime = (): Promise<HostRuntime> => {
     const { subtle } = scope.crypto;
-    runtime ??= createRuntime({ ...shared, values: storage, texts, policy, subtle, time }).catch(
-      (error: unknown) => {
-        shared.log({ level: "error", service: "host", text: stackOf(error) });
-        host.abort();
-        throw error;
-      },
+    runtime ??= watchDownload(
+      createRuntime({ ...shared, values: storage, texts, policy, subtle, time }).catch(
+        async (error: unknown) => {
+          shared.log({ level: "error", service: "host", text: stackOf(error) });
+          // No nara runs yet, so abort even if the repair fails. The pages then report the error.
+          await repairChunks().finally(host.abort);
+          throw error;
+        },
+      ),
     );
     return runtime;
   };
@@ -164,7 +173,20 @@ function createBrowserHost(scope: WorkerScope, createRuntime: CreateRuntime, loc
     deviceGib: (scope.navigator as { readonly deviceMemory?: number }).deviceMemory,
     close: () => scope.close(),
   });
+  onDownloadFailed((signal) =>
+    retryDownload(async () => {
+      await repairChunks(signal);
+      if (!signal.aborted) host.abort();
+    }, signal),
+  );
   return host;
+}
+
+/** Downloads this worker's chunks again. The build lists them in a file next to its script. */
+async function repairChunks(signal?: AbortSignal): Promise<void> {
+  const list = await downloadAgain(`${location.pathname}.chunks.txt`);
+  for (const url of list.match(/^assets\/.+/gm) ?? [])
+    if (!signal?.aborted) await downloadAgain(url);
 }
 
 /** Includes the message, which only Chromium puts into a stack. */

@@ -9,7 +9,7 @@ import * as spanish from "../../locales/es/host.ts";
 import type { Language } from "../../locales/languages.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
-import { retryDownload } from "../../shared/retry-download.ts";
+import { watchDownload } from "../../shared/retry-download.ts";
 
 export interface HostLanguage {
   texts(): AppTexts;
@@ -36,7 +36,6 @@ export function createHostLanguage(
   const listeners = createListeners<void>();
   let chosen: Language = "en";
   let texts: AppTexts = { ...english, logDetail };
-  let download: AbortController | undefined;
   return {
     texts: () => texts,
     onTranslated: listeners.add,
@@ -44,10 +43,8 @@ export function createHostLanguage(
       if (language === chosen) return;
       chosen = language;
       texts = { ...english, ...translations[language].bundled, logDetail };
-      download?.abort();
-      download = new AbortController();
-      void retryDownload(() => load(language), download.signal).then((loaded) => {
-        if (loaded === undefined) return;
+      void watchDownload(load(language)).then((loaded) => {
+        if (language !== chosen) return;
         texts = { ...loaded, logDetail };
         listeners.notify();
       });

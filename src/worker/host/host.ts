@@ -126,7 +126,7 @@ export interface Host {
   /** Accepts a page, which must then say hello within {@link helloTimeoutMs}. */
   connect(port: PagePort): void;
   /**
-   * Closes a worker whose runtime has failed to load. Its pages retry with a new worker, because this
+   * Closes a worker whose code has failed to load. Its pages retry with a new worker, because this
    * one has cached the failure, and the server may have another build by now.
    */
   abort(): void;

@@ -23,7 +23,7 @@ import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
 import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { unknownHost } from "../../nara/identity/host.ts";
-import { retryDownload } from "../../shared/retry-download.ts";
+import { watchDownload } from "../../shared/retry-download.ts";
 import { hasServer, staticPlazaUrl } from "../base/own-server.ts";
 import { updateChannel } from "../base/worker-names.ts";
 import { createInMemoryStore } from "../storage/database.ts";
@@ -34,7 +34,8 @@ import { identifyStrangers } from "./strangers.ts";
 
 const maxWaitForChauMs = 3000;
 
-const loadHpke = async (): Promise<Hpke> => (await import("../../app/base/hpke.ts")).hpke;
+const loadHpke = async (): Promise<Hpke> =>
+  (await watchDownload(import("../../app/base/hpke.ts"))).hpke;
 const lazyHpke: Hpke = {
   sealFor: async (...args) => (await loadHpke()).sealFor(...args),
   openWith: async (...args) => (await loadHpke()).openWith(...args),
@@ -105,10 +106,10 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         nara.setWebApi(undefined);
         if (!isPublic) return;
         webApiDownload = new AbortController();
-        const load = () => import("../../nara/nara-web-api.ts");
-        void retryDownload(load, webApiDownload.signal).then((loaded) =>
-          nara.setWebApi(loaded?.createNaraWebApi),
-        );
+        const { signal } = webApiDownload;
+        void watchDownload(import("../../nara/nara-web-api.ts")).then(({ createNaraWebApi }) => {
+          if (!signal.aborted) nara.setWebApi(createNaraWebApi);
+        });
       };
       setPublicWebApi(settings.publicWebApi);
       // The server rejects a mesh handshake with a skewed timestamp, so retry as soon as the clock

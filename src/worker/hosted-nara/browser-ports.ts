@@ -6,6 +6,7 @@ import type { AppTexts } from "../../app/base/app-ports.ts";
 import { isConnected } from "../../app/view/view-parts.ts";
 import type { Clock, Plaza, PlazaLink, Ports } from "../../nara/base/ports.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
+import { watchDownload } from "../../shared/retry-download.ts";
 import type { PolicyTracker } from "../storage/policy-tracker.ts";
 import type { HostStorage } from "../storage/storage.ts";
 import type { HostedNara } from "./hosted-nara.ts";
@@ -38,9 +39,7 @@ export async function preparePorts({
   subtle,
   time,
 }: NaraFactoryDeps): Promise<Pick<Ports, "clock" | "random" | "log" | "crypto">> {
-  // Preload mqtt.js. A failure is ignored here, because connecting to the plaza retries the import
-  // and reports the error.
-  loadMqttJs().catch(() => {});
+  void watchDownload(loadMqttJs());
   const timeIsChecked = waitAtMost(clock, maxWaitForTimeMs, time.check());
   const crypto = await chooseCrypto(subtle, clock);
   await Promise.all([timeIsChecked, policy.loaded]);

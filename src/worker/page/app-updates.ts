@@ -50,7 +50,7 @@ export const onSaveState = (listener: () => void): void =>
 
 export const saveState = (): void => void dispatchEvent(new Event(saveStateEvent));
 
-export function reloadForUpdate(): void {
+export function saveAndReload(): void {
   saveState();
   location.reload();
 }
@@ -87,7 +87,7 @@ export async function followUpdates(deps: UpdateDeps): Promise<void> {
   // service worker is installed.
   let isInstalled = Boolean(serviceWorkers.controller ?? (await findRegistration())?.active);
   serviceWorkers.addEventListener("controllerchange", () => {
-    if (isInstalled) reloadForUpdate();
+    if (isInstalled) saveAndReload();
     isInstalled = true;
   });
   if (!isInstalled) await deps.firstScreenShown;
@@ -104,7 +104,7 @@ export async function followUpdates(deps: UpdateDeps): Promise<void> {
   const checkForUpdate = (): void => {
     attempts.abort();
     attempts = new AbortController();
-    void retryDownload(attemptUpdate, attempts.signal);
+    retryDownload(attemptUpdate, attempts.signal);
   };
   checkForUpdate();
   addEventListener("online", checkForUpdate);

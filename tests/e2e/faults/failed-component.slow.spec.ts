@@ -22,7 +22,8 @@ for (const fault of ["a lost connection", "a truncated script"] as const) {
     await page.setViewportSize({ width: 390, height: 700 });
     gateway.injectFault(/lazy-views.*js/, faults[fault]);
     const name = await visit(page, gateway.url);
-    gateway.injectFault(/assets/, faults[fault]);
+    await expect.poll(gateway.faultCount).toBeGreaterThan(0);
+    gateway.injectFault(/assets/, faults["a lost connection"]);
     await openView(page, "/about");
     await expect(page.getByRole("dialog").getByRole("alert")).toBeVisible();
     await page.screenshot({ path: info.outputPath("sheet.png") });
@@ -45,6 +46,46 @@ for (const fault of ["a lost connection", "a truncated script"] as const) {
   });
 }
 
+test("a view that fails while offline reloads the page later, and drafts survive", async ({
+  page,
+}) => {
+  await visit(page, gateway.url);
+  await navigateTo(page, "Post");
+  await page.getByLabel("Message").fill("Wish you were here");
+  gateway.injectFault(/./, faults["a lost connection"]);
+  const repairFailed = page.waitForEvent("requestfailed", (request) =>
+    /assets\/index/.test(request.url()),
+  );
+  await page.getByRole("link", { name: "Network", exact: true }).click();
+  await repairFailed;
+  await expect(notice(page)).toBeVisible();
+  gateway.clearFault();
+  await page.waitForEvent("load");
+  await navigateTo(page, "Post");
+  await expect(page.getByLabel("Message")).toHaveValue("Wish you were here");
+});
+
+test("a script that stays corrupt does not reload the page forever", async ({ page }) => {
+  gateway.injectFault(/assets\/index.*js/, faults["a truncated script"]);
+  let loads = 0;
+  page.on("load", () => loads++);
+  await page.goto(gateway.url);
+  await page.waitForFunction(() => sessionStorage.getItem("nara-reloads") === "0");
+  await expect(notice(page)).toBeVisible();
+  expect(loads).toBe(5);
+  gateway.clearFault();
+  await page.getByRole("button", { name: "Reload" }).click();
+  await naraNameOn(page);
+});
+
+test("a cached bad response is repaired for a chunk without dependencies", async ({ page }) => {
+  gateway.injectFault(/resident-lines/, faults["a captive portal page"], 1);
+  await page.goto(gateway.url);
+  await page.waitForEvent("load");
+  const response = await page.waitForResponse(/resident-lines/);
+  expect(response.headers()["content-type"]).toContain("javascript");
+});
+
 for (const file of [/nara-worker/, /mqtt.*js/, /assets\/es-/, /index.*css/]) {
   test(`the page loads fully after a captive portal page for ${file.source}`, async ({ page }) => {
     await page.addInitScript(() => localStorage.setItem("nara-tab:language", "es"));
@@ -53,6 +94,7 @@ for (const file of [/nara-worker/, /mqtt.*js/, /assets\/es-/, /index.*css/]) {
     await expect(page.locator(".navigation")).toHaveCSS("display", "flex");
     await navigateTo(page, "Vecinos");
     await expect(page.locator(".neighbour-cards li").first()).toBeVisible();
+    await expect.poll(gateway.hasReachedPlaza).toBe(true);
   });
 }
 
@@ -62,6 +104,7 @@ for (const file of [/assets\/index.*js/, /nara-worker/, /mqtt.*js/, /lazy-views.
     gateway.injectFault(file, faults["no response"], 1);
     await page.goto(`${gateway.url}/neighbours`, { waitUntil: "commit" });
     await expect(page.locator(".neighbour-cards li").first()).toBeVisible({ timeout: 90_000 });
+    await expect.poll(gateway.hasReachedPlaza).toBe(true);
   });
 }
 

@@ -23,6 +23,8 @@ export interface Gateway {
   readonly url: string;
   /** Returns how many responses have been replaced by a fault. */
   faultCount(): number;
+  /** Returns whether a nara has opened a WebSocket to the plaza. */
+  hasReachedPlaza(): boolean;
   /**
    * Replaces the responses for matching paths by `fault`, at most `times` times. Overrides the
    * previous rule.
@@ -43,6 +45,7 @@ export async function startGateway(serverUrl: string): Promise<Gateway> {
   let { port } = new URL(serverUrl);
   let rule: { paths: RegExp; fault: Fault; times: number } | undefined;
   let faultCount = 0;
+  let hasReachedPlaza = false;
   let hasOtherTunnelVersion = false;
   const gateway = createServer((incoming, response) => {
     const { url: path = "", method, headers } = incoming;
@@ -60,6 +63,7 @@ export async function startGateway(serverUrl: string): Promise<Gateway> {
     incoming.pipe(forwarded).on("error", () => response.destroy());
   });
   gateway.on("upgrade", ({ url, headers }, browser) => {
+    hasReachedPlaza ||= headers["sec-websocket-protocol"]?.includes("mqtt") ?? false;
     const server = connect(Number(port), host);
     const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
     server.write(`GET ${url} HTTP/1.1\r\n${lines.join("")}\r\n`);
@@ -72,6 +76,7 @@ export async function startGateway(serverUrl: string): Promise<Gateway> {
   await once(gateway.listen(0, "127.0.0.1"), "listening");
   return {
     url: `http://127.0.0.1:${(gateway.address() as AddressInfo).port}`,
+    hasReachedPlaza: () => hasReachedPlaza,
     faultCount: () => faultCount,
     injectFault: (paths, fault, times = Infinity) => {
       rule = { paths, fault, times };

@@ -28,7 +28,7 @@ export function copyAsNextBuild(): string {
   const page = join(folder, "page");
   const id = computeBuildId();
   for (const name of readdirSync(page, { recursive: true, encoding: "utf8" })) {
-    if (!/\.(js|html)$/.test(name)) continue;
+    if (!/\.(js|html|txt)$/.test(name)) continue;
     const text = withNewNames(readFileSync(join(page, name), "utf8"))
       // Compare the id numerically, because the minifier may print it in any notation.
       .replace(/\b\d\w{9,}/g, (literal) => (Number(literal) === id ? String(id + 1) : literal))
