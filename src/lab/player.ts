@@ -30,7 +30,6 @@ const eventActions: readonly LabAction["type"][] = [
 export interface PlayerDeps {
   /** The real clock. */
   readonly clock: Omit<Clock, "nowNs">;
-  readonly texts: Parameters<typeof createRun>[1];
   readonly build: number;
   /** Backpressure: the next frame is not built until the returned promise has resolved. */
   onFrame(frame: LabFrame): Promise<void> | void;
@@ -56,7 +55,7 @@ const virtualTime = {
   maxStepMs: 60_000,
 };
 
-export function createPlayer({ clock, texts, build, onFrame, onError }: PlayerDeps): PlayerApi {
+export function createPlayer({ clock, build, onFrame, onError }: PlayerDeps): PlayerApi {
   const queue = pLimit(1);
   const traffic = new Map<string, SentMessage[]>();
   const readInspected = createInspection(clock, () => isMoving() || requestFrame());
@@ -92,7 +91,7 @@ export function createPlayer({ clock, texts, build, onFrame, onError }: PlayerDe
   }
 
   function createWatchedRun(setup: Omit<LabScript, "actions">): LabRun {
-    const run = createRun(setup, texts);
+    const run = createRun(setup);
     traffic.clear();
     run.onMessage((sent) => {
       const sample = traffic.get(sent.message.kind) ?? [];

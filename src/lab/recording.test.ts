@@ -1,11 +1,10 @@
 import { expect, test } from "vitest";
-import { textsByLanguage } from "../locales/languages.ts";
 import { createRecording } from "./recording.ts";
 import { createRun } from "./run/run.ts";
 
 const script = { seed: 7, naraCount: 3, actions: [] };
 const tease = { type: "tease", nara: "oda", target: "pim" } as const;
-const createWorkingRun = () => createRun(script, () => textsByLanguage.en);
+const createWorkingRun = () => createRun(script);
 
 test("a single event changes the checksum", async () => {
   const { proceed, record, moment } = await createRecording(script, createWorkingRun);

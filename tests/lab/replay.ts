@@ -2,7 +2,6 @@
 import { parseLink } from "../../src/lab/link.ts";
 import { createRecording } from "../../src/lab/recording.ts";
 import { createRun } from "../../src/lab/run/run.ts";
-import { textsByLanguage } from "../../src/locales/languages.ts";
 
 const outcomes = {
   reproduced: { exitCode: 0, text: "the ledgers match the link's checksum" },
@@ -30,7 +29,7 @@ export async function replay(url: string, build: number, print = console.log): P
   for (const { atMs, action } of actions)
     print(`  ${atMs} ms  ${JSON.stringify(action).replace(/\p{Cc}/gu, "?")}`);
 
-  const run = createRun(setup, () => textsByLanguage.en);
+  const run = createRun(setup);
   const { proceed, state } = await createRecording(link.script, () => run, link);
   const errors = new Set<string>();
   try {

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { textsByLanguage } from "../../locales/languages.ts";
 import { type CastName, cast, type LabAction } from "../contract/script.ts";
 import type { SentMessage } from "../contract/snapshot.ts";
 import { createRun, type LabRun } from "./run.ts";
@@ -7,8 +6,8 @@ import { createRun, type LabRun } from "./run.ts";
 const tease = { type: "tease", nara: "lumi", target: "pim" } as const;
 
 /** Starts the naras, and lets them boot. `act` returns the snapshot some seconds after an action. */
-async function startRun({ naraCount = 5, texts = textsByLanguage.en, bootMs = 150_000 } = {}) {
-  const run = createRun({ seed: 1, naraCount }, () => texts);
+async function startRun({ naraCount = 5, bootMs = 150_000 } = {}) {
+  const run = createRun({ seed: 1, naraCount });
   const traffic: (SentMessage & { atMs: number })[] = [];
   run.onMessage((sent) => traffic.push({ ...sent, atMs: run.nowMs() }));
   await run.advanceTo(bootMs);
@@ -100,7 +99,7 @@ async function watch(run: LabRun, name: CastName) {
     expect((await run.query(name, command, input)).ok, command).toBe(true);
 }
 
-test("neither the slicing of time, nor the language, nor watching changes a run", async () => {
+test("neither the slicing of time nor watching changes a run", async () => {
   const actions: LabAction[] = [
     { type: "note", nara: "oda", text: "tea" },
     { type: "loss", percent: 5 },
@@ -114,7 +113,7 @@ test("neither the slicing of time, nor the language, nor watching changes a run"
     { type: "restart", nara: "oda" },
   ];
   const plain = await startRun({ bootMs: 0 });
-  const watched = await startRun({ bootMs: 0, texts: textsByLanguage.es });
+  const watched = await startRun({ bootMs: 0 });
   for (const action of actions) {
     const { nowMs } = await plain.act(action, 35.5);
     await watched.run.apply(action);

@@ -9,7 +9,6 @@ import { createListeners } from "../../nara/base/listeners.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
-import type { CurrentTexts } from "../../nara/base/texts.ts";
 import { hashId } from "../../nara/codec/hash-id.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { EventEntry, TracedMessage } from "../../nara/runtime/trace.ts";
@@ -63,7 +62,7 @@ export interface LabRun {
   checksum(): string;
 }
 
-export function createRun(setup: Omit<LabScript, "actions">, texts: CurrentTexts): LabRun {
+export function createRun(setup: Omit<LabScript, "actions">): LabRun {
   const simulation = createSimulation({ seed: setup.seed, crypto: createSimulatedCrypto() });
   const { clock, conditions } = simulation;
   const nowMs = clock.monotonicMs;

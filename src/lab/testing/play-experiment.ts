@@ -1,6 +1,5 @@
 import { expect } from "vitest";
 import { stories } from "../../locales/en/lab/experiments.ts";
-import { alwaysEnglish } from "../../nara/base/texts.ts";
 import type { ExperimentId } from "../contract/script.ts";
 import type { RunSnapshot } from "../contract/snapshot.ts";
 import { experiments } from "../experiments/experiments.ts";
@@ -10,7 +9,7 @@ const phoneSpeed = 60;
 const wordsPerS = 200 / 60;
 
 export const startExperiment = (experiment: ExperimentId) =>
-  createRun({ ...experiments[experiment], experiment }, alwaysEnglish);
+  createRun({ ...experiments[experiment], experiment });
 
 /** Presses every button, and expects that reading and watching take under two minutes on a phone. */
 export async function playExperiment(id: ExperimentId) {

@@ -1,5 +1,4 @@
 import { expect, onTestFinished } from "vitest";
-import { textsByLanguage } from "../../locales/languages.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { LabFrame } from "../contract/player-api.ts";
 import { createPlayer } from "../player.ts";
@@ -18,7 +17,6 @@ export function createTestPlayer(acknowledge = async () => {}) {
         return () => clearImmediate(timer);
       },
     },
-    texts: () => textsByLanguage.en,
     build: 1,
     onFrame: (frame) => Promise.resolve(frames.notify(frame)).then(acknowledge),
     onError: (error) => expect.unreachable(String(error)),

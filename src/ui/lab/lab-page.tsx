@@ -24,7 +24,7 @@ import { createLabSession } from "./session.ts";
 export const LabPage = (props: { readonly catalogue: Catalogue; readonly texts: LabTexts }) => {
   const { language, common, broken } = props.catalogue;
   const texts = props.texts.page;
-  const session = createLabSession(language, props.texts);
+  const session = createLabSession(props.texts);
   const otherLanguages = (Object.keys(languages) as Language[]).filter((code) => code !== language);
   return (
     <div class="lab">

@@ -29,12 +29,11 @@ export interface LabSession {
 
 const firstRun = { seed: 1, naraCount: 8 };
 
-export function createLabSession(language: Language, texts: LabTexts): LabSession {
+export function createLabSession(texts: LabTexts): LabSession {
   const [state, setState] = createStore<{ frame?: LabFrame }>({});
   const [notice, setNotice] = createSignal<LabNotice>();
   const frames = createListeners<LabFrame>();
   const player = connectPlayer({
-    language,
     onFrame(frame) {
       setState("frame", reconcile(copyAsTree(frame), { key: "key", merge: true }));
       frames.notify(frame);

@@ -10,7 +10,6 @@ import {
 import { encodeLink } from "../../../src/lab/link.ts";
 import { createRecording } from "../../../src/lab/recording.ts";
 import { createRun } from "../../../src/lab/run/run.ts";
-import { alwaysEnglish } from "../../../src/nara/base/texts.ts";
 import { endOf, type Fault, lastChangeS, type Schedule } from "./schedule.ts";
 
 /** The lab's latency if no action changes it. */
@@ -24,7 +23,7 @@ export async function labLinkOf(schedule: Schedule): Promise<string | undefined>
   const script = toLabScript(schedule);
   if (script === undefined) return undefined;
   const endMs = lastChangeS(schedule) * 1000;
-  const recording = await createRecording(script, (setup) => createRun(setup, alwaysEnglish));
+  const recording = await createRecording(script, createRun);
   while (!recording.hasReached(endMs) && !recording.state().verdict) await recording.proceed(endMs);
   if (recording.state().verdict) return undefined;
   const link = { ...recording.moment(), build: computeBuildId(), focus: {} };

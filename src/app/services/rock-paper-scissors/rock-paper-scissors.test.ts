@@ -16,7 +16,6 @@ import {
 import { createSeededRandom } from "../../../simulation/seeded-random.ts";
 import { activityFeedService } from "../../activity/feed.ts";
 import { provideAppPorts } from "../../base/app-ports.ts";
-import { rockPaperScissors } from "../../base/english.ts";
 import { compareHands, type GameResult, hands } from "../../base/hands.ts";
 import {
   challenge,
