@@ -27,7 +27,7 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
       const { moment } = await createRecording(script, createHeadlessRun);
       await page.goto("about:blank");
       await page.goto(`${server.url}/lab/#${await encodeLink({ build, ...moment(), focus: {} })}`);
-      await button(page.time.play).waitFor({ timeout: 60_000 });
+      await button(page, texts.time.play).waitFor({ timeout: 60_000 });
       await page.getByRole("combobox", { name: texts.time.speed }).selectOption("Infinity");
     };
     // The margin lets the benchmark pause the run before it ends by itself.
@@ -143,7 +143,7 @@ async function playUntil(page: Page, untilMs: number): Promise<number> {
 
 /** Presses Play or Pause, and waits until a frame from the worker has changed the button. */
 const toggle = (page: Page, label: "play" | "pause") =>
-  button(page.time[label]).evaluate(async (element: HTMLElement) => {
+  button(page, texts.time[label]).evaluate(async (element: HTMLElement) => {
     const clickedMs = performance.now();
     element.click();
     await new Promise((resolve) => {
@@ -155,7 +155,7 @@ const toggle = (page: Page, label: "play" | "pause") =>
 
 async function copyLink(page: Page): Promise<LabLink> {
   await page.evaluate(() => history.replaceState(null, "", location.pathname));
-  await button(page.copyLink).dispatchEvent("click");
+  await button(page, texts.copyLink).dispatchEvent("click");
   await page.waitForFunction(() => location.hash);
   const link = await parseLink(await page.evaluate(() => location.hash), build);
   if (!link.ok) throw new Error(`The page's link is ${link.error}.`);

@@ -301,7 +301,7 @@ test.each([
 
 test("forwarded postcards are translated, also inside the activities", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host, clientTexts);
+  const client = createNaraClient(host, { client: clientTexts, errors });
   host.say({ type: "welcome", protocol: buildId, epoch: "a" });
   host.say(alive("a"));
   createRoot(() => client.translatePostcards(() => "hola"));

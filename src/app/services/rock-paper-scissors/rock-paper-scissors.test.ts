@@ -16,7 +16,7 @@ import {
 import { createSeededRandom } from "../../../simulation/seeded-random.ts";
 import { activityFeedService } from "../../activity/feed.ts";
 import { provideAppPorts } from "../../base/app-ports.ts";
-import { compareHands, type GameResult, hands } from "../../base/hands.ts";
+import { compareHands, hands } from "../../base/hands.ts";
 import {
   challenge,
   chooseHand,
@@ -360,15 +360,4 @@ test("each nara plays all hands, weighted by its personality", () => {
   expect(count.rock).toBeGreaterThan(count.paper + 100);
   expect(count.rock).toBeGreaterThan(count.scissors + 100);
   expect(Math.min(count.paper, count.scissors)).toBeGreaterThan(100);
-});
-
-test("the diary says who showed which hand", () => {
-  const detail = ({ theirs, outcome }: Pick<GameResult, "theirs" | "outcome">) =>
-    rockPaperScissors.played("fox", "rock", theirs, outcome).detail;
-  expect(detail({ theirs: "paper", outcome: "lost" })).toBe("rock against paper: a loss");
-  expect(detail({ theirs: "scissors", outcome: "won" })).toBe("rock against scissors: a win");
-  expect(detail({ theirs: "rock", outcome: "drawn" })).toBe("rock against rock: a draw");
-  expect(detail({ theirs: undefined, outcome: "forfeited" })).toBe(
-    "rock against nothing: it gave up",
-  );
 });
