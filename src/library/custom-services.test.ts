@@ -129,7 +129,7 @@ test.for([
 
 test("every failure has a code, its details and a message", async () => {
   const commands = {
-    doze: command({ takes: [], sends: false, run: () => err({ code: "asleep", forS: 5 }) }),
+    doze: command({ takes: [], sends: false, run: () => err({ code: "name-taken", forS: 5 }) }),
     sulk: command({ takes: [], sends: false, run: () => err({ code: "blocked", message: "No." }) }),
   };
   const network = createTestNetwork();
@@ -137,7 +137,7 @@ test("every failure has a code, its details and a message", async () => {
     services: [service({ name: "moods", setup: () => ({ commands }) })],
   });
   await network.run(nara.start());
-  expect(await nara.doze()).toEqual(err({ code: "asleep", forS: 5, message: "asleep" }));
+  expect(await nara.doze()).toEqual(err({ code: "name-taken", forS: 5, message: "name-taken" }));
   expect(await nara.sulk()).toEqual(err({ code: "blocked", message: "No." }));
   expect(await nara.wave("zoe")).toEqual(
     err({ code: "not-met", name: "zoe", message: expect.stringContaining("met zoe") }),

@@ -33,13 +33,26 @@ const messages: ErrorTexts<BuiltInError> = {
     "The sync quota is exceeded or the server is full, so recent changes are not synced.",
 };
 
+/** Adds the message to the failure of a built-in command. */
+export const withMessage = <Value>(
+  result: Result<Value, BuiltInError>,
+): Result<Value, NaraError> =>
+  result.ok
+    ? result
+    : err({
+        ...result.error,
+        message: withDetail(errorText(messages, result.error), result.error),
+      });
+
+/** The failures with which the runtime rejects any command. */
+const runtimeCodes = ["read-only", "invalid-input", "stopped", "unexpected"] as const;
+
 /** A custom failure keeps its own `message`. If it has none, its code serves as the message. */
-export function withMessage<Value, Reason extends Failure>(result: Result<Value, Reason>) {
+export function withCustomMessage(result: Result<unknown, Failure & { message?: string }>) {
   if (result.ok) return result;
   const { error } = result;
   if (typeof error.code !== "string") throw new TypeError("A command must fail with a `code`.");
-  const text = isBuiltIn(error) ? errorText<BuiltInError>(messages, error) : error.code;
-  return err({ message: withDetail(text, error), ...error });
+  const code = runtimeCodes.find((known) => known === error.code);
+  const text = code ? errorText<BuiltInError>(messages, { code }) : error.code;
+  return err({ ...error, message: error.message ?? withDetail(text, error) });
 }
-
-const isBuiltIn = (error: Failure): error is BuiltInError => Object.hasOwn(messages, error.code);

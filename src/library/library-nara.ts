@@ -22,10 +22,11 @@ import { type UserData, userDataService } from "../app/user-data/user-data.ts";
 import { liveViewsService } from "../app/view/live-views.ts";
 import { type TraceBatch, watchTrace } from "../app/view/trace-view.ts";
 import type { PlazaView } from "../app/view/view.ts";
+import type { Failure } from "../nara/base/failure.ts";
 import { isolated } from "../nara/base/listeners.ts";
 import { msOf } from "../nara/base/nanoseconds.ts";
 import { type Cancel, createLogger, type Ports } from "../nara/base/ports.ts";
-import { ok } from "../nara/base/result.ts";
+import { ok, type Result } from "../nara/base/result.ts";
 import { waitAtMost } from "../nara/base/retry.ts";
 import { cleanNickname } from "../nara/codec/written-text.ts";
 import type { Identity } from "../nara/identity/identity.ts";
@@ -35,10 +36,11 @@ import type { Service } from "../nara/runtime/service.ts";
 import { provide } from "../nara/runtime/service.ts";
 import { type CommandsOf, joinTables, type ViewsOf } from "../nara/runtime/service-api.ts";
 import type { ProtocolService } from "../nara/services/service-list.ts";
+import { listServices } from "../nara/services/service-list.ts";
 import { addressOf } from "../shared/addresses.ts";
 import type { NaraCommands } from "./commands.ts";
 import { ConnectionError, type ConnectionFailure } from "./connection-error.ts";
-import { withMessage } from "./errors.ts";
+import { type BuiltInError, withCustomMessage, withMessage } from "./errors.ts";
 import { type LibraryView, toLibraryView } from "./library-view.ts";
 import { eventsService, type NaraEvents, type NaraListener } from "./nara-events.ts";
 import { codeIn, type StartOptions, validateStartOptions } from "./options.ts";
@@ -298,10 +300,17 @@ export function createLibraryNara<Custom extends Service>(
   // Hide the secret from `console.log(nara)` and `JSON.stringify(nara)`.
   Object.defineProperty(controls, "soul", { enumerable: false });
 
+  const builtInNames = listServices(libraryServices).flatMap((builtIn) =>
+    Object.keys(runtime.apis.get(builtIn)?.commands ?? {}),
+  );
+  const addMessage = (command: string, result: Result<unknown, Failure>) =>
+    builtInNames.includes(command)
+      ? withMessage(result as Result<unknown, BuiltInError>)
+      : withCustomMessage(result);
   const methods = Object.fromEntries(
     [...runtime.commands].map(([name, { run }]) => [
       name,
-      (...args: unknown[]) => run(args).then(withMessage),
+      async (...args: unknown[]) => addMessage(name, await run(args)),
     ]),
   ) as CommandsOf<ProtocolService | LibraryService, { readonly message: string }>;
   // The type annotation proves that the services implement the documented commands.

@@ -39,7 +39,7 @@ import { isOnline } from "../nara/neighbours/neighbour.ts";
 import { type ApiOf, builtInService, type ServiceContext } from "../nara/runtime/service.ts";
 import { postcardsService } from "../nara/services/postcards/postcards.ts";
 import { presenceService } from "../nara/services/presence/presence.ts";
-import { type BuiltInError, type NaraError, withMessage } from "./errors.ts";
+import { type NaraError, withMessage } from "./errors.ts";
 
 /**
  * The events of `nara.on`, and the value that each passes to its listeners.
@@ -258,7 +258,7 @@ function followMail(
     const reply = async (answer: string) => {
       const sent = await commands.writeLetter.run(from.key, answer);
       if (sent.ok) await markAsRead(recordId);
-      return withMessage<FriendMessageView, BuiltInError>(sent);
+      return withMessage(sent);
     };
     const isHandled = await (type === "letter"
       ? emitter.emit("letter", { id, from, text, atMs, reply })

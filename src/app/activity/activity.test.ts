@@ -152,3 +152,8 @@ test("mail identifies the friend by key, and a game has no result until the user
     { type: "game", game: { outcome: "lost" }, isPlayedByUser: true },
   ]);
 });
+
+test("a journey names the source of its outcome, and nobody can report the user's own return", async () => {
+  expect(await feedOf(social("fox", "journey-complete"))).toMatchObject([{ observer: "fox" }]);
+  expect(await feedOf(social("fox", "journey-complete", 0, me))).toEqual([]);
+});

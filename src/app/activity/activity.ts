@@ -51,7 +51,7 @@ export type ServiceFacts = Participants &
   (
     | { readonly type: "howdy" | "note-recovered" | "new-friend" | "my-turn" }
     | {
-        /** The journey of the actor's postcard, as the events of its carriers report it. */
+        /** The journey of the actor's postcard, as others report it. The observer vouches for `state`. */
         readonly type: "postcard";
         /** The known carriers. Their order is not a route, because their clocks differ. */
         readonly carriers: readonly string[];
@@ -84,6 +84,11 @@ export type ServiceFacts = Participants &
         readonly isUnread: boolean;
       }
   );
+
+export const isOneOf = <Type extends Activity["type"]>(
+  activity: Activity,
+  types: readonly Type[],
+): activity is ActivityOf<Type> => types.some((type) => type === activity.type);
 
 /** Returns the names that the facts mention, starting with their source. Hops are not included. */
 export function namesOf(facts: EventFacts | ServiceFacts): readonly string[] {

@@ -2,17 +2,19 @@
  * The activity feed: the recent activities that are worth showing, grouped and without duplicates.
  * Other services fill it.
  */
+
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { service } from "../../nara/runtime/service.ts";
 import type { Activity, ServiceFacts } from "./activity.ts";
-import { findJourneys, isJourneyEvent } from "./journeys.ts";
+import { isOneOf } from "./activity.ts";
+import { findJourneys, isJourneyEvent, type Journey } from "./journeys.ts";
 
 /** The number of newest activities that are retained. */
 const maxNewest = 100;
 /** Personal activities have their own capacity, or others would displace them within minutes. */
 const maxPersonal = 50;
-/** Reports of the same thing are duplicates if they are this close in time. */
-const sameReportMs = 600_000;
+/** Observations of the same thing are duplicates if they are this close in time. */
+const sameObservationMs = 600_000;
 /** A restart that is reported within this time of the same nara's arrival is a duplicate. */
 const sameStartMs = 300_000;
 
@@ -29,7 +31,7 @@ export const activityFeedService = service({
     let reportCount = 0;
 
     const add = (activity: Activity): void => {
-      if (retained.some((other) => isSameReport(activity, other))) return;
+      if (retained.some((other) => isSameObservation(activity, other))) return;
       const all = [...retained.filter(({ id }) => id !== activity.id), activity].sort(byTime);
       const personal = new Set(all.filter(isPersonal).slice(-maxPersonal));
       retained = all.filter((item, index) => index >= all.length - maxNewest || personal.has(item));
@@ -41,7 +43,7 @@ export const activityFeedService = service({
       const all = [retained, ...sources.values()].flatMap((activities = []) => activities);
       const isShown = ({ actor, mail }: Activity) => mail !== undefined || !isBlocked(actor);
       // Filter twice, because a journey's events name the carriers, and its summary the author.
-      return group(all.filter(isShown)).filter(isShown).sort(byTime);
+      return group(all.filter(isShown), nara.me.name).filter(isShown).sort(byTime);
     };
 
     return {
@@ -78,23 +80,30 @@ export const activityFeedService = service({
 export const isPersonal = (activity: Activity): boolean =>
   activity.type === "game"
     ? activity.isPlayedByUser
-    : activity.isMine && ["checkpoint", "tease", "wave", "stamp"].includes(activity.type);
+    : activity.isMine &&
+      !isJourneyEvent(activity) &&
+      !isOneOf(activity, ["howdy", "trend", "note-kept"]);
 
 const byTime = (a: Activity, b: Activity): number => a.atMs - b.atMs;
 
 const isNear = (a: Activity, b: Activity, spanMs: number): boolean =>
   a.actor === b.actor && Math.abs(a.atMs - b.atMs) < spanMs;
 
-const isSameReport = (a: Activity, b: Activity): boolean =>
-  a.observer !== undefined && a.type === b.type && isNear(a, b, sameReportMs);
+const isSameObservation = (a: Activity, b: Activity): boolean =>
+  a.observer !== undefined && a.type === b.type && isNear(a, b, sameObservationMs);
 
 /** Replaces the events of each journey with its summary, and omits what the nara saw for itself. */
-function group(all: readonly Activity[]): readonly Activity[] {
+function group(all: readonly Activity[], myName: string): readonly Activity[] {
   const repeatsArrival = (report: Activity): boolean =>
     report.type === "restart" &&
     all.some((other) => other.type === "arrival" && isNear(report, other, sameStartMs));
+  // Only the card itself proves that this nara's postcard is back.
+  const isOwnReturn = ({ actor, state }: Journey["summary"]) =>
+    actor === myName && state === "home";
   return [
     ...all.filter((activity) => !isJourneyEvent(activity) && !repeatsArrival(activity)),
-    ...findJourneys(all).flatMap(({ summary, route }) => (route === undefined ? summary : [])),
+    ...findJourneys(all).flatMap(({ summary, route }) =>
+      route || isOwnReturn(summary) ? [] : summary,
+    ),
   ];
 }

@@ -3,13 +3,15 @@
  * postcard's return or loss. These events carry no postcard id, so they are matched by author and
  * time.
  */
+
 import type {
   CompletedPostcard,
   PostcardsView,
 } from "../../nara/services/postcards/postcards-view.ts";
 import type { Activity, ActivityOf } from "./activity.ts";
+import { isOneOf } from "./activity.ts";
 
-type JourneyEvent = ActivityOf<"postcard-hop" | "postcard-end" | "postcard-lost">;
+type JourneyEvent = ActivityOf<"postcard-hop" | "postcard-return" | "postcard-lost">;
 type SeenCard = ActivityOf<"postcard-home" | "postcard-carried">;
 type Events = [JourneyEvent, ...JourneyEvent[]];
 
@@ -29,7 +31,7 @@ const reportedLostWithinMs = 420_000;
 const maxConcurrentJourneys = 5;
 
 export const isJourneyEvent = (activity: Activity): activity is JourneyEvent =>
-  ["postcard-hop", "postcard-end", "postcard-lost"].includes(activity.type);
+  isOneOf(activity, ["postcard-hop", "postcard-return", "postcard-lost"]);
 
 /** Returns the journeys among the activities. Cards that this nara has seen provide the routes. */
 export function findJourneys(activities: readonly Activity[]): readonly Journey[] {
@@ -51,7 +53,8 @@ export function findJourneys(activities: readonly Activity[]): readonly Journey[
   }));
 }
 
-const isAway = (journey: Events): boolean => journey.every(({ type }) => type !== "postcard-end");
+const isAway = (journey: Events): boolean =>
+  journey.every(({ type }) => type !== "postcard-return");
 
 /** A nara reports at most one hop and one outcome for each postcard. */
 function belongsTo(journey: Events, { type, actor, atMs }: JourneyEvent): boolean {
@@ -67,7 +70,9 @@ function summarise(events: Events): Journey["summary"] {
   // Hearsay must not change the outcome of a journey that signed events prove.
   const reports = (type: JourneyEvent["type"]) =>
     events.filter((event) => event.type === type && (isHearsay || !event.isHearsay));
-  const unfinished = reports("postcard-lost").length > 0 ? "lost" : "travelling";
+  const hops = reports("postcard-hop");
+  const [returned] = reports("postcard-return");
+  const [lost] = reports("postcard-lost");
   return {
     type: "postcard",
     id: `journey ${id}`,
@@ -75,8 +80,9 @@ function summarise(events: Events): Journey["summary"] {
     actor,
     isHearsay,
     isMine: events.some(({ isMine }) => isMine),
-    carriers: reports("postcard-hop").map((hop) => hop.actor),
-    state: reports("postcard-end").length > 0 ? "home" : unfinished,
+    observer: (returned ?? lost ?? hops[0] ?? events[0]).actor,
+    carriers: hops.map((hop) => hop.actor),
+    state: returned ? "home" : lost ? "lost" : "travelling",
   };
 }
 

@@ -1,4 +1,5 @@
 /** Fills the activity feed from the ledger and from the protocol's services. */
+
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { social } from "../../nara/events/social.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
@@ -8,6 +9,7 @@ import { presenceService } from "../../nara/services/presence/presence.ts";
 import { stashRecovered } from "../../nara/services/stash/messages.ts";
 import { trendsService } from "../../nara/services/trends.ts";
 import type { Activity, EventActivity } from "./activity.ts";
+import { isOneOf } from "./activity.ts";
 import { activityOf } from "./event-activity.ts";
 import { activityFeedService, isPersonal } from "./feed.ts";
 import { isJourneyEvent, listSeenCards } from "./journeys.ts";
@@ -68,7 +70,7 @@ export const networkActivityService = builtInService({
 
 /** Returns false for the routine of the protocol, which only the Network page shows. */
 const isNews = (activity: EventActivity): boolean =>
-  ["arrival", "goodbye", "restart", "missing"].includes(activity.type)
+  isOneOf(activity, ["arrival", "goodbye", "restart", "missing"])
     ? !activity.isMine
-    : ["tease", "wave", "stamp", "note-kept", "checkpoint"].includes(activity.type) ||
+    : isOneOf(activity, ["tease", "wave", "stamp", "note-kept", "checkpoint"]) ||
       isJourneyEvent(activity);

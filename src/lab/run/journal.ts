@@ -52,5 +52,7 @@ export function dedupKeyOf(event: SyncEvent): string | undefined {
 export function isUserInitiated(event: SyncEvent): boolean {
   const facts = factsOf(event);
   if (facts.type === "tease") return !facts.isOwnIdea;
-  return facts.type === "postcard-end" ? facts.actor === facts.target : facts.type === "checkpoint";
+  return facts.type === "postcard-return"
+    ? facts.actor === facts.target
+    : facts.type === "checkpoint";
 }

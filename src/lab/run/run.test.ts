@@ -55,7 +55,7 @@ test("a tease is blocked by a partition, spreads after it, and is forgotten", as
 
 test("a postcard and a checkpoint are followed, and failures reach the journal", async () => {
   const { run, act, fates } = await startRun({ naraCount: 7 });
-  expect((await act({ type: "postcard", nara: "pim" })).spread!.event.type).toBe("postcard-end");
+  expect((await act({ type: "postcard", nara: "pim" })).spread!.event.type).toBe("postcard-return");
   expect((await act({ type: "checkpoint", nara: "pim" })).spread!.event.kind).toBe("checkpoint");
   expect((await act({ type: "checkpoint", nara: "pim" }, 0)).journal[0]!.type).toBe("failure");
   await act({ type: "latency", ms: 4000 });

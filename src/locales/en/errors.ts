@@ -58,7 +58,6 @@ export const errors = {
   "generic-name": ({ name }: Named) => `“${name}” is too common a name. Choose another one.`,
 
   // Rock-paper-scissors.
-  "unknown-player": ({ name }: Named) => `You can play once you've met ${name}.`,
   "not-a-player": ({ name }: Named) => `${name} doesn't play games.`,
   "still-playing": ({ name }: Named) => `Finish your game with ${name} first.`,
   "too-many-games": "Too many games. Try again in a minute.",

@@ -20,7 +20,7 @@ export const events: EventSentences = {
   // These texts name the target as the postcard's destination, not as its author, because the
   // reporting nara may not have verified the author.
   "postcard-hop": ({ actor, target }) => `${actor} passed on a postcard for ${target}`,
-  "postcard-end": ({ target }) => `A postcard came home to ${target}`,
+  "postcard-return": ({ target }) => `A postcard came home to ${target}`,
   "postcard-lost": ({ target }) => `A postcard for ${target} got lost`,
   ping: ({ actor, target }) => `${actor} pinged ${target}`,
   seen: ({ actor, target }) => `${actor} came across ${target}`,

@@ -49,7 +49,6 @@ export const errors: typeof english.errors = {
     `«${name}» no es un nombre válido. Usa de 1 a 63 minúsculas (a–z), números y guiones, sin empezar por guion.`,
   "generic-name": ({ name }) => `«${name}» es un nombre demasiado común. Elige otro.`,
 
-  "unknown-player": ({ name }) => `Podrás jugar cuando conozcas a ${name}.`,
   "not-a-player": ({ name }) => `${name} no sabe jugar.`,
   "still-playing": ({ name }) => `Termina primero tu partida con ${name}.`,
   "too-many-games": "Demasiadas partidas. Inténtalo en un minuto.",

@@ -56,7 +56,7 @@ export type EventFacts = Participants &
     | { readonly type: "stamp"; readonly target: string; readonly stamp: string }
     | {
         /** The actor has passed a postcard on, seen it return, or given up waiting for that. */
-        readonly type: "postcard-hop" | "postcard-end" | "postcard-lost";
+        readonly type: "postcard-hop" | "postcard-return" | "postcard-lost";
         /** The postcard's author. */
         readonly target: string;
       }
@@ -97,7 +97,7 @@ function socialFacts(payload: SocialPayload): EventFacts {
   if (reason === "online" || reason === "offline")
     return { type: reason, actor: target, observer: actor };
   if (reason === "journey-pass") return { type: "postcard-hop", actor, target };
-  if (reason === "journey-complete") return { type: "postcard-end", actor, target };
+  if (reason === "journey-complete") return { type: "postcard-return", actor, target };
   if (reason === "journey-timeout") return { type: "postcard-lost", actor, target };
   if (reason === "stash-stored") return { type: "note-kept", actor, target };
   if (type === "observation") {

@@ -59,7 +59,7 @@ export function describeEvent(event: SyncEvent) {
       return line("💬", `${actor} is looking after ${target}'s note`);
     case "postcard-hop":
       return line("💬", `${actor} passed on a postcard for ${target}`);
-    case "postcard-end":
+    case "postcard-return":
       return report("💬", `A postcard came home to ${target}`);
     case "postcard-lost":
       return report("💬", `A postcard for ${target} got lost`);

@@ -5,17 +5,12 @@ import { createIdleNara } from "../../app/testing/idle-nara.ts";
 import type {
   CheckpointsView,
   CheckpointView,
-  CloutOpinion,
-  CloutView,
-  LifeView,
   MemoryView,
   NaraAppearance,
   NeighbourView,
   OnlineState,
   PostcardsView,
-  RelationshipView,
 } from "../../app/view/view.ts";
-import type { NaraView } from "../../app/view/view-parts.ts";
 import { createAvatarRandom } from "../../shared/creature/silhouette.ts";
 import { oklchToHex } from "../../shared/oklch.ts";
 import type { PageView, Settings } from "../../worker/protocol.ts";
@@ -241,61 +236,6 @@ export const sampleChain = (names: readonly string[], nowMs: number): readonly C
       id: sampleAppearance(at).id,
       isSubject: at === 0,
     })),
-  }));
-
-export const sampleRelationship = (
-  name: string,
-  { neighbours }: Pick<NaraView, "neighbours">,
-  nowMs: number,
-): RelationshipView => {
-  const at = neighbours.findIndex((neighbour) => neighbour.name === name);
-  return {
-    sinceMs: nowMs - (at + 1) * 31 * 3_600_000,
-    teases: { byMe: at % 3, ofMe: at % 4 },
-    postcardsPassedOn: at % 5,
-    opinionOfMe: 2.4 - at * 0.6,
-  };
-};
-
-export const sampleLife = (
-  name: string,
-  { neighbours }: Pick<NaraView, "neighbours">,
-): LifeView => {
-  const at = neighbours.findIndex((neighbour) => neighbour.name === name);
-  return {
-    bestFriends: {
-      from: { name: neighbours[(at + 2) % neighbours.length]?.name ?? "", count: 4 },
-      to: { name: neighbours[(at + 5) % neighbours.length]?.name ?? "", count: 3 },
-    },
-    place: at + 1,
-  };
-};
-
-export const sampleClout = ({ me, neighbours }: Pick<NaraView, "me" | "neighbours">): CloutView => {
-  const names = [...neighbours.slice(0, 2), me, ...neighbours.slice(2)].map(({ name }) => name);
-  return {
-    steps: names.map((name, at) => ({
-      name,
-      place: at + 1,
-      points: 42 / (at + 1) - 2.6,
-      changes: [0.9, -0.3].map((points) => ({
-        id: `c${points}`,
-        facts: sampleEvent(2, name, 0),
-        points,
-        isMatterOfTaste: true,
-      })),
-    })),
-  };
-};
-
-export const sampleOpinions = ({ neighbours }: Pick<NaraView, "neighbours">): CloutOpinion[] =>
-  neighbours.map(({ name }, at) => ({
-    name,
-    points: 13.4 - at * 1.4,
-    isGuess: at >= 2,
-    expected: 13.4 - at * 1.4,
-    topTopic: "postcard",
-    ignores: undefined,
   }));
 
 /** The view of a new nara, which supplies the defaults for all parts that have no sample. */

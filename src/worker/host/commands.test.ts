@@ -76,7 +76,7 @@ test("a game returns its outcome, or the reason why it failed", async () => {
   const page = await openPage(host);
   const played = { name: "fox", mine: "rock", theirs: "scissors", outcome: "won" };
   expect(await runCommand(host, page, "play", ["fox", "rock"])).toEqual(ok(played));
-  const rejected = err({ code: "unknown-player", name: "nobody" });
+  const rejected = err({ code: "not-met", name: "nobody" });
   expect(await runCommand(host, page, "play", ["nobody", "rock"])).toEqual(rejected);
   expect((await runCommand(host, page, "play", ["fox", "well" as "rock"])).ok).toBe(false);
 });

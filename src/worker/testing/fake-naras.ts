@@ -94,7 +94,7 @@ const fakeCommands = (identity: Identity) => ({
     sends: true,
     run(name: string, mine: Hand) {
       if (name === "defect") throw new Error("a defect");
-      if (name === "nobody") return err({ code: "unknown-player", name: "nobody" });
+      if (name === "nobody") return err({ code: "not-met", name: "nobody" });
       return ok({ name, mine, theirs: "scissors", outcome: "won" });
     },
   }),

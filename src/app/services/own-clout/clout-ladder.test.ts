@@ -56,7 +56,7 @@ test("the ladder includes this nara, and lists what changed each nara's clout", 
   expect(steps.map(({ name }) => name)).toEqual(["bob", "ann", "dave", "carol"]);
   const [bob, ann] = steps;
   expect(ann).toMatchObject({ points: 0, changes: [] });
-  expect(bob?.changes).toMatchObject([{ facts: { type: "postcard-end", target: "bob" } }]);
+  expect(bob?.changes).toMatchObject([{ facts: { type: "postcard-return", target: "bob" } }]);
   expect(bob?.changes[0]?.points).toBeCloseTo(bob?.points ?? 0, 9);
   expect(steps.map(({ place }) => place)).toEqual([1, 0, 0, 4]);
 });

@@ -86,7 +86,7 @@ function changesByName({ clock, ledger, projections }: LadderDeps) {
     found.set(name, ofNara);
     const facts = factsOf(event);
     // It does not matter which nara has reported the outcome of a journey.
-    const isOutcome = facts.type === "postcard-end" || facts.type === "postcard-lost";
+    const isOutcome = facts.type === "postcard-return" || facts.type === "postcard-lost";
     // Separate gains from losses, because teases between the same naras can have opposite effects.
     const key = [points < 0, facts.type, isOutcome ? "" : facts.actor, facts.target].join();
     const sum = ofNara.get(key) ?? {

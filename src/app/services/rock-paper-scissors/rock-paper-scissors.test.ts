@@ -188,7 +188,7 @@ test("the error distinguishes a timeout from an unknown nara", async () => {
   });
   expect(await setup.game.play("nobody", "rock")).toEqual({
     ok: false,
-    error: { code: "unknown-player", name: "nobody" },
+    error: { code: "not-met", name: "nobody" },
   });
   expect(setup.game.view()).toMatchObject({ won: 0, lost: 0, drawn: 0 });
 });

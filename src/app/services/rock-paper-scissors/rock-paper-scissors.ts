@@ -121,7 +121,7 @@ export const rockPaperScissorsService = service({
       if (nara.supportOf(name, challenge) === "unsupported")
         return err({ code: "not-a-player", name });
       const to = nara.contact(name);
-      if (to === undefined) return err({ code: "unknown-player", name });
+      if (to === undefined) return err({ code: "not-met", name });
       if (isPlaying(name)) return err({ code: "still-playing", name });
       if (!mayChallenge(name, gamesPerMinute)) return err({ code: "too-many-games" });
       challenged.add(name);

@@ -34,7 +34,7 @@ const reports: Partial<EventSentences> = {
   restart: ({ observer, actor }) => `${observer} saw ${actor} restart`,
   "first-seen": ({ observer, actor }) => `${observer} first saw ${actor}`,
   backfill: ({ observer, actor }) => `${observer} remembers ${actor}`,
-  "postcard-end": ({ actor, target }) => `${actor} saw a postcard come home to ${target}`,
+  "postcard-return": ({ actor, target }) => `${actor} saw a postcard come home to ${target}`,
   "postcard-lost": ({ actor, target }) => `${actor} lost track of a postcard for ${target}`,
 };
 

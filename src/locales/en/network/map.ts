@@ -97,7 +97,8 @@ export const map = {
     underWay: "Your postcard is on its way. Its route appears when it's home.",
     unconfirmed: "No neighbour has confirmed your postcard yet.",
     lost: "Your postcard hasn't come back, and may be lost.",
-    home: (carriers: number) => `Your postcard came home, signed by ${counted(carriers, "nara")}.`,
+    home: (stamps: number) =>
+      `Your postcard came home with ${counted(stamps, "stamp")}, the last one yours.`,
     carrier: "carried it",
     stop: (number: number) => `stop ${number}`,
   },

@@ -48,7 +48,7 @@ export const log: typeof english.log = {
     restart: ({ observer, actor }) => `${observer} vio reiniciarse a ${actor}`,
     "first-seen": ({ observer, actor }) => `${observer} conoció a ${actor}`,
     backfill: ({ observer, actor }) => `${observer} recuerda a ${actor}`,
-    "postcard-end": ({ actor, target }) => `${actor} vio llegar una postal a casa de ${target}`,
+    "postcard-return": ({ actor, target }) => `${actor} vio llegar una postal a casa de ${target}`,
     "postcard-lost": ({ actor, target }) =>
       `${actor} perdió el rastro de una postal para ${target}`,
   },

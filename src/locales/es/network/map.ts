@@ -95,7 +95,7 @@ export const map: typeof english.map = {
     underWay: "Tu postal está en camino. Verás su ruta cuando vuelva.",
     unconfirmed: "Ningún vecino ha confirmado aún tu postal.",
     lost: "Tu postal no ha vuelto y puede haberse perdido.",
-    home: (carriers) => `Tu postal volvió, firmada por ${counted(carriers, "nara")}.`,
+    home: (stamps) => `Tu postal volvió con ${counted(stamps, "sello")}; el último es el tuyo.`,
     carrier: "la llevó",
     stop: (number) => `parada ${number}`,
   },

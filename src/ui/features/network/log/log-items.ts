@@ -99,18 +99,16 @@ const isRoutine = (item: LogItem): boolean =>
 /**
  * Arranges the items in rows. The open group is followed by its items.
  *
- * @param cards the postcards that the nara has seen
+ * @param cards the postcards that the nara has seen, or undefined to leave journeys ungrouped
  */
 export function groupItems(
   items: readonly LogItem[],
-  cards: readonly Activity[],
+  cards: readonly Activity[] | undefined,
   openKey?: string,
 ): readonly (LogItem | Group)[] {
   const postcards = new Map<Activity | undefined, { journey: Journey; items: LogItem[] }>();
-  for (const journey of findJourneys([
-    ...cards,
-    ...items.flatMap((item) => acceptedEventOf(item) ?? []),
-  ])) {
+  const events = items.flatMap((item) => acceptedEventOf(item) ?? []);
+  for (const journey of cards ? findJourneys([...cards, ...events]) : []) {
     const group = { journey, items: [] };
     for (const event of journey.events) postcards.set(event, group);
   }

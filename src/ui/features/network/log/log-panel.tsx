@@ -108,13 +108,15 @@ export const LogPanel = (props: PanelProps) => {
 
   const rows = createMemo(() => {
     const first = pinned();
-    const others = groupItems(
-      items().filter(({ key }) => key !== first?.key),
-      listSeenCards(source.view.postcards, source.view.me.name),
-      openGroup(),
-    );
-    return first ? [first, ...others] : others;
+    const cards = listSeenCards(source.view.postcards, source.view.me.name);
+    // A search finds only a part of a journey, which would suggest a wrong outcome.
+    const isSearch = Boolean(filter().nara || filter().terms?.length);
+    const all = groupItems(items(), isSearch ? undefined : cards, openGroup());
+    return first ? [first, ...all.filter(({ key }) => key !== first.key)] : all;
   });
+  const nestedItems = createMemo(() =>
+    rows().flatMap((row) => (row.key === openGroup() && "items" in row ? row.items : [])),
+  );
   const isUnfolded = createMemo(() =>
     rows().some(({ key }) => key === selectedKey() || key === openGroup()),
   );
@@ -143,6 +145,11 @@ export const LogPanel = (props: PanelProps) => {
       void feed.search(filter());
     });
   createEffect(on(filter, showNewest));
+  createEffect(
+    on([searchText, categories], () => selectedKey() && props.onSelect({ event: undefined }), {
+      defer: true,
+    }),
+  );
   const resume = (): void => {
     setPaused(false);
     props.onSelect({ event: undefined });
@@ -163,6 +170,7 @@ export const LogPanel = (props: PanelProps) => {
     <ItemRow
       item={item()}
       wording={wording}
+      isNested={nestedItems().includes(item())}
       isOpen={item().key === selectedKey()}
       onToggle={() => toggle(item())}
     >

@@ -43,8 +43,12 @@ interface GroupProps extends DisclosureProps {
 /** The row of several items, which follow it as rows of their own while it is open. */
 export const GroupRow = (props: GroupProps) => {
   const { texts, names } = props.wording;
-  const describeStops = ({ summary, route }: Journey): string =>
-    route ? [summary.actor, ...route].map(names.shownName).join(" → ") : texts.unknownRoute;
+  const describeStops = ({ summary: { actor }, route }: Journey): string => {
+    if (route === undefined) return texts.unknownRoute;
+    // A carrier knows the route only up to itself.
+    const rest = route.at(-1) === actor ? [] : ["…"];
+    return [...[actor, ...route].map(names.shownName), ...rest].join(" → ");
+  };
   return (
     <div class="log-row">
       <button
@@ -106,8 +110,14 @@ const RunLine = (props: { readonly run: Group }) => {
 };
 
 /** The row of one item. Its children are rendered only while it is unfolded. */
-export const ItemRow = (props: ParentProps<DisclosureProps & ItemProps>) => (
-  <div class="log-row" classList={{ unfolded: props.isOpen }} data-outcome={props.item.outcome}>
+export const ItemRow = (
+  props: ParentProps<DisclosureProps & ItemProps & { readonly isNested: boolean }>,
+) => (
+  <div
+    class="log-row"
+    classList={{ unfolded: props.isOpen, nested: props.isNested }}
+    data-outcome={props.item.outcome}
+  >
     <button
       type="button"
       tabindex="-1"
@@ -118,10 +128,7 @@ export const ItemRow = (props: ParentProps<DisclosureProps & ItemProps>) => (
         time={<RowTime atMs={props.item.atMs} />}
         category={categoryOf(props.item.event)}
         picture={
-          <Face
-            name={props.item.event ? faceOf(props.item.event) : props.item.message.peer}
-            size={28}
-          />
+          <Face name={props.item.event ? faceOf(props.item.event) : senderOf(props)} size={28} />
         }
         note={<PlainNamesIn text={describeOutcome(props.item, props.wording)} />}
       >
@@ -253,6 +260,9 @@ const RowTime = (props: { readonly atMs: number }) => {
 /** Returns the naras that an item mentions, starting with its author. */
 const narasOf = (item: LogItem): readonly string[] =>
   item.event ? namesOf(item.event) : [item.message.peer ?? []].flat();
+
+const senderOf = ({ item, wording }: ItemProps): string | undefined =>
+  item.outcome === "sent" ? wording.me.name : narasOf(item)[0];
 
 /** Hearsay gets no face, because a face suggests authorship. */
 const faceOf = (activity: Activity): string | undefined =>

@@ -27,7 +27,6 @@ export function parseSearch(
     ...jokesByKey(catalogue.jokes),
     ...Object.entries(texts.remarks),
     ["heartbeat", texts.heartbeats] as const,
-    ["postcard-hop", texts.travelling("")] as const,
     ...sentences.map(([type, sentence]) => [type, sentence(blankFacts)] as const),
     ...labels.map(([key, label]) => [key, label("")] as const),
   ];

@@ -42,7 +42,7 @@ export const describeReport = (
 
 export function describeJourney({ summary }: Journey, { texts, catalogue }: LogWording): string {
   const { actor, state, isHearsay } = summary;
-  const type = state === "home" ? "postcard-end" : "postcard-lost";
+  const type = state === "home" ? "postcard-return" : "postcard-lost";
   const sentence =
     state === "travelling"
       ? texts.travelling(actor)

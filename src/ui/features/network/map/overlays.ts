@@ -42,7 +42,7 @@ export function postcardOverlay(
   const route = returned.hops.map(({ nara }) => nara);
   const carriers = route.filter((name) => name !== me);
   return {
-    status: texts.home(carriers.length),
+    status: texts.home(route.length),
     details: carriers.map((name, index) => `${texts.stop(index + 1)}: ${shownName(name)}`),
     badges: new Map(carriers.map((name, index) => [name, { text: texts.stop(index + 1), tone }])),
     links: [...carriers, me].map((to, index) => ({ from: carriers[index - 1] ?? me, to, tone })),
