@@ -258,7 +258,7 @@ function followMail(
     const reply = async (answer: string) => {
       const sent = await commands.writeLetter.run(from.key, answer);
       if (sent.ok) await markAsRead(recordId);
-      return withMessage(sent);
+      return withMessage<FriendMessageView>(sent);
     };
     const isHandled = await (type === "letter"
       ? emitter.emit("letter", { id, from, text, atMs, reply })
