@@ -9,6 +9,7 @@ import type { Result } from "../nara/base/result.ts";
 import type { NaraPreferences } from "../nara/identity/preferences.ts";
 import type { Delivery, TeaseDelivery } from "../nara/services/gossip/direct.ts";
 import type { Note } from "../nara/services/stash/note.ts";
+import type { Opinion } from "./beliefs.ts";
 import type { NaraError } from "./errors.ts";
 
 /**
@@ -50,7 +51,9 @@ export interface NaraCommands {
   block(key: string, name: string, shouldBlock: boolean): Promise<Result<void, NaraError>>;
 
   /** Teases a neighbour. Fails if this nara has teased it in the last five minutes. */
-  tease(name: string): Promise<Result<TeaseDelivery, NaraError>>;
+  tease(name: string): Promise<Result<SentTease, NaraError>>;
+  /** Returns the clout that `giver` gives `subject`. Only residents can be asked for it. */
+  opinionOf(giver: string, subject: string): Promise<Result<Opinion, NaraError>>;
   /** Waves at a neighbour. */
   wave(name: string): Promise<Result<Delivery, NaraError>>;
   /** Plays rock-paper-scissors with a neighbour that is online. Go naras do not play. */
@@ -93,4 +96,14 @@ export interface NaraCommands {
 export interface InvitationLink extends InvitationView {
   /** The link that a person opens to become this nara's friend. */
   readonly url: string;
+}
+
+/**
+ * A tease that this nara has sent.
+ *
+ * @category Nara
+ */
+export interface SentTease extends TeaseDelivery {
+  /** The joke, in English. */
+  readonly text: string;
 }

@@ -13,9 +13,9 @@ import type { NaraOptions } from "./options.ts";
  *
  * @example
  * ```js
- * const nara = await createNara({ server: "http://127.0.0.1:8080", dataDir: "bot-data" });
- * nara.on("letter", (letter) => letter.reply("Thank you!"));
+ * const nara = await createNara({ server: "http://127.0.0.1:8080" });
  * await nara.start();
+ * for await (const event of nara.follow()) console.log(event);
  * ```
  *
  * @throws `TypeError` if an option is invalid or unknown
@@ -87,7 +87,9 @@ export {
   type ValueOf,
 } from "../nara/codec/go-types.ts";
 export type { EventFacts, Participants } from "../nara/events/event-facts.ts";
+export type { EventKindName } from "../nara/events/sync-event.ts";
 export type { Aura, Barrio, OnlineState, Personality } from "../nara/identity/appearance.ts";
+export type { Coordinate } from "../nara/identity/barrio.ts";
 export type { NaraPreferences, QuietHours } from "../nara/identity/preferences.ts";
 export type { Sealed, UnsealError } from "../nara/identity/seal.ts";
 export type { RemovalReason } from "../nara/ledger/ledger.ts";
@@ -153,10 +155,13 @@ export type { Note } from "../nara/services/stash/note.ts";
 export type { TrendChange } from "../nara/services/trends.ts";
 export type { EventOrigin } from "../nara/trust/event-verifier.ts";
 export type { EmbedNews, NaraEmbedElement, NaraEmbedEvents } from "../ui/embed/embed-element.ts";
+export type { CloutExplanation, NaraBeliefs, Opinion } from "./beliefs.ts";
 export { collection } from "./collection.ts";
-export type { InvitationLink, NaraCommands } from "./commands.ts";
+export type { InvitationLink, NaraCommands, SentTease } from "./commands.ts";
 export { ConnectionError, type ConnectionErrorCode } from "./connection-error.ts";
 export type { NaraError } from "./errors.ts";
+export type { FollowOptions, MissedEvents } from "./follow.ts";
+export type { EventFilter, EventType, LedgerEvent } from "./ledger-events.ts";
 export type { LibraryNara as Nara, NaraControls } from "./library-nara.ts";
 export type { LibraryView as NaraView } from "./library-view.ts";
 export type {
@@ -169,3 +174,4 @@ export type {
   TeaseEvent,
 } from "./nara-events.ts";
 export type { NaraOptions, StartOptions } from "./options.ts";
+export { type ProjectionDeclaration, projection } from "./projection.ts";

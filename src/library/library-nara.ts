@@ -38,17 +38,27 @@ import { type CommandsOf, joinTables, type ViewsOf } from "../nara/runtime/servi
 import type { ProtocolService } from "../nara/services/service-list.ts";
 import { listServices } from "../nara/services/service-list.ts";
 import { addressOf } from "../shared/addresses.ts";
+import { beliefsService, type CloutExplanation } from "./beliefs.ts";
 import type { NaraCommands } from "./commands.ts";
 import { ConnectionError, type ConnectionFailure } from "./connection-error.ts";
 import { type BuiltInError, withCustomMessage, withMessage } from "./errors.ts";
+import { type FollowOptions, followEvents, type MissedEvents } from "./follow.ts";
+import {
+  type EventFilter,
+  type EventType,
+  filterSchema,
+  findEvents,
+  type LedgerEvent,
+  toLedgerEvent,
+} from "./ledger-events.ts";
 import { type LibraryView, toLibraryView } from "./library-view.ts";
-import { eventsService, type NaraEvents, type NaraListener } from "./nara-events.ts";
-import { codeIn, type StartOptions, validateStartOptions } from "./options.ts";
+import { englishJokeOf, eventsService, type NaraEvents, type NaraListener } from "./nara-events.ts";
+import { codeIn, type StartOptions, validate, validateStartOptions } from "./options.ts";
 
 /**
  * A nara, as returned by {@link createNara}. It has the members of:
  *
- * - {@link NaraControls}: `start`, `stop`, `on`, `view`, `watch` and `trace`
+ * - {@link NaraControls}: `start`, `stop`, `events`, `follow`, `view`, `watch`, `on` and more
  * - {@link NaraCommands}: `invite`, `writeLetter`, `sendPostcard` and the other commands
  * - its custom services: each command is a method, and each view is a part of `view()`
  *
@@ -92,6 +102,33 @@ export interface NaraControls<View = LibraryView> {
   stop(): Promise<void>;
   /** Calls `stop`, for `await using`. */
   [Symbol.asyncDispose](): Promise<void>;
+  /**
+   * Returns the matching events of the ledger, oldest first. The ledger is subjective: it lacks
+   * what this nara has not heard, what its personality ignores, and what it has forgotten.
+   *
+   * @throws `TypeError` if the filter is invalid
+   */
+  events<Type extends EventType = EventType>(filter?: EventFilter<Type>): LedgerEvent<Type>[];
+  /**
+   * Yields the matching events that enter the ledger from this call on, until the nara stops. They
+   * come in the order of arrival, and include old ones that neighbours remember. An `id` repeats if
+   * a better verified copy arrives, or if the nara forgets the event and hears it again.
+   *
+   * @example
+   * ```js
+   * for await (const event of nara.follow({ types: ["tease"] }, { signal })) {
+   *   if (event.type === "missed") console.log(`Missed ${event.count} teases`);
+   *   else console.log(`${event.actor} teases ${event.target}`);
+   * }
+   * ```
+   * @throws `TypeError` if the filter or an option is invalid
+   */
+  follow<Type extends EventType = EventType>(
+    filter?: EventFilter<Type>,
+    options?: FollowOptions,
+  ): AsyncIterableIterator<LedgerEvent<Type> | MissedEvents>;
+  /** Returns the clout that this nara gives the nara `name`, and the events behind it. */
+  explainClout(name: string): CloutExplanation;
   /** Adds a listener. Add it before `start`, so that it misses no event. */
   on<Name extends keyof NaraEvents>(name: Name, listener: NaraListener<Name>): this;
   /** Adds a listener for the next event only. */
@@ -152,6 +189,7 @@ const libraryServices = [
   networkActivityService,
   liveViewsService,
   eventsService,
+  beliefsService,
 ] as const;
 type LibraryService = (typeof libraryServices)[number];
 
@@ -169,12 +207,17 @@ export function createLibraryNara<Custom extends Service>(
 ): { readonly nara: LibraryNara<Custom>; readonly userData: UserData } {
   const { identity, ports, serverUrl, transport } = deps;
   const log = createLogger(ports.log, "nara");
+  const lifetime = new AbortController();
+  const close = (): Promise<void> => {
+    lifetime.abort();
+    return transport.close();
+  };
   const appPorts = provideAppPorts({
     device: deps.device,
     server: deps.server,
     onReplaced() {
       log.error("This nara has stopped, because its soul was started somewhere else.");
-      stopping ??= nara.stopWithoutChau().finally(transport.close);
+      stopping ??= nara.stopWithoutChau().finally(close);
     },
   });
   const nara = createNara<LibraryService | Service>({
@@ -252,7 +295,7 @@ export function createLibraryNara<Custom extends Service>(
     failStart?.(stopped);
     if (runtime.plaza().state === "open")
       await waitAtMost(ports.clock, flushTimeoutMs, runtime.apiOf(friendsService).flushOutbox());
-    await nara.stop().finally(transport.close);
+    await nara.stop().finally(close);
   };
   const stop = (): Promise<void> => {
     stopping ??= disconnect();
@@ -275,6 +318,14 @@ export function createLibraryNara<Custom extends Service>(
     },
     stop,
     [asyncDispose]: stop,
+    events(filter = {}) {
+      validate(filterSchema, filter);
+      const { ledger } = runtime;
+      return findEvents(ledger, filter).map((event) => toLedgerEvent(ledger, event));
+    },
+    follow: (filter = {}, options = {}) =>
+      followEvents(runtime.ledger, lifetime.signal, filter, options),
+    explainClout: runtime.apiOf(beliefsService).explainClout,
     on(name, listener) {
       events.subscribe(name, { listener, isOnce: false });
       return controls;
@@ -289,11 +340,16 @@ export function createLibraryNara<Custom extends Service>(
     },
     view: () => toLibraryView(nara.view()),
     watch(part, listener) {
-      if (!(part in nara.view())) throw new TypeError(`The view has no part "${part}".`);
+      const getter = [...runtime.apis.values()].find(({ views = {} }) => Object.hasOwn(views, part))
+        ?.views?.[part];
+      if (getter === undefined) throw new TypeError(`The view has no part "${part}".`);
+      // Read only this part if it needs no error message, because projections can be expensive.
+      const read = () =>
+        part === "plaza" || part === "mesh"
+          ? controls.view()[part]
+          : (getter() as LibraryView[typeof part]);
       // Return the listener's result, so that the nara can log the rejection of an async listener.
-      return nara.watch(
-        (changes) => changes[part] !== undefined && listener(controls.view()[part]),
-      );
+      return nara.watch((changes) => changes[part] !== undefined && listener(read()));
     },
     trace: (listener) => watchTrace(nara, ports.clock, isolated(listener, log)),
   };
@@ -316,6 +372,10 @@ export function createLibraryNara<Custom extends Service>(
   // The type annotation proves that the services implement the documented commands.
   const commands: NaraCommands = {
     ...methods,
+    async tease(name) {
+      const sent = await methods.tease(name);
+      return sent.ok ? ok({ ...sent.value, text: englishJokeOf(sent.value) }) : sent;
+    },
     async invite() {
       const nowMs = msOf(ports.clock.nowNs());
       const unused = nara

@@ -17,6 +17,7 @@ import type { NaraView } from "../app/view/view-parts.ts";
 import { errorText, type Failure } from "../nara/base/failure.ts";
 import type { NaraPreferences } from "../nara/identity/preferences.ts";
 import { connectionErrors } from "../shared/connection-errors.ts";
+import type { NaraBeliefs } from "./beliefs.ts";
 
 /**
  * The state of a nara, as plain data. `nara.view()` returns a snapshot, and `nara.watch` follows one
@@ -30,6 +31,8 @@ export interface LibraryView {
   readonly me: MeView;
   /** The known naras of the village, online or not, in no particular order. */
   readonly neighbours: readonly NeighbourView[];
+  /** The life, clout, aura and position of this nara, followed by those of each neighbour. */
+  readonly beliefs: readonly NaraBeliefs[];
   /** Friends, invitations and blocked naras. */
   readonly friends: FriendsView;
   /** The postcards that this nara has sent or forwarded. */
@@ -62,7 +65,7 @@ export const toLibraryView = ({
   plaza,
   mesh,
   ...parts
-}: Pick<NaraView, keyof LibraryView>): LibraryView => ({
+}: Omit<LibraryView, "plaza" | "mesh"> & Pick<NaraView, "plaza" | "mesh">): LibraryView => ({
   ...parts,
   plaza:
     plaza.state === "offline"

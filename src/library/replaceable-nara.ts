@@ -60,6 +60,19 @@ export function createReplaceableNara<Custom extends Service>(
     return () => void record(() => cancel());
   };
 
+  /** A stream ends with its nara, so the stream of the replacement continues it. */
+  const recordStream = <Item>(open: () => AsyncIterable<Item>, signal: AbortSignal | undefined) => {
+    const streams: AsyncIterable<Item>[] = [];
+    record(() => streams.push(open()));
+    async function* readAll() {
+      for (const stream of streams) {
+        yield* stream;
+        if (!signal?.aborted) await starting?.catch(() => {});
+      }
+    }
+    return readAll();
+  };
+
   const facade: NaraControls = {
     ...forwardMethods(() => current),
     name: first.name,
@@ -79,6 +92,10 @@ export function createReplaceableNara<Custom extends Service>(
     stop,
     [asyncDispose]: stop,
     view: () => current.view(),
+    events: (filter) => current.events(filter),
+    explainClout: (name) => current.explainClout(name),
+    follow: (filter, options) =>
+      recordStream(() => current.follow(filter, options), options?.signal),
     on: (name, listener) => record(() => current.on(name, listener)),
     once: (name, listener) => record(() => current.once(name, listener)),
     off: (name, listener) => record(() => current.off(name, listener)),

@@ -14,7 +14,11 @@ import { utf8 } from "../codec/utf8.ts";
 import type { Barrio } from "./appearance.ts";
 import { barrios, pick } from "./words.ts";
 
-/** A Vivaldi coordinate in ms (docs/reference/protocol/presence-and-life.md §6). */
+/**
+ * A Vivaldi coordinate in ms (docs/reference/protocol/presence-and-life.md §6).
+ *
+ * @category View
+ */
 export interface Coordinate {
   readonly x: number;
   readonly y: number;

@@ -129,7 +129,7 @@ export function explainEvent(id: string, nara: ExplanationDeps) {
 function explain(name: string, agoMs: number, nara: ExplanationDeps): readonly Explained[] {
   const atMs = msOf(nara.clock.nowNs()) - agoMs;
   const input = agoMs === 0 ? nara.lives.inputOf(name) : earlierInput(name, atMs, nara.lives);
-  return [...explainLife(name, input, nara), explainClout(name, atMs, nara)];
+  return [...explainLife(name, input, nara), explainClout(name, agoMs, nara)];
 }
 
 const beliefSelectors: Record<Exclude<Belief, "clout">, (life: Life) => number> = {
@@ -229,13 +229,15 @@ function explainLife(
   });
 }
 
-function explainClout(
+export function explainClout(
   name: string,
-  atMs: number,
-  { ledger, projections }: ExplanationDeps,
+  agoMs: number,
+  { clock, ledger, projections }: ExplanationDeps,
 ): Explained {
+  const atMs = msOf(clock.nowNs()) - agoMs;
   const reasons = newestFirst(ledger.about(name))
-    .filter(({ tsNs }) => tsNs <= nsOfMs(atMs + 1))
+    // The present score also counts the events of naras whose clocks are ahead.
+    .filter(({ tsNs }) => agoMs === 0 || tsNs <= nsOfMs(atMs + 1))
     .flatMap((event) => {
       const contribution = projections.clout.contributionOf(event, Math.floor(atMs / 1000));
       return contribution?.name === name ? { event, value: contribution.points } : [];

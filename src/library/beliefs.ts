@@ -1,0 +1,147 @@
+/** What a nara believes about each nara. The figures come from the functions of the Network page. */
+import { createCloutReports } from "../app/services/own-clout/clout-reports.ts";
+import { giverOf, pointsFrom } from "../app/services/own-clout/opinions.ts";
+import { distances } from "../app/services/recall/details.ts";
+import { explainClout } from "../app/services/recall/explanations.ts";
+import { secondsOf } from "../nara/base/nanoseconds.ts";
+import { ok } from "../nara/base/result.ts";
+import type { Aura, OnlineState } from "../nara/identity/appearance.ts";
+import type { Coordinate } from "../nara/identity/barrio.ts";
+import { foldInput } from "../nara/life/lives.ts";
+import { hasSentStatus } from "../nara/neighbours/neighbour.ts";
+import { builtInService } from "../nara/runtime/service.ts";
+import { command, shortText } from "../nara/runtime/service-api.ts";
+import { coordinatesService } from "../nara/services/coordinates/coordinates.ts";
+import { presenceService } from "../nara/services/presence/presence.ts";
+import { type LedgerEvent, toLedgerEvent } from "./ledger-events.ts";
+
+/**
+ * What this nara believes about one nara. Other naras may believe otherwise. An unknown value is
+ * undefined.
+ *
+ * @category View
+ */
+export interface NaraBeliefs {
+  readonly name: string;
+  /** `OFFLINE` after a chau, and `MISSING` after a long silence. */
+  readonly online: OnlineState | undefined;
+  readonly firstSeenAtMs: number | undefined;
+  readonly lastSeenAtMs: number | undefined;
+  readonly restarts: number;
+  /** When its latest run began. */
+  readonly lastRestartAtMs: number | undefined;
+  /** The total of all its runs. */
+  readonly uptimeMs: number;
+  /** The part of the uptime that nobody has witnessed, such as the minutes after a crash. */
+  readonly presumedUptimeMs: number;
+  /** Its reputation with this nara, which can be negative. `nara.explainClout` has the reasons. */
+  readonly clout: number;
+  readonly aura: Aura | undefined;
+  /** Its position in the network, as it has published it. */
+  readonly coordinate: Coordinate | undefined;
+  /** The round-trip time from this nara: measured, or else estimated from the coordinates. */
+  readonly distance: { readonly rttMs: number; readonly isEstimated: boolean } | undefined;
+}
+
+/**
+ * The clout that this nara gives another, with its reasons.
+ *
+ * @category View
+ */
+export interface CloutExplanation {
+  /** The sum of the reasons' points. */
+  readonly points: number;
+  /** The age at which an event counts half. It depends on this nara's personality. */
+  readonly halfLifeS: number;
+  /** Newest first. A tease that is not to this nara's taste costs points. */
+  readonly reasons: readonly { readonly event: LedgerEvent; readonly points: number }[];
+}
+
+/**
+ * The clout that one nara gives another, as far as this nara can know it.
+ *
+ * @category View
+ */
+export interface Opinion {
+  /**
+   * The points are exact if the opinion is this nara's `own`, or if a resident has `reported` it.
+   * Others are `estimated` from the giver's personality. There are no points if the giver is
+   * `away`, stays `silent`, or has an `unknown` personality.
+   */
+  readonly basis: "own" | "reported" | "estimated" | "silent" | "away" | "unknown";
+  readonly points: number | undefined;
+}
+
+export const beliefsService = builtInService({
+  name: "beliefs",
+  needs: { coordinates: coordinatesService, presence: presenceService },
+  viewIntervalMs: 1000,
+  setup(nara, { coordinates, presence }) {
+    const { clock, ledger, lives, projections } = nara;
+    const reports = createCloutReports(nara);
+
+    const derivedBeliefs = (name: string) => {
+      const { summary, uptimeMs, uncertainty } = foldInput(lives.inputOf(name));
+      return {
+        name,
+        online: summary.online,
+        firstSeenAtMs: summary.startMs || undefined,
+        lastSeenAtMs: summary.lastSeenMs || undefined,
+        restarts: summary.restarts,
+        lastRestartAtMs: summary.lastRestartMs || undefined,
+        uptimeMs,
+        presumedUptimeMs: uncertainty.presumedMs,
+        clout: projections.clout.scoreOf(name, secondsOf(clock.nowNs())),
+      };
+    };
+
+    const beliefs = (): readonly NaraBeliefs[] => {
+      const coordinate = coordinates.place();
+      const others = nara.neighbours().map((neighbour): NaraBeliefs => {
+        const [distance] = distances(coordinate, [neighbour]);
+        return {
+          ...derivedBeliefs(neighbour.name),
+          aura: hasSentStatus(neighbour) ? neighbour.status.aura : undefined,
+          coordinate: neighbour.status.coordinates,
+          distance: distance && { rttMs: distance.rttMs, isEstimated: distance.isEstimated },
+        };
+      });
+      const aura = presence.own.aura();
+      return [
+        { ...derivedBeliefs(nara.me.name), aura, coordinate, distance: undefined },
+        ...others,
+      ];
+    };
+
+    presence.onNeighbourChange(nara.viewChanged);
+    presence.onNeighbourForgotten(nara.viewChanged);
+    ledger.onAdd(nara.viewChanged);
+    ledger.onRemove(nara.viewChanged);
+    return {
+      explainClout(name: string): CloutExplanation {
+        if (typeof name !== "string") throw new TypeError("The name must be a string.");
+        const { value, reasons } = explainClout(name, 0, nara);
+        return {
+          points: value,
+          halfLifeS: projections.clout.halfLifeS,
+          reasons: reasons.map(({ event, value: points = 0 }) => ({
+            event: toLedgerEvent(ledger, event),
+            points,
+          })),
+        };
+      },
+      views: { beliefs },
+      commands: {
+        opinionOf: command({
+          takes: [shortText, shortText],
+          sends: false,
+          async run(giverName: string, subject: string) {
+            await reports.refresh([giverName]);
+            const giver = giverOf(giverName, reports.of(giverName), nara);
+            return ok<Opinion>({ basis: giver.basis, points: pointsFrom(giver, subject, nara) });
+          },
+        }),
+      },
+    };
+  },
+});

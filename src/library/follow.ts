@@ -1,0 +1,109 @@
+/** Streams the events that enter a ledger to a reader that may be slower than the network. */
+import * as v from "valibot";
+import type { Ledger } from "../nara/ledger/ledger.ts";
+import {
+  type EventFilter,
+  type EventType,
+  filterSchema,
+  type LedgerEvent,
+  matches,
+  toLedgerEvent,
+} from "./ledger-events.ts";
+import { validate } from "./options.ts";
+
+/**
+ * The options of `nara.follow`.
+ *
+ * @category Events
+ */
+export interface FollowOptions {
+  /** Ends the iteration, without an error. */
+  readonly signal?: AbortSignal | undefined;
+  /** How many unread events may wait. Beyond that, the oldest are dropped. Default: 1,000. */
+  readonly bufferSize?: number | undefined;
+}
+
+/**
+ * Takes the place of events that a slow reader has missed. Pass its times to `nara.events` to get
+ * those that the ledger still has, along with any others of that period.
+ *
+ * @category Events
+ */
+export interface MissedEvents {
+  readonly type: "missed";
+  readonly count: number;
+  /** The earliest `atMs` of the missed events. */
+  readonly sinceMs: number;
+  /** The latest `atMs` of the missed events. */
+  readonly untilMs: number;
+}
+
+const optionsSchema = {
+  signal: v.optional(v.instance(AbortSignal, "must be an AbortSignal")),
+  bufferSize: v.optional(
+    v.custom((size) => Number.isInteger(size) && Number(size) > 0, "must be a positive integer"),
+  ),
+} satisfies Record<keyof FollowOptions, v.GenericSchema>;
+
+/**
+ * Subscribes at once, and not only at the first read.
+ *
+ * @param stopped aborts when the nara has stopped. The reader still gets the buffered events
+ */
+export function followEvents<Type extends EventType>(
+  ledger: Ledger,
+  stopped: AbortSignal,
+  filter: EventFilter<Type>,
+  options: FollowOptions,
+): AsyncIterableIterator<LedgerEvent<Type> | MissedEvents> {
+  validate(filterSchema, filter);
+  validate(optionsSchema, options);
+  const { signal, bufferSize = 1000 } = options;
+  const ended = AbortSignal.any(signal ? [stopped, signal] : [stopped]);
+  const buffer: LedgerEvent<Type>[] = [];
+  let missed: MissedEvents | undefined;
+  let wakeReader = (): void => {};
+
+  const unsubscribe = ledger.onAdd(({ event }) => {
+    if (!matches(event, filter)) return;
+    buffer.push(toLedgerEvent(ledger, event));
+    const dropped = buffer.length > bufferSize && buffer.shift();
+    if (dropped) missed = addMissed(missed, dropped.atMs);
+    wakeReader();
+  });
+  const close = (): void => {
+    ended.removeEventListener("abort", close);
+    unsubscribe();
+    wakeReader();
+  };
+  ended.addEventListener("abort", close);
+  if (ended.aborted) close();
+
+  async function* read() {
+    try {
+      while (!signal?.aborted) {
+        const next = missed ?? buffer.shift();
+        missed = undefined;
+        if (next !== undefined) yield next;
+        else if (ended.aborted) return;
+        else
+          await new Promise<void>((resolve) => {
+            wakeReader = resolve;
+          });
+      }
+    } finally {
+      close();
+    }
+  }
+  return read();
+}
+
+function addMissed(earlier: MissedEvents | undefined, atMs: number): MissedEvents {
+  const { count = 0, sinceMs = atMs, untilMs = atMs } = earlier ?? {};
+  return {
+    type: "missed",
+    count: count + 1,
+    sinceMs: Math.min(sinceMs, atMs),
+    untilMs: Math.max(untilMs, atMs),
+  };
+}

@@ -1,0 +1,115 @@
+/**
+ * Custom projections. A projection is a fold over the ledger in the order of time. A new event is
+ * applied to the cached state, and a late or forgotten event makes the next read start over. Users
+ * therefore need neither an inverse nor a commutative function.
+ */
+import * as v from "valibot";
+import type { SyncEvent } from "../nara/events/sync-event.ts";
+import { builtInService, type Service } from "../nara/runtime/service.ts";
+import {
+  compareEvents,
+  type EventFilter,
+  type EventType,
+  filterSchema,
+  findEvents,
+  type LedgerEvent,
+  matches,
+  toLedgerEvent,
+} from "./ledger-events.ts";
+import { validate } from "./options.ts";
+
+/**
+ * The argument of {@link projection}. Its functions must be pure, because events are replayed.
+ *
+ * @category Events
+ */
+export interface ProjectionDeclaration<Name extends string, Type extends EventType, State> {
+  /** The name of the part of the view that holds the state. */
+  readonly name: Name;
+  /** Default: all events. A narrow filter makes replays shorter and rarer. */
+  readonly filter?: EventFilter<Type> | undefined;
+  /** Returns a new state for an empty ledger. */
+  readonly initial: () => State;
+  /** Returns the state after an event. Events come oldest first, however they have arrived. */
+  readonly apply: (state: NoInfer<State>, event: LedgerEvent<NoInfer<Type>>) => NoInfer<State>;
+}
+
+const declarationSchema = {
+  name: v.pipe(v.string("must be a string"), v.nonEmpty("is empty")),
+  filter: v.optional(v.looseObject({}, "must be an object")),
+  initial: v.function("must be a function"),
+  apply: v.function("must be a function"),
+} satisfies Record<keyof ProjectionDeclaration<string, EventType, unknown>, v.GenericSchema>;
+
+/**
+ * Declares state that derives from the ledger. Pass the result to `createNara` in `services`, and
+ * read it with `view` or `watch`. It always equals a replay of the events that the nara remembers.
+ * If a function throws, the error is logged, and the view lacks this part.
+ *
+ * @example
+ * ```js
+ * const teases = projection({
+ *   name: "teases",
+ *   filter: { types: ["tease"] },
+ *   initial: () => 0,
+ *   apply: (count) => count + 1,
+ * });
+ * const nara = await createNara({ server, services: [teases] });
+ * nara.watch("teases", console.log);
+ * ```
+ * @throws `TypeError` if the declaration is invalid
+ * @category Events
+ */
+export function projection<
+  const Name extends string,
+  State extends NonNullable<unknown> | null,
+  Type extends EventType = EventType,
+>(
+  declared: ProjectionDeclaration<Name, Type, State>,
+): Service<{ readonly views: Record<Name, () => State> }> {
+  validate(declarationSchema, declared);
+  const { name, filter = {}, initial, apply } = declared;
+  validate(filterSchema, filter);
+  return builtInService({
+    name: `projection ${name}`,
+    // A full ledger forgets an event for each new one, so every update may be a replay.
+    viewIntervalMs: 500,
+    setup({ ledger, viewChanged }) {
+      /** The state, the events that have been added since, and the latest of all events. */
+      let cache: { state: State; pending: SyncEvent[]; latest: SyncEvent | undefined } | undefined;
+
+      ledger.onAdd(({ event }) => {
+        if (!matches(event, filter)) return;
+        if (cache?.latest && compareEvents(event, cache.latest) < 0) cache = undefined;
+        if (cache !== undefined) {
+          cache.pending.push(event);
+          cache.latest = event;
+        }
+        viewChanged();
+      });
+      ledger.onRemove(({ event }) => {
+        if (!matches(event, filter)) return;
+        cache = undefined;
+        viewChanged();
+      });
+
+      const read = (): State => {
+        const before = cache ?? {
+          state: initial(),
+          pending: findEvents(ledger, filter),
+          latest: undefined,
+        };
+        // If `apply` throws, the next read starts over.
+        cache = undefined;
+        let { state } = before;
+        for (const event of before.pending) {
+          state = apply(state, toLedgerEvent(ledger, event));
+          if (state === undefined) throw new TypeError('"apply" must return the new state');
+        }
+        cache = { state, pending: [], latest: before.pending.at(-1) ?? before.latest };
+        return state;
+      };
+      return { views: { [name]: read } as Record<Name, () => State> };
+    },
+  });
+}
