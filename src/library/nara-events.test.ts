@@ -82,14 +82,6 @@ test("a postcard is announced to its carrier, and to its author when it returns"
   expect(returned).toMatchObject([{ id, text: "hello", isMine: true }]);
 });
 
-test("requests to a disconnected nara fail until it is reconnected", async () => {
-  const { network, alice, bob } = await startTwo();
-  network.disconnect(bob);
-  expect((await network.run(alice.sendPostcard("lost"))).ok).toBe(false);
-  network.reconnect(bob);
-  expect((await network.run(alice.sendPostcard("found"))).ok).toBe(true);
-});
-
 test("a failed reply is logged, and its letter stays unread", async () => {
   const { network, alice, bob } = await startFriends();
   bob.on("letter", (letter) => letter.reply(""));

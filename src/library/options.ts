@@ -156,7 +156,11 @@ export const validateSharedOptions = (
 /** @throws TypeError that names the invalid option */
 export const validateStartOptions = (options: StartOptions): void => validate(startSchema, options);
 
-function validate(schemas: Readonly<Record<string, v.GenericSchema>>, options: unknown): void {
+/** @throws TypeError that names the unknown or invalid option */
+export function validate(
+  schemas: Readonly<Record<string, v.GenericSchema>>,
+  options: unknown,
+): void {
   if (typeof options !== "object" || options === null)
     throw new TypeError("The options must be an object.");
   const given = new Map(Object.entries(options));

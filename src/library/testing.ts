@@ -1,22 +1,26 @@
 /**
  * Tests custom services and bots without a server. Complete naras, with real signatures and
- * validation, run on an in-memory network under a virtual clock. Works with any test runner on
- * Node.
+ * validation, run on an in-memory network under a virtual clock, with faults such as partitions and
+ * crashes. Works with any test runner on Node.
  *
  * @module nara-tab/testing
  */
 
 import { createSystemClock } from "../adapters/clock.ts";
 import { createNodeCrypto } from "../adapters/crypto/server-crypto.ts";
+import { createMemoryDevice } from "../app/testing/memory-device.ts";
 import type { LogLine } from "../nara/base/ports.ts";
 import { encodeBase64 } from "../nara/codec/base64.ts";
 import { mintIdentity } from "../nara/identity/identity.ts";
 import type { Service } from "../nara/runtime/service.ts";
 import { createMemoryServer } from "../server/testing/memory-server.ts";
+import { createSeededRandom } from "../simulation/seeded-random.ts";
 import { createSimulation } from "../simulation/simulation.ts";
 import type { VirtualClock } from "../simulation/virtual-clock.ts";
 import { createLibraryNara, type LibraryNara } from "./library-nara.ts";
 import { type NaraOptions, parseIdentity, validateNaraOptions } from "./options.ts";
+import { createFaults, type Faults, type TestNara } from "./test-faults.ts";
+import { createTestHost, type TestHost } from "./test-host.ts";
 
 export {
   createVirtualClock,
@@ -24,9 +28,10 @@ export {
   type VirtualClock,
   type Work,
 } from "../simulation/virtual-clock.ts";
+export type { Faults, ImpairOptions, TestNara } from "./test-faults.ts";
 
 /** A village in memory: a plaza, a mesh, and a server for mail and sync. It has no residents. */
-export interface TestNetwork {
+export interface TestNetwork extends Faults {
   /** The clock of all naras. Time stands still until you advance it. */
   readonly clock: VirtualClock;
   /** The log of all naras, oldest line first. Errors in services and listeners appear here. */
@@ -45,17 +50,27 @@ export interface TestNetwork {
    * @throws if the promise is still pending after ten virtual minutes
    */
   run<Value>(promise: Promise<Value>): Promise<Value>;
-  /** Cuts a nara off the mesh, so that requests to it fail. Broadcasts and mail still work. */
-  disconnect(nara: { readonly name: string }): void;
-  /** Undoes `disconnect`. */
-  reconnect(nara: { readonly name: string }): void;
+  /**
+   * Starts a nara again, as `join` does, and returns the new instance. If the nara is still running,
+   * it crashes first. It keeps its soul, options and stored user data, and loses its ledger, its
+   * listeners and the state of its services. Neighbours may send it their events again.
+   *
+   * @throws `ConnectionError` if the nara is cut off from the plaza
+   */
+  restart<Instance extends TestNara>(nara: Instance): Promise<Instance>;
 }
 
-/** The options of `createNara` that apply here. Pass the `soul` of a stopped nara to restart it. */
+/** The options of `createNara` that apply here. By default, `device` is a new store in memory. */
 export type JoinOptions<Custom extends Service = never> = Pick<
   NaraOptions<Custom>,
   "services" | "nickname" | "soul" | "name" | "device"
 >;
+
+/** What all instances of a restarted nara share. */
+interface Member {
+  readonly host: TestHost;
+  createInstance(): TestNara & Pick<LibraryNara, "start">;
+}
 
 const serverUrl = "http://nara.test";
 const meetingMs = 10_000;
@@ -73,16 +88,22 @@ const maxRunMs = 600_000;
  * const result = await network.run(alice.knockAt(bob.name));
  * ```
  *
- * @param seed determines the names, personalities and random choices of all naras
+ * @param seed determines the names, personalities and random choices of all naras, and which
+ * messages are lost, delayed or duplicated
  */
 export function createTestNetwork(seed = 1): TestNetwork {
-  const { clock, crypto, mesh, createPorts } = createSimulation({
-    crypto: createNodeCrypto(createSystemClock()),
-    fixedLatencyMs: { plaza: 0, mesh: 0 },
-  });
+  const simulation = createSimulation({ seed, crypto: createNodeCrypto(createSystemClock()) });
+  const { clock, crypto, mesh } = simulation;
   const server = createMemoryServer(clock);
   const log: LogLine[] = [];
+  const members = new WeakMap<TestNara, Member>();
   let created = 0;
+
+  const memberOf = (nara: TestNara): Member => {
+    const member = members.get(nara);
+    if (member === undefined) throw new TypeError("Expected a nara of this test network.");
+    return member;
+  };
 
   const run: TestNetwork["run"] = async (promise) => {
     let isSettled = false;
@@ -101,41 +122,56 @@ export function createTestNetwork(seed = 1): TestNetwork {
   const create = <Custom extends Service>(options: JoinOptions<Custom> = {}) => {
     validateNaraOptions({ ...options, server: serverUrl });
     if ("dataDir" in options)
-      throw new TypeError('A test network has no "dataDir". Use "soul" to restart a nara.');
+      throw new TypeError('A test network has no "dataDir". Use restart() to keep the data.');
     created += 1;
     // Unlike the name, the node id is unique even if two naras have the same soul.
-    const ports = createPorts(`${seed} ${created}`);
-    const identity = parseIdentity(options) ?? mintIdentity(ports.random.bytes(32));
+    const node = `${seed} ${created}`;
+    const random = createSeededRandom(node);
+    const identity = parseIdentity(options) ?? mintIdentity(random.bytes(32));
     const { name } = identity;
     const publicKey = encodeBase64(crypto.keyPair(identity.soul.seed).publicKey);
-    const connection = server.createConnection({ name, key: publicKey });
     // The nara's name serves as its mesh address.
     mesh.list({ name, publicKey, meshIp: name });
-    return createLibraryNara<Custom>({
-      ...options,
-      identity,
-      serverUrl,
-      server: connection,
-      transport: {
-        open: () => void connection.connect(),
-        close: async () => connection.disconnect(),
-      },
-      ports: { ...ports, mesh: mesh.join(name), log: (line) => void log.push(line) },
-    }).nara;
+    const host = createTestHost(simulation, {
+      node,
+      device: options.device ?? createMemoryDevice(),
+      createPorts: () => ({
+        ...simulation.createPorts(node, name),
+        random,
+        log: (line) => void log.push(line),
+      }),
+      createConnection: () => server.createConnection({ name, key: publicKey }),
+    });
+    const createInstance = (): LibraryNara<Custom> => {
+      const { nara } = createLibraryNara<Custom>({
+        ...options,
+        ...host.boot(),
+        identity,
+        serverUrl,
+      });
+      members.set(nara, { host, createInstance });
+      return nara;
+    };
+    return createInstance();
+  };
+
+  const startAndMeet = async <Instance extends Pick<LibraryNara, "start">>(nara: Instance) => {
+    await run(nara.start());
+    await clock.advance(meetingMs);
+    return nara;
   };
 
   return {
+    ...createFaults(simulation, (nara) => memberOf(nara).host),
     clock,
     log,
     run,
     create,
-    async join(options) {
-      const nara = create(options);
-      await run(nara.start());
-      await clock.advance(meetingMs);
-      return nara;
+    join: async (options) => startAndMeet(create(options)),
+    async restart(nara) {
+      const restarted: TestNara = await startAndMeet(memberOf(nara).createInstance());
+      // The new instance has the same services, and therefore the same type.
+      return restarted as typeof nara;
     },
-    disconnect: ({ name }) => mesh.cut(name),
-    reconnect: ({ name }) => mesh.restore(name),
   };
 }

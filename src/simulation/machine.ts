@@ -13,6 +13,11 @@ export interface Machine {
   /** Wraps ports, so that their timers and connections are subject to this machine's state. */
   attach(ports: Ports): Ports;
   state(): "running" | "frozen" | "dead";
+  /**
+   * Runs a task immediately, or defers it while the machine is frozen. A dead machine discards the
+   * task.
+   */
+  runWhenAwake(task: () => void): void;
   /** Offsets the wall clock from the true time by `byMs`. Monotonic time is unaffected. */
   skew(byMs: number): void;
   freeze(): void;
@@ -47,10 +52,6 @@ export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine 
   let cancelPlazaTimeout: Cancel = () => {};
   let stopServing: Cancel = () => {};
 
-  /**
-   * Runs a task immediately, or defers it while the machine is frozen. A dead machine discards the
-   * task.
-   */
   const runWhenAwake = (task: () => void): void => {
     if (state === "running") task();
     else if (state === "frozen") waiting.push(task);
@@ -107,6 +108,7 @@ export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine 
         return stopServing;
       },
       async send(baseUrl, request, limits) {
+        if (state === "dead") return new Promise(() => {});
         const result = await mesh.send(baseUrl, request, limits);
         await arrival();
         return result;
@@ -116,6 +118,7 @@ export function createMachine({ clock, cutFromPlaza }: MachineOptions): Machine 
 
   return {
     attach,
+    runWhenAwake,
     state: () => state,
     skew(byMs) {
       skewNs = BigInt(Math.round(byMs * 1e6));

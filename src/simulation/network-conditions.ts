@@ -27,6 +27,8 @@ export interface Impairment {
   readonly loss?: number;
   /** The maximum additional delay, which is uniformly distributed. */
   readonly delayMs?: number;
+  /** The probability that a delivered message arrives twice. */
+  readonly duplicates?: number;
 }
 
 export interface NetworkConditions {
@@ -70,13 +72,15 @@ export function createNetworkConditions(
     deliveryDelaysMs(from, to) {
       if (areSeparated(from, to) || isDrawn(quality.loss)) return [];
       let extraMs = 0;
-      for (const { affects, loss = 0, delayMs = 0 } of impairments) {
+      let isDuplicated = false;
+      for (const { affects, loss = 0, delayMs = 0, duplicates = 0 } of impairments) {
         if (!affects(from, to)) continue;
         if (isDrawn(loss)) return [];
         extraMs += delayMs * random.fraction();
+        isDuplicated ||= isDrawn(duplicates);
       }
       const delayMs = (): number => latency() + extraMs;
-      return isDrawn(quality.duplicates) ? [delayMs(), delayMs()] : [delayMs()];
+      return isDuplicated || isDrawn(quality.duplicates) ? [delayMs(), delayMs()] : [delayMs()];
     },
     impair(impairment) {
       impairments.add(impairment);

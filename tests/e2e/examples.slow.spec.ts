@@ -79,6 +79,7 @@ test.describe("the examples and the tutorials", () => {
     expect(await runToEnd("play.js")).toMatch(/^Against .*: (won|lost|drawn)/);
     expect(await runToEnd("server.js")).toContain(" live at http://127.0.0.1:");
     expect(await runToEnd("knocks.test.js")).toMatch(/pass 1$/m);
+    expect(await runToEnd("faults.test.js")).toMatch(/pass 1$/m);
     expect(await runToEnd("gifts.test.js")).toMatch(/pass 1$/m);
   });
 
