@@ -21,6 +21,18 @@ await build({
     rolldownOptions: { external },
   },
 });
+// A page without a bundler needs one module that includes the npm packages.
+await build({
+  configFile: false,
+  publicDir: false,
+  logLevel: "error",
+  build: {
+    outDir: "dist/library",
+    emptyOutDir: false,
+    lib: { entry: "src/library/index.ts", formats: ["es"], fileName: "browser" },
+    rolldownOptions: { output: { codeSplitting: false, minify: true } },
+  },
+});
 await build({
   configFile: false,
   publicDir: false,

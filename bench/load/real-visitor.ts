@@ -3,6 +3,7 @@
  * it.
  */
 
+import { createNodePlaza } from "../../src/adapters/plaza/mqtt-node.ts";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { createNaraOn } from "../../src/library/create-nara.ts";
 import type { LoadUser } from "./correspondence.ts";
@@ -35,7 +36,10 @@ export async function startRealVisitor(
   server: string,
   { WebSocket, received }: VisitorSockets,
 ): Promise<RealVisitor> {
-  const nara = await createNaraOn({ WebSocket }, { server, device: createMemoryDevice() });
+  const nara = await createNaraOn(
+    { createPlaza: (url) => createNodePlaza({ url }), WebSocket },
+    { server, device: createMemoryDevice() },
+  );
   await nara.start({ timeoutMs: Number.POSITIVE_INFINITY });
   const missing = new Set<string>();
   let first: { readonly bytes: ReceivedBytes; readonly endMs: number } | undefined;

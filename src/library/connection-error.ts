@@ -1,5 +1,7 @@
 /** The error with which `nara.start` rejects, and the diagnosis of a failed connection. */
+
 import type { TunnelClient } from "../adapters/mesh/tunnel-client.ts";
+import { serverUnavailable } from "../adapters/plaza/mqtt-plaza.ts";
 import type { PlazaView } from "../app/view/view.ts";
 import { errorText } from "../nara/base/failure.ts";
 import { connectionErrors } from "../shared/connection-errors.ts";
@@ -9,29 +11,29 @@ import { connectionErrors } from "../shared/connection-errors.ts";
  *
  * | code | meaning |
  * |---|---|
- * | `UNREACHABLE` | No nara server accepted the connection at this URL |
- * | `TIMEOUT` | The server did not complete the handshake in time |
- * | `BUSY` | The server is busy, and the nara's turn did not come within `timeoutMs`. To try again, create a new nara |
- * | `REJECTED` | The server rejected the nara, for example because it is full. The message says why |
- * | `NAME_TAKEN` | Another nara owns the name. See {@link StartOptions.acceptNewName} |
- * | `INCOMPATIBLE` | The server uses another version of the protocol |
- * | `ERASED` | This nara has been deleted from the server |
- * | `STOPPED` | `stop` was called before the nara had connected |
+ * | `unreachable` | No server or broker accepted the connection at this URL |
+ * | `timeout` | The server did not complete the handshake in time |
+ * | `busy` | The server is busy, and the nara's turn did not come within `timeoutMs`. To try again, create a new nara |
+ * | `rejected` | The server or broker rejected the nara, for example because it is full or the password is wrong. The message says why |
+ * | `name-taken` | Another nara owns the name. See {@link StartOptions.acceptNewName} |
+ * | `incompatible` | The server uses another version of the protocol |
+ * | `erased` | This nara has been deleted from the server |
+ * | `stopped` | `stop` was called before the nara had connected |
  *
  * @category Nara
  */
 export type ConnectionErrorCode =
-  | "UNREACHABLE"
-  | "TIMEOUT"
-  | "BUSY"
-  | "REJECTED"
-  | "NAME_TAKEN"
-  | "INCOMPATIBLE"
-  | "ERASED"
-  | "STOPPED";
+  | "unreachable"
+  | "timeout"
+  | "busy"
+  | "rejected"
+  | "name-taken"
+  | "incompatible"
+  | "erased"
+  | "stopped";
 
 /**
- * A failure to connect to the server. On Node, `cause` is the socket's error, if there was one,
+ * A failure to connect. With `server` on Node, `cause` is the socket's error, if there was one,
  * such as `ECONNREFUSED`.
  *
  * @category Nara
@@ -62,14 +64,20 @@ export function findConnectionFailure(
   if (tunnel.lastCloseReason() === "busy") return undefined;
   const reason = tunnel.unreachableReason();
   if (reason !== undefined) {
-    if (tunnel.isErased()) return { code: "ERASED", reason };
-    if (tunnel.nameRefusal() === "taken") return { code: "NAME_TAKEN", reason };
-    if (tunnel.needsUpdate()) return { code: "INCOMPATIBLE", reason };
-    if (tunnel.lastCloseReason() !== "lost") return { code: "REJECTED", reason };
+    if (tunnel.isErased()) return { code: "erased", reason };
+    if (tunnel.nameRefusal() === "taken") return { code: "name-taken", reason };
+    if (tunnel.needsUpdate()) return { code: "incompatible", reason };
+    if (tunnel.lastCloseReason() !== "lost") return { code: "rejected", reason };
   }
+  return findPlazaFailure(plaza);
+}
+
+/** Returns why the connection to the plaza has failed, or undefined if it has not. */
+export function findPlazaFailure(plaza: PlazaView): ConnectionFailure | undefined {
   if (plaza.state !== "offline") return undefined;
+  const isRefused = plaza.error.code === "refused" && plaza.error.returnCode !== serverUnavailable;
   return {
-    code: plaza.isRejected ? "REJECTED" : "UNREACHABLE",
+    code: plaza.isRejected || isRefused ? "rejected" : "unreachable",
     reason: errorText(connectionErrors, plaza.error),
   };
 }

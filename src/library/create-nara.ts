@@ -1,25 +1,35 @@
-/** Creates a nara that connects to a server. Runs on every platform that has WebSockets. */
+/** Creates a nara that connects to a server or a broker. Runs on every platform that has WebSockets. */
 
 import { createSystemClock } from "../adapters/clock.ts";
 import { chooseCrypto } from "../adapters/crypto/web-crypto.ts";
+import { withNewClientIds } from "../adapters/plaza/mqtt-plaza.ts";
 import { socketUrl } from "../adapters/plaza/plaza-url.ts";
 import { createSystemRandom } from "../adapters/random.ts";
 import { connectToServer } from "../adapters/server-connection.ts";
 import type { DeviceStore } from "../app/base/app-ports.ts";
 import { isProvisional } from "../app/services/established-name.ts";
 import { inviterIn } from "../app/services/friends/invitation.ts";
-import type { Log, Ports } from "../nara/base/ports.ts";
+import { type Log, noMesh, type Plaza, type Ports } from "../nara/base/ports.ts";
+import type { Result } from "../nara/base/result.ts";
+import type { HostInfo } from "../nara/identity/host.ts";
 import { type Identity, mintIdentity, withNextName } from "../nara/identity/identity.ts";
 import type { Service } from "../nara/runtime/service.ts";
-import { ConnectionError, findConnectionFailure } from "./connection-error.ts";
-import { createLibraryNara, type LibraryNara } from "./library-nara.ts";
+import { ConnectionError, findConnectionFailure, findPlazaFailure } from "./connection-error.ts";
+import { createLibraryNara, type LibraryNara, type LibraryNaraDeps } from "./library-nara.ts";
 import { codeIn, type NaraOptions, parseIdentity, validateNaraOptions } from "./options.ts";
+import { throwPersistenceError } from "./persistence-error.ts";
 import { createReplaceableNara, type Replacements } from "./replaceable-nara.ts";
-import { loadDeviceIdentity, saveDeviceIdentity } from "./stored-identity.ts";
+import { identitySlotIn, loadIdentity } from "./stored-identity.ts";
 
 /** What differs between Node and browsers. */
 export interface LibraryPlatform {
   readonly WebSocket: typeof WebSocket;
+  /** What the nara tells others about its machine. By default, nothing. */
+  readonly host?: HostInfo;
+  /** Implements the option `plaza`, without connecting. Fails if it does not support the URL. */
+  createPlaza(url: string): Result<Plaza>;
+  /** Implements the option `database`. Absent if the platform has no IndexedDB. */
+  openDatabase?(name: string, given: Identity | undefined): Promise<NaraStorage>;
   /** Implements the option `dataDir`. Absent if the platform has no file system. */
   openDataDir?(folder: string, given: Identity | undefined): Promise<NaraStorage>;
 }
@@ -40,30 +50,49 @@ export async function createNaraOn<Custom extends Service>(
   const clock = createSystemClock();
   const crypto = await chooseCrypto(globalThis.crypto.subtle, clock);
   const ports = { clock, crypto, random: createSystemRandom(), log: options.log ?? printProblems };
-  const storage = await openStorage(platform, options);
+  const broker = options.plaza === undefined ? undefined : brokerNetwork(platform, options.plaza);
+  const storage = await openStorage(platform, options).catch(throwPersistenceError);
   let closing: Promise<void> | undefined;
   const close = async (): Promise<void> => {
     closing ??= storage.close?.();
     await closing;
   };
-  const createAs = (identity: Identity) => ({
-    identity,
-    ...createWithSockets(platform, options, ports, { identity, device: storage.device, close }),
-  });
+  const createAs = (identity: Identity) => {
+    const network = broker ?? serverNetwork(platform, options, ports, identity);
+    const created = createLibraryNara<Custom>({
+      identity,
+      device: storage.device,
+      host: platform.host,
+      nickname: options.nickname,
+      services: options.services,
+      ports: { ...ports, plaza: network.plaza, mesh: network.mesh },
+      server: network.server,
+      serverUrl: network.serverUrl,
+      transport: {
+        ...network.transport,
+        async close() {
+          await network.transport.close();
+          // A nara with another name may take over the storage.
+          if (!network.isNameTaken?.()) await close();
+        },
+      },
+    });
+    return { ...created, identity, network };
+  };
   let current: ReturnType<typeof createAs>;
 
   /** Creates the nara again under its next name, if its name is taken and may be replaced. */
   const next: Replacements<Custom>["next"] = async (error, { acceptNewName }) => {
-    if (!(error instanceof ConnectionError) || error.code !== "NAME_TAKEN") return undefined;
+    if (!(error instanceof ConnectionError) || error.code !== "name-taken") return undefined;
     const { identity, userData } = current;
-    const ownedName = current.ownedName();
+    const ownedName = current.network.ownedName?.();
     const isAllowed =
       acceptNewName ??
       (ownedName !== undefined ||
         (options.soul === undefined && (await isProvisional(userData, identity.name))));
     const renamed = isAllowed ? withNextName(identity, ownedName) : undefined;
     if (renamed === undefined) return undefined;
-    await storage.saveIdentity?.(renamed);
+    await storage.saveIdentity?.(renamed).catch(throwPersistenceError);
     current = createAs(renamed);
     if (storage.device === undefined) await current.userData.merge([...userData.records.values()]);
     const text = `The name ${identity.name} is taken, so this nara is now ${renamed.name}.`;
@@ -80,13 +109,34 @@ export async function createNaraOn<Custom extends Service>(
   }
 }
 
-function createWithSockets<Custom extends Service>(
+/** The sockets of one nara. */
+interface LibraryNetwork
+  extends Pick<Ports, "plaza" | "mesh">,
+    Pick<LibraryNaraDeps, "server" | "serverUrl" | "transport"> {
+  isNameTaken?(): boolean;
+  /** Returns the other name that the server has reserved for the nara's key, if any. */
+  ownedName?(): string | undefined;
+}
+
+function brokerNetwork(platform: LibraryPlatform, url: string | URL): LibraryNetwork {
+  const plaza = platform.createPlaza(String(url));
+  if (!plaza.ok) throw new TypeError(`The option "plaza" is invalid: ${plaza.error}.`);
+  return {
+    plaza: withNewClientIds(plaza.value),
+    mesh: noMesh,
+    server: undefined,
+    serverUrl: undefined,
+    transport: { findFailure: findPlazaFailure, close: async () => {} },
+  };
+}
+
+function serverNetwork(
   platform: LibraryPlatform,
-  options: NaraOptions<Custom>,
-  { clock, random, crypto, log }: Pick<Ports, "clock" | "random" | "crypto" | "log">,
-  { identity, device, close }: NaraStorage,
-) {
-  const serverUrl = new URL(options.server).origin;
+  options: NaraOptions<Service>,
+  { clock, random, crypto }: Pick<Ports, "clock" | "random" | "crypto">,
+  identity: Identity,
+): LibraryNetwork {
+  const serverUrl = new URL(String(options.server)).origin;
   let lastSocketError: Error | undefined;
   const connection = connectToServer({
     identity,
@@ -111,43 +161,43 @@ function createWithSockets<Custom extends Service>(
     isNameTaken ||= connection.mesh.nameRefusal() === "taken";
     ownedName ??= connection.mesh.ownedName();
   });
-  const created = createLibraryNara<Custom>({
-    identity,
-    device,
-    serverUrl,
-    nickname: options.nickname,
-    services: options.services,
-    ports: { clock, random, crypto, log, plaza: connection.plaza, mesh: connection.mesh },
+  return {
+    ...connection,
     server: connection.server,
+    serverUrl,
     transport: {
       open: connection.mesh.reconnectNow,
       findFailure: (plaza) => findConnectionFailure(plaza, connection.mesh),
       lastSocketError: () => lastSocketError,
-      async close() {
-        connection.mesh.stop();
-        // A nara with another name may take over the storage.
-        if (!isNameTaken) await close?.();
-      },
+      close: async () => connection.mesh.stop(),
     },
-  });
-  return { ...created, ownedName: () => ownedName };
+    isNameTaken: () => isNameTaken,
+    ownedName: () => ownedName,
+  };
 }
 
-async function openStorage(
-  { openDataDir }: LibraryPlatform,
+/** Throws synchronously if an option is invalid, and rejects if the storage fails. */
+function openStorage(
+  { openDataDir, openDatabase }: LibraryPlatform,
   options: NaraOptions<Service>,
 ): Promise<NaraStorage> {
-  const { dataDir, device } = options;
+  const { dataDir, database, device } = options;
   const given = parseIdentity(options);
   if (dataDir !== undefined) {
     if (openDataDir !== undefined) return openDataDir(dataDir, given);
-    throw new TypeError('The option "dataDir" requires Node. In a browser, use "device".');
+    throw new TypeError('The option "dataDir" requires Node. In a browser, use "database".');
   }
-  if (given !== undefined) return { identity: given, device };
-  const newborn = mintIdentity(createSystemRandom().bytes(32));
-  if (device === undefined) return { identity: newborn, device };
-  const identity = await loadDeviceIdentity(device, newborn);
-  return { identity, device, saveIdentity: (next) => saveDeviceIdentity(device, next) };
+  if (database !== undefined) {
+    if (openDatabase !== undefined) return openDatabase(database, given);
+    throw new TypeError('The option "database" requires a browser. On Node, use "dataDir".');
+  }
+  return openDevice(device, given);
+}
+
+async function openDevice(device?: DeviceStore, given?: Identity): Promise<NaraStorage> {
+  if (given !== undefined || device === undefined)
+    return { identity: given ?? mintIdentity(createSystemRandom().bytes(32)), device };
+  return { ...(await loadIdentity(identitySlotIn(device, "the device"))), device };
 }
 
 const nameLogService = "name";

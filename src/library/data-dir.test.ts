@@ -33,6 +33,8 @@ async function writeTo(folder: string, ...writes: [string, string | undefined][]
   return entries;
 }
 
+const failure = (code: string, text: string) => ({ code, message: expect.stringContaining(text) });
+
 test("writes and deletions survive reopening, in files that only the owner can read", async () => {
   const folder = newFolder();
   await writeTo(folder, ["a", "1"], ["b", "two\nlines"], ["a", undefined]);
@@ -62,7 +64,9 @@ test.for(["identity.json", "user-data.jsonl"])(
     const folder = newFolder();
     await writeTo(folder, ["a", "1"]);
     writeFileSync(join(folder, name), "garbage\n");
-    await expect(openDataDir(folder)).rejects.toThrow(`${name} is corrupt`);
+    await expect(openDataDir(folder)).rejects.toMatchObject(
+      failure("storage-corrupt", `${name} is corrupt`),
+    );
     expect(readFileSync(join(folder, name), "utf8")).toBe("garbage\n");
   },
 );
@@ -71,7 +75,9 @@ test("an empty identity file is corrupt, and is not replaced by a new nara", asy
   const folder = newFolder();
   await writeTo(folder);
   writeFileSync(join(folder, "identity.json"), "");
-  await expect(openDataDir(folder)).rejects.toThrow("identity.json is corrupt");
+  await expect(openDataDir(folder)).rejects.toMatchObject(
+    failure("storage-corrupt", "identity.json is corrupt"),
+  );
 });
 
 test.for(["identity.json", "user-data.jsonl"])(
@@ -82,7 +88,9 @@ test.for(["identity.json", "user-data.jsonl"])(
     await writeTo(folder, ["a", "1"]);
     rmSync(join(folder, name));
     symlinkSync(join(folder, "..", "unmounted"), join(folder, name));
-    await expect(openDataDir(folder)).rejects.toThrow(`${name} cannot be read`);
+    await expect(openDataDir(folder)).rejects.toMatchObject(
+      failure("storage-unavailable", `${name} cannot be read`),
+    );
   },
 );
 
@@ -90,22 +98,30 @@ test("user data without its identity does not get a new nara", async () => {
   const folder = newFolder();
   await writeTo(folder, ["a", "1"]);
   rmSync(join(folder, "identity.json"));
-  await expect(openDataDir(folder)).rejects.toThrow("identity.json is missing");
+  await expect(openDataDir(folder)).rejects.toMatchObject(
+    failure("storage-corrupt", "identity.json is missing"),
+  );
 });
 
 test("a nara whose device cannot be read does not start", async () => {
   const { soulText: soul } = mintIdentity(new Uint8Array(32));
   const device = { ...createMemoryDevice(), list: () => Promise.reject(new Error("EIO")) };
-  await expect(createTestNetwork().join({ soul, device })).rejects.toThrow("Cannot read the data");
+  await expect(createTestNetwork().join({ soul, device })).rejects.toMatchObject(
+    failure("storage-unavailable", "Cannot read the data"),
+  );
 });
 
 test("a folder is rejected while it is in use, and if it belongs to another nara", async () => {
   const folder = newFolder();
   const { identity, close } = await openDataDir(folder);
-  await expect(openDataDir(folder)).rejects.toThrow("in use by another nara");
+  await expect(openDataDir(folder)).rejects.toMatchObject(
+    failure("storage-in-use", "in use by another nara"),
+  );
   await close();
   const other = mintIdentity(new Uint8Array(32));
-  await expect(openDataDir(folder, other)).rejects.toThrow(`belongs to ${identity.name}`);
+  await expect(openDataDir(folder, other)).rejects.toMatchObject(
+    failure("storage-mismatch", `belongs to ${identity.name}`),
+  );
 });
 
 test("a folder of commit 844327d5 loads", async () => {

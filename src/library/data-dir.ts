@@ -13,14 +13,14 @@ import { appendFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import pLimit from "p-limit";
 import * as v from "valibot";
-import { createSystemRandom } from "../adapters/random.ts";
 import type { DeviceStore } from "../app/base/app-ports.ts";
 import { parseJsonAs } from "../nara/base/schemas.ts";
-import { type Identity, mintIdentity, withNextName } from "../nara/identity/identity.ts";
+import type { Identity } from "../nara/identity/identity.ts";
 import { readTextFile } from "../relay/base/text-file.ts";
 import { lockFile, replaceFile } from "../server/base/file-system.ts";
 import type { NaraStorage } from "./create-nara.ts";
-import { parseStoredIdentity, serialiseIdentity } from "./stored-identity.ts";
+import { PersistenceError } from "./persistence-error.ts";
+import { loadIdentity } from "./stored-identity.ts";
 
 /** A line of the log. A null value deletes its key. */
 const batchSchema = v.array(v.tuple([v.string(), v.nullable(v.string())]));
@@ -42,58 +42,33 @@ export async function openDataDir(
 ): Promise<NaraStorage & { readonly device: DeviceStore; close(): Promise<void> }> {
   await mkdir(folder, { recursive: true, mode: ownerOnly.folder });
   const lock = await lockFile(join(folder, "nara"));
-  if (lock === undefined) throw new Error(`${folder} is in use by another nara.`);
+  if (lock === undefined)
+    throw new PersistenceError("storage-in-use", `${folder} is in use by another nara.`);
   try {
     const { close, ...device } = openLog(join(folder, "user-data.jsonl"));
     const identityFile = join(folder, "identity.json");
-    const identity = await loadIdentity(identityFile, given, device);
-    return {
-      identity,
-      device,
-      saveIdentity: (next) => saveIdentity(identityFile, next),
-      close: () => close().finally(lock.release),
-    };
+    const stored = await loadIdentity(
+      {
+        label: identityFile,
+        read: async () => readIfExists(identityFile),
+        write: (json) => replaceFile(identityFile, `${json}\n`, ownerOnly.file),
+      },
+      { given, ownData: device },
+    );
+    return { ...stored, device, close: () => close().finally(lock.release) };
   } catch (error) {
     lock.release();
     throw error;
   }
 }
 
-async function loadIdentity(
-  file: string,
-  given: Identity | undefined,
-  device: DeviceStore,
-): Promise<Identity> {
-  const json = readIfExists(file);
-  if (json === undefined) {
-    if (given === undefined && [...(await device.list(""))].length > 0)
-      throw new Error(
-        `${file} is missing, but its folder holds a nara's data. Restore it from a backup, or pass "soul".`,
-      );
-    const identity = given ?? mintIdentity(createSystemRandom().bytes(32));
-    await saveIdentity(file, identity);
-    return identity;
-  }
-  const stored = parseStoredIdentity(json);
-  if (stored === undefined) throw new Error(`${file} is corrupt. Restore it from a backup.`);
-  if (given !== undefined && !isSameNara(given, stored))
-    throw new Error(`${file} belongs to ${stored.name}, which does not match "soul".`);
-  return stored;
-}
-
-/** The stored nara may have taken a fallback name since the program was given its soul. */
-const isSameNara = (given: Identity | undefined, stored: Identity): boolean =>
-  given !== undefined && (given.id === stored.id || isSameNara(withNextName(given), stored));
-
-const saveIdentity = (file: string, identity: Identity): Promise<void> =>
-  replaceFile(file, `${serialiseIdentity(identity)}\n`, ownerOnly.file);
-
 function openLog(file: string): DeviceStore & { close(): Promise<void> } {
   let entries = new Map<string, string>();
   // A crash during an append leaves a last line without a newline. That write was never confirmed.
   for (const [index, line] of (readIfExists(file) ?? "").split("\n").slice(0, -1).entries()) {
     const batch = parseJsonAs(batchSchema, line);
-    if (batch === undefined) throw new Error(`${file} is corrupt in line ${index + 1}.`);
+    if (batch === undefined)
+      throw new PersistenceError("storage-corrupt", `${file} is corrupt in line ${index + 1}.`);
     apply(entries, batch);
   }
   const mutex = pLimit(1);
@@ -148,6 +123,6 @@ function apply(entries: Map<string, string>, batch: Batch): Map<string, string> 
 function readIfExists(file: string): string | undefined {
   if (lstatSync(file, { throwIfNoEntry: false }) === undefined) return undefined;
   const read = readTextFile(file);
-  if (!read.ok) throw new Error(`${file} ${read.error}.`);
+  if (!read.ok) throw new PersistenceError("storage-unavailable", `${file} ${read.error}.`);
   return read.value;
 }

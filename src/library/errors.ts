@@ -18,7 +18,13 @@ export type BuiltInError = ErrorsOf<ServiceCommands>;
  *
  * @category Nara
  */
-export type NaraError = BuiltInError & { readonly message: string };
+export type NaraError = (BuiltInError | { readonly code: "not-offered" }) & {
+  readonly message: string;
+};
+
+/** The failure of a command that can never succeed on the nara's network. */
+export const notOffered = (feature: string): Result<never, NaraError> =>
+  err({ code: "not-offered", message: `This network does not offer ${feature}.` });
 
 /** The page's texts, except those whose remedy makes sense only in the page. */
 const messages: ErrorTexts<BuiltInError> = {

@@ -1,9 +1,10 @@
 /**
- * Runs a nara in your own program, on Node or, with a bundler, in a browser.
+ * Runs a nara in your own program, on Node or in a browser.
  *
  * @module nara-tab
  */
 import type { Service } from "../nara/runtime/service.ts";
+import { browserPlatform } from "./browser-platform.ts";
 import { createNaraOn } from "./create-nara.ts";
 import type { LibraryNara } from "./library-nara.ts";
 import type { NaraOptions } from "./options.ts";
@@ -19,13 +20,14 @@ import type { NaraOptions } from "./options.ts";
  * ```
  *
  * @throws `TypeError` if an option is invalid or unknown
- * @throws `Error` if `dataDir` is in use or corrupt, or if a service uses a name that is taken
+ * @throws {@link PersistenceError} if the storage is in use, corrupt or unavailable
+ * @throws `Error` if a service uses a name that is taken
  * @category Nara
  */
 export function createNara<Custom extends Service = never>(
   options: NaraOptions<Custom>,
 ): Promise<LibraryNara<Custom>> {
-  return createNaraOn({ WebSocket }, options);
+  return createNaraOn(browserPlatform(), options);
 }
 
 export type {
@@ -169,3 +171,4 @@ export type {
   TeaseEvent,
 } from "./nara-events.ts";
 export type { NaraOptions, StartOptions } from "./options.ts";
+export { PersistenceError, type PersistenceErrorCode } from "./persistence-error.ts";

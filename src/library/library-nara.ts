@@ -29,6 +29,7 @@ import { type Cancel, createLogger, type Ports } from "../nara/base/ports.ts";
 import { ok, type Result } from "../nara/base/result.ts";
 import { waitAtMost } from "../nara/base/retry.ts";
 import { cleanNickname } from "../nara/codec/written-text.ts";
+import { type HostInfo, unknownHost } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import { defaultPreferences } from "../nara/identity/preferences.ts";
 import { createNara } from "../nara/nara.ts";
@@ -40,10 +41,11 @@ import { listServices } from "../nara/services/service-list.ts";
 import { addressOf } from "../shared/addresses.ts";
 import type { NaraCommands } from "./commands.ts";
 import { ConnectionError, type ConnectionFailure } from "./connection-error.ts";
-import { type BuiltInError, withCustomMessage, withMessage } from "./errors.ts";
+import { type BuiltInError, notOffered, withCustomMessage, withMessage } from "./errors.ts";
 import { type LibraryView, toLibraryView } from "./library-view.ts";
 import { eventsService, type NaraEvents, type NaraListener } from "./nara-events.ts";
 import { codeIn, type StartOptions, validateStartOptions } from "./options.ts";
+import { PersistenceError } from "./persistence-error.ts";
 
 /**
  * A nara, as returned by {@link createNara}. It has the members of:
@@ -74,7 +76,7 @@ export interface NaraControls<View = LibraryView> {
   /** The secret key. Anyone who has it can act as this nara, and read its letters. */
   readonly soul: string;
   /**
-   * Connects to the server, and resolves when the nara's friends and letters are available.
+   * Connects to the network, and resolves when the nara's friends and letters are available.
    * Neighbours follow within seconds, so wait for the `neighbour` event before you address them.
    * From then on, the nara reconnects automatically. Idempotent until the nara is stopped.
    *
@@ -82,7 +84,7 @@ export interface NaraControls<View = LibraryView> {
    * stops.
    *
    * @throws {@link ConnectionError} The nara is then stopped. To retry, create it again.
-   * @throws `Error` if the `device` cannot be read, which also stops the nara
+   * @throws {@link PersistenceError} if the storage cannot be read, which also stops the nara
    */
   start(options?: StartOptions): Promise<void>;
   /**
@@ -120,8 +122,9 @@ export interface LibraryNaraDeps {
   readonly identity: Identity;
   readonly ports: Ports;
   readonly server: ServerApi | undefined;
-  /** The server's URL, for invitation links and error messages. */
-  readonly serverUrl: string;
+  /** The server's URL, for invitation links and error messages. Undefined on a plain broker. */
+  readonly serverUrl: string | undefined;
+  readonly host?: HostInfo | undefined;
   readonly nickname?: string | undefined;
   readonly device?: DeviceStore | undefined;
   readonly services?: readonly Service[] | undefined;
@@ -168,6 +171,7 @@ export function createLibraryNara<Custom extends Service>(
   deps: LibraryNaraDeps,
 ): { readonly nara: LibraryNara<Custom>; readonly userData: UserData } {
   const { identity, ports, serverUrl, transport } = deps;
+  const address = serverUrl ?? ports.plaza.address;
   const log = createLogger(ports.log, "nara");
   const appPorts = provideAppPorts({
     device: deps.device,
@@ -180,6 +184,7 @@ export function createLibraryNara<Custom extends Service>(
   const nara = createNara<LibraryService | Service>({
     identity,
     ports,
+    host: deps.host ?? unknownHost,
     preferences: { ...defaultPreferences, nickname: cleanNickname(deps.nickname ?? "") },
     services: [appPorts, provide(hpkePort, hpke), ...libraryServices, ...(deps.services ?? [])],
   });
@@ -196,8 +201,8 @@ export function createLibraryNara<Custom extends Service>(
     await new Promise<void>((resolve, reject) => {
       const fail = ({ code, reason }: ConnectionFailure): void => {
         const cause = transport.lastSocketError?.();
-        const detail = code === "UNREACHABLE" && cause?.message ? cause.message : reason;
-        const message = `Cannot connect to ${serverUrl}: ${detail}`;
+        const detail = code === "unreachable" && cause?.message ? cause.message : reason;
+        const message = `Cannot connect to ${address}: ${detail}`;
         reject(new ConnectionError(code, message, cause && { cause }));
       };
       const check = (): void => {
@@ -212,8 +217,8 @@ export function createLibraryNara<Custom extends Service>(
         ports.clock.after(timeoutMs, () =>
           fail(
             runtime.plaza().state === "waiting"
-              ? { code: "BUSY", reason: `the server is still busy after ${timeoutMs} ms` }
-              : { code: "TIMEOUT", reason: `no response within ${timeoutMs} ms` },
+              ? { code: "busy", reason: `the server is still busy after ${timeoutMs} ms` }
+              : { code: "timeout", reason: `no response within ${timeoutMs} ms` },
           ),
         ),
         ports.mesh.onChange(check),
@@ -225,7 +230,10 @@ export function createLibraryNara<Custom extends Service>(
       for (const cleanUp of cleanups) cleanUp();
     });
     if (!(await userData.load()).ok)
-      throw new Error(`Cannot read the data of ${nara.name} from its device.`);
+      throw new PersistenceError(
+        "storage-unavailable",
+        `Cannot read the data of ${nara.name} from its device.`,
+      );
     events.startMail();
     logOutages();
     void markEstablished(userData, identity.name);
@@ -238,11 +246,13 @@ export function createLibraryNara<Custom extends Service>(
       if (!logged.has(text) && stopping === undefined) log.error(text);
       logged.add(text);
     };
-    ports.mesh.onChange(() => {
+    const logFailure = (): void => {
       const failure = transport.findFailure?.(runtime.plaza());
-      if (failure !== undefined && failure.code !== "UNREACHABLE")
-        logOnce(`Disconnected from ${serverUrl}: ${failure.reason}`);
-    });
+      if (failure !== undefined && failure.code !== "unreachable")
+        logOnce(`Disconnected from ${address}: ${failure.reason}`);
+    };
+    ports.mesh.onChange(logFailure);
+    if (serverUrl === undefined) nara.watch(({ plaza }) => plaza && logFailure());
     nara.watch(
       (changed) => changed.sync && sync.views.sync().state === "quota" && logOnce(quotaExceeded),
     );
@@ -317,6 +327,7 @@ export function createLibraryNara<Custom extends Service>(
   const commands: NaraCommands = {
     ...methods,
     async invite() {
+      if (serverUrl === undefined) return notOffered("invitation links");
       const nowMs = msOf(ports.clock.nowNs());
       const unused = nara
         .view()
@@ -331,6 +342,12 @@ export function createLibraryNara<Custom extends Service>(
       const { code, from, expiresAtMs } = invitation.value;
       return ok({ code, from, expiresAtMs, url: `${serverUrl}${addressOf("accept")}#${code}` });
     },
+    sendPostcard: async (text) =>
+      serverUrl === undefined ? notOffered("postcards") : methods.sendPostcard(text),
+    setSyncEnabled: async (isEnabled) =>
+      isEnabled && (serverUrl === undefined || sync.views.sync().state === "unsupported")
+        ? notOffered("sync")
+        : methods.setSyncEnabled(isEnabled),
     acceptInvitation: (link) => methods.acceptInvitation(codeIn(String(link))),
     dismissInvitation: (link) => methods.dismissInvitation(codeIn(String(link))),
   };
@@ -340,7 +357,7 @@ export function createLibraryNara<Custom extends Service>(
   };
 }
 
-const stopped: ConnectionFailure = { code: "STOPPED", reason: "the nara was stopped" };
+const stopped: ConnectionFailure = { code: "stopped", reason: "the nara was stopped" };
 
 const quotaExceeded =
   "The sync quota is exceeded or the server is full, so the mailbox will fill up. Remove friends, ask the operator, or call setSyncEnabled(false).";

@@ -18,8 +18,14 @@ import { findInvitationCode } from "../shared/addresses.ts";
  * @category Nara
  */
 export interface NaraOptions<Custom extends Service = never> {
-  /** The `http:` or `https:` URL of a nara-tab server. */
-  readonly server: string | URL;
+  /** The `http:` or `https:` URL of a nara-tab server or relay. Pass either this or `plaza`. */
+  readonly server?: string | URL | undefined;
+  /**
+   * The URL of a plain MQTT broker, such as `wss://user:password@broker.example/mqtt`. The scheme is
+   * `ws:` or `wss:`, and on Node also `mqtt:` or `mqtts:`. A broker has no mesh, so there are no
+   * postcards. Neither are there mailboxes, sync or invitation links.
+   */
+  readonly plaza?: string | URL | undefined;
   /**
    * A folder in which the nara stores its identity, friends and letters, so that they survive a
    * restart. It is created if necessary, and only one nara can use it at a time. It contains the
@@ -27,12 +33,17 @@ export interface NaraOptions<Custom extends Service = never> {
    */
   readonly dataDir?: string | undefined;
   /**
+   * Like `dataDir`, but for browsers: stores the nara in the IndexedDB database `nara-tab:NAME`.
+   * Only one tab can use it at a time. The page must be on HTTPS or localhost.
+   */
+  readonly database?: string | undefined;
+  /**
    * The name that other users see, until you change it with `setPreferences`. By default, they see
    * the generated `name`.
    */
   readonly nickname?: string | undefined;
   /**
-   * The secret key of an existing nara, as returned by `nara.soul`. Without `soul`, `dataDir` or `device`,
+   * The secret key of an existing nara, as returned by `nara.soul`. Without `soul` or storage,
    * each call creates a new nara.
    */
   readonly soul?: string | undefined;
@@ -44,8 +55,8 @@ export interface NaraOptions<Custom extends Service = never> {
    */
   readonly invitation?: string | undefined;
   /**
-   * Custom storage instead of `dataDir`, for example in a browser. It also stores the soul, unless
-   * you pass `soul`, so only one `createNara` call may use it at a time. Without either option,
+   * Custom storage instead of `dataDir` or `database`. It also stores the soul, unless
+   * you pass `soul`, so only one `createNara` call may use it at a time. Without any storage,
    * friends and letters are restored from the server's encrypted copy at each start.
    */
   readonly device?: DeviceStore | undefined;
@@ -67,7 +78,7 @@ export interface StartOptions {
    * Whether the nara takes another name if its name belongs to another nara. `name` and `soul` then
    * change, but the key, friends and letters stay. By default, it does so only if it has never
    * connected and was created without `soul`, or if it has already taken the new name elsewhere.
-   * Otherwise, `start` rejects with `NAME_TAKEN`.
+   * Otherwise, `start` rejects with `name-taken`.
    */
   readonly acceptNewName?: boolean | undefined;
 }
@@ -84,7 +95,11 @@ const hasMethods = (value: unknown, ...names: readonly string[]): boolean =>
 const optionalText = v.optional(v.pipe(v.string("must be a string"), v.nonEmpty("is empty")));
 
 const naraSchema = {
-  server: v.custom(isHttpUrl, "must be an http: or https: URL, such as http://127.0.0.1:8080"),
+  server: v.optional(
+    v.custom(isHttpUrl, "must be an http: or https: URL, such as http://127.0.0.1:8080"),
+  ),
+  plaza: v.optional(v.union([v.string(), v.instance(URL)], "must be the URL of an MQTT broker")),
+  database: optionalText,
   dataDir: optionalText,
   nickname: v.optional(v.string("must be a string")),
   soul: optionalText,
@@ -110,6 +125,11 @@ const naraSchema = {
   log: v.optional(v.function("must be a function")),
 } satisfies Record<keyof NaraOptions, v.GenericSchema>;
 
+const exclusiveOptions = [
+  ["server", "plaza"],
+  ["dataDir", "database", "device"],
+] as const;
+
 const startSchema = {
   acceptNewName: v.optional(v.boolean("must be a boolean")),
   timeoutMs: v.optional(
@@ -124,8 +144,13 @@ export function validateNaraOptions(options: NaraOptions<Service>): void {
   if (!topics.ok) throw new TypeError(`The option "services" is invalid: ${topics.error}.`);
   if (options.name !== undefined && options.soul === undefined)
     throw new TypeError('The option "name" requires "soul". To name a new nara, use "nickname".');
-  if (options.dataDir !== undefined && options.device !== undefined)
-    throw new TypeError('The options "dataDir" and "device" cannot be used together.');
+  if (options.server === undefined && options.plaza === undefined)
+    throw new TypeError('Either the option "server" or "plaza" is required.');
+  for (const names of exclusiveOptions) {
+    const [first, second] = names.filter((name) => options[name] !== undefined);
+    if (second !== undefined)
+      throw new TypeError(`The options "${first}" and "${second}" cannot be used together.`);
+  }
 }
 
 /**

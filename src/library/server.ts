@@ -89,7 +89,7 @@ export interface NaraServer {
  * ```
  *
  * @throws `TypeError` if an option is unknown or invalid
- * @throws `Error` if the server cannot start, for example because the port is in use
+ * @throws `Error` with the `code` `start-failed`, for example if the port is in use
  */
 export async function startServer(options: NaraServerOptions = {}): Promise<NaraServer> {
   if (typeof options !== "object" || options === null)
@@ -102,7 +102,10 @@ export async function startServer(options: NaraServerOptions = {}): Promise<Nara
   const printLog = createLog(logFormat, verbose, (line) => console.error(line));
   const started = await launchServer(parsed.value, log ?? printLog, { services });
   if (!started.ok)
-    throw new Error(`Cannot start the server: ${withOptionNames(toSingleLine(started.error))}`);
+    throw Object.assign(
+      new Error(`Cannot start the server: ${withOptionNames(toSingleLine(started.error))}`),
+      { code: "start-failed" },
+    );
   const { url, plazaAddresses, residents, webApis, stop } = started.value;
   return { url, plazaAddresses, residents, webApis, stop, [Symbol.asyncDispose]: stop };
 }

@@ -1,37 +1,74 @@
-/** The format in which the library stores a nara's identity, in `dataDir` or in a `device`. */
+/** How the library stores a nara's identity, in `dataDir`, `database` or a `device`. */
 import * as v from "valibot";
+import { createSystemRandom } from "../adapters/random.ts";
 import type { DeviceStore } from "../app/base/app-ports.ts";
 import { parseJsonAs } from "../nara/base/schemas.ts";
-import { type Identity, identityOf } from "../nara/identity/identity.ts";
+import {
+  type Identity,
+  identityOf,
+  mintIdentity,
+  withNextName,
+} from "../nara/identity/identity.ts";
+import { PersistenceError } from "./persistence-error.ts";
+
+/** The place that holds an identity as JSON. */
+interface IdentitySlot {
+  /** Names the place at the start of an error message. */
+  readonly label: string;
+  read(): Promise<string | undefined>;
+  write(json: string): Promise<void>;
+}
+
+interface LoadOptions {
+  /** The identity that the slot must have. By default, an empty slot gets a new one. */
+  readonly given?: Identity | undefined;
+  /** A store that no other nara shares. If it has data, an empty slot has lost its identity. */
+  readonly ownData?: DeviceStore;
+}
 
 const identitySchema = v.object({ soul: v.string(), name: v.string() });
 const deviceKey = "identity";
 
-export const serialiseIdentity = ({ name, soulText }: Identity): string =>
-  JSON.stringify({ name, soul: soulText });
-
-/** Returns undefined if the JSON is corrupt. */
-export function parseStoredIdentity(json: string): Identity | undefined {
-  const fields = parseJsonAs(identitySchema, json);
-  const parsed = fields && identityOf(fields);
-  return parsed?.ok ? parsed.value : undefined;
-}
+export const identitySlotIn = (device: DeviceStore, deviceLabel: string): IdentitySlot => ({
+  label: `The entry "${deviceKey}" of ${deviceLabel}`,
+  read: async () => new Map(await device.list(deviceKey)).get(deviceKey),
+  write: (json) => device.write([[deviceKey, json]]),
+});
 
 /**
- * Returns the identity in a device. If it has none, stores and returns `fallback`.
+ * Returns the identity in a slot, and a function that replaces it. Fills an empty slot.
  *
- * @throws if the device fails, or if its identity is corrupt
+ * @throws if the slot fails, or if its identity is lost, corrupt or not the given one
  */
-export async function loadDeviceIdentity(
-  device: DeviceStore,
-  fallback: Identity,
-): Promise<Identity> {
-  const json = new Map(await device.list(deviceKey)).get(deviceKey);
-  if (json === undefined) await saveDeviceIdentity(device, fallback);
-  const identity = json === undefined ? fallback : parseStoredIdentity(json);
-  if (identity === undefined) throw new Error(`The entry "${deviceKey}" of the device is corrupt.`);
-  return identity;
+export async function loadIdentity(
+  { label, read, write }: IdentitySlot,
+  { given, ownData }: LoadOptions = {},
+) {
+  const saveIdentity = ({ name, soulText }: Identity): Promise<void> =>
+    write(JSON.stringify({ name, soul: soulText }));
+  const json = await read();
+  if (json === undefined) {
+    if (given === undefined && ownData !== undefined && [...(await ownData.list(""))].length > 0)
+      throw new PersistenceError(
+        "storage-corrupt",
+        `${label} is missing, but its nara's data exists. Restore it from a backup, or pass "soul".`,
+      );
+    const identity = given ?? mintIdentity(createSystemRandom().bytes(32));
+    await saveIdentity(identity);
+    return { identity, saveIdentity };
+  }
+  const fields = parseJsonAs(identitySchema, json);
+  const stored = fields && identityOf(fields);
+  if (!stored?.ok)
+    throw new PersistenceError("storage-corrupt", `${label} is corrupt. Restore it from a backup.`);
+  if (given !== undefined && !isSameNara(given, stored.value))
+    throw new PersistenceError(
+      "storage-mismatch",
+      `${label} belongs to ${stored.value.name}, which does not match "soul".`,
+    );
+  return { identity: stored.value, saveIdentity };
 }
 
-export const saveDeviceIdentity = (device: DeviceStore, identity: Identity): Promise<void> =>
-  device.write([[deviceKey, serialiseIdentity(identity)]]);
+/** The stored nara may have taken a fallback name since the program was given its soul. */
+const isSameNara = (given: Identity | undefined, stored: Identity): boolean =>
+  given !== undefined && (given.id === stored.id || isSameNara(withNextName(given), stored));

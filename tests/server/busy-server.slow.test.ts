@@ -38,7 +38,7 @@ test("a library nara waits for its turn, and names the cause if its timeout ends
     alice.watch(part, ({ state }) => void states.add(state));
   const starting = alice.start({ timeoutMs: 120_000 });
   await until(() => alice.view().plaza.state === "waiting");
-  await expect(bob.start({ timeoutMs: 3000 })).rejects.toMatchObject({ code: "BUSY" });
+  await expect(bob.start({ timeoutMs: 3000 })).rejects.toMatchObject({ code: "busy" });
   expect(alice.view().sync.state).toBe("waiting");
 
   proxy.forward();

@@ -106,7 +106,7 @@ test("start rejects with the socket's error if nothing listens, and releases the
   const error = await (await createNara(options)).start().catch((error: unknown) => error);
   expect(error).toBeInstanceOf(ConnectionError);
   expect(error).toMatchObject({
-    code: "UNREACHABLE",
+    code: "unreachable",
     message: expect.stringContaining("ECONNREFUSED"),
     cause: { code: "ECONNREFUSED" },
   });
@@ -122,18 +122,18 @@ test("start rejects if the server is silent for too long, or if the nara is stop
     await naraForTest({ server: url }),
     await naraForTest({ server: url }),
   ];
-  await expect(waiting.start({ timeoutMs: 50 })).rejects.toMatchObject({ code: "TIMEOUT" });
-  const starting = expect(stopped.start()).rejects.toMatchObject({ code: "STOPPED" });
+  await expect(waiting.start({ timeoutMs: 50 })).rejects.toMatchObject({ code: "timeout" });
+  const starting = expect(stopped.start()).rejects.toMatchObject({ code: "stopped" });
   await Promise.all([starting, stopped.stop()]);
   const finished = await naraForTest();
   await finished.start().then(finished.stop);
-  await expect(finished.start()).rejects.toMatchObject({ code: "STOPPED" });
+  await expect(finished.start()).rejects.toMatchObject({ code: "stopped" });
 });
 
 test("start rejects if another key owns the name of a given soul", async () => {
   const nara = await naraForTest({ soul: (await naraForTest()).soul });
   await takeName(nara.name, server.url);
-  await expect(nara.start()).rejects.toMatchObject({ code: "NAME_TAKEN" });
+  await expect(nara.start()).rejects.toMatchObject({ code: "name-taken" });
 });
 
 test("a new nara whose name is taken gets another, says so, and keeps its key and listeners", async () => {
@@ -177,7 +177,7 @@ test("an established nara changes its name only if asked to, and its friends fol
   const { url } = await serverForTest("--residents 0", inProcess);
   await takeName(bot.name, url);
   const refused = await naraForTest({ server: url, dataDir });
-  await expect(refused.start()).rejects.toMatchObject({ code: "NAME_TAKEN" });
+  await expect(refused.start()).rejects.toMatchObject({ code: "name-taken" });
 
   const friend = await naraForTest({ server: url, device });
   const renamed = await naraForTest({ server: url, dataDir, log: () => {} });
@@ -199,7 +199,10 @@ test("start rejects with the error of a service that fails to start", async () =
 });
 
 test.for<[object, string]>([
-  [{ server: undefined }, '"server" must be an http: or https: URL'],
+  [{ server: undefined }, '"server" or "plaza" is required'],
+  [{ plaza: "mqtt://localhost" }, "cannot be used together"],
+  [{ server: undefined, plaza: "http://localhost" }, '"plaza" is invalid'],
+  [{ database: "mine" }, '"database" requires a browser'],
   [{ server: "localhost:8080" }, '"server" must be an http: or https: URL'],
   [{ name: "bob" }, '"name" requires "soul"'],
   [{ soul: "not a soul" }, 'Invalid "soul"'],

@@ -38,7 +38,7 @@ const closeTimeoutMs = 2_000;
 const maxUnacknowledged = 100;
 
 /** The CONNACK return code "server unavailable" (MQTT 3.1.1 §3.2.2.3). */
-const serverUnavailable = 3;
+export const serverUnavailable = 3;
 /** The SUBACK return code for a rejected topic filter (MQTT 3.1.1 §3.9.3). */
 const subscribeFailure = 0x80;
 

@@ -8,6 +8,7 @@
  */
 
 import * as v from "valibot";
+import { createInMemoryStore } from "../../adapters/database.ts";
 import { connectToServer } from "../../adapters/server-connection.ts";
 import { createAppNara } from "../../app/app-nara.ts";
 import type { Hpke } from "../../app/base/hpke.ts";
@@ -26,7 +27,6 @@ import { unknownHost } from "../../nara/identity/host.ts";
 import { watchDownload } from "../../shared/retry-download.ts";
 import { hasServer, staticPlazaUrl } from "../base/own-server.ts";
 import { updateChannel } from "../base/worker-names.ts";
-import { createInMemoryStore } from "../storage/database.ts";
 import { createBrowserMachine } from "./browser-machine.ts";
 import { type NaraFactoryDeps, preparePlaza, preparePorts } from "./browser-ports.ts";
 import type { HostedNara, NaraFactory } from "./hosted-nara.ts";

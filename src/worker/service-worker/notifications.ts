@@ -3,6 +3,7 @@
  * the user taps one.
  */
 import { createSystemClock } from "../../adapters/clock.ts";
+import { createIndexedDbStore, type Database } from "../../adapters/database.ts";
 import { isBlocked, listFriends } from "../../app/services/friends/contacts.ts";
 import { indexConversations } from "../../app/services/friends/conversations.ts";
 import type { NaraCard } from "../../app/services/friends/mail.ts";
@@ -15,7 +16,6 @@ import { addressOf } from "../../shared/addresses.ts";
 import { displayName, indexNames } from "../../shared/display-name.ts";
 import type { PushPayload } from "../../shared/server-contract.ts";
 import { mainWorkerName } from "../base/worker-names.ts";
-import { createIndexedDbStore, type Database } from "../storage/database.ts";
 
 const textsIn = { en, es } satisfies Record<Language, typeof en>;
 

@@ -16,10 +16,10 @@
 
 import pLimit from "p-limit";
 import * as v from "valibot";
+import { type Database, type DatabaseEntry, isQuotaError } from "../../adapters/database.ts";
 import type { DeviceStore, KeyValueStore } from "../../app/base/app-ports.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { identityOf } from "../../nara/identity/identity.ts";
-import { type Database, type DatabaseEntry, isQuotaError } from "./database.ts";
 
 /**
  * The health of the storage.

@@ -1,7 +1,7 @@
 /** An in-memory key-value store with fault injection. */
 
+import type { Database } from "../../adapters/database.ts";
 import type { KeyValueStore } from "../../app/base/app-ports.ts";
-import type { Database } from "../storage/database.ts";
 
 export interface MemoryValues extends Database, KeyValueStore {
   readonly stored: Map<string, unknown>;

@@ -1,6 +1,6 @@
 /** A key-value store on IndexedDB. It holds the soul, the device settings and the user data. */
 import { get, promisifyRequest, type UseStore, update } from "idb-keyval";
-import type { KeyValueStore } from "../../app/base/app-ports.ts";
+import type { KeyValueStore } from "../app/base/app-ports.ts";
 
 export type DatabaseEntry = readonly [key: string, value: unknown];
 
@@ -19,7 +19,7 @@ const storeName = "keep";
 const openTimeoutMs = 10_000;
 
 /**
- * Creates a store with a single, lazily opened IndexedDB connection. Call it once per worker.
+ * Creates a store with a single, lazily opened IndexedDB connection.
  *
  * @param onClosed called when the browser closes the connection, or the database is deleted
  */
