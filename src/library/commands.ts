@@ -14,7 +14,8 @@ import type { NaraError } from "./errors.ts";
 
 /**
  * What a nara can do. Commands never reject: each resolves with a `Result`, whose `error` is a
- * {@link NaraError}. Friends are addressed by their public key, and neighbours by name.
+ * {@link NaraError}. Friends are addressed by their public key, and neighbours by name. A command
+ * that needs what the network lacks, such as the mesh, fails with `not-offered`.
  *
  * @category Nara
  */
@@ -31,7 +32,7 @@ export interface NaraCommands {
   /**
    * Sends an end-to-end encrypted letter to a friend. Succeeds when the letter is stored locally.
    * The nara then retries until the friend has received it, also after a restart if it has sync,
-   * `dataDir` or `device`.
+   * `dataDir`, `database` or `device`.
    */
   writeLetter(key: string, text: string): Promise<Result<FriendMessageView, NaraError>>;
   /** Waves at a friend or teases it, even while the friend is offline. */
@@ -78,7 +79,7 @@ export interface NaraCommands {
    */
   syncNow(): Promise<Result<void, NaraError>>;
   /**
-   * Turns the server's encrypted copy on or off. Without it, `dataDir` or `device` holds the only
+   * Turns the server's encrypted copy on or off. Without it, the nara's own storage holds the only
    * copy, and no quota applies.
    */
   setSyncEnabled(isEnabled: boolean): Promise<Result<void, NaraError>>;

@@ -121,8 +121,10 @@ export function createTestNetwork(seed = 1): TestNetwork {
 
   const create = <Custom extends Service>(options: JoinOptions<Custom> = {}) => {
     validateNaraOptions({ ...options, server: serverUrl });
-    if ("dataDir" in options)
-      throw new TypeError('A test network has no "dataDir". Use restart() to keep the data.');
+    if ("dataDir" in options || "database" in options)
+      throw new TypeError(
+        'A test network has no "dataDir" or "database". Use restart() to keep the data.',
+      );
     created += 1;
     // Unlike the name, the node id is unique even if two naras have the same soul.
     const node = `${seed} ${created}`;

@@ -310,7 +310,7 @@ test("an oversized note is rejected, and the old note is unchanged", async () =>
   const { stash } = createScene();
   expect(await stash.write("x".repeat(8 * 1024 + 1))).toEqual({
     ok: false,
-    error: "a note may have at most 8192 bytes",
+    error: { code: "too-large", detail: "a note may have at most 8192 bytes" },
   });
   expect(stash.note()).toBeUndefined();
 });

@@ -1,4 +1,5 @@
 /** Runs the examples, and the programs of the README and the tutorials, against the packed package. */
+
 import { execFile } from "node:child_process";
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -9,7 +10,7 @@ import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { installPackage, runIn } from "./support/installed-package.ts";
 import { startProgram } from "./support/program.ts";
 import { startServerOf, type TestServer } from "./support/server.ts";
-import { startWebsite } from "./support/website.ts";
+import { startWebsite, type Website } from "./support/website.ts";
 
 test.describe.configure({ mode: "default" });
 
@@ -24,6 +25,7 @@ test.afterAll(() => rmSync(folder, { recursive: true }));
 
 test.describe("the examples and the tutorials", () => {
   let server: TestServer;
+  let website: Website;
   const withServerUrl = (code: string) => code.replaceAll("http://127.0.0.1:8080", server.url);
   const tsc = `"${resolve("node_modules/.bin/tsc")}"`;
 
@@ -55,20 +57,23 @@ test.describe("the examples and the tutorials", () => {
     writeFileSync(join(folder, "readme.js"), readmeCode);
     run(`${tsc} --init && ${tsc}`);
     const plugins = ["knocks.js", "greetings.js", "examples/fortunes/plugin.js"];
+    website = await startWebsite();
     server = await startServerOf(
       join(folder, "node_modules/nara-tab/dist"),
-      ...["--residents", "1", "--passive-residents"],
+      ...["--residents", "1", "--passive-residents", "--origin", website.url],
       ...plugins.flatMap((file) => ["--plugin", join(folder, file)]),
     );
   });
 
-  test.afterAll(() => server.stop());
+  test.afterAll(() => Promise.all([server.stop(), website.stop()]));
 
   test("the JavaScript programs match the types, and `await using` stops the nara", async () => {
-    const files = "readme.js bot.js play.js using.js examples/pen-pal.js examples/fortunes/ask.js";
+    const files =
+      "readme.js events.js beliefs.js examples/monitor.js bot.js play.js using.js examples/pen-pal.js examples/fortunes/ask.js";
     // Node 20 has no `await using`, so the compiler transpiles it.
     const options = "--allowJs --checkJs --strict --module nodenext --target es2022";
-    run(`${tsc} --ignoreConfig ${options} --outDir compiled ${files}`);
+    const nodeTypes = `--types node --typeRoots "${resolve("node_modules/@types")}"`;
+    run(`${tsc} --ignoreConfig ${options} ${nodeTypes} --outDir compiled ${files}`);
     expect(await runToEnd("compiled/using.js")).toContain("is in village 1");
   });
 
@@ -81,6 +86,49 @@ test.describe("the examples and the tutorials", () => {
     expect(await runToEnd("knocks.test.js")).toMatch(/pass 1$/m);
     expect(await runToEnd("faults.test.js")).toMatch(/pass 1$/m);
     expect(await runToEnd("gifts.test.js")).toMatch(/pass 1$/m);
+  });
+
+  test("the programs that watch the network see a nara come, go and return", async () => {
+    const programs = await Promise.all(
+      ["examples/monitor.js", "readme.js", "beliefs.js", "arrivals.js"].map((file) => {
+        const path = join(folder, file);
+        writeFileSync(path, withServerUrl(readFileSync(path, "utf8")));
+        return startProgram(process.execPath, [file], /\n/, { cwd: folder });
+      }),
+    );
+    let user = await createNara({ server: server.url });
+    const monitorSays = (text: string) =>
+      expect.poll(() => programs[0]?.output()).toContain(`${user.name} ${text}`);
+    try {
+      await user.start();
+      for (const { output } of programs) await expect.poll(output).toContain(user.name);
+      await monitorSays("is online");
+      await user.stop();
+      await monitorSays("has stopped");
+      expect(await runToEnd("events.js")).toContain("verification: 'signed'");
+      user = await createNara({ server: server.url, soul: user.soul });
+      await user.start();
+      await monitorSays("is online, restarted once");
+    } finally {
+      await Promise.all([user, ...programs].map(({ stop }) => stop()));
+    }
+  });
+
+  test("the plain page shows its projection", async ({ page }) => {
+    const path = join(folder, "node_modules/nara-tab/dist/library/browser.js");
+    await page.route("**/dist/library/browser.js", (route) => route.fulfill({ path }));
+    website.html = withServerUrl(
+      readFileSync(join(folder, "examples/projection/index.html"), "utf8"),
+    );
+    await page.goto(website.url);
+    await expect(page.getByRole("status")).toContainText("remembers");
+    const user = await createNara({ server: server.url });
+    try {
+      await user.start();
+      await expect(page.getByRole("list")).toContainText(`${user.name}: 1`);
+    } finally {
+      await user.stop();
+    }
   });
 
   for (const file of ["bot.js", "examples/pen-pal.js"]) {

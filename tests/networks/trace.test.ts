@@ -167,7 +167,7 @@ test("a program traces its nara, until it cancels", async () => {
   await network.clock.advance(10_000);
   cancel();
   const text = JSON.stringify(batches.splice(0));
-  expect(text).toContain("says hey there");
+  expect(text).toContain('"type":"arrival"');
   expect(text).not.toContain(nara.soul);
   await network.clock.advance(60_000);
   expect(batches).toEqual([]);

@@ -118,8 +118,8 @@ test("the server logs a 502 without the endpoint, and still pushes the next lett
   for (const nara of [ana, ben]) {
     onTestFinished(nara.stop);
     await nara.start();
-    const view = nara.view as () => NaraView;
-    await expect.poll(() => view().notifications.serverKey).toBeDefined();
+    const view = nara.view as () => Partial<Pick<NaraView, "me" | "notifications">>;
+    await expect.poll(() => view().notifications?.serverKey).toBeDefined();
   }
   const invitation = await ben.invite();
   if (!invitation.ok) throw new Error(invitation.error.code);

@@ -48,6 +48,12 @@ export const eventKinds = {
   checkpoint,
 };
 
+/**
+ * The protocol's kinds of events.
+ *
+ * @category Events
+ * @useDeclaredType
+ */
 export type EventKindName = keyof typeof eventKinds;
 export type Payloads = {
   readonly [Name in EventKindName]: ValueOf<(typeof eventKinds)[Name]["payload"]>;

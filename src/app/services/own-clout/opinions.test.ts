@@ -99,7 +99,7 @@ test("an event without proof counts, but names nobody", () => {
   add(postcard);
   const ledger = { ...nara.ledger, trustOf: () => undefined };
   const { events, points } = explainOpinion(giver("ann"), "ann", { ...nara, ledger });
-  expect(events).toMatchObject([{ text: undefined, names: [], points }]);
+  expect(events).toMatchObject([{ facts: undefined, points }]);
 });
 
 test("many events with invented reasons give few groups and a short explanation", () => {
