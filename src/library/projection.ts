@@ -66,7 +66,7 @@ export function projection<
   Type extends EventType = EventType,
 >(
   declared: ProjectionDeclaration<Name, Type, State>,
-): Service<{ readonly views: Record<Name, () => State> }> {
+): Service<Record<"views", Record<Name, () => State>>> {
   validate(declarationSchema, declared);
   const { name, filter = {}, initial, apply } = declared;
   validate(filterSchema, filter);
