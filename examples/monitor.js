@@ -3,7 +3,17 @@
 import { createNara } from "nara-tab";
 
 const [url = "http://127.0.0.1:8080"] = process.argv.slice(2);
-const nara = await createNara(url.startsWith("http") ? { server: url } : { plaza: url });
+const network = url.startsWith("http") ? { server: url } : { plaza: url };
+
+/** Creates naras until one has a personality that ignores no events. */
+async function createAttentiveNara() {
+  for (;;) {
+    const nara = await createNara(network);
+    const { chill, agreeableness, sociability } = nara.view().me.personality;
+    if (chill <= 70 && agreeableness <= 80 && sociability >= 30) return nara;
+    await nara.stop();
+  }
+}
 
 const states = { ONLINE: "is online", OFFLINE: "has stopped", MISSING: "is missing" };
 const timeOf = (/** @type {number} */ ms) => new Date(ms).toTimeString().slice(0, 8);
@@ -13,7 +23,7 @@ function summarise({ name, online, restarts, lastRestartAtMs, clout }) {
   const facts = [`${name} ${online ? states[online] : "has not been seen"}`];
   if (restarts > 0) facts.push(restarts === 1 ? "restarted once" : `restarted ${restarts} times`);
   if (restarts > 0 && lastRestartAtMs) facts.push(`last at ${timeOf(lastRestartAtMs)}`);
-  if (clout !== 0) facts.push(`clout ${clout.toFixed(1)}`);
+  if (Math.abs(clout) >= 0.05) facts.push(`clout ${clout.toFixed(1)}`);
   return facts.join(", ");
 }
 
@@ -24,15 +34,17 @@ function report(/** @type {string} */ subject, /** @type {string} */ line) {
   printed.set(subject, line);
 }
 
+const nara = await createAttentiveNara();
 await nara.start();
-process.once("SIGINT", () => nara.stop());
+for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => nara.stop());
 console.log(`This is what ${nara.name} believes. Other naras may disagree.`);
 if (nara.view().mesh.error)
   console.log("The teases of Go naras need the mesh. For their clout, use `nara-tab relay`.");
 
 nara.watch("plaza", ({ state }) => {
-  report("the plaza", state === "open" ? "Connected." : "Disconnected, so beliefs are stale.");
+  report("the plaza", state === "open" ? "Reconnected." : "Disconnected, so beliefs are stale.");
 });
-nara.watch("beliefs", ([, ...neighbours]) => {
-  for (const beliefs of neighbours) report(beliefs.name, summarise(beliefs));
+nara.watch("beliefs", (all) => {
+  for (const beliefs of all)
+    if (beliefs.name !== nara.name) report(beliefs.name, summarise(beliefs));
 });

@@ -21,7 +21,7 @@ export default service({
       const to = nara.contact(name);
       if (to === undefined) return err({ code: "not-met", message: `${name} is unknown.` });
       const reply = await nara.request(request, {}, { to, timeoutMs: 8000 });
-      return reply.ok ? ok(reply.value.payload.fortune) : err({ code: "no-fortune", name });
+      return reply.ok ? ok(reply.value.payload.fortune) : reply;
     };
 
     return {

@@ -1,10 +1,11 @@
 /** What a nara believes about each nara. The figures come from the functions of the Network page. */
+
 import { createCloutReports } from "../app/services/own-clout/clout-reports.ts";
 import { giverOf, pointsFrom } from "../app/services/own-clout/opinions.ts";
 import { distances } from "../app/services/recall/details.ts";
 import { explainClout } from "../app/services/recall/explanations.ts";
 import { secondsOf } from "../nara/base/nanoseconds.ts";
-import { ok } from "../nara/base/result.ts";
+import { err, ok } from "../nara/base/result.ts";
 import type { Aura, OnlineState } from "../nara/identity/appearance.ts";
 import type { Coordinate } from "../nara/identity/barrio.ts";
 import { foldInput } from "../nara/life/lives.ts";
@@ -72,6 +73,9 @@ export interface Opinion {
   readonly points: number | undefined;
 }
 
+/** Uptime grows and clout decays without any event. */
+const refreshIntervalMs = 10_000;
+
 export const beliefsService = builtInService({
   name: "beliefs",
   needs: { coordinates: coordinatesService, presence: presenceService },
@@ -130,12 +134,17 @@ export const beliefsService = builtInService({
           })),
         };
       },
+      start: () => void nara.every(() => refreshIntervalMs, nara.viewChanged),
       views: { beliefs },
       commands: {
         opinionOf: command({
           takes: [shortText, shortText],
           sends: false,
           async run(giverName: string, subject: string) {
+            const name = [giverName, subject].find(
+              (given) => given !== nara.me.name && !presence.neighbour(given),
+            );
+            if (name !== undefined) return err({ code: "not-met", name });
             await reports.refresh([giverName]);
             const giver = giverOf(giverName, reports.of(giverName), nara);
             return ok<Opinion>({ basis: giver.basis, points: pointsFrom(giver, subject, nara) });

@@ -53,7 +53,7 @@ export interface NaraCommands {
 
   /** Teases a neighbour. Fails if this nara has teased it in the last five minutes. */
   tease(name: string): Promise<Result<SentTease, NaraError>>;
-  /** Returns the clout that `giver` gives `subject`. Only residents can be asked for it. */
+  /** Returns the clout that `giver` gives `subject`. For most givers, it is an estimate. */
   opinionOf(giver: string, subject: string): Promise<Result<Opinion, NaraError>>;
   /** Waves at a neighbour. */
   wave(name: string): Promise<Result<Delivery, NaraError>>;

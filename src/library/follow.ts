@@ -59,7 +59,8 @@ export function followEvents<Type extends EventType>(
   validate(filterSchema, filter);
   validate(optionsSchema, options);
   const { signal, bufferSize = 1000 } = options;
-  const ended = AbortSignal.any(signal ? [stopped, signal] : [stopped]);
+  const reader = new AbortController();
+  const ended = AbortSignal.any([stopped, reader.signal, signal ?? []].flat());
   const buffer: LedgerEvent<Type>[] = [];
   let missed: MissedEvents | undefined;
   let wakeReader = (): void => {};
@@ -95,7 +96,20 @@ export function followEvents<Type extends EventType>(
       close();
     }
   }
-  return read();
+  return withCleanup(read(), () => reader.abort());
+}
+
+/** Makes `return` clean up at once. A generator alone cannot while it waits, or before it starts. */
+export function withCleanup<Item>(
+  generator: AsyncGenerator<Item, void>,
+  cleanUp: () => void,
+): AsyncIterableIterator<Item> {
+  const finish = generator.return.bind(generator);
+  generator.return = () => {
+    cleanUp();
+    return finish();
+  };
+  return generator;
 }
 
 function addMissed(earlier: MissedEvents | undefined, atMs: number): MissedEvents {

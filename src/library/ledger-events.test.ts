@@ -60,6 +60,11 @@ test("a slow reader learns what it has missed, and a signal ends its wait", asyn
   const waiting = stream.next();
   reading.abort();
   expect(await waiting).toMatchObject({ done: true });
+  const abandoned = ann.follow();
+  expect(await Promise.all([abandoned.next(), abandoned.return?.()])).toMatchObject([
+    { done: true },
+    { done: true },
+  ]);
 });
 
 test("beliefs have each nara's life and clout, and the reasons add up", async () => {
@@ -77,5 +82,5 @@ test("beliefs have each nara's life and clout, and the reasons add up", async ()
   expect(reasons.reduce((sum, reason) => sum + reason.points, 0)).toBeCloseTo(points);
   const opinionOf = (giver: string) => unwrap(network.run(ann.opinionOf(giver, bob.name)));
   expect(await opinionOf(ann.name)).toEqual({ basis: "own", points: expect.closeTo(points) });
-  expect(await opinionOf("zoe")).toEqual({ basis: "away", points: undefined });
+  expect(await ann.opinionOf("zoe", bob.name)).toMatchObject({ error: { code: "not-met" } });
 });

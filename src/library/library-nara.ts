@@ -140,7 +140,7 @@ export interface NaraControls<View = LibraryView> {
   /** Returns a snapshot of the nara's state, as plain data. */
   view(): View;
   /**
-   * Calls `listener` whenever one part of `view()` changes.
+   * Calls `listener` whenever one part of `view()` changes, but not for its current value.
    *
    * @returns a function that removes the listener
    */
@@ -379,6 +379,8 @@ export function createLibraryNara<Custom extends Service>(
       async (...args: unknown[]) => addMessage(name, await run(args)),
     ]),
   ) as CommandsOf<ProtocolService | LibraryService, { readonly message: string }>;
+  const lacksSync = (): boolean =>
+    serverUrl === undefined || sync.views.sync().state === "unsupported";
   // The type annotation proves that the services implement the documented commands.
   const commands: NaraCommands = {
     ...methods,
@@ -404,10 +406,14 @@ export function createLibraryNara<Custom extends Service>(
     },
     sendPostcard: async (text) =>
       serverUrl === undefined ? notOffered("postcards") : methods.sendPostcard(text),
+    syncNow: async () => (lacksSync() ? notOffered("sync") : methods.syncNow()),
+    // Without storage, a note can only be stashed with neighbours.
+    writeNote: async (text) =>
+      serverUrl === undefined && deps.device === undefined
+        ? notOffered("the stash, so a note needs storage")
+        : methods.writeNote(text),
     setSyncEnabled: async (isEnabled) =>
-      isEnabled && (serverUrl === undefined || sync.views.sync().state === "unsupported")
-        ? notOffered("sync")
-        : methods.setSyncEnabled(isEnabled),
+      isEnabled && lacksSync() ? notOffered("sync") : methods.setSyncEnabled(isEnabled),
     acceptInvitation: (link) => methods.acceptInvitation(codeIn(String(link))),
     dismissInvitation: (link) => methods.dismissInvitation(codeIn(String(link))),
   };

@@ -11,7 +11,7 @@ import { projection } from "./index.ts";
 const transcript = projection({
   name: "transcript",
   filter: { types: ["tease"], sinceMs: 12 },
-  initial: (): readonly string[] => [],
+  initial: (): string[] => [],
   apply: (lines, { atMs, id, verification }) => [...lines, `${atMs} ${id} ${verification}`],
 });
 
@@ -43,7 +43,8 @@ test("a projection equals a rebuild from the ledger, under reordering and evicti
         .map(({ id, tsNs }) => `${tsNs / 1_000_000n} ${id} ${verificationOf(id)}`)
         .sort();
     for (const next of [...steps, "read" as const]) {
-      if (next === "read") expect(mock.viewOf(transcript).transcript).toEqual(rebuild());
+      // The reader empties its copy, which must not affect later reads.
+      if (next === "read") expect(mock.viewOf(transcript).transcript.splice(0)).toEqual(rebuild());
       else if ("capacity" in next) ledger.setCapacity(next.capacity);
       else if ("erased" in next) ledger.removeNaras([next.erased]);
       else {

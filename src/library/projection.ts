@@ -28,7 +28,7 @@ export interface ProjectionDeclaration<Name extends string, Type extends EventTy
   readonly name: Name;
   /** Default: all events. A narrow filter makes replays shorter and rarer. */
   readonly filter?: EventFilter<Type> | undefined;
-  /** Returns a new state for an empty ledger. */
+  /** Returns a new state for an empty ledger: plain data, or a `Map`, `Set` or `Date`. */
   readonly initial: () => State;
   /** Returns the state after an event. Events come oldest first, however they have arrived. */
   readonly apply: (state: NoInfer<State>, event: LedgerEvent<NoInfer<Type>>) => NoInfer<State>;
@@ -107,7 +107,8 @@ export function projection<
           if (state === undefined) throw new TypeError('"apply" must return the new state');
         }
         cache = { state, pending: [], latest: before.pending.at(-1) ?? before.latest };
-        return state;
+        // Readers get a copy, so that sorting it, for example, cannot corrupt the cache.
+        return structuredClone(state);
       };
       return { views: { [name]: read } as Record<Name, () => State> };
     },

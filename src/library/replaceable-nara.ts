@@ -2,8 +2,10 @@
  * The name of a running nara is fixed, so a nara whose name is taken must be created again. This
  * facade hides that from the program, which keeps one object and its listeners.
  */
+
 import type { Cancel } from "../nara/base/ports.ts";
 import type { Service } from "../nara/runtime/service.ts";
+import { withCleanup } from "./follow.ts";
 import { asyncDispose, type LibraryNara, type NaraControls } from "./library-nara.ts";
 import { type StartOptions, validateStartOptions } from "./options.ts";
 
@@ -61,8 +63,11 @@ export function createReplaceableNara<Custom extends Service>(
   };
 
   /** A stream ends with its nara, so the stream of the replacement continues it. */
-  const recordStream = <Item>(open: () => AsyncIterable<Item>, signal: AbortSignal | undefined) => {
-    const streams: AsyncIterable<Item>[] = [];
+  const recordStream = <Item>(
+    open: () => AsyncIterableIterator<Item>,
+    signal: AbortSignal | undefined,
+  ) => {
+    const streams: AsyncIterableIterator<Item>[] = [];
     record(() => streams.push(open()));
     async function* readAll() {
       for (const stream of streams) {
@@ -70,7 +75,7 @@ export function createReplaceableNara<Custom extends Service>(
         if (!signal?.aborted) await starting?.catch(() => {});
       }
     }
-    return readAll();
+    return withCleanup(readAll(), () => record(() => streams.at(-1)?.return?.()));
   };
 
   const facade: NaraControls = {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { unwrap } from "../nara/testing/unwrap.ts";
-import { command, ephemeral, ok, service, shortText, text } from "./index.ts";
+import { command, ephemeral, meshRequest, ok, service, shortText, text } from "./index.ts";
 import { createTestNetwork } from "./testing.ts";
 
 const shout = ephemeral("shout", text, {
@@ -163,3 +163,34 @@ test("invalid faults are rejected", () => {
   network.crash(nara);
   expect(() => network.sleep(nara)).toThrow("has crashed");
 });
+
+test.each([0, 1])(
+  "a repeated request succeeds, with a duplication rate of %i",
+  async (duplicates) => {
+    const limits = { perMinute: 10, maxAgeMs: 60_000 };
+    const ping = meshRequest("echo:ping", text, {
+      ...limits,
+      response: meshRequest("echo:pong", text, limits),
+    });
+    const echo = service({
+      name: "echo",
+      messages: [ping],
+      setup(nara) {
+        nara.onRequest(ping, ({ payload }) => payload);
+        const run = (name: string) =>
+          nara.request(ping, "hi", { to: nara.contact(name)!, timeoutMs: 1000 });
+        return { commands: { ping: command({ takes: [shortText], sends: true, run }) } };
+      },
+    });
+    const network = createTestNetwork();
+    const alice = await network.join({ services: [echo] });
+    const bob = await network.join({ services: [echo] });
+    network.impair({ duplicates });
+    const send = () => network.run(alice.ping(bob.name));
+    expect([await send(), await send()]).toMatchObject([{ ok: true }, { ok: true }]);
+    network.partition([bob]);
+    expect(await send()).toMatchObject({
+      error: { code: "timed-out", message: expect.any(String) },
+    });
+  },
+);

@@ -92,7 +92,12 @@ const maxRunMs = 600_000;
  * messages are lost, delayed or duplicated
  */
 export function createTestNetwork(seed = 1): TestNetwork {
-  const simulation = createSimulation({ seed, crypto: createNodeCrypto(createSystemClock()) });
+  const simulation = createSimulation({
+    seed,
+    crypto: createNodeCrypto(createSystemClock()),
+    // Time must pass between two equal requests, or the second would be rejected as a replay.
+    linkQuality: { latencyMs: { least: 1, most: 1 } },
+  });
   const { clock, crypto, mesh } = simulation;
   const server = createMemoryServer(clock);
   const log: LogLine[] = [];

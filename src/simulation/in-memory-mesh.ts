@@ -75,17 +75,19 @@ export function createInMemoryMesh(settings: InMemoryMeshSettings): InMemoryMesh
   const isCut = (baseUrl: string): boolean => cut.has(baseUrl) || unplugged.has(baseUrl);
 
   /**
-   * Returns one promise per delivered copy of a message, which resolves on arrival. A lost message
-   * has no copies.
+   * Returns one promise per delivered copy of a message, earliest first, which resolves on arrival.
+   * A lost message has no copies.
    */
   const travel = (from: string, to: string): Promise<void>[] =>
-    deliveryDelaysMs(from, to).map(
-      (ms) =>
-        new Promise((resolve) => {
-          if (ms === 0) resolve();
-          else clock.after(ms, resolve);
-        }),
-    );
+    deliveryDelaysMs(from, to)
+      .toSorted((a, b) => a - b)
+      .map(
+        (ms) =>
+          new Promise((resolve) => {
+            if (ms === 0) resolve();
+            else clock.after(ms, resolve);
+          }),
+      );
 
   const exchange = async (
     from: string,
@@ -113,7 +115,8 @@ export function createInMemoryMesh(settings: InMemoryMeshSettings): InMemoryMesh
       else settings.onTraffic(exchanged);
       return ok(response);
     };
-    return first(travel(from, to).map(deliver));
+    // The caller gets the response to its request, and not the rejection of a duplicate.
+    return first(travel(from, to).map(deliver).slice(0, 1));
   };
 
   return {

@@ -51,7 +51,7 @@ test("a Go nara is sent no game, mail, custom message or search for a note", asy
     error: { code: "not-a-player", name: "gopher" },
   });
   expect(await finish(alice.sendFriendRequest("gopher"))).toMatchObject({ ok: false });
-  expect(await finish(knockAt("gopher"))).toMatchObject({ error: { type: "not-sent" } });
+  expect(await finish(knockAt("gopher"))).toMatchObject({ error: { code: "not-sent" } });
   expect(kindsSentTo("gopher")).toEqual([]);
   expect(kindsSentTo("bob")).toContain("stash:request");
   expect(
@@ -67,7 +67,7 @@ test("a custom request goes only to naras that run its service, even in stealth 
   expect(alice.neighbour("bob")?.status.extensions).toContain(knock.kind);
   expect(await finish(knockAt("bob"))).toMatchObject({ ok: true });
   expect(await finish(knockAt("carol"))).toMatchObject({
-    error: { type: "not-sent", message: "carol has not announced support for knocks:knock" },
+    error: { code: "not-sent", message: "carol has not announced support for knocks:knock" },
   });
 });
 

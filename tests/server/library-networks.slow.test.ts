@@ -44,7 +44,8 @@ test("what a broker does not offer fails with a code", async () => {
   expect(await nara.invite()).toMatchObject(notOffered);
   expect(await nara.sendPostcard("Hello")).toMatchObject(notOffered);
   expect(await nara.setSyncEnabled(true)).toMatchObject(notOffered);
-  expect(await nara.syncNow()).toMatchObject({ error: { code: "not-stored" } });
+  expect(await nara.syncNow()).toMatchObject(notOffered);
+  expect(await nara.writeNote("Hello")).toMatchObject(notOffered);
 });
 
 test("a failure to join a broker has a code, and does not reveal the password", async () => {

@@ -191,10 +191,11 @@ export interface RequestBehaviour<Payload = unknown, Reply = unknown> extends Be
  *
  * @category Service messages
  */
-export type RequestError =
-  | { readonly type: "timed-out" }
-  | { readonly type: "not-sent"; readonly message: string }
-  | { readonly type: "stopped" };
+export interface RequestError {
+  readonly code: "timed-out" | "not-sent" | "stopped";
+  /** A technical explanation in English. */
+  readonly message: string;
+}
 
 /**
  * The response to a request, or the reason why there is none.

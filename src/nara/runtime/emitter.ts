@@ -103,7 +103,7 @@ export function createEmitter(deps: EmitterDeps): Emitter {
         if (sendError === undefined) return;
         if (isRetried) log.warn(`Failed to deliver ${message.kind} to ${to}: ${sendError}`);
         requests.cancel(requestKey(message.id, to), {
-          type: "not-sent",
+          code: "not-sent",
           message: sendError,
         });
       });
@@ -245,7 +245,7 @@ export function createEmitter(deps: EmitterDeps): Emitter {
       // synchronously.
       const pendingResponse = requests.expect(id, behaviour.response, timeoutMs);
       const sent = emitMessage(behaviour, draft);
-      if (!sent.ok) requests.cancel(id, { type: "not-sent", message: sent.error });
+      if (!sent.ok) requests.cancel(id, { code: "not-sent", message: sent.error });
       // The cast is safe, because only a response of the declared version resolves the request.
       return pendingResponse as Promise<RequestResult<never>>;
     },
@@ -299,7 +299,9 @@ export function createPendingRequests(clock: Pick<Clock, "after">): PendingReque
   return {
     expect: (id, response, timeoutMs) =>
       new Promise<RequestResult>((resolve) => {
-        const stopTimer = clock.after(timeoutMs, () => settle(id, err({ type: "timed-out" })));
+        const stopTimer = clock.after(timeoutMs, () =>
+          settle(id, err({ code: "timed-out", message: "call timed out" })),
+        );
         pending.set(id, { responseKey: behaviourKey(response), settle: resolve, stopTimer });
       }),
     resolve(message, behaviour) {
@@ -311,7 +313,8 @@ export function createPendingRequests(clock: Pick<Clock, "after">): PendingReque
     },
     cancel: (id, error) => settle(id, err(error)),
     cancelAll() {
-      for (const id of [...pending.keys()]) settle(id, err({ type: "stopped" }));
+      for (const id of [...pending.keys()])
+        settle(id, err({ code: "stopped", message: "the nara stops" }));
     },
   };
 }

@@ -161,10 +161,13 @@ test("a request without a response times out, and one that cannot be sent fails 
   };
   await startRequest().clock.advance(30_000);
   startRequest({ send: async () => "no address" });
-  expect(await results[0]).toEqual({ ok: false, error: { type: "timed-out" } });
+  expect(await results[0]).toEqual({
+    ok: false,
+    error: { code: "timed-out", message: "call timed out" },
+  });
   expect(await results[1]).toEqual({
     ok: false,
-    error: { type: "not-sent", message: "no address" },
+    error: { code: "not-sent", message: "no address" },
   });
 });
 

@@ -105,14 +105,14 @@ export const rockPaperScissorsService = service({
       const mine = { game: randomText(), hand, nonce: randomText() };
       const sealed = { game: mine.game, seal: commitmentOf(me.id, mine) };
       const response = await nara.request(challenge, sealed, { to, timeoutMs: responseTimeoutMs });
-      if (!response.ok && response.error.type === "timed-out")
+      if (!response.ok && response.error.code === "timed-out")
         return err({ code: "silent-player", name: to.name });
       if (!response.ok) return err({ code: "unreachable", name: to.name });
       const { game, seal: theirSeal } = response.value.payload;
       if (game !== mine.game || theirSeal === "")
         return err({ code: "unwilling-player", name: to.name });
       const shown = await nara.request(reveal, mine, { to, timeoutMs: responseTimeoutMs });
-      if (!shown.ok && shown.error.type === "stopped") return err({ code: "stopped" });
+      if (!shown.ok && shown.error.code === "stopped") return err({ code: "stopped" });
       const state = { mine, theirId: to.id, theirSeal };
       return ok(finish(to.name, state, shown.ok ? shown.value : undefined));
     };

@@ -234,12 +234,5 @@ export function readReturnedNote(response: ResponsePayload): ReturnedNote | unde
 }
 
 function describeRequestError(error: RequestError, { id }: Addressee): string {
-  switch (error.type) {
-    case "timed-out":
-      return "call timed out";
-    case "not-sent":
-      return `mesh send to ${id}: ${error.message}`;
-    case "stopped":
-      return "the nara stops";
-  }
+  return error.code === "not-sent" ? `mesh send to ${id}: ${error.message}` : error.message;
 }
