@@ -8,6 +8,8 @@ export {
   categoryOfKind,
   type EventCategory,
   eventCategories,
+  type MemoryTier,
+  memoryTiers,
 } from "../app/base/event-categories.ts";
 export { compareHands, handIcons, hands } from "../app/base/hands.ts";
 export type { QueuedPostcard } from "../app/device/postcard-outbox.ts";

@@ -11,6 +11,17 @@ export const page = {
     checkpoint: "checkpoint",
     ping: "ping",
   },
+  /** What a full memory forgets, from first to last. */
+  tiers: {
+    stranger: "news of strangers",
+    ping: "pings",
+    sighting: "sightings",
+    social: "small talk",
+    presence: "comings and goings",
+    milestone: "restarts and checkpoints",
+  },
+  forgottenFirst: "forgotten first",
+  keptLongest: "kept longest",
   /** The specification's four principles, each of which one panel demonstrates. */
   principles: {
     social: "Memory is social.",

@@ -11,6 +11,16 @@ export const page: typeof english.page = {
     checkpoint: "checkpoint",
     ping: "ping",
   },
+  tiers: {
+    stranger: "noticias de extraños",
+    ping: "pings",
+    sighting: "encuentros",
+    social: "charla",
+    presence: "idas y venidas",
+    milestone: "reinicios y checkpoints",
+  },
+  forgottenFirst: "se olvida primero",
+  keptLongest: "dura más",
   principles: {
     social: "La memoria es social.",
     derived: "El estado se deduce.",
