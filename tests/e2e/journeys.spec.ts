@@ -132,6 +132,7 @@ for (const engineName of engineNames) {
       await expectNoOverflow(tab, "village", tab.embed);
       await click(tab.embed, "button", "Say hello");
       await expectText(tab.embed, "[role=status]", /^you wave at/i);
+      await click(tab.embed, "li:not(.me) button", "");
       await expectNoOverflow(tab, "actions", tab.embed);
     });
 

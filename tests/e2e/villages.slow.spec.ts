@@ -97,9 +97,7 @@ test("one button greets another guest, who is listed before the residents", asyn
   await expect(iframeOn(ana).getByRole("status")).toContainText(
     `${shortName(await ownName(ben))} waves at you`,
   );
-  await expect(
-    iframeOn(ben).getByRole("button", { name: shortName(name), pressed: true }),
-  ).toBeFocused();
+  await expect(iframeOn(ben).locator("button:hover")).toHaveText(/Say hello/);
   await expect(iframeOn(ben).getByRole("button", { name: "Keep this nara" })).toBeVisible();
 });
 
@@ -273,7 +271,6 @@ test("a guest can hide the others, and the choice persists", async () => {
   const creatures = iframeOn(page).getByRole("listitem");
   await expect(creatures).not.toHaveCount(1);
   await iframeOn(page).getByRole("button", { name: "Say hello" }).click();
-  await iframeOn(page).getByRole("button", { name: "Back" }).click();
   await iframeOn(page).getByRole("button", { name: "What is this?" }).click();
   const things = iframeOn(page).locator(".thing");
   await expect(things).not.toHaveCount(0);

@@ -67,6 +67,7 @@ export function banner(
     `${running}${where}${publicUrl === undefined ? "." : ` at ${url}`}`,
     "",
     `Open ${publicUrl ?? url} and you are a nara.`,
+    `To see how naras gossip and forget, try the lab: ${new URL("lab/", publicUrl ?? url)}`,
     "",
     ...linesForPhones(options.lanAddresses.map((address) => withHost(url, address))),
     `plaza      ${plazaAddresses.join("  ")}`,

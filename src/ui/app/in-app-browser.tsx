@@ -34,8 +34,8 @@ const Suggestion = (props: { readonly language: Language; onContinue(): void }) 
   };
   return (
     <main class="splash">
-      <h1>{texts.title}</h1>
       <div class="splash-card">
+        <h1>{texts.title}</h1>
         <p>{texts.reason}</p>
         <Show when={linkToRealBrowser(location, navigator.userAgent)}>
           {(link) => (

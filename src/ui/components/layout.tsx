@@ -177,8 +177,8 @@ export const CardScreen = (
   props: ParentProps<{ readonly title: string; readonly footer?: JSX.Element }>,
 ) => (
   <main class="splash">
-    <h1>{props.title}</h1>
     <div class="splash-card">
+      <h1>{props.title}</h1>
       <LoginNotice />
       {props.children}
     </div>

@@ -72,6 +72,7 @@ for (const [how, aheadMs, delayMs] of [
     await guest.reload();
     await iframe.getByRole("button", { name: "Say hello" }).click();
     await expect(iframe.getByRole("status")).toContainText(/You wave/i);
+    await iframe.locator("li:not(.me) button").first().click();
     await iframe.getByRole("button", { name: "Play rock" }).click();
     await expect(iframe.getByRole("status")).toContainText(/Your rock|your rock|both chose rock/);
     await server.stop();

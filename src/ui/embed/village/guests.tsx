@@ -123,15 +123,13 @@ export const Guests = (props: GuestsProps) => {
     } else feedback.show(touch.withName(name, touchReaction(touch, me.personality, "pat", pats++)));
   };
   /**
-   * Waves at the first online nara, and also selects that nara, so that the user discovers the
-   * other actions.
+   * Waves at the first online nara. It does not select that nara, because the buttons would change
+   * under the pointer.
    */
-  const sayHello = (): void => {
+  const sayHello = async (): Promise<void> => {
     const name = drawn().find(({ online }) => online === "ONLINE")?.name;
-    if (name === undefined) return;
-    setChosenName(name);
-    partOf(name, "button")?.focus({ preventScroll: true });
-    void actions.wave(name);
+    if (name === undefined || (await actions.wave(name)) === undefined) return;
+    if (!chosenHere()) feedback.show(`${feedback.text()}. ${texts.chooseNara}`);
   };
   const actions = createActions(page, feedback);
   const canPlay = (name: string): boolean =>

@@ -22,7 +22,7 @@ const tease = (minutesAgo: number, actor: string, target: string, isOwnIdea = fa
   ...base(minutesAgo, actor),
   type: "tease",
   target,
-  reason: "boo",
+  reason: `boo ${minutesAgo}`,
   isOwnIdea,
   isMine: [actor, target].includes("mochi"),
 });
@@ -63,7 +63,11 @@ test("ranks another user's action on the own nara first, even hours later, then 
       tease(30, "owl", "mochi", true),
       tease(1, "owl", "fox", true),
     ]),
-  ).toEqual(["ben teases you / “boo”", "owl teases you / “boo”", "owl teases fox / “boo”"]);
+  ).toEqual([
+    "ben teases you / “boo 600”",
+    "owl teases you / “boo 30”",
+    "owl teases fox / “boo 1”",
+  ]);
 });
 
 test("marks a tease as unprompted if a user's nara sent it autonomously", () => {
@@ -74,15 +78,22 @@ test("marks a tease as unprompted if a user's nara sent it autonomously", () => 
       tease(2, "ben", "mochi", true),
     ]),
   ).toEqual([
-    "mochi teases owl / unprompted: “boo”",
-    "ben teases you / unprompted: “boo”",
-    "you tease owl / “boo”",
+    "mochi teases owl / unprompted: “boo 1”",
+    "ben teases you / unprompted: “boo 2”",
+    "you tease owl / “boo 3”",
   ]);
 });
 
-test("merges a joke that residents repeat into one row", () => {
-  expect(storyTexts([tease(20, "owl", "mochi", true), tease(1, "fox", "mochi", true)])).toEqual([
-    "fox teases you / “boo”",
+test("tells each joke once, and keeps the teases of people", () => {
+  const teases = [
+    tease(2000, "owl", "mochi", true),
+    tease(20, "ben", "mochi"),
+    tease(9, "ben", "owl"),
+    tease(1, "fox", "owl", true),
+  ];
+  expect(storyTexts(teases.map((each) => ({ ...each, reason: "boo" })))).toEqual([
+    "ben teases you / “boo”",
+    "ben teases owl / ",
   ]);
 });
 

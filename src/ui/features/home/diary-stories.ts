@@ -7,6 +7,7 @@
 import { type Activity, type ActivityOf, namesOf } from "../../../app/activity/activity.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import { jokeOf } from "../../../locales/event-wording.ts";
+import { jokeKeyOf } from "../../../nara/events/quips.ts";
 import type { ViewName } from "../../../shared/addresses.ts";
 import { subjectOf } from "../../contacts/friend-names.ts";
 import { dayOf } from "../../context/time.ts";
@@ -74,8 +75,9 @@ export function buildStories(
     isByUser: false,
   };
   const stories = new Map([[start.id, start]]);
+  const quoted = selectQuotedTeases(activities);
   for (const activity of activities.toSorted((a, b) => a.atMs - b.atMs)) {
-    const wording = describeActivity(activity, activities, context);
+    const wording = describeActivity(activity, activities, quoted, context);
     if (wording === undefined) continue;
     const { id, atMs, actor, target, isMine, mail } = activity;
     const subject = mail ? subjectOf({ key: mail.friendKey }) : actor === myName ? target : actor;
@@ -93,6 +95,19 @@ export function buildStories(
     stories.set(story.id, story);
   }
   return [...stories.values()].sort((a, b) => b.atMs - a.atMs);
+}
+
+/**
+ * Selects one tease for each joke, so that the diary tells no joke twice. Teases that involve the
+ * user come first, then those that a person has sent, and then the latest.
+ */
+function selectQuotedTeases(activities: readonly Activity[]): ReadonlySet<Activity> {
+  const rank = ({ isMine, isOwnIdea }: ActivityOf<"tease">) =>
+    (isMine ? 2 : 0) + (isOwnIdea ? 0 : 1);
+  const teases = activities
+    .filter((activity) => activity.type === "tease")
+    .sort((a, b) => rank(a) - rank(b) || a.atMs - b.atMs);
+  return new Set(new Map(teases.map((tease) => [jokeKeyOf(tease), tease])).values());
 }
 
 const hourMs = 3_600_000;
@@ -118,6 +133,7 @@ type StoryWording = Pick<Story, "text"> & Partial<Story>;
 function describeActivity(
   activity: Activity,
   all: readonly Activity[],
+  quoted: ReadonlySet<Activity>,
   context: StoryContext,
 ): StoryWording | undefined {
   const { catalogue, myName, kindOf } = context;
@@ -143,11 +159,11 @@ function describeActivity(
       const isOwnIdea = isNotableOwnIdea(activity, kindOf);
       const joke = texts.quoted(jokeOf(catalogue.jokes, activity));
       const text = describeAction("tease", activity.target, isOwnIdea);
-      if (isOwnIdea) return { text, detail: texts.ownIdea(joke), isByUser: false };
-      // Residents repeat their jokes. If a nara teased without a user's command (`isOwnIdea`), show
-      // each joke only once a day.
-      const id = activity.isOwnIdea ? `tease ${joke} ${activity.isMine} ${day}` : activity.id;
-      return { id, text, detail: joke };
+      // Without its joke, a tease is worth a row only if a person has sent it.
+      if (!quoted.has(activity)) return activity.isOwnIdea ? undefined : { text };
+      return isOwnIdea
+        ? { text, detail: texts.ownIdea(joke), isByUser: false }
+        : { text, detail: joke };
     }
     case "wave": {
       const id = `wave ${subject} ${activity.target} ${day}`;
