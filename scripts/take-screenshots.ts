@@ -60,7 +60,7 @@ try {
   writeFileSync("public/install/link-preview.jpg", await capture(mochi, "jpeg", 1.2, 525));
 
   const lab = await browser.newPage({
-    viewport: { width: 1440, height: 900 },
+    viewport: { width: 1440, height: 780 },
     reducedMotion: "reduce",
   });
   await lab.goto(`${server.url}/lab/`);

@@ -41,7 +41,7 @@ const layers = {
     "web-api",
   ],
   "src/app/": ["base", "activity", "user-data", "services", "view", "device"],
-  "src/lab/": ["contract", "experiments", "run"],
+  "src/lab/": ["contract", "experiments", "faults", "run"],
   "src/relay/": ["base", "admission", "plaza", "mesh", "web", "options", "process"],
   "src/server/": [
     "base",
@@ -269,7 +269,7 @@ export const importRules: Rule[] = [
     naraAndApp,
     sources("lab/", "simulation/", "shared/", "locales/", "adapters/clock.ts"),
     pureLibraries,
-    packages("comlink"),
+    packages("comlink", "fast-check"),
   ]),
   ...allowOnly(
     "the library uses neither the worker nor the page",

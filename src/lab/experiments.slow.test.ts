@@ -6,18 +6,21 @@ import { playExperiment, startExperiment } from "./testing/play-experiment.ts";
 
 const pass = (run: LabRun, minutes: number) => run.advanceTo(run.nowMs() + minutes * 60_000);
 
-/** Returns who has lost sight of whom since a moment, in the lab's log. */
-const lostSightSince = (run: LabRun, { nowMs }: RunSnapshot) =>
+/** Returns who has lost sight of whom since a moment, in the lab's log. A report may lag. */
+const lostSightSince = (run: LabRun, { nowMs, epochMs }: RunSnapshot) =>
   run
     .snapshot({})
     .journal.filter(
-      (entry) => entry.atMs > nowMs && entry.type === "event" && entry.event.type === "missing",
+      (entry) =>
+        entry.type === "event" &&
+        entry.event.atMs > epochMs + nowMs &&
+        entry.event.type === "missing",
     );
 
 test("a partition holds back a tease and divides beliefs until it heals", async () => {
   const { run, after, holders } = await playExperiment("partition");
-  expect(after[1]!.spread!.fates.map(({ nara }) => nara)).not.toContain("bram");
-  expect(holders).toContain("bram");
+  expect(after[1]!.spread!.fates.map(({ nara }) => nara)).not.toContain("beto");
+  expect(holders).toContain("beto");
   const believers = after.map(({ beliefs }) => beliefs.filter(({ online }) => online === "ONLINE"));
   expect(believers.map(({ length }) => length)).toEqual([7, 7, 7, 2, 7]);
   await pass(run, 10);
@@ -39,7 +42,7 @@ test("a crashed nara gets its note and its memories back", async () => {
   const { run, after, holders } = await playExperiment("crash");
   const notes = after.map(({ naras }) => naras.at(-1)!.note);
   expect(notes).toEqual([undefined, "PIN 2718", undefined, "PIN 2718", "PIN 2718"]);
-  expect(holders).toContain("ivo");
+  expect(holders).toContain("igor");
   await pass(run, 10);
   expect(lostSightSince(run, after[2]!)).toEqual([]);
 });
@@ -47,7 +50,10 @@ test("a crashed nara gets its note and its memories back", async () => {
 test("a newcomer misses uptime only if ledgers are small and there is no checkpoint", async () => {
   const { run } = await playExperiment("memory");
   const errorS = (of: LabRun, name: string) =>
-    Math.abs(of.nowMs() / 1000 - of.instance("kiki")!.runtime.lives.lifeOf(name).totalUptimeS);
+    Math.abs(
+      of.snapshot({}).naras.find((nara) => nara.name === name)!.uptimeS -
+        of.instance("kiki")!.runtime.lives.lifeOf(name).totalUptimeS,
+    );
   const without = async (omitted: string) => {
     const control = startExperiment("memory");
     await pass(control, 60);
@@ -57,10 +63,10 @@ test("a newcomer misses uptime only if ledgers are small and there is no checkpo
     return control;
   };
   await pass(run, 10);
-  expect(errorS(run, "ivo")).toBeLessThan(60);
-  expect(errorS(run, "bram")).toBeGreaterThan(180);
-  expect(errorS(await without("checkpoint"), "ivo")).toBeGreaterThan(180);
-  expect(errorS(await without("resize"), "bram")).toBeLessThan(60);
+  expect(errorS(run, "igor")).toBeLessThan(60);
+  expect(errorS(run, "beto")).toBeGreaterThan(180);
+  expect(errorS(await without("checkpoint"), "igor")).toBeGreaterThan(180);
+  expect(errorS(await without("resize"), "beto")).toBeLessThan(60);
 });
 
 test("nobody stores a forgery, and a false report fools only a newcomer", async () => {

@@ -5,25 +5,25 @@ import { experimentIds } from "./contract/script.ts";
 import { experiments } from "./experiments/experiments.ts";
 import { playExperiment, startExperiment } from "./testing/play-experiment.ts";
 
-test("a rumour reaches everybody by zines alone, and only fen ignores it", async () => {
+test("a rumour reaches everybody by zines alone, and only finn ignores it", async () => {
   const { after, holders } = await playExperiment("rumour");
   const paths = after[2]!.spread!.fates.map((fate) => "path" in fate && fate.path);
   expect(paths).toEqual(["own", "direct", ...Array(6).fill("zine")]);
-  expect(holders).toEqual(["mochi", "pim", "oda", "lumi", "bram", "zuzu", "ivo"]);
+  expect(holders).toEqual(["mochi", "pax", "noa", "lola", "beto", "zeno", "igor"]);
 });
 
 test("one tease explains all the different opinions, which survive a restart", async () => {
   const { run, after } = await playExperiment("opinions");
   const { beliefs } = after[1]!;
   const tease = run
-    .instance("lumi")!
+    .instance("lola")!
     .runtime.ledger.events()
     .find(({ id }) => id === after[1]!.spread!.event.id)!;
   for (const { holder, clout } of beliefs) {
     const projection = run.instance(holder)!.runtime.projections.clout;
     const { points } = projection.contributionOf(tease, secondsOf(tease.tsNs))!;
-    expect(clout).toBeCloseTo(holder === "fen" ? 0 : points);
-    if (holder === "bram") expect(run.guide()!.figures[0]).toBeCloseTo(clout);
+    expect(clout).toBeCloseTo(holder === "finn" ? 0 : points);
+    if (holder === "beto") expect(run.guide()!.figures[0]).toBeCloseTo(clout);
   }
   expect(new Set(beliefs.map(({ clout }) => clout.toFixed(1))).size).toBeGreaterThan(2);
 });
@@ -38,7 +38,7 @@ test("the guide gives up when the user interferes", async () => {
 test("performing a step's action by hand continues the experiment", async () => {
   const run = startExperiment("rumour");
   await run.advanceTo(600_000);
-  await run.apply({ target: "bram", nara: "lumi", type: "tease" });
+  await run.apply({ target: "beto", nara: "lola", type: "tease" });
   expect(run.guide()).toMatchObject({ step: 1, phase: "running" });
 });
 

@@ -5,7 +5,7 @@ import { labLimits } from "./contract/script.ts";
 import { encodeLink, type LabLink, parseLink } from "./link.ts";
 
 const script = { seed: 1, naraCount: 3, actions: [] };
-const link: LabLink = { build: 1, script, atMs: 9, focus: { subject: "pim" }, checksum: "ab" };
+const link: LabLink = { build: 1, script, atMs: 9, focus: { subject: "pax" }, checksum: "ab" };
 const pack = (change: object) =>
   deflateSync(JSON.stringify({ ...link, ...change })).toString("base64url");
 const withActions = (times: number[], type = "heal") =>

@@ -21,7 +21,7 @@ const labLink = v.pipe(
     /** Contains the actions up to the moment. */
     script: labScript,
     atMs: runTime,
-    focus: v.strictObject({ event: v.optional(identifier), subject: v.optional(v.picklist(cast)) }),
+    focus: v.strictObject({ event: v.nullish(identifier), subject: v.optional(v.picklist(cast)) }),
     /** The checksum of all ledgers at the moment. */
     checksum: identifier,
   }),

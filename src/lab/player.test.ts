@@ -1,12 +1,14 @@
 import { expect, test } from "vitest";
 import { replay } from "../../tests/lab/replay.ts";
 import { err } from "../nara/base/result.ts";
+import type { LabFrame } from "./contract/player-api.ts";
 import { labLimits } from "./contract/script.ts";
 import { encodeLink, type LabLink } from "./link.ts";
 import { createTestPlayer } from "./testing/test-player.ts";
 
 const setup = { seed: 7, naraCount: 3 };
-const crash = { type: "crash", nara: "pim" } as const;
+const crash = { type: "crash", nara: "pax" } as const;
+const isPlaying = ({ playback }: LabFrame) => playback.state === "playing";
 const linkWith = (change: Partial<LabLink>) =>
   encodeLink({
     build: 1,
@@ -19,12 +21,14 @@ const linkWith = (change: Partial<LabLink>) =>
 
 test("a link gives the same ledgers at any speed, in steps, and after going back", async () => {
   const author = createTestPlayer();
-  await author.after(author.player.start(setup), ({ nowMs }) => nowMs > 15_000);
-  await author.player.act({ type: "tease", nara: "oda", target: "pim" });
-  await author.after(author.player.act(crash), ({ nowMs }) => nowMs > 20_000);
-  await author.after(author.player.inspect("oda"), ({ inspected }) => !!inspected?.trace.length);
+  await author.player.start(setup);
+  await author.player.setSpeed(10);
+  await author.after(author.player.play(), ({ nowMs }) => nowMs > 25_000);
+  await author.player.act({ type: "tease", nara: "noa", target: "pax" });
+  await author.after(author.player.act(crash), ({ nowMs }) => nowMs > 28_000);
+  await author.after(author.player.inspect("noa"), ({ inspected }) => !!inspected?.trace.length);
   await author.player.pause();
-  await author.player.act({ type: "restart", nara: "pim" });
+  await author.player.act({ type: "restart", nara: "pax" });
   const link = await author.player.link();
 
   const { player, after } = createTestPlayer();
@@ -69,12 +73,12 @@ test("another build, another checksum and an impossible action are told apart", 
   });
 });
 
-test("a new tease replaces the followed event", async () => {
+test("free play opens with a rumour, which can be unfollowed, and a new tease is followed", async () => {
   const { player, after } = createTestPlayer();
-  await after(player.start(setup), ({ nowMs }) => nowMs > 15_000);
-  await player.pause();
-  await player.focus({ event: "another" });
-  const { spread } = await after(player.act({ type: "tease", nara: "oda", target: "pim" }));
+  await after(player.start(setup), isPlaying);
+  expect((await after(player.pause())).spread?.event.type).toBe("tease");
+  expect((await after(player.focus({ event: null }))).spread).toBeUndefined();
+  const { spread } = await after(player.act({ type: "tease", nara: "noa", target: "pax" }));
   expect(spread?.event.type).toBe("tease");
 });
 
@@ -88,7 +92,7 @@ test("a hidden lab stands still, and a stalled one does not catch up", async () 
   real.ms += 3_600_000;
   const stalledMs = real.ms;
   const { nowMs } = await after(player.focus({}), () => real.ms > stalledMs + 2000);
-  expect(nowMs).toBeLessThan(30_000);
+  expect(nowMs).toBeLessThan(10_000);
 });
 
 test("commands work while the page accepts no frames", async () => {
@@ -98,20 +102,20 @@ test("commands work while the page accepts no frames", async () => {
   );
   await player.start(setup);
   await player.step();
-  await player.setSpeed(3);
+  await player.setSpeed(30);
   expect(unacknowledged).toHaveLength(1);
-  expect((await after(unacknowledged[0]?.())).speed).toBe(3);
+  expect((await after(unacknowledged[0]?.())).speed).toBe(30);
 });
 
 test("the command line replays a link of another build, with a warning", async () => {
   const { player } = createTestPlayer();
   await player.start(setup);
-  await player.act({ type: "postcard", nara: "pim" });
   await player.pause();
+  await player.act({ type: "checkpoint", nara: "mochi" });
   const lines: string[] = [];
   const print = (line: string) => lines.push(line);
   expect(await replay(`https://example.org/lab/#${await player.link()}`, 2, print)).toBe(0);
-  expect(lines.join()).toMatch(/another build.*postcard.*ms {2}pim: .*events.*reproduced/s);
+  expect(lines.join()).toMatch(/another build.*checkpoint.*ms {2}mochi: .*events.*reproduced/s);
   expect(await replay(await linkWith({}), 1, print)).toBe(1);
   expect(await replay("https://example.org/lab/", 1, print)).toBe(2);
 });

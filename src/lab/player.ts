@@ -5,27 +5,20 @@
  * long and never sees a run in motion. Real time decides only where a slice ends, which cannot
  * change a run. While time stands still, nothing is scheduled.
  */
+
 import pLimit from "p-limit";
 import type { Clock } from "../nara/base/ports.ts";
 import { err, errorMessage, ok } from "../nara/base/result.ts";
 import { clamp } from "../shared/clamp.ts";
 import type { LabFrame, Playback, PlayerApi } from "./contract/player-api.ts";
-import { type CastName, type LabAction, type LabScript, labLimits } from "./contract/script.ts";
+import { type CastName, eventActions, type LabScript, labLimits } from "./contract/script.ts";
 import type { LabFocus, SentMessage } from "./contract/snapshot.ts";
 import { experiments } from "./experiments/experiments.ts";
 import { createInspection } from "./inspection.ts";
 import { encodeLink, type LabLink, parseLink } from "./link.ts";
 import { createRecording, type Recording } from "./recording.ts";
 import { createRun, type LabRun } from "./run/run.ts";
-
-/** The actions that make an event, which then replaces the one that the user has been following. */
-const eventActions: readonly LabAction["type"][] = [
-  "tease",
-  "postcard",
-  "checkpoint",
-  "forge",
-  "lie",
-];
+import { openingMs } from "./run/scenario.ts";
 
 export interface PlayerDeps {
   /** The real clock. */
@@ -37,7 +30,10 @@ export interface PlayerDeps {
   onError(error: unknown): void;
 }
 
-const defaultSpeed = 10;
+const defaultSpeed = 3;
+const chaosSpeed = 30;
+/** Free play skips the greetings. Unlike other replays, this one does not end in a pause. */
+const opening: Playback = { state: "replaying", toMs: openingMs };
 /** A frame's traffic is limited by kind, so that frequent messages do not displace rare ones. */
 const messagesPerKind = 24;
 const realTime = {
@@ -138,7 +134,7 @@ export function createPlayer({ clock, build, onFrame, onError }: PlayerDeps): Pl
     pacedToMs = startMs - lagMs + (run().nowMs() - fromMs) / speed;
     if (hasReached(playback.state === "replaying" ? toMs : labLimits.maxDurationMs)) {
       speed = run().guide()?.speed ?? speed;
-      enter("paused");
+      enter(playback === opening ? "playing" : "paused");
     }
     return hasReached(toMs);
   }
@@ -197,10 +193,13 @@ export function createPlayer({ clock, build, onFrame, onError }: PlayerDeps): Pl
       });
 
   return {
-    start: command(({ seed, naraCount }) => load({ seed, naraCount, actions: [] })),
+    start: command(async ({ seed, naraCount }) => {
+      await load({ seed, naraCount, scenario: "freePlay", actions: [] });
+      playback = opening;
+    }),
     startExperiment: command((experiment) => {
       const { seed, naraCount } = experiments[experiment];
-      return load({ seed, naraCount, experiment, actions: [] });
+      return load({ seed, naraCount, scenario: experiment, actions: [] });
     }),
     open: command(async (fragment) => {
       const link = await parseLink(fragment, build);
@@ -236,6 +235,11 @@ export function createPlayer({ clock, build, onFrame, onError }: PlayerDeps): Pl
       const guide = run().guide();
       const result = await record(action);
       if (result.ok && eventActions.includes(action.type)) focus = { ...focus, event: undefined };
+      if (result.ok && action.type === "chaos") {
+        focus = { event: null };
+        speed = Math.max(speed, chaosSpeed);
+        enter("playing");
+      }
       if (run().guide() === guide) return result;
       if (run().guide()?.phase === "running") {
         // The step's text refers to the default focus.

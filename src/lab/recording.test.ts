@@ -3,7 +3,7 @@ import { createRecording } from "./recording.ts";
 import { createRun } from "./run/run.ts";
 
 const script = { seed: 7, naraCount: 3, actions: [] };
-const tease = { type: "tease", nara: "oda", target: "pim" } as const;
+const tease = { type: "tease", nara: "noa", target: "pax" } as const;
 const createWorkingRun = () => createRun(script);
 
 test("a single event changes the checksum", async () => {

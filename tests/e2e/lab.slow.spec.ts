@@ -24,7 +24,7 @@ test("another website can frame the server's lab and the standalone build", asyn
     website.html = `<iframe src="${url}" sandbox="allow-scripts allow-same-origin" width="1200" height="700"></iframe>`;
     await page.goto(website.url);
     const lab = page.frameLocator("iframe");
-    await expect(lab.getByRole("log")).toContainText("hey there");
+    await expect(lab.getByRole("log")).toContainText("teases");
     await expect(lab.getByText("Get your own nara")).toHaveCount(url === withoutSlash ? 0 : 1);
     await buttonIn(lab, /^Copy link/).click();
     await expect(lab.getByRole("alert").getByRole("textbox")).toHaveValue(/\/#[\w-]+$/);
@@ -58,7 +58,7 @@ test("a link is the same after going back and after a reload, and a damaged one 
 
   await page.goto(`${server.url}/lab${link.slice(0, -9)}`);
   await expect(page.getByRole("alert")).toContainText("damaged");
-  await expect(page.getByRole("log")).toContainText("hey there");
+  await expect(page.getByRole("log")).toContainText("teases");
 });
 
 test("a link to the last moment of a run reports a divergence", async ({ page }) => {
@@ -81,11 +81,18 @@ test("a refused command is announced, and Back leaves the inspector but not the 
   page,
 }) => {
   await page.goto(`${server.url}/lab`);
+  await buttonIn(page, "Unfollow").waitFor();
   await buttonIn(page, "Pause").click();
   await buttonIn(page, /^Copy link/).click();
   await expect(page).toHaveURL(/#/);
   await buttonIn(page.getByRole("toolbar"), /^Mochi/).click();
-  for (const name of ["Plaza: on", "Checkpoint"]) await buttonIn(page, name).click();
+  await buttonIn(page, "More…").click();
+  await expect(page.getByText("It can ask for a checkpoint in a few minutes.")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await buttonIn(page, "Split").click();
+  // The second tease falls into the cooldown of the first.
+  for (const name of ["Tease…", "Pax", "Tease…", "Pax"])
+    await buttonIn(page.locator(".lab-nara"), name).click();
   await expect(page.getByRole("alert")).toContainText("That didn't work. Mochi:");
 
   await buttonIn(page, "See what it knows").click();
@@ -96,7 +103,26 @@ test("a refused command is announced, and Back leaves the inspector but not the 
   await page.goBack();
   await expect(page.locator(".dashboard")).toBeHidden();
   await expect(page).toHaveURL(link);
-  await expect(buttonIn(page, "Plaza: off")).toBeVisible();
+  await expect(buttonIn(page, "Heal")).toBeVisible();
+});
+
+test("a pause freezes the messages in flight, and going back discards them", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.clock.install();
+  await page.goto(`${server.url}/lab`);
+  await buttonIn(page, "Unfollow").waitFor();
+  await buttonIn(page, "Pause").click();
+  await buttonIn(page, "Step").click();
+  await expect(page.locator(".sky-legend")).toContainText("→");
+  const pictureAfter = async (ms: number) => {
+    await page.clock.runFor(ms);
+    return page.locator("canvas").evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+  };
+  const frozen = await pictureAfter(100);
+  expect(await pictureAfter(5000)).toBe(frozen);
+  await page.getByRole("slider").press("Home");
+  await expect(page.getByRole("timer")).toHaveText("0:00:00");
+  expect(await pictureAfter(100)).not.toBe(frozen);
 });
 
 const inputs = {
@@ -113,27 +139,31 @@ for (const [input, press] of Object.entries(inputs)) {
   test(`actions work by ${input} alone`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await page.goto(`${server.url}/lab`);
-    await expect(page.getByRole("log")).toContainText("Mochi says hey there");
+    await buttonIn(page, "Unfollow").waitFor();
     // Each control after the first of its row appears only if the previous one has worked.
     for (const name of [
       ["Pause"],
       ["Split", "Heal"],
-      ["Plaza: on", "Plaza: off"],
-      [/^Loss/, "20 %"],
+      ["Network…", "Plaza: on", "Plaza: off"],
+      [/^Loss/, "20 %", "Loss: 20 %", "0 %"],
       ["Add a nara"],
-      [/^Mochi/, "Crash", "Restart", "Note…", "Save"],
+      [/^Mochi/, "Crash", "Restart", "More…", "Note…", "Save", /^Mochi/],
     ].flat())
       await press(buttonIn(page, name).first());
-    for (const name of ["Loss: 20 %", /^Kiki/]) await expect(buttonIn(page, name)).toBeVisible();
+    await expect(buttonIn(page.getByRole("toolbar"), /^Kiki/)).toBeVisible();
     await expect(page.getByRole("log")).toContainText("You give Mochi a note");
   });
 }
 
 test("the lab has no accessibility violations", async ({ page }) => {
   await page.goto(`${server.url}/lab`);
+  await buttonIn(page, "Unfollow").waitFor();
+  for (const name of ["Chaos", "Pause"]) await buttonIn(page, name).click();
+  await expectNoAxeViolations(page, "chaos");
   await finishFirstExperiment(page);
-  await buttonIn(page.getByRole("toolbar"), /^Mochi/).click();
   await expectNoAxeViolations(page, "a finished experiment");
+  await buttonIn(page.getByRole("toolbar"), /^Mochi/).click();
+  await expectNoAxeViolations(page, "a selected nara");
   await buttonIn(page, "See what it knows").click();
   await page.locator(".dashboard").waitFor();
   await expectNoAxeViolations(page, "the inspector");
@@ -159,7 +189,7 @@ test("the app links to the lab without downloading it, and explains it when offl
   const lab = await opened;
   await expect(lab.getByText("Check your connection")).toBeVisible();
   gateway.clearFault();
-  await expect(lab.getByRole("log")).toContainText("hey there");
+  await expect(lab.getByRole("log")).toContainText("teases");
   await expect(page).toHaveURL(/about$/);
 
   await lab.goto(`${gateway.url}/lab?lang=es#x`);

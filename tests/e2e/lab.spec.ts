@@ -13,7 +13,8 @@ test("an experiment runs under a subpath of a file server, without connections o
   page.on("console", (line) => line.type() === "error" && problems.push(line.text()));
   page.on("websocket", (socket) => problems.push(socket.url()));
   page.on("request", (request) => {
-    if (request.url().replace(/assets\/[\w.-]+$/, "") !== host.url) problems.push(request.url());
+    if (request.url().replace(/(assets\/[\w.-]+|\?done=rumour)$/, "") !== host.url)
+      problems.push(request.url());
   });
   await page.addInitScript(() => {
     for (const name of ["SharedWorker", "localStorage", "sessionStorage", "caches"])
@@ -22,6 +23,8 @@ test("an experiment runs under a subpath of a file server, without connections o
 
   await page.goto(host.url);
   await finishFirstExperiment(page);
+  await page.reload();
+  await expect(page.getByRole("button", { name: "completed A rumour spreads" })).toBeVisible();
 
   expect(problems).toEqual([]);
   expect(await context.cookies()).toEqual([]);

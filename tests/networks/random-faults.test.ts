@@ -1,8 +1,8 @@
 /** About a minute of random faults, with fixed seeds (docs/explanation/testing.md). */
 import { expect, test } from "vitest";
+import type { NetworkKind } from "../../src/lab/faults/schedule.ts";
 import { generateSchedule } from "../sim/fuzz/fuzz.ts";
 import { runSchedule } from "../sim/fuzz/run-schedule.ts";
-import type { NetworkKind } from "../sim/fuzz/schedule.ts";
 
 const seedsOf = (network: NetworkKind, count: number) =>
   Array.from({ length: count }, (_, index) => ({ network, seed: index + 1 }));

@@ -1,8 +1,8 @@
 /** The command-line options of `npm run sim`. */
 import { parseArgs } from "node:util";
+import { type NetworkKind, networkKinds } from "../../src/lab/faults/schedule.ts";
 import { errorMessage } from "../../src/nara/base/result.ts";
 import { minMemoryEvents } from "../../src/nara/identity/host.ts";
-import { type NetworkKind, networkKinds } from "./fuzz/schedule.ts";
 import type { Scenario, ScenarioSize } from "./scenario.ts";
 
 export interface FuzzOptions {

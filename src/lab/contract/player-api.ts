@@ -10,7 +10,7 @@ import type { LabFocus, RunSnapshot, SentMessage } from "./snapshot.ts";
 export const speeds = [0.1, 1, 3, 10, 30, 100, Number.POSITIVE_INFINITY] as const;
 
 export interface PlayerApi {
-  /** Starts free play. */
+  /** Starts free play, and fast-forwards to its first rumour. */
   start(setup: Pick<LabScript, "seed" | "naraCount">): Promise<void>;
   startExperiment(experiment: ExperimentId): Promise<void>;
   /** Starts to replay a link's fragment, and pauses at its moment. An error changes nothing. */

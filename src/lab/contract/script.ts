@@ -4,16 +4,16 @@
  */
 import * as v from "valibot";
 
-/** The names of the naras, in the order in which they join. */
+/** The names of the naras, in the order in which they join. None is the name of a server's resident. */
 export const cast = [
   "mochi",
-  "pim",
-  "oda",
-  "lumi",
-  "fen",
-  "bram",
-  "zuzu",
-  "ivo",
+  "pax",
+  "noa",
+  "lola",
+  "finn",
+  "beto",
+  "zeno",
+  "igor",
   "kiki",
   "nilo",
   "tova",
@@ -59,6 +59,9 @@ export const labLimits = {
   maxTextLength: 80,
 };
 
+/** The mean one-way latency if no action changes it. */
+export const usualLatencyMs = 60;
+
 const integer = (min: number, max: number) =>
   v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 const nara = v.picklist(cast);
@@ -79,6 +82,8 @@ export const labAction = v.variant("type", [
   // Cuts these naras off from all others.
   action("partition", { naras: v.pipe(v.array(nara), v.nonEmpty(), v.maxLength(cast.length)) }),
   action("heal", {}),
+  // Applies random faults for a while, and then repairs them.
+  action("chaos", {}),
   action("plaza", { isOn: v.boolean() }),
   action("loss", { percent: integer(0, 100) }),
   // The mean one-way latency.
@@ -101,12 +106,21 @@ export const labAction = v.variant("type", [
 
 export type LabAction = Readonly<v.InferOutput<typeof labAction>>;
 
+/** The actions that make an event, which then replaces the one that the user has been following. */
+export const eventActions: readonly LabAction["type"][] = [
+  "tease",
+  "postcard",
+  "checkpoint",
+  "forge",
+  "lie",
+];
+
 export const labScript = v.strictObject({
   seed: integer(0, 2 ** 32 - 1),
   /** The number of naras at the start. */
   naraCount: integer(labLimits.minNaras, labLimits.maxNaras),
-  /** Absent in free play. */
-  experiment: v.optional(v.picklist(experimentIds)),
+  /** Without a scenario, the naras start at once, with the largest ledgers, and are left alone. */
+  scenario: v.optional(v.picklist([...experimentIds, "freePlay"])),
   /** Oldest first. An action runs after everything else that is due at its time. */
   actions: v.pipe(
     v.array(v.strictObject({ atMs: runTime, action: labAction })),

@@ -1,5 +1,6 @@
 /** The state of a run as plain data, including what no single nara can see. */
 
+import type { MemoryTier } from "../../app/base/event-categories.ts";
 import type { TracedEvent } from "../../app/view/trace-view.ts";
 import type { NeighbourView } from "../../app/view/view.ts";
 import type { DropReason } from "../../nara/base/drops.ts";
@@ -14,8 +15,8 @@ import type { CastName, ExperimentId, LabAction } from "./script.ts";
 
 /** What the user looks at. It never affects the run. */
 export interface LabFocus {
-  /** The id of the followed event. Default: the event of the latest action that made one. */
-  readonly event?: string | undefined;
+  /** The id of the followed event, or null for none. Default: the latest that an action has made. */
+  readonly event?: string | null | undefined;
   /** The nara about which beliefs are compared. Default: the one that the latest action concerned. */
   readonly subject?: CastName | undefined;
 }
@@ -41,6 +42,30 @@ export interface RunSnapshot {
   readonly beliefs: readonly HeldBelief[];
   /** Undefined in free play. */
   readonly guide: GuideState | undefined;
+  /** The latest chaos, if there has been any. */
+  readonly chaos: ChaosState | undefined;
+}
+
+export interface ChaosState {
+  /** When its last fault is repaired. */
+  readonly healsAtMs: number;
+  /** How many of the naras' beliefs about each other were right. Oldest first. */
+  readonly scores: readonly {
+    readonly atMs: number;
+    readonly right: number;
+    readonly total: number;
+  }[];
+}
+
+/** A nara's ledger, in numbers of events. A tier without events may be absent. */
+export interface MemoryTruth {
+  readonly held: Partial<Record<MemoryTier, number>>;
+  /** What the ledger has evicted for lack of space since the nara started. */
+  readonly forgotten: Partial<Record<MemoryTier, number>>;
+  /** The tier of the latest eviction, while the ledger is full. */
+  readonly forgetting?: MemoryTier | undefined;
+  /** The naras that have just helped to refill the ledger. */
+  readonly remindedBy: readonly CastName[];
 }
 
 /** What is really the case for one nara. */
@@ -54,6 +79,7 @@ export interface NaraTruth {
   readonly uptimeS: number;
   readonly heldEvents: number;
   readonly maxEvents: number;
+  readonly memory: MemoryTruth;
   readonly note: string | undefined;
   /** The running naras that hold a copy of its stash. */
   readonly confidants: readonly CastName[];
@@ -106,7 +132,7 @@ interface EventRoute {
 export type JournalEntry = { readonly key: string; readonly atMs: number } & JournalFact;
 
 export type JournalFact =
-  | { readonly type: "action"; readonly action: LabAction }
+  | { readonly type: "action"; readonly action: LabAction; readonly by: "user" | "chaos" }
   /** A nara has refused a command, or could not complete it. `error` is for the user. */
   | { readonly type: "failure"; readonly nara: CastName; readonly error: LabError }
   /** A nara has emitted an event that is neither routine nor a repeat. */
@@ -124,6 +150,9 @@ export interface SentMessage {
 /** The questions on which beliefs can be compared. */
 export type BeliefQuestion = Exclude<keyof HeldBelief, "holder">;
 
+/** The one thing that the map and its panel show. */
+export type Topic = BeliefQuestion | "spread" | "memory" | "stash";
+
 /** The progress of an experiment. It is part of the run, so a replay restores it. */
 export interface GuideState {
   readonly experiment: ExperimentId;
@@ -137,8 +166,10 @@ export interface GuideState {
   readonly phase: "ready" | "running" | "finished" | "abandoned";
   /** The multiple of real time at which the step is best watched. */
   readonly speed: number;
-  /** The comparison to which the step's text refers. */
-  readonly question: BeliefQuestion;
+  /** What the current text is about. */
+  readonly topic: Topic;
+  /** The kinds of messages that matter to the step, by their first word. */
+  readonly messages: readonly string[];
   readonly subject: CastName;
   /** The measurements of the previous step, which the current text quotes. */
   readonly figures: readonly number[];

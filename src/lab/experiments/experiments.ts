@@ -14,13 +14,9 @@ import {
   uptimeToleranceS,
 } from "../contract/snapshot.ts";
 
-type Comparison = Pick<GuideState, "subject" | "question">;
-
-export interface Experiment extends Comparison {
+export interface Experiment extends Pick<GuideState, "subject" | "topic"> {
   readonly seed: number;
   readonly naraCount: number;
-  /** The time between two arrivals. By default, the naras start together, and gossip in lockstep. */
-  readonly joinIntervalMs?: number;
   /** The first step is the warm-up. */
   readonly steps: readonly [Step, ...Step[]];
 }
@@ -29,8 +25,8 @@ interface Step {
   readonly actions: readonly LabAction[];
   /** The multiple of real time at which the step plays. */
   readonly speed: number;
-  /** Changes the comparison of beliefs. */
-  readonly shows?: Partial<Comparison>;
+  /** The subject and the topic last until a later step changes them. */
+  readonly shows?: Partial<Pick<GuideState, "subject" | "topic" | "messages">>;
   /** Ends the step. It must imply everything that the next text says about the run. */
   until(run: RunSnapshot): boolean;
   /** Measures the numbers that the next text quotes. */
@@ -40,9 +36,9 @@ interface Step {
 const setup = { seed: 1, naraCount: 8 };
 const everybody = cast.slice(0, setup.naraCount);
 const allBut = (...names: CastName[]) => everybody.filter((name) => !names.includes(name));
-const farSide: CastName[] = ["bram", "zuzu", "ivo"];
+const farSide: CastName[] = ["beto", "zeno", "igor"];
 const nearSide = allBut(...farSide);
-const tease: LabAction = { type: "tease", nara: "lumi", target: "bram" };
+const tease: LabAction = { type: "tease", nara: "lola", target: "beto" };
 const split: LabAction = { type: "partition", naras: farSide };
 
 /** Runs until everybody has watched the subject for a while. */
@@ -54,102 +50,150 @@ const warmUp = (watchedS: number): Step => ({
     beliefs.every(({ uptimeS = 0 }) => uptimeS >= watchedS),
 });
 /** Booting naras gossip every 30 s. Later, a rumour can expire before it has reached everybody. */
-const whileBooting = warmUp(35);
+const whileBooting = warmUp(20);
 
 export const experiments: Record<ExperimentId, Experiment> = {
   // The plaza stays on, although the tease never uses it. A nara without the plaza cannot tell who
   // has left, so its zines would not forward the events of others.
   rumour: {
     ...setup,
-    joinIntervalMs: 3750,
-    subject: "lumi",
-    question: "online",
+    subject: "lola",
+    topic: "spread",
     steps: [
-      whileBooting,
-      { actions: [tease], speed: 1, until: (run) => pathTo(run, "bram") === "direct" },
+      // By then, the last nara has fetched the past, which would include the tease.
+      warmUp(55),
+      {
+        actions: [tease],
+        speed: 1,
+        shows: { messages: ["social"] },
+        until: (run) => pathTo(run, "beto") === "direct",
+      },
       {
         actions: [],
         speed: 3,
-        until: (run) => allBut("lumi", "bram").every((name) => pathTo(run, name) === "zine"),
+        shows: { messages: ["zine"] },
+        until: (run) => allBut("lola", "beto").every((name) => pathTo(run, name) === "zine"),
       },
     ],
   },
   partition: {
     ...setup,
-    subject: "bram",
-    question: "online",
+    subject: "beto",
+    topic: "spread",
     steps: [
       whileBooting,
-      { actions: [split, tease], speed: 3, until: (run) => hasReached(run, nearSide) },
-      { actions: [{ type: "heal" }], speed: 10, until: (run) => pathTo(run, "bram") === "zine" },
-      { actions: [split], speed: 30, until: (run) => believe(run, nearSide, "MISSING") },
-      { actions: [{ type: "heal" }], speed: 30, until: (run) => believe(run, nearSide, "ONLINE") },
+      {
+        actions: [split, tease],
+        speed: 3,
+        shows: { messages: ["social", "zine"] },
+        until: (run) => hasReached(run, nearSide),
+      },
+      {
+        actions: [{ type: "heal" }],
+        speed: 10,
+        shows: { messages: ["zine"] },
+        until: (run) => pathTo(run, "beto") === "zine",
+      },
+      {
+        actions: [split],
+        speed: 30,
+        shows: { topic: "online", messages: ["newspaper"] },
+        until: (run) => believe(run, nearSide, "MISSING"),
+      },
+      {
+        actions: [{ type: "heal" }],
+        speed: 30,
+        shows: { messages: ["newspaper"] },
+        until: (run) => believe(run, nearSide, "ONLINE"),
+      },
     ],
   },
   crash: {
     ...setup,
-    subject: "ivo",
-    question: "online",
+    subject: "igor",
+    topic: "memory",
     steps: [
-      whileBooting,
+      // By then, Igor has something to lose.
+      warmUp(3 * 60),
       {
         // The note is part of the run, so it must not depend on the language.
         actions: [
-          { type: "note", nara: "ivo", text: "PIN 2718" },
-          { ...tease, target: "ivo" },
+          { type: "note", nara: "igor", text: "PIN 2718" },
+          { ...tease, target: "igor" },
         ],
         speed: 3,
+        shows: { topic: "stash", messages: ["stash"] },
         until: (run) =>
-          truthOf(run, "ivo")?.confidants.length === 3 && have(run, ["ivo"], "stored"),
+          truthOf(run, "igor")?.confidants.length === 3 && have(run, ["igor"], "stored"),
       },
       {
-        actions: [{ type: "crash", nara: "ivo" }],
+        actions: [{ type: "crash", nara: "igor" }],
         speed: 30,
-        until: (run) => believe(run, allBut("ivo"), "MISSING"),
+        shows: { topic: "memory" },
+        until: (run) => believe(run, allBut("igor"), "MISSING"),
       },
       {
-        actions: [{ type: "restart", nara: "ivo" }],
+        actions: [{ type: "restart", nara: "igor" }],
         speed: 3,
-        until: (run) => truthOf(run, "ivo")?.note !== undefined,
+        shows: { topic: "stash", messages: ["hey", "stash"] },
+        until: (run) => truthOf(run, "igor")?.note !== undefined,
       },
-      { actions: [], speed: 10, until: (run) => pathTo(run, "ivo") === "sync" },
+      {
+        actions: [],
+        speed: 10,
+        shows: { topic: "memory", messages: ["sync"] },
+        until: (run) => pathTo(run, "igor") === "sync",
+      },
     ],
   },
   opinions: {
     ...setup,
-    subject: "lumi",
-    question: "clout",
+    subject: "lola",
+    topic: "clout",
     steps: [
       whileBooting,
       {
         actions: [tease],
         speed: 10,
-        until: (run) => hasReached(run, everybody) && isOnlyTeaseOfLumi(run),
+        shows: { messages: ["social", "zine"] },
+        until: (run) => hasReached(run, everybody) && isOnlyTeaseOfLola(run),
         figures({ beliefs }) {
-          const scores = beliefs.flatMap(({ holder, clout }) => (holder === "fen" ? [] : clout));
+          const scores = beliefs.flatMap(({ holder, clout }) => (holder === "finn" ? [] : clout));
           return [Math.min(...scores), Math.max(...scores)];
         },
       },
       {
-        actions: [{ type: "restart", nara: "bram" }],
+        actions: [{ type: "restart", nara: "beto" }],
         speed: 10,
-        until: (run) => have(run, ["bram"], "stored") && isOnlyTeaseOfLumi(run),
-        figures: (run) => [beliefOf(run, "bram")?.clout ?? 0],
+        shows: { messages: ["zine", "sync"] },
+        until: (run) => have(run, ["beto"], "stored") && isOnlyTeaseOfLola(run),
+        figures: (run) => [beliefOf(run, "beto")?.clout ?? 0],
       },
     ],
   },
   // Witnesses keep running totals outside the ledger, so only a newcomer depends on the checkpoint.
-  // Bram, who has none, is the control.
+  // Beto, who has none, is the control.
   memory: {
     ...setup,
-    subject: "ivo",
-    question: "online",
+    subject: "igor",
+    topic: "memory",
     steps: [
       // Witnesses can report the last ten minutes again, so only older history can be lost.
       warmUp(15 * 60),
       {
-        actions: [{ type: "checkpoint", nara: "ivo" }],
+        actions: [],
+        speed: 30,
+        shows: { messages: ["ping"] },
+        until: (run) =>
+          (truthOf(run, "igor")?.memory.forgotten.ping ?? 0) >= 20 &&
+          run.naras.every(({ memory }) =>
+            Object.keys(memory.forgotten).every((tier) => tier === "ping"),
+          ),
+      },
+      {
+        actions: [{ type: "checkpoint", nara: "igor" }],
         speed: 1,
+        shows: { topic: "spread", messages: ["checkpoint"] },
         until: (run) => have(run, everybody, "stored"),
       },
       {
@@ -159,20 +203,23 @@ export const experiments: Record<ExperimentId, Experiment> = {
           maxEvents: labLimits.minLedgerEvents,
         })),
         speed: 1,
-        until: (run) => have(run, everybody, "stored"),
+        shows: { topic: "memory" },
+        until: (run) =>
+          have(run, everybody, "stored") &&
+          run.naras.every(({ memory, heldEvents }) => memory.held.milestone === heldEvents),
         figures: ({ naras }) => [Math.max(...naras.map(({ heldEvents }) => heldEvents))],
       },
       {
         actions: [{ type: "add" }],
         speed: 30,
-        shows: { question: "uptimeS" },
+        shows: { topic: "uptimeS", messages: ["sync"] },
         until: (run) =>
           have(run, ["kiki"], "stored") && Math.abs(missedByKikiS(run)) <= uptimeToleranceS,
       },
       {
         actions: [],
         speed: 1,
-        shows: { subject: "bram" },
+        shows: { subject: "beto" },
         until: (run) => missedByKikiS(run) > 2 * uptimeToleranceS,
         figures: (run) => [Math.round(missedByKikiS(run) / 60)],
       },
@@ -180,20 +227,21 @@ export const experiments: Record<ExperimentId, Experiment> = {
   },
   forgery: {
     ...setup,
-    subject: "lumi",
-    question: "online",
+    subject: "lola",
+    topic: "online",
     steps: [
       // By then, every nara has reported the others' start times, which the lie repeats.
       warmUp(4 * 60),
       {
-        actions: [{ type: "forge", nara: "zuzu", target: "lumi" }],
+        actions: [{ type: "forge", nara: "zeno", target: "lola" }],
         speed: 1,
-        until: (run) => have(run, allBut("zuzu"), "rejected"),
+        shows: { topic: "spread", messages: ["chau"] },
+        until: (run) => have(run, allBut("zeno"), "rejected"),
       },
       {
-        actions: [{ type: "lie", nara: "zuzu", target: "lumi" }],
+        actions: [{ type: "lie", nara: "zeno", target: "lola" }],
         speed: 1,
-        shows: { question: "restarts" },
+        shows: { topic: "restarts", messages: ["observation"] },
         until: (run) =>
           have(run, everybody, "stored") && run.beliefs.every(({ restarts }) => restarts === 0),
       },
@@ -223,7 +271,7 @@ function pathTo(run: RunSnapshot, name: CastName) {
 }
 
 /** Naras also tease of their own accord, which would be a second cause of clout. */
-const isOnlyTeaseOfLumi = ({ journal }: RunSnapshot) =>
+const isOnlyTeaseOfLola = ({ journal }: RunSnapshot) =>
   journal.filter(
-    (entry) => entry.type === "event" && entry.nara === "lumi" && entry.event.kind === "social",
+    (entry) => entry.type === "event" && entry.nara === "lola" && entry.event.kind === "social",
   ).length === 1;

@@ -26,7 +26,7 @@ export interface Guide {
 const stepTimeoutMs = 30_000;
 
 export function createGuide(experiment: ExperimentId): Guide {
-  const { steps, subject, question } = experiments[experiment];
+  const { steps, subject, topic } = experiments[experiment];
   const { speed } = steps[0];
   let state: GuideState = {
     experiment,
@@ -34,7 +34,8 @@ export function createGuide(experiment: ExperimentId): Guide {
     phase: "running",
     speed,
     subject,
-    question,
+    topic,
+    messages: [],
     figures: [],
   };
   let startedAtMs = 0;
@@ -58,7 +59,7 @@ export function createGuide(experiment: ExperimentId): Guide {
       const step = steps[state.step];
       if (state.phase !== "ready" || step === undefined) return undefined;
       startedAtMs = nowMs;
-      state = { ...state, ...step.shows, phase: "running" };
+      state = { ...state, messages: [], ...step.shows, phase: "running" };
       return step.actions;
     },
     check(snapshot) {

@@ -7,9 +7,9 @@ test("histories are bounded, but keep the user's events and the followed one", (
   const events = Array.from({ length: 3000 }, (_, at) => newSyncEvent("chau", BigInt(at), {}));
   histories.follow(events[1]!.id);
   for (const [at, event] of events.entries()) {
-    histories.begin({ event, creator: "pim", isProven: true }, at === 0 ? "requested" : "routine");
-    histories.record("pim", { type: "stored", event: events[0]!, origin: { path: "own" } });
-    histories.record("pim", { type: "forgotten", event: events[0]!, reason: "capacity" });
+    histories.begin({ event, creator: "pax", isProven: true }, at === 0 ? "requested" : "routine");
+    histories.record("pax", { type: "stored", event: events[0]!, origin: { path: "own" } });
+    histories.record("pax", { type: "forgotten", event: events[0]!, reason: "capacity" });
   }
   const counts = [2, 1, 0].map((at) => histories.follow(events[at]!.id)?.fates.length);
   expect(counts).toEqual([undefined, 0, 12]);

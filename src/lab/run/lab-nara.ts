@@ -29,11 +29,11 @@ export type LabNara = Nara<(typeof labServices)[number]>;
 
 /**
  * The seeds of the cast's souls, chosen for distinct colours and shapes. Of the first eight naras,
- * only fen is too chill to store a tease.
+ * only finn is too chill to store a tease.
  */
 const soulSeeds = [
-  736, 203, 701, 67, 25, 265, 90, 364, 6, 7, 474, 228, 447, 193, 59, 409, 184, 145, 118, 244, 883,
-  52, 120, 252,
+  736, 1336, 1139, 675, 1835, 424, 1910, 780, 6, 7, 474, 228, 447, 193, 59, 409, 184, 145, 118, 244,
+  883, 52, 120, 252,
 ];
 
 /** A nara has the same looks and personality in every run. */

@@ -1,4 +1,5 @@
 /** One member of the cast across its restarts: its current instance, and the truth about it. */
+
 import { secondsOf } from "../../nara/base/nanoseconds.ts";
 import type { MeshTransport } from "../../nara/base/ports.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
@@ -13,9 +14,10 @@ import { checkpointsService } from "../../nara/services/checkpoints/checkpoints.
 import { stashService } from "../../nara/services/stash/stash.ts";
 import { createSimulatedNara } from "../../simulation/simulated-nara.ts";
 import type { Simulation } from "../../simulation/simulation.ts";
-import { type CastName, cast, labLimits } from "../contract/script.ts";
+import { type CastName, cast } from "../contract/script.ts";
 import type { HeldBelief, LabError, NaraTruth } from "../contract/snapshot.ts";
 import { identityOf, type LabNara, labServices } from "./lab-nara.ts";
+import { emptyMemory, watchMemory } from "./memory.ts";
 
 export interface CastMember {
   readonly name: CastName;
@@ -32,6 +34,8 @@ export interface CastMember {
 
 interface MemberDeps {
   readonly simulation: Simulation;
+  /** The ledger's initial capacity. */
+  readonly maxEvents: number;
   onSent(message: TracedMessage): void;
   onEvent(entry: EventEntry<SyncEvent>): void;
   /** Called for a logged error, and for a vote on a checkpoint that has failed. */
@@ -45,7 +49,8 @@ export function createMember(name: CastName, deps: MemberDeps): CastMember {
   const identity = identityOf(name);
   const { id, personality } = identity;
   const appearance = { name, id, personality, aura: auraOf({ ...identity, uptimeS: 0 }) };
-  let memory = { ...memoryProfile("medium"), maxEvents: labLimits.maxLedgerEvents };
+  let memory = { ...memoryProfile("medium"), maxEvents: deps.maxEvents };
+  let readMemory = () => emptyMemory;
   let state: NaraTruth["state"] = "stopped";
   let sinceMs = 0;
   let earlierUptimeMs = 0;
@@ -72,6 +77,7 @@ export function createMember(name: CastName, deps: MemberDeps): CastMember {
         if ("event" in entry && isRunning() && nara === instance()) onEvent(entry);
       });
       onBallotFailure(nara, onFailure);
+      readMemory = watchMemory(nara, clock.monotonicMs);
       return nara;
     },
   });
@@ -113,6 +119,7 @@ export function createMember(name: CastName, deps: MemberDeps): CastMember {
       uptimeS: Math.floor(uptimeMs() / 1000),
       heldEvents: isRunning() ? instance().runtime.ledger.count() : 0,
       maxEvents: memory.maxEvents,
+      memory: isRunning() ? readMemory() : emptyMemory,
       note: isRunning() ? stashOf(instance()).note()?.text : undefined,
       confidants: running.flatMap((peer) =>
         stashOf(peer.instance()).hasNoteOf(name) ? peer.name : [],

@@ -1,5 +1,7 @@
 /** The state of the network between the naras, and its past disruptions. */
+
 import type { Simulation } from "../../simulation/simulation.ts";
+import { usualLatencyMs } from "../contract/script.ts";
 import type { NetworkTruth, RunSnapshot } from "../contract/snapshot.ts";
 
 export interface Network {
@@ -8,7 +10,12 @@ export interface Network {
 }
 
 export function createNetwork({ clock, conditions, plaza }: Simulation): Network {
-  let network: NetworkTruth = { isPlazaOn: true, lossPercent: 0, latencyMs: 60, separated: [] };
+  let network: NetworkTruth = {
+    isPlazaOn: true,
+    lossPercent: 0,
+    latencyMs: usualLatencyMs,
+    separated: [],
+  };
   let disruptions: RunSnapshot["disruptions"] = [];
 
   const configureLinks = ({ lossPercent, latencyMs, separated }: NetworkTruth): void => {

@@ -3,7 +3,7 @@ import { type CastName, cast, type LabAction } from "../contract/script.ts";
 import type { SentMessage } from "../contract/snapshot.ts";
 import { createRun, type LabRun } from "./run.ts";
 
-const tease = { type: "tease", nara: "lumi", target: "pim" } as const;
+const tease = { type: "tease", nara: "lola", target: "pax" } as const;
 
 /** Starts the naras, and lets them boot. `act` returns the snapshot some seconds after an action. */
 async function startRun({ naraCount = 5, bootMs = 150_000 } = {}) {
@@ -23,49 +23,49 @@ async function startRun({ naraCount = 5, bootMs = 150_000 } = {}) {
 
 test("a stop is noticed at once, a crash is not, and a restart recovers the note", async () => {
   const { run, act } = await startRun();
-  expect((await act({ type: "note", nara: "pim", text: "tea" })).naras[1]!.confidants).toHaveLength(
+  expect((await act({ type: "note", nara: "pax", text: "tea" })).naras[1]!.confidants).toHaveLength(
     3,
   );
-  expect((await act({ type: "stop", nara: "pim" })).beliefs[0]!.online).toBe("OFFLINE");
-  expect((await run.query("pim", "compareOpinions", [["oda"], ["fen"]])).ok).toBe(true);
-  const { naras } = await act({ type: "restart", nara: "pim" }, 30);
+  expect((await act({ type: "stop", nara: "pax" })).beliefs[0]!.online).toBe("OFFLINE");
+  expect((await run.query("pax", "compareOpinions", [["noa"], ["finn"]])).ok).toBe(true);
+  const { naras } = await act({ type: "restart", nara: "pax" }, 30);
   expect(naras[1]).toMatchObject({ note: "tea", restarts: 1, uptimeS: 185 });
-  expect((await act({ type: "crash", nara: "oda" })).beliefs[0]!.online).toBe("ONLINE");
-  const known = await run.query("oda", "describeLife", ["pim"]);
+  expect((await act({ type: "crash", nara: "noa" })).beliefs[0]!.online).toBe("ONLINE");
+  const known = await run.query("noa", "describeLife", ["pax"]);
   expect((await act({ type: "add" }, 60)).naras[5]!.heldEvents).toBeGreaterThan(10);
-  expect(await run.query("oda", "describeLife", ["pim"])).toEqual(known);
+  expect(await run.query("noa", "describeLife", ["pax"])).toEqual(known);
 });
 
 test("a tease is blocked by a partition, spreads after it, and is forgotten", async () => {
   const { run, act, fates, traffic } = await startRun();
-  await act({ type: "partition", naras: ["pim"] }, 0);
+  await act({ type: "partition", naras: ["pax"] }, 0);
   const { journal, spread } = await act(tease, 0);
-  expect(journal[0]).toMatchObject({ type: "unreachable", nara: "lumi", peer: "pim" });
+  expect(journal[0]).toMatchObject({ type: "unreachable", nara: "lola", peer: "pax" });
   expect(traffic.at(-1)).toMatchObject({ isBlocked: true, message: { eventId: spread!.event.id } });
   await run.advanceTo(190_000);
-  expect(fates()).toMatchObject({ mochi: "stored", oda: "stored", fen: "ignored" });
-  expect(fates()).not.toHaveProperty("pim");
+  expect(fates()).toMatchObject({ mochi: "stored", noa: "stored", finn: "ignored" });
+  expect(fates()).not.toHaveProperty("pax");
   const { disruptions } = await act({ type: "heal" }, 260);
   expect(disruptions).toEqual([{ type: "partition", fromMs: 150_000, untilMs: 190_000 }]);
-  await act({ type: "crash", nara: "oda" });
+  await act({ type: "crash", nara: "noa" });
   await act({ type: "resize", nara: "mochi", maxEvents: 20 });
-  expect(fates()).toMatchObject({ pim: "stored", oda: "forgotten", mochi: "forgotten" });
+  expect(fates()).toMatchObject({ pax: "stored", noa: "forgotten", mochi: "forgotten" });
   expect(run.snapshot({ event: "unknown" }).spread).toBeUndefined();
 });
 
 test("a postcard and a checkpoint are followed, and failures reach the journal", async () => {
   const { run, act, fates } = await startRun({ naraCount: 7 });
-  expect((await act({ type: "postcard", nara: "pim" })).spread!.event.type).toBe("postcard-return");
-  expect((await act({ type: "checkpoint", nara: "pim" })).spread!.event.kind).toBe("checkpoint");
-  expect((await act({ type: "checkpoint", nara: "pim" }, 0)).journal[0]!.type).toBe("failure");
+  expect((await act({ type: "postcard", nara: "pax" })).spread!.event.type).toBe("postcard-return");
+  expect((await act({ type: "checkpoint", nara: "pax" })).spread!.event.kind).toBe("checkpoint");
+  expect((await act({ type: "checkpoint", nara: "pax" }, 0)).journal[0]!.type).toBe("failure");
   await act({ type: "latency", ms: 4000 });
   await act(tease, 1);
-  expect(fates()).toEqual({ lumi: "stored" });
+  expect(fates()).toEqual({ lola: "stored" });
   await act({ type: "loss", percent: 100 });
-  const { journal } = await act({ type: "checkpoint", nara: "oda" }, 310);
-  expect(journal.find(({ type }) => type === "failure")).toMatchObject({ nara: "oda" });
-  run.instance("lumi")!.trace(() => expect.unreachable("a bug"));
-  expect(JSON.stringify((await act({ ...tease, target: "oda" })).journal)).toContain("a bug");
+  const { journal } = await act({ type: "checkpoint", nara: "noa" }, 310);
+  expect(journal.find(({ type }) => type === "failure")).toMatchObject({ nara: "noa" });
+  run.instance("lola")!.trace(() => expect.unreachable("a bug"));
+  expect(JSON.stringify((await act({ ...tease, target: "noa" })).journal)).toContain("a bug");
 });
 
 test("without the plaza, a forgery is rejected and a lie is stored", async () => {
@@ -77,7 +77,7 @@ test("without the plaza, a forgery is rejected and a lie is stored", async () =>
   expect(Object.values(fates())).toEqual(Array(5).fill("stored"));
   expect((await run.apply({ ...tease, target: "yuki" })).ok).toBe(false);
   expect((await run.apply({ type: "partition", naras: [...cast] })).ok).toBe(false);
-  expect((await run.query("pim", "writeNote", ["tea"])).ok).toBe(false);
+  expect((await run.query("pax", "writeNote", ["tea"])).ok).toBe(false);
 });
 
 async function watch(run: LabRun, name: CastName) {
@@ -86,13 +86,13 @@ async function watch(run: LabRun, name: CastName) {
   const queries = {
     recallEvents: [{ limit: 5 }],
     explainEvent: [event],
-    explainBeliefs: ["pim", 0],
-    explainOpinion: ["pim", "lumi"],
-    compareOpinions: [cast.slice(0, 5), ["lumi"]],
+    explainBeliefs: ["pax", 0],
+    explainOpinion: ["pax", "lola"],
+    compareOpinions: [cast.slice(0, 5), ["lola"]],
     describeMemory: [null],
-    describeUptime: ["oda"],
-    describeRelationship: ["oda"],
-    listCheckpoints: ["pim"],
+    describeUptime: ["noa"],
+    describeRelationship: ["noa"],
+    listCheckpoints: ["pax"],
     listDistances: [],
   };
   for (const [command, input] of Object.entries(queries))
@@ -101,16 +101,16 @@ async function watch(run: LabRun, name: CastName) {
 
 test("neither the slicing of time nor watching changes a run", async () => {
   const actions: LabAction[] = [
-    { type: "note", nara: "oda", text: "tea" },
+    { type: "note", nara: "noa", text: "tea" },
     { type: "loss", percent: 5 },
-    { type: "postcard", nara: "pim" },
-    { type: "resize", nara: "fen", maxEvents: 20 },
-    { type: "checkpoint", nara: "pim" },
+    { type: "postcard", nara: "pax" },
+    { type: "resize", nara: "finn", maxEvents: 20 },
+    { type: "checkpoint", nara: "pax" },
     { type: "plaza", isOn: false },
     tease,
     { type: "plaza", isOn: true },
-    { type: "stop", nara: "oda" },
-    { type: "restart", nara: "oda" },
+    { type: "stop", nara: "noa" },
+    { type: "restart", nara: "noa" },
   ];
   const plain = await startRun({ bootMs: 0 });
   const watched = await startRun({ bootMs: 0 });
@@ -125,7 +125,7 @@ test("neither the slicing of time nor watching changes a run", async () => {
   const outcomeOf = ({ run, traffic }: typeof plain) => [
     run.checksum(),
     traffic,
-    run.instance("pim")!.runtime.lives.inputOf("oda"),
+    run.instance("pax")!.runtime.lives.inputOf("noa"),
   ];
   expect(outcomeOf(watched)).toEqual(outcomeOf(plain));
 });

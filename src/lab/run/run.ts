@@ -13,12 +13,14 @@ import { hashId } from "../../nara/codec/hash-id.ts";
 import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import type { EventEntry, TracedMessage } from "../../nara/runtime/trace.ts";
 import { findObjectingTrait } from "../../nara/trust/personality-filter.ts";
+import { createSeededRandom } from "../../simulation/seeded-random.ts";
 import { createSimulatedCrypto } from "../../simulation/simulated-crypto.ts";
 import { createSimulation } from "../../simulation/simulation.ts";
 import {
   type CastName,
   cast,
   castNamed,
+  eventActions,
   type LabAction,
   type LabScript,
 } from "../contract/script.ts";
@@ -30,13 +32,14 @@ import type {
   RunSnapshot,
   SentMessage,
 } from "../contract/snapshot.ts";
-import { experiments } from "../experiments/experiments.ts";
 import { createGuide } from "../experiments/guide.ts";
+import { type Chaos, createChaos } from "./chaos.ts";
 import { type Creation, createHistories } from "./histories.ts";
 import { createJournal, dedupKeyOf, isUserInitiated } from "./journal.ts";
 import { attacksService, type LabNara, queryNara } from "./lab-nara.ts";
 import { type CastMember, createMember } from "./member.ts";
 import { createNetwork } from "./network.ts";
+import { pickSmallTalk, startingConditionsOf } from "./scenario.ts";
 
 /** Calls must not overlap. Only `advanceTo` and `apply` change the run. */
 export interface LabRun {
@@ -62,6 +65,9 @@ export interface LabRun {
   checksum(): string;
 }
 
+/** The text is part of the run, so it must not depend on the language. */
+const postcardText = "👋";
+
 export function createRun(setup: Omit<LabScript, "actions">): LabRun {
   const simulation = createSimulation({ seed: setup.seed, crypto: createSimulatedCrypto() });
   const { clock, conditions } = simulation;
@@ -72,7 +78,13 @@ export function createRun(setup: Omit<LabScript, "actions">): LabRun {
   const histories = createHistories(nowMs);
   const messages = createListeners<SentMessage>();
   const members = new Map<CastName, CastMember>();
-  const guide = setup.experiment && createGuide(setup.experiment);
+  const { scenario } = setup;
+  const { joinIntervalMs, maxEvents } = startingConditionsOf(setup);
+  const random = createSeededRandom(setup.seed).fork("lab");
+  const guide = scenario && scenario !== "freePlay" ? createGuide(scenario) : undefined;
+  let chaos: Chaos | undefined;
+  /** The nara whose tease, postcard or checkpoint is followed by default, and who asked for it. */
+  let featured: { readonly nara: CastName; readonly by: "user" | "lab" } | undefined;
   let lastSubject: CastName = cast[0];
 
   // ── Observation ────────────────────────────────────────────────────────────────────────────
@@ -84,7 +96,7 @@ export function createRun(setup: Omit<LabScript, "actions">): LabRun {
 
   const recordCreation = (
     creation: Creation,
-    isFromAction = isUserInitiated(creation.event),
+    isFromAction = creation.creator === featured?.nara && isUserInitiated(creation.event),
   ): void => {
     const dedupKey = dedupKeyOf(creation.event);
     histories.begin(creation, isFromAction ? "requested" : dedupKey ? "notable" : "routine");
@@ -133,7 +145,7 @@ export function createRun(setup: Omit<LabScript, "actions">): LabRun {
     const state = guide?.state();
     const defaultSubject = state && state.phase !== "abandoned" ? state.subject : lastSubject;
     const subject = focus.subject && members.has(focus.subject) ? focus.subject : defaultSubject;
-    const history = histories.follow(focus.event);
+    const history = focus.event === null ? undefined : histories.follow(focus.event);
     const holders = running();
     return {
       ...network.snapshot(),
@@ -148,6 +160,7 @@ export function createRun(setup: Omit<LabScript, "actions">): LabRun {
       subject,
       beliefs: holders.flatMap((held) => (held.name === subject ? [] : held.beliefAbout(subject))),
       guide: state,
+      chaos: chaos?.state(),
     };
   };
 
@@ -156,6 +169,7 @@ export function createRun(setup: Omit<LabScript, "actions">): LabRun {
   const join = (name: CastName): void => {
     const member = createMember(name, {
       simulation,
+      maxEvents,
       onFailure: (error) => recordFailure(name, error),
       onSent: (message) => recordMessage(name, message),
       onEvent: (entry) => recordEvent(name, entry),
@@ -183,6 +197,13 @@ export function createRun(setup: Omit<LabScript, "actions">): LabRun {
       }
       case "heal":
         return () => network.change({ separated: [] });
+      case "chaos":
+        if (running().length === 0 || nowMs() < (chaos?.state().healsAtMs ?? 0)) return undefined;
+        return () => {
+          chaos = createChaos(Math.floor(random.fraction() * 2 ** 31), nowMs(), () => [
+            ...members.values(),
+          ]);
+        };
       case "plaza":
         return () => network.change({ isPlazaOn: action.isOn });
       case "loss":
@@ -210,6 +231,7 @@ export function createRun(setup: Omit<LabScript, "actions">): LabRun {
         (error) => recordFailure(name, { code: "unexpected", detail: errorMessage(error) }),
       );
     lastSubject = name;
+    if (eventActions.includes(action.type)) featured = { nara: name, by: "user" };
     switch (action.type) {
       case "stop":
       case "crash":
@@ -226,8 +248,7 @@ export function createRun(setup: Omit<LabScript, "actions">): LabRun {
         reportFailure(nara.tease(action.target));
         break;
       case "postcard":
-        // The text is part of the run, so it must not depend on the language.
-        reportFailure(nara.sendPostcard("👋"));
+        reportFailure(nara.sendPostcard(postcardText));
         break;
       case "note":
         reportFailure(nara.writeNote(action.text));
@@ -245,18 +266,39 @@ export function createRun(setup: Omit<LabScript, "actions">): LabRun {
     }
   };
 
-  const perform = async (action: LabAction): Promise<boolean> => {
+  const perform = async (action: LabAction, by: "user" | "chaos" = "user"): Promise<boolean> => {
     // At time 0, the naras may still be starting.
     await clock.advance(0);
     const effect = effectOf(action);
     if (effect === undefined) return false;
-    journal.add({ type: "action", action });
+    journal.add({ type: "action", action, by });
     effect();
     await clock.advance(0);
     return true;
   };
 
-  const joinIntervalMs = (setup.experiment && experiments[setup.experiment].joinIntervalMs) ?? 0;
+  const makeSmallTalk = (): void => {
+    const talk = pickSmallTalk(
+      nowMs(),
+      running().filter(({ name }) => name !== featured?.nara),
+      random,
+    );
+    if (talk === undefined) return;
+    const { type, speaker, target } = talk;
+    if (type === "rumour" && featured?.by !== "user") featured = { nara: speaker.name, by: "lab" };
+    const nara = speaker.instance();
+    // The user has not asked for this, so a nara that refuses just skips its turn.
+    void (type === "postcard" ? nara.sendPostcard(postcardText) : nara.tease(target));
+  };
+
+  /** Runs once at each whole virtual second, after the naras' timers. */
+  const tick = async (): Promise<void> => {
+    for (const action of chaos?.tick(nowMs()) ?? []) await perform(action, "chaos");
+    if (scenario === "freePlay") makeSmallTalk();
+    await clock.advance(0);
+    guide?.check(() => snapshot({}));
+  };
+
   for (const [index, name] of cast.slice(0, setup.naraCount).entries()) {
     const delayMs = index * joinIntervalMs;
     if (delayMs === 0) join(name);
@@ -277,9 +319,9 @@ export function createRun(setup: Omit<LabScript, "actions">): LabRun {
     async advanceTo(ms) {
       const before = guide?.state();
       do {
-        const checkAtMs = before?.phase === "running" ? nowMs() - (nowMs() % 1000) + 1000 : ms;
-        await clock.advance(Math.max(0, Math.min(ms, checkAtMs) - nowMs()));
-        if (nowMs() === checkAtMs) guide?.check(() => snapshot({}));
+        const tickAtMs = scenario || chaos ? nowMs() - (nowMs() % 1000) + 1000 : Infinity;
+        await clock.advance(Math.max(0, Math.min(ms, tickAtMs) - nowMs()));
+        if (nowMs() === tickAtMs) await tick();
       } while (nowMs() < ms && guide?.state() === before);
     },
     async apply(action) {

@@ -9,7 +9,7 @@ const phoneSpeed = 60;
 const wordsPerS = 200 / 60;
 
 export const startExperiment = (experiment: ExperimentId) =>
-  createRun({ ...experiments[experiment], experiment });
+  createRun({ ...experiments[experiment], scenario: experiment });
 
 /** Presses every button, and expects that reading and watching take under two minutes on a phone. */
 export async function playExperiment(id: ExperimentId) {

@@ -1,6 +1,5 @@
 /** The list of experiments, with the current step, or the choices of free play. */
-import { createEffect, createMemo, createSignal, For, Show } from "solid-js";
-import { createStore } from "solid-js/store";
+import { createMemo, createSignal, For, Show } from "solid-js";
 import { cast, type ExperimentId, experimentIds, labLimits } from "../../lab/contract/script.ts";
 import { type LabContext, useLab } from "./base/lab-context.ts";
 import "./experiments-panel.css";
@@ -20,7 +19,6 @@ export function ExperimentsPanel() {
   const lab = useLab();
   const { frame, player } = lab;
   const { experiments: texts, stories } = lab.texts;
-  const [completed, setCompleted] = createStore<Partial<Record<ExperimentId, true>>>({});
   /** On a narrow screen, the other entries are collapsed to leave room for the map. */
   const [isExpanded, setExpanded] = createSignal(false);
   const [naraCount, setNaraCount] = createSignal(frame.script.naraCount);
@@ -36,14 +34,11 @@ export function ExperimentsPanel() {
     mainButton.focus();
   };
   const prompt = createMemo(() => selectPrompt(lab, start));
-  createEffect(() => {
-    if (frame.guide?.phase === "finished") setCompleted(frame.guide.experiment, true);
-  });
 
   const titleOf = (id: ExperimentId | undefined) => (
     <>
       <Show
-        when={id && completed[id]}
+        when={id && lab.completed().includes(id)}
         fallback={<span class="experiment-mark">{id && entries.indexOf(id) + 1}</span>}
       >
         <span class="experiment-mark" role="img" aria-label={texts.completed}>
@@ -138,8 +133,14 @@ function selectPrompt(lab: LabContext, start: (id: ExperimentId | undefined) => 
   }
   const shown = { text: narrate(step.text), button: step.button };
   if (guide.phase === "running") {
-    const waiting = guide.step === 0 ? texts.warmingUp : step.waiting;
-    return { ...shown, status: playback.state === "paused" ? texts.paused : waiting };
+    if (guide.step === 0)
+      return { ...shown, status: playback.state === "paused" ? texts.paused : texts.warmingUp };
+    // The step's text reports the previous result, which the map no longer shows.
+    return {
+      ...shown,
+      text: step.waiting,
+      status: playback.state === "paused" ? texts.paused : "",
+    };
   }
   const press = () => lab.act({ type: "nextStep" });
   return { ...shown, press, status: texts.progress(guide.step, steps.length) };

@@ -1,24 +1,34 @@
 /** The lab's page: its header, its notices, and the places of its panels. */
-import { type Component, createMemo, For, onMount, Show } from "solid-js";
+
+import {
+  type Component,
+  createEffect,
+  createMemo,
+  createSignal,
+  For,
+  on,
+  onMount,
+  Show,
+} from "solid-js";
 import type { LabFrame } from "../../lab/contract/player-api.ts";
-import { cast } from "../../lab/contract/script.ts";
+import { cast, castNamed } from "../../lab/contract/script.ts";
 import { type Catalogue, languages } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 import { errorText } from "../../nara/base/failure.ts";
+import { listen } from "../base/scoped.ts";
 import { Boundary } from "../components/boundary.tsx";
 import { type DisplayContext, DisplayContextProvider } from "../context/display-context.ts";
 import { createCreatures } from "../naras/creatures.ts";
 import { namesOf } from "../naras/names.ts";
 import { appUrl } from "./app-url.ts";
 import { LabContextProvider, type LabTexts, useLab } from "./base/lab-context.ts";
+import { leadingGuide } from "./base/topic.ts";
 import { NetworkControls } from "./controls/network-controls.tsx";
 import { TimeBar } from "./controls/time-bar.tsx";
 import { ExperimentsPanel } from "./experiments-panel.tsx";
 import { LabMap } from "./map/lab-map.tsx";
-import { BeliefsPanel } from "./panels/beliefs-panel.tsx";
+import { NaraDetails, TopicDetails } from "./panels/details.tsx";
 import { Inspector } from "./panels/inspector.tsx";
-import { JournalPanel } from "./panels/journal-panel.tsx";
-import { SpreadPanel } from "./panels/spread-panel.tsx";
 import { createLabSession } from "./session.ts";
 
 export const LabPage = (props: { readonly catalogue: Catalogue; readonly texts: LabTexts }) => {
@@ -84,23 +94,47 @@ export const LabPage = (props: { readonly catalogue: Catalogue; readonly texts: 
 };
 
 const Panels = () => {
-  const { frame } = useLab();
+  const { frame, player } = useLab();
   const isInspecting = createMemo(() => frame.inspected !== undefined);
+  const [selectedName, setSelectedName] = createSignal<string>();
+  const selected = createMemo(() => frame.naras.find(({ name }) => name === selectedName()));
+  const selectedButton = () => document.querySelector<HTMLElement>(".lab-map [aria-pressed=true]");
+  const selectNara = (name: string | undefined): void => {
+    if (name === undefined) selectedButton()?.focus();
+    setSelectedName(name);
+    // On a phone, the sheet must not cover the nara.
+    selectedButton()?.closest(".sky-field")?.scrollIntoView({ block: "nearest" });
+    void player.focus({ subject: castNamed(name) });
+  };
+  // A new run or a new step of an experiment has its own subject.
+  const stage = createMemo(
+    () =>
+      `${frame.script.seed} ${frame.script.scenario} ${frame.guide?.step} ${frame.guide?.phase === "running"}`,
+  );
+  createEffect(on(stage, () => setSelectedName(undefined)));
+  listen(window, "keydown", ({ key }: KeyboardEvent) => {
+    if (key === "Escape" && !isInspecting() && !document.querySelector(":popover-open"))
+      selectNara(undefined);
+  });
   return (
     // The inspector only hides the other panels, so that they keep their state.
     <main class="lab-panels" classList={{ "is-inspecting": isInspecting() }}>
-      <div data-area="side">
-        {area("guide", ExperimentsPanel)}
-        {area("journal", JournalPanel)}
-      </div>
-      {area("map", LabMap)}
+      {area("guide", ExperimentsPanel)}
+      {area("map", () => (
+        <LabMap selected={selected()} onSelect={selectNara} />
+      ))}
       <Show when={isInspecting()}>{area("inspector", Inspector)}</Show>
       <div data-area="bar">
         <TimeBar />
-        <NetworkControls />
+        <Show when={!leadingGuide(frame)}>
+          <NetworkControls />
+        </Show>
       </div>
-      {area("spread", SpreadPanel)}
-      {area("beliefs", BeliefsPanel)}
+      {area("details", () => (
+        <Show when={selected()} fallback={<TopicDetails />}>
+          {(nara) => <NaraDetails nara={nara()} onClose={() => selectNara(undefined)} />}
+        </Show>
+      ))}
     </main>
   );
 };

@@ -1,7 +1,9 @@
 /** Connects the page to a player: holds its latest frame, and opens and creates links. */
+
 import { createEffect, createMemo, createSignal } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import type { LabFrame } from "../../lab/contract/player-api.ts";
+import { experimentIds } from "../../lab/contract/script.ts";
 import type { LabError } from "../../lab/contract/snapshot.ts";
 import type { Language } from "../../locales/languages.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
@@ -58,6 +60,19 @@ export function createLabSession(texts: LabTexts): LabSession {
 
   /** The URL that the session has last opened or written. */
   let address = location.href;
+  // The lab may share its origin with a soul, so it uses no storage. Its ticks are in the URL.
+  const ticked = new URLSearchParams(location.search).getAll("done");
+  const [completed, setCompleted] = createSignal(experimentIds.filter((id) => ticked.includes(id)));
+  createEffect(() => {
+    const guide = state.frame?.guide;
+    if (guide?.phase !== "finished" || completed().includes(guide.experiment)) return;
+    setCompleted([...completed(), guide.experiment]);
+    const url = new URL(location.href);
+    url.searchParams.append("done", guide.experiment);
+    address = url.href;
+    history.replaceState(history.state, "", address);
+  });
+
   // The inspector looks like another page, so Back must return to the lab, and keep the run.
   createEffect(() => {
     if (!state.frame?.inspected || history.state === "inspector") return;
@@ -102,17 +117,23 @@ export function createLabSession(texts: LabTexts): LabSession {
     setNotice(type && { type, ...(playback?.state === "failed" && { detail: playback.error }) });
   });
 
+  const linkToMoment = async () => new URL(`#${await player.link()}`, location.href);
+
   return {
     lab: createMemo(
-      () => state.frame && { frame: state.frame, onFrame: frames.add, player, act, texts },
+      () =>
+        state.frame && { frame: state.frame, onFrame: frames.add, player, act, completed, texts },
     ),
     notice,
     dismissNotice: () => setNotice(undefined),
     async copyLink() {
-      const { href } = new URL(`#${await player.link()}`, location.href);
+      const url = await linkToMoment();
+      address = url.href;
+      // The recipient has not finished the same experiments.
+      url.searchParams.delete("done");
+      const { href } = url;
       try {
-        history.replaceState(history.state, "", href);
-        address = href;
+        history.replaceState(history.state, "", address);
         await navigator.clipboard.writeText(href);
         setNotice({ type: "copied" });
       } catch {
@@ -120,7 +141,11 @@ export function createLabSession(texts: LabTexts): LabSession {
         setNotice({ type: "notCopied", detail: href });
       }
     },
-    switchLanguage: async (code) => location.replace(`?lang=${code}#${await player.link()}`),
+    async switchLanguage(code) {
+      const url = await linkToMoment();
+      url.searchParams.set("lang", code);
+      location.replace(url);
+    },
   };
 }
 

@@ -141,6 +141,7 @@ const partFilters: {
  */
 type UnfilteredCommand =
   | "acceptInvitation"
+  | "describeCheckpointReadiness"
   | "describeMemory"
   | "describeRelationship"
   | "addCookieKey"

@@ -6,13 +6,14 @@
  * that could mislead a Go nara about another. If the faults spare the Go naras, they must also
  * agree completely, as they do without us.
  */
+
+import { type Fault, type Schedule, victimsOf } from "../../../src/lab/faults/schedule.ts";
 import { fromUtf8 } from "../../../src/nara/codec/utf8.ts";
 import { approves } from "../../support/go-nara/checkpoints.ts";
 import { type GoNara, startGoNara } from "../../support/go-nara/go-nara.ts";
 import type { Tailnet } from "../../support/go-nara/process.ts";
 import { calm } from "../convergence.ts";
 import { createWorld } from "../world.ts";
-import { type Fault, type Schedule, victimsOf } from "./schedule.ts";
 import { createServer } from "./server.ts";
 import { cancelAll, linkQuality, type Member, memberOf, type Testbed } from "./testbed.ts";
 

@@ -1,10 +1,15 @@
 import { expect, test } from "vitest";
 import { computeBuildId } from "../../../scripts/loading-plugins.ts";
+import {
+  describeSchedule,
+  networkKinds,
+  parseSchedule,
+  type Schedule,
+} from "../../../src/lab/faults/schedule.ts";
 import { replay } from "../../lab/replay.ts";
 import { parseOptions } from "../options.ts";
 import { generateSchedule, replaySchedule } from "./fuzz.ts";
 import { labLinkOf } from "./lab-link.ts";
-import { describeSchedule, networkKinds, parseSchedule, type Schedule } from "./schedule.ts";
 
 const split: Schedule = {
   network: "peers",
@@ -50,7 +55,7 @@ test("a schedule has a link that the lab reproduces, unless the lab lacks one of
   const printed: unknown[] = [];
   const link = await labLinkOf(split);
   expect(await replay(link!, computeBuildId(), (line) => printed.push(line))).toBe(0);
-  expect(printed.join()).toContain('{"type":"partition","naras":["mochi","lumi"]}');
+  expect(printed.join()).toContain('{"type":"partition","naras":["mochi","lola"]}');
   const sleep = { type: "sleep", nara: "ana", atS: 5, forS: 5 } as const;
   expect(await labLinkOf({ ...split, faults: [sleep] })).toBeUndefined();
 });

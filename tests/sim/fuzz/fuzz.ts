@@ -2,13 +2,18 @@
 
 import { readFileSync } from "node:fs";
 import fc from "fast-check";
+import { anySchedule } from "../../../src/lab/faults/generator.ts";
+import {
+  describeSchedule,
+  type NetworkKind,
+  parseSchedule,
+  type Schedule,
+} from "../../../src/lab/faults/schedule.ts";
 import { err, errorMessage, type Result } from "../../../src/nara/base/result.ts";
 import type { Finding } from "../judge.ts";
 import type { FuzzOptions } from "../options.ts";
-import { anySchedule } from "./generator.ts";
 import { labLinkOf } from "./lab-link.ts";
 import { runSchedule, type ScheduleResult } from "./run-schedule.ts";
-import { describeSchedule, type NetworkKind, parseSchedule, type Schedule } from "./schedule.ts";
 
 const progressIntervalMs = 10_000;
 /** Shrinking returns the smallest schedule that it has found by then. */

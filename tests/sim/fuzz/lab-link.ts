@@ -1,19 +1,12 @@
 /** Converts a schedule to a link that shows the same faults in the lab. */
+
 import { computeBuildId } from "../../../scripts/loading-plugins.ts";
-import {
-  cast,
-  castNamed,
-  type LabAction,
-  type LabScript,
-  labLimits,
-} from "../../../src/lab/contract/script.ts";
+import { cast, castNamed, type LabScript, labLimits } from "../../../src/lab/contract/script.ts";
+import { actionsOf } from "../../../src/lab/faults/fault-actions.ts";
+import { endOf, type Fault, lastChangeS, type Schedule } from "../../../src/lab/faults/schedule.ts";
 import { encodeLink } from "../../../src/lab/link.ts";
 import { createRecording } from "../../../src/lab/recording.ts";
 import { createRun } from "../../../src/lab/run/run.ts";
-import { endOf, type Fault, lastChangeS, type Schedule } from "./schedule.ts";
-
-/** The lab's latency if no action changes it. */
-const usualLatencyMs = 60;
 
 /**
  * Returns the link, or undefined if the lab lacks one of the faults. The lab draws other random
@@ -45,68 +38,12 @@ function toLabScript(schedule: Schedule): LabScript | undefined {
     !faults.some((a) => faults.some((b) => a !== b && a.type === b.type && overlap(a, b)));
   if (!fits) return undefined;
 
-  /** Returns the actions that begin and end a fault. */
-  const actionsOf = (fault: Fault): readonly [LabAction, LabAction?] | undefined => {
-    const nara = "nara" in fault && fault.nara !== undefined ? roleOf(fault.nara) : undefined;
-    switch (fault.type) {
-      case "stop":
-      case "crash":
-        return (
-          nara && [
-            { type: fault.type, nara },
-            { type: "restart", nara },
-          ]
-        );
-      case "checkpoint":
-        return nara && [{ type: "checkpoint", nara }];
-      case "small-ledger":
-        if (fault.events < labLimits.minLedgerEvents || fault.events > labLimits.maxLedgerEvents)
-          return undefined;
-        return (
-          nara && [
-            { type: "resize", nara, maxEvents: fault.events },
-            { type: "resize", nara, maxEvents: labLimits.maxLedgerEvents },
-          ]
-        );
-      case "partition":
-        return fault.direction === "both"
-          ? [
-              { type: "partition", naras: fault.naras.flatMap((name) => roleOf(name) ?? []) },
-              { type: "heal" },
-            ]
-          : undefined;
-      case "plaza-outage":
-        return nara
-          ? undefined
-          : [
-              { type: "plaza", isOn: false },
-              { type: "plaza", isOn: true },
-            ];
-      case "loss":
-        return nara
-          ? undefined
-          : [
-              { type: "loss", percent: fault.percent },
-              { type: "loss", percent: 0 },
-            ];
-      case "latency":
-        return nara
-          ? undefined
-          : [
-              { type: "latency", ms: Math.round(fault.ms / 2) },
-              { type: "latency", ms: usualLatencyMs },
-            ];
-      default:
-        return undefined;
-    }
-  };
-
   const actions = naras.slice(naraCount).map(({ joinS }): LabScript["actions"][number] => ({
     atMs: joinS * 1000,
     action: { type: "add" },
   }));
   for (const fault of faults) {
-    const [begin, end] = actionsOf(fault) ?? [];
+    const [begin, end] = actionsOf(fault, roleOf) ?? [];
     if (begin === undefined) return undefined;
     const endS = endOf(fault);
     actions.push({ atMs: fault.atS * 1000, action: begin });

@@ -2,11 +2,18 @@
  * Runs a schedule. Faults overlap, so a process is not told what to do by each fault. Instead, a
  * reconciliation loop brings it into the state that all active faults together demand.
  */
+
+import {
+  endOf,
+  type Fault,
+  lastChangeS,
+  type Schedule,
+  victimsOf,
+} from "../../../src/lab/faults/schedule.ts";
 import type { Cancel } from "../../../src/nara/base/ports.ts";
 import { errorMessage } from "../../../src/nara/base/result.ts";
 import type { Finding } from "../judge.ts";
 import { createAmongGo } from "./among-go.ts";
-import { endOf, type Fault, lastChangeS, type Schedule, victimsOf } from "./schedule.ts";
 import { createPeers, type Member, type Process, type Testbed } from "./testbed.ts";
 import { createVillage } from "./village.ts";
 

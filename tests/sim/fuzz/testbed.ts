@@ -1,9 +1,10 @@
 /** What a kind of network offers to a schedule, and the simplest kind: equal peers. */
+
+import type { Schedule } from "../../../src/lab/faults/schedule.ts";
 import type { Cancel } from "../../../src/nara/base/ports.ts";
 import { memoryProfile } from "../../../src/nara/identity/host.ts";
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import { createWorld, type World } from "../world.ts";
-import type { Schedule } from "./schedule.ts";
 
 /** A process that faults can end: a nara or a server. It is down at first. */
 export interface Process {

@@ -6,6 +6,7 @@ import { type AppNara, createAppNara } from "../../../src/app/app-nara.ts";
 import type { DeviceStore } from "../../../src/app/base/app-ports.ts";
 import { hpke } from "../../../src/app/base/hpke.ts";
 import { createMemoryDevice } from "../../../src/app/testing/memory-device.ts";
+import type { Schedule } from "../../../src/lab/faults/schedule.ts";
 import {
   createMemoryServer,
   type MemoryConnection,
@@ -13,7 +14,6 @@ import {
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import { realCrypto } from "../../support/network.ts";
 import { createWorld } from "../world.ts";
-import type { Schedule } from "./schedule.ts";
 import { createServer } from "./server.ts";
 import { cancelAll, linkQuality, memberOf, type Testbed } from "./testbed.ts";
 

@@ -1,18 +1,19 @@
-/** Texts for the lab's log, its two comparisons, and the view of a single nara. */
+/** Texts for the lab's log, its panels, and the view of a single nara. */
 
 type OnNara = { readonly nara: string };
 type OnPair = OnNara & { readonly target: string };
 
 const actions = {
   add: () => "You add a nara",
-  stop: ({ nara }: OnNara) => `You stop ${nara}`,
-  crash: ({ nara }: OnNara) => `You crash ${nara}`,
-  restart: ({ nara }: OnNara) => `You restart ${nara}`,
-  partition: () => "You split the network",
-  heal: () => "You heal the partition",
-  plaza: ({ isOn }: { isOn: boolean }) => `You turn the plaza ${isOn ? "on" : "off"}`,
-  loss: ({ percent }: { percent: number }) => `You set message loss to ${percent}%`,
-  latency: ({ ms }: { ms: number }) => `You set the latency to ${ms} ms`,
+  stop: ({ nara }: OnNara) => `${nara} stops`,
+  crash: ({ nara }: OnNara) => `${nara} crashes`,
+  restart: ({ nara }: OnNara) => `${nara} restarts`,
+  partition: () => "The network splits",
+  chaos: () => "You unleash chaos",
+  heal: () => "The partition heals",
+  plaza: ({ isOn }: { isOn: boolean }) => `The plaza goes ${isOn ? "on" : "off"}`,
+  loss: ({ percent }: { percent: number }) => `Message loss is now ${percent}%`,
+  latency: ({ ms }: { ms: number }) => `Messages now take ${(ms / 1000).toFixed(2)} s`,
   resize: ({ nara, maxEvents }: OnNara & { maxEvents: number }) =>
     `You limit ${nara} to ${maxEvents} events`,
   tease: ({ nara, target }: OnPair) => `You ask ${nara} to tease ${target}`,
@@ -30,6 +31,7 @@ export const panels = {
     followed: "followed",
     showLatest: "Show latest",
     actions,
+    by: { user: "", chaos: "chaos" },
     failure: (nara: string) => `${nara} couldn't do that`,
     unreachable: (nara: string, peer: string) => `${nara} can't reach ${peer}`,
   },
@@ -44,18 +46,35 @@ export const panels = {
   },
   spread: {
     title: "Who knows it?",
-    invitation:
-      "News travels from nara to nara, and none of them can tell how far it gets. You can: select an event to follow it here.",
-    tease: (nara: string, target: string) => `Let ${nara} tease ${target}`,
-    list: "Details",
+    nothingYet: "Nobody yet. The line rises with each nara that remembers the news.",
+    unfollow: "Unfollow",
     known: (count: number, total: number) => `known to ${count} of ${total}`,
     tallies: { ignored: "ignored by", rejected: "rejected by", forgotten: "forgotten by" },
-    unaware: "Not received by:",
-    chart: "Chart of how many naras know the event over time. The details have the same data.",
-    disruptions: { partition: "partitioned", plazaOff: "plaza off" },
+    chart: "Chart of how many naras know the event over time. The list below has the same data.",
+    disruptions: { chaos: "chaos", partition: "partitioned", plazaOff: "plaza off" },
+  },
+  details: "Details",
+  memory: {
+    title: (nara: string) => `${nara}'s memory`,
+    summary: (held: number, max: number) =>
+      `${held} of ${max} events. A full ledger forgets from the top of this list down.`,
+    held: "holds",
+    forgotten: "forgot",
+  },
+  stash: {
+    title: (nara: string) => `${nara}'s stash`,
+    summary: "A stash is a backup that other naras keep, but can't read.",
+    copy: "encrypted copy",
+    lost: "no note",
+  },
+  chaos: {
+    title: "Right beliefs, in %",
+    raging: (time: string) => `Random faults strike until ${time}.`,
+    healed: (time: string) => `All faults healed at ${time}.`,
+    score: (right: number, total: number) =>
+      `${right} of ${total} beliefs about who is online and who has restarted are right.`,
   },
   beliefs: {
-    subject: "Beliefs about",
     question: "Question",
     questions: { online: "Status", restarts: "Restarts", uptimeS: "Uptime", clout: "Clout" },
     titles: {
@@ -70,8 +89,7 @@ export const panels = {
       crashed: (nara: string, time: string) => `In truth, ${nara} crashed ${time} ago.`,
     },
     restarts: (count: number) => `The true count is ${count}.`,
-    uptime: (time: string) =>
-      `The true total is ${time} (± 1 min). Others keep counting until they notice a crash.`,
+    uptime: (time: string) => `The true total is ${time} (± 1 min).`,
     clout: "Clout is reputation. It has no true value: each nara forms its own opinion.",
     score: (right: number, total: number) =>
       right === total ? "Everybody is right." : `Right answers: ${right} of ${total}.`,

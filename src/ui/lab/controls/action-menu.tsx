@@ -7,11 +7,17 @@ type ActionTexts = LabTexts["page"]["actions"];
 
 export const ActionButton = (props: {
   readonly action: LabAction & { type: keyof ActionTexts };
+  readonly isDisabled?: boolean;
 }) => {
   const { act, texts } = useLab();
   const wording = () => texts.page.actions[props.action.type];
   return (
-    <button type="button" title={wording().help} onClick={() => act(props.action)}>
+    <button
+      type="button"
+      title={wording().help}
+      aria-disabled={props.isDisabled}
+      onClick={() => props.isDisabled || act(props.action)}
+    >
       {wording().label}
     </button>
   );
@@ -50,6 +56,7 @@ export const ActionMenu = (props: ActionMenuProps) => {
         class="lab-menu"
         popover="auto"
         aria-label={label}
+        data-side={anchor().y > innerHeight / 2 ? "above" : "below"}
         style={{ "--x": `${anchor().x}px`, "--y": `${anchor().y}px` }}
       >
         <p>{help}</p>

@@ -1,13 +1,19 @@
-/** The actions of the selected nara. */
-import { createEffect, createMemo, createSignal, on, onMount, Show } from "solid-js";
+/** The actions of the selected nara, beside it on the map. */
+
+import { createEffect, createMemo, createSignal, on, Show } from "solid-js";
 import { labLimits } from "../../../lab/contract/script.ts";
 import type { NaraTruth } from "../../../lab/contract/snapshot.ts";
 import { useDisplay } from "../../context/display-context.ts";
+import type { Slot } from "../../features/network/map/sky/layout.ts";
 import { useLab } from "../base/lab-context.ts";
 import { ActionButton, ActionMenu, ChoiceMenu } from "./action-menu.tsx";
+import { CheckpointButton } from "./checkpoint-button.tsx";
 
-export const NaraControls = (props: { readonly nara: NaraTruth; readonly onClose: () => void }) => {
-  const { frame, player } = useLab();
+export const NaraControls = (props: {
+  readonly nara: NaraTruth;
+  readonly slot: Slot | undefined;
+}) => {
+  const { frame } = useLab();
   const texts = useLab().texts.page;
   const { names, catalogue } = useDisplay();
   const nara = props.nara.name;
@@ -24,7 +30,6 @@ export const NaraControls = (props: { readonly nara: NaraTruth; readonly onClose
   );
 
   let controls!: HTMLFieldSetElement;
-  onMount(() => controls.scrollIntoView({ block: "nearest" }));
   // Stopping the nara removes the button that has the focus.
   const restoreFocus = (): void => {
     if (document.activeElement === document.body) controls.querySelector("button")?.focus();
@@ -32,46 +37,55 @@ export const NaraControls = (props: { readonly nara: NaraTruth; readonly onClose
   createEffect(on(isRunning, restoreFocus, { defer: true }));
 
   return (
-    <fieldset class="lab-nara" aria-label={names.shownName(nara)} ref={controls}>
-      <b translate="no">{names.shownName(nara)}</b>
-      <button type="button" class="primary" onClick={() => void player.inspect(nara)}>
-        {isRunning() ? texts.inspect : texts.inspectDown}
-      </button>
+    <fieldset
+      class="lab-nara"
+      aria-label={names.shownName(nara)}
+      ref={controls}
+      data-side={(props.slot?.x ?? 0) > 0 ? "left" : "right"}
+      style={{
+        "--slot-x": `${props.slot?.x}px`,
+        "--slot-y": `${props.slot?.y}px`,
+        "--slot-width": `${props.slot?.width}px`,
+      }}
+    >
       <ActionButton action={{ type: isRunning() ? "crash" : "restart", nara }} />
       <Show when={isRunning()}>
-        <ActionButton action={{ type: "stop", nara }} />
         {targetMenu("tease")}
-        <ActionButton action={{ type: "postcard", nara }} />
-        <ActionMenu name="note">
-          {(submit) => (
+        <ActionMenu name="more">
+          {() => (
             <>
-              <input
-                aria-label={texts.actions.note.label}
-                maxlength={labLimits.maxTextLength}
-                value={note()}
-                onInput={({ target }) => setNote(target.value)}
-                onKeyUp={({ key }) => key === "Enter" && note() && submit(noteAction())}
+              <ActionButton action={{ type: "stop", nara }} />
+              <ActionButton action={{ type: "postcard", nara }} />
+              <ActionMenu name="note">
+                {(submit) => (
+                  <>
+                    <input
+                      aria-label={texts.actions.note.label}
+                      maxlength={labLimits.maxTextLength}
+                      value={note()}
+                      onInput={({ target }) => setNote(target.value)}
+                      onKeyUp={({ key }) => key === "Enter" && note() && submit(noteAction())}
+                    />
+                    <button type="button" disabled={!note()} onClick={() => submit(noteAction())}>
+                      {catalogue.common.save}
+                    </button>
+                  </>
+                )}
+              </ActionMenu>
+              <ChoiceMenu
+                name="resize"
+                choices={[labLimits.minLedgerEvents, 100, 250, 1000, labLimits.maxLedgerEvents]}
+                current={props.nara.maxEvents}
+                format={catalogue.common.count}
+                toAction={(maxEvents) => ({ type: "resize", nara, maxEvents })}
               />
-              <button type="button" disabled={!note()} onClick={() => submit(noteAction())}>
-                {catalogue.common.save}
-              </button>
+              {targetMenu("forge")}
+              {targetMenu("lie")}
+              <CheckpointButton nara={nara} />
             </>
           )}
         </ActionMenu>
-        <ActionButton action={{ type: "checkpoint", nara }} />
-        <ChoiceMenu
-          name="resize"
-          choices={[labLimits.minLedgerEvents, 50, 200, 1000, labLimits.maxLedgerEvents]}
-          current={props.nara.maxEvents}
-          format={catalogue.common.count}
-          toAction={(maxEvents) => ({ type: "resize", nara, maxEvents })}
-        />
-        {targetMenu("forge")}
-        {targetMenu("lie")}
       </Show>
-      <button type="button" class="link" onClick={props.onClose}>
-        {catalogue.common.close}
-      </button>
     </fieldset>
   );
 };

@@ -1,5 +1,5 @@
-/** The controls of time. During a replay, the slider's track fills up to its thumb. */
-import { createSignal, For, Index } from "solid-js";
+/** The controls of time. The clock shows the time of the frame, and only the thumb runs ahead. */
+import { createEffect, createSignal, For, Index } from "solid-js";
 import { speeds } from "../../../lab/contract/player-api.ts";
 import { useLab } from "../base/lab-context.ts";
 import { formatRunTime } from "../base/run-time.ts";
@@ -18,7 +18,13 @@ export const TimeBar = () => {
     if (toMs === draggedMs()) setDraggedMs(undefined);
   };
   const shownMs = () => draggedMs() ?? targetMs() ?? frame.nowMs;
-  const percentOf = (ms: number, totalMs = frame.endMs) => (100 * ms) / Math.max(1, totalMs);
+  const percentOf = (ms: number) => (100 * ms) / Math.max(1, frame.endMs);
+  // A slider clamps its value, so its maximum must be set first.
+  const bindSlider = (slider: HTMLInputElement): void =>
+    createEffect(() => {
+      slider.max = String(Math.ceil(frame.endMs / 1000));
+      slider.valueAsNumber = Math.ceil(shownMs() / 1000);
+    });
   return (
     <fieldset class="lab-time" aria-label={texts.title}>
       <button type="button" class="primary" onClick={toggle}>
@@ -49,18 +55,17 @@ export const TimeBar = () => {
           type="range"
           aria-label={texts.slider}
           aria-valuetext={formatRunTime(shownMs())}
-          max={Math.ceil(frame.endMs / 1000)}
-          value={Math.ceil(shownMs() / 1000)}
+          ref={bindSlider}
           onInput={({ target }) => setDraggedMs(Math.min(frame.endMs, 1000 * target.valueAsNumber))}
           onChange={release}
           onPointerUp={release}
           onPointerCancel={() => setDraggedMs(undefined)}
         />
       </div>
-      <code role="timer">{formatRunTime(shownMs())}</code>
-      <label class="notice" hidden={targetMs() === undefined}>
-        {texts.replaying} <progress max="100" value={percentOf(frame.nowMs, targetMs())} />
-      </label>
+      <code role="timer">{formatRunTime(frame.nowMs)}</code>
+      <p class="notice" hidden={(draggedMs() ?? targetMs()) === undefined}>
+        {texts.goingTo(formatRunTime(shownMs()))}
+      </p>
     </fieldset>
   );
 };

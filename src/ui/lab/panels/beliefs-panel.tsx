@@ -1,5 +1,7 @@
 /** Compares what every running nara believes about one nara with the truth. */
-import { createComputed, createSignal, Index } from "solid-js";
+
+import { createSignal, Index } from "solid-js";
+import { judgeBelief } from "../../../lab/contract/comparisons.ts";
 import type { BeliefQuestion, HeldBelief } from "../../../lab/contract/snapshot.ts";
 import { Select } from "../../components/controls.tsx";
 import { Face } from "../../components/creature.tsx";
@@ -9,16 +11,15 @@ import { Panel } from "../../features/network/base/panel.tsx";
 import { formatCell } from "../../features/network/opinions/grid-model.ts";
 import { useLab } from "../base/lab-context.ts";
 import { formatRunTime } from "../base/run-time.ts";
-import { judgeBelief } from "./comparisons.ts";
 import "./panels.css";
 
-export const BeliefsPanel = () => {
-  const { frame, player } = useLab();
+/** Without a question, the user chooses one. */
+export const BeliefsPanel = (props: { readonly question?: BeliefQuestion }) => {
+  const { frame } = useLab();
   const texts = useLab().texts.panels.beliefs;
   const { names, catalogue } = useDisplay();
-  const [question, setQuestion] = createSignal<BeliefQuestion>("online");
-  // Each step of an experiment selects its question, also if the user has chosen another.
-  createComputed(() => frame.guide?.step !== undefined && setQuestion(frame.guide.question));
+  const [chosen, setChosen] = createSignal<BeliefQuestion>("online");
+  const question = () => props.question ?? chosen();
 
   const name = () => names.shownName(frame.subject);
   const subject = () => frame.naras.find((nara) => nara.name === frame.subject);
@@ -47,41 +48,29 @@ export const BeliefsPanel = () => {
   };
 
   const controls = (
-    <div class="belief-choices">
-      <Select
-        label={texts.subject}
-        isLabelHidden
-        translate="no"
-        values={frame.naras.map((nara) => nara.name)}
-        labelOf={names.shownName}
-        chosen={frame.subject}
-        onChoose={(subject) => player.focus({ subject })}
-      />
-      <Select<BeliefQuestion>
-        label={texts.question}
-        isLabelHidden
-        values={["online", "restarts", "uptimeS", "clout"]}
-        labelOf={(value) => texts.questions[value]}
-        chosen={question()}
-        onChoose={setQuestion}
-      />
-    </div>
+    <Select<BeliefQuestion>
+      label={texts.question}
+      isLabelHidden
+      values={["online", "restarts", "uptimeS", "clout"]}
+      labelOf={(value) => texts.questions[value]}
+      chosen={question()}
+      onChoose={setChosen}
+    />
   );
   return (
-    <Panel title={texts.titles[question()](name())} class="lab-panel" controls={controls}>
+    <Panel
+      title={texts.titles[question()](name())}
+      class="lab-panel"
+      controls={!props.question && controls}
+    >
       <p class="principle">
         {describeTruth()} {describeScore()}
       </p>
-      <ul
-        class="belief-list"
-        classList={{ "is-crowded": frame.beliefs.length > 8 }}
-        tabindex="0"
-        aria-label={texts.list}
-      >
+      <ul class="belief-list" aria-label={texts.list}>
         <Index each={frame.beliefs}>
           {(belief) => (
             <li>
-              <Face name={belief().holder} size={44} />
+              <Face name={belief().holder} size={32} />
               <NaraName name={belief().holder} />
               <span class="belief-answer" data-verdict={judge(belief())}>
                 {judge(belief()) === "wrong" && hiddenWords(texts.wrong)}

@@ -41,7 +41,7 @@ export const JournalPanel = () => {
 
   const renderLine = (line: () => Line) => {
     const isFollowed = () => line().eventId === frame.spread?.event.id;
-    const follow = () => player.focus({ event: line().eventId });
+    const follow = () => player.focus({ event: isFollowed() ? null : line().eventId });
     return (
       <Show
         when={line().eventId}
@@ -52,7 +52,7 @@ export const JournalPanel = () => {
         }
       >
         <div class="log-row" classList={{ unfolded: isFollowed() }}>
-          <button type="button" tabindex="-1" onClick={follow}>
+          <button type="button" tabindex="-1" aria-pressed={isFollowed()} onClick={follow}>
             <LabLine {...line()} note={isFollowed() ? journal.followed : ""} />
           </button>
         </div>

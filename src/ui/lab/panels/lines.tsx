@@ -59,7 +59,7 @@ export function useWording() {
       // TypeScript cannot correlate the action with the function that its type selects.
       const toSentence = sentences[action.type] as (action: LabAction) => string;
       const nara = "nara" in action ? action.nara : undefined;
-      return { key, atMs, nara, sentence: toSentence(action) };
+      return { key, atMs, nara, sentence: toSentence(action), note: journal.by[entry.by] };
     }
     const { nara } = entry;
     const line = { key, atMs, nara };

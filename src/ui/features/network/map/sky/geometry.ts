@@ -31,23 +31,21 @@ export function moveInside(box: Box, sky: Size): Box {
 
 /** A quadratic Bézier curve. */
 export interface Curve {
-  /** Returns SVG path data for the curve up to `share`. */
-  pathTo(share: number): string;
+  /** Returns SVG path data for the part of the curve between two shares. */
+  path(start: number, end: number): string;
   /** Returns the point at `share`, from 0 to 1, and the direction there in radians. */
   at(share: number): SkyPoint & { readonly angle: number };
 }
 
-const bend = 0.14;
-
-/** Returns a curve that bends to its left, so that a request and its response do not coincide. */
-export function curveBetween(from: SkyPoint, to: SkyPoint): Curve {
+/** @param bend How far the control point lies to the left, as a share of the distance. */
+export function curveBetween(from: SkyPoint, to: SkyPoint, bend: number): Curve {
   const middle = mix(from, to, 0.5);
   const control = { x: middle.x + bend * (to.y - from.y), y: middle.y - bend * (to.x - from.x) };
+  const blossom = (s: number, t: number) => mix(mix(from, control, s), mix(control, to, s), t);
   return {
-    pathTo(share) {
-      const handle = mix(from, control, share);
-      const end = mix(handle, mix(control, to, share), share);
-      return `M${from.x} ${from.y}Q${handle.x} ${handle.y} ${end.x} ${end.y}`;
+    path(start, end) {
+      const [a, handle, b] = [blossom(start, start), blossom(start, end), blossom(end, end)];
+      return `M${a.x} ${a.y}Q${handle.x} ${handle.y} ${b.x} ${b.y}`;
     },
     at(share) {
       const [a, b] = [mix(from, control, share), mix(control, to, share)];

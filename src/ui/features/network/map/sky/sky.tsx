@@ -2,17 +2,18 @@
  * Draws naras, the links between them and their traffic. It fills its container, and belongs on a
  * background with the class `night`.
  */
+
 import { createMemo, createSignal, For, Index, type JSX, onCleanup, Show } from "solid-js";
 import { unknownAppearance } from "../../../../../shared/creature/drawing.ts";
 import { Creature } from "../../../../components/creature.tsx";
 import { useDisplay } from "../../../../context/display-context.ts";
-import { curveBetween } from "./geometry.ts";
-import { creatureCentre, type LayoutInput, type SkyLayout, type Slot } from "./layout.ts";
+import type { LayoutInput, SkyLayout, Slot } from "./layout.ts";
 import type { SkyLink, SkyNode } from "./model.ts";
-import { type SignalFeed, TrafficLayer } from "./traffic-layer.tsx";
+import { routeBetween } from "./route.ts";
+import { type SignalFeed, TrafficLayer, type TrafficPlayback } from "./traffic-layer.tsx";
 import "./sky.css";
 
-interface SkyProps {
+interface SkyProps extends TrafficPlayback {
   /** The accessible name. */
   readonly label: string;
   /** The most important first, because the last ones are left out if the sky is full. */
@@ -28,6 +29,10 @@ interface SkyProps {
   readonly onSelect: (name: string | undefined) => void;
   readonly formatRtt: (rttMs: number) => string;
   readonly partitionLabel?: string;
+  /** Renders what a nara carries below its name. The layout must leave space for it. */
+  readonly carried?: (name: string) => JSX.Element;
+  /** Renders something on top of the sky. */
+  readonly overlay?: (layout: () => SkyLayout) => JSX.Element;
   /** Renders the line below the sky. */
   readonly legend?: (layout: () => SkyLayout) => JSX.Element;
 }
@@ -92,12 +97,19 @@ export const Sky = (props: SkyProps) => {
               <b>{props.partitionLabel}</b>
             </p>
           </Show>
-          <TrafficLayer {...size()} {...layout()} feed={props.feed} />
+          <TrafficLayer
+            {...size()}
+            {...layout()}
+            feed={props.feed}
+            isPaused={props.isPaused}
+            sceneKey={props.sceneKey}
+          />
           <div class="sky-naras" role="toolbar" aria-label={props.label} onKeyDown={moveFocus}>
             <For each={names()}>
               {(name) => (
                 <Nara
                   name={name}
+                  carried={props.carried?.(name)}
                   node={nodes().get(name)}
                   slot={layout().slots.get(name)}
                   isUnplaced={(props.centre ?? name) !== name && !nodes().get(name)?.bearing}
@@ -110,6 +122,7 @@ export const Sky = (props: SkyProps) => {
               )}
             </For>
           </div>
+          {props.overlay?.(layout)}
         </Show>
       </div>
       <p class="sky-legend">{size().width > 0 && props.legend?.(layout)}</p>
@@ -121,6 +134,7 @@ interface NaraProps {
   readonly name: string;
   readonly node: SkyNode | undefined;
   readonly slot: Slot | undefined;
+  readonly carried: JSX.Element;
   readonly isUnplaced: boolean;
   readonly isSelected: boolean;
   readonly isDimmed: boolean;
@@ -162,7 +176,7 @@ const Nara = (props: NaraProps) => {
       >
         <Creature appearance={appearance()} asleep={isAsleep()} />
       </span>
-      <bdi translate="no">{props.node?.label}</bdi>{" "}
+      <bdi translate="no">{props.node?.label}</bdi> {props.carried}
       <small dir="auto" data-category={props.node?.badge?.tone}>
         {props.node?.badge?.text ?? props.node?.note}
       </small>
@@ -190,19 +204,24 @@ const Scale = (props: Pick<SkyProps, "formatRtt"> & { readonly layout: SkyLayout
 const Arrow = (
   props: Pick<SkyLayout, "slots"> & { readonly link: SkyLink; readonly index: number },
 ) => {
+  // Routing is expensive, so an equal link must not trigger it.
+  const ends = createMemo(() => [props.link.from, props.link.to], undefined, byValue);
   const shape = createMemo(() => {
-    const [from, to] = [props.slots.get(props.link.from), props.slots.get(props.link.to)];
+    const [from, to] = ends().map((name) => props.slots.get(name));
     if (!from || !to) return undefined;
-    const { pathTo, at } = curveBetween(creatureCentre(from), creatureCentre(to));
-    const { x, y, angle } = at(0.55);
-    return { path: pathTo(1), head: `translate(${x} ${y}) rotate(${(angle * 180) / Math.PI})` };
+    const { path, at, start, end } = routeBetween(from, to, props.slots);
+    const { x, y, angle } = at(end);
+    return {
+      path: path(start, end),
+      head: `translate(${x} ${y}) rotate(${(angle * 180) / Math.PI})`,
+    };
   });
   return (
     <Show when={shape()}>
       {(shown) => (
         <g class="sky-link" data-category={props.link.tone} style={{ "--index": props.index }}>
           <path d={shown().path} pathLength="1" />
-          <polygon points="6,0 -5,5 -2,0 -5,-5" transform={shown().head} />
+          <polygon points="1,0 -10,5 -7,0 -10,-5" transform={shown().head} />
         </g>
       )}
     </Show>

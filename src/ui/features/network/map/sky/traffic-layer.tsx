@@ -2,16 +2,25 @@
  * Draws ripples and comets on one canvas, and their labels as text. It requests frames only while
  * something moves. With reduced motion, each signal is a still picture.
  */
-import { createEffect, createSignal, For, onCleanup } from "solid-js";
+import {
+  createComputed,
+  createEffect,
+  createMemo,
+  createSignal,
+  For,
+  mapArray,
+  on,
+  onCleanup,
+} from "solid-js";
 import type { Cancel } from "../../../../../nara/base/ports.ts";
 import { runAfter } from "../../../../base/scoped.ts";
 import { useDisplay } from "../../../../context/display-context.ts";
-import { curveBetween, type Size } from "./geometry.ts";
+import type { Size } from "./geometry.ts";
 import { creatureCentre, type Slot } from "./layout.ts";
 import type { SkySignal, SkyTone } from "./model.ts";
 import {
-  destinationOf,
-  reachOf,
+  type Flight,
+  flightOf,
   type ShownSignal,
   type TrafficStage,
   withSignal,
@@ -19,13 +28,22 @@ import {
 
 export type SignalFeed = (listener: (signals: readonly SkySignal[]) => void) => Cancel;
 
-interface TrafficProps extends Omit<TrafficStage, "measure"> {
+export interface TrafficPlayback {
+  /** Freezes the signals. Those that arrive meanwhile are shown halfway. */
+  readonly isPaused?: boolean | undefined;
+  /** A change discards the signals, because they belong to another time. */
+  readonly sceneKey?: unknown;
+}
+
+interface TrafficProps extends TrafficPlayback, Omit<TrafficStage, "measure"> {
   readonly fontPx: number;
   readonly feed: SignalFeed;
 }
 
 /** The moment of an animation that is shown with reduced motion. */
 const stillProgress = 0.55;
+/** The age of a signal that arrives during a pause. */
+const headStartMs = 900;
 /** Matches sky.css. */
 const labelEm = 0.85;
 
@@ -40,22 +58,54 @@ export const TrafficLayer = (props: TrafficProps) => {
   const colourOf = (tone: SkyTone) =>
     (colours[tone] ??= style.getPropertyValue(`--category-${tone}`));
 
+  // Signals have a clock of their own, which stands still during a pause.
+  const isPaused = createMemo(() => props.isPaused ?? false);
+  const clock = createMemo(
+    (previous: () => number) => {
+      const [baseMs, sinceMs] = [previous(), performance.now()];
+      return isPaused() ? () => baseMs : () => baseMs + performance.now() - sinceMs;
+    },
+    () => 0,
+  );
+  const nowMs = () => clock()();
+  createComputed(
+    on(
+      createMemo(() => props.sceneKey),
+      () => setShown([]),
+    ),
+  );
+  // When the naras move, a frozen flight takes another route, and would leave its label behind.
+  const withoutFlightLabel = (entry: ShownSignal) =>
+    entry.signal.type === "flight" ? { ...entry, labelBox: undefined } : entry;
+  createComputed(
+    on(
+      createMemo(() => props.slots),
+      () => isPaused() && setShown((all) => all.map(withoutFlightLabel)),
+    ),
+  );
+  const routed = createMemo(
+    mapArray(shown, (entry) => ({
+      ...entry,
+      flight: createMemo(() => flightOf(entry.signal, props)),
+    })),
+  );
+
   const measure = (label: string): Size => ({
     width: Math.min(props.width, pen.measureText(label).width + 1.2 * props.fontPx),
     height: 1.5 * props.fontPx,
   });
   onCleanup(
     props.feed((signals) => {
-      const [stage, nowMs] = [{ ...props, measure }, performance.now()];
+      const [stage, startMs] = [{ ...props, measure }, nowMs() - (isPaused() ? headStartMs : 0)];
       setShown((before) =>
-        signals.reduce((all, signal) => withSignal(all, signal, stage, nowMs), before),
+        signals.reduce((all, signal) => withSignal(all, signal, stage, startMs), before),
       );
     }),
   );
   createEffect(() => {
-    if (shown().length === 0) return;
+    if (shown().length === 0 || isPaused()) return;
     const firstEndMs = Math.min(...shown().map(({ endMs }) => endMs));
-    runAfter(firstEndMs - performance.now(), () =>
+    runAfter(firstEndMs - nowMs(), () =>
       setShown((all) => all.filter(({ endMs }) => endMs > firstEndMs)),
     );
   });
@@ -68,45 +118,51 @@ export const TrafficLayer = (props: TrafficProps) => {
     pen.font = `700 ${labelEm * props.fontPx}px ${style.fontFamily}`;
   });
   createEffect(() => {
-    const { width, height, slots, partitionX } = props;
-    const moving = shown().filter(({ signal }) => signal.type !== "remark");
-    const drawFrame = (nowMs: number): void => {
+    const { width, height, slots } = props;
+    const moving = routed().filter(({ signal }) => signal.type !== "remark");
+    const isAnimated = moving.length > 0 && !reducedMotion && !isPaused();
+    const drawFrame = (): void => {
       pen.clearRect(-width / 2, -height / 2, width, height);
-      for (const { signal, startMs, endMs } of moving) {
-        const [from, to] = [slots.get(signal.from), slots.get(destinationOf(signal))];
-        const progress = reducedMotion ? stillProgress : (nowMs - startMs) / (endMs - startMs);
-        if (!from || !to || progress <= 0 || progress >= 1) continue;
+      for (const { signal, startMs, endMs, flight } of moving) {
+        const [from, way] = [slots.get(signal.from), flight()];
+        const progress = reducedMotion ? stillProgress : (nowMs() - startMs) / (endMs - startMs);
+        if (!from || progress <= 0 || progress >= 1) continue;
         pen.fillStyle = pen.strokeStyle = colourOf(signal.tone);
-        if (signal.type === "flight")
-          drawComet(pen, from, to, progress, reachOf(signal, from, to, partitionX));
-        else drawRipple(pen, from, progress, signal.importance === "notable" ? 2.2 : 1.3);
+        if (way) drawComet(pen, way, progress);
+        else if (signal.type === "ripple")
+          drawRipple(pen, from, progress, signal.importance === "notable" ? 2.2 : 1.3);
       }
-      if (moving.length > 0 && !reducedMotion) frame = requestAnimationFrame(drawFrame);
+      if (isAnimated) frame = requestAnimationFrame(drawFrame);
     };
     let frame = requestAnimationFrame(drawFrame);
     onCleanup(() => cancelAnimationFrame(frame));
   });
 
   return (
-    <div class="sky-traffic" aria-hidden="true">
+    <div class="sky-traffic" classList={{ "is-paused": isPaused() }} aria-hidden="true">
       {canvas}
       <For each={shown()}>
-        {({ signal, labelBox, startMs }) =>
-          labelBox && (
-            <span
-              class="sky-signal"
-              data-type={signal.type}
-              data-category={signal.tone}
-              style={{
-                "--x": `${labelBox.x}px`,
-                "--y": `${labelBox.y}px`,
-                "--delay": `${startMs - performance.now()}ms`,
-              }}
-            >
-              {signal.label}
-            </span>
-          )
-        }
+        {({ signal, labelBox, startMs }) => {
+          const delayMs = startMs - nowMs();
+          return (
+            labelBox && (
+              <span
+                class="sky-signal"
+                classList={{ "is-below": labelBox.y > (props.slots.get(signal.from)?.y ?? 0) }}
+                data-type={signal.type}
+                data-category={signal.tone}
+                style={{
+                  "--x": `${labelBox.x}px`,
+                  "--y": `${labelBox.y}px`,
+                  "--delay": `${delayMs}ms`,
+                  "--tail": `${(props.slots.get(signal.from)?.x ?? 0) - labelBox.x}px`,
+                }}
+              >
+                {signal.label}
+              </span>
+            )
+          );
+        }}
       </For>
     </div>
   );
@@ -126,19 +182,12 @@ function drawRipple(pen: CanvasRenderingContext2D, from: Slot, progress: number,
   }
 }
 
-/** @param reach The share of the way after which the comet dies. A cross marks that point. */
-function drawComet(
-  pen: CanvasRenderingContext2D,
-  from: Slot,
-  to: Slot,
-  progress: number,
-  reach: number,
-) {
-  const curve = curveBetween(creatureCentre(from), creatureCentre(to));
+/** A cross marks the point at which a blocked comet dies. */
+function drawComet(pen: CanvasRenderingContext2D, { curve, reach }: Flight, progress: number) {
   const opacity = Math.min(1, 8 * progress, 8 * (1 - progress));
   pen.lineWidth = 1.5;
   pen.globalAlpha = 0.35 * opacity;
-  pen.stroke(new Path2D(curve.pathTo(reach)));
+  pen.stroke(new Path2D(curve.path(0, reach)));
   // Three nested teardrops make a bright head with a fading tail.
   const { x, y, angle } = curve.at(progress * reach);
   for (const tailPx of [40, 24, 11]) {

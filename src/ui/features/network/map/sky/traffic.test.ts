@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { overlaps } from "./geometry.ts";
 import { layOutSky } from "./layout.ts";
 import type { SkySignal } from "./model.ts";
-import { reachOf, type ShownSignal, withSignal } from "./traffic.ts";
+import { flightOf, type ShownSignal, withSignal } from "./traffic.ts";
 
 const size = { width: 860, height: 360 };
 const names = Array.from({ length: 12 }, (_, index) => `n${index}`);
@@ -44,10 +44,20 @@ test("repeated signals, and those of naras that are not in the sky, are left out
   expect(show([ping("n0", "n1"), ping("n0", "n1"), ping("n0", "nobody")])).toHaveLength(1);
 });
 
+const inRow = (...xs: number[]) =>
+  new Map(xs.map((x, index) => [`n${index}`, { ...slots.get("n0")!, x, y: 0 }]));
+
 test("only a blocked flight ends at the partition, from either side", () => {
-  const at = (x: number) => ({ ...slots.get("n0")!, x });
+  const reachOf = (signal: SkySignal, ...xs: number[]) =>
+    flightOf(signal, { slots: inRow(...xs), partitionX: 25 })?.reach;
   const blocked = { ...ping("n0", "n1"), isBlocked: true };
-  expect(reachOf(blocked, at(0), at(100), 25)).toBeCloseTo(0.25);
-  expect(reachOf(blocked, at(100), at(0), 25)).toBeCloseTo(0.75);
-  expect(reachOf(ping("n0", "n1"), at(0), at(100), 25)).toBe(1);
+  expect(reachOf(blocked, 0, 100)).toBeCloseTo(0.25);
+  expect(reachOf(blocked, 100, 0)).toBeCloseTo(0.75);
+  expect(reachOf(ping("n0", "n1"), 0, 100)).toBe(1);
+});
+
+test.each([-150, 150])("a flight from %i px passes around a nara in its way", (x) => {
+  const row = inRow(x, -x, 0).set("below", { ...slots.get("n0")!, x: 0, y: 200 });
+  const middle = flightOf(ping("n0", "n1"), { slots: row })!.curve.at(0.5);
+  expect(overlaps(row.get("n2")!, { ...middle, width: 0, height: 0 })).toBe(false);
 });

@@ -1,14 +1,15 @@
 /** Decides which signals the sky shows, and where their labels go. */
 import {
   type Box,
-  curveBetween,
+  type Curve,
   moveInside,
   overlaps,
   type Size,
   type SkyPoint,
 } from "./geometry.ts";
-import { creatureCentre, type Slot } from "./layout.ts";
+import type { Slot } from "./layout.ts";
 import type { SkySignal } from "./model.ts";
+import { routeBetween } from "./route.ts";
 
 export interface ShownSignal {
   readonly signal: SkySignal;
@@ -49,7 +50,7 @@ export function withSignal(
 
   const size = signal.label === undefined ? undefined : stage.measure(signal.label);
   const candidates = size
-    ? labelSpots(from, to, size, reachOf(signal, from, to, stage.partitionX)).map((spot) =>
+    ? labelSpots(from, size, flightOf(signal, stage)).map((spot) =>
         moveInside({ ...spot, ...size }, stage),
       )
     : [];
@@ -77,23 +78,33 @@ export function withSignal(
 export const destinationOf = (signal: SkySignal): string =>
   signal.type === "flight" ? signal.to : signal.from;
 
-/** Returns the share of its curve that a flight covers, which is 1 unless it is blocked. */
-export function reachOf(signal: SkySignal, from: Slot, to: Slot, partitionX?: number): number {
-  if (signal.type !== "flight" || !signal.isBlocked || partitionX === undefined) return 1;
-  const { at } = curveBetween(creatureCentre(from), creatureCentre(to));
-  let share = 0;
-  while (share < 1 && at(share).x < partitionX === from.x < partitionX) share += 1 / 256;
-  return share;
+export interface Flight {
+  readonly curve: Curve;
+  /** The share of the curve that the flight covers, which is 1 unless it is blocked. */
+  readonly reach: number;
+}
+
+/** Returns undefined for a signal that stays with its sender. */
+export function flightOf(
+  signal: SkySignal,
+  { slots, partitionX }: Pick<TrafficStage, "slots" | "partitionX">,
+): Flight | undefined {
+  const [from, to] = [slots.get(signal.from), slots.get(destinationOf(signal))];
+  if (signal.type !== "flight" || !from || !to) return undefined;
+  const curve = routeBetween(from, to, slots);
+  if (!signal.isBlocked || partitionX === undefined) return { curve, reach: 1 };
+  let reach = 0;
+  while (reach < 1 && curve.at(reach).x < partitionX === from.x < partitionX) reach += 1 / 256;
+  return { curve, reach };
 }
 
 /** Returns the possible centres of a label, the best first. */
-function labelSpots(from: Slot, to: Slot, { height }: Size, reach: number): readonly SkyPoint[] {
-  if (from === to) {
+function labelSpots(from: Slot, { height }: Size, flight: Flight | undefined): readonly SkyPoint[] {
+  if (flight === undefined) {
     const offset = (from.height + height) / 2 + 1;
     return [-offset, offset].map((dy) => ({ x: from.x, y: from.y + dy }));
   }
-  const curve = curveBetween(creatureCentre(from), creatureCentre(to));
   return [0.5, 0.4, 0.6]
-    .map((share) => curve.at(share * reach))
+    .map((share) => flight.curve.at(share * flight.reach))
     .flatMap(({ x, y }) => [-0.9, 0.9].map((side) => ({ x, y: y + side * height })));
 }

@@ -1,11 +1,11 @@
-/** The figures that the panels derive from a snapshot. */
+/** The figures that derive from a snapshot. */
 import {
   type BeliefQuestion,
   type EventFate,
   type HeldBelief,
   type NaraTruth,
   uptimeToleranceS,
-} from "../../../lab/contract/snapshot.ts";
+} from "./snapshot.ts";
 
 /** Returns how many naras hold the event after each of its fates. */
 export function countHolders(fates: readonly EventFate[]) {

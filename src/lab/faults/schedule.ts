@@ -3,7 +3,7 @@
  * All times are virtual seconds since the start of the run.
  */
 import * as v from "valibot";
-import { err, ok, type Result } from "../../../src/nara/base/result.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 
 /** Equal peers; pages in a server's village; and pages and residents among modelled Go naras. */
 export const networkKinds = ["peers", "village", "go"] as const;

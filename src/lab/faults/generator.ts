@@ -6,11 +6,10 @@
  * and naras, and makes naras ordinary ones that join at once. It never adjusts a number.
  */
 import fc from "fast-check";
-import { cast } from "../../../src/lab/contract/script.ts";
 import type { Fault, NetworkKind, Schedule, ScheduledNara } from "./schedule.ts";
 
 /** Faults begin within this time. It exceeds the ten minutes in which a nara trusts everybody. */
-const stormS = 1000;
+export const stormS = 1000;
 const maxFaults = 10;
 
 /**
@@ -22,6 +21,8 @@ const sizes = {
   village: { small: [2, 3], large: [3, 4], residents: [1, 2, 3, 3, 5] },
   go: { small: [1, 1], large: [2, 3], residents: [0, 0, 1, 2] },
 } as const satisfies Record<NetworkKind, object>;
+/** A name determines a soul, so changing one changes the run of every seed. */
+const ourNames = ["mochi", "pim", "oda", "lumi", "fen", "bram", "zuzu", "ivo", "kiki"];
 /** With six Go naras, they can make checkpoints without ours. */
 const goNames = ["gala", "gina", "glen", "gopher", "greta", "gwen"];
 
@@ -41,7 +42,8 @@ const serverTypes = ["server-stop", "server-crash"] as const;
 
 const between = (min: number, max: number) => fc.noBias(fc.integer({ min, max }));
 const oneIn = (count: number) => between(1, count).map((draw) => draw === 1);
-const pick = <Item>(items: readonly Item[], index: number): Item => items[index % items.length]!;
+const pick = <Item>(items: readonly Item[], index: number): Item =>
+  items[index % items.length] as Item;
 const anyIndex = between(0, 2519);
 
 /** Durations cluster around the protocol's timeouts, and a few are as long as a long sleep. */
@@ -106,7 +108,7 @@ export function anySchedule(network: NetworkKind): fc.Arbitrary<Schedule> {
       );
       const ours = draws.naras.map(
         ({ isLate, lateS, lacksMesh }, index): ScheduledNara => ({
-          name: pick(cast, index),
+          name: pick(ourNames, index),
           joinS: isLate ? lateS : 0,
           ...(lacksMesh && network === "peers" && { kind: "no-mesh" }),
         }),
@@ -121,6 +123,25 @@ export function anySchedule(network: NetworkKind): fc.Arbitrary<Schedule> {
       }
       return { network, seed, residents, naras: [...goNaras, ...ours], faults };
     });
+}
+
+/** Returns one fault of each given type, for naras that are running. Links fail for all alike. */
+export function sampleFaults(
+  seed: number,
+  types: readonly Fault["type"][],
+  names: readonly string[],
+): readonly Fault[] {
+  const victims = names.map((name) => ({ name, joinS: 0 }));
+  return fc
+    .sample(anyFaultDraw, { seed, numRuns: types.length, unbiased: true })
+    .map((draw, index) =>
+      toFault(
+        pick(types, index),
+        { ...draw, affectsAll: true, direction: "both" },
+        victims,
+        undefined,
+      ),
+    );
 }
 
 /** The model of a Go nara has no machine of its own, and no limit on its ledger. */

@@ -1,0 +1,9 @@
+import type { GuideState, RunSnapshot, Topic } from "../../../lab/contract/snapshot.ts";
+
+/** Returns the guide while it decides what the page shows, and undefined while the user does. */
+export const leadingGuide = ({ guide }: RunSnapshot): GuideState | undefined =>
+  guide?.phase === "abandoned" ? undefined : guide;
+
+/** Returns what the map and the panel beside it are about. */
+export const topicOf = (run: RunSnapshot): Topic | "chaos" =>
+  leadingGuide(run)?.topic ?? (run.spread ? "spread" : run.chaos ? "chaos" : "memory");
