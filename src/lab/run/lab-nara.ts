@@ -28,7 +28,7 @@ import type { LabError } from "../contract/snapshot.ts";
 export type LabNara = Nara<(typeof labServices)[number]>;
 
 /**
- * The seeds of the cast's souls, chosen for distinct colours and shapes. Of the first eight naras,
+ * The seeds of the cast's souls, chosen for distinct colours. Of the first eight naras,
  * only finn is too chill to store a tease.
  */
 const soulSeeds = [

@@ -95,7 +95,7 @@ export const stories = byId({
         waiting: "Waiting for the note to return…",
       },
       {
-        text: "Igor announced his return, and got his note back from a confidant. What about the rest of his memory?",
+        text: "Igor announced his return, and got his note back from his confidants. What about the rest of his memory?",
         button: "Keep watching",
         waiting: "Waiting for Igor to ask around…",
       },

@@ -69,6 +69,7 @@ export const panels = {
   },
   chaos: {
     title: "Right beliefs, in %",
+    remainder: "News takes a while, and a crash that nobody noticed is never counted.",
     raging: (time: string) => `Random faults strike until ${time}.`,
     healed: (time: string) => `All faults healed at ${time}.`,
     score: (right: number, total: number) =>

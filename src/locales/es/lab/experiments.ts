@@ -83,7 +83,7 @@ export const stories: typeof english.stories = {
         waiting: "Esperando a que vuelva la nota…",
       },
       {
-        text: "Igor anunció su regreso y un confidente le devolvió la nota. ¿Y el resto de su memoria?",
+        text: "Igor anunció su regreso y sus confidentes le devolvieron la nota. ¿Y el resto de su memoria?",
         button: "Seguir mirando",
         waiting: "Esperando a que Igor pregunte…",
       },

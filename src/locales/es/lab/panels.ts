@@ -62,6 +62,7 @@ export const panels: typeof english.panels = {
   },
   chaos: {
     title: "Creencias correctas, en %",
+    remainder: "Las noticias tardan, y una caída que nadie notó nunca se cuenta.",
     raging: (time) => `Hay fallos al azar hasta ${time}.`,
     healed: (time) => `Todo quedó reparado en ${time}.`,
     score: (right, total) =>

@@ -45,7 +45,9 @@ export function createTrafficFeed() {
         frame.nowMs < before.nowMs ||
         frame.guide?.step !== before.guide?.step;
       const hasMoved = frame.nowMs !== before.nowMs;
-      if (hasJumped || (isStep && hasMoved)) setSceneKey((key) => key + 1);
+      // Earlier messages would seem to pierce a new partition.
+      const hasNewSides = frame.network.separated.join() !== before.network.separated.join();
+      if (hasJumped || hasNewSides || (isStep && hasMoved)) setSceneKey((key) => key + 1);
       if (hasMoved || frame.traffic.length > 0)
         setStepped(isStep && !hasJumped ? frame.traffic : []);
       if (hasJumped || frame.inspected) return;

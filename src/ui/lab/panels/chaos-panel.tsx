@@ -1,6 +1,6 @@
 /** How many beliefs are right during and after a chaos. */
 
-import { createMemo } from "solid-js";
+import { createMemo, Show } from "solid-js";
 import type { ChaosState } from "../../../lab/contract/snapshot.ts";
 import { Panel } from "../../features/network/base/panel.tsx";
 import { useLab } from "../base/lab-context.ts";
@@ -35,6 +35,9 @@ export const ChaosPanel = (props: { readonly chaos: ChaosState }) => {
         untilMs={latest().atMs}
         bands={[{ type: "chaos", fromMs: 0, untilMs: props.chaos.healsAtMs }]}
       />
+      <Show when={frame.nowMs >= props.chaos.healsAtMs && latest().right < latest().total}>
+        <p class="principle">{texts.remainder}</p>
+      </Show>
     </Panel>
   );
 };
