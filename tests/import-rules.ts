@@ -103,7 +103,7 @@ const anyPackage = "^(?!src/)";
 /** Tests and their support code, which may import anything. */
 export const testCode = [
   "\\.test\\.tsx?$|-acceptance\\.ts$|/test-[^/]+$|/testing(?:/|\\.ts$)",
-  packages("vitest", "fast-check", "@playwright/test"),
+  packages("vitest", "@playwright/test"),
 ];
 
 /** The general helpers that every layer may import. */
@@ -199,6 +199,11 @@ export const importRules: Rule[] = [
     scope: "folder",
   },
   forbid("only tests import test code", "^src/", { path: testCode }),
+  forbid(
+    "only tests and the fault generator use fast-check",
+    sources("(?!lab/faults/generator.ts)"),
+    { path: packages("fast-check") },
+  ),
   ...Object.entries(layers).flatMap(([root, folders]) => [
     ...inOrder(root, folders),
     forbid(

@@ -5,7 +5,7 @@
  * A run takes seconds, so shrinking is limited to the steps that simplify most: it removes faults
  * and naras, and makes naras ordinary ones that join at once. It never adjusts a number.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Fault, NetworkKind, Schedule, ScheduledNara } from "./schedule.ts";
 
 /** Faults begin within this time. It exceeds the ten minutes in which a nara trusts everybody. */
