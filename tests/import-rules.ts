@@ -41,7 +41,7 @@ const layers = {
     "web-api",
   ],
   "src/app/": ["base", "activity", "user-data", "services", "view", "device"],
-  "src/lab/": ["contract", "experiments", "run"],
+  "src/lab/": ["contract", "experiments", "faults", "run"],
   "src/relay/": ["base", "admission", "plaza", "mesh", "web", "options", "process"],
   "src/server/": [
     "base",
@@ -103,7 +103,7 @@ const anyPackage = "^(?!src/)";
 /** Tests and their support code, which may import anything. */
 export const testCode = [
   "\\.test\\.tsx?$|-acceptance\\.ts$|/test-[^/]+$|/testing(?:/|\\.ts$)",
-  packages("vitest", "fast-check", "@playwright/test"),
+  packages("vitest", "@playwright/test"),
 ];
 
 /** The general helpers that every layer may import. */
@@ -199,6 +199,11 @@ export const importRules: Rule[] = [
     scope: "folder",
   },
   forbid("only tests import test code", "^src/", { path: testCode }),
+  forbid(
+    "only tests and the fault generator use fast-check",
+    sources("(?!lab/faults/generator.ts)"),
+    { path: packages("fast-check") },
+  ),
   ...Object.entries(layers).flatMap(([root, folders]) => [
     ...inOrder(root, folders),
     forbid(
@@ -269,7 +274,7 @@ export const importRules: Rule[] = [
     naraAndApp,
     sources("lab/", "simulation/", "shared/", "locales/", "adapters/clock.ts"),
     pureLibraries,
-    packages("comlink"),
+    packages("comlink", "fast-check"),
   ]),
   ...allowOnly(
     "the library uses neither the worker nor the page",
