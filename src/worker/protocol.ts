@@ -19,7 +19,6 @@ export {
   maxNoteBytes,
   maxWaitForFirstReportMs,
   minAbsenceMs,
-  minCheckpointIntervalS,
   minNeighboursForVote,
 } from "../nara/base/limits.ts";
 export { maxBootstrapPeers } from "../nara/base/ports.ts";

@@ -105,7 +105,6 @@ test("at 200 % text size, the details of a neighbour fit on a phone", async ({ p
   await page.setViewportSize({ width: 390, height: 800 });
   const devTools = await page.context().newCDPSession(page);
   await devTools.send("Page.setFontSizes", { fontSizes: { standard: 32 } });
-  await page.getByText("Beliefs about this nara").click();
   const values = page.locator(".belief");
   await expect(values).toHaveCount(6);
   for (const value of await values.all()) {

@@ -37,16 +37,15 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
   await page.locator("summary", { hasText: "Checkpoints" }).click();
   await expect(page.getByText("No checkpoints yet.")).toBeVisible();
   const map = page.getByRole("region", { name: "Map", exact: true });
-  const requestButton = map.getByRole("button", { name: "Propose a checkpoint" });
-  await requestButton.click();
-  await expect(map.getByText("Try again in a few minutes.")).toBeVisible();
-  await expect(map.getByText(/Warm-up ends within \d min/)).toBeVisible();
+  const wait = map.getByRole("button", { name: /^Checkpoint within \d+ min/ });
+  await expect(wait).toBeVisible();
   await expect(async () => {
-    await requestButton.click({ timeout: 6000 });
+    // The nara's own schedule may start the vote first.
+    const requestButton = map.getByRole("button", { name: "Propose a checkpoint" });
+    if (await requestButton.isVisible()) await requestButton.click({ timeout: 6000 });
     await expect(chain(page)).toBeVisible({ timeout: 6000 });
   }).toPass({ timeout: votingMs, intervals: [4000] });
-  await expect(map.getByText(/^Available again in \d+ min/)).toBeVisible();
-  await expect(requestButton).toHaveAccessibleDescription(/^Available again/);
+  await expect(wait).toHaveAccessibleDescription(/ten minutes apart/);
 
   await chain(page).locator("summary").click();
   await expect(chain(page)).toContainText(/Verified signatures from trusted peers: \d+/);
@@ -60,7 +59,7 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
   expect(new Set(names).size).toBe(await others.count());
   await expect(map.getByText(/^Checkpoint recorded: \d+ naras agreed/)).toBeVisible();
   await expect(map.getByRole("button").filter({ hasText: "agrees" }).nth(4)).toBeVisible();
-  await map.getByText("Details").click();
+  await map.getByText("Details", { exact: true }).click();
   await expect(map.getByRole("list", { name: "Details" })).toContainText("Your nara proposed");
 
   // The checkpoint that was published on the plaza has distinct voters, and all its signatures are

@@ -14,7 +14,7 @@ const sampleCard = (page: Page, durationMs: number) =>
     const samples: { points: string; note: string }[] = [];
     const textOf = (part: string) => document.querySelector(`.clout-card ${part}`)?.textContent;
     const sample = () => {
-      const [points, note] = [textOf("[data-clout]") ?? "", textOf(".clout-gain") ?? ""];
+      const [points, note] = [textOf("[data-clout]") ?? "", textOf(".clout-cause") ?? ""];
       const last = samples.at(-1);
       const isKnown = /\d/.test(points) || last !== undefined;
       if (isKnown && (last?.points !== points || last.note !== note))
@@ -39,12 +39,12 @@ test("clout survives closing the page, and the clout sheet shows the rank", asyn
     await storeSoul(page, server.url, soul);
     const name = await visitAfterBirth(page, server.url);
     const card = page.getByRole("link", { name: /^Clout/ });
-    await expect(card).toHaveText("Clout 0");
+    await expect(card).toHaveText("Clout 0 so far");
     await meshIsJoined(server.url, plaza.messages, name);
     await openView(page, "/post?text=hello");
     await page.getByRole("button", { name: "Send" }).click();
     await navigateTo(page, "Home");
-    await expect(card).toContainText("for a postcard");
+    await expect(card).toContainText("thanks to postcards");
     const before = (await card.locator("[data-clout]").textContent()) ?? "";
 
     await page.reload();
@@ -57,7 +57,9 @@ test("clout survives closing the page, and the clout sheet shows the rank", asyn
       .toBe(true);
     await page.goto(server.url);
     const samples = await sampleCard(page, 60_000);
-    expect(samples).toEqual([{ points: before, note: expect.stringContaining("for a postcard") }]);
+    expect(samples).toEqual([
+      { points: before, note: expect.stringContaining("thanks to postcards") },
+    ]);
 
     await card.click();
     const ladder = page.getByRole("dialog", { name: "Clout" });
@@ -67,6 +69,8 @@ test("clout survives closing the page, and the clout sheet shows the rank", asyn
     const myStep = ladder.locator(".step").filter({ hasText: "(you)" });
     await expect(myStep.locator(".step-place")).toHaveText(position);
     await expect(myStep.locator("summary strong")).toHaveText(before);
+    await myStep.locator("summary").click();
+    await expect(myStep).toContainText(/thanks to postcards.*1 postcard/);
     expect(await axeViolationsOf(page)).toEqual([]);
   } finally {
     await plaza.close();

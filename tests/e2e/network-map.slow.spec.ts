@@ -40,7 +40,7 @@ test("the map shows a neighbour's tease, a postcard's route and the stash", asyn
   });
 
   await test.step("the stash shows its confidants, and the note stays as it is", async () => {
-    await map.getByRole("button", { name: "Store a stash" }).click();
+    await map.getByRole("button", { name: "Stash your note" }).click();
     await expect(naras.filter({ hasText: "confidant" })).toHaveCount(3);
     await sendCommand(page, "writeNote", ["water the fern"]);
     await map.getByRole("button", { name: "Check the stash" }).click();

@@ -23,7 +23,7 @@ test.afterEach(() => server.stop());
 
 test("shrinking the ledger shows what was forgotten", async ({ page }) => {
   const memory = page.getByRole("region", { name: "Memory" });
-  const hollowDots = memory.locator("[data-category=presence] [data-fate=forgotten]");
+  const hollowDots = memory.locator("[data-category=stranger] [data-fate=forgotten]");
   await expect(memory).toContainText(/1\s5\d\d events remembered/);
   await expect(hollowDots).toHaveCount(0);
 
@@ -36,11 +36,13 @@ test("shrinking the ledger shows what was forgotten", async ({ page }) => {
   await number.press("Enter");
   await page.keyboard.press("Escape");
 
-  await expect(memory).toContainText(/1\s000 events remembered, 5\d\d forgotten.*memory full/);
+  await expect(memory).toContainText(/1\s000 events remembered, 5\d\d forgotten/);
   await expect(hollowDots.first()).toBeVisible();
-  await expect(memory).toContainText("up to 10 events per dot");
+  await expect(memory).toContainText(/Up to \d+ events per dot/);
   await memory.getByRole("button", { name: "Table" }).click();
-  await expect(memory.getByRole("row", { name: /^Sightings/ })).toContainText("memory full");
+  await expect(memory.getByRole("row", { name: /^news of strangers/ })).toContainText(
+    "memory full",
+  );
   expect.soft(await axeViolationsOf(page)).toEqual([]);
 
   await page.goto(new URL("/settings?network", server.url).href);
@@ -56,8 +58,7 @@ test("a selected nara's life shows its evidence, and ignores untrusted reports",
   await openView(page, `/network?nara=${neighbour}`);
   await expect(memory).toContainText(/About .*: \d\d events remembered/);
 
-  const life = page.locator("[data-panel=life]");
-  await life.getByText("Beliefs about this nara").click();
+  const life = page.getByRole("dialog");
   await expect(life.getByLabel("As of")).toBeVisible();
   const restarts = life.getByRole("group").filter({ hasText: /^Restarts/ });
   await restarts.locator("summary").click();
@@ -73,9 +74,12 @@ test("a selected nara's life shows its evidence, and ignores untrusted reports",
     .first()
     .click();
   await expect(page).toHaveURL(/event=/);
+  await expect(page.getByRole("log").getByRole("button", { expanded: true })).toBeVisible();
+  await page.getByRole("button", { name: "Show all naras" }).click();
+  await expect(memory).not.toContainText("About");
 
   await openView(page, "/network?nara=nobody");
   await expect(life).toContainText("no record");
-  await life.getByRole("button", { name: "Show all naras" }).click();
+  await life.getByRole("button", { name: "Close" }).click();
   await expect(life).toHaveCount(0);
 });

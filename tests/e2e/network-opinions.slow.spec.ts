@@ -36,23 +36,25 @@ test("Home and the grid show what the residents really think", async ({ page }) 
     await openView(page, "/post?text=hello");
     await page.getByRole("button", { name: "Send" }).click();
     await navigateTo(page, "Home");
-    await expect(page.getByRole("link", { name: /^Clout/ })).toContainText("for a postcard");
+    await expect(page.getByRole("link", { name: /^Clout/ })).toContainText("thanks to postcards");
 
+    const details = page.getByRole("dialog");
     await test.step("Home's card has the highest and the lowest opinion, with reasons", async () => {
-      const card = page.getByRole("link", {
-        name: /^Thinks most of you: .+ likes your postcards Thinks least of you: /,
-      });
+      const card = page.getByRole("link", { name: /gives you/ });
       // Gossip still changes the opinions, and the card does not poll, so it is opened anew.
       await expect(async () => {
         await navigateTo(page, "Me");
         await navigateTo(page, "Home");
-        await card.waitFor({ timeout: 3000 });
+        await card.first().waitFor({ timeout: 3000 });
         const points = (await fetchReports(apiPort)).map(({ clout }) => clout[me] ?? 0);
         expect((await card.locator("b").allTextContents()).map(numberIn)).toEqual(
           [Math.max(...points), Math.min(...points)].map((value) => roundedFrom(value)),
         );
       }).toPass();
-      await card.click();
+      await card.first().click();
+      await expect(details).toContainText(/probably thanks to postcards.*1 postcard/);
+      await page.keyboard.press("Escape");
+      await expect(details).toHaveCount(0);
     });
 
     const panel = page.getByRole("region", { name: "Who thinks what of whom" });
@@ -76,21 +78,44 @@ test("Home and the grid show what the residents really think", async ({ page }) 
       expect(await axeViolationsOf(page)).toEqual([]);
       await tabStop.press("ArrowDown");
       await page.keyboard.press("Enter");
-      await expect(panel).toContainText("Partial.");
-      for (const key of ["Escape", "ArrowUp", "Enter"]) await page.keyboard.press(key);
-      await expect(panel).toContainText("Exact.");
-      const terms = (await panel.locator(".opinion-sum td:last-child").allTextContents()).map(
+      await expect(details).toContainText("What we cannot see");
+      const reasons = await details
+        .locator(".opinion-figure, .opinion-reasons")
+        .locator("strong")
+        .allTextContents();
+      expect(reasons.map(numberIn).reduce((rest, term) => rest - term)).toBeCloseTo(0, 9);
+      await page.keyboard.press("Escape");
+      await expect(page).toHaveURL(/network$/);
+      for (const key of ["ArrowUp", "Enter"]) await page.keyboard.press(key);
+      await expect(details).toContainText("This is exact");
+      await details.getByText("Show the arithmetic").click();
+      await expect(details.getByRole("table")).toBeVisible();
+      const terms = (await details.locator(".opinion-sum td:last-child").allTextContents()).map(
         numberIn,
       );
       const total = terms.pop()!;
       expect(terms.reduce((sum, term) => sum + term)).toBeCloseTo(total, 9);
       expect(cell).toEqual(roundedFrom(total));
       expect(await axeViolationsOf(page)).toEqual([]);
-      await panel
+      await details
         .getByRole("button", { name: /postcard/ })
         .first()
         .click();
       await expect(page).toHaveURL(/event=/);
+      await expect(page.locator("[data-panel=log]")).toBeFocused();
+    });
+
+    await test.step("on a phone, a cell opens a sheet, which Back closes", async () => {
+      await page.setViewportSize({ width: 390, height: 844 });
+      await expect(page.getByRole("link", { name: "Open the lab" })).toBeInViewport();
+      await page.getByRole("tab", { name: "Opinions" }).click();
+      const cell = panel.getByRole("grid").getByRole("button").first();
+      await cell.click();
+      await expect(page.locator(":modal .opinion-sentence")).toBeInViewport();
+      expect(await axeViolationsOf(page)).toEqual([]);
+      await page.goBack();
+      await expect(cell).toBeFocused();
+      await expect(cell).toBeInViewport();
     });
   } finally {
     await plaza.close();

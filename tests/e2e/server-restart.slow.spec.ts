@@ -71,7 +71,7 @@ async function earnClout(page: Page): Promise<number> {
   await openView(page, "/post?text=hello");
   await page.getByRole("button", { name: "Send" }).click();
   await navigateTo(page, "Home");
-  await expect(page.getByRole("link", { name: /^Clout/ })).toContainText("for a postcard");
+  await expect(page.getByRole("link", { name: /^Clout/ })).toContainText("thanks to postcards");
   return cloutOn(page);
 }
 

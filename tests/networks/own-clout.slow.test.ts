@@ -55,21 +55,21 @@ const numbersOf = (shown: readonly OwnCloutView[]) => [
 test("a new nara shows 0 immediately, and all reports about its postcard are applied in one step", async () => {
   const { network, shown, last } = await afterPostcard();
   expect(shown[0]).toMatchObject({ points: 0, place: 0, isCurrent: true });
-  expect(last).toMatchObject({ place: 1, naras: 7, gain: { cause: "postcard" } });
+  expect(last).toMatchObject({ place: 1, naras: 7, cause: "postcard" });
   expect(last.points).toBeGreaterThan(3);
   await network.clock.pass({ minutes: 10 });
   expect(numbersOf(shown)).toEqual([0, last.points]);
   expect(network.errors).toEqual([]);
 });
 
-test("after a reload, the cached value is shown until it is recomputed, and a loss is not announced", async () => {
+test("after a reload, the cached value is shown until it is recomputed", async () => {
   const { network, ana: before, last } = await afterPostcard();
   await close(network, before);
   const { ana, shown } = openPage(network, last);
   expect(shown).toEqual([{ ...last, isCurrent: false }]);
   await network.clock.pass({ seconds: 15 });
   const current = ana.view().clout!;
-  expect(current).toMatchObject({ isCurrent: true, place: 1, gain: last.gain });
+  expect(current).toMatchObject({ isCurrent: true, place: 1, cause: "postcard" });
   expect(last.points - current.points).toBeLessThan(0.04 * neighbourNames.length);
   await network.clock.pass({ minutes: 10 });
   expect(numbersOf(shown)).toEqual([last.points, current.points]);
@@ -106,7 +106,7 @@ test("the cached value is marked as stale while no peer is reachable, and clout 
   expect(ana.view().clout).toMatchObject({
     isCurrent: true,
     points: 0,
-    gain: undefined,
+    cause: "nothing",
   });
 });
 

@@ -49,7 +49,8 @@ export type {
   NaraCard,
 } from "../services/friends/friends-view.ts";
 export type { MemoryView } from "../services/memory/memory.ts";
-export type { CloutStep, CloutView } from "../services/own-clout/clout-ladder.ts";
+export type { CloutPlace } from "../services/own-clout/clout-ladder.ts";
+export type { CloutReason } from "../services/own-clout/clout-reasons.ts";
 export type {
   CloutOpinion,
   OpinionExplanation,

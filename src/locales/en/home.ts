@@ -6,6 +6,7 @@ import { common, dates } from "./common.ts";
 /** Names and explains the two colours of the user's nara. */
 export const aura = {
   title: "Aura",
+  origin: "The colours of its soul and personality",
   hues: {
     rose: "rose",
     coral: "coral",

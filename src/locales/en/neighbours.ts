@@ -2,7 +2,7 @@
 
 import type { CharacterId } from "../../app/base/characters.ts";
 import type { Hand } from "../../app/base/hands.ts";
-import type { Personality, Score } from "../../app/view/view.ts";
+import type { CloutOpinion, Personality, Score } from "../../app/view/view.ts";
 import { common } from "./common.ts";
 
 const { ordinal } = common;
@@ -156,19 +156,33 @@ export const games = {
   },
 };
 
-/** The clout ranking. */
+const cloutTopics = {
+  postcard: "postcards",
+  "lost-postcard": "lost postcards",
+  tease: "such teases",
+  "kept-note": "favours",
+  news: "small talk",
+  unseen: "the rest",
+};
+
+const cloutCauses = {
+  postcard: "thanks to postcards",
+  "lost-postcard": "because of lost post",
+  tease: "thanks to good teasing",
+  "bad-tease": "because teasing fell flat",
+  "kept-note": "thanks to favours",
+  news: "thanks to small talk",
+  "bad-news": "because of absences",
+  unseen: "for reasons we can't see",
+  balanced: "as good and bad cancel out",
+  nothing: "with nothing to go on",
+};
+
+/** The clout ranking, and the explanation of an opinion. */
 export const clout = {
   title: "Clout",
-  /**
-   * The cause of a clout change, shown after the points, as in "+2 for a postcard". Each text may
-   * have at most 18 characters.
-   */
-  causes: {
-    postcard: "for a postcard",
-    tease: "for a tease",
-    "kept-note": "for a favour",
-    news: "word got around",
-  },
+  place: (place: number, naras: number) => `${ordinal(place)} of ${naras}`,
+  noneYet: "so far",
   rank: (place: number, naras: number) => `You're ${ordinal(place)} of ${naras}.`,
   unranked: "You're not on the ladder yet.",
   explanation:
@@ -181,36 +195,59 @@ export const clout = {
   catchingUp: "Catching up with the neighbours…",
   nobodyHasClout: "No one has any clout yet. Try teasing someone!",
   you: "(you)",
-  noChanges: "Nothing yet.",
-  rest: "everything else",
-  liked: "Your nara liked that.",
-  disliked: "Your nara wasn't impressed.",
+  compare: "Compare with other opinions",
   visit: (name: string) => `Visit ${name}`,
   fans: "Your biggest fans",
   guess: "a guess",
   seeOpinions: "See who thinks what of you",
-  most: "Thinks most of you:",
-  least: "Thinks least of you:",
-  tied: "tied",
-  sameOpinion: <Part>(name: Part, others: number, points: string) => [
+  givesYou: <Part>(name: Part, points: Part, isGuess: boolean) => [
     name,
-    others === 0 ? ` gives you ${points}.` : ` and ${others} more give you ${points}.`,
+    isGuess ? " may give you " : " gives you ",
+    points,
   ],
-  /** Why a neighbour thinks most or least of you, as in "Lumi (6.7) likes your postcards". */
-  reasons: {
-    postcard: "likes your postcards",
-    tease: "likes your teases",
-    "kept-note": "values your favours",
-    news: "heard good things",
-    lenient: "minds the least",
-    "ignores-postcard": "ignores postcards",
-    "ignores-tease": "ignores teases",
-    "ignores-kept-note": "ignores favours",
-    "ignores-news": "ignores small talk",
-    unamused: "seems less amused",
-    displeased: "heard bad news",
-    strict: "is harder to impress",
-    uninformed: "may have heard less",
+  /** `subject` is undefined for a nara's opinion of itself. */
+  verdict: (giver: string, verdict: string, subject: string | undefined, isGuess: boolean) =>
+    `${giver} ${isGuess ? "probably " : ""}${verdict} ${subject ?? "itself"}`,
+  verdicts: {
+    poor: "thinks poorly of",
+    neutral: "feels neutral about",
+    mild: "thinks fairly well of",
+    good: "thinks well of",
+    high: "thinks highly of",
+  },
+  /** Follows a verdict or a figure, as in "6.7 thanks to postcards". */
+  because(
+    { cause, ignores = "news" }: Pick<CloutOpinion, "cause"> & Partial<CloutOpinion>,
+    isInferred: boolean,
+  ) {
+    if (cause === "ignored") return `because it ignores ${cloutTopics[ignores]}`;
+    return `${isInferred && cause !== "unseen" && cause !== "nothing" ? "probably " : ""}${cloutCauses[cause]}`;
+  },
+  ignores: (giver: string, topic: keyof typeof cloutTopics) =>
+    `${giver} ignores ${cloutTopics[topic]}.`,
+  topics: {
+    postcard: (count: number) => (count === 1 ? "1 postcard" : `${count} postcards`),
+    "lost-postcard": (count: number) =>
+      `${count} ${count === 1 ? "postcard" : "postcards"} reported lost`,
+    tease: (count: number) => (count === 1 ? "1 tease" : `${count} teases`),
+    "kept-note": (count: number) => (count === 1 ? "1 favour" : `${count} favours`),
+    news: () => "Small talk",
+    unseen: () => "What we cannot see",
+  },
+  /** How the giver weighs each topic. */
+  notes: {
+    postcard: () => "every stop counts, and coming home most",
+    "lost-postcard": () => "the sender gets the blame",
+    tease: (giver: string) => `up if ${giver} laughed, down if not`,
+    "guessed-tease": (giver: string) => `if ${giver} laughed as often as usual`,
+    "kept-note": () => "keeping a neighbour's note safe",
+    news: () => "gossip, and being seen to come or go",
+    unseen: (giver: string) => `${giver}'s own memories and taste`,
+  },
+  objections: {
+    chill: (giver: string) => `${giver} is too chill to care`,
+    sociability: (giver: string) => `${giver} is too shy to care`,
+    agreeableness: (giver: string) => `${giver} is too agreeable to join in`,
   },
 };
 

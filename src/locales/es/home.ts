@@ -3,6 +3,7 @@ import { common, dates } from "./common.ts";
 
 export const aura: typeof english.aura = {
   title: "Aura",
+  origin: "Los colores de su alma y su personalidad",
   hues: {
     rose: "carmín",
     coral: "coral",

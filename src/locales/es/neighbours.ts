@@ -130,14 +130,32 @@ export const games: typeof english.games = {
   },
 };
 
+const cloutTopics = {
+  postcard: "las postales",
+  "lost-postcard": "las postales perdidas",
+  tease: "esas bromas",
+  "kept-note": "los favores",
+  news: "la charla",
+  unseen: "lo demás",
+};
+
+const cloutCauses = {
+  postcard: "por las postales",
+  "lost-postcard": "por el correo perdido",
+  tease: "por las buenas bromas",
+  "bad-tease": "por bromas sin gracia",
+  "kept-note": "por los favores",
+  news: "por lo que se comenta",
+  "bad-news": "por las ausencias",
+  unseen: "por motivos que no vemos",
+  balanced: "porque lo bueno y lo malo se anulan",
+  nothing: "por falta de noticias",
+};
+
 export const clout: typeof english.clout = {
   title: "Fama",
-  causes: {
-    postcard: "por una postal",
-    tease: "por una broma",
-    "kept-note": "por un favor",
-    news: "se corrió la voz",
-  },
+  place: (place, naras) => `${place}.º de ${naras}`,
+  noneYet: "por ahora",
   rank: (place, naras) => `Vas en el puesto ${place} de ${naras}.`,
   unranked: "Aún no estás en la clasificación.",
   explanation:
@@ -150,35 +168,48 @@ export const clout: typeof english.clout = {
   catchingUp: "Poniéndose al día con los vecinos…",
   nobodyHasClout: "Nadie tiene fama todavía. ¡Prueba a hacer una broma!",
   you: "(tú)",
-  noChanges: "Nada todavía.",
-  rest: "todo lo demás",
-  liked: "A tu nara le gustó.",
-  disliked: "A tu nara no le hizo gracia.",
+  compare: "Comparar con otras opiniones",
   visit: (name) => `Visitar a ${name}`,
   fans: "Tus mayores fans",
   guess: "estimado",
   seeOpinions: "Mira qué piensan de ti",
-  most: "Quien más te valora:",
-  least: "Quien menos te valora:",
-  tied: "empate",
-  sameOpinion: (name, others, points) => [
-    name,
-    others === 0 ? ` te da ${points}.` : ` y ${others} más te dan ${points}.`,
-  ],
-  reasons: {
-    postcard: "valora tus postales",
-    tease: "ríe tus bromas",
-    "kept-note": "valora tus favores",
-    news: "oyó cosas buenas",
-    lenient: "perdona más",
-    "ignores-postcard": "ignora las postales",
-    "ignores-tease": "ignora las bromas",
-    "ignores-kept-note": "ignora los favores",
-    "ignores-news": "ignora los chismes",
-    unamused: "parece reírse menos",
-    displeased: "oyó malas noticias",
-    strict: "es más exigente",
-    uninformed: "quizá oyó menos",
+  givesYou: (name, points, isGuess) => [name, isGuess ? " quizá te dé " : " te da ", points],
+  verdict: (giver, verdict, subject, isGuess) =>
+    `${giver} ${isGuess ? "probablemente " : ""}${verdict} ${subject ?? "sí mismo"}`,
+  verdicts: {
+    poor: "piensa mal de",
+    neutral: "no piensa ni bien ni mal de",
+    mild: "tiene una opinión algo favorable de",
+    good: "piensa bien de",
+    high: "piensa muy bien de",
+  },
+  because({ cause, ignores = "news" }, isInferred) {
+    if (cause === "ignored") return `porque ignora ${cloutTopics[ignores]}`;
+    return `${isInferred && cause !== "unseen" && cause !== "nothing" ? "al parecer " : ""}${cloutCauses[cause]}`;
+  },
+  ignores: (giver, topic) => `${giver} ignora ${cloutTopics[topic]}.`,
+  topics: {
+    postcard: (count) => (count === 1 ? "1 postal" : `${count} postales`),
+    "lost-postcard": (count) =>
+      count === 1 ? "1 postal dada por perdida" : `${count} postales dadas por perdidas`,
+    tease: (count) => (count === 1 ? "1 broma" : `${count} bromas`),
+    "kept-note": (count) => (count === 1 ? "1 favor" : `${count} favores`),
+    news: () => "Charla",
+    unseen: () => "Lo que no podemos ver",
+  },
+  notes: {
+    postcard: () => "cada parada cuenta, y más la vuelta",
+    "lost-postcard": () => "la culpa recae en el remitente",
+    tease: (giver) => `suma si ${giver} se rio, y resta si no`,
+    "guessed-tease": (giver) => `si ${giver} se rio tanto como suele`,
+    "kept-note": () => "guardar la nota de un vecino",
+    news: () => "chismes, y que lo vean llegar o irse",
+    unseen: (giver) => `los recuerdos y gustos de ${giver}`,
+  },
+  objections: {
+    chill: (giver) => `a ${giver} le da igual: tiene mucha calma`,
+    sociability: (giver) => `a ${giver} le da igual: es poco sociable`,
+    agreeableness: (giver) => `${giver} es demasiado amable para eso`,
   },
 };
 

@@ -26,6 +26,8 @@ export interface Clout {
   scores(nowS: number): ReadonlyMap<string, number>;
   /** Returns the score of one nara, or 0 if no event affects it. */
   scoreOf(name: string, nowS: number): number;
+  /** Returns the part of a nara's score that the wanted events contribute. */
+  partOfScore(name: string, nowS: number, isWanted: (event: TypeAndReason) => boolean): number;
   /**
    * Returns the points that an event contributes and their recipient, or undefined if the event
    * does not affect clout.
@@ -85,9 +87,13 @@ export function createClout(giver: CloutGiver): Clout {
   const pointsOf = ({ weight, factor }: WeightClass, atS: number, nowS: number): number =>
     factor * agedWeight(weight, nowS - atS, halfLife);
 
-  const addUp = ({ secondsByClass }: NaraTally, nowS: number): number => {
+  const addUp = (
+    { secondsByClass }: NaraTally,
+    nowS: number,
+    classes = weightClasses.all(),
+  ): number => {
     let sum = 0;
-    for (const weightClass of weightClasses.all()) {
+    for (const weightClass of classes) {
       const seconds = secondsByClass.get(weightClass);
       if (seconds === undefined) continue;
       let weights = 0;
@@ -136,6 +142,10 @@ export function createClout(giver: CloutGiver): Clout {
     scoreOf(name, nowS) {
       const tally = tallies.get(name);
       return tally === undefined ? 0 : sumOf(tally, nowS);
+    },
+    partOfScore(name, nowS, isWanted) {
+      const tally = tallies.get(name);
+      return tally === undefined ? 0 : addUp(tally, nowS, weightClasses.all().filter(isWanted));
     },
     contributionOf(event, nowS) {
       const change = changeBy(event);

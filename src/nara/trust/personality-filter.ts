@@ -25,11 +25,18 @@ export const storesEvent = (personality: Personality, event: SyncEvent): boolean
 
 const averagePersonality: Personality = { chill: 50, agreeableness: 50, sociability: 50 };
 
+/** Returns a trait that alone makes a nara fail the filter `stores`, if there is one. */
+export const findFailingTrait = (
+  personality: Personality,
+  stores: (personality: Personality) => boolean,
+) =>
+  (["chill", "agreeableness", "sociability"] as const).find(
+    (trait) => !stores({ ...averagePersonality, [trait]: personality[trait] }),
+  );
+
 /** Returns the trait because of which a nara does not store the event, if there is one. */
 export const findObjectingTrait = (personality: Personality, event: SyncEvent) =>
-  (["chill", "agreeableness", "sociability"] as const).find(
-    (trait) => !storesEvent({ ...averagePersonality, [trait]: personality[trait] }, event),
-  );
+  findFailingTrait(personality, (tested) => storesEvent(tested, event));
 
 /** Applies the reference's filter, which drops only social events and observations. */
 export const passesPersonalityFilter = (personality: Personality, event: SyncEvent): boolean =>

@@ -58,12 +58,12 @@ export const LinkButton = (props: ParentProps<{ readonly onClick: () => unknown 
 );
 
 interface NetworkLinkProps extends ParentProps {
-  /** The name of the nara, or the id of the event, to select. */
-  readonly select: { readonly nara: string } | { readonly event: string };
+  /** The nara to select, or the two naras of an opinion. */
+  readonly select: { readonly nara: string } | { readonly giver: string; readonly subject: string };
   readonly class?: string;
 }
 
-/** A link to a nara or an event on the Network page. */
+/** A link to a nara or an opinion on the Network page. */
 export const NetworkLink = (props: NetworkLinkProps) => (
   <Link {...props} view="network" search={`?${new URLSearchParams(props.select)}`} />
 );

@@ -318,7 +318,7 @@ export const sampleView = (count: number, nowMs: number, mine = 5): PageView => 
       countedAtMs: nowMs,
       place: 3,
       naras: count + 1,
-      gain: { points: 2, cause: "postcard", atMs: nowMs },
+      cause: "postcard",
       isCurrent: true,
     },
     clockSkewMs: 120,

@@ -141,6 +141,7 @@ const partFilters: {
  */
 type UnfilteredCommand =
   | "acceptInvitation"
+  | "describeCheckpointReadiness"
   | "describeMemory"
   | "describeRelationship"
   | "addCookieKey"
@@ -203,15 +204,11 @@ const resultFilters: {
   },
   explainBeliefs: (beliefs, strangers) =>
     beliefs.map((belief) => ({ ...belief, reasons: filterActivities(belief.reasons, strangers) })),
-  describeClout: (clout, strangers) => ({
-    steps: dropHidden(clout.steps, strangers).map((step) => ({
-      ...step,
-      changes: filterExplained(step.changes, strangers),
-    })),
-  }),
+  describeClout: ({ steps }, strangers) => ({ steps: dropHidden(steps, strangers) }),
   listOpinionsOfMe: dropHidden,
   explainOpinion: (opinion, strangers) => ({
     ...opinion,
+    contrast: opinion.contrast && dropHidden([opinion.contrast], strangers)[0],
     events: filterExplained(opinion.events, strangers),
   }),
   readLastVisit: (visit, strangers) =>

@@ -16,13 +16,17 @@ const report = (atS: number) =>
     importance: 2n,
   });
 
-function createMemory(capacity = 100) {
+function createMemory(capacity = 100, strangers = new Set<string>()) {
   const ledger = createLedger({ capacity });
-  const statsAbout = trackMemory(ledger, () => 1_000_000);
+  const statsAbout = trackMemory(
+    ledger,
+    (name) => !strangers.has(name),
+    () => 1_000_000,
+  );
   const counts = (name: string | null = null) =>
     Object.fromEntries(
-      statsAbout(name).series.map(({ kind, fate, buckets }) => [
-        `${kind} ${fate}`,
+      statsAbout(name).series.map(({ tier, fate, buckets }) => [
+        `${tier} ${fate}`,
         buckets.reduce((sum, { count }) => sum + count, 0),
       ]),
     );
@@ -38,8 +42,8 @@ test("ping retention and compaction count as forgetting", () => {
   expect(counts()).toEqual({
     "ping remembered": 5,
     "ping ping_retention": 17,
-    "observation remembered": 20,
-    "observation compaction": 2,
+    "presence remembered": 20,
+    "presence compaction": 2,
   });
 });
 
@@ -60,7 +64,7 @@ test("an event that loses a voucher, or gets a better copy, is not forgotten", (
   for (const voucher of ["eve", "zoe"]) addEvent(ledger, report(1), { proof: "vouched", voucher });
   ledger.purgeOnNewKey("eve", "key");
   addEvent(ledger, report(1));
-  expect(counts()).toEqual({ "observation remembered": 1 });
+  expect(counts()).toEqual({ "presence remembered": 1 });
   expect(counts("bob")).toEqual(counts());
 });
 
@@ -71,4 +75,17 @@ test("with too many names, the total stays exact, and a nara's counts are marked
   expect(counts()["social capacity"]).toBe(maxCountedNaras);
   expect(statsAbout(null).isPartial).toBe(false);
   expect(statsAbout("sybil-0")).toMatchObject({ series: [], isPartial: true });
+});
+
+test("counts stay exact when a nara becomes known or unknown while its events are stored", () => {
+  const strangers = new Set(["bob", "eve"]);
+  const { ledger, counts } = createMemory(100, strangers);
+  for (const name of strangers) addEvent(ledger, tease(1, name));
+  expect(counts()).toEqual({ "stranger remembered": 2 });
+  strangers.clear();
+  ledger.removeNaras(["eve"]);
+  expect(counts()).toEqual({ "social remembered": 1, "social removed": 1 });
+  strangers.add("bob");
+  ledger.removeNaras(["bob"]);
+  expect(counts()).toEqual({ "stranger removed": 1, "social removed": 1 });
 });

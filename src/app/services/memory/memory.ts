@@ -1,21 +1,19 @@
 /**
  * Tells pages how full the ledger is, and what it remembers and has forgotten since startup, by
- * kind and age. The counts follow each change of the ledger, so a query never scans it.
+ * tier and age. The counts follow each change of the ledger, so a query never scans it.
  */
+
 import * as v from "valibot";
 import { BoundedMap } from "../../../nara/base/bounded-map.ts";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
-import {
-  actorOf,
-  type EventKindName,
-  type SyncEvent,
-  targetOf,
-} from "../../../nara/events/sync-event.ts";
+import { actorOf, mentionsOf, type SyncEvent, targetOf } from "../../../nara/events/sync-event.ts";
 import type { MemoryMode } from "../../../nara/identity/host.ts";
 import type { Ledger, RemovalReason } from "../../../nara/ledger/ledger.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { query, shortText } from "../../../nara/runtime/service-api.ts";
+import type { MemoryTier } from "../../base/event-categories.ts";
 import { type AgeBucket, type AgeHistogram, createAgeHistogram } from "./age-histogram.ts";
+import { memoryTierOf } from "./memory-tier.ts";
 
 export interface MemoryView {
   readonly mode: MemoryMode;
@@ -26,9 +24,9 @@ export interface MemoryView {
   readonly hearsay: number;
 }
 
-/** The timestamps of all events of one kind that are remembered, or were removed for one reason. */
+/** The timestamps of all events of one tier that are remembered, or were removed for one reason. */
 export interface MemorySeries {
-  readonly kind: EventKindName;
+  readonly tier: MemoryTier;
   readonly fate: "remembered" | RemovalReason;
   /** Oldest first, and never empty. */
   readonly buckets: readonly AgeBucket[];
@@ -48,7 +46,7 @@ export const maxCountedNaras = 500;
 export const memoryService = builtInService({
   name: "memory",
   viewIntervalMs: 500,
-  setup({ clock, ledger, settings, viewChanged }) {
+  setup({ clock, keyring, ledger, settings, viewChanged }) {
     ledger.onAdd(viewChanged);
     ledger.onRemove(viewChanged);
     settings.onMemoryChange(viewChanged);
@@ -58,7 +56,11 @@ export const memoryService = builtInService({
       held: ledger.count(),
       hearsay: ledger.vouchedCount(),
     });
-    const statsAbout = trackMemory(ledger, () => msOf(clock.nowNs()));
+    const statsAbout = trackMemory(
+      ledger,
+      (name) => keyring.keyOf(name) !== undefined,
+      () => msOf(clock.nowNs()),
+    );
     return {
       views: { memory },
       commands: { describeMemory: query([v.nullable(shortText)], statsAbout) },
@@ -72,28 +74,70 @@ export const memoryService = builtInService({
  */
 export function trackMemory(
   ledger: Ledger,
+  isKnown: (name: string) => boolean,
   nowMs: () => number,
 ): (name: string | null) => MemoryStats {
-  const all = createTally(ledger.events(), nowMs);
+  const all = createTally(nowMs);
   const removalsByNara = new BoundedMap<string, ReturnType<typeof createTally>>(maxCountedNaras);
   let hasReachedLimit = false;
+  /** The ids of the events in the tier `stranger`, by one unknown nara that they mention. */
+  const idsByStranger = new Map<string, Set<string>>();
 
-  ledger.onAdd(({ event }) => all.count(event, "remembered", 1));
-  ledger.onRemove(({ event, reason }) => {
-    all.count(event, "remembered", -1);
+  const tierOf = (event: SyncEvent): MemoryTier =>
+    memoryTierOf(event, ledger.trustOf(event.id)?.proof === "vouched", isKnown);
+  const remember = (event: SyncEvent, tier = tierOf(event)): void => {
+    all.count(event, tier, "remembered", 1);
+    const stranger =
+      tier === "stranger" ? mentionsOf(event).find((name) => !isKnown(name)) : undefined;
+    if (stranger !== undefined)
+      idsByStranger.set(stranger, (idsByStranger.get(stranger) ?? new Set<string>()).add(event.id));
+  };
+  /** Subtracts an event from the tier in which it was counted, which may be outdated by now. */
+  const uncount = (event: SyncEvent, isHearsay: boolean): void => {
+    let tier = memoryTierOf(event, isHearsay, () => true);
+    for (const name of mentionsOf(event)) {
+      const ids = idsByStranger.get(name);
+      if (ids?.delete(event.id)) tier = "stranger";
+      if (ids?.size === 0) idsByStranger.delete(name);
+    }
+    all.count(event, tier, "remembered", -1);
+  };
+  const recountFormerStrangers = (): void => {
+    for (const [name, ids] of idsByStranger) {
+      if (!isKnown(name)) continue;
+      idsByStranger.delete(name);
+      for (const event of [...ids].flatMap((id) => ledger.get(id) ?? [])) {
+        all.count(event, "stranger", "remembered", -1);
+        remember(event);
+      }
+    }
+  };
+  const tallyAbout = (name: string) => {
+    const tally = createTally(nowMs);
+    for (const event of ledger.about(name)) tally.count(event, tierOf(event), "remembered", 1);
+    return tally;
+  };
+
+  for (const event of ledger.events()) remember(event);
+  ledger.onAdd(({ event, proof }) =>
+    remember(event, memoryTierOf(event, proof === "vouched", isKnown)),
+  );
+  ledger.onRemove(({ event, proof, reason }) => {
+    uncount(event, proof === "vouched");
     if (reason === "exchanged") return;
-    all.count(event, reason, 1);
+    const tier = memoryTierOf(event, proof === "vouched", isKnown);
+    all.count(event, tier, reason, 1);
     for (const name of new Set([actorOf(event), targetOf(event)])) {
-      const removals = removalsByNara.get(name) ?? createTally([], nowMs);
-      removals.count(event, reason, 1);
+      const removals = removalsByNara.get(name) ?? createTally(nowMs);
+      removals.count(event, tier, reason, 1);
       removalsByNara.set(name, removals);
       hasReachedLimit ||= removalsByNara.size === maxCountedNaras;
     }
   });
 
   return (name) => {
-    const tallies =
-      name === null ? [all] : [createTally(ledger.about(name), nowMs), removalsByNara.get(name)];
+    recountFormerStrangers();
+    const tallies = name === null ? [all] : [tallyAbout(name), removalsByNara.get(name)];
     return {
       atMs: nowMs(),
       series: tallies.flatMap((tally) => tally?.series() ?? []),
@@ -102,23 +146,27 @@ export function trackMemory(
   };
 }
 
-/** Creates one histogram for each kind and fate, on demand. */
-function createTally(remembered: readonly SyncEvent[], nowMs: () => number) {
+/** Creates one histogram for each tier and fate, on demand. */
+function createTally(nowMs: () => number) {
   const entries: (Omit<MemorySeries, "buckets"> & { readonly ages: AgeHistogram })[] = [];
-  const count = ({ kind, tsNs }: SyncEvent, fate: MemorySeries["fate"], change: 1 | -1): void => {
-    let entry = entries.find((other) => other.kind === kind && other.fate === fate);
+  const count = (
+    { tsNs }: SyncEvent,
+    tier: MemoryTier,
+    fate: MemorySeries["fate"],
+    change: 1 | -1,
+  ): void => {
+    let entry = entries.find((other) => other.tier === tier && other.fate === fate);
     if (entry === undefined) {
-      entry = { kind, fate, ages: createAgeHistogram() };
+      entry = { tier, fate, ages: createAgeHistogram() };
       entries.push(entry);
     }
     entry.ages.count(msOf(tsNs), change, nowMs());
   };
-  for (const event of remembered) count(event, "remembered", 1);
   return {
     count,
     series: (): readonly MemorySeries[] =>
       entries
-        .map(({ kind, fate, ages }) => ({ kind, fate, buckets: ages.buckets() }))
+        .map(({ tier, fate, ages }) => ({ tier, fate, buckets: ages.buckets() }))
         .filter(({ buckets }) => buckets.length > 0),
   };
 }

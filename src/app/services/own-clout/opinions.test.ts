@@ -1,3 +1,4 @@
+import { parse } from "valibot";
 import { expect, test } from "vitest";
 import { newSyncEvent } from "../../../nara/events/sync-event.ts";
 import { createLedger } from "../../../nara/ledger/ledger.ts";
@@ -9,8 +10,10 @@ import { halfLifeS } from "../../../nara/projections/clout.ts";
 import { createProjections } from "../../../nara/projections/projections.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
 import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
+import { sumPoints } from "./clout-reasons.ts";
 import type { CloutReport } from "./clout-reports.ts";
 import { explainOpinion, giverOf, opinionsOfMe, pointsFrom } from "./opinions.ts";
+import { ownCloutView } from "./own-clout.ts";
 
 const personalityWith = (sociability: number) => ({ agreeableness: 50, sociability, chill: 50 });
 const online = (name: string, sociability = 50): Neighbour => ({
@@ -56,7 +59,7 @@ test("a report replaces the estimate, and a reserved neighbour ignores postcards
   const own = pointsFrom(giver("ann"), "ann", nara)!;
   const givers = [giver("twin", new Map([["ann", -2]])), giver("reserved"), giver("twin")];
   expect(opinionsOfMe(givers, nara)).toMatchObject([
-    { points: expect.closeTo(own, 9), isGuess: true, topTopic: "postcard", ignores: undefined },
+    { points: expect.closeTo(own, 9), isGuess: true, cause: "postcard", ignores: undefined },
     { points: 0, isGuess: true, ignores: "postcard" },
     { points: -2, isGuess: false },
   ]);
@@ -81,8 +84,9 @@ test.each(["ann", "twin", "reserved"])("the events in %s's opinion add up to it"
   const { nara, giver, add } = createAnn();
   for (let hour = 0; hour < 30; hour++) add(hour % 3 === 0 ? postcard : tease, hour * 3600);
   add({ ...postcard, actor: "ann", target: "twin" });
-  const { events, points } = explainOpinion(giver(name), "ann", nara);
-  expect(events).toHaveLength(30);
+  const { events, reasons, points } = explainOpinion(giver(name), "ann", nara);
+  expect(events).toHaveLength(name === "reserved" ? 20 : 30);
+  expect(sumPoints(reasons)).toBeCloseTo(points!, 9);
   expect(events.reduce((sum, event) => sum + event.points, 0)).toBeCloseTo(points!, 9);
 });
 
@@ -119,7 +123,7 @@ test("the reason for an opinion counts all sorts of teases together", () => {
     for (const reason of ["comeback", "random", "nice-number", "high-restarts", "trend-abandon"])
       add({ ...tease, reason }, ageS);
   }
-  expect(opinionsOfMe([giver("twin")], nara)).toMatchObject([{ topTopic: "tease" }]);
+  expect(opinionsOfMe([giver("twin")], nara)).toMatchObject([{ cause: "tease" }]);
 });
 
 test("a reserved Go nara is expected to count postcards", () => {
@@ -133,4 +137,41 @@ test("a nara that ignores postcards estimates opinions, but does not rank them",
   add(tease);
   expect(pointsFrom(giver("twin"), "ann", nara)).toBeGreaterThan(0);
   expect(opinionsOfMe([giver("twin")], nara)).toEqual([]);
+});
+
+test("reasons count postcards instead of their reports, and include what cannot be seen", () => {
+  const { nara, giver, add } = createAnn();
+  for (const ageS of [0, 600])
+    for (const actor of ["twin", "go", "new"]) add({ ...postcard, actor }, ageS);
+  const reserved = giver("reserved", new Map([["ann", -0.47]]));
+  expect(explainOpinion(reserved, "ann", nara, [reserved, giver("ann")])).toMatchObject({
+    reasons: [
+      { topic: "postcard", count: 2, points: 0, objection: "sociability" },
+      { topic: "unseen", points: -0.47 },
+    ],
+    contrast: { name: "ann", cause: "postcard" },
+    events: [],
+  });
+});
+
+test.each([
+  ["nothing", "twin", 0, []],
+  ["nothing", "twin", 0, [postcard]],
+  ["ignored", "reserved", 0, [postcard]],
+  ["postcard", "twin", 0.5, [postcard]],
+  ["unseen", "twin", 9, [postcard]],
+  ["unseen", "twin", -1, [postcard]],
+  ["bad-tease", "reserved", -0.3, [postcard, tease]],
+  ["lost-postcard", "twin", -0.4, [{ ...postcard, reason: "journey-timeout" }]],
+])("the cause is %s if %s reports %d", (cause, name, points, events) => {
+  const { nara, giver, add } = createAnn();
+  for (const event of events) add(event);
+  expect(explainOpinion(giver(name, new Map([["ann", points]])), "ann", nara).cause).toBe(cause);
+});
+
+test("a view that an earlier version stored with its latest gain still loads", () => {
+  const view = { points: 2, countedAtMs: 1, place: 1, naras: 3, isCurrent: true };
+  expect(parse(ownCloutView, { ...view, gain: { points: 2, cause: "tease", atMs: 1 } })).toEqual(
+    view,
+  );
 });

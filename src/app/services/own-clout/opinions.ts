@@ -22,7 +22,21 @@ import {
   type TypeAndReason,
 } from "../../../nara/projections/clout.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
-import { storesPostcards, storesSocial } from "../../../nara/trust/personality-filter.ts";
+import {
+  findFailingTrait,
+  storesPostcards,
+  storesSocial,
+} from "../../../nara/trust/personality-filter.ts";
+import { activityOf } from "../../activity/event-activity.ts";
+import { findJourneys } from "../../activity/journeys.ts";
+import {
+  type CloutCause,
+  type CloutReason,
+  cloutTopics,
+  findMainCause,
+  sumPoints,
+  topicOf,
+} from "./clout-reasons.ts";
 import type { CloutReport } from "./clout-reports.ts";
 
 type OpinionDeps = ReaderDeps<"clock" | "ledger" | "neighbours" | "personality" | "projections"> &
@@ -48,27 +62,24 @@ type OpinionGiver = {
   | { readonly basis: "own" | "estimated" | "silent" | "away" | "unknown" }
 );
 
-/** What earns clout. `kept-note` is a stored stash, and `news` covers all other events. */
-export const cloutTopics = ["postcard", "tease", "kept-note", "news"] as const;
-export type CloutTopic = (typeof cloutTopics)[number];
-
-/** A neighbour's opinion of this nara, and what this nara's events suggest about the reasons. */
+/** The summary of an opinion. */
 export interface CloutOpinion {
+  /** The giver. */
   readonly name: string;
   readonly points: number;
   readonly isGuess: boolean;
-  /** The points that the neighbour's personality would give for this nara's events. */
-  readonly expected: number;
-  /** The topic that earns most of the expected points. */
-  readonly topTopic: CloutTopic;
-  /** The topic that earns the most with other naras, if the neighbour discards its events. */
-  readonly ignores: CloutTopic | undefined;
+  /** Certain only if the giver is this nara. */
+  readonly cause: CloutCause;
+  /** A topic whose events the giver discards. */
+  readonly ignores: CloutReason["topic"] | undefined;
 }
 
 export type OpinionExplanation = ReturnType<typeof explainOpinion>;
 
 /** The maximum number of events that an explanation lists. */
 const maxEvents = 40;
+/** A smaller difference between two opinions is not worth pointing out. */
+const minContrastPoints = 0.5;
 
 export function giverOf(
   name: string,
@@ -110,53 +121,95 @@ export function pointsFrom(
   }
 }
 
+/** Groups an opinion into reasons that add up to it. An unknown opinion has none. */
+function listReasons(
+  giver: OpinionGiver,
+  subject: string,
+  nara: OpinionDeps,
+): readonly CloutReason[] {
+  const total = pointsFrom(giver, subject, nara);
+  if (total === undefined) return [];
+  const nowS = secondsOf(nara.clock.nowNs());
+  const all = nara.projections.clout.groupsOf(subject);
+  const known = cloutTopics.flatMap((topic) => {
+    const groups = all.filter((group) => topicOf(group) === topic);
+    if (groups.length === 0 || giver.personality === undefined) return [];
+    if (giver.basis === "own")
+      return {
+        topic,
+        points: nara.projections.clout.partOfScore(
+          subject,
+          nowS,
+          (group) => topicOf(group) === topic,
+        ),
+      };
+    const objections = groups.map((group) => findObjection(giver, group));
+    const objection = objections.includes(undefined) ? undefined : objections[0];
+    return { topic, points: estimate(groups, giver, nowS), objection };
+  });
+  return giver.basis === "reported"
+    ? [...known, { topic: "unseen", points: total - sumPoints(known) }]
+    : known;
+}
+
+/** Returns undefined if the opinion is not known. */
+export function summariseOpinion(
+  giver: OpinionGiver,
+  subject: string,
+  nara: OpinionDeps,
+): CloutOpinion | undefined {
+  const points = pointsFrom(giver, subject, nara);
+  if (points === undefined) return undefined;
+  const reasons = listReasons(giver, subject, nara);
+  return {
+    name: giver.name,
+    points,
+    isGuess: giver.basis === "estimated",
+    cause: findMainCause(reasons),
+    ignores: reasons.find(({ objection }) => objection)?.topic,
+  };
+}
+
 /** Returns the known opinions of this nara, highest first. */
 export function opinionsOfMe(
   givers: readonly OpinionGiver[],
   nara: OpinionDeps,
 ): readonly CloutOpinion[] {
-  const nowS = secondsOf(nara.clock.nowNs());
-  const groups = nara.projections.clout.groupsOf(nara.me.name);
-  const main = largestTopic(groups, (group) => expectedPoints(group, nara.personality, nowS));
   // Without postcards or ordinary teases, estimates are far too low to be ranked among reports.
   const own = nara.personality;
   const ranksEstimates = storesPostcards(own) && storesSocial(own, "tease", "random");
   return givers
     .filter(({ basis }) => basis !== "estimated" || ranksEstimates)
-    .flatMap((giver) => {
-      const points = pointsFrom(giver, nara.me.name, nara);
-      if (points === undefined) return [];
-      const valued = largestTopic(groups, (group) => estimate([group], giver, nowS));
-      return {
-        name: giver.name,
-        points,
-        isGuess: giver.basis === "estimated",
-        expected: estimate(groups, giver, nowS),
-        topTopic: valued?.topic ?? "news",
-        ignores: main?.groups.every((group) => discards(giver, group)) ? main.topic : undefined,
-      };
-    })
+    .flatMap((giver) => summariseOpinion(giver, nara.me.name, nara) ?? [])
     .sort((a, b) => b.points - a.points);
 }
 
 /**
- * Returns an opinion with this nara's newest events about the subject, as the giver weighs them.
- * The weights are exact if the giver is this nara, and expected values otherwise.
+ * Returns an opinion with its reasons, and with this nara's newest events about the subject, as the
+ * giver weighs them. The weights are exact if the giver is this nara, and expected values otherwise.
+ *
+ * @param others the givers among which to look for a contrasting opinion
  */
-export function explainOpinion(giver: OpinionGiver, subject: string, nara: OpinionDeps) {
+export function explainOpinion(
+  giver: OpinionGiver,
+  subject: string,
+  nara: OpinionDeps,
+  others: readonly OpinionGiver[] = [],
+) {
   const {
     ledger,
     projections: { clout },
   } = nara;
   const { basis, personality } = giver;
   const nowS = secondsOf(nara.clock.nowNs());
-  const groups = clout.groupsOf(subject);
-  const eventCount = groups.reduce((sum, { timesS }) => sum + timesS.length, 0);
+  const isWeighed = (event: TypeAndReason) => basis === "own" || !findObjection(giver, event);
+  const groups = personality ? clout.groupsOf(subject).filter(isWeighed) : [];
+  const eventCount = countEvents(groups);
   const weigh = (event: SyncEvent) => {
-    if (event.kind !== "social") return [];
+    if (event.kind !== "social" || personality === undefined) return [];
     const { id, payload, tsNs } = event;
     const isProven = ledger.trustOf(id)?.proof === "proven";
-    const fresh = personality ? freshWeight(payload, personality) : 1;
+    const fresh = freshWeight(payload, personality);
     return {
       id,
       atMs: msOf(tsNs),
@@ -166,9 +219,7 @@ export function explainOpinion(giver: OpinionGiver, subject: string, nara: Opini
       /** The points before personality and age. */
       base: basePoints(payload),
       /** The share of its weight that the event still has. */
-      decay: personality
-        ? agedWeight(fresh, nowS - secondsOf(tsNs), halfLifeS(personality)) / fresh
-        : 1,
+      decay: agedWeight(fresh, nowS - secondsOf(tsNs), halfLifeS(personality)) / fresh,
       points:
         basis === "own"
           ? (clout.contributionOf(event, nowS)?.points ?? 0)
@@ -177,49 +228,58 @@ export function explainOpinion(giver: OpinionGiver, subject: string, nara: Opini
   };
   const newest = ledger.newest(
     Math.min(maxEvents, eventCount),
-    (event) => clout.contributionOf(event, nowS)?.name === subject,
+    (event) =>
+      event.kind === "social" &&
+      isWeighed(event.payload) &&
+      clout.contributionOf(event, nowS)?.name === subject,
     { named: (name) => name === subject },
   );
+  const points = pointsFrom(giver, subject, nara);
+  const reasons = listReasons(giver, subject, nara);
+  const gapTo = (other: CloutOpinion) => Math.abs(other.points - (points ?? other.points));
   return {
     basis,
-    points: pointsFrom(giver, subject, nara),
-    /** Undefined if the giver's personality is unknown. The weights then mean nothing. */
+    points,
+    cause: findMainCause(reasons),
+    reasons: reasons.map((reason) => ({ ...reason, count: countOccasions(reason, subject, nara) })),
+    /** The opinion of the same subject that differs most. */
+    contrast: others
+      .flatMap((other) => summariseOpinion(other, subject, nara) ?? [])
+      .filter((other) => gapTo(other) >= minContrastPoints)
+      .sort((a, b) => gapTo(b) - gapTo(a))[0],
+    /** Undefined if the giver's personality is unknown. */
     traits: personality && { ...personality, halfLifeS: halfLifeS(personality) },
-    /** The number and the points of all events that this nara knows, listed or not. */
+    /** The number and the points of the known events that the giver does not discard, listed or not. */
     eventCount,
     eventPoints: basis === "own" ? clout.scoreOf(subject, nowS) : estimate(groups, giver, nowS),
     events: newest.flatMap(weigh),
   };
 }
 
-const topicsByReason: ReadonlyMap<string, CloutTopic> = new Map([
-  ["journey-pass", "postcard"],
-  ["journey-complete", "postcard"],
-  ["stash-stored", "kept-note"],
-]);
+const countEvents = (groups: readonly CloutGroup[]): number =>
+  groups.reduce((sum, { timesS }) => sum + timesS.length, 0);
 
-export const topicOf = ({ type, reason }: TypeAndReason): CloutTopic =>
-  type === "tease" ? "tease" : (topicsByReason.get(reason) ?? "news");
+/** Counts the events behind a reason. All reports about one postcard count as one. */
+function countOccasions({ topic }: CloutReason, subject: string, nara: OpinionDeps): number {
+  if (topic !== "postcard" && topic !== "lost-postcard")
+    return countEvents(
+      nara.projections.clout.groupsOf(subject).filter((group) => topicOf(group) === topic),
+    );
+  const reports = nara.ledger
+    .targeting("social", subject)
+    .filter(({ payload }) => topicOf(payload) === topic);
+  return findJourneys(reports.map((event) => activityOf(event, nara))).length;
+}
 
-const discards = (
-  { personality, isGoNara }: OpinionGiver,
-  { type, reason }: TypeAndReason,
-): boolean => personality !== undefined && !isGoNara && !storesSocial(personality, type, reason);
+const findObjection = ({ personality, isGoNara }: OpinionGiver, { type, reason }: TypeAndReason) =>
+  personality === undefined || isGoNara
+    ? undefined
+    : findFailingTrait(personality, (tested) => storesSocial(tested, type, reason));
 
 function estimate(groups: readonly CloutGroup[], giver: OpinionGiver, nowS: number): number {
   const { personality } = giver;
   if (personality === undefined) return 0;
   return groups
-    .filter((group) => !discards(giver, group))
+    .filter((group) => !findObjection(giver, group))
     .reduce((sum, group) => sum + expectedPoints(group, personality, nowS), 0);
 }
-
-/** Returns the topic whose groups have the most points together, if any has positive points. */
-const largestTopic = (all: readonly CloutGroup[], pointsOf: (group: CloutGroup) => number) =>
-  cloutTopics
-    .map((topic) => {
-      const groups = all.filter((group) => topicOf(group) === topic);
-      return { topic, groups, points: groups.reduce((sum, group) => sum + pointsOf(group), 0) };
-    })
-    .filter(({ points }) => points > 0)
-    .sort((a, b) => b.points - a.points)[0];

@@ -23,17 +23,10 @@ import { command, query, shortText } from "../../../nara/runtime/service-api.ts"
 import { historyService } from "../../../nara/services/history/history.ts";
 import { maxReplyDelayMs } from "../../../nara/services/presence/howdy-responder.ts";
 import { presenceService } from "../../../nara/services/presence/presence.ts";
-import { cloutLadder, cloutOrder, tenthsOf } from "./clout-ladder.ts";
+import { cloutLadder, cloutOrder } from "./clout-ladder.ts";
+import { cloutCauses } from "./clout-reasons.ts";
 import { createCloutReports } from "./clout-reports.ts";
-import {
-  type CloutTopic,
-  cloutTopics,
-  explainOpinion,
-  giverOf,
-  opinionsOfMe,
-  pointsFrom,
-  topicOf,
-} from "./opinions.ts";
+import { explainOpinion, giverOf, opinionsOfMe, pointsFrom, summariseOpinion } from "./opinions.ts";
 
 /**
  * After emitting an event that affects its clout, this nara sends the event to one neighbour after
@@ -54,8 +47,6 @@ const reportsReadyMs = 1500;
 const exchangeTimeoutMs = 3000;
 /** Events that arrive within this time are coalesced into one view update. */
 const updateDelayMs = 500;
-/** The maximum number of buffered events that explain the next change. */
-const maxPendingEvents = 1000;
 /**
  * Clout decays continuously. Without a new event, the view changes only once the decay reaches this
  * many points.
@@ -75,8 +66,8 @@ export const ownCloutService = builtInService({
     const pointsNow = (): number => projections.clout.scoreOf(me.name, nowS());
     let state: "off" | "alone" | "fetching" | "following" = "off";
     let view: OwnCloutView | null = null;
-    /** Events that affect this nara's clout and are not yet reflected in the view. */
-    let pendingEvents: SyncEvent[] = [];
+    /** The time of the newest event about this nara's clout that the view does not reflect yet. */
+    let pendingAtMs: number | undefined;
     let isUpdateScheduled = false;
     let openExchanges = 0;
     const startedAtNs = clock.nowNs();
@@ -97,25 +88,20 @@ export const ownCloutService = builtInService({
         .filter(isOnline)
         .map(({ name }) => name);
 
-    const applyPendingEvents = (): Pick<OwnCloutView, "points" | "countedAtMs" | "gain"> => {
-      const [points, countedAtMs] = [pointsNow(), msOf(clock.nowNs())];
-      const causes = pendingEvents.splice(0).map((event) => ({
-        cause: causeOf(event),
-        points: projections.clout.contributionOf(event, nowS())?.points ?? 0,
-      }));
-      if (view === null) return { points, countedAtMs };
-      const isNoticeable = causes.length > 0 || Math.abs(points - view.points) >= minVisibleDecay;
-      if (!isNoticeable) return view;
-      const difference = (tenthsOf(points) - tenthsOf(view.points)) / 10;
-      const gain = latestGain(view.gain, { points: difference, atMs: countedAtMs }, causes);
-      return { points, countedAtMs, gain: tenthsOf(points) > 0 ? gain : undefined };
+    const recount = (): Pick<OwnCloutView, "points" | "countedAtMs" | "cause"> => {
+      const { points = 0, cause } = summariseOpinion(giverNamed(me.name), me.name, nara) ?? {};
+      const hasNews = pendingAtMs !== undefined || cause !== view?.cause;
+      pendingAtMs = undefined;
+      return view === null || hasNews || Math.abs(points - view.points) >= minVisibleDecay
+        ? { points, cause, countedAtMs: msOf(clock.nowNs()) }
+        : view;
     };
 
     const update = (): void => {
-      const { points, countedAtMs, gain } = applyPendingEvents();
+      const { points, countedAtMs, cause } = recount();
       const ladder = orderWith(points);
       const place = ladder.find(({ name }) => name === me.name)?.place ?? 0;
-      const next = { points, countedAtMs, gain, place, naras: ladder.length, isCurrent: true };
+      const next = { points, countedAtMs, cause, place, naras: ladder.length, isCurrent: true };
       if (JSON.stringify(next) === JSON.stringify(view)) return;
       view = next;
       nara.viewChanged();
@@ -158,7 +144,7 @@ export const ownCloutService = builtInService({
     const beginFollowing = (): void => {
       state = "following";
       // The stored value already includes the older events.
-      pendingEvents = pendingEvents.filter(({ tsNs }) => msOf(tsNs) > (view?.countedAtMs ?? 0));
+      if ((pendingAtMs ?? 0) <= (view?.countedAtMs ?? 0)) pendingAtMs = undefined;
       update();
     };
 
@@ -180,7 +166,7 @@ export const ownCloutService = builtInService({
       if (contribution === undefined) return;
       updateSoon();
       if (contribution.name !== me.name) return;
-      if (pendingEvents.length < maxPendingEvents) pendingEvents.push(event);
+      pendingAtMs = Math.max(pendingAtMs ?? 0, msOf(event.tsNs));
       if (event.emitter === me.name && event.tsNs >= startedAtNs) exchangeSoon(event);
     });
 
@@ -199,7 +185,7 @@ export const ownCloutService = builtInService({
       /** The clout that this nara gives itself, or null while it is unknown. */
       views: { clout: () => view },
       commands: {
-        describeClout: query([], () => cloutLadder(order(), nara)),
+        describeClout: query([], () => cloutLadder(order(), me.name)),
         /** Returns the clout that the online neighbours give this nara, highest first. */
         listOpinionsOfMe: command({
           takes: [],
@@ -225,7 +211,12 @@ export const ownCloutService = builtInService({
         }),
         /** Explains one cell of the latest `compareOpinions`. */
         explainOpinion: query([shortText, shortText], (giver: string, subject: string) =>
-          explainOpinion(giverNamed(giver), subject, nara),
+          explainOpinion(
+            giverNamed(giver),
+            subject,
+            nara,
+            [me, ...nara.mesh.bootstrapPeers()].map(({ name }) => giverNamed(name)),
+          ),
         ),
       },
       /** Returns the clout ranking of all naras, using the view's points for this nara. */
@@ -246,15 +237,6 @@ export const ownCloutService = builtInService({
   },
 });
 
-const cloutGain = v.object({
-  /** Always positive. */
-  points: v.number(),
-  /** `news` also covers old events that have only just arrived. */
-  cause: v.picklist(cloutTopics),
-  atMs: v.number(),
-});
-type CloutGain = v.InferOutput<typeof cloutGain>;
-
 /**
  * The schema of the view. The worker persists the view, and passes it to `follow` after the next
  * start.
@@ -266,36 +248,9 @@ export const ownCloutView = v.object({
   place: v.number(),
   /** The number of naras on the ladder. */
   naras: v.number(),
-  /** The latest gain. Undefined before the first gain, and once all clout has decayed. */
-  gain: v.optional(cloutGain),
+  /** Missing from the views that earlier versions stored. */
+  cause: v.optional(v.picklist(cloutCauses)),
   /** False while the values are from the previous run, because no neighbour has responded yet. */
   isCurrent: v.boolean(),
 });
 export type OwnCloutView = Readonly<v.InferOutput<typeof ownCloutView>>;
-
-const causeOf = ({ kind, payload }: SyncEvent): CloutTopic =>
-  kind === "social" ? topicOf(payload) : "news";
-
-/** Gains with the same cause within this window are summed. */
-const sameGainMs = 60_000;
-
-/**
- * Returns the latest gain after a change in clout, attributed to the cause that explains most of
- * the change. After a loss, returns `before`.
- *
- * @param events The points that each new event contributed.
- */
-function latestGain(
-  before: CloutGain | undefined,
-  { points, atMs }: Omit<CloutGain, "cause">,
-  events: readonly Omit<CloutGain, "atMs">[],
-): CloutGain | undefined {
-  if (points <= 0) return before;
-  const unexplained = events.reduce((rest, event) => rest - event.points, points);
-  const isRounding = events.length > 0 && Math.abs(unexplained) <= 0.1;
-  const sums = new Map<CloutTopic, number>([["news", isRounding ? 0 : unexplained]]);
-  for (const event of events) sums.set(event.cause, (sums.get(event.cause) ?? 0) + event.points);
-  const [cause] = [...sums].reduce((largest, sum) => (sum[1] > largest[1] ? sum : largest));
-  const isContinued = before?.cause === cause && atMs - before.atMs < sameGainMs;
-  return { points: points + (isContinued ? before.points : 0), cause, atMs };
-}

@@ -4,7 +4,7 @@ import { common, dates } from "../common.ts";
 import { checkpointDefinition, checkpointStats, events, statuses } from "./phrases.ts";
 
 export const life = {
-  deselect: "Show all naras",
+  showEvents: "Show its events",
   status: "Status",
   noEvidence: "There is no record of when this nara was online.",
   unsigned: "Unsigned event, author not proven",
@@ -105,7 +105,7 @@ export const life = {
     keyConflicts: "Key conflicts",
     name: "Protocol name",
     memoryMode: "Memory",
-    barrio: "Barrio",
+    barrio: "Barrio (neighbourhood)",
     unknown: "unknown",
   },
   /** What each emoji in a flair means (docs/reference/protocol/identity.md §4). */

@@ -26,8 +26,9 @@ function ordinal(count: number): string {
   return `${count}${(!isTeen && { 1: "st", 2: "nd", 3: "rd" }[count % 10]) || "th"}`;
 }
 
-/** Replace the sentences of `events` where those do not name the observer. */
+/** Replace the sentences of `events` where those do not name the observer, or explain a term. */
 const reports: Partial<EventSentences> = {
+  goodbye: ({ actor }) => `${actor} says chau (goodbye)`,
   online: ({ observer, actor }) => `${observer} saw ${actor} come online`,
   offline: ({ observer, actor }) => `${observer} saw ${actor} go offline`,
   missing: ({ observer, actor }) => `${observer} lost sight of ${actor}`,
@@ -107,7 +108,7 @@ export const log = {
     "ledger-response": () => "ledger response",
     zine: (from: string) => `zine from ${from}`,
     sync: (from: string) => `sync from ${from}`,
-    import: () => "imported",
+    import: () => "from saved memories",
   },
   /** How a further copy arrived. */
   laterPaths: {
@@ -116,7 +117,7 @@ export const log = {
     "ledger-response": () => "in a ledger response",
     zine: (from: string) => `in ${from}'s zine`,
     sync: (from: string) => `in a sync from ${from}`,
-    import: () => "in an import",
+    import: () => "in saved memories",
   },
   thenAgain: (first: string, later: readonly string[]) =>
     `${first}, then again ${new Intl.ListFormat("en-GB").format(later)}`,

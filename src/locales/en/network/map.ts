@@ -26,6 +26,7 @@ export const map = {
   statuses,
   legend: {
     traffic: "ripple: plaza broadcast · comet: direct mesh message",
+    select: "Select a nara for details.",
     toScale: "rings: round-trip time from the centre (≈ estimated)",
     notToScale: "spread out to fit, not to scale",
     noDistances: "no latency measured, so positions are arbitrary",
@@ -44,7 +45,8 @@ export const map = {
     ledger: "sync",
     postcard: "postcard",
     journey: "postcard is home",
-    stash: "stash",
+    stash: "stash (encrypted note)",
+    chau: "chau (goodbye)",
     "checkpoint:propose": "proposal",
     "checkpoint:vote": "vote",
     coordinates: "coordinates",
@@ -68,8 +70,8 @@ export const map = {
     lastSeen: "Last seen",
     firstSeen: "First seen",
     restarts: "Restarts",
-    buzz: "Buzz",
-    barrio: "Barrio",
+    buzz: "Buzz (activity)",
+    barrio: "Barrio (neighbourhood)",
     unknown: "unknown",
     sent: (message: string) => `sent: ${message}`,
     received: (message: string) => `received: ${message}`,
@@ -87,8 +89,9 @@ export const map = {
       `A vote needs ${needed} neighbours online (currently ${online}).`,
     searching: "Your nara is still asking its neighbours for an earlier stash.",
     voting: (seconds: number) => `The vote ends within ${seconds} s.`,
-    nextVoteIn: (minutes: number) => `Available again in ${minutes} min.`,
-    firstVoteWithin: (minutes: number) => `Warm-up ends within ${minutes} min.`,
+    recentCheckpoint: "Checkpoints are at least ten minutes apart.",
+    wasOffline: "Your nara was offline, and must catch up before a vote.",
+    tooNew: "Neighbours can vouch for your nara's uptime only after watching it for a while.",
   },
   postcard: {
     start: "Send a postcard",
@@ -104,6 +107,14 @@ export const map = {
   },
   checkpoint: {
     start: "Propose a checkpoint",
+    /** Replace `start` while a vote cannot begin. */
+    waits: {
+      connection: "Checkpoint once online",
+      vote: "Voting…",
+      quorum: (needed: number) => `Checkpoint needs ${needed} neighbours`,
+      within: (minutes: number) => `Checkpoint within ${minutes} min`,
+      soon: "Checkpoint in a few minutes",
+    },
     explanation: checkpointDefinition,
     stats: checkpointStats,
     proposed: (stats: string) => `Your nara proposed: ${stats}.`,
@@ -118,12 +129,12 @@ export const map = {
     verdicts: { agrees: "agrees", disagrees: "disagrees", notCounted: "not counted" },
   },
   stash: {
-    start: "Store a stash",
+    start: "Stash your note",
     check: "Check the stash",
     explanation:
       "The stash is your private note, encrypted and held by three neighbours, its confidants. It is empty until you write one.",
     held: (count: number, wanted: number) =>
-      `${count} of ${wanted} confidants ${count === 1 ? "holds" : "hold"} an encrypted copy of your note.`,
+      `${count} of ${wanted} confidants ${count === 1 ? "holds" : "hold"} your stash, an encrypted copy of your note.`,
     unconfirmed: "Waiting for a neighbour to confirm a copy…",
     confidant: "confidant",
   },

@@ -2,6 +2,7 @@
 
 import type { MemoryView } from "../../../app/view/view.ts";
 import { common } from "../common.ts";
+import type { page } from "./page.ts";
 import { events } from "./phrases.ts";
 
 export const memory = {
@@ -12,8 +13,8 @@ export const memory = {
   about: <Part>(name: Part) => ["About ", name, ": "],
   totals: (remembered: number, forgotten: number, isPartial: boolean) =>
     `${events(remembered)} remembered, ${isPartial ? "at least " : ""}${common.count(forgotten)} forgotten.`,
-  nothingForgotten: "Small talk is forgotten first.",
-  mainReason: (reason: string) => `Main reason: ${reason}.`,
+  order: ({ stranger, ping, milestone }: typeof page.tiers) =>
+    `When it is full, ${stranger} and ${ping} go first, and ${milestone} last.`,
   reasons: {
     capacity: "memory full",
     ping_retention: "replaced by newer pings",
@@ -26,8 +27,8 @@ export const memory = {
   remembered: "Remembered",
   forgotten: "Forgotten",
   eventsPerDot: (count: number) =>
-    count === 1 ? "One dot per event" : `×${common.count(count)}: up to ${events(count)} per dot`,
-  tableLabel: "Events by type",
+    count === 1 ? "One dot per event" : `Up to ${events(count)} per dot`,
+  tableLabel: "Events by type, from forgotten first to kept longest",
   kind: "Type",
   /** Formats one age, or a range of two. */
   ages: (ages: readonly string[]) => `${ages.join(" to ")} old`,
@@ -40,14 +41,5 @@ export const memory = {
     finished: (count: number, sources: number) =>
       `Started empty, and recovered ${events(count)} from ${sources} ${sources === 1 ? "neighbour" : "neighbours"}.`,
     unanswered: "Started empty. No neighbour sent its memories.",
-  },
-  kinds: {
-    chau: "Goodbyes",
-    checkpoint: "Checkpoints",
-    "hey-there": "Arrivals",
-    observation: "Observations",
-    ping: "Pings",
-    seen: "Sightings",
-    social: "Social",
   },
 };

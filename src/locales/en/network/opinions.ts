@@ -16,39 +16,34 @@ export const opinions = {
   previous: "Previous naras",
   next: "More naras",
   noValue: "Unknown",
-  /** The basis of a row, in a very small space. */
-  marks: {
-    own: "own",
-    reported: "real",
-    estimated: "guess",
-    silent: "silent",
-    away: "away",
-    unknown: "private",
-  },
+  /** Why a row is not exact, in a very small space. */
+  marks: { estimated: "guess", silent: "no reply", away: "offline", unknown: "unknown" },
+  /** What we can and cannot know about a giver's opinion. */
   bases: {
-    own: "This nara adds up the events that it remembers.",
-    reported: "The resident reported the total itself. We can only list the events that we know.",
-    estimated:
-      "An estimate from its personality and the events that we know. It may know others, including those that we ignore.",
-    silent: "The resident has not answered, so its opinion is unknown.",
-    away: "This nara is not online, so its opinion is unknown.",
-    unknown: "Only residents report their opinions, and we know too little to estimate this one.",
+    own: (giver: string) => `This is exact: ${giver} adds up the events that it remembers.`,
+    reported: (giver: string) =>
+      `${giver} told us the figure, but not why. We can't know what it remembers, or which teases it liked.`,
+    estimated: (giver: string) =>
+      `This is a guess from ${giver}'s personality. We can't know what it remembers, or which teases it liked.`,
+    truncated: (giver: string) => `We can't know: ${giver} told us only some of its opinions.`,
+    silent: (giver: string) => `We can't know: ${giver} hasn't replied.`,
+    away: (giver: string) => `We can't know: ${giver} isn't online.`,
+    unknown: (giver: string) => `We can't even guess: ${giver} hasn't told us its personality.`,
   },
+  blindSpot: (me: string) =>
+    `${me} is too shy to keep track of postcards, so they're missing here.`,
+  contrast: (giver: string, subject: string, points: string, because: string) =>
+    `By contrast, ${giver} gives ${giver === subject ? "itself" : subject} ${points}, ${because}.`,
   pair: (giver: string, subject: string) =>
     `What ${giver} thinks of ${giver === subject ? "itself" : subject}`,
-  back: "Back to all opinions",
-  exact: "Exact.",
-  partial: "Partial.",
-  noEvents: "We know no event that counts here.",
+  arithmetic: "Show the arithmetic",
   columns: ["Event", "Base", "Personality", "Age", "Clout"],
   hearsay: "An event without a proven author",
   witness: (name: string) => `seen by ${name}`,
   liked: "liked it",
   disliked: "didn't like it",
   averaged: "average reaction",
-  ignored: "ignores these",
   unlisted: (count: number) => (count === 1 ? "1 more event" : `${count} more events`),
-  unexplained: "Its different memories and secret taste",
   total: "Total",
   traits: ({ sociability, chill, agreeableness }: Personality, halfLifeHours: number) =>
     `Its sociability (${sociability} of 100) adds weight, and its chill (${chill}) takes some away. High agreeableness (it has ${agreeableness}) discounts some teases, and its soul decides which ones it likes. After ${halfLifeHours} hours, an event counts half.`,

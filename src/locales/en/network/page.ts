@@ -2,6 +2,9 @@
 
 export const page = {
   title: <Part>(name: Part) => ["The network, as ", name, " sees it"],
+  openLab: "Open the lab",
+  filter: (name: string) => `Only about ${name}`,
+  showAll: "Show all naras",
   panels: "Panels",
   tabs: { log: "Events", opinions: "Opinions", memory: "Memory" },
   categories: {

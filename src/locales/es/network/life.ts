@@ -3,7 +3,7 @@ import { common, dates } from "../common.ts";
 import { checkpointDefinition, checkpointStats, events, statuses } from "./phrases.ts";
 
 export const life: typeof english.life = {
-  deselect: "Ver todos los naras",
+  showEvents: "Ver sus eventos",
   status: "Estado",
   noEvidence: "No consta cuándo estuvo en línea este nara.",
   unsigned: "Evento sin firmar, de autor no verificado",
@@ -101,7 +101,7 @@ export const life: typeof english.life = {
     keyConflicts: "Conflictos de clave",
     name: "Nombre en el protocolo",
     memoryMode: "Memoria",
-    barrio: "Barrio",
+    barrio: "Barrio (zona de la red)",
     unknown: "sin datos",
   },
   flair: {

@@ -42,6 +42,7 @@ export const log: typeof english.log = {
   dismiss: "Cerrar",
 
   reports: {
+    goodbye: ({ actor }) => `${actor} dice chau y se va`,
     online: ({ observer, actor }) => `${observer} vio conectarse a ${actor}`,
     offline: ({ observer, actor }) => `${observer} vio desconectarse a ${actor}`,
     missing: ({ observer, actor }) => `${observer} perdió de vista a ${actor}`,
@@ -98,7 +99,7 @@ export const log: typeof english.log = {
     "ledger-response": () => "registro de un vecino",
     zine: (from) => `fanzine de ${from}`,
     sync: (from) => `sincronizado de ${from}`,
-    import: () => "importado",
+    import: () => "de recuerdos guardados",
   },
   laterPaths: {
     plaza: () => "en la plaza",
@@ -106,7 +107,7 @@ export const log: typeof english.log = {
     "ledger-response": () => "en el registro de un vecino",
     zine: (from) => `en el fanzine de ${from}`,
     sync: (from) => `al sincronizar con ${from}`,
-    import: () => "en una importación",
+    import: () => "en recuerdos guardados",
   },
   thenAgain: (first, later) => `${first}, y de nuevo ${new Intl.ListFormat("es").format(later)}`,
   unknownPath: "ya no se sabe",

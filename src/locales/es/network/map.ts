@@ -25,6 +25,7 @@ export const map: typeof english.map = {
   statuses,
   legend: {
     traffic: "onda: difusión en la plaza · cometa: mensaje por la malla",
+    select: "Elige un nara para ver sus detalles.",
     toScale: "anillos: latencia desde el centro (≈ estimada)",
     notToScale: "separados para que quepan, no a escala",
     noDistances: "sin latencias medidas: las posiciones son arbitrarias",
@@ -42,7 +43,8 @@ export const map: typeof english.map = {
     ledger: "sincronización",
     postcard: "postal",
     journey: "postal de vuelta",
-    stash: "copia",
+    stash: "stash (nota cifrada)",
+    chau: "chau",
     "checkpoint:propose": "propuesta",
     "checkpoint:vote": "voto",
     coordinates: "coordenadas",
@@ -66,8 +68,8 @@ export const map: typeof english.map = {
     lastSeen: "Última vez",
     firstSeen: "Primera vez",
     restarts: "Reinicios",
-    buzz: "Actividad",
-    barrio: "Barrio",
+    buzz: "Buzz (actividad)",
+    barrio: "Barrio (zona de la red)",
     unknown: "sin datos",
     sent: (message) => `enviado: ${message}`,
     received: (message) => `recibido: ${message}`,
@@ -85,8 +87,9 @@ export const map: typeof english.map = {
       `Para votar hacen falta ${needed} vecinos en línea (ahora hay ${online}).`,
     searching: "Tu nara aún está preguntando a sus vecinos por una copia anterior.",
     voting: (seconds) => `La votación termina en ${seconds} s como mucho.`,
-    nextVoteIn: (minutes) => `Podrás proponer otro en ${minutes} min.`,
-    firstVoteWithin: (minutes) => `El arranque termina en ${minutes} min como mucho.`,
+    recentCheckpoint: "Entre dos checkpoints pasan al menos diez minutos.",
+    wasOffline: "Tu nara estuvo sin conexión y debe ponerse al día antes de votar.",
+    tooNew: "Los vecinos solo pueden avalar a tu nara tras observarlo un rato.",
   },
   postcard: {
     start: "Enviar postal",
@@ -101,6 +104,13 @@ export const map: typeof english.map = {
   },
   checkpoint: {
     start: "Proponer checkpoint",
+    waits: {
+      connection: "Checkpoint al conectar",
+      vote: "Votando…",
+      quorum: (needed) => `Checkpoint con ${needed} vecinos`,
+      within: (minutes) => `Checkpoint en unos ${minutes} min`,
+      soon: "Checkpoint en unos minutos",
+    },
     explanation: checkpointDefinition,
     stats: checkpointStats,
     proposed: (stats) => `Tu nara propuso: ${stats}.`,
@@ -120,7 +130,7 @@ export const map: typeof english.map = {
     explanation:
       "Tres vecinos, los confidentes, guardan una copia cifrada de tu nota privada. Está vacía hasta que escribas una.",
     held: (count, wanted) =>
-      `${count} de ${wanted} confidentes ${count === 1 ? "guarda" : "guardan"} una copia cifrada de tu nota.`,
+      `${count} de ${wanted} confidentes ${count === 1 ? "guarda" : "guardan"} tu stash, una copia cifrada de tu nota.`,
     unconfirmed: "Esperando a que un vecino confirme una copia…",
     confidant: "confidente",
   },

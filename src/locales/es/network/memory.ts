@@ -10,8 +10,8 @@ export const memory: typeof english.memory = {
   about: (name) => ["Sobre ", name, ": "],
   totals: (remembered, forgotten, isPartial) =>
     `${events(remembered)} en la memoria, ${isPartial ? "al menos " : ""}${common.count(forgotten)} en el olvido.`,
-  nothingForgotten: "Lo trivial se olvida primero.",
-  mainReason: (reason) => `Motivo principal: ${reason}.`,
+  order: ({ stranger, ping, milestone }) =>
+    `Si se llena, pierde primero ${stranger} y ${ping}, y al final ${milestone}.`,
   reasons: {
     capacity: "memoria llena",
     ping_retention: "hay pings más recientes",
@@ -25,10 +25,8 @@ export const memory: typeof english.memory = {
   remembered: "Recordados",
   forgotten: "Olvidados",
   eventsPerDot: (count) =>
-    count === 1
-      ? "Un punto por evento"
-      : `×${common.count(count)}: hasta ${events(count)} por punto`,
-  tableLabel: "Eventos por tipo",
+    count === 1 ? "Un punto por evento" : `Hasta ${events(count)} por punto`,
+  tableLabel: "Eventos por tipo, en el orden en que se olvidan",
   kind: "Tipo",
   ages: (ages) => `de hace ${ages.join(" a ")}`,
   fullness: ({ held, capacity, hearsay }) =>
@@ -40,14 +38,5 @@ export const memory: typeof english.memory = {
     finished: (count, sources) =>
       `Empezó vacía y recuperó ${events(count)} de ${sources} ${sources === 1 ? "vecino" : "vecinos"}.`,
     unanswered: "Empezó vacía. Ningún vecino envió sus recuerdos.",
-  },
-  kinds: {
-    chau: "Despedidas",
-    checkpoint: "Checkpoints",
-    "hey-there": "Llegadas",
-    observation: "Observaciones",
-    ping: "Pings",
-    seen: "Encuentros",
-    social: "Sociales",
   },
 };

@@ -2,6 +2,9 @@ import type * as english from "../../en/network/page.ts";
 
 export const page: typeof english.page = {
   title: (name) => ["La red, según ", name],
+  openLab: "Abrir el laboratorio",
+  filter: (name) => `Solo sobre ${name}`,
+  showAll: "Ver todos los naras",
   panels: "Paneles",
   tabs: { log: "Eventos", opinions: "Opiniones", memory: "Memoria" },
   categories: {

@@ -157,6 +157,7 @@ export const checkpointsService = builtInService({
          * result.
          */
         proposeCheckpoint: command({ takes: [], sends: true, run: proposer.proposeNow }),
+        describeCheckpointReadiness: query([], proposer.describeReadiness),
         listCheckpoints: query([shortText], (name: string) => listCheckpointsAbout(nara, name)),
       },
       start() {

@@ -117,7 +117,8 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     return Math.max(dueAtS, triedAtS + (last.round === 1n ? retryS : intervalS));
   };
 
-  const openBallot = (by: BallotTrigger) => {
+  /** Returns the statistics to propose, or why a vote cannot start now. */
+  const prepareProposal = () => {
     if (state.status !== "idle") return err({ code: "still-voting" });
     const reason = deps.staleReason();
     if (reason !== undefined) return err({ code: reason });
@@ -126,11 +127,16 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     if (onlineCount < minNeighboursForVote)
       return err({ code: "too-few-online", needed: minNeighboursForVote, online: onlineCount });
     const stats = statsOf(me.name);
-    if (stats === undefined) return err({ code: "not-reported-yet" });
+    return stats === undefined ? err({ code: "not-reported-yet" }) : ok(stats);
+  };
+
+  const openBallot = (by: BallotTrigger) => {
+    const stats = prepareProposal();
+    if (!stats.ok) return stats;
     // Use the whole ledger, including unverified checkpoints: Go voters sign the id of the latest
     // checkpoint that they accepted, even if this nara could not verify it.
     const previousId = latestCheckpointOf(nara.ledger, me.name)?.id ?? "";
-    if (!propose("first vote", stats, previousId)) return err({ code: "not-sent" });
+    if (!propose("first vote", stats.value, previousId)) return err({ code: "not-sent" });
     trigger = by;
     return ok(undefined);
   };
@@ -246,6 +252,12 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     },
     /** Proposes a checkpoint now. */
     proposeNow: () => openBallot("user"),
+    /** Returns the error code that `proposeNow` would have, and the end of the minimum interval. */
+    describeReadiness() {
+      const prepared = prepareProposal();
+      const notBeforeMs = 1000 * (latestAtS() + minCheckpointIntervalS);
+      return { obstacle: prepared.ok ? undefined : prepared.error.code, notBeforeMs };
+    },
     ballot: (): BallotView | null =>
       state.round === undefined
         ? null

@@ -1,13 +1,15 @@
 /** Home's clout card: the nara's own clout, and who thinks most and least of it. */
-import { createMemo, Show } from "solid-js";
-import { formatPoints, withSign } from "../../../locales/formats.ts";
+
+import { createMemo, Index } from "solid-js";
+import type { CloutOpinion } from "../../../app/view/view.ts";
+import { formatPoints } from "../../../locales/formats.ts";
 import { maxBootstrapPeers } from "../../../worker/protocol.ts";
+import { Face } from "../../components/creature.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
-import { dayOf } from "../../context/time.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
-import { type ExtremeOpinion, findExtremes } from "./extreme-opinions.ts";
+import { findExtremes } from "./extreme-opinions.ts";
 
 /**
  * The card does not poll. But news takes a while to reach the neighbours, so after it has opened or
@@ -16,33 +18,30 @@ import { type ExtremeOpinion, findExtremes } from "./extreme-opinions.ts";
 const followUpDelaysMs = [15_000, 120_000];
 
 export const CloutCard = () => (
-  <div class="fact clout-card">
+  <div class="clout-card">
     <OwnClout />
     <Opinions />
   </div>
 );
 
-/** Shows the clout and its latest gain today. Links to the ladder. */
+/** Shows the clout that the nara gives itself, and its main cause. Links to the ladder. */
 const OwnClout = () => {
-  const { client, now } = usePage();
-  const { view } = client;
+  const { view } = usePage().client;
   const texts = useTexts("clout");
-  const value = (): string => (view.clout ? formatPoints(view.clout.points) : "…");
-  const gain = (): string | undefined => {
-    const { gain: latest, points = 0 } = view.clout ?? {};
-    if (latest === undefined || dayOf(latest.atMs) < dayOf(now())) return undefined;
-    // Clout decays, so the latest gain can exceed the total. Hide such a gain, because it would
-    // look like a bug.
-    const isShown = Math.round(10 * latest.points) <= Math.round(10 * points);
-    return isShown ? `${withSign(latest.points)} ${texts.causes[latest.cause]}` : undefined;
+  const explanation = () => {
+    const cause = view.clout?.cause;
+    return cause === "nothing" ? texts.noneYet : cause && texts.because({ cause }, false);
   };
   return (
-    <Link view="clout">
-      <span class="fact-label">{texts.title}</span>{" "}
-      <span class="fact-value" data-clout aria-busy={!view.clout?.isCurrent}>
-        {value()}
+    <Link view="clout" class="fact">
+      <span class="fact-label">
+        {texts.title}
+        {view.clout?.place ? ` · ${texts.place(view.clout.place, view.clout.naras)}` : ""}
       </span>{" "}
-      <span class="clout-gain">{gain()}</span>
+      <span class="fact-value" data-clout aria-busy={!view.clout?.isCurrent}>
+        {view.clout ? formatPoints(view.clout.points) : "…"}
+      </span>{" "}
+      <span class="clout-cause">{explanation()}</span>
     </Link>
   );
 };
@@ -63,42 +62,32 @@ const Opinions = () => {
   });
   const extremes = createMemo(() => findExtremes(query.value() ?? []));
   return (
-    <NetworkLink select={{ nara: client.view.me.name }} class="clout-opinions">
-      <Show when={!query.error() && extremes()} fallback={query.error() ?? texts.seeOpinions}>
-        {(found) => (
-          <Show when={found().least} fallback={<Opinion rank="same" of={found().most} />}>
-            {(least) => (
-              <>
-                <Opinion rank="most" of={found().most} /> <Opinion rank="least" of={least()} />
-              </>
-            )}
-          </Show>
-        )}
-      </Show>
-    </NetworkLink>
+    <div class="clout-opinions">
+      <Index
+        each={query.error() ? [] : extremes()}
+        fallback={<Link view="network">{query.error() ?? texts.seeOpinions}</Link>}
+      >
+        {(opinion) => <Opinion of={opinion()} />}
+      </Index>
+    </div>
   );
 };
 
-const Opinion = (props: {
-  readonly rank: "most" | "least" | "same";
-  readonly of: ExtremeOpinion;
-}) => {
-  const { shownName } = usePage().names;
+/** The first sentence of an opinion's explanation, which links to the rest. */
+const Opinion = (props: { readonly of: CloutOpinion }) => {
+  const { client, names } = usePage();
   const texts = useTexts("clout");
-  const points = () =>
-    `${formatPoints(props.of.points)}${props.of.isGuess ? `, ${texts.guess}` : ""}`;
-  const name = <bdi translate="no">{shownName(props.of.name)}</bdi>;
   return (
-    <span data-rank={props.rank}>
-      {props.rank === "same" ? (
-        texts.sameOpinion(name, props.of.ties, points())
-      ) : (
-        <>
-          <span class="hidden">{texts[props.rank]} </span>
-          {name} (<b>{points()}</b>
-          {props.of.ties > 0 && `, ${texts.tied}`}) {texts.reasons[props.of.reason]}
-        </>
-      )}
-    </span>
+    <NetworkLink select={{ giver: props.of.name, subject: client.view.me.name }}>
+      <Face name={props.of.name} size={32} />
+      <span>
+        {texts.givesYou(
+          <bdi translate="no">{names.shownName(props.of.name)}</bdi>,
+          <b>{formatPoints(props.of.points)}</b>,
+          props.of.isGuess,
+        )}{" "}
+        <small>{texts.because(props.of, !props.of.isGuess)}</small>
+      </span>
+    </NetworkLink>
   );
 };

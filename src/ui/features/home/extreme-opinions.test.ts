@@ -6,8 +6,7 @@ const opinion = (name: string, points: number, more?: Partial<CloutOpinion>): Cl
   name,
   points,
   isGuess: false,
-  expected: points,
-  topTopic: "postcard",
+  cause: "postcard",
   ignores: undefined,
   ...more,
 });
@@ -18,23 +17,11 @@ const [lumi, fen, guess] = [
 ];
 
 test("estimates count only if fewer than two opinions are reported", () => {
-  expect(findExtremes([guess, lumi, fen])).toMatchObject({ most: lumi, least: fen });
-  expect(findExtremes([guess, fen])).toMatchObject({ most: guess, least: fen });
-  expect(findExtremes([])).toBeUndefined();
+  expect(findExtremes([guess, lumi, fen])).toEqual([lumi, fen]);
+  expect(findExtremes([guess, fen])).toEqual([guess, fen]);
+  expect(findExtremes([])).toEqual([]);
 });
 
-test("opinions that look the same are tied, and nobody is last if all agree", () => {
-  const oda = opinion("oda", 6.68);
-  expect(findExtremes([lumi, oda, fen])).toMatchObject({ most: { ties: 1 }, least: { ties: 0 } });
-  expect(findExtremes([lumi, oda])).toEqual({ most: expect.objectContaining({ ties: 1 }) });
-});
-
-test.each<[string, Partial<CloutOpinion>]>([
-  ["ignores-postcard", { ignores: "postcard" }],
-  ["strict", {}],
-  ["uninformed", { expected: 6.5 }],
-  ["unamused", { expected: 6.5, topTopic: "tease" }],
-  ["displeased", { expected: 6.5, points: -1 }],
-])("the lowest opinion is explained as %s", (reason, more) => {
-  expect(findExtremes([lumi, { ...fen, ...more }])?.least?.reason).toBe(reason);
+test("nobody is last if all opinions look the same", () => {
+  expect(findExtremes([lumi, opinion("oda", 6.68)])).toEqual([lumi]);
 });

@@ -187,7 +187,8 @@ const AuraCard = () => {
   return (
     <Link view="aura" class="fact aura-card">
       <Swatch from={me.aura.primary} to={me.aura.secondary} />
-      <span class="fact-label">{texts.title}</span> <span class="fact-value">{words()}</span>
+      <span class="fact-label">{texts.title}</span> <span class="fact-value">{words()}</span>{" "}
+      <small>{texts.origin}</small>
     </Link>
   );
 };

@@ -1,17 +1,18 @@
 /**
- * The clout dialog: a leaderboard of naras, drawn as a ladder, with the events that changed each
+ * The clout dialog: a leaderboard of naras, drawn as a ladder, with the reasons for each
  * nara's clout.
  */
 
-import { For, Show } from "solid-js";
-import type { CloutOpinion, CloutStep } from "../../../app/view/view.ts";
+import { createSignal, Show } from "solid-js";
+import type { CloutOpinion, CloutPlace } from "../../../app/view/view.ts";
 import { formatPoints, withSign } from "../../../locales/formats.ts";
 import { storesPostcards, storesSocial } from "../../../worker/protocol.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Bar } from "../../components/controls.tsx";
 import { Face } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
-import { EventSentence, NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
+import { NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
+import { OpinionReasons } from "../../components/opinion-reasons.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
@@ -72,22 +73,17 @@ export const Clout = () => {
   );
 };
 
-/**
- * One row of the leaderboard. It expands to list the events from which the user's nara computed the
- * score.
- */
-const Step = (props: { readonly step: CloutStep; readonly highest: number }) => {
+/** One row of the leaderboard. It expands to explain the score. */
+const Step = (props: { readonly step: CloutPlace; readonly highest: number }) => {
   const { client } = usePage();
   const { shownName } = usePage().names;
   const texts = useTexts("clout");
-  /** Returns the remaining points that the listed changes do not account for. */
-  const rest = (): number =>
-    props.step.changes.reduce((sum, { points }) => sum - points, props.step.points);
+  const [isOpen, setOpen] = createSignal(false);
   const isMine = (): boolean => props.step.name === client.view.me.name;
   return (
     <li class="step" data-mine={isMine() ? "" : undefined}>
       <span class="step-place">{props.step.place || "–"}</span>
-      <details>
+      <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary>
           <Face name={props.step.name} size={44} />
           <span class="step-name">
@@ -98,27 +94,9 @@ const Step = (props: { readonly step: CloutStep; readonly highest: number }) => 
           </span>
           <strong>{formatPoints(props.step.points)}</strong>
         </summary>
-        <ul class="changes">
-          <For each={props.step.changes} fallback={<li class="soft">{texts.noChanges}</li>}>
-            {(change) => (
-              <li>
-                <strong>{withSign(change.points)}</strong>
-                <NetworkLink select={{ event: change.id }}>
-                  {" "}
-                  <EventSentence facts={change.facts} />{" "}
-                  <Show when={change.isMatterOfTaste}>
-                    <span class="soft">{change.points > 0 ? texts.liked : texts.disliked}</span>
-                  </Show>
-                </NetworkLink>
-              </li>
-            )}
-          </For>
-          <Show when={withSign(rest()) !== "0"}>
-            <li class="soft">
-              <strong>{withSign(rest())}</strong> {texts.rest}
-            </li>
-          </Show>
-        </ul>
+        <Show when={isOpen()}>
+          <Reasons step={props.step} />
+        </Show>
         <Show when={!isMine()}>
           <Link view="nara" subject={props.step.name}>
             <span>
@@ -128,6 +106,22 @@ const Step = (props: { readonly step: CloutStep; readonly highest: number }) => 
         </Show>
       </details>
     </li>
+  );
+};
+
+const Reasons = (props: { readonly step: CloutPlace }) => {
+  const texts = useTexts("clout");
+  const pair = { giver: usePage().client.view.me.name, subject: props.step.name };
+  const query = createQuery("explainOpinion", () => [pair.giver, pair.subject], {
+    refetchOn: () => formatPoints(props.step.points),
+  });
+  return (
+    <div class="step-reasons">
+      <Show when={query.value()} fallback={query.error()}>
+        {(opinion) => <OpinionReasons {...pair} opinion={opinion()} points={props.step.points} />}
+      </Show>
+      <NetworkLink select={pair}>{texts.compare}</NetworkLink>
+    </div>
   );
 };
 

@@ -1,32 +1,45 @@
 /**
  * Arranges the panels of the Network page. A wide screen shows all of them. A narrow screen shows
- * the map, and the other panels as tabs.
+ * the map, and the other panels as tabs. The details of a nara or an opinion cover the log on a wide
+ * screen, and are a sheet on a narrow one.
  */
-import { createEffect, createSignal, createUniqueId, For, on, Show } from "solid-js";
+
+import {
+  createEffect,
+  createMemo,
+  createSignal,
+  createUniqueId,
+  For,
+  type JSX,
+  mergeProps,
+  on,
+  Show,
+} from "solid-js";
 import { createMediaQuery } from "../../base/scoped.ts";
 import { Boundary } from "../../components/boundary.tsx";
+import { PlainNamesIn } from "../../components/nara-name.tsx";
 import { useDisplay } from "../../context/display-context.ts";
 import { useNetworkTexts } from "./base/network-texts.ts";
-import type { PanelProps } from "./base/source.ts";
-import { LifePanel } from "./life/life-panel.tsx";
+import { hasDetails, type NetworkSelection } from "./base/source.ts";
+import { Details } from "./details.tsx";
 import { LogPanel } from "./log/log-panel.tsx";
-import { MapPanel } from "./map/map-panel.tsx";
+import { MapPanel, type MapPanelProps } from "./map/map-panel.tsx";
 import { MemoryPanel, type MemoryPanelProps } from "./memory/memory-panel.tsx";
 import { OpinionsPanel } from "./opinions/opinions-panel.tsx";
 import "./dashboard.css";
 
-type Tab = "life" | "log" | "opinions" | "memory";
+const tabs = ["log", "opinions", "memory"] as const;
+type Tab = (typeof tabs)[number];
 
-export const Dashboard = (props: MemoryPanelProps) => {
+const noDetails = { nara: undefined, giver: undefined, subject: undefined };
+
+export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
   const id = createUniqueId();
   const texts = useNetworkTexts("page");
   const { names, reducedMotion } = useDisplay();
   const isWide = createMediaQuery("(width >= 68rem)");
 
-  const tabs = (): readonly Tab[] =>
-    props.selection.nara ? ["life", "log", "opinions", "memory"] : ["log", "opinions", "memory"];
-  const [chosen, choose] = createSignal<Tab>("log");
-  const current = (): Tab => (tabs().includes(chosen()) ? chosen() : "log");
+  const [current, choose] = createSignal<Tab>(props.selection.giver ? "opinions" : "log");
   let tabList: HTMLDivElement | undefined;
   /** Shows a tab, and scrolls to it if most of its panel would be below the screen. */
   const reveal = (tab: Tab): void => {
@@ -38,52 +51,82 @@ export const Dashboard = (props: MemoryPanelProps) => {
   };
   createEffect(
     on(
-      () => props.selection.nara,
-      (nara) => nara && reveal("life"),
-    ),
-  );
-  createEffect(
-    on(
       () => props.selection.event,
       (event) => event && reveal("log"),
     ),
   );
 
-  let map!: HTMLDivElement;
-  /** Deselecting the nara removes its panel, which has the focus. */
-  const selectFromLife: PanelProps["onSelect"] = (change) => {
-    if ("nara" in change) map.focus();
-    props.onSelect(change);
+  const filter = createMemo(() => props.selection.nara ?? props.selection.about);
+  const panelProps = mergeProps(props, {
+    selection: mergeProps(props.selection, {
+      get nara() {
+        return filter();
+      },
+    }),
+    onSelect(change: NetworkSelection): void {
+      if ("nara" in change) props.onSelect({ ...noDetails, about: undefined, ...change });
+      // The filter stays, so that the grid does not change its order under the pointer.
+      else if ("giver" in change) props.onSelect({ ...noDetails, about: filter(), ...change });
+      else props.onSelect(change);
+    },
+  });
+  const focusPanel = () =>
+    document.getElementById(`${id}-${current()}`)?.focus({ preventScroll: true });
+  const showLog = (event?: string): void => {
+    props.onSelect({ ...noDetails, about: filter(), event });
+    reveal("log");
+    requestAnimationFrame(focusPanel);
   };
+  const closeOnEscape: JSX.EventHandler<HTMLElement, KeyboardEvent> = (event) => {
+    if (event.key !== "Escape" || !hasDetails(props.selection)) return;
+    event.preventDefault();
+    event.currentTarget.querySelector("dialog")?.close();
+  };
+  const FilterNotice = () => (
+    <Show when={props.selection.about}>
+      {(name) => (
+        <p class="network-filter">
+          <span>
+            <PlainNamesIn text={texts.filter(names.shownName(name()))} />
+          </span>
+          <button
+            type="button"
+            onClick={() => {
+              focusPanel();
+              props.onSelect({ about: undefined });
+            }}
+          >
+            {texts.showAll}
+          </button>
+        </p>
+      )}
+    </Show>
+  );
 
   const panels = {
-    life: () => (
-      <Show when={props.selection.nara} keyed>
-        {(name) => <LifePanel {...props} name={name} onSelect={selectFromLife} />}
-      </Show>
-    ),
-    log: () => <LogPanel {...props} />,
-    opinions: () => <OpinionsPanel {...props} />,
-    memory: () => <MemoryPanel {...props} />,
+    log: () => <LogPanel {...panelProps} />,
+    opinions: () => <OpinionsPanel {...panelProps} />,
+    memory: () => <MemoryPanel {...panelProps} />,
   };
   const moveWithArrows = ({ key }: KeyboardEvent): void => {
     if (key !== "ArrowLeft" && key !== "ArrowRight") return;
     const step = (key === "ArrowRight") === (document.dir !== "rtl") ? 1 : -1;
-    const next = tabs().at((tabs().indexOf(current()) + step) % tabs().length) ?? "log";
+    const next = tabs.at((tabs.indexOf(current()) + step) % tabs.length) ?? "log";
     choose(next);
     document.getElementById(`${id}-${next}-tab`)?.focus();
   };
 
   return (
-    <div class="dashboard" data-layout={isWide() ? "grid" : "tabs"}>
-      <div data-panel="map" tabindex="-1" ref={map}>
+    // biome-ignore lint/a11y/noStaticElementInteractions: handles a key that bubbles from the controls
+    <div class="dashboard" onKeyDown={closeOnEscape} data-layout={isWide() ? "grid" : "tabs"}>
+      <div data-panel="map">
         <Boundary>
-          <MapPanel {...props} />
+          <MapPanel {...panelProps} />
         </Boundary>
       </div>
       <Show when={!isWide()}>
         <div ref={tabList} role="tablist" aria-label={texts.panels} onKeyDown={moveWithArrows}>
-          <For each={tabs()}>
+          <For each={tabs}>
             {(tab) => (
               <button
                 type="button"
@@ -92,21 +135,21 @@ export const Dashboard = (props: MemoryPanelProps) => {
                 aria-controls={`${id}-${tab}`}
                 aria-selected={tab === current()}
                 tabindex={tab === current() ? 0 : -1}
-                translate={tab === "life" ? "no" : undefined}
                 onClick={() => reveal(tab)}
               >
-                {tab === "life" ? names.shownName(props.selection.nara ?? "") : texts.tabs[tab]}
+                {texts.tabs[tab]}
               </button>
             )}
           </For>
         </div>
       </Show>
       {/* Hidden tabs stay mounted, so that they keep what they have collected from the trace. */}
-      <For each={tabs()}>
+      <For each={tabs}>
         {(tab) => (
           <div
             id={`${id}-${tab}`}
             data-panel={tab}
+            tabindex="-1"
             {...(isWide()
               ? {}
               : {
@@ -115,10 +158,20 @@ export const Dashboard = (props: MemoryPanelProps) => {
                   hidden: tab !== current(),
                 })}
           >
+            <Show when={tab === (isWide() ? "log" : current())}>
+              <FilterNotice />
+            </Show>
             <Boundary>{panels[tab]()}</Boundary>
           </div>
         )}
       </For>
+      <Details
+        source={props.source}
+        selection={props.selection}
+        isPane={isWide()}
+        onShowLog={showLog}
+        onClose={() => props.onSelect(noDetails)}
+      />
     </div>
   );
 };

@@ -2,14 +2,16 @@
  * The Network page. This is the only file of the feature that knows the worker and the router: it
  * shows the user's nara in the dashboard, and keeps the selection in the URL.
  */
+
 import { useSearchParams } from "@solidjs/router";
-import { createEffect, createMemo, createRoot, onCleanup } from "solid-js";
+import { createComputed, createEffect, createRoot, onCleanup } from "solid-js";
+import { createStore } from "solid-js/store";
 import { LabLink } from "../../components/lab-link.tsx";
 import { createPageVisibility } from "../../connection/page-visibility.ts";
 import { usePage } from "../../context/page-context.ts";
 import { Link, useViews } from "../../navigation/navigation.tsx";
 import { type NetworkTexts, NetworkTextsProvider } from "./base/network-texts.ts";
-import type { NetworkSelection, NetworkSource } from "./base/source.ts";
+import { hasDetails, type NetworkSelection, type NetworkSource } from "./base/source.ts";
 import { Dashboard } from "./dashboard.tsx";
 
 /** The page displays the selected name, so a link must not be able to put a sentence there. */
@@ -29,24 +31,31 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
         return dispose;
       }),
   };
-  /** A sheet over the page has its own URL, so the page keeps its last selection meanwhile. */
-  const createParameter = (name: keyof NetworkSelection) =>
-    createMemo<string | undefined>((before) =>
-      isSheetOpen() ? before : search[name]?.toString() || undefined,
+  const [selection, setSelection] = createStore<NetworkSelection>({});
+  createComputed(() => {
+    // A sheet over the page has its own URL, so the page keeps its last selection meanwhile.
+    if (isSheetOpen()) return;
+    const [nara, about, giver, subject] = ["nara", "about", "giver", "subject"].map(
+      (key) => search[key]?.toString().match(possibleName)?.[0],
     );
-  const nara = createParameter("nara");
-  const event = createParameter("event");
-  const selection: NetworkSelection = {
-    get nara() {
-      return nara()?.match(possibleName)?.[0];
-    },
-    get event() {
-      return event();
-    },
+    setSelection({ nara, about, giver, subject, event: search.event?.toString() || undefined });
+  });
+  /**
+   * Details have one history entry, so Back closes them, and returns to them from their events.
+   * Every change folds the event, which may be unrelated.
+   */
+  const select = (change: NetworkSelection): void => {
+    const next = { ...selection, event: undefined, ...change };
+    const [wasOpen, isOpen] = [hasDetails(selection), hasDetails(next)];
+    const isClosing = wasOpen && !isOpen && !change.event && !change.about;
+    const hasOwnEntry = history.state?.isDetailsEntry === true;
+    if (isClosing && hasOwnEntry) history.back();
+    else
+      setSearch(next, {
+        replace: isClosing || wasOpen === isOpen,
+        state: { isDetailsEntry: isOpen && (hasOwnEntry || !wasOpen) },
+      });
   };
-  /** Only selecting a nara adds a history entry. It also folds the event, which may be unrelated. */
-  const select = (change: NetworkSelection): void =>
-    setSearch({ event: undefined, ...change }, { replace: !("nara" in change) });
   return (
     <div class="network-page">
       <NetworkTextsProvider.Provider value={props.texts}>
@@ -58,10 +67,10 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
               {props.texts.memory.resize}
             </Link>
           }
+          labLink={<LabLink class="button" label={props.texts.page.openLab} />}
           onSelect={select}
         />
       </NetworkTextsProvider.Provider>
-      <LabLink />
     </div>
   );
 };

@@ -20,11 +20,19 @@ export interface NetworkSource extends Pick<NaraClient, "request"> {
 
 /** What the user has selected. The values come from the URL, so they can be any text. */
 export interface NetworkSelection {
-  /** The name of the nara by which all panels are filtered. */
+  /** The name of the nara whose details are open. All panels are filtered by it. */
   readonly nara?: string | undefined;
+  /** Filters like `nara`, without opening the details. The panels receive it as `nara`. */
+  readonly about?: string | undefined;
+  /** The two naras of the opinion whose details are open. */
+  readonly giver?: string | undefined;
+  readonly subject?: string | undefined;
   /** The id of the event that is unfolded in the log. */
   readonly event?: string | undefined;
 }
+
+export const hasDetails = ({ nara, giver, subject }: NetworkSelection): boolean =>
+  Boolean(nara || (giver && subject));
 
 export interface PanelProps {
   /** Not reactive: the panels are rebuilt for another source. */

@@ -1,12 +1,10 @@
 /** The panel about the selected nara: its life as a timeline, and all else that is known about it. */
 import { createMemo, createSignal, Show } from "solid-js";
 import { Fold, Select } from "../../../components/controls.tsx";
-import { Face } from "../../../components/creature.tsx";
 import { shownOnline } from "../../../connection/connection-status.ts";
-import { useDisplay } from "../../../context/display-context.ts";
 import { createQueryWith } from "../../../context/query.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
-import { Panel, QueryError } from "../base/panel.tsx";
+import { QueryError } from "../base/panel.tsx";
 import type { PanelProps } from "../base/source.ts";
 import { BeliefList, CheckpointChain } from "./beliefs.tsx";
 import type { OpensEvents } from "./evidence-row.tsx";
@@ -15,7 +13,9 @@ import { DailyUptime, LifeTimeline } from "./life-timeline.tsx";
 import { LifeFigures, NaraFacts } from "./nara-facts.tsx";
 import "./life.css";
 
-interface LifePanelProps extends PanelProps {
+interface LifePanelProps extends Pick<PanelProps, "source"> {
+  /** Shows the nara's events, and unfolds the one with this id. */
+  readonly onShowLog: (event?: string) => void;
   /** Any text, not necessarily the name of a known nara. */
   readonly name: string;
 }
@@ -24,7 +24,6 @@ const pollIntervalMs = 5000;
 
 export const LifePanel = (props: LifePanelProps) => {
   const texts = useNetworkTexts("life");
-  const { shownName } = useDisplay().names;
   const { view } = props.source;
   const neighbour = createMemo(() => view.neighbours.find(({ name }) => name === props.name));
   const nara = () => (props.name === view.me.name ? view.me : neighbour());
@@ -40,68 +39,55 @@ export const LifePanel = (props: LifePanelProps) => {
     const evidence = uptime.value();
     return evidence ? periodsOf(evidence, chain.value()?.[0]?.asOfMs) : [];
   });
-  const openEvent = (event: string): void => props.onSelect({ event });
   return (
-    <Panel
-      class="life-panel"
-      title={
-        <>
-          <Face name={props.name} size={36} />
-          <bdi translate="no">{shownName(props.name)}</bdi>
-        </>
-      }
-      controls={
-        <button type="button" onClick={() => props.onSelect({ nara: undefined })}>
-          <span aria-hidden="true">✕</span> {texts.deselect}
-        </button>
-      }
-    >
-      <div class="life-body">
-        <QueryError error={uptime.error() ?? chain.error()} />
-        <Show when={uptime.value()}>
-          {(evidence) => (
-            <Show when={periods().length > 0} fallback={<p class="soft">{texts.noEvidence}</p>}>
-              <LifeFigures
-                life={evidence().life}
-                presumedMs={evidence().presumedMs}
-                status={shownOnline(evidence().life, view)}
-                checkpoints={chain.value()?.length}
+    <div class="life-body">
+      <QueryError error={uptime.error() ?? chain.error()} />
+      <Show when={uptime.value()}>
+        {(evidence) => (
+          <Show when={periods().length > 0} fallback={<p class="soft">{texts.noEvidence}</p>}>
+            <LifeFigures
+              life={evidence().life}
+              presumedMs={evidence().presumedMs}
+              status={shownOnline(evidence().life, view)}
+              checkpoints={chain.value()?.length}
+            />
+            <LifeTimeline
+              periods={periods()}
+              milestones={milestonesOf(evidence(), chain.value() ?? [])}
+              nowMs={evidence().nowMs}
+              onOpenEvent={props.onShowLog}
+            />
+          </Show>
+        )}
+      </Show>
+      <button type="button" class="link" onClick={() => props.onShowLog()}>
+        {texts.showEvents}
+      </button>
+      <div class="life-folds">
+        <Fold title={texts.beliefs.title} startsOpen>
+          <Beliefs {...props} onOpenEvent={props.onShowLog} />
+        </Fold>
+        <Show when={periods().length > 0}>
+          <Fold title={texts.byDay}>
+            <DailyUptime periods={periods()} />
+          </Fold>
+        </Show>
+        <Show when={chain.value()}>
+          {(checkpoints) => (
+            <Fold title={texts.checkpoints.title}>
+              <CheckpointChain
+                chain={checkpoints()}
+                castVotes={view.checkpoints.castVotes.filter(
+                  ({ subject }) => subject === props.name,
+                )}
+                onOpenEvent={props.onShowLog}
               />
-              <LifeTimeline
-                periods={periods()}
-                milestones={milestonesOf(evidence(), chain.value() ?? [])}
-                nowMs={evidence().nowMs}
-                onOpenEvent={openEvent}
-              />
-            </Show>
+            </Fold>
           )}
         </Show>
-        <div class="life-folds">
-          <Fold title={texts.beliefs.title}>
-            <Beliefs {...props} onOpenEvent={openEvent} />
-          </Fold>
-          <Show when={periods().length > 0}>
-            <Fold title={texts.byDay}>
-              <DailyUptime periods={periods()} />
-            </Fold>
-          </Show>
-          <Show when={chain.value()}>
-            {(checkpoints) => (
-              <Fold title={texts.checkpoints.title}>
-                <CheckpointChain
-                  chain={checkpoints()}
-                  castVotes={view.checkpoints.castVotes.filter(
-                    ({ subject }) => subject === props.name,
-                  )}
-                  onOpenEvent={openEvent}
-                />
-              </Fold>
-            )}
-          </Show>
-          <Show when={nara()}>{(known) => <NaraFacts nara={known()} />}</Show>
-        </div>
+        <Show when={nara()}>{(known) => <NaraFacts nara={known()} />}</Show>
       </div>
-    </Panel>
+    </div>
   );
 };
 

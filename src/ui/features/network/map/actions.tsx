@@ -7,7 +7,7 @@ import type { NetworkSource } from "../base/source.ts";
 import {
   type ActionName,
   actionNames,
-  describeFirstVoteWait,
+  describeCheckpointWait,
   unavailableReason,
 } from "./availability.ts";
 import {
@@ -25,7 +25,7 @@ export interface MapActions {
   overlay(): Overlay;
   /** The progress of the shown action, or why it did not start. */
   status(): string;
-  /** When the shown action is available again. It may count down, so it is not announced. */
+  /** Why the shown action cannot be repeated yet. It may count down, so it is not announced. */
   hint(): string | undefined;
   labelOf(action: ActionName): string;
   obstacleTo(action: ActionName): string | undefined;
@@ -54,11 +54,11 @@ export function createActions(source: NetworkSource, deps: SignalDeps): MapActio
   follow("postcard", () => view.postcards.home[0]?.id);
   follow("checkpoint", () => view.checkpoints.ballot?.endsAtMs);
 
-  // If this query fails, the button stays available, and the nara rejects a premature proposal.
-  const chain = createQueryWith(source, "listCheckpoints", () => [view.me.name], {
-    refetchOn: () => [view.checkpoints.ballot?.outcome, shown()],
+  const readiness = createQueryWith(source, "describeCheckpointReadiness", () => [], {
+    pollIntervalMs: 5000,
+    refetchOn: () => view.checkpoints.ballot?.outcome,
   });
-  const situation = () => ({ view, checkpointAtMs: chain.value()?.[0]?.asOfMs, nowMs: now() });
+  const situation = () => ({ view, readiness: readiness.value(), nowMs: now() });
   const obstacleTo = (action: ActionName) =>
     unavailableReason(action, situation(), texts.unavailable);
 
@@ -84,9 +84,7 @@ export function createActions(source: NetworkSource, deps: SignalDeps): MapActio
   });
   const wait = (): string | undefined => {
     const action = shown();
-    const obstacle = action && obstacleTo(action);
-    if (obstacle !== undefined || action !== "checkpoint") return obstacle;
-    return describeFirstVoteWait(situation(), texts.unavailable);
+    return action && obstacleTo(action);
   };
 
   return {
@@ -95,8 +93,11 @@ export function createActions(source: NetworkSource, deps: SignalDeps): MapActio
     obstacleTo,
     status: createMemo(() => overlay().status || (wait() ?? "")),
     hint: () => (overlay().status ? wait() : undefined),
-    labelOf: (action) =>
-      action === "stash" && view.stash.exists ? texts.stash.check : texts[action].start,
+    labelOf(action) {
+      if (action === "checkpoint" && obstacleTo(action))
+        return describeCheckpointWait(situation(), texts.checkpoint.waits);
+      return action === "stash" && view.stash.exists ? texts.stash.check : texts[action].start;
+    },
     async start(action) {
       if (shown() === action && attempt()?.state === "starting") return;
       const mine = setAttempt<ActionAttempt>({

@@ -4,7 +4,7 @@ import { offlinePlaza } from "../../../testing/fake-host.ts";
 import { sampleView } from "../../../testing/sample-view.ts";
 import {
   actionNames,
-  describeFirstVoteWait,
+  describeCheckpointWait,
   type Situation,
   unavailableReason,
 } from "./availability.ts";
@@ -12,9 +12,12 @@ import {
 const texts = map.unavailable;
 const [nowMs, minuteMs] = [1_800_000_000_000, 60_000];
 const view = { ...sampleView(18, nowMs), checkpoints: { ballot: null, castVotes: [] } };
-const situation = (change: Partial<Situation["view"]>, checkpointAtMs?: number): Situation => ({
+const situation = (
+  change: Partial<Situation["view"]>,
+  obstacle?: NonNullable<Situation["readiness"]>["obstacle"],
+): Situation => ({
   view: { ...view, ...change },
-  checkpointAtMs,
+  readiness: { obstacle, notBeforeMs: nowMs + 3 * minuteMs },
   nowMs,
 });
 
@@ -35,13 +38,12 @@ test("each action names what it lacks", () => {
   ]);
 });
 
-test("says how long the user must wait after a checkpoint and after a start", () => {
-  const afterCheckpoint = (minutes: number) =>
-    unavailableReason("checkpoint", situation({}, nowMs - minutes * minuteMs), texts);
-  expect([7, 10].map(afterCheckpoint)).toEqual(["Available again in 3 min.", undefined]);
-  const afterStart = (minutes: number) => {
-    const me = { ...view.me, lastStartAtMs: nowMs - minutes * minuteMs };
-    return describeFirstVoteWait(situation({ me }), texts);
-  };
-  expect([3, 8].map(afterStart)).toEqual(["Warm-up ends within 5 min.", undefined]);
+test.each([
+  ["has-checkpoint", "within 3 min"],
+  ["not-reported-yet", "within 5 min"],
+  ["was-disconnected", "in a few minutes"],
+] as const)("after %s, a checkpoint is not offered, but possible %s", (obstacle, wait) => {
+  const waiting = situation({ me: { ...view.me, lastStartAtMs: nowMs - 3 * minuteMs } }, obstacle);
+  expect(unavailableReason("checkpoint", waiting, texts)).toBeDefined();
+  expect(describeCheckpointWait(waiting, map.checkpoint.waits)).toContain(wait);
 });

@@ -1,10 +1,7 @@
-/**
- * Tells from the view why an action cannot start. The nara checks further conditions, and reports
- * them as the error of the command.
- */
+/** Tells why an action cannot start, and when a checkpoint will be possible. */
 import {
+  type CommandResults,
   maxWaitForFirstReportMs,
-  minCheckpointIntervalS,
   minNeighboursForVote,
 } from "../../../../worker/protocol.ts";
 import { isCutOff } from "../../../connection/connection-status.ts";
@@ -16,8 +13,8 @@ export type ActionName = (typeof actionNames)[number];
 
 export interface Situation {
   readonly view: NetworkSource["view"];
-  /** The time of the latest checkpoint about the nara, if any. */
-  readonly checkpointAtMs: number | undefined;
+  /** Undefined until the nara has responded. */
+  readonly readiness: CommandResults["describeCheckpointReadiness"] | undefined;
   readonly nowMs: number;
 }
 
@@ -25,11 +22,11 @@ type ObstacleTexts = NetworkTexts["map"]["unavailable"];
 
 export function unavailableReason(
   action: ActionName,
-  { view, checkpointAtMs, nowMs }: Situation,
+  { view, readiness, nowMs }: Situation,
   texts: ObstacleTexts,
 ): string | undefined {
   if (isCutOff(view)) return view.plaza.state === "waiting" ? texts.busy : texts.offline;
-  const onlineCount = view.neighbours.filter(({ online }) => online === "ONLINE").length;
+  const onlineCount = countOnline(view);
   if (onlineCount === 0) return texts.alone;
   if (action !== "checkpoint") {
     if (view.mesh.error !== undefined) return texts.noMesh;
@@ -40,22 +37,29 @@ export function unavailableReason(
   if (ballot?.outcome === null)
     return texts.voting(Math.max(0, Math.ceil((ballot.endsAtMs - nowMs) / 1000)));
   if (onlineCount < minNeighboursForVote) return texts.noQuorum(minNeighboursForVote, onlineCount);
-  if (checkpointAtMs === undefined) return undefined;
-  const minutes = minutesIn(checkpointAtMs + minCheckpointIntervalS * 1000 - nowMs);
-  return minutes > 0 ? texts.nextVoteIn(minutes) : undefined;
+  if (readiness?.obstacle === "has-checkpoint") return texts.recentCheckpoint;
+  if (readiness?.obstacle === "was-disconnected") return texts.wasOffline;
+  return readiness === undefined || readiness.obstacle ? texts.tooNew : undefined;
 }
 
-/**
- * The first vote must wait until neighbours have reported the nara's start. The view does not show
- * those reports, so this describes the longest possible wait, and the user may try earlier.
- */
-export function describeFirstVoteWait(
-  { view, checkpointAtMs, nowMs }: Situation,
-  texts: ObstacleTexts,
-): string | undefined {
-  const minutes = minutesIn(view.me.lastStartAtMs + maxWaitForFirstReportMs - nowMs);
-  const isFirst = checkpointAtMs === undefined && view.checkpoints.ballot === null;
-  return isFirst && minutes > 0 ? texts.firstVoteWithin(minutes) : undefined;
+/** Says when a checkpoint that is unavailable now will be possible. */
+export function describeCheckpointWait(
+  { view, readiness, nowMs }: Situation,
+  texts: NetworkTexts["map"]["checkpoint"]["waits"],
+): string {
+  if (view.plaza.state !== "open") return texts.connection;
+  if (view.checkpoints.ballot?.outcome === null) return texts.vote;
+  if (countOnline(view) < minNeighboursForVote) return texts.quorum(minNeighboursForVote);
+  // The first vote waits until neighbours have reported the nara's start, which may happen earlier.
+  const untilMs =
+    readiness?.obstacle === "has-checkpoint"
+      ? readiness.notBeforeMs
+      : view.me.lastStartAtMs + maxWaitForFirstReportMs;
+  const minutes = Math.ceil((untilMs - nowMs) / 60_000);
+  return minutes > 0 && readiness?.obstacle !== "was-disconnected"
+    ? texts.within(minutes)
+    : texts.soon;
 }
 
-const minutesIn = (durationMs: number): number => Math.ceil(durationMs / 60_000);
+const countOnline = ({ neighbours }: Situation["view"]): number =>
+  neighbours.filter(({ online }) => online === "ONLINE").length;

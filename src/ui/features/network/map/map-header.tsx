@@ -1,5 +1,5 @@
 /** The row above the map: the page's title, the state of the connections, and the Map/Table switch. */
-import { For } from "solid-js";
+import { For, type ParentProps } from "solid-js";
 import { errorText } from "../../../../nara/base/failure.ts";
 import { useDisplay } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
@@ -8,7 +8,7 @@ import type { NetworkSource } from "../base/source.ts";
 const modes = ["map", "table"] as const;
 export type MapMode = (typeof modes)[number];
 
-interface MapHeaderProps {
+interface MapHeaderProps extends ParentProps {
   readonly view: Pick<NetworkSource["view"], "me" | "plaza" | "mesh">;
   readonly mode: MapMode;
   readonly onMode: (mode: MapMode) => void;
@@ -52,6 +52,7 @@ export const MapHeader = (props: MapHeaderProps) => {
             </button>
           )}
         </For>
+        {props.children}
       </div>
     </header>
   );

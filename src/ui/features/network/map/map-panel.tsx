@@ -1,5 +1,5 @@
 /** The live map: the neighbours of the watched nara, and the messages that it sends and receives. */
-import { createMemo, createSignal, onCleanup, Show } from "solid-js";
+import { createMemo, createSignal, type JSX, onCleanup, Show } from "solid-js";
 import type { NeighbourView } from "../../../../app/view/view.ts";
 import { shownOnline } from "../../../connection/connection-status.ts";
 import { useDisplay } from "../../../context/display-context.ts";
@@ -21,7 +21,11 @@ import "./map.css";
 /** Coordinates start at the origin, so a smaller estimate only means that nobody has measured yet. */
 const minRttMs = 0.1;
 
-export const MapPanel = (props: PanelProps) => {
+export interface MapPanelProps extends PanelProps {
+  readonly labLink?: JSX.Element;
+}
+
+export const MapPanel = (props: MapPanelProps) => {
   const { source } = props;
   const { view } = source;
   const { names } = useDisplay();
@@ -40,6 +44,7 @@ export const MapPanel = (props: PanelProps) => {
   const overlay = () => actions?.overlay() ?? emptyOverlay;
   const lastMessageOf = trackLastMessages(source, deps);
   const select = (nara: string | undefined) => props.onSelect({ nara });
+  const showsScale = (): boolean => props.selection.nara !== undefined;
   const matchesSelection = (name: string | undefined): boolean =>
     [undefined, name].includes(props.selection.nara);
 
@@ -68,10 +73,12 @@ export const MapPanel = (props: PanelProps) => {
     const { name } = nara;
     const isOnline = shownOnline(nara, view) === "ONLINE";
     const badge = overlay().badges.get(name);
+    const roundTrip =
+      name === props.selection.nara ? (roundTripOf(name) ?? texts.notMeasured) : undefined;
     return {
       name,
       label: names.shownName(name),
-      note: isOnline ? (roundTripOf(name) ?? texts.notMeasured) : statusOf(nara),
+      note: isOnline ? roundTrip : statusOf(nara),
       bearing: isOnline ? distances().get(name) : undefined,
       isAsleep: nara.online !== "ONLINE",
       badge,
@@ -90,8 +97,10 @@ export const MapPanel = (props: PanelProps) => {
     );
 
   return (
-    <section class="map-panel" aria-label={texts.title}>
-      <MapHeader view={view} mode={mode()} onMode={setMode} />
+    <section class="map-panel" classList={{ "shows-scale": showsScale() }} aria-label={texts.title}>
+      <MapHeader view={view} mode={mode()} onMode={setMode}>
+        {props.labLink}
+      </MapHeader>
       <div class="night">
         <Principle name="social">
           {view.mesh.zines.sent + view.mesh.zines.received > 0
@@ -110,7 +119,9 @@ export const MapPanel = (props: PanelProps) => {
             selected={props.selection.nara}
             onSelect={select}
             formatRtt={texts.milliseconds}
-            legend={(layout) => <Legend layout={layout()} nodes={nodes()} />}
+            legend={(layout) => (
+              <Legend layout={layout()} nodes={nodes()} showsScale={showsScale()} />
+            )}
           />
         </Show>
         <Show when={mode() === "table"}>
@@ -130,12 +141,17 @@ export const MapPanel = (props: PanelProps) => {
   );
 };
 
-const Legend = (props: { readonly layout: SkyLayout; readonly nodes: readonly SkyNode[] }) => {
+const Legend = (props: {
+  readonly layout: SkyLayout;
+  readonly nodes: readonly SkyNode[];
+  readonly showsScale: boolean;
+}) => {
   const { legend: texts } = useNetworkTexts("map");
   const scale = (): string => {
     const [, ...others] = props.nodes;
     if (others.length === 0) return texts.alone;
     if (!others.some(({ bearing }) => bearing)) return texts.noDistances;
+    if (!props.showsScale) return texts.select;
     const isDashed = ({ name, bearing, isAsleep }: SkyNode) =>
       !bearing && !isAsleep && props.layout.slots.get(name)?.lines !== 2;
     const meaning = props.layout.rings.length > 0 ? texts.toScale : texts.notToScale;

@@ -1,5 +1,5 @@
 /** Draws what a nara remembers and has forgotten, as a chart or as a table. */
-import { Index, Show } from "solid-js";
+import { Index } from "solid-js";
 import { useTexts } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { CategoryDot } from "../base/panel.tsx";
@@ -10,20 +10,14 @@ const percent = (share: number): string => `${(100 * share).toFixed(1)}%`;
 
 export const MemoryChart = (props: { readonly layout: ChartLayout }) => {
   const texts = useNetworkTexts("memory");
-  const { categories } = useNetworkTexts("page");
-  const { count } = useTexts("common");
-  const maxPerDot = () => Math.max(...props.layout.rows.map((row) => row.eventsPerDot));
+  const { tiers, forgottenFirst, keptLongest } = useNetworkTexts("page");
   return (
     <div class="memory-chart" role="img" aria-label={texts.chartLabel}>
+      <b>{forgottenFirst}</b>
       <Index each={props.layout.rows}>
         {(row) => (
-          <div class="memory-row" data-category={row().category}>
-            <span>
-              {categories[row().category]}{" "}
-              <Show when={row().eventsPerDot > 1}>
-                <b>×{count(row().eventsPerDot)}</b>
-              </Show>
-            </span>
+          <div class="memory-row" data-category={row().tier}>
+            <span>{tiers[row().tier]}</span>
             <svg aria-hidden="true">
               <Index each={row().dots}>
                 {(dot) => (
@@ -39,6 +33,7 @@ export const MemoryChart = (props: { readonly layout: ChartLayout }) => {
           </div>
         )}
       </Index>
+      <b>{keptLongest}</b>
       <div class="memory-axis">
         <Index each={props.layout.ticks}>
           {(tick) => <span style={{ "--x": tick().x }}>{texts.tick(tick().ageMs)}</span>}
@@ -47,7 +42,7 @@ export const MemoryChart = (props: { readonly layout: ChartLayout }) => {
       <p class="memory-legend">
         <span data-fate="remembered">{texts.remembered}</span>
         <span data-fate="forgotten">{texts.forgotten}</span>
-        <span>{texts.eventsPerDot(maxPerDot())}</span>
+        <span>{texts.eventsPerDot(props.layout.eventsPerDot)}</span>
       </p>
     </div>
   );
@@ -55,6 +50,7 @@ export const MemoryChart = (props: { readonly layout: ChartLayout }) => {
 
 export const MemoryTable = (props: { readonly rows: readonly TableRow[] }) => {
   const texts = useNetworkTexts("memory");
+  const { tiers } = useNetworkTexts("page");
   const { count, age } = useTexts("common");
   const countAndAges = (events: number, { newestMs, oldestMs }: TableRow["rememberedAges"]) => (
     <>
@@ -76,7 +72,7 @@ export const MemoryTable = (props: { readonly rows: readonly TableRow[] }) => {
           {(row) => (
             <tr>
               <th scope="row">
-                <CategoryDot category={row().category} /> {texts.kinds[row().kind]}
+                <CategoryDot category={row().tier} /> {tiers[row().tier]}
               </th>
               <td>{countAndAges(row().remembered, row().rememberedAges)}</td>
               <td>

@@ -4,12 +4,15 @@ import { layOutChart, maxDotsPerRow, tableRowsOf } from "./memory-model.ts";
 
 const atMs = Date.UTC(2026, 0, 1);
 const pings = (fate: MemorySeries["fate"], count: number, ageMs: number): MemorySeries => ({
-  kind: "ping",
+  tier: "ping",
   fate,
   buckets: [{ fromMs: atMs - ageMs - 1000, toMs: atMs - ageMs + 1000, count }],
 });
 const statsOf = (...series: MemorySeries[]) => ({ atMs, series, isPartial: false });
-const rowOf = (...series: MemorySeries[]) => layOutChart(statsOf(...series)).rows.at(-1)!;
+const rowOf = (...series: MemorySeries[]) => {
+  const { rows, eventsPerDot } = layOutChart(statsOf(...series));
+  return { eventsPerDot, dots: rows.flatMap(({ dots }) => dots) };
+};
 
 test("few events get one dot each, ordered by age", () => {
   const { dots, eventsPerDot } = rowOf(pings("remembered", 2, 5000), pings("capacity", 1, 50_000));
@@ -39,7 +42,7 @@ test("the table has the counts, the ages and the reasons, the most frequent firs
     pings("capacity", 1, 9000),
     pings("removed", 3, 4000),
   );
-  expect(tableRowsOf(stats)).toMatchObject([
+  expect(tableRowsOf(stats).filter(({ tier }) => tier === "ping")).toMatchObject([
     {
       remembered: 5,
       forgotten: 4,

@@ -2,7 +2,7 @@
 import { scaleSymlog } from "d3-scale";
 import type { MemorySeries, MemoryStats } from "../../../../app/services/memory/memory.ts";
 import type { RemovalReason } from "../../../../nara/ledger/ledger.ts";
-import { categoryOfKind, type EventCategory } from "../../../../worker/protocol.ts";
+import { type MemoryTier, memoryTiers } from "../../../../worker/protocol.ts";
 import { roundUp } from "../base/round-up.ts";
 
 export interface Dot {
@@ -14,13 +14,14 @@ export interface Dot {
 }
 
 export interface ChartRow {
-  readonly category: EventCategory;
-  /** The last filled and the last hollow dot may stand for fewer events. */
-  readonly eventsPerDot: number;
+  readonly tier: MemoryTier;
   readonly dots: readonly Dot[];
 }
 
 export interface ChartLayout {
+  /** A row's last filled and last hollow dot may stand for fewer events. */
+  readonly eventsPerDot: number;
+  /** What is forgotten first comes first. */
   readonly rows: readonly ChartRow[];
   readonly ticks: readonly { readonly ageMs: number; readonly x: number }[];
 }
@@ -32,14 +33,6 @@ export interface MemoryTotals {
   readonly reasons: readonly { readonly reason: RemovalReason; readonly count: number }[];
 }
 
-/** Roughly from what a full ledger retains longest to what it evicts first. */
-const rowOrder: readonly EventCategory[] = [
-  "checkpoint",
-  "presence",
-  "observation",
-  "social",
-  "ping",
-];
 export const maxDotsPerRow = 100;
 const minuteMs = 60_000;
 const dayMs = 1440 * minuteMs;
@@ -62,23 +55,26 @@ export function layOutChart({ series, atMs }: MemoryStats): ChartLayout {
   const spanMs = roundAgesMs.find((ageMs) => ageMs >= oldestMs) ?? maxAgeMs;
   const scale = scaleSymlog([spanMs, 0], [0, 1]).constant(linearAgeMs).clamp(true);
   const middle = roundAgesMs.filter((ageMs) => Math.abs(scale(ageMs) - 0.55) < 0.13).slice(0, 1);
-  const rows = rowOrder.map((category): ChartRow => {
-    const inRow = series.filter(({ kind }) => categoryOfKind[kind] === category);
-    const eventsPerDot = roundUp(countOf(inRow) / maxDotsPerRow);
+  const maxCount = Math.max(...memoryTiers.map((tier) => countOf(inTier(series, tier))));
+  const eventsPerDot = roundUp(maxCount / maxDotsPerRow);
+  const rows = memoryTiers.map((tier): ChartRow => {
     // The oldest events are usually forgotten first. In this order, their dots keep their index.
     const dots = [true, false].flatMap((isForgotten) =>
       sampleTimes(
-        inRow.filter((one) => isRemembered(one) !== isForgotten),
+        inTier(series, tier).filter((one) => isRemembered(one) !== isForgotten),
         eventsPerDot,
       ).map((timeMs) => ({ x: scale(atMs - timeMs), isForgotten })),
     );
     return {
-      category,
-      eventsPerDot,
+      tier,
       dots: dots.map((dot, index) => ({ ...dot, y: (0.5 + index * goldenRatio) % 1 })),
     };
   });
-  return { rows, ticks: [spanMs, ...middle, 0].map((ageMs) => ({ ageMs, x: scale(ageMs) })) };
+  return {
+    eventsPerDot,
+    rows,
+    ticks: [spanMs, ...middle, 0].map((ageMs) => ({ ageMs, x: scale(ageMs) })),
+  };
 }
 
 export function totalsOf(series: readonly MemorySeries[]): MemoryTotals {
@@ -92,27 +88,23 @@ export function totalsOf(series: readonly MemorySeries[]): MemoryTotals {
 
 export type TableRow = ReturnType<typeof tableRowsOf>[number];
 
-/** Returns one row for each kind of event, in the order of the chart. */
+/** Returns one row for each tier, in the order of the chart. */
 export const tableRowsOf = ({ series, atMs }: MemoryStats) =>
-  rowOrder.flatMap((category) =>
-    [...new Set(series.map(({ kind }) => kind))]
-      .filter((kind) => categoryOfKind[kind] === category)
-      .sort()
-      .map((kind) => {
-        const ofKind = series.filter((one) => one.kind === kind);
-        return {
-          kind,
-          category,
-          ...totalsOf(ofKind),
-          rememberedAges: ageRangeOf(ofKind.filter(isRemembered), atMs),
-          forgottenAges: ageRangeOf(
-            ofKind.filter((one) => !isRemembered(one)),
-            atMs,
-          ),
-        };
-      }),
-  );
+  memoryTiers.map((tier) => {
+    const inRow = inTier(series, tier);
+    return {
+      tier,
+      ...totalsOf(inRow),
+      rememberedAges: ageRangeOf(inRow.filter(isRemembered), atMs),
+      forgottenAges: ageRangeOf(
+        inRow.filter((one) => !isRemembered(one)),
+        atMs,
+      ),
+    };
+  });
 
+const inTier = (series: readonly MemorySeries[], tier: MemoryTier) =>
+  series.filter((one) => one.tier === tier);
 const isRemembered = ({ fate }: MemorySeries): boolean => fate === "remembered";
 const bucketsOf = (series: readonly MemorySeries[]) => series.flatMap(({ buckets }) => buckets);
 const countOf = (series: readonly MemorySeries[]): number =>

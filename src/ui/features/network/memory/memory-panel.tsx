@@ -74,9 +74,7 @@ const Summary = (props: { readonly stats: MemoryStats; readonly nara: string | u
         {(name) => texts.about(<bdi translate="no">{shownName(name())}</bdi>)}
       </Show>
       {texts.totals(totals().remembered, totals().forgotten, props.stats.isPartial)}{" "}
-      <Show when={totals().reasons[0]} fallback={texts.nothingForgotten}>
-        {(main) => <>{texts.mainReason(texts.reasons[main().reason])}</>}
-      </Show>
+      {texts.order(useNetworkTexts("page").tiers)}
     </Principle>
   );
 };

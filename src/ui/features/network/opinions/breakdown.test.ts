@@ -14,6 +14,9 @@ const event = {
 };
 const opinionFrom = (values: readonly number[]): OpinionExplanation => ({
   basis: "own",
+  cause: "news",
+  reasons: [],
+  contrast: undefined,
   traits: undefined,
   points: sumOf(values.toReversed()),
   eventPoints: sumOf(values.toReversed()),

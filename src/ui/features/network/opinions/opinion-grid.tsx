@@ -1,8 +1,10 @@
 /** Draws opinions as a heat map: a table with one tab stop, in which the arrow keys move. */
+
 import { createMemo, createSignal, For, Index } from "solid-js";
 import { Face } from "../../../components/creature.tsx";
 import { useDisplay } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
+import type { NetworkSelection } from "../base/source.ts";
 import {
   clampToGrid,
   formatCell,
@@ -16,6 +18,7 @@ interface OpinionGridProps {
   readonly table: OpinionTable;
   /** The nara whose row and column stand out. */
   readonly selected: string | undefined;
+  readonly explained: Pick<NetworkSelection, "giver" | "subject">;
   readonly onExplain: (pair: OpinionPair) => void;
 }
 
@@ -53,6 +56,9 @@ export const OpinionGrid = (props: OpinionGridProps) => {
         tabindex={cell.row === tabStop().row && cell.column === tabStop().column ? 0 : -1}
         title={texts.pair(shownName(cell.giver), shownName(cell.subject))}
         aria-label={cell.points === undefined ? texts.noValue : undefined}
+        aria-expanded={
+          cell.giver === props.explained.giver && cell.subject === props.explained.subject
+        }
         classList={{
           negative: (cell.points ?? 0) < 0,
           unrelated: ![undefined, cell.giver, cell.subject].includes(props.selected),
@@ -97,13 +103,15 @@ export const OpinionGrid = (props: OpinionGridProps) => {
               <tr data-giver={giver.name} data-basis={giver.basis}>
                 <th
                   scope="row"
-                  title={`${shownName(giver.name)}: ${texts.bases[giver.basis]}`}
+                  title={texts.bases[giver.basis](shownName(giver.name))}
                   classList={{ selected: giver.name === props.selected }}
                 >
                   <div>
                     <Face name={giver.name} size={20} />
                     <bdi translate="no">{headingOf(giver.name)}</bdi>
-                    <small>{texts.marks[giver.basis]}</small>
+                    {giver.basis !== "own" && giver.basis !== "reported" && (
+                      <small>{texts.marks[giver.basis]}</small>
+                    )}
                   </div>
                 </th>
                 <Index each={props.table.subjects}>

@@ -14,14 +14,12 @@ interface OpinionSumProps {
 
 export const OpinionSum = (props: OpinionSumProps) => {
   const texts = useNetworkTexts("opinions");
+  const { topics } = useTexts("clout");
   const common = useTexts("common");
   const { names, now } = useDisplay();
   const sum = createMemo(() => breakDown(props.opinion));
   const isExact = (): boolean => props.opinion.basis === "own";
-  const ifWeighed = (value: number): string => (props.opinion.traits ? formatDecimal(value) : "?");
   const remarkOn = ({ points, isMatterOfTaste }: WeighedEvent) => {
-    if (props.opinion.traits === undefined) return undefined;
-    if (points === 0) return texts.ignored;
     if (!isMatterOfTaste) return undefined;
     if (!isExact()) return texts.averaged;
     return points > 0 ? texts.liked : texts.disliked;
@@ -38,62 +36,50 @@ export const OpinionSum = (props: OpinionSumProps) => {
       .join(" · ");
   return (
     <>
-      <p>
-        <strong class="exactness">{isExact() ? texts.exact : texts.partial}</strong>{" "}
-        {texts.bases[props.opinion.basis]} {props.opinion.eventCount === 0 && texts.noEvents}
-      </p>
-      <Show when={props.opinion.eventCount > 0 || sum().total !== 0}>
-        <table class="opinion-sum">
-          <thead>
-            <tr>
-              <For each={texts.columns}>{(column) => <th scope="col">{column}</th>}</For>
-            </tr>
-          </thead>
-          <tbody>
-            <For each={props.opinion.events}>
-              {(event, index) => (
-                <tr>
-                  <th scope="row">
-                    <button
-                      type="button"
-                      class="link"
-                      onClick={() => props.onSelectEvent(event.id)}
-                    >
-                      {event.facts ? <EventSentence facts={event.facts} /> : texts.hearsay}
-                      <small>
-                        <PlainNamesIn text={detailsOf(event)} />
-                      </small>
-                    </button>
-                  </th>
-                  <td>{formatDecimal(event.base)}</td>
-                  <td>×{ifWeighed(personalityFactor(event))}</td>
-                  <td>×{ifWeighed(event.decay)}</td>
-                  <td>{ifWeighed((sum().amounts[index()] ?? 0) / 100)}</td>
-                </tr>
-              )}
-            </For>
-            <Show when={sum().unlisted.count > 0}>
-              <Term
-                label={texts.unlisted(sum().unlisted.count)}
-                value={ifWeighed(sum().unlisted.amount / 100)}
-              />
-            </Show>
-            <Show when={sum().unexplained !== 0}>
-              <Term label={texts.unexplained} value={ifWeighed(sum().unexplained / 100)} />
-            </Show>
-          </tbody>
-          <Show when={props.opinion.points !== undefined}>
-            <tfoot>
-              <Term
-                label={`${texts.total} (${texts.marks[props.opinion.basis]})`}
-                value={formatDecimal(sum().total / 100)}
-              />
-            </tfoot>
+      <table class="opinion-sum">
+        <thead>
+          <tr>
+            <For each={texts.columns}>{(column) => <th scope="col">{column}</th>}</For>
+          </tr>
+        </thead>
+        <tbody>
+          <For each={props.opinion.events}>
+            {(event, index) => (
+              <tr>
+                <th scope="row">
+                  <button type="button" class="link" onClick={() => props.onSelectEvent(event.id)}>
+                    {event.facts ? <EventSentence facts={event.facts} /> : texts.hearsay}
+                    <small>
+                      <PlainNamesIn text={detailsOf(event)} />
+                    </small>
+                  </button>
+                </th>
+                <td>{formatDecimal(event.base)}</td>
+                <td>×{formatDecimal(personalityFactor(event))}</td>
+                <td>×{formatDecimal(event.decay)}</td>
+                <td>{formatDecimal((sum().amounts[index()] ?? 0) / 100)}</td>
+              </tr>
+            )}
+          </For>
+          <Show when={sum().unlisted.count > 0}>
+            <Term
+              label={texts.unlisted(sum().unlisted.count)}
+              value={formatDecimal(sum().unlisted.amount / 100)}
+            />
           </Show>
-        </table>
-      </Show>
+          <Show when={sum().unexplained !== 0}>
+            <Term label={topics.unseen()} value={formatDecimal(sum().unexplained / 100)} />
+          </Show>
+        </tbody>
+
+        <tfoot>
+          <Term label={texts.total} value={formatDecimal(sum().total / 100)} />
+        </tfoot>
+      </table>
       <Show when={props.opinion.traits}>
-        {(traits) => <p>{texts.traits(traits(), Math.round(traits().halfLifeS / 3600))}</p>}
+        {(traits) => (
+          <p class="soft">{texts.traits(traits(), Math.round(traits().halfLifeS / 3600))}</p>
+        )}
       </Show>
     </>
   );

@@ -1,0 +1,59 @@
+/** The vocabulary in which every screen explains clout: a few reasons, and one main cause. */
+import type { Personality } from "../../../nara/identity/appearance.ts";
+import type { TypeAndReason } from "../../../nara/projections/clout.ts";
+import { tenthsOf } from "./clout-ladder.ts";
+
+/** What changes clout. `kept-note` is a stored stash, and `news` covers all other events. */
+export const cloutTopics = ["postcard", "lost-postcard", "tease", "kept-note", "news"] as const;
+export type CloutTopic = (typeof cloutTopics)[number];
+
+/** One term of an opinion. */
+export interface CloutReason {
+  /** `unseen` is the part of a reported opinion that this nara's events do not account for. */
+  readonly topic: CloutTopic | "unseen";
+  readonly points: number;
+  /** The trait because of which the giver discards all of these events. */
+  readonly objection?: keyof Personality | undefined;
+}
+
+export const cloutCauses = [
+  ...cloutTopics,
+  "bad-tease",
+  "bad-news",
+  "unseen",
+  "ignored",
+  "balanced",
+  "nothing",
+] as const;
+export type CloutCause = (typeof cloutCauses)[number];
+
+const topicsOfEvents: ReadonlyMap<string, CloutTopic> = new Map([
+  ["observation journey-pass", "postcard"],
+  ["observation journey-complete", "postcard"],
+  ["observation journey-timeout", "lost-postcard"],
+  ["service stash-stored", "kept-note"],
+]);
+
+export const topicOf = ({ type, reason }: TypeAndReason): CloutTopic =>
+  type === "tease" ? "tease" : (topicsOfEvents.get(`${type} ${reason}`) ?? "news");
+
+export const sumPoints = (terms: readonly { readonly points: number }[]): number =>
+  terms.reduce((sum, { points }) => sum + points, 0);
+
+/** Returns what pulls an opinion furthest in its direction, or why the opinion is zero. */
+export function findMainCause(reasons: readonly CloutReason[]): CloutCause {
+  const total = sumPoints(reasons);
+  const [main] = reasons.toSorted((a, b) => total * (b.points - a.points));
+  const counted = reasons.filter(({ points }) => tenthsOf(points) !== 0).map(({ topic }) => topic);
+  if (main === undefined || tenthsOf(total) === 0) {
+    if (reasons.some(({ objection }) => objection) && counted.length === 0) return "ignored";
+    // Events hardly ever cancel out exactly, so a report of exactly zero rests on none.
+    if (counted.includes("unseen")) return total === 0 ? "nothing" : "unseen";
+    return counted.length > 1 ? "balanced" : "nothing";
+  }
+  if (total > 0) return main.topic;
+  // An estimate counts teases as a gain, but the giver may have disliked them.
+  if (main.topic === "tease" || (main.topic === "unseen" && counted.includes("tease")))
+    return "bad-tease";
+  return main.topic === "news" ? "bad-news" : main.topic;
+}

@@ -1,0 +1,85 @@
+/** Answers why one nara gives another its clout: in a sentence, and then in a few reasons. */
+import { createMemo, Index } from "solid-js";
+import type { CloutReason, OpinionExplanation } from "../../app/view/view.ts";
+import { withSign } from "../../locales/formats.ts";
+import { useDisplay, useTexts } from "../context/display-context.ts";
+import { PlainNamesIn } from "./nara-name.tsx";
+import { roundSum, roundTerms } from "./round-terms.ts";
+import "./opinion-reasons.css";
+
+interface OpinionReasonsProps {
+  readonly giver: string;
+  readonly subject: string;
+  readonly opinion: OpinionExplanation;
+  /** The figure on the screen, which may lag slightly behind the opinion. The reasons add up to it. */
+  readonly points: number;
+}
+
+/** A good tease earns about one point, and a postcard that comes home about five. */
+function verdictOf(points: number) {
+  const tenths = roundSum(10 * points);
+  if (tenths <= 0) return tenths < 0 ? "poor" : "neutral";
+  return tenths < 20 ? "mild" : tenths < 100 ? "good" : "high";
+}
+
+export const OpinionReasons = (props: OpinionReasonsProps) => {
+  const texts = useTexts("clout");
+  const { shownName } = useDisplay().names;
+  const giver = () => shownName(props.giver);
+  const isOwn = () => props.opinion.basis === "own";
+  const verdict = (): string =>
+    texts.verdict(
+      giver(),
+      texts.verdicts[verdictOf(props.points)],
+      props.giver === props.subject ? undefined : shownName(props.subject),
+      props.opinion.basis === "estimated",
+    );
+  const explanation = (): string => {
+    const { cause, reasons, basis } = props.opinion;
+    const ignores = reasons.find(({ objection }) => objection)?.topic;
+    const sentence = `, ${texts.because({ cause, ignores }, basis === "reported")}.`;
+    return ignores && cause !== "ignored"
+      ? `${sentence} ${texts.ignores(giver(), ignores)}`
+      : sentence;
+  };
+  const tenths = createMemo(() => {
+    const terms = props.opinion.reasons.map(({ points }) => points);
+    const lag = terms.reduce((rest, term) => rest - term, props.points);
+    const largest = terms.indexOf(Math.max(...terms));
+    return roundTerms(terms.map((term, index) => 10 * (index === largest ? term + lag : term)));
+  });
+  const noteOn = ({ topic, objection }: CloutReason): string =>
+    objection
+      ? texts.objections[objection](giver())
+      : texts.notes[topic === "tease" && !isOwn() ? "guessed-tease" : topic](giver());
+  return (
+    <>
+      <p class="opinion-sentence">
+        <strong>
+          <PlainNamesIn text={verdict()} />
+        </strong>
+        <PlainNamesIn text={explanation()} />
+      </p>
+      <ul class="opinion-reasons">
+        <Index each={props.opinion.reasons}>
+          {(reason, index) => {
+            const amount = () => tenths()[index] ?? 0;
+            const share = () => Math.abs(amount()) / Math.max(10, ...tenths().map(Math.abs));
+            return (
+              <li data-topic={reason().topic} data-sign={Math.sign(amount())}>
+                <span>
+                  <b>{texts.topics[reason().topic](reason().count)}</b>{" "}
+                  <small>
+                    <PlainNamesIn text={noteOn(reason())} />
+                  </small>
+                </span>
+                <i style={{ "--share": share() }} />
+                <strong dir="ltr">{withSign(amount() / 10)}</strong>
+              </li>
+            );
+          }}
+        </Index>
+      </ul>
+    </>
+  );
+};

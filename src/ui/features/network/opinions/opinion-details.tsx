@@ -1,0 +1,96 @@
+/** Explains one cell of the grid. The arithmetic is shown only on request. */
+import { Show } from "solid-js";
+import type { CloutOpinion } from "../../../../app/view/view.ts";
+import { formatPoints } from "../../../../locales/formats.ts";
+import { storesPostcards } from "../../../../worker/protocol.ts";
+import { Fold } from "../../../components/controls.tsx";
+import { Face } from "../../../components/creature.tsx";
+import { PlainNamesIn } from "../../../components/nara-name.tsx";
+import { OpinionReasons } from "../../../components/opinion-reasons.tsx";
+import { useDisplay, useTexts } from "../../../context/display-context.ts";
+import { createQueryWith } from "../../../context/query.ts";
+import { useNetworkTexts } from "../base/network-texts.ts";
+import { QueryError } from "../base/panel.tsx";
+import type { PanelProps } from "../base/source.ts";
+import type { OpinionPair } from "./grid-model.ts";
+import { OpinionSum } from "./opinion-sum.tsx";
+import { pollIntervalMs } from "./opinions-panel.tsx";
+
+interface OpinionDetailsProps extends Pick<PanelProps, "source"> {
+  /** Not reactive. */
+  readonly pair: OpinionPair;
+  readonly onOpenEvent: (id: string) => void;
+}
+
+export const OpinionDetails = (props: OpinionDetailsProps) => {
+  const texts = useNetworkTexts("opinions");
+  const { because } = useTexts("clout");
+  const { shownName } = useDisplay().names;
+  const { giver, subject } = props.pair;
+  const { me } = props.source.view;
+  const cell = createQueryWith(props.source, "compareOpinions", () => [[giver], [subject]], {
+    pollIntervalMs,
+  });
+  const query = createQueryWith(props.source, "explainOpinion", () => [giver, subject], {
+    // This query searches the ledger, so it is repeated only when the cell visibly changes.
+    refetchOn: () => cell.value()?.rows.map(({ basis, points }) => [basis, points[0]?.toFixed(1)]),
+  });
+  const points = () => query.value()?.points;
+  const describeContrast = (other: CloutOpinion): string =>
+    texts.contrast(
+      shownName(other.name),
+      shownName(subject),
+      formatPoints(other.points),
+      because(other, other.name !== me.name),
+    );
+  return (
+    <>
+      <QueryError error={cell.error() ?? query.error()} />
+      <Show when={cell.value() && query.value()}>
+        {(opinion) => (
+          <div class="opinion-details">
+            <p class="opinion-figure">
+              <Face name={giver} size={64} />
+              <strong>
+                <bdi>{points() === undefined ? "?" : formatPoints(points() ?? 0)}</bdi>
+              </strong>
+              <Face name={subject} size={64} />
+            </p>
+            <Show
+              when={points() !== undefined}
+              fallback={
+                <p class="opinion-sentence">
+                  <PlainNamesIn
+                    text={texts.bases[
+                      opinion().basis === "reported" ? "truncated" : opinion().basis
+                    ](shownName(giver))}
+                  />
+                </p>
+              }
+            >
+              <OpinionReasons {...props.pair} opinion={opinion()} points={points() ?? 0} />
+              <p class="soft">
+                <PlainNamesIn text={texts.bases[opinion().basis](shownName(giver))} />{" "}
+                <Show when={!storesPostcards(me.personality)}>
+                  <PlainNamesIn text={texts.blindSpot(shownName(me.name))} />
+                </Show>
+              </p>
+              <Show when={opinion().contrast}>
+                {(other) => (
+                  <p class="opinion-contrast">
+                    <PlainNamesIn text={describeContrast(other())} />
+                  </p>
+                )}
+              </Show>
+              <Show when={opinion().eventCount > 0}>
+                <Fold title={texts.arithmetic}>
+                  <OpinionSum opinion={opinion()} onSelectEvent={props.onOpenEvent} />
+                </Fold>
+              </Show>
+            </Show>
+          </div>
+        )}
+      </Show>
+    </>
+  );
+};
