@@ -150,7 +150,7 @@ test("the app links to the lab without downloading it, and explains it when offl
   const link = { name: "in the lab" };
   await expect(page.getByRole("link", link)).toBeVisible();
   await navigateTo(page, "Network");
-  await expect(page.locator(".network-page").getByRole("link", link)).toBeVisible();
+  await expect(page.getByRole("link", { name: "Open the lab" })).toBeVisible();
   await openView(page, "/about");
   expect(gateway.faultCount()).toBe(0);
 

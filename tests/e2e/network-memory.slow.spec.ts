@@ -23,7 +23,7 @@ test.afterEach(() => server.stop());
 
 test("shrinking the ledger shows what was forgotten", async ({ page }) => {
   const memory = page.getByRole("region", { name: "Memory" });
-  const hollowDots = memory.locator("[data-category=stranger] [data-fate=forgotten]");
+  const hollowDots = memory.locator("[data-category=sighting] [data-fate=forgotten]");
   await expect(memory).toContainText(/1\s5\d\d events remembered/);
   await expect(hollowDots).toHaveCount(0);
 
@@ -40,9 +40,7 @@ test("shrinking the ledger shows what was forgotten", async ({ page }) => {
   await expect(hollowDots.first()).toBeVisible();
   await expect(memory).toContainText(/Up to \d+ events per dot/);
   await memory.getByRole("button", { name: "Table" }).click();
-  await expect(memory.getByRole("row", { name: /^news of strangers/ })).toContainText(
-    "memory full",
-  );
+  await expect(memory.getByRole("row", { name: /^sightings/ })).toContainText("memory full");
   expect.soft(await axeViolationsOf(page)).toEqual([]);
 
   await page.goto(new URL("/settings?network", server.url).href);

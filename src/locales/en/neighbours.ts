@@ -197,8 +197,6 @@ export const clout = {
   you: "(you)",
   compare: "Compare with other opinions",
   visit: (name: string) => `Visit ${name}`,
-  fans: "Your biggest fans",
-  guess: "a guess",
   seeOpinions: "See who thinks what of you",
   givesYou: <Part>(name: Part, points: Part, isGuess: boolean) => [
     name,

@@ -170,8 +170,6 @@ export const clout: typeof english.clout = {
   you: "(tú)",
   compare: "Comparar con otras opiniones",
   visit: (name) => `Visitar a ${name}`,
-  fans: "Tus mayores fans",
-  guess: "estimado",
   seeOpinions: "Mira qué piensan de ti",
   givesYou: (name, points, isGuess) => [name, isGuess ? " quizá te dé " : " te da ", points],
   verdict: (giver, verdict, subject, isGuess) =>

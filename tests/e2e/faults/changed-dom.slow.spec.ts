@@ -97,7 +97,7 @@ test("no view throws when translated, and names, keys and URLs are excluded from
     `/network?nara=${neighbour}`,
   ]) {
     await openView(page, address);
-    const isSheet = !/^\/(neighbours|post|me|network.*)?$/.test(address);
+    const isSheet = !/^\/(neighbours|post|me|network)?$/.test(address);
     await expect(page.locator(isSheet ? "dialog font" : "main font").first()).toBeAttached();
     await page.evaluate(async () => {
       for (const details of document.querySelectorAll("details")) details.open = true;

@@ -20,7 +20,7 @@ const followUpDelaysMs = [15_000, 120_000];
 export const CloutCard = () => (
   <div class="clout-card">
     <OwnClout />
-    <Opinions />
+    <ExtremeOpinions />
   </div>
 );
 
@@ -46,7 +46,8 @@ const OwnClout = () => {
   );
 };
 
-const Opinions = () => {
+/** Shows who thinks most and least of the user's nara. */
+export const ExtremeOpinions = () => {
   const { client, now } = usePage();
   const texts = useTexts("clout");
   const openedAtMs = now();

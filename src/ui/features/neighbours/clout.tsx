@@ -4,8 +4,8 @@
  */
 
 import { createSignal, Show } from "solid-js";
-import type { CloutOpinion, CloutPlace } from "../../../app/view/view.ts";
-import { formatPoints, withSign } from "../../../locales/formats.ts";
+import type { CloutPlace } from "../../../app/view/view.ts";
+import { formatPoints } from "../../../locales/formats.ts";
 import { storesPostcards, storesSocial } from "../../../worker/protocol.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Bar } from "../../components/controls.tsx";
@@ -17,22 +17,18 @@ import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
+import { ExtremeOpinions } from "../home/clout-card.tsx";
 import "./neighbours.css";
-
-const maxFans = 3;
 
 export const Clout = () => {
   const { client } = usePage();
   const texts = useTexts("clout");
   const options = { refetchOn: () => client.view.clout, pollIntervalMs: 10_000, key: "name" };
   const ladder = createQuery("describeClout", () => [], options);
-  const opinions = createQuery("listOpinionsOfMe", () => [], options);
   // Hide the leaderboard until the nara has fetched missed events from its neighbours, because it
   // would be based on incomplete data.
   const shown = () => (client.view.clout?.isCurrent ? ladder.value() : undefined);
   const hasClout = () => shown()?.steps.some(({ place }) => place > 0);
-  const fans = () =>
-    ((shown() && opinions.value()) ?? []).filter(({ points }) => points >= 0.1).slice(0, maxFans);
   const taste = (): string => {
     const { personality } = client.view.me;
     const postcards =
@@ -43,9 +39,7 @@ export const Clout = () => {
     const { clout } = client.view;
     if (!clout?.isCurrent) return texts.catchingUp;
     const rank = clout.place > 0 ? texts.rank(clout.place, clout.naras) : texts.unranked;
-    return (
-      ladder.error() ?? opinions.error() ?? (hasClout() === false ? texts.nobodyHasClout : rank)
-    );
+    return ladder.error() ?? (hasClout() === false ? texts.nobodyHasClout : rank);
   };
   return (
     <Dialog id="clout" class="clout" title={texts.title}>
@@ -53,6 +47,7 @@ export const Clout = () => {
         {status()}
       </p>
       <p class="help">{client.lacks("mesh") ? texts.explanationWithoutMesh : texts.explanation}</p>
+      <ExtremeOpinions />
       <Show when={hasClout()}>
         <ol class="ladder">
           <Rows each={shown()?.steps}>
@@ -63,12 +58,6 @@ export const Clout = () => {
       <p class="help">
         {texts.ownTaste} {taste()}
       </p>
-      <Show when={fans().length > 0}>
-        <h3>{texts.fans}</h3>
-        <ul class="fans">
-          <Rows each={fans()}>{(fan) => <Fan fan={fan} />}</Rows>
-        </ul>
-      </Show>
     </Dialog>
   );
 };
@@ -122,21 +111,5 @@ const Reasons = (props: { readonly step: CloutPlace }) => {
       </Show>
       <NetworkLink select={pair}>{texts.compare}</NetworkLink>
     </div>
-  );
-};
-
-/** Shows a neighbour, and the clout that this neighbour gives the user's nara. */
-const Fan = (props: { readonly fan: CloutOpinion }) => {
-  const texts = useTexts("clout");
-  return (
-    <li>
-      <Link view="nara" subject={props.fan.name}>
-        <Face name={props.fan.name} size={56} />
-        <NaraName name={props.fan.name} />
-      </Link>
-      <span class="soft">
-        {withSign(props.fan.points)} {props.fan.isGuess && `(${texts.guess})`}
-      </span>
-    </li>
   );
 };

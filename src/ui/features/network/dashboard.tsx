@@ -65,8 +65,9 @@ export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
     }),
     onSelect(change: NetworkSelection): void {
       if ("nara" in change) props.onSelect({ ...noDetails, about: undefined, ...change });
-      // The filter stays, so that the grid does not change its order under the pointer.
-      else if ("giver" in change) props.onSelect({ ...noDetails, about: filter(), ...change });
+      // The filter and the event stay, so that nothing moves behind the details.
+      else if ("giver" in change)
+        props.onSelect({ ...noDetails, about: filter(), event: props.selection.event, ...change });
       else props.onSelect(change);
     },
   });

@@ -42,7 +42,7 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
   });
   /**
    * Details have one history entry, so Back closes them, and returns to them from their events.
-   * Every change folds the event, which may be unrelated.
+   * By default, a change folds the event, which may be unrelated.
    */
   const select = (change: NetworkSelection): void => {
     const next = { ...selection, event: undefined, ...change };

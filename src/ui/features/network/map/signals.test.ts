@@ -23,7 +23,7 @@ test("a broadcast ripples from its sender, and a mesh message flies to its recip
     ),
   ).toMatchObject([
     { type: "ripple", from: "me", label: "howdy" },
-    { type: "flight", from: "me", to: "oda", label: "stash" },
+    { type: "flight", from: "me", to: "oda", label: "stash (encrypted note)" },
     { type: "flight", from: "pim", to: "me", label: "zine · 12 events" },
   ]);
 });
