@@ -1,37 +1,34 @@
 /**
- * The clout dialog: a leaderboard of naras, drawn as a ladder, with the events that changed each
+ * The clout dialog: a leaderboard of naras, drawn as a ladder, with the reasons for each
  * nara's clout.
  */
 
-import { For, Show } from "solid-js";
-import type { CloutOpinion, CloutStep } from "../../../app/view/view.ts";
-import { formatPoints, withSign } from "../../../locales/formats.ts";
+import { createSignal, Show } from "solid-js";
+import type { CloutPlace } from "../../../app/view/view.ts";
+import { formatPoints } from "../../../locales/formats.ts";
 import { storesPostcards, storesSocial } from "../../../worker/protocol.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Bar } from "../../components/controls.tsx";
 import { Face } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
-import { EventSentence, NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
+import { NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
+import { OpinionReasons } from "../../components/opinion-reasons.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
+import { ExtremeOpinions } from "../home/clout-card.tsx";
 import "./neighbours.css";
-
-const maxFans = 3;
 
 export const Clout = () => {
   const { client } = usePage();
   const texts = useTexts("clout");
   const options = { refetchOn: () => client.view.clout, pollIntervalMs: 10_000, key: "name" };
   const ladder = createQuery("describeClout", () => [], options);
-  const opinions = createQuery("listOpinionsOfMe", () => [], options);
   // Hide the leaderboard until the nara has fetched missed events from its neighbours, because it
   // would be based on incomplete data.
   const shown = () => (client.view.clout?.isCurrent ? ladder.value() : undefined);
   const hasClout = () => shown()?.steps.some(({ place }) => place > 0);
-  const fans = () =>
-    ((shown() && opinions.value()) ?? []).filter(({ points }) => points >= 0.1).slice(0, maxFans);
   const taste = (): string => {
     const { personality } = client.view.me;
     const postcards =
@@ -42,9 +39,7 @@ export const Clout = () => {
     const { clout } = client.view;
     if (!clout?.isCurrent) return texts.catchingUp;
     const rank = clout.place > 0 ? texts.rank(clout.place, clout.naras) : texts.unranked;
-    return (
-      ladder.error() ?? opinions.error() ?? (hasClout() === false ? texts.nobodyHasClout : rank)
-    );
+    return ladder.error() ?? (hasClout() === false ? texts.nobodyHasClout : rank);
   };
   return (
     <Dialog id="clout" class="clout" title={texts.title}>
@@ -52,6 +47,7 @@ export const Clout = () => {
         {status()}
       </p>
       <p class="help">{client.lacks("mesh") ? texts.explanationWithoutMesh : texts.explanation}</p>
+      <ExtremeOpinions />
       <Show when={hasClout()}>
         <ol class="ladder">
           <Rows each={shown()?.steps}>
@@ -62,32 +58,21 @@ export const Clout = () => {
       <p class="help">
         {texts.ownTaste} {taste()}
       </p>
-      <Show when={fans().length > 0}>
-        <h3>{texts.fans}</h3>
-        <ul class="fans">
-          <Rows each={fans()}>{(fan) => <Fan fan={fan} />}</Rows>
-        </ul>
-      </Show>
     </Dialog>
   );
 };
 
-/**
- * One row of the leaderboard. It expands to list the events from which the user's nara computed the
- * score.
- */
-const Step = (props: { readonly step: CloutStep; readonly highest: number }) => {
+/** One row of the leaderboard. It expands to explain the score. */
+const Step = (props: { readonly step: CloutPlace; readonly highest: number }) => {
   const { client } = usePage();
   const { shownName } = usePage().names;
   const texts = useTexts("clout");
-  /** Returns the remaining points that the listed changes do not account for. */
-  const rest = (): number =>
-    props.step.changes.reduce((sum, { points }) => sum - points, props.step.points);
+  const [isOpen, setOpen] = createSignal(false);
   const isMine = (): boolean => props.step.name === client.view.me.name;
   return (
     <li class="step" data-mine={isMine() ? "" : undefined}>
       <span class="step-place">{props.step.place || "–"}</span>
-      <details>
+      <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary>
           <Face name={props.step.name} size={44} />
           <span class="step-name">
@@ -98,27 +83,9 @@ const Step = (props: { readonly step: CloutStep; readonly highest: number }) => 
           </span>
           <strong>{formatPoints(props.step.points)}</strong>
         </summary>
-        <ul class="changes">
-          <For each={props.step.changes} fallback={<li class="soft">{texts.noChanges}</li>}>
-            {(change) => (
-              <li>
-                <strong>{withSign(change.points)}</strong>
-                <NetworkLink select={{ event: change.id }}>
-                  {" "}
-                  <EventSentence facts={change.facts} />{" "}
-                  <Show when={change.isMatterOfTaste}>
-                    <span class="soft">{change.points > 0 ? texts.liked : texts.disliked}</span>
-                  </Show>
-                </NetworkLink>
-              </li>
-            )}
-          </For>
-          <Show when={withSign(rest()) !== "0"}>
-            <li class="soft">
-              <strong>{withSign(rest())}</strong> {texts.rest}
-            </li>
-          </Show>
-        </ul>
+        <Show when={isOpen()}>
+          <Reasons step={props.step} />
+        </Show>
         <Show when={!isMine()}>
           <Link view="nara" subject={props.step.name}>
             <span>
@@ -131,18 +98,18 @@ const Step = (props: { readonly step: CloutStep; readonly highest: number }) => 
   );
 };
 
-/** Shows a neighbour, and the clout that this neighbour gives the user's nara. */
-const Fan = (props: { readonly fan: CloutOpinion }) => {
+const Reasons = (props: { readonly step: CloutPlace }) => {
   const texts = useTexts("clout");
+  const pair = { giver: usePage().client.view.me.name, subject: props.step.name };
+  const query = createQuery("explainOpinion", () => [pair.giver, pair.subject], {
+    refetchOn: () => formatPoints(props.step.points),
+  });
   return (
-    <li>
-      <Link view="nara" subject={props.fan.name}>
-        <Face name={props.fan.name} size={56} />
-        <NaraName name={props.fan.name} />
-      </Link>
-      <span class="soft">
-        {withSign(props.fan.points)} {props.fan.isGuess && `(${texts.guess})`}
-      </span>
-    </li>
+    <div class="step-reasons">
+      <Show when={query.value()} fallback={query.error()}>
+        {(opinion) => <OpinionReasons {...pair} opinion={opinion()} points={props.step.points} />}
+      </Show>
+      <NetworkLink select={pair}>{texts.compare}</NetworkLink>
+    </div>
   );
 };
