@@ -78,14 +78,14 @@ const defaultRecentEvents = 100;
 export type SyncRequest = ValueOf<typeof syncRequest>;
 
 /** The filter of a request. On the wire, kinds of events are called services. */
-export interface EventFilter {
+export interface SyncFilter {
   /** The kinds of events to include. Null or empty means all. */
   readonly services: readonly string[] | null;
   /** The names to match against an event's actor or target. Null or empty means all. */
   readonly subjects: readonly string[] | null;
 }
 
-const noFilter: EventFilter = { services: null, subjects: null };
+const noFilter: SyncFilter = { services: null, subjects: null };
 
 /**
  * A flag that a request can list among its `services` to exclude heartbeats, which make up most
@@ -94,7 +94,7 @@ const noFilter: EventFilter = { services: null, subjects: null };
 export const withoutHeartbeats = "without-evidence";
 
 /** Returns a predicate for the events that match the filter. */
-export function matcherOf({ services, subjects }: EventFilter): (event: SyncEvent) => boolean {
+export function matcherOf({ services, subjects }: SyncFilter): (event: SyncEvent) => boolean {
   const kinds = new Set<string>(services);
   const names = new Set(subjects);
   if (kinds.size === 0 && names.size === 0) return () => true;
@@ -208,7 +208,7 @@ export function eventPage(
   events: Iterable<SyncEvent>,
   cursor: string,
   size: number,
-  filter: EventFilter = noFilter,
+  filter: SyncFilter = noFilter,
 ): EventPage {
   const afterNs = parseCursor(cursor);
   const matches = matcherOf(filter);
@@ -234,7 +234,7 @@ export function parseCursor(text: string): bigint {
 export function recentEvents(
   events: Iterable<SyncEvent>,
   limit: number,
-  filter: EventFilter = noFilter,
+  filter: SyncFilter = noFilter,
 ): readonly SyncEvent[] {
   return newestFirst([...events].filter(matcherOf(filter))).slice(0, limit);
 }
@@ -258,7 +258,7 @@ export interface EventSlice {
 export function eventSlice(
   events: Iterable<SyncEvent>,
   { sinceNs, index, total, maxEvents }: EventSlice,
-  filter: EventFilter = noFilter,
+  filter: SyncFilter = noFilter,
 ): readonly SyncEvent[] {
   const matches = matcherOf(filter);
   const chosen = [...events].filter(

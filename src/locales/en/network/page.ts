@@ -21,7 +21,7 @@ export const page = {
     sighting: "sightings",
     social: "small talk",
     presence: "comings and goings",
-    milestone: "restarts and checkpoints",
+    milestone: "starts and checkpoints",
   },
   forgottenFirst: "forgotten first",
   keptLongest: "kept longest",

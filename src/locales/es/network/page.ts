@@ -20,7 +20,7 @@ export const page: typeof english.page = {
     sighting: "encuentros",
     social: "charla",
     presence: "idas y venidas",
-    milestone: "reinicios y checkpoints",
+    milestone: "arranques y checkpoints",
   },
   forgottenFirst: "se olvida primero",
   keptLongest: "dura más",
