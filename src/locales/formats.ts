@@ -1,6 +1,7 @@
 /** Number, duration and date formatting that all languages share. */
 
 import { clamp } from "../shared/clamp.ts";
+import { tenthsOf } from "../shared/rounding.ts";
 
 export type TimeUnit = "s" | "min" | "h" | "days" | "years";
 
@@ -40,7 +41,7 @@ export const fifthOf = (trait: number, words: readonly string[]): string =>
 
 /** Formats a number with its sign and at most one decimal: "+2.1", "0", "−0.3". */
 export const withSign = (points: number): string => {
-  const rounded = Math.round(Math.abs(points) * 10) / 10;
+  const rounded = Math.abs(tenthsOf(points)) / 10;
   if (rounded === 0) return "0";
   return `${points > 0 ? "+" : "−"}${rounded}`;
 };

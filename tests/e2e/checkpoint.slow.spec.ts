@@ -37,7 +37,7 @@ test("seven residents and a page agree on a checkpoint about the page's nara", a
   await page.locator("summary", { hasText: "Checkpoints" }).click();
   await expect(page.getByText("No checkpoints yet.")).toBeVisible();
   const map = page.getByRole("region", { name: "Map", exact: true });
-  const wait = map.getByRole("button", { name: /^Checkpoint within \d+ min/ });
+  const wait = map.getByRole("button", { name: /^Checkpoint possible in about \d+ min/ });
   await expect(wait).toBeVisible();
   await expect(async () => {
     // The nara's own schedule may start the vote first.

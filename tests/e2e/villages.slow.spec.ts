@@ -118,7 +118,7 @@ test("a guest waves at another guest", async () => {
   // The recipient must see the wave even while it has a nara selected.
   await choose(ben, ana);
   await iframeOn(ben).getByRole("button", { name: "Wave" }).click();
-  await expect(iframeOn(ben).getByRole("status")).toContainText("you wave at");
+  await expect(iframeOn(ben).getByRole("status")).toContainText(/you wave at/i);
   await expect(iframeOn(ana).getByRole("status")).toContainText(
     `${shortName(await ownName(ben))} waves at you`,
   );

@@ -161,7 +161,7 @@ const cloutTopics = {
   "lost-postcard": "lost postcards",
   tease: "such teases",
   "kept-note": "favours",
-  news: "small talk",
+  news: "village news",
   unseen: "the rest",
 };
 
@@ -171,11 +171,13 @@ const cloutCauses = {
   tease: "thanks to good teasing",
   "bad-tease": "because teasing fell flat",
   "kept-note": "thanks to favours",
-  news: "thanks to small talk",
+  news: "thanks to village news",
   "bad-news": "because of absences",
   unseen: "for reasons we can't see",
+  "unseen-postcard": "perhaps for postcards, which your nara is too shy to remember",
+  "unseen-tease": "perhaps for teases, which your nara is too chill to remember",
   balanced: "as good and bad cancel out",
-  nothing: "with nothing to go on",
+  nothing: "because nothing stands out yet",
 };
 
 /** The clout ranking, and the explanation of an opinion. */
@@ -219,7 +221,7 @@ export const clout = {
     isInferred: boolean,
   ) {
     if (cause === "ignored") return `because it ignores ${cloutTopics[ignores]}`;
-    return `${isInferred && cause !== "unseen" && cause !== "nothing" ? "probably " : ""}${cloutCauses[cause]}`;
+    return `${isInferred && !cause.startsWith("unseen") && cause !== "nothing" ? "probably " : ""}${cloutCauses[cause]}`;
   },
   ignores: (giver: string, topic: keyof typeof cloutTopics) =>
     `${giver} ignores ${cloutTopics[topic]}.`,
@@ -229,18 +231,20 @@ export const clout = {
       `${count} ${count === 1 ? "postcard" : "postcards"} reported lost`,
     tease: (count: number) => (count === 1 ? "1 tease" : `${count} teases`),
     "kept-note": (count: number) => (count === 1 ? "1 favour" : `${count} favours`),
-    news: () => "Small talk",
+    news: () => "Village news",
     unseen: () => "What we cannot see",
   },
+  /** The difference between a reported opinion and its estimate. */
+  tasteAndUnseen: "Taste, and what we cannot see",
   /** How the giver weighs each topic. */
   notes: {
-    postcard: () => "every stop counts, and coming home most",
+    postcard: () => "each stop earns a little, and getting home earns more",
     "lost-postcard": () => "the sender gets the blame",
-    tease: (giver: string) => `up if ${giver} laughed, down if not`,
+    tease: (giver: string) => `a tease earns clout if ${giver} likes it, and loses some otherwise`,
     "guessed-tease": (giver: string) => `if ${giver} laughed as often as usual`,
     "kept-note": () => "keeping a neighbour's note safe",
     news: () => "gossip, and being seen to come or go",
-    unseen: (giver: string) => `${giver}'s own memories and taste`,
+    unseen: (giver: string) => `${giver} may remember different events`,
   },
   objections: {
     chill: (giver: string) => `${giver} is too chill to care`,

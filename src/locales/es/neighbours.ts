@@ -135,7 +135,7 @@ const cloutTopics = {
   "lost-postcard": "las postales perdidas",
   tease: "esas bromas",
   "kept-note": "los favores",
-  news: "la charla",
+  news: "las novedades",
   unseen: "lo demás",
 };
 
@@ -145,11 +145,13 @@ const cloutCauses = {
   tease: "por las buenas bromas",
   "bad-tease": "por bromas sin gracia",
   "kept-note": "por los favores",
-  news: "por lo que se comenta",
+  news: "por las novedades",
   "bad-news": "por las ausencias",
   unseen: "por motivos que no vemos",
+  "unseen-postcard": "quizá por postales, que tu nara no recuerda por timidez",
+  "unseen-tease": "quizá por bromas, que tu nara no recuerda porque le dan igual",
   balanced: "porque lo bueno y lo malo se anulan",
-  nothing: "por falta de noticias",
+  nothing: "porque aún no hay nada que destacar",
 };
 
 export const clout: typeof english.clout = {
@@ -183,7 +185,7 @@ export const clout: typeof english.clout = {
   },
   because({ cause, ignores = "news" }, isInferred) {
     if (cause === "ignored") return `porque ignora ${cloutTopics[ignores]}`;
-    return `${isInferred && cause !== "unseen" && cause !== "nothing" ? "al parecer " : ""}${cloutCauses[cause]}`;
+    return `${isInferred && !cause.startsWith("unseen") && cause !== "nothing" ? "al parecer " : ""}${cloutCauses[cause]}`;
   },
   ignores: (giver, topic) => `${giver} ignora ${cloutTopics[topic]}.`,
   topics: {
@@ -192,17 +194,18 @@ export const clout: typeof english.clout = {
       count === 1 ? "1 postal dada por perdida" : `${count} postales dadas por perdidas`,
     tease: (count) => (count === 1 ? "1 broma" : `${count} bromas`),
     "kept-note": (count) => (count === 1 ? "1 favor" : `${count} favores`),
-    news: () => "Charla",
+    news: () => "Novedades",
     unseen: () => "Lo que no podemos ver",
   },
+  tasteAndUnseen: "Sus gustos y lo que no podemos ver",
   notes: {
-    postcard: () => "cada parada cuenta, y más la vuelta",
+    postcard: () => "cada parada suma un poco, y volver a casa suma más",
     "lost-postcard": () => "la culpa recae en el remitente",
-    tease: (giver) => `suma si ${giver} se rio, y resta si no`,
+    tease: (giver) => `una broma da fama si a ${giver} le gusta; si no, quita un poco`,
     "guessed-tease": (giver) => `si ${giver} se rio tanto como suele`,
     "kept-note": () => "guardar la nota de un vecino",
     news: () => "chismes, y que lo vean llegar o irse",
-    unseen: (giver) => `los recuerdos y gustos de ${giver}`,
+    unseen: (giver) => `${giver} quizá recuerde otros eventos`,
   },
   objections: {
     chill: (giver) => `a ${giver} le da igual: tiene mucha calma`,

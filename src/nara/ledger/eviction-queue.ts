@@ -216,7 +216,7 @@ export function createEvictionQueue(deps: EvictionDeps) {
 
 const keyPriority = 0;
 const byOthersPriority = 1;
-const teasePriority = 2;
+export const teasePriority = 2;
 
 /**
  * Returns the priority of an event among those that a newcomer owns. From most to least important:

@@ -197,9 +197,14 @@ function createWeightClasses(personality: Personality) {
  *
  * @param giver the personality of the nara whose opinion is estimated
  * @param nowS the current time, in Unix seconds
+ * @param liked the share of the teases that the giver likes, from 0 to 1
  */
-export function expectedPoints(group: CloutGroup, giver: Personality, nowS: number): number {
-  const liked = chanceOf(giver) / 100;
+export function expectedPoints(
+  group: CloutGroup,
+  giver: Personality,
+  nowS: number,
+  liked = chanceOf(giver) / 100,
+): number {
   const factor = liked * factorOf(group, true) + (1 - liked) * factorOf(group, false);
   const [fresh, halfLife] = [freshWeight(group, giver), halfLifeS(giver)];
   return (

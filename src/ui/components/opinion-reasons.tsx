@@ -1,10 +1,11 @@
 /** Answers why one nara gives another its clout: in a sentence, and then in a few reasons. */
+
 import { createMemo, Index } from "solid-js";
 import type { CloutReason, OpinionExplanation } from "../../app/view/view.ts";
 import { withSign } from "../../locales/formats.ts";
+import { roundTerms, tenthsOf } from "../../shared/rounding.ts";
 import { useDisplay, useTexts } from "../context/display-context.ts";
 import { PlainNamesIn } from "./nara-name.tsx";
-import { roundSum, roundTerms } from "./round-terms.ts";
 import "./opinion-reasons.css";
 
 interface OpinionReasonsProps {
@@ -17,7 +18,7 @@ interface OpinionReasonsProps {
 
 /** A good tease earns about one point, and a postcard that comes home about five. */
 function verdictOf(points: number) {
-  const tenths = roundSum(10 * points);
+  const tenths = tenthsOf(points);
   if (tenths <= 0) return tenths < 0 ? "poor" : "neutral";
   return tenths < 20 ? "mild" : tenths < 100 ? "good" : "high";
 }
@@ -26,13 +27,13 @@ export const OpinionReasons = (props: OpinionReasonsProps) => {
   const texts = useTexts("clout");
   const { shownName } = useDisplay().names;
   const giver = () => shownName(props.giver);
-  const isOwn = () => props.opinion.basis === "own";
+  const isGuess = () => props.opinion.basis === "estimated";
   const verdict = (): string =>
     texts.verdict(
       giver(),
       texts.verdicts[verdictOf(props.points)],
       props.giver === props.subject ? undefined : shownName(props.subject),
-      props.opinion.basis === "estimated",
+      isGuess(),
     );
   const explanation = (): string => {
     const { cause, reasons, basis } = props.opinion;
@@ -45,13 +46,17 @@ export const OpinionReasons = (props: OpinionReasonsProps) => {
   const tenths = createMemo(() => {
     const terms = props.opinion.reasons.map(({ points }) => points);
     const lag = terms.reduce((rest, term) => rest - term, props.points);
-    const largest = terms.indexOf(Math.max(...terms));
+    const sizes = props.opinion.reasons.map(({ points, objection }) =>
+      objection ? -1 : Math.abs(points),
+    );
+    // An ignored reason stays at zero.
+    const largest = sizes.indexOf(Math.max(0, ...sizes));
     return roundTerms(terms.map((term, index) => 10 * (index === largest ? term + lag : term)));
   });
   const noteOn = ({ topic, objection }: CloutReason): string =>
     objection
       ? texts.objections[objection](giver())
-      : texts.notes[topic === "tease" && !isOwn() ? "guessed-tease" : topic](giver());
+      : texts.notes[topic === "tease" && isGuess() ? "guessed-tease" : topic](giver());
   return (
     <>
       <p class="opinion-sentence">

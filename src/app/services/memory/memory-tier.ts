@@ -1,8 +1,11 @@
 /**
  * Simplifies the order of eviction (nara/ledger/eviction-queue.ts) for display. It leaves out that
- * naras which are not yet trusted share a quota, beyond which their events go first.
+ * hearsay for which no trusted nara vouches goes before pings, and that naras which are not yet
+ * trusted share a quota, beyond which their events go first.
  */
+
 import { mentionsOf, priorityOf, type SyncEvent } from "../../../nara/events/sync-event.ts";
+import { teasePriority } from "../../../nara/ledger/eviction-queue.ts";
 import type { MemoryTier } from "../../base/event-categories.ts";
 
 const tiersByPriority = ["milestone", "presence", "social", "sighting", "ping"] as const;
@@ -17,5 +20,5 @@ export function memoryTierOf(
   if (!isProvenCheckpoint && !mentionsOf(event).every(isKnown)) return "stranger";
   const priority = priorityOf(event);
   // Hearsay is never more important than a tease.
-  return isHearsay && priority < 2 ? "social" : tiersByPriority[priority];
+  return isHearsay && priority < teasePriority ? "social" : tiersByPriority[priority];
 }

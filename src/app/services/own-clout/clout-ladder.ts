@@ -1,6 +1,7 @@
 /** Builds the clout ladder: the ranking of all naras by clout. */
 
 import { isOnline, type Neighbour } from "../../../nara/neighbours/neighbour.ts";
+import { tenthsOf } from "../../../shared/rounding.ts";
 
 export interface CloutPlace {
   readonly name: string;
@@ -11,9 +12,6 @@ export interface CloutPlace {
    */
   readonly place: number;
 }
-
-/** Converts points to whole tenths, the precision that pages display. */
-export const tenthsOf = (points: number): number => Math.round(points * 10);
 
 /**
  * Ranks this nara, its online neighbours and all other naras with clout, highest first. Every

@@ -1,7 +1,8 @@
 /** The vocabulary in which every screen explains clout: a few reasons, and one main cause. */
+
 import type { Personality } from "../../../nara/identity/appearance.ts";
 import type { TypeAndReason } from "../../../nara/projections/clout.ts";
-import { tenthsOf } from "./clout-ladder.ts";
+import { tenthsOf } from "../../../shared/rounding.ts";
 
 /** What changes clout. `kept-note` is a stored stash, and `news` covers all other events. */
 export const cloutTopics = ["postcard", "lost-postcard", "tease", "kept-note", "news"] as const;
@@ -14,6 +15,8 @@ export interface CloutReason {
   readonly points: number;
   /** The trait because of which the giver discards all of these events. */
   readonly objection?: keyof Personality | undefined;
+  /** What may be behind `unseen`: a topic that the giver counts, but this nara discards. */
+  readonly blindSpot?: "postcard" | "tease" | undefined;
 }
 
 export const cloutCauses = [
@@ -21,6 +24,8 @@ export const cloutCauses = [
   "bad-tease",
   "bad-news",
   "unseen",
+  "unseen-postcard",
+  "unseen-tease",
   "ignored",
   "balanced",
   "nothing",
@@ -47,13 +52,10 @@ export function findMainCause(reasons: readonly CloutReason[]): CloutCause {
   const counted = reasons.filter(({ points }) => tenthsOf(points) !== 0).map(({ topic }) => topic);
   if (main === undefined || tenthsOf(total) === 0) {
     if (reasons.some(({ objection }) => objection) && counted.length === 0) return "ignored";
-    // Events hardly ever cancel out exactly, so a report of exactly zero rests on none.
-    if (counted.includes("unseen")) return total === 0 ? "nothing" : "unseen";
+    // The giver may simply not have heard of the events, which is no balance of good and bad.
+    if (counted.includes("unseen")) return "unseen";
     return counted.length > 1 ? "balanced" : "nothing";
   }
-  if (total > 0) return main.topic;
-  // An estimate counts teases as a gain, but the giver may have disliked them.
-  if (main.topic === "tease" || (main.topic === "unseen" && counted.includes("tease")))
-    return "bad-tease";
-  return main.topic === "news" ? "bad-news" : main.topic;
+  if (total > 0) return main.blindSpot ? `unseen-${main.blindSpot}` : main.topic;
+  return main.topic === "tease" || main.topic === "news" ? `bad-${main.topic}` : main.topic;
 }

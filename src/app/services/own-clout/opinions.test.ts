@@ -32,9 +32,9 @@ const neighbours = [
 const postcard = { type: "observation", actor: "twin", target: "ann", reason: "journey-complete" };
 const tease = { type: "tease", actor: "ann", target: "twin", reason: "comeback" };
 
-function createAnn(sociability = 50) {
+function createAnn(sociability = 50, chill = 50) {
   const [clock, ledger] = [createVirtualClock(), createLedger({ capacity: 1000 })];
-  const personality = personalityWith(sociability);
+  const personality = { ...personalityWith(sociability), chill };
   const nara = {
     me: { name: "ann" },
     personality,
@@ -156,7 +156,9 @@ test("reasons count postcards instead of their reports, and include what cannot 
 
 test.each([
   ["nothing", "twin", 0, []],
-  ["nothing", "twin", 0, [postcard]],
+  ["unseen", "twin", 0, [postcard]],
+  ["unseen", "twin", -9, [tease]],
+  ["bad-tease", "twin", -0.05, [tease]],
   ["ignored", "reserved", 0, [postcard]],
   ["postcard", "twin", 0.5, [postcard]],
   ["unseen", "twin", 9, [postcard]],
@@ -168,6 +170,37 @@ test.each([
   for (const event of events) add(event);
   expect(explainOpinion(giver(name, new Map([["ann", points]])), "ann", nara).cause).toBe(cause);
 });
+
+test.each([
+  [-0.3, -0.3, 0],
+  [1, 1, 0],
+  [-9, -0.3375, -8.6625],
+  [9, 1.125, 7.875],
+])("of a reported %d, one tease explains %d, and %d is unseen", (points, taste, unseen) => {
+  const { nara, giver, add } = createAnn();
+  add(tease);
+  expect(
+    explainOpinion(giver("twin", new Map([["ann", points]])), "ann", nara).reasons,
+  ).toMatchObject([
+    { topic: "tease", points: expect.closeTo(taste, 9) },
+    { topic: "unseen", points: expect.closeTo(unseen, 9) },
+  ]);
+});
+
+test.each([
+  [29, 50, "twin", 1.2, "unseen-postcard"],
+  [29, 50, "twin", -1.2, "unseen"],
+  [29, 50, "reserved", 1.2, "unseen"],
+  [50, 99, "twin", 1.2, "unseen-tease"],
+])(
+  "with sociability %d and chill %d, %s's %d is put down to %s",
+  (sociability, chill, name, points, cause) => {
+    const { nara, giver } = createAnn(sociability, chill);
+    expect(opinionsOfMe([giver(name, new Map([["ann", points]]))], nara)).toMatchObject([
+      { cause },
+    ]);
+  },
+);
 
 test("a view that an earlier version stored with its latest gain still loads", () => {
   const view = { points: 2, countedAtMs: 1, place: 1, naras: 3, isCurrent: true };

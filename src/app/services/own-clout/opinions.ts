@@ -27,6 +27,7 @@ import {
   storesPostcards,
   storesSocial,
 } from "../../../nara/trust/personality-filter.ts";
+import { clamp } from "../../../shared/clamp.ts";
 import { activityOf } from "../../activity/event-activity.ts";
 import { findJourneys } from "../../activity/journeys.ts";
 import {
@@ -147,10 +148,30 @@ function listReasons(
     const objection = objections.includes(undefined) ? undefined : objections[0];
     return { topic, points: estimate(groups, giver, nowS), objection };
   });
-  return giver.basis === "reported"
-    ? [...known, { topic: "unseen", points: total - sumPoints(known) }]
-    : known;
+  if (giver.basis !== "reported") return known;
+  // Taste explains a difference from the estimate, between disliking and liking every tease.
+  const teases = all.filter((group) => topicOf(group) === "tease");
+  const [least, most] = [estimate(teases, giver, nowS, 0), estimate(teases, giver, nowS, 1)];
+  const difference = total - sumPoints(known);
+  const inferred = known.map((reason) =>
+    reason.topic === "tease"
+      ? { ...reason, points: clamp(reason.points + difference, least, most) }
+      : reason,
+  );
+  const blindSpot = findBlindSpot(giver, nara.personality);
+  return [...inferred, { topic: "unseen", points: total - sumPoints(inferred), blindSpot }];
 }
+
+/** A typical event of each topic that a personality can discard, the most valuable first. */
+const typicalEvents = [
+  { topic: "postcard", type: "observation", reason: "journey-complete" },
+  { topic: "tease", type: "tease", reason: "nice-number" },
+] as const;
+
+const findBlindSpot = (giver: OpinionGiver, own: Personality): CloutReason["blindSpot"] =>
+  typicalEvents.find(
+    (event) => !storesSocial(own, event.type, event.reason) && !findObjection(giver, event),
+  )?.topic;
 
 /** Returns undefined if the opinion is not known. */
 export function summariseOpinion(
@@ -276,10 +297,15 @@ const findObjection = ({ personality, isGoNara }: OpinionGiver, { type, reason }
     ? undefined
     : findFailingTrait(personality, (tested) => storesSocial(tested, type, reason));
 
-function estimate(groups: readonly CloutGroup[], giver: OpinionGiver, nowS: number): number {
+function estimate(
+  groups: readonly CloutGroup[],
+  giver: OpinionGiver,
+  nowS: number,
+  liked?: number,
+): number {
   const { personality } = giver;
   if (personality === undefined) return 0;
   return groups
     .filter((group) => !findObjection(giver, group))
-    .reduce((sum, group) => sum + expectedPoints(group, personality, nowS), 0);
+    .reduce((sum, group) => sum + expectedPoints(group, personality, nowS, liked), 0);
 }

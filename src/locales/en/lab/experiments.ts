@@ -141,7 +141,7 @@ export const stories = byId({
       },
       {
         text: (count) =>
-          `With space for ${count} events, small talk went next, then comings and goings. Only the latest starts and checkpoints are left. Is that enough for a newcomer?`,
+          `With space for ${count} events, small talk went next, then comings and goings. Only the latest milestones, such as restarts, are left. Is that enough for a newcomer?`,
         button: "Add Kiki",
         waiting: "Kiki ignores the checkpoint until she knows its signers…",
       },

@@ -14,7 +14,7 @@ export const memory = {
   totals: (remembered: number, forgotten: number, isPartial: boolean) =>
     `${events(remembered)} remembered, ${isPartial ? "at least " : ""}${common.count(forgotten)} forgotten.`,
   order: ({ stranger, ping, milestone }: typeof page.tiers) =>
-    `When it is full, ${stranger} and ${ping} go first, and ${milestone} last.`,
+    `When memory is full, it forgets ${stranger} first, then ${ping}. It keeps ${milestone}, such as restarts, longest.`,
   reasons: {
     capacity: "memory full",
     ping_retention: "replaced by newer pings",

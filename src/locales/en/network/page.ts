@@ -21,7 +21,7 @@ export const page = {
     sighting: "sightings",
     social: "small talk",
     presence: "comings and goings",
-    milestone: "starts and checkpoints",
+    milestone: "milestones",
   },
   forgottenFirst: "forgotten first",
   keptLongest: "kept longest",

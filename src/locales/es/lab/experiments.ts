@@ -129,7 +129,7 @@ export const stories: typeof english.stories = {
       },
       {
         text: (count) =>
-          `Con sitio para ${count} eventos, cayó la charla y luego las idas y venidas. Solo quedan los últimos arranques y checkpoints. ¿Le basta a un recién llegado?`,
+          `Con sitio para ${count} eventos, cayó la charla y luego las idas y venidas. Solo quedan los últimos hitos, como los reinicios. ¿Le basta a un recién llegado?`,
         button: "Añadir a Kiki",
         waiting: "Kiki ignora el checkpoint hasta identificar a los firmantes…",
       },

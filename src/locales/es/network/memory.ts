@@ -11,7 +11,7 @@ export const memory: typeof english.memory = {
   totals: (remembered, forgotten, isPartial) =>
     `${events(remembered)} en la memoria, ${isPartial ? "al menos " : ""}${common.count(forgotten)} en el olvido.`,
   order: ({ stranger, ping, milestone }) =>
-    `Si se llena, pierde primero ${stranger} y ${ping}, y al final ${milestone}.`,
+    `Si se llena, olvida primero las ${stranger} y luego los ${ping}. Los ${milestone}, como los reinicios, duran más.`,
   reasons: {
     capacity: "memoria llena",
     ping_retention: "hay pings más recientes",

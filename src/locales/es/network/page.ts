@@ -20,7 +20,7 @@ export const page: typeof english.page = {
     sighting: "encuentros",
     social: "charla",
     presence: "idas y venidas",
-    milestone: "arranques y checkpoints",
+    milestone: "hitos",
   },
   forgottenFirst: "se olvida primero",
   keptLongest: "dura más",

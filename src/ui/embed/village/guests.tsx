@@ -129,7 +129,8 @@ export const Guests = (props: GuestsProps) => {
   const sayHello = async (): Promise<void> => {
     const name = drawn().find(({ online }) => online === "ONLINE")?.name;
     if (name === undefined || (await actions.wave(name)) === undefined) return;
-    if (!chosenHere()) feedback.show(`${feedback.text()}. ${texts.chooseNara}`);
+    if (!chosenHere())
+      feedback.show(`${catalogue.interactionResults.waved(name)} ${texts.chooseNara}.`);
   };
   const actions = createActions(page, feedback);
   const canPlay = (name: string): boolean =>

@@ -14,7 +14,7 @@ interface OpinionSumProps {
 
 export const OpinionSum = (props: OpinionSumProps) => {
   const texts = useNetworkTexts("opinions");
-  const { topics } = useTexts("clout");
+  const { tasteAndUnseen } = useTexts("clout");
   const common = useTexts("common");
   const { names, now } = useDisplay();
   const sum = createMemo(() => breakDown(props.opinion));
@@ -68,7 +68,7 @@ export const OpinionSum = (props: OpinionSumProps) => {
             />
           </Show>
           <Show when={sum().unexplained !== 0}>
-            <Term label={topics.unseen()} value={formatDecimal(sum().unexplained / 100)} />
+            <Term label={tasteAndUnseen} value={formatDecimal(sum().unexplained / 100)} />
           </Show>
         </tbody>
 
