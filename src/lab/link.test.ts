@@ -31,6 +31,11 @@ test.for([
   ["foreign characters", "damaged", "%<>"],
   ["an unknown field", "damaged", pack({ extra: 1 })],
   ["an unknown action", "damaged", withActions([1], "constructor")],
+  [
+    "too few naras for its experiment",
+    "damaged",
+    pack({ script: { ...script, scenario: "rumour" } }),
+  ],
   ["actions out of order", "damaged", withActions([2, 1])],
   ["an action after its moment", "damaged", withActions([10])],
   ["too many characters", "oversized", "A".repeat(1e6)],

@@ -2,11 +2,13 @@
  * A link to a moment of a run. Its fragment is JSON, compressed in the zlib format (RFC 1950) and
  * encoded as base64url. zlib's own checksum reveals a link that was truncated or mistyped.
  */
+
 import { base64urlnopad } from "@scure/base";
 import * as v from "valibot";
 import { err, ok, type Result } from "../nara/base/result.ts";
 import type { LabLinkError } from "./contract/player-api.ts";
 import { cast, labScript, runTime } from "./contract/script.ts";
+import { experiments } from "./experiments/experiments.ts";
 
 /** Bounds both the fragment and its JSON. The largest script within `labLimits` fits. */
 const maxBytes = 128 * 1024;
@@ -25,6 +27,10 @@ const labLink = v.pipe(
     /** The checksum of all ledgers at the moment. */
     checksum: identifier,
   }),
+  v.check(
+    ({ script: { scenario = "freePlay", naraCount } }) =>
+      scenario === "freePlay" || naraCount === experiments[scenario].naraCount,
+  ),
   v.check(({ script: { actions }, atMs }) =>
     actions.every((action, index) => action.atMs <= (actions[index + 1]?.atMs ?? atMs)),
   ),

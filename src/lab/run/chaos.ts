@@ -22,7 +22,6 @@ const faultTypes = [
   "latency",
   "plaza-outage",
 ] as const;
-const questions = ["online", "restarts"] as const;
 /** The storm is shorter than the fuzzer's, because somebody is watching. */
 const timing = { onsetMs: 300_000, stormMs: 600_000, recoveryMs: 900_000, scoreMs: 10_000 };
 
@@ -59,16 +58,21 @@ export function createChaos(
     .sort((a, b) => a.atMs - b.atMs);
   const healsAtMs = pending.at(-1)?.atMs ?? startMs;
 
+  /** A quick restart may go unseen, so only a count that is too high is wrong. */
   const score = (atMs: number) => {
     const verdicts = members().flatMap((subject) => {
       const truth = subject.truth([]);
       return running()
         .flatMap((holder) => (holder === subject ? [] : holder.beliefAbout(subject.name)))
-        .flatMap((belief) => questions.map((question) => judgeBelief(question, belief, truth)));
+        .map(
+          (belief) =>
+            judgeBelief("online", belief, truth) === "right" &&
+            (belief.restarts ?? 0) <= truth.restarts,
+        );
     });
     return {
       atMs,
-      right: verdicts.filter((verdict) => verdict === "right").length,
+      right: verdicts.filter(Boolean).length,
       total: verdicts.length,
     };
   };

@@ -36,10 +36,19 @@ test("chaos misleads the naras and heals, however time is sliced", async () => {
   const end = run.snapshot({});
   const shares = end.chaos!.scores.map(({ right, total }) => right / total);
   expect(Math.min(...shares)).toBeLessThan(0.9);
-  // Lola was down for two seconds, which none of the other seven can have noticed.
-  expect(end.chaos!.scores.at(-1)).toMatchObject({ right: 112 - 7, total: 112 });
+  expect(shares.at(-1)).toBe(1);
   expect(end.network).toEqual(network);
   expect(end.naras.filter(({ state }) => state !== "running")).toEqual([]);
+});
+
+test("the user's tease is followed for a while, and then the rumours are again", async () => {
+  const run = await playFreely(70_000);
+  await run.apply({ type: "tease", nara: "lola", target: "beto" });
+  const followedSinceMs = () => run.snapshot({}).spread!.fates[0]!.atMs;
+  await run.advanceTo(600_000);
+  expect(followedSinceMs()).toBe(70_000);
+  await run.advanceTo(900_000);
+  expect(followedSinceMs()).toBeGreaterThan(600_000);
 });
 
 test("a nara's memory shows what its ledger holds, and what it has evicted", async () => {

@@ -1,4 +1,4 @@
-/** Counts a ledger's events by tier as they come and go, so that a frame reads no events. */
+/** Counts a ledger's events by tier as they come and go. A frame rereads only those about strangers. */
 import type { MemoryTier } from "../../app/base/event-categories.ts";
 import { memoryTierOf } from "../../app/services/memory/memory-tier.ts";
 import type { AddedEvent } from "../../nara/ledger/ledger.ts";

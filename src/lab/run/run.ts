@@ -67,6 +67,8 @@ export interface LabRun {
 
 /** The text is part of the run, so it must not depend on the language. */
 const postcardText = "👋";
+/** For this long, no rumour displaces an event that the user has asked for. */
+const userEventHoldMs = 10 * 60_000;
 
 export function createRun(setup: Omit<LabScript, "actions">): LabRun {
   const simulation = createSimulation({ seed: setup.seed, crypto: createSimulatedCrypto() });
@@ -83,8 +85,8 @@ export function createRun(setup: Omit<LabScript, "actions">): LabRun {
   const random = createSeededRandom(setup.seed).fork("lab");
   const guide = scenario && scenario !== "freePlay" ? createGuide(scenario) : undefined;
   let chaos: Chaos | undefined;
-  /** The nara whose tease, postcard or checkpoint is followed by default, and who asked for it. */
-  let featured: { readonly nara: CastName; readonly by: "user" | "lab" } | undefined;
+  /** The nara whose tease, postcard or checkpoint is followed by default. */
+  let featured: { readonly nara: CastName; readonly heldUntilMs: number } | undefined;
   let lastSubject: CastName = cast[0];
 
   // ── Observation ────────────────────────────────────────────────────────────────────────────
@@ -231,7 +233,8 @@ export function createRun(setup: Omit<LabScript, "actions">): LabRun {
         (error) => recordFailure(name, { code: "unexpected", detail: errorMessage(error) }),
       );
     lastSubject = name;
-    if (eventActions.includes(action.type)) featured = { nara: name, by: "user" };
+    if (eventActions.includes(action.type))
+      featured = { nara: name, heldUntilMs: nowMs() + userEventHoldMs };
     switch (action.type) {
       case "stop":
       case "crash":
@@ -285,7 +288,8 @@ export function createRun(setup: Omit<LabScript, "actions">): LabRun {
     );
     if (talk === undefined) return;
     const { type, speaker, target } = talk;
-    if (type === "rumour" && featured?.by !== "user") featured = { nara: speaker.name, by: "lab" };
+    if (type === "rumour" && nowMs() >= (featured?.heldUntilMs ?? 0))
+      featured = { nara: speaker.name, heldUntilMs: 0 };
     const nara = speaker.instance();
     // The user has not asked for this, so a nara that refuses just skips its turn.
     void (type === "postcard" ? nara.sendPostcard(postcardText) : nara.tease(target));

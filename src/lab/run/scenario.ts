@@ -24,8 +24,11 @@ export function startingConditionsOf({ scenario, naraCount }: Omit<LabScript, "a
 
 /** Stands in for the naras' users. Returns what one of them does at this second, if anything. */
 export function pickSmallTalk(nowMs: number, members: readonly CastMember[], random: Random) {
-  const type = smallTalk[((nowMs - openingMs) / smallTalkIntervalMs) % smallTalk.length];
-  if (type === undefined || nowMs < openingMs) return undefined;
+  const turn = Math.floor((nowMs - openingMs) / smallTalkIntervalMs);
+  const jitterMs = ((turn * 7) % 17) * 1000;
+  const type = smallTalk[turn % smallTalk.length];
+  if (type === undefined || nowMs !== openingMs + turn * smallTalkIntervalMs + jitterMs)
+    return undefined;
   const pick = (among: readonly CastMember[]) =>
     among[Math.floor(random.fraction() * among.length)];
   // A rumour would end with a nara that ignores teases.

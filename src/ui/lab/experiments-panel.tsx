@@ -11,6 +11,7 @@ interface Prompt {
   /** Absent while the step runs. */
   readonly press?: () => void;
   readonly status?: string;
+  readonly progress?: readonly [step: number, count: number];
 }
 
 const naraCounts = cast.map((_, index) => index + 1).filter((count) => count >= labLimits.minNaras);
@@ -68,7 +69,16 @@ export function ExperimentsPanel() {
       </button>
       <For each={entries.slice(0, position())}>{entry}</For>
       <div class="experiment" data-phase={frame.guide?.phase}>
-        <h3>{titleOf(frame.guide?.experiment)}</h3>
+        <h3>
+          {titleOf(frame.guide?.experiment)}{" "}
+          <Show when={prompt().progress}>
+            {(progress) => (
+              <small class="soft" role="img" aria-label={texts.progress(...progress())}>
+                {progress().join("/")}
+              </small>
+            )}
+          </Show>
+        </h3>
         <p class="experiment-text" aria-live="polite">
           {prompt().text}
         </p>
@@ -131,7 +141,8 @@ function selectPrompt(lab: LabContext, start: (id: ExperimentId | undefined) => 
     const button = next ? texts.next : texts.freePlay;
     return { text: narrate(conclusion), button, press: () => start(next) };
   }
-  const shown = { text: narrate(step.text), button: step.button };
+  const progress = [Math.max(1, guide.step), steps.length] as const;
+  const shown = { text: narrate(step.text), button: step.button, progress };
   if (guide.phase === "running") {
     if (guide.step === 0)
       return { ...shown, status: playback.state === "paused" ? texts.paused : texts.warmingUp };
@@ -143,5 +154,5 @@ function selectPrompt(lab: LabContext, start: (id: ExperimentId | undefined) => 
     };
   }
   const press = () => lab.act({ type: "nextStep" });
-  return { ...shown, press, status: texts.progress(guide.step, steps.length) };
+  return { ...shown, press };
 }

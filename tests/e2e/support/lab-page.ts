@@ -11,7 +11,7 @@ export async function finishFirstExperiment(page: Page): Promise<void> {
   await buttonIn(page, "Start the first experiment").click();
   const next = buttonIn(page, "Next experiment");
   for (let step = 1; ; step++) {
-    await page.getByText(`Step ${step} of`).or(next).waitFor();
+    await page.locator("[data-phase=ready]").getByLabel(`Step ${step} of`).or(next).waitFor();
     if (await next.isVisible()) return expect(step).toBeGreaterThan(1);
     await page.locator(readyStepButton).click();
     await page.getByRole("combobox", { name: "Speed" }).selectOption("Max");

@@ -28,7 +28,7 @@ export const page = {
     beliefsAbout: (nara: string) => `Each bubble is that nara's own belief about ${nara}.`,
     sees: (nara: string) => `sees ${nara}`,
     misses: (nara: string) => `misses ${nara}`,
-    counts: (restarts: number) => `counts ${restarts}`,
+    counts: (restarts: number) => `${restarts} ${restarts === 1 ? "restart" : "restarts"}`,
     forgets: (tier: string) => `forgets ${tier}`,
     full: "essentials only",
     remembering: "remembering",

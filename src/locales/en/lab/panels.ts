@@ -69,11 +69,14 @@ export const panels = {
   },
   chaos: {
     title: "Right beliefs, in %",
-    remainder: "News takes a while, and a crash that nobody noticed is never counted.",
+    delay:
+      "The line lags: a nara goes missing after five silent minutes, and news of its return takes a while.",
+    criterion:
+      "A right belief knows whether a nara is online, and invents no restart. It may miss a quick one.",
     raging: (time: string) => `Random faults strike until ${time}.`,
     healed: (time: string) => `All faults healed at ${time}.`,
-    score: (right: number, total: number) =>
-      `${right} of ${total} beliefs about who is online and who has restarted are right.`,
+    score: (time: string, right: number, total: number) =>
+      `At ${time}, ${right} of ${total} beliefs were right.`,
   },
   beliefs: {
     question: "Question",

@@ -53,10 +53,10 @@ export const stories: typeof english.stories = {
       {
         text: "Un fanzine le llevó a Beto la broma, que aún no tenía cinco minutos. ¿Y si la partición dura más?",
         button: "Dividir otra vez",
-        waiting: "Esperando a que echen de menos a Beto…",
+        waiting: "Esperando a que den a Beto por ausente…",
       },
       {
-        text: "El lado de Lola dio a Beto por desaparecido, aunque nunca se detuvo. Desde allí, una partición no se distingue de una caída.",
+        text: "El lado de Lola dio a Beto por ausente, aunque nunca se detuvo. Desde allí, una partición no se distingue de una caída.",
         button: "Reparar la red",
         waiting: "Esperando noticias de Beto…",
       },

@@ -4,7 +4,7 @@ export const page: typeof english.page = {
   title: "nara lab",
   tagline: "Naras reales en esta pestaña. La red, el reloj y las firmas son simulados.",
   loading: "Iniciando los naras…",
-  copyLink: "Copiar enlace al momento",
+  copyLink: "Copiar enlace",
   getNara: "Consigue tu nara",
   notices: {
     copied: "Enlace copiado. Reproduce esta simulación hasta este momento.",
@@ -28,8 +28,8 @@ export const page: typeof english.page = {
     arrows: "Una flecha indica quién se lo contó a quién.",
     beliefsAbout: (nara) => `Cada globo es lo que ese nara cree de ${nara}.`,
     sees: (nara) => `ve a ${nara}`,
-    misses: (nara) => `no ve a ${nara}`,
-    counts: (restarts) => `cuenta ${restarts}`,
+    misses: (nara) => `${nara} ausente`,
+    counts: (restarts) => `${restarts} ${restarts === 1 ? "reinicio" : "reinicios"}`,
     forgets: (tier) => `olvida ${tier}`,
     full: "solo lo esencial",
     remembering: "recordando",
@@ -50,7 +50,7 @@ export const page: typeof english.page = {
   },
   time: {
     title: "Reproducción",
-    play: "Seguir",
+    play: "Reanudar",
     pause: "Pausa",
     step: "Paso",
     stepHelp: "Avanza hasta el siguiente mensaje.",

@@ -62,11 +62,13 @@ export const panels: typeof english.panels = {
   },
   chaos: {
     title: "Creencias correctas, en %",
-    remainder: "Las noticias tardan, y una caída que nadie notó nunca se cuenta.",
+    delay:
+      "La línea va con retraso: un nara se da por ausente tras cinco minutos de silencio, y su vuelta tarda en saberse.",
+    criterion:
+      "Una creencia correcta acierta si un nara está en línea y no inventa reinicios. Puede omitir uno rápido.",
     raging: (time) => `Hay fallos al azar hasta ${time}.`,
     healed: (time) => `Todo quedó reparado en ${time}.`,
-    score: (right, total) =>
-      `Son correctas ${right} de ${total} creencias sobre quién está en línea y quién se ha reiniciado.`,
+    score: (time, right, total) => `En ${time}, eran correctas ${right} de ${total} creencias.`,
   },
   beliefs: {
     question: "Pregunta",

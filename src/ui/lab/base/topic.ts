@@ -5,5 +5,7 @@ export const leadingGuide = ({ guide }: RunSnapshot): GuideState | undefined =>
   guide?.phase === "abandoned" ? undefined : guide;
 
 /** Returns what the map and the panel beside it are about. */
-export const topicOf = (run: RunSnapshot): Topic | "chaos" =>
-  leadingGuide(run)?.topic ?? (run.spread ? "spread" : run.chaos ? "chaos" : "memory");
+export function topicOf(run: RunSnapshot): Topic | "chaos" {
+  const showsChaos = run.chaos && (run.nowMs < run.chaos.healsAtMs || !run.spread);
+  return leadingGuide(run)?.topic ?? (showsChaos ? "chaos" : run.spread ? "spread" : "memory");
+}

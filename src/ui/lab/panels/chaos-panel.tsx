@@ -1,6 +1,6 @@
 /** How many beliefs are right during and after a chaos. */
 
-import { createMemo, Show } from "solid-js";
+import { createMemo } from "solid-js";
 import type { ChaosState } from "../../../lab/contract/snapshot.ts";
 import { Panel } from "../../features/network/base/panel.tsx";
 import { useLab } from "../base/lab-context.ts";
@@ -26,7 +26,8 @@ export const ChaosPanel = (props: { readonly chaos: ChaosState }) => {
   return (
     <Panel title={texts.title} class="lab-panel">
       <p class="principle">
-        {describePhase()} {texts.score(latest().right, latest().total)}
+        {describePhase()}{" "}
+        {texts.score(formatRunTime(latest().atMs), latest().right, latest().total)}
       </p>
       <StepChart
         label={texts.title}
@@ -35,9 +36,8 @@ export const ChaosPanel = (props: { readonly chaos: ChaosState }) => {
         untilMs={latest().atMs}
         bands={[{ type: "chaos", fromMs: 0, untilMs: props.chaos.healsAtMs }]}
       />
-      <Show when={frame.nowMs >= props.chaos.healsAtMs && latest().right < latest().total}>
-        <p class="principle">{texts.remainder}</p>
-      </Show>
+      <p class="principle">{texts.delay}</p>
+      <p class="principle">{texts.criterion}</p>
     </Panel>
   );
 };

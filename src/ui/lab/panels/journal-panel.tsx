@@ -1,4 +1,4 @@
-/** The log of the whole network, merged with what each nara did with the followed event. */
+/** The log of the whole network. What each nara did with the followed event is listed under it. */
 import { createComputed, createMemo, createSignal, on, Show } from "solid-js";
 import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
 import { Panel } from "../../features/network/base/panel.tsx";
@@ -12,13 +12,22 @@ export const JournalPanel = () => {
   const { journal } = texts.panels;
   const log = useNetworkTexts("log");
   const { describeEntry, describeFates } = useWording();
-  const latest = createMemo(() => {
-    const fates = frame.spread ? describeFates(frame.spread).reverse() : [];
+  const latest = createMemo((): readonly Line[] => {
+    const { spread } = frame;
     const entries = frame.journal.map(describeEntry);
+    const [first] = spread?.fates ?? [];
+    if (!spread || !first) return entries;
+    const { event } = spread;
+    // The journal lacks old and routine events.
+    if (!entries.some(({ eventId }) => eventId === event.id))
+      entries.push(describeEntry({ ...first, type: "event", key: event.id, event }));
     // The event's own entry already says who created it.
-    const origin = entries.find(({ eventId }) => eventId && eventId === frame.spread?.event.id);
-    if (origin && origin.nara === fates.at(-1)?.nara) fates.pop();
-    return [...fates, ...entries].sort((a, b) => b.atMs - a.atMs);
+    const fates = describeFates(spread)
+      .slice(first.type === "stored" && first.path === "own" ? 1 : 0)
+      .map((line) => ({ ...line, isNested: true }));
+    return entries
+      .sort((a, b) => b.atMs - a.atMs)
+      .flatMap((line) => (line.eventId === event.id ? [line, ...fates] : line));
   });
 
   const [isReading, setReading] = createSignal(false);
@@ -46,7 +55,7 @@ export const JournalPanel = () => {
       <Show
         when={line().eventId}
         fallback={
-          <div tabindex="-1">
+          <div tabindex="-1" classList={{ "is-nested": line().isNested }}>
             <LabLine {...line()} />
           </div>
         }

@@ -25,6 +25,8 @@ export interface Line {
   readonly category?: EventCategory | undefined;
   /** The event that activating the line follows. */
   readonly eventId?: string;
+  /** True if the line is about the event above it. */
+  readonly isNested?: boolean;
 }
 
 export const LabLine = (props: Line) => (
