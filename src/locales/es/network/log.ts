@@ -26,7 +26,7 @@ export const log: typeof english.log = {
     `${name} calcula lo que cree a partir de ${count === 1 ? "1 evento" : `${withThinSpaces(count)} eventos`}. Abre uno para ver su efecto.`,
   modes: { live: "en vivo", held: "en espera", paused: "en pausa", offline: "sin conexión" },
   pause: "Pausar",
-  resume: "Seguir",
+  resume: "Reanudar",
   newItems: (count) => (count === 1 ? "1 nuevo" : `${withThinSpaces(count)} nuevos`),
   search: "Buscar",
   searchLabel: "Buscar eventos",
