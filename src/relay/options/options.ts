@@ -52,7 +52,7 @@ const parser: OptionParser<typeof relayOptionTable, RelayOptions> = {
       "Usage: nara-tab relay [options]",
       "Serves the page, the plaza (MQTT) and the mesh relay (HTTP). Stores nothing.",
       "",
-      ...describeOptions(relayOptionTable, "summary"),
+      ...describeOptions(relayOptionTable),
     ].join("\n"),
   combine(given, values, machine) {
     const conflict = findConflict(relayOptionTable, given);

@@ -78,13 +78,13 @@ function* warningsAbout(given: GivenOptions): Generator<string> {
   }
 }
 
-/** Returns one line of `--help` for each option that has a text of the given kind. */
-export function describeOptions(table: OptionTable, kind: "help" | "summary"): readonly string[] {
-  const rows = Object.entries(table).filter(([, row]) => row[kind] !== undefined);
+/** Returns one line of `--help` for each option that has a summary. */
+export function describeOptions(table: OptionTable): readonly string[] {
+  const rows = Object.entries(table).filter(([, row]) => row.summary !== undefined);
   const width = Math.max(...rows.map(([name, row]) => usage(name, row).length));
   return rows.map(([name, row]) => {
     const suffix = row.defaultValue ? ` (default: ${row.defaultValue})` : "";
-    return `  ${usage(name, row).padEnd(width)}  ${row[kind]}${suffix}`;
+    return `  ${usage(name, row).padEnd(width)}  ${row.summary}${suffix}`;
   });
 }
 

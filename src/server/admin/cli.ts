@@ -13,6 +13,7 @@ import { createContext, type ServerContext } from "../base/context.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { openCluster } from "../cluster/cluster.ts";
 import { createCommandBus } from "../cluster/command-socket.ts";
+import { formatHelpEntry } from "../options/help.ts";
 import { optionTable } from "../options/option-table.ts";
 import type { Options } from "../options/options.ts";
 import { connectToServer, openDataFolder, pathsIn, shareDataFolder } from "../store/data-folder.ts";
@@ -102,15 +103,13 @@ export function parseCommandLine(args: readonly string[]): Result<CommandLine> {
 /** Returns the section of `--help` that lists the commands. */
 export function describeCommands(): string {
   const commands = Object.entries(adminCommands);
-  const width = Math.max(...commands.map(([name, command]) => usage(name, command).length));
   return [
     "nara-tab COMMAND [options]",
     "",
-    "Commands work whether or not the server is running. Pass the server's --data-dir or --nats, and its --souls, if any.",
+    "Commands work whether or not the server is running. Pass the server's --data-dir",
+    "or --nats, and its --souls, if any.",
     "",
-    ...commands.map(
-      ([name, command]) => `  ${usage(name, command).padEnd(width)}  ${command.help}`,
-    ),
+    ...commands.map(([name, command]) => formatHelpEntry(usage(name, command), command.help)),
   ].join("\n");
 }
 

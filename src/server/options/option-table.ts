@@ -19,7 +19,6 @@ import {
   beforeUrl,
   highestPort,
   listOf,
-  type OptionRow,
   type OptionTable,
   off,
   onOrOff,
@@ -325,6 +324,3 @@ export type OptionName = keyof typeof optionTable;
 export type OptionValue<Name extends OptionName> = v.InferOutput<
   (typeof optionTable)[Name]["schema"]
 >;
-export const optionRows: readonly (readonly [OptionName, OptionRow])[] = Object.entries(
-  optionTable,
-) as [OptionName, OptionRow][];

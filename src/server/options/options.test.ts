@@ -3,7 +3,6 @@ import { expect, test } from "vitest";
 import { memoryProfile } from "../../nara/identity/host.ts";
 import { defaultPreferences } from "../../nara/identity/preferences.ts";
 import { parseIpRanges } from "../../relay/base/network-address.ts";
-import { optionRows } from "./option-table.ts";
 import { type Options, parseOptions } from "./options.ts";
 
 const optionsOf = (line: string, environment: Record<string, string> = {}): Options => {
@@ -295,21 +294,6 @@ test("the query of a plaza's URL is not part of the address that is shown", () =
   expect(optionsOf("--plaza wss://one/mqtt?token=a").plaza).toMatchObject([
     { address: "wss://one/mqtt", query: "?token=a" },
   ]);
-});
-
-test("the help text contains options with their default values and their environment variables", () => {
-  const help = printedFor("--help");
-  for (const part of [
-    "--port PORT",
-    "(default: 8080)",
-    "--plaza-tcp PORT|off",
-    "(default: 1883)",
-    "--souls FILE",
-  ]) {
-    expect(help).toContain(part);
-  }
-  for (const [name] of optionRows) expect(help).toMatch(new RegExp(`--${name}[ ,]`));
-  expect(help).toContain("NARA_TAB_PLAZA_USER");
 });
 
 test("--version prints the version, and NARA_TAB_VERSION is ignored", () => {

@@ -12,12 +12,10 @@ import {
   type Environment,
   type GivenOptions,
   readProgramOptions,
-  variableOf,
 } from "../../relay/options/given-options.ts";
 import type { OptionValues } from "../../relay/options/option-row.ts";
 import { deriveRelayOptions, type RelayOptions } from "../../relay/options/options.ts";
 import {
-  describeOptions,
   findConflict,
   type HostMachine,
   type MachineAddress,
@@ -26,6 +24,7 @@ import {
   parseCommand,
   readValues,
 } from "../../relay/options/parse-options.ts";
+import { helpText } from "./help.ts";
 import { type OptionName, optionTable } from "./option-table.ts";
 
 /**
@@ -101,25 +100,6 @@ function combineValues(given: GivenOptions, values: Values, machine: HostMachine
 }
 
 /** Returns the options section of `--help`. */
-function helpText(): string {
-  return [
-    "Usage: nara-tab [options]",
-    "       nara-tab relay [options]  (only the relay; see nara-tab relay --help)",
-    "       nara-tab doctor URL       (check a deployment; see nara-tab doctor --help)",
-    "       npm start -- [options]    (from a source checkout)",
-    "",
-    "Serves the nara web app, an MQTT broker (the plaza) and a relay for HTTP between naras (the mesh).",
-    "Users are divided into villages. Each village has a few naras run by the server (its residents).",
-    "",
-    ...describeOptions(optionTable, "help"),
-    "",
-    `Every option can be set as an environment variable, such as ${variableOf("plaza-user")} for --plaza-user.`,
-    "The command line overrides the environment, which overrides the configuration file.",
-    "If the environment variable PORT is set, the server listens on that port, on all interfaces, and opens no MQTT port.",
-    "With --nats, --plaza-tcp defaults to off.",
-  ].join("\n");
-}
-
 function findServerConflict(given: GivenOptions, values: Values): string | undefined {
   const labelOf = (name: OptionName): string | undefined => given.get(name)?.label;
   if (values.api !== undefined && values.residents === 0) {
