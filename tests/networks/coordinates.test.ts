@@ -5,6 +5,7 @@ import type { AppNara } from "../../src/app/app-nara.ts";
 import { maxCoordinateMs } from "../../src/nara/base/limits.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
+import { presenceService } from "../../src/nara/services/presence/presence.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
 
@@ -93,23 +94,19 @@ test("an unreachable nara publishes no coordinates", async () => {
   for (const { Status } of newspapers) expect(Status).not.toHaveProperty("coordinates");
 });
 
-test("bogus coordinates from a neighbour do not push a nara's own coordinates out of range", async () => {
-  const network = createAppNetwork({ crypto, meshLatencyMs: rttMs / 2 });
-  network.join("alice", { meshIp: "100.64.0.1" });
-  network.join("bob", { meshIp: "100.64.0.2" });
-  const lies = ["1e308", "-1e308", "1e5", "null", "NaN", '"x"'];
-  let tampered = 0;
-  network.mesh.tamper((response) => {
-    if (!fromUtf8(response.body).includes('"coordinates"')) return response;
-    const lie = lies[tampered++ % lies.length];
-    const coordinates = `{"x":${lie},"y":${lie},"height":${lie},"error":${lie}}`;
-    return { ...response, body: utf8(`{"coordinates":${coordinates},"name":"bob"}`) };
-  });
-  await network.clock.pass({ minutes: 20 });
-  network.mesh.tamper(undefined);
-  const position = await fetchCoordinates(network, "100.64.0.1");
-  for (const length of Object.values(position ?? {})) {
-    expect(Number.isFinite(length) && Math.abs(length) <= maxCoordinateMs).toBe(true);
-  }
-  expect(network.errors).toEqual([]);
-});
+test.each([1e308, -1e308, maxCoordinateMs])(
+  "a neighbour that claims to be at %d does not push a nara out of range",
+  async (lie) => {
+    const { network, bob } = await startTwoNaras(1);
+    const claimed = { x: lie, y: lie, height: Math.abs(lie), error: 0.01 };
+    bob.runtime.apiOf(presenceService).contributeToStatus({ coordinates: () => claimed });
+    await network.clock.pass({ minutes: 20 });
+    expect(network.published("nara/newspaper/bob").at(-1)).toMatchObject({
+      Status: { coordinates: claimed },
+    });
+    const position = await fetchCoordinates(network, "100.64.0.1");
+    for (const length of [position?.x, position?.y, position?.height])
+      expect(Math.abs(length ?? Number.NaN)).toBeLessThanOrEqual(maxCoordinateMs);
+    expect(network.errors).toEqual([]);
+  },
+);

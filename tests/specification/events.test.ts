@@ -2,6 +2,7 @@
  * The specification's chapter "Events". Each name starts with the line that it covers. A name with
  * "(differs)" tests a deviation that docs/reference/differences.md explains.
  */
+
 import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
@@ -17,6 +18,7 @@ import {
   signSyncEvent,
 } from "../../src/nara/events/sync-event.ts";
 import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
+import { startClaimsIn } from "../../src/nara/life/read-reports.ts";
 import { createProjections } from "../../src/nara/projections/projections.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import {
@@ -217,12 +219,22 @@ describe("Security", () => {
     }
   });
 
-  test("Hearsay Protection: a single nara's lie does not become a checkpoint", async () => {
+  test("Hearsay Protection: the observations of several naras outweigh one nara's lie", async () => {
     const nara = createAttackedNara();
-    const attestedBy = (...voters: (typeof bob)[]) =>
-      newSyncEvent("checkpoint", nowNs, checkpointOf(bob, voters));
-    expect((await nara.ingest([attestedBy(mallory, mallory)])).added).toBe(0);
-    expect((await nara.ingest([attestedBy(carol, dave)])).added).toBe(1);
+    const startS = nowNs / 1_000_000_000n - 1000n;
+    const sighting = ({ name, keyPair }: typeof bob, start_time: bigint) => {
+      const payload = { type: "first-seen", importance: 3n, observer: name, subject: bob.name };
+      return signSyncEvent(
+        newSyncEvent("observation", nowNs, { ...payload, start_time }),
+        name,
+        keyPair,
+      );
+    };
+    const agreedStartMs = () => startClaimsIn(bob.name, nara.ledger.events()).agreedMs;
+    await nara.ingest([sighting(mallory, startS - 900_000n)]);
+    expect(agreedStartMs()).toBe(Number(startS - 900_000n) * 1000);
+    await nara.ingest([sighting(carol, startS), sighting(dave, startS)]);
+    expect(agreedStartMs()).toBe(Number(startS) * 1000);
   });
 });
 

@@ -150,8 +150,12 @@ describe("3. Service logic and implementation", () => {
     expect(await mock.deliver(stranger, stashStore, storePayloadOf(stranger))).toMatchObject({
       reason: "unknown_sender",
     });
-    const forged = bob.say(stashStore, storePayloadOf(bob)).replace("bob-id", "bob-ID");
-    expect((await mock.runtime.receiveFromPeer(forged)).type).toBe("dropped");
+    const genuine = JSON.parse(bob.say(stashStore, storePayloadOf(bob)));
+    const { signature } = JSON.parse(bob.say(stashStore, storePayloadOf(bob, "other")));
+    const forged = JSON.stringify({ ...genuine, signature });
+    expect(await mock.runtime.receiveFromPeer(forged)).toMatchObject({
+      reason: "invalid_signature",
+    });
     await mock.deliver(mock.peer("carol"), stashStore, storePayloadOf(bob));
     expect(stash.stats().stored).toBe(0);
   });
