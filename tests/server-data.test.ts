@@ -1,4 +1,4 @@
-/** Tests that a data folder and an export of commit 844327d5 keep working, in one process. */
+/** Tests that a data folder and an export of version 0 keep working, in one process. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -16,10 +16,10 @@ import { parseCommandLine, runCommand } from "../src/server/admin/cli.ts";
 import { type Options, parseProgramOptions } from "../src/server/options/options.ts";
 import { createNodeHost, createResidentNara } from "../src/server/residents/node-host.ts";
 import { startServer } from "../src/server/server.ts";
-import files from "./fixtures/844327d5/server/data-folder.json" with { type: "json" };
-import facts from "./fixtures/844327d5/server/facts.json" with { type: "json" };
+import files from "./fixtures/v0/server/data-folder.json" with { type: "json" };
+import facts from "./fixtures/v0/server/facts.json" with { type: "json" };
 
-const exportFile = fileURLToPath(new URL("fixtures/844327d5/server/export.gz", import.meta.url));
+const exportFile = fileURLToPath(new URL("fixtures/v0/server/export.gz", import.meta.url));
 const log = () => {};
 
 test.for(["data folder", "export"])(

@@ -20,10 +20,8 @@ test("every device learns the domain of a passkey", async () => {
   expect(laptop.view().recoveryKeys.passkeyDomains).toEqual(["nara.example"]);
 });
 
-test("a passkey of commit 844327d5 stays registered, but counts on no domain", async () => {
-  const { key, userData } = JSON.parse(
-    readFileSync("tests/fixtures/844327d5/passkey.json", "utf8"),
-  );
+test("a passkey of version 0 stays registered, but counts on no domain", async () => {
+  const { key, userData } = JSON.parse(readFileSync("tests/fixtures/v0/passkey.json", "utf8"));
   const network = createAppNetwork();
   const store = createInspectableStore(network.clock);
   const { open, done } = await startPostNetwork({ store }, network);

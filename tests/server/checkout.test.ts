@@ -17,7 +17,7 @@ test("core.autocrlf changes no source, script, fixture or image", () => {
   const files = [
     "src/server/main.ts",
     ".ci/run",
-    "tests/fixtures/844327d5/passkey.json",
+    "tests/fixtures/v0/passkey.json",
     "public/install/icon-192.png",
   ];
   const cwd = copyToNewFolder(".gitattributes", ...files);

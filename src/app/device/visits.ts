@@ -52,8 +52,8 @@ const activity = v.variant("type", [
   v.object({ ...interaction, type: v.literal("wave") }),
   v.object({ ...interaction, type: v.literal("stamp"), stamp: text }),
 ]);
-/** The first version stored lines of text. `detail` is a joke, its topic, or its number. */
-const lineV1 = v.pipe(
+/** Version 0 stored lines of text. `detail` is a joke, its topic, or its number. */
+const lineV0 = v.pipe(
   v.looseObject({ action: text, icon: text, detail: text, signed: v.boolean() }),
   v.transform(({ action, icon, detail, signed, ...line }): unknown => {
     const reason = /^joke-\d+$/.test(detail) ? "random" : detail;
@@ -68,7 +68,7 @@ const lastVisit = v.object({
   /** Sorted with the online neighbours first. */
   neighbours: v.array(neighbour),
   /** The latest interactions of the user's nara, oldest first. */
-  news: v.array(v.union([activity, lineV1])),
+  news: v.array(v.union([activity, lineV0])),
 });
 export type LastVisit = Omit<v.InferOutput<typeof lastVisit>, "news">;
 

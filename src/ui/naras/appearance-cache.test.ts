@@ -130,11 +130,8 @@ test("the stored appearance of the user's nara is read, and ignored if it is cor
   }
 });
 
-test("the local storage of commit 844327d5 loads", () => {
-  const file = new URL(
-    "../../../tests/fixtures/844327d5/browser/local-storage.json",
-    import.meta.url,
-  );
+test("the local storage of version 0 loads", () => {
+  const file = new URL("../../../tests/fixtures/v0/browser/local-storage.json", import.meta.url);
   const stored = JSON.parse(readFileSync(file, "utf8"));
   const pageStorage = createPageStorage({
     localStorage: { getItem: (key) => stored[key] ?? null, setItem() {}, removeItem() {} },

@@ -54,8 +54,8 @@ test.each([
   expect(old.calls).toEqual(["start", "stop"]);
 });
 
-test("the souls that commit 844327d5 pinned never expire, even after switching between them", async () => {
-  const { entries } = JSON.parse(readFileSync("tests/fixtures/844327d5/pinned-souls.json", "utf8"));
+test("the souls that version 0 pinned never expire, even after switching between them", async () => {
+  const { entries } = JSON.parse(readFileSync("tests/fixtures/v0/pinned-souls.json", "utf8"));
   const host = createTestHost(createProfile(entries));
   const page = await openPage(host);
   for (const { name } of entries["replaced soul"]) {

@@ -1,4 +1,4 @@
-/** Tests the host with a browser's stored data (tests/fixtures/844327d5/browser/README.md). */
+/** Tests the host with a browser's stored data (tests/fixtures/v0/browser/README.md). */
 import { readFileSync } from "node:fs";
 import { assert, expect, test, vi } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
@@ -24,10 +24,7 @@ import {
 import { createHostStorage } from "./storage.ts";
 
 const fixture = (name: string): string =>
-  readFileSync(
-    new URL(`../../../tests/fixtures/844327d5/browser/${name}`, import.meta.url),
-    "utf8",
-  );
+  readFileSync(new URL(`../../../tests/fixtures/v0/browser/${name}`, import.meta.url), "utf8");
 const entries = JSON.parse(fixture("indexed-db.json"));
 const backup = readSoulFile("ana-fern.soul.txt", fixture("ana-fern.soul.txt"));
 
@@ -111,7 +108,7 @@ async function expectAnasData({ host, page, view }: Awaited<ReturnType<typeof op
   });
 }
 
-test("the device data of commit 844327d5 loads, including its replaced nara", async () => {
+test("the device data of version 0 loads, including its replaced nara", async () => {
   const browser = await openBrowser(storedProfile());
   const { host, page, view } = browser;
   await expectAnasData(browser);
@@ -157,7 +154,7 @@ test("a rename copies the whole album, including dreams, presents and residents'
   expect(await readAlbum()).toEqual(before);
 });
 
-test("a backup file of commit 844327d5 is restored", async () => {
+test("a backup file of version 0 is restored", async () => {
   const browser = await openBrowser(createProfile());
   expect(await runCommand(browser.host, browser.page, "importSoul", [backup])).toEqual(okResult);
   await expectAnasData(browser);

@@ -79,7 +79,7 @@ const mailSchema = v.object({
   secret: v.fallback(v.optional(tokenSchema), undefined),
   content: v.variant("type", [
     contentSchema,
-    /** Commit 844327d5 sent a game's second move as `answer`, and its mailboxes may hold some. */
+    /** Version 0 sent a game's second move as `answer`, and its mailboxes may hold some. */
     v.pipe(
       v.object({ ...moveSchema.entries, type: v.literal("answer") }),
       v.transform((move) => ({ ...move, type: "move" as const })),

@@ -152,7 +152,7 @@ const Composer = (props: ComposerProps) => {
   const { tooLong } = useTexts("postcards");
   const friendName = useFriendName();
   const { key } = props.friend;
-  // Unlike the id, the key survives a change of name. Commit 844327d5 stored drafts by id.
+  // Unlike the id, the key survives a change of name. Version 0 stored drafts by id.
   const draftName = `letter-draft:${client.view.me.publicKey}:${key}`;
   const legacyName = `letter-draft:${client.view.me.id}:${key}`;
   const [draft, setDraft] = createSignal(
