@@ -53,7 +53,7 @@ test("two pages on a static host meet on the broker, and deep links and invitati
     );
   }
   await bob.goto(`${host.url}network`);
-  await expect(bob.getByText("in the lab")).toHaveAttribute("href", `${base}lab/?lang=en`);
+  await expect(bob.getByText("Open the lab")).toHaveAttribute("href", `${base}lab/?lang=en`);
   await bob.goto(`${host.url}lab/`);
   await expect(bob.getByText("Get your own nara")).toHaveJSProperty("href", host.url);
 

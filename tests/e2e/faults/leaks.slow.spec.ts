@@ -61,13 +61,15 @@ async function visitAllViews(page: Page, neighbour: string): Promise<void> {
     network: `?nara=${neighbour}`,
     settings: "?network",
   };
+  // The details of the Network page are a dialog too, which stays open behind a sheet.
+  const sheet = "dialog:not(.dashboard *)";
   for (const name of (Object.keys(addresses) as ViewName[]).reverse()) {
     await openView(page, addressOf(name, neighbour) + (searches[name] ?? ""));
-    const shown = isPage(name) ? `html[data-page=${name}] h1` : "dialog[open]";
+    const shown = isPage(name) ? `html[data-page=${name}] h1` : `${sheet}[open]`;
     await page.waitForFunction((selector) => document.querySelector(selector) !== null, shown);
     if (isPage(name)) continue;
     await page.keyboard.press("Escape");
-    await page.waitForFunction(() => document.querySelector("dialog") === null);
+    await page.waitForFunction((selector) => document.querySelector(selector) === null, sheet);
   }
 }
 
