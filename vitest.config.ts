@@ -1,4 +1,5 @@
 import { defineConfig } from "vitest/config";
+import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /**
  * Tests that take minutes, need an external program, or measure their own process. `npm run
@@ -10,7 +11,7 @@ const slowTests = "**/*.slow.test.ts";
 const globalSetup = ["tests/e2e/support/build-if-needed.ts"];
 
 /** Tests that simulate whole networks, in virtual time. */
-const networkTests = "tests/{attacks,networks}/*.test.ts";
+const networkTests = "{tests/attacks,tests/networks,src/lab/run}/*.test.ts";
 const serverTests = "tests/server/*.test.ts";
 const smokeTest = "tests/server/smoke.test.ts";
 
@@ -52,9 +53,23 @@ const timeouts = {
   expect: { poll: { timeout: 60_000 } },
 };
 
+/**
+ * Without a cache, Vitest starts the largest files first. These are small but slow, and would
+ * otherwise run last, beside an idle core.
+ */
+const longestFiles = /\/(regressions|import-rules)\.test\.ts$/;
+
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const rank = ({ moduleId }: TestSpecification): number => (longestFiles.test(moduleId) ? 0 : 1);
+    return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
+  }
+}
+
 export default defineConfig({
   test: {
     allowOnly: false,
+    sequence: { sequencer: LongestFirst },
     // Use all cores. By default, Vitest leaves one idle.
     maxWorkers: "100%",
     projects: Object.entries(projects).map(([name, files]) => ({

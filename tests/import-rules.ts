@@ -108,7 +108,7 @@ export const testCode = [
 
 /** The general helpers that every layer may import. */
 const helpers = [
-  sources("nara/base/(?:retry|token-bucket|bounded-map|listeners|failure).ts"),
+  sources("nara/base/(?:clamp|retry|token-bucket|bounded-map|listeners|failure).ts"),
   packages("p-limit"),
 ];
 const pureLibraries = packages("@noble/hashes", "@noble/ciphers", "@scure/base", "valibot");
@@ -124,7 +124,7 @@ const naraFilesForPages = sources(
   "nara/web-api/quips.ts",
   "app/activity/(?:activity|journeys).ts",
   "app/view/view-parts.ts",
-  "app/base/characters.ts",
+  "app/base/(?:characters|rounding).ts",
   "app/services/dreams/places.ts",
   "app/services/friends/letter-limit.ts",
   "app/services/recall/event-filter.ts",

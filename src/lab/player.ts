@@ -7,9 +7,9 @@
  */
 
 import pLimit from "p-limit";
+import { clamp } from "../nara/base/clamp.ts";
 import type { Clock } from "../nara/base/ports.ts";
 import { err, errorMessage, ok } from "../nara/base/result.ts";
-import { clamp } from "../shared/clamp.ts";
 import type { LabFrame, Playback, PlayerApi } from "./contract/player-api.ts";
 import { type CastName, eventActions, type LabScript, labLimits } from "./contract/script.ts";
 import type { LabFocus, SentMessage } from "./contract/snapshot.ts";

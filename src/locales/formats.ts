@@ -1,7 +1,7 @@
 /** Number, duration and date formatting that all languages share. */
 
-import { clamp } from "../shared/clamp.ts";
-import { tenthsOf } from "../shared/rounding.ts";
+import { tenthsOf } from "../app/base/rounding.ts";
+import { clamp } from "../nara/base/clamp.ts";
 
 export type TimeUnit = "s" | "min" | "h" | "days" | "years";
 

@@ -3,7 +3,7 @@
  * WCAG contrast ratios.
  */
 
-import { clamp } from "./clamp.ts";
+import { clamp } from "../nara/base/clamp.ts";
 
 /** Lightness from 0 to 1, chroma from 0 to about 0.37, and hue in degrees. */
 export interface Oklch {

@@ -4,7 +4,7 @@
  */
 
 import type { Aura } from "../app/view/view.ts";
-import { clamp } from "./clamp.ts";
+import { clamp } from "../nara/base/clamp.ts";
 import { contrast, hexToOklch, type Oklch, oklchToHex } from "./oklch.ts";
 
 export const tokenNames = [

@@ -3,6 +3,7 @@
  * and uptime, and are slightly tinted by a simulated light source, the "lamp"
  * (docs/reference/protocol/identity.md §5).
  */
+import { clamp } from "../base/clamp.ts";
 import { utf8 } from "../codec/utf8.ts";
 import type { Aura, Personality } from "./appearance.ts";
 
@@ -244,10 +245,6 @@ function tintedHex(colour: OklchColour, tint: Tint): string {
     chromaFactor *= chromaStep;
   }
   return hex(linearRgb(colour.lightness, chromaFactor * a + tint.a, chromaFactor * b + tint.b));
-}
-
-export function clamp(value: number, lowest: number, highest: number): number {
-  return Math.min(highest, Math.max(lowest, value));
 }
 
 function linearRgb(lightness: number, a: number, b: number): LinearRgb {

@@ -9,7 +9,7 @@
  * - The markup contains no untrusted strings.
  */
 import type { Aura, NaraAppearance, NeighbourView } from "../../app/view/view.ts";
-import { clamp } from "../clamp.ts";
+import { clamp } from "../../nara/base/clamp.ts";
 import { hexToOklch, type Oklch, oklchToHex, parseHex } from "../oklch.ts";
 import { drawAccessory } from "./accessories.ts";
 import { drawFace, expressionOf, type Mood } from "./face.ts";

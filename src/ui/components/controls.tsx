@@ -13,8 +13,8 @@ import {
   type ParentProps,
   Show,
 } from "solid-js";
+import { clamp } from "../../nara/base/clamp.ts";
 import type { NaraPreferences } from "../../nara/identity/preferences.ts";
-import { clamp } from "../../shared/clamp.ts";
 import type { SettingChange } from "../../worker/protocol.ts";
 import { useTexts } from "../context/display-context.ts";
 import { guardClicks } from "./click-guard.ts";

@@ -1,9 +1,9 @@
 /** Answers why one nara gives another its clout: in a sentence, and then in a few reasons. */
 
 import { createMemo, Index } from "solid-js";
+import { roundTerms, tenthsOf } from "../../app/base/rounding.ts";
 import type { CloutReason, OpinionExplanation } from "../../app/view/view.ts";
 import { withSign } from "../../locales/formats.ts";
-import { roundTerms, tenthsOf } from "../../shared/rounding.ts";
 import { useDisplay, useTexts } from "../context/display-context.ts";
 import { PlainNamesIn } from "./nara-name.tsx";
 import "./opinion-reasons.css";

@@ -11,7 +11,7 @@
  *
  * With `prefers-reduced-motion`, only the moods change.
  */
-import { clamp } from "../../shared/clamp.ts";
+import { clamp } from "../../nara/base/clamp.ts";
 import { bodyBox, type CreatureAppearance, drawCreature } from "../../shared/creature/drawing.ts";
 import { type Mood, type Temper, temperOf } from "../../shared/creature/face.ts";
 

@@ -1,7 +1,7 @@
 /** Builds the clout ladder: the ranking of all naras by clout. */
 
 import { isOnline, type Neighbour } from "../../../nara/neighbours/neighbour.ts";
-import { tenthsOf } from "../../../shared/rounding.ts";
+import { tenthsOf } from "../../base/rounding.ts";
 
 export interface CloutPlace {
   readonly name: string;

@@ -2,7 +2,7 @@
 
 import type { Personality } from "../../../nara/identity/appearance.ts";
 import type { TypeAndReason } from "../../../nara/projections/clout.ts";
-import { tenthsOf } from "../../../shared/rounding.ts";
+import { tenthsOf } from "../../base/rounding.ts";
 
 /** What changes clout. `kept-note` is a stored stash, and `news` covers all other events. */
 export const cloutTopics = ["postcard", "lost-postcard", "tease", "kept-note", "news"] as const;

@@ -4,6 +4,7 @@
  * can compute it exactly. Every value therefore comes with its basis.
  */
 
+import { clamp } from "../../../nara/base/clamp.ts";
 import { msOf, secondsOf } from "../../../nara/base/nanoseconds.ts";
 import { factsOf } from "../../../nara/events/event-facts.ts";
 import type { SyncEvent } from "../../../nara/events/sync-event.ts";
@@ -27,7 +28,6 @@ import {
   storesPostcards,
   storesSocial,
 } from "../../../nara/trust/personality-filter.ts";
-import { clamp } from "../../../shared/clamp.ts";
 import { activityOf } from "../../activity/event-activity.ts";
 import { findJourneys } from "../../activity/journeys.ts";
 import {

@@ -4,7 +4,7 @@
  * only briefly.
  */
 
-import { clamp } from "../../../shared/clamp.ts";
+import { clamp } from "../../../nara/base/clamp.ts";
 import type { Mood, Temper } from "../../../shared/creature/face.ts";
 import type { RecentLines } from "../../naras/spoken-lines.ts";
 import type { News, Spoken } from "./scenes.ts";

@@ -5,7 +5,7 @@
 
 import type { Personality } from "../../../app/view/view.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
-import { clamp } from "../../../shared/clamp.ts";
+import { clamp } from "../../../nara/base/clamp.ts";
 import { temperOf } from "../../../shared/creature/face.ts";
 import type { Point } from "./stage.ts";
 

@@ -4,7 +4,7 @@
  */
 
 import { createEffect, createSignal, Show } from "solid-js";
-import { clamp } from "../../../shared/clamp.ts";
+import { clamp } from "../../../nara/base/clamp.ts";
 import { listen, runAfter } from "../../base/scoped.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";

@@ -3,7 +3,7 @@
  * many. Positions depend only on the naras and their sides, so nothing moves while time passes.
  */
 
-import { clamp } from "../../../shared/clamp.ts";
+import { clamp } from "../../../nara/base/clamp.ts";
 import { overlaps } from "../../features/network/map/sky/geometry.ts";
 import {
   footprintOf,

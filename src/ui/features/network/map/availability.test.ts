@@ -39,8 +39,8 @@ test("each action names what it lacks", () => {
 });
 
 test.each([
-  ["has-checkpoint", "within 3 min"],
-  ["not-reported-yet", "within 5 min"],
+  ["has-checkpoint", "in about 3 min"],
+  ["not-reported-yet", "in about 5 min"],
   ["was-disconnected", "in a few minutes"],
 ] as const)("after %s, a checkpoint is not offered, but possible %s", (obstacle, wait) => {
   const waiting = situation({ me: { ...view.me, lastStartAtMs: nowMs - 3 * minuteMs } }, obstacle);

@@ -1,7 +1,7 @@
 /** Turns the explanation of an opinion into a sum whose displayed terms add up to its total. */
 
+import { roundSum, roundTerms } from "../../../../app/base/rounding.ts";
 import type { OpinionExplanation } from "../../../../app/view/view.ts";
-import { roundSum, roundTerms } from "../../../../shared/rounding.ts";
 
 export type WeighedEvent = OpinionExplanation["events"][number];
 
