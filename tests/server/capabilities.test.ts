@@ -51,6 +51,6 @@ test("the library reports no backup on a server that stores in memory", async ()
   onTestFinished(nara.stop);
   await nara.start();
   await unwrap(nara.setPreferences({ nickname: "Ana" }));
-  expect(await nara.syncNow()).toEqual(err(expect.objectContaining({ code: "only-on-device" })));
+  expect(await nara.syncNow()).toEqual(err(expect.objectContaining({ code: "not-offered" })));
   expect(nara.view().sync).toMatchObject({ state: "unsupported", syncedAtMs: undefined });
 });

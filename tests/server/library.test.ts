@@ -183,12 +183,15 @@ test("an established nara changes its name only if asked to, and its friends fol
   const renamed = await naraForTest({ server: url, dataDir, log: () => {} });
   const letter = new Promise((resolve) => friend.once("letter", resolve));
   await friend.start();
-  const arrival = renamed.follow({ types: ["arrival"] }).next();
+  const arrivals = renamed.follow({ types: ["arrival"] });
   await renamed.start({ acceptNewName: true });
-  expect((await arrival).value).toMatchObject({ actor: renamed.name });
   await unwrap(renamed.writeLetter(friend.key, "It's me"));
   expect(renamed.name).not.toBe(bot.name);
   expect(await letter).toMatchObject({ from: { key: bot.key, name: renamed.name } });
+  // A stream from before the change of name goes on.
+  for await (const event of arrivals)
+    if (event.type === "arrival" && event.actor === renamed.name) return;
+  expect.unreachable("The stream has ended.");
 });
 
 test("start rejects with the error of a service that fails to start", async () => {
