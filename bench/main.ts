@@ -5,25 +5,25 @@
  * invalid options.
  */
 import { parseArgs } from "node:util";
-import type { BenchOptions } from "./options.ts";
+import type { BenchOptions } from "./support/options.ts";
 
 /** Groups are imported lazily, so that one group does not load the libraries of the others. */
 const groups = new Map<string, () => Promise<{ run(options: BenchOptions): Promise<void> }>>([
-  ["memory", () => import("./memory.ts")],
-  ["mesh", () => import("./mesh.ts")],
-  ["footprint", () => import("./footprint.ts")],
-  ["page", () => import("./page.ts")],
-  ["lab", () => import("./lab.ts")],
-  ["letters", () => import("./letters.ts")],
-  ["store", () => import("./store.ts")],
-  ["attacks", () => import("./attacks.ts")],
-  ["beliefs", () => import("./beliefs.ts")],
-  ["villages", () => import("./villages.ts")],
+  ["memory", () => import("./memory/run.ts")],
+  ["mesh", () => import("./mesh/run.ts")],
+  ["footprint", () => import("./footprint/run.ts")],
+  ["page", () => import("./page/run.ts")],
+  ["lab", () => import("./lab/run.ts")],
+  ["letters", () => import("./letters/run.ts")],
+  ["store", () => import("./store/run.ts")],
+  ["attacks", () => import("./attacks/run.ts")],
+  ["beliefs", () => import("./beliefs/run.ts")],
+  ["villages", () => import("./villages/run.ts")],
 ]);
 
 const { names, options, meshRole } = parseCommandLine();
 if (meshRole === undefined) process.exit(await runGroups());
-else await (await import("./mesh.ts")).serve(meshRole, options);
+else await (await import("./mesh/run.ts")).serve(meshRole, options);
 
 /** Runs the selected groups, and returns the exit code. */
 async function runGroups(): Promise<number> {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { formatMeasurement } from "../bench/report.ts";
+import { formatMeasurement } from "../bench/support/report.ts";
 
 test.each([
   [20, 10, { maxRatio: 2 }, "≤ 2 × baseline ok"],

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { startNatsCluster } from "../../tests/nats/nats-server.ts";
 import { startRoundRobin } from "../../tests/nats/round-robin.ts";
-import { type BuiltServer, resourcesOf, startBuiltServer } from "../built-server.ts";
+import { type BuiltServer, resourcesOf, startBuiltServer } from "../support/built-server.ts";
 import type { LoadOptions } from "./options.ts";
 
 export interface LoadedServers {

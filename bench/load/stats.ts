@@ -3,7 +3,7 @@
  * 1024 bytes.
  */
 import { monitorEventLoopDelay } from "node:perf_hooks";
-import { median } from "../report.ts";
+import { median } from "../support/report.ts";
 import type { Correspondence } from "./correspondence.ts";
 import type { LetterProbe, ProbeReport } from "./letter-probe.ts";
 import type { RealVisitor } from "./real-visitor.ts";

@@ -2,7 +2,7 @@
  * The first ten minutes of a server with default options, as its residents' web APIs report them.
  */
 import { expect, test } from "@playwright/test";
-import { compareBeliefs, noMistakes, type Presence } from "../../bench/belief-mistakes.ts";
+import { compareBeliefs, noMistakes, type Presence } from "../../bench/beliefs/mistakes.ts";
 import { firstOfFreePorts } from "./support/free-port.ts";
 import { meshIsJoined } from "./support/joined-mesh.ts";
 import { visit } from "./support/nara-page.ts";

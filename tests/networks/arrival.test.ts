@@ -1,6 +1,6 @@
 /**
  * Tests that a page with bootstrap peers (residents of its own server) is not sent redundant data
- * (bench/villages.ts).
+ * (bench/villages/run.ts).
  */
 import { expect, test } from "vitest";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";

@@ -1,0 +1,16 @@
+import { type BenchOptions, runParts } from "../support/options.ts";
+import { reportEmbeds } from "./embeds.ts";
+import { reportVisits } from "./first-visit.ts";
+import { reportIdle } from "./idle.ts";
+import { reportLighthouse } from "./lighthouse.ts";
+import { reportNetwork } from "./network.ts";
+
+export const run = (options: BenchOptions): Promise<void> =>
+  runParts(options, {
+    visit: (isSmall) => reportVisits(isSmall ? 1 : 5, options.baseline),
+    embeds: () => reportEmbeds(options.baseline),
+    lighthouse: reportLighthouse,
+    // After a minute of warm-up, the naras have greeted each other and the JIT compiler has settled.
+    idle: (isSmall) => reportIdle(isSmall ? 2_000 : 60_000),
+    network: reportNetwork,
+  });

@@ -1,0 +1,66 @@
+/** Starts the built server (dist/server) as a child process, on free loopback ports. */
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import buildIfNeeded from "../../tests/e2e/support/build-if-needed.ts";
+import { freePort } from "../../tests/e2e/support/free-port.ts";
+import { type Program, startProgram } from "../../tests/e2e/support/program.ts";
+import { temporaryDataDir } from "../../tests/support/temporary-data-dir.ts";
+
+export interface BuiltServer extends Program {
+  readonly port: number;
+  /** The URL of the page. */
+  readonly url: string;
+  /** The TCP port of the built-in broker. Unused if the server connects to an external broker. */
+  readonly mqttPort: number;
+  readonly mqttUrl: string;
+  /** Starts a new process with the same ports and options. Call it after the server has stopped. */
+  startAgain(): Promise<BuiltServer>;
+}
+
+/** Builds the server if needed, starts it, and resolves when it has printed its address. */
+export async function startBuiltServer(
+  options: readonly string[] = [],
+  nodeOptions: readonly string[] = [],
+  checkout = ".",
+): Promise<BuiltServer> {
+  buildIfNeeded();
+  const [port, mqttPort] = [await freePort(), await freePort()];
+  const args = [
+    ...nodeOptions,
+    `${checkout}/dist/server/main.js`,
+    "--port",
+    String(port),
+    ...(options.includes("--plaza") ? [] : ["--plaza-tcp", String(mqttPort)]),
+    ...options,
+  ];
+  const [url, mqttUrl] = [`http://127.0.0.1:${port}`, `mqtt://127.0.0.1:${mqttPort}`];
+  const startAgain = async (): Promise<BuiltServer> => {
+    const data = temporaryDataDir(options);
+    const server = await startProgram(
+      process.execPath,
+      [...args, ...data.options],
+      /http:\/\/[^\s/]+:\d+/,
+    );
+    void server.ended.then(data.remove);
+    return { ...server, port, url, mqttPort, mqttUrl, startAgain };
+  };
+  return startAgain();
+}
+
+/**
+ * Returns the CPU time, resident set size and number of file descriptors of a running process. All
+ * values are NaN on systems without /proc.
+ */
+export function resourcesOf({ pid }: Program) {
+  const folder = `/proc/${pid}`;
+  const status = existsSync(folder) ? readFileSync(`${folder}/status`, "utf8") : "";
+  // Read utime and stime, which are in 1/100 s. Fields are counted from the end of the
+  // parenthesised command name, because the name may contain spaces (proc_pid_stat(5)).
+  const stat = status === "" ? "" : readFileSync(`${folder}/stat`, "utf8");
+  const [user, kernel] = stat.replace(/.*\) /s, "").split(" ").slice(11);
+  return {
+    cpuS: (Number(user) + Number(kernel)) / 100,
+    megabytes: Number(/VmRSS:\s+(\d+)/.exec(status)?.[1]) / 1024,
+    peakMegabytes: Number(/VmHWM:\s+(\d+)/.exec(status)?.[1]) / 1024,
+    openFiles: status === "" ? Number.NaN : readdirSync(`${folder}/fd`).length,
+  };
+}
