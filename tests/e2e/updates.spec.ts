@@ -12,7 +12,7 @@ test("opening a link updates all tabs, which keep their URLs, drafts and events"
   const name = await visitAfterBirth(page, gateway.url);
   await openView(page, "/network");
   await page.getByLabel("Search events").fill(`${name} says hey there`);
-  await expect(page.getByRole("log").getByRole("button")).toHaveText([/says hey there/]);
+  await expect(page.getByRole("status").getByText("1 found")).toBeAttached();
   await page.getByRole("log").getByRole("button").click();
   await expect(page).toHaveURL(/event=/);
   const firstEvent = new URL(page.url()).search;

@@ -8,7 +8,14 @@ import { messagesKind } from "./log-items.ts";
 
 const debounceMs = 250;
 
-export const SearchField = (props: { readonly onSearch: (text: string) => void }) => {
+interface SearchFieldProps {
+  /** Called immediately, for each edit. */
+  readonly onInput: () => void;
+  /** Called after a pause in typing, when the user may already have clicked on something else. */
+  readonly onSearch: (text: string) => void;
+}
+
+export const SearchField = (props: SearchFieldProps) => {
   const texts = useNetworkTexts("log");
   let timer: number | undefined;
   onCleanup(() => clearTimeout(timer));
@@ -23,6 +30,7 @@ export const SearchField = (props: { readonly onSearch: (text: string) => void }
       autocapitalize="off"
       spellcheck={false}
       onInput={({ currentTarget }) => {
+        props.onInput();
         clearTimeout(timer);
         timer = window.setTimeout(props.onSearch, debounceMs, currentTarget.value);
       }}

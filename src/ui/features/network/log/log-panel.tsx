@@ -145,11 +145,10 @@ export const LogPanel = (props: PanelProps) => {
       void feed.search(filter());
     });
   createEffect(on(filter, showNewest));
-  createEffect(
-    on([searchText, categories], () => selectedKey() && props.onSelect({ event: undefined }), {
-      defer: true,
-    }),
-  );
+  const deselect = (): void => {
+    if (selectedKey()) props.onSelect({ event: undefined });
+  };
+  createEffect(on(categories, deselect, { defer: true }));
   const resume = (): void => {
     setPaused(false);
     props.onSelect({ event: undefined });
@@ -201,7 +200,7 @@ export const LogPanel = (props: PanelProps) => {
           <span class="log-mode" data-mode={shownMode()}>
             {texts.modes[shownMode()]}
           </span>
-          <SearchField onSearch={setSearchText} />
+          <SearchField onInput={deselect} onSearch={setSearchText} />
           <button type="button" onClick={() => (isPaused() ? resume() : setPaused(true))}>
             {isPaused() ? texts.resume : texts.pause}
           </button>
