@@ -10,6 +10,7 @@ import type { BenchOptions } from "./support/options.ts";
 /** Groups are imported lazily, so that one group does not load the libraries of the others. */
 const groups = new Map<string, () => Promise<{ run(options: BenchOptions): Promise<void> }>>([
   ["memory", () => import("./memory/run.ts")],
+  ["tasks", () => import("./tasks/run.ts")],
   ["mesh", () => import("./mesh/run.ts")],
   ["footprint", () => import("./footprint/run.ts")],
   ["page", () => import("./page/run.ts")],

@@ -4,9 +4,9 @@
 
 import { alreadyChecked, type CheckedEvent } from "../../src/nara/ledger/event-trust.ts";
 import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
+import { addAll } from "../support/add-all.ts";
 import { decodeAgain, mixWithFakeSignatures } from "../support/event-mix.ts";
 import { median } from "../support/report.ts";
-import { addAll } from "./add-all.ts";
 import { durationMs, measureParsing, type ParseBaseline } from "./parse-baseline.ts";
 
 export interface LedgerSizes {

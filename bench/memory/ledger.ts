@@ -2,9 +2,9 @@
 import { setTimeout } from "node:timers/promises";
 import { alreadyChecked } from "../../src/nara/ledger/event-trust.ts";
 import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
+import { addAll } from "../support/add-all.ts";
 import { mixWithFakeSignatures } from "../support/event-mix.ts";
 import { printMeasurement } from "../support/report.ts";
-import { addAll } from "./add-all.ts";
 import type { LedgerMeasurements } from "./ledger-measurements.ts";
 
 /** Minimum rates, relative to the rate of parsing (parse-baseline.ts). */

@@ -1,11 +1,11 @@
 /** Measures the ledger, the projections and sampling at the capacity of the largest memory mode. */
 import { mixWithFakeSignatures } from "../support/event-mix.ts";
 import type { BenchOptions } from "../support/options.ts";
+import { measureInSharedWorker } from "../support/shared-worker.ts";
 import { reportHeap, reportLedger } from "./ledger.ts";
 import { measureLedger } from "./ledger-measurements.ts";
 import { reportProjections } from "./projections.ts";
 import { reportSampling } from "./sampling.ts";
-import { measureInSharedWorker } from "./shared-worker.ts";
 import { reportVerifyMerge } from "./verify-merge.ts";
 import { measureVerifyMerge } from "./verify-merge-rates.ts";
 import type { WorkerResults } from "./worker.ts";

@@ -7,9 +7,9 @@ import { isAlwaysSampled, type SyncEvent } from "../../src/nara/events/sync-even
 import { alreadyChecked } from "../../src/nara/ledger/event-trust.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
 import { sampleEvents } from "../../src/nara/sync/sample.ts";
+import { addAll } from "../support/add-all.ts";
 import { mixWithFakeSignatures } from "../support/event-mix.ts";
 import { median, printMeasurement } from "../support/report.ts";
-import { addAll } from "./add-all.ts";
 import { measureParsing } from "./parse-baseline.ts";
 
 const sampleSize = 5000;

@@ -4,24 +4,12 @@
  */
 
 import pLimit from "p-limit";
-import { createSystemClock } from "../../src/adapters/clock.ts";
-import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { chooseCrypto } from "../../src/adapters/crypto/web-crypto.ts";
 import { maxSyncEvents } from "../../src/nara/base/limits.ts";
 import type { Crypto } from "../../src/nara/base/ports.ts";
-import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
-import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
-import { runCoroutine } from "../../src/nara/sync/event-list.ts";
-import {
-  readSyncResponse,
-  syncResponseClaim,
-  writeSyncResponse,
-} from "../../src/nara/sync/sync-response.ts";
-import { createEventVerifier } from "../../src/nara/trust/event-verifier.ts";
-import { createIngestion } from "../../src/nara/trust/ingestion.ts";
-import { createKeyring } from "../../src/nara/trust/keyring.ts";
 import { type EventMix, type MixedNara, mixWithRealSignatures } from "../support/event-mix.ts";
+import { clock, createMergeRun, type MergeRun, pagesOf } from "../support/merge-run.ts";
 import { type RawClaim, rawClaims, rawVerify } from "../support/raw-verify.ts";
 import { median } from "../support/report.ts";
 import { maxEventLoopDelayMs } from "./event-loop-delay.ts";
@@ -46,7 +34,6 @@ export interface VerifyMergeRates {
 
 const naras = 500;
 const rounds = 3;
-const untilNs = 1_800_000_000_000_000_000n;
 
 /**
  * Measures throughput and event loop delay.
@@ -54,9 +41,7 @@ const untilNs = 1_800_000_000_000_000_000n;
  */
 export async function measureVerifyMerge(count: number): Promise<VerifyMergeRates> {
   const port = await chooseCrypto(crypto.subtle, clock);
-  const mix = withoutIds(
-    await mixWithRealSignatures({ seed: "verify and merge", count, naras, untilNs }),
-  );
+  const mix = withoutIds(await mixWithRealSignatures({ seed: "verify and merge", count, naras }));
   const pages = pagesOf(mix);
   const rates = await measureRates(port, mix, pages);
   const loopDelayMs = await measureLoopDelay(port, mix.naras, pages);
@@ -143,67 +128,6 @@ async function measureRound(pages: readonly string[], claims: readonly RawClaim[
   }
   const events = pages.length * maxSyncEvents;
   return { merged: (events / mergedMs) * 1000, raw: (events / rawMs) * 1000 };
-}
-
-interface MergeRun {
-  ingest(page: string): Promise<void>;
-}
-
-const clock = { ...createSystemClock(), nowNs: () => untilNs };
-
-/**
- * Creates an ingestion pipeline with an empty ledger, and with the keys of all naras in its
- * keyring.
- */
-function createMergeRun(port: Crypto, known: readonly MixedNara[]): MergeRun {
-  const ledger: Ledger = createLedger({ capacity: Number.POSITIVE_INFINITY });
-  const keyring = createKeyring({ name: "me", id: "my-id", publicKey: "" }, () => 0);
-  for (const { name, publicKey } of known) keyring.pin(name, undefined, encodeBase64(publicKey));
-  const tierOf = () => "trusted" as const;
-  let rejected = 0;
-  const ingestion = createIngestion({
-    verifier: createEventVerifier({
-      clock,
-      crypto: port,
-      keyring,
-      tierOf,
-      me: "me",
-    }),
-    ledger,
-    me: "me",
-    keyring,
-    tierOf,
-    clock,
-    personality: { agreeableness: 50, sociability: 50, chill: 50 },
-    countDrop(reason) {
-      // "outdated" is expected, because the ledger stores only five pings per target, and twenty
-      // observations per observer and subject.
-      if (reason !== "outdated") rejected++;
-    },
-  });
-  return {
-    async ingest(page) {
-      const response = await runCoroutine(readSyncResponse(page), clock);
-      if (!response.ok) throw new Error(`a page was rejected: ${response.error}`);
-      const from = known.find(({ name }) => name === response.value.from);
-      const claim = from && syncResponseClaim(response.value, from.publicKey);
-      const [isValid] = claim === undefined ? [false] : await port.verify([claim]);
-      if (isValid !== true) throw new Error("a page has an invalid signature");
-      await ingestion.ingest(response.value.events, { path: "sync", from: response.value.from });
-      if (rejected > 0) throw new Error(`${rejected} valid events were rejected`);
-    },
-  };
-}
-
-function pagesOf({ naras: [author], events: all }: EventMix): readonly string[] {
-  if (author === undefined) throw new Error("the event mix has no naras");
-  const signer = { name: author.name, keyPair: createNobleCrypto().keyPair(author.seed) };
-  const pages: string[] = [];
-  for (let start = 0; start < all.length; start += maxSyncEvents) {
-    const page = { events: all.slice(start, start + maxSyncEvents), nextCursor: undefined };
-    pages.push(writeSyncResponse(page, signer, untilNs).json);
-  }
-  return pages;
 }
 
 async function durationMs(task: () => Promise<unknown>): Promise<number> {

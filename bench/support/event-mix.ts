@@ -42,7 +42,7 @@ export interface MixOptions {
 }
 
 const spanNs = 30n * 86_400n * 1_000_000_000n;
-const defaultUntilNs = 1_800_000_000_000_000_000n;
+export const defaultUntilNs = 1_800_000_000_000_000_000n;
 const reasons = ["high-restarts", "comeback", "trend-abandon", "random", "nice-number"];
 const states = ["ONLINE", "MISSING", "OFFLINE"];
 const channels = ["zine", "mesh", "ping", "sync"];

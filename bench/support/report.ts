@@ -77,7 +77,7 @@ export function median(values: readonly number[]): number {
 /**
  * Rounds values of 100 and more to whole numbers, and smaller values to three significant digits.
  */
-function formatValue(value: number): string {
+export function formatValue(value: number): string {
   return Math.abs(value) >= 100
     ? Math.round(value).toLocaleString("en-US")
     : String(Number(value.toPrecision(3)));

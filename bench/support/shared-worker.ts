@@ -3,14 +3,13 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { build } from "vite";
-import { withChromium } from "../support/chromium.ts";
+import { withChromium } from "./chromium.ts";
 
 type WorkerResponse = { readonly results: unknown } | { readonly error: string };
 
 /**
  * Bundles a script, runs it as a SharedWorker, and returns its results.
- * @param entry the path of the script, relative to the project root. The script receives `input` as
- *   a message, and must respond with a `WorkerResponse`.
+ * @param entry the path of the script, relative to the project root. It must call `serveMeasurement`.
  * @throws if Chromium is not installed, or if the script fails.
  */
 export async function measureInSharedWorker<Results>(

@@ -1,0 +1,102 @@
+/** Times the everyday tasks of a nara on the current JavaScript engine. */
+import { chooseCrypto } from "../../src/adapters/crypto/web-crypto.ts";
+import { createSystemRandom } from "../../src/adapters/random.ts";
+import { maxSyncEvents } from "../../src/nara/base/limits.ts";
+import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
+import { decodeSyncEvent, encodeSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { alreadyChecked } from "../../src/nara/ledger/event-trust.ts";
+import { createLedger } from "../../src/nara/ledger/ledger.ts";
+import { type Clout, createClout } from "../../src/nara/projections/clout.ts";
+import { sampleEvents } from "../../src/nara/sync/sample.ts";
+import { addAll } from "../support/add-all.ts";
+import { mixWithFakeSignatures, mixWithRealSignatures } from "../support/event-mix.ts";
+import { clock, createMergeRun, pagesOf } from "../support/merge-run.ts";
+
+/** Numbers of events. */
+export interface TaskSizes {
+  readonly shortHistory: number;
+  readonly history: number;
+  /** Of the full ledger. */
+  readonly capacity: number;
+}
+
+/** Milliseconds, by the name of the task. */
+export type TaskTimes = Readonly<Record<string, number>>;
+
+const runs = 3;
+/** A ledger stores only five pings per nara, so filling it takes more events than its capacity. */
+const surplus = 1.06;
+const additionsPerRun = 1000;
+/** The length of the soul determines the cost of hashing a tease. */
+const giver = {
+  soulText: "1".repeat(55),
+  personality: { agreeableness: 50, sociability: 50, chill: 50 },
+};
+
+export const measureTasks = async (sizes: TaskSizes): Promise<TaskTimes> => ({
+  ...(await measureHistory(sizes)),
+  ...(await measureFullLedger(sizes)),
+});
+
+async function measureHistory({ shortHistory, history, capacity }: TaskSizes): Promise<TaskTimes> {
+  const port = await chooseCrypto(crypto.subtle, clock);
+  const { naras, events } = await mixWithRealSignatures({ seed: "tasks", count: history });
+  const encode = () => events.map(encodeSyncEvent).join("\n");
+  const lines = encode().split("\n");
+  const receiveMs = (count: number): Promise<number> => {
+    const pages = pagesOf({ naras, events: events.slice(0, count) });
+    return bestMs(async () => {
+      const run = createMergeRun(port, naras);
+      for (const page of pages) await run.ingest(page);
+    });
+  };
+  return {
+    [`decode ${history} events`]: await bestMs(() => lines.map((line) => decodeSyncEvent(line))),
+    "encode them": await bestMs(encode),
+    "merge them, unverified": await bestMs(() =>
+      addAll(createLedger({ capacity }), events.map(alreadyChecked)),
+    ),
+    "decode, verify and merge them": await receiveMs(history),
+    [`likewise, only ${shortHistory}`]: await receiveMs(shortHistory),
+  };
+}
+
+async function measureFullLedger({ capacity }: TaskSizes): Promise<TaskTimes> {
+  const count = Math.ceil(capacity * surplus) + runs * additionsPerRun;
+  const events = mixWithFakeSignatures({ seed: "tasks", count }).events.map(alreadyChecked);
+  const additions = events.splice(-runs * additionsPerRun);
+  const ledger = createLedger({ capacity });
+  addAll(ledger, events);
+  const sampler = { me: "nara-0001", nowNs: clock.nowNs(), random: createSystemRandom() };
+
+  const latest = events.slice(-capacity);
+  const buildClout = (): Clout => {
+    const clout = createClout(giver);
+    for (const event of latest) clout.add(event);
+    return clout;
+  };
+  const clout = buildClout();
+  // Each reading is a second later than the last, because scores are cached for a second.
+  let nowS = secondsOf(clock.nowNs());
+  return {
+    "full ledger: add an event":
+      (await bestMs(() => addAll(ledger, additions.splice(0, additionsPerRun)))) / additionsPerRun,
+    [`full ledger: sample ${maxSyncEvents}`]: await bestMs(() =>
+      sampleEvents(ledger.sharedSamplePool(), maxSyncEvents, sampler),
+    ),
+    "full ledger: build clout, and read it once": await bestMs(() => buildClout().scores(nowS++)),
+    "full ledger: read clout again": await bestMs(() => clout.scores(nowS++)),
+  };
+}
+
+/** Returns the time of the fastest run. */
+async function bestMs(task: () => unknown): Promise<number> {
+  const timesMs: number[] = [];
+  while (timesMs.length < runs) {
+    globalThis.gc?.();
+    const startMs = performance.now();
+    await task();
+    timesMs.push(performance.now() - startMs);
+  }
+  return Math.min(...timesMs);
+}
