@@ -291,6 +291,7 @@ export function struct<const F extends StructFields>(fields: F): GoType<StructOf
     type,
     position,
     label: `${printString(name)}:`,
+    commaAndLabel: `,${printString(name)}:`,
   }));
   const exact = new Map(members.map((member) => [member.name, member]));
   const folded = new Map(members.map((member) => [foldKey(member.name), member]));
@@ -328,10 +329,10 @@ export function struct<const F extends StructFields>(fields: F): GoType<StructOf
     isEmpty: () => false,
     print: (value) => {
       let printed = "";
-      for (const { name, type, label } of members) {
+      for (const { name, type, label, commaAndLabel } of members) {
         const inner = value[name];
         if (type.omitEmpty === true && type.isEmpty(inner)) continue;
-        printed += printed === "" ? label : `,${label}`;
+        printed += printed === "" ? label : commaAndLabel;
         printed += type.print(inner);
       }
       return `{${printed}}`;

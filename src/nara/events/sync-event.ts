@@ -135,16 +135,19 @@ export function decodeSyncEvent(
 /** Encodes an event as JSON, byte for byte as Go does. */
 export function encodeSyncEvent(event: SyncEvent): string {
   const { id, tsNs: ts, kind, emitter, emitterId: emitter_id, sig, payload } = event;
-  const fields = {
-    id,
-    ts,
-    svc: kind,
-    emitter,
-    emitter_id,
-    sig,
-    [eventKinds[kind].payloadKey]: payload,
-  };
-  return encodeGo(encodersByKind[kind], fields);
+  const fields: Record<string, unknown> = { id, ts, svc: kind, emitter, emitter_id, sig };
+  fields[eventKinds[kind].payloadKey] = payload;
+  return flattened(encodeGo(encodersByKind[kind], fields));
+}
+
+/**
+ * Forces V8 to flatten a string. V8 represents a concatenated string as a rope until a character is
+ * read. For a typical event, the rope takes 1800 bytes, and the flat string 500. Collecting the
+ * ropes of a long list would take longer than encoding it.
+ */
+function flattened(text: string): string {
+  text.charCodeAt(0);
+  return text;
 }
 
 /** Converts a wire event to a `SyncEvent`, discarding any payload that does not match `svc`. */

@@ -13,7 +13,7 @@ import { secondsOf } from "../base/nanoseconds.ts";
 import type { SocialPayload } from "../events/social.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/appearance.ts";
-import { createSortedList, type SortedList } from "./sorted-list.ts";
+import { SortedList } from "./sorted-list.ts";
 
 /** This nara's subjective score for each nara, derived from the events in its ledger. */
 export interface Clout {
@@ -62,6 +62,8 @@ interface NaraTally {
   sum: number | undefined;
   atS: number;
 }
+
+const createTally = (): NaraTally => ({ secondsByClass: new Map(), sum: undefined, atS: 0 });
 
 interface CountedCloutChange {
   readonly name: string;
@@ -116,14 +118,8 @@ export function createClout(giver: CloutGiver): Clout {
     add(event) {
       const change = changeBy(event);
       if (change === undefined) return;
-      const tally = tallies.get(change.name) ?? {
-        secondsByClass: new Map(),
-        sum: undefined,
-        atS: 0,
-      };
-      tallies.set(change.name, tally);
-      const seconds = tally.secondsByClass.get(change.weightClass) ?? createSortedList();
-      tally.secondsByClass.set(change.weightClass, seconds);
+      const tally = getOrCreate(tallies, change.name, createTally);
+      const seconds = getOrCreate(tally.secondsByClass, change.weightClass, () => new SortedList());
       seconds.add(secondsOf(event.tsNs));
       tally.sum = undefined;
     },
@@ -169,18 +165,19 @@ export function createClout(giver: CloutGiver): Clout {
  * unknown reasons count as one, which bounds the number of classes.
  */
 function createWeightClasses(personality: Personality) {
-  const known = new Map<string, WeightClass>();
+  const byReason = new Map<string, WeightClass[]>();
   let sorted: readonly WeightClass[] = [];
+  const keyOf = ({ type, reason, factor }: WeightClass): string => `${type} ${reason} ${factor}`;
   return {
     of(payload: TypeAndReason, factor: number): WeightClass {
       const { type } = payload;
       const reason = reasonFactor(payload.reason, personality) === undefined ? "" : payload.reason;
-      const key = `${type} ${reason} ${factor}`;
-      const found = known.get(key);
+      const known = getOrCreate(byReason, reason, () => []);
+      const found = known.find((other) => other.factor === factor && other.type === type);
       if (found !== undefined) return found;
       const created = { type, reason, factor, weight: freshWeight(payload, personality) };
-      known.set(key, created);
-      sorted = [...known].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, value]) => value);
+      known.push(created);
+      sorted = [...sorted, created].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
       return created;
     },
     /**
@@ -189,6 +186,14 @@ function createWeightClasses(personality: Personality) {
      */
     all: () => sorted,
   };
+}
+
+function getOrCreate<Key, Value>(map: Map<Key, Value>, key: Key, create: () => Value): Value {
+  const known = map.get(key);
+  if (known !== undefined) return known;
+  const created = create();
+  map.set(key, created);
+  return created;
 }
 
 /**

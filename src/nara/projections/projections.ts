@@ -11,7 +11,7 @@ import type { SyncEvent } from "../events/sync-event.ts";
 import { gridSize } from "../identity/barrio.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import { type Clout, type CloutGiver, createClout } from "./clout.ts";
-import { createSortedList } from "./sorted-list.ts";
+import { SortedList } from "./sorted-list.ts";
 
 type Read<Projection> = Omit<Projection, "add" | "remove">;
 
@@ -61,7 +61,7 @@ export interface RoundTrips {
  * (docs/reference/protocol/identity.md §6).
  */
 export function createRoundTrips(): RoundTrips {
-  const rttsMs = createSortedList();
+  const rttsMs = new SortedList();
   let gridMs: number | undefined;
   return {
     add(event) {

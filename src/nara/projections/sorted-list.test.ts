@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { createSortedList } from "./sorted-list.ts";
+import { SortedList } from "./sorted-list.ts";
 
 test("the list stays sorted after any additions and removals", () => {
   const steps = fc.array(fc.tuple(fc.boolean(), fc.integer({ min: 0, max: 20 })));
   fc.assert(
     fc.property(steps, (history) => {
-      const list = createSortedList();
+      const list = new SortedList();
       let expected: number[] = [];
       for (const [isAddition, value] of history) {
         if (isAddition) {

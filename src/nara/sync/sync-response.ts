@@ -185,7 +185,7 @@ function createCachingPrinter(maxUnits: number): PrintEvent {
   return (event) => {
     const cached = texts.get(event);
     if (cached !== undefined) return cached;
-    const text = flattened(encodeSyncEvent(event));
+    const text = encodeSyncEvent(event);
     if (units + text.length > maxUnits) {
       texts.clear();
       units = 0;
@@ -194,13 +194,4 @@ function createCachingPrinter(maxUnits: number): PrintEvent {
     units += text.length;
     return text;
   };
-}
-
-/**
- * Forces V8 to flatten a string. V8 represents a concatenated string as a rope until a character is
- * read. For a typical event, the rope takes 1800 bytes, and the flat string 500.
- */
-export function flattened(text: string): string {
-  text.charCodeAt(0);
-  return text;
 }

@@ -25,7 +25,6 @@ import {
   readListMessage,
   signList,
 } from "./event-list.ts";
-import { flattened } from "./sync-response.ts";
 
 /** The wire format. Its events are already serialised as JSON. */
 export const zine = struct({
@@ -126,7 +125,7 @@ export function createZineContents(
     const texts = new Map<SyncEvent, string>();
     let units = 0;
     for (const event of [...newest.filter(isOwn), ...newest.filter((event) => !isOwn(event))]) {
-      const text = printed.get(event) ?? flattened(encodeSyncEvent(event));
+      const text = printed.get(event) ?? encodeSyncEvent(event);
       units += text.length;
       if (texts.size === maxZineEvents || units > maxZineUnits) break;
       texts.set(event, text);
