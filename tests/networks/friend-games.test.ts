@@ -42,7 +42,7 @@ test("friends who open a game at the same time play both games", async () => {
   expect(friendOf(ben).score).toEqual({ won: 0, lost: 1, drawn: 1 });
 });
 
-test("a second move with the type `answer` finishes the game", async () => {
+test("a second move that version 0 has left in the mailbox finishes the game", async () => {
   const { ana, ben, done, during, bensContext } = await startFriends();
   const opening = await done(ana.playWithFriend(keyOf(ben), "rock"));
   const content = { type: "answer", game: opening.id, hand: "paper" };

@@ -4,12 +4,12 @@ import * as v from "valibot";
 import { expect, test } from "vitest";
 import type { AppNara } from "../../src/app/app-nara.ts";
 import type { DeviceStore } from "../../src/app/base/app-ports.ts";
-import { type ApiError, apiMethods, type ServerApi } from "../../src/app/base/server-api.ts";
+import type { ApiError, ServerApi } from "../../src/app/base/server-api.ts";
 import { messageRecordId, messages } from "../../src/app/services/friends/conversations.ts";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { collection } from "../../src/app/user-data/records.ts";
 import { userDataService } from "../../src/app/user-data/user-data.ts";
-import { err, ok } from "../../src/nara/base/result.ts";
+import { err } from "../../src/nara/base/result.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { tables } from "../../src/server/store/tables.ts";
 import type { MemoryServerOptions } from "../../src/server/testing/memory-server.ts";
@@ -49,7 +49,7 @@ async function startServer(options: MemoryServerOptions = {}) {
 async function startFriends(options: MemoryServerOptions = {}) {
   const network = await startServer(options);
   const { open, done } = network;
-  const faults: { upload?: ApiError; recovery?: ApiError; disk?: true; oldServer?: true } = {};
+  const faults: { upload?: ApiError; recovery?: ApiError; disk?: true } = {};
   const hooks: { afterUpload?: () => Promise<void> } = {};
   const cost = { written: 0, uploaded: 0, downloads: 0 };
   const requests: string[] = [];
@@ -68,10 +68,7 @@ async function startFriends(options: MemoryServerOptions = {}) {
       if (method === "recovery.set" && faults.recovery) return err(faults.recovery);
       const response = await server.request(method, params);
       if (method === "sync.append") await hooks.afterUpload?.();
-      if (method !== "sync.append" || !faults.oldServer) return response;
-      return response.ok && v.is(apiMethods["sync.append"].result, {})
-        ? ok({} as never)
-        : err("invalid");
+      return response;
     },
   });
   const openPhone = () => open("ana", { deviceStore: { ...disk, write }, wrapServer });
@@ -166,13 +163,6 @@ test("a device pulls once when it connects, and a letter then costs one upload",
   expect(takeSyncRequests()).toEqual(["sync.list"]);
   await write(reopened, "one");
   expect(takeSyncRequests()).toEqual(["sync.append"]);
-});
-
-test("an upload succeeds on an older server, which does not list the segments", async () => {
-  const { phone, faults, write, cost } = await startFriends();
-  faults.oldServer = true;
-  await write(phone, "one");
-  expect([phone.view().sync.state, cost.downloads]).toEqual(["synced", 0]);
 });
 
 test("an upload reveals that the server has lost a segment while the device was connected", async () => {

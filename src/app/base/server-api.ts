@@ -202,7 +202,7 @@ export const apiMethods = {
   },
   /**
    * Stores a segment, then deletes the segments in `replaces`. Only the net growth counts against
-   * the quota. Returns the ids of the caller's segments after the change; older servers omit them.
+   * the quota. Returns the ids of the caller's segments after the change.
    */
   "sync.append": {
     params: v.object({
@@ -210,7 +210,7 @@ export const apiMethods = {
       data: base64(apiLimits.segmentBytes),
       replaces: upTo(2 * apiLimits.segments, tokenSchema),
     }),
-    result: v.object({ ids: v.optional(v.array(tokenSchema)) }),
+    result: v.object({ ids: v.array(tokenSchema) }),
   },
   /**
    * Stores or renews an encrypted soul under the hash of its recovery key. A null `wrappedSoul`

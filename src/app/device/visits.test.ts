@@ -91,7 +91,7 @@ test("a tease just before the browser closes is available on later visits", asyn
   expect(view.activities).toEqual([tease]);
 });
 
-test("news that was stored as lines of text is still available", async () => {
+test("the news of version 0 loads", async () => {
   const values = createMemoryValues();
   const line = { ...base, kind: "social", text: "", about: "fox", isEvent: true, signed: true };
   const news = [

@@ -16,6 +16,7 @@ import { command } from "../../nara/runtime/service-api.ts";
 import { historyService } from "../../nara/services/history/history.ts";
 import { activityFeedService } from "../activity/feed.ts";
 import type { KeyValueStore } from "../base/app-ports.ts";
+import { upgradeNewsItem } from "../base/upgrade.ts";
 import { ownCloutService, ownCloutView } from "../services/own-clout/own-clout.ts";
 import { isConnected, type NaraView, type NaraViewDelta } from "../view/view-parts.ts";
 
@@ -52,15 +53,6 @@ const activity = v.variant("type", [
   v.object({ ...interaction, type: v.literal("wave") }),
   v.object({ ...interaction, type: v.literal("stamp"), stamp: text }),
 ]);
-/** Version 0 stored lines of text. `detail` is a joke, its topic, or its number. */
-const lineV0 = v.pipe(
-  v.looseObject({ action: text, icon: text, detail: text, signed: v.boolean() }),
-  v.transform(({ action, icon, detail, signed, ...line }): unknown => {
-    const reason = /^joke-\d+$/.test(detail) ? "random" : detail;
-    return { isOwnIdea: false, ...line, type: action, stamp: icon, reason, isHearsay: !signed };
-  }),
-  activity,
-);
 const lastVisit = v.object({
   /** The id of the nara that was running. */
   naraId: text,
@@ -68,7 +60,7 @@ const lastVisit = v.object({
   /** Sorted with the online neighbours first. */
   neighbours: v.array(neighbour),
   /** The latest interactions of the user's nara, oldest first. */
-  news: v.array(v.union([activity, lineV0])),
+  news: v.array(v.pipe(v.unknown(), v.transform(upgradeNewsItem), activity)),
 });
 export type LastVisit = Omit<v.InferOutput<typeof lastVisit>, "news">;
 

@@ -232,7 +232,7 @@ export function createReplication(deps: ReplicationDeps) {
     const data = cipher.encrypt(JSON.stringify(content));
     const response = await server.request("sync.append", { id, data, replaces });
     if (!response.ok) return response;
-    listedIds = response.value.ids ?? listedIds;
+    listedIds = response.value.ids;
     addSegment(id, manifestOf(content));
     for (const replaced of replaces) removeSegment(replaced);
     await cacheManifests();

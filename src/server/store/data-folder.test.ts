@@ -13,7 +13,7 @@ import { tables } from "./tables.ts";
 const errorWith = (pattern: RegExp) => err(expect.stringMatching(pattern));
 const sha256 = (data: string | Uint8Array) => createHash("sha256").update(data).digest("hex");
 
-/** Creates a data folder of an earlier version, in which alice's name expires in five seconds. */
+/** Creates a data folder of version 0, in which alice's name expires in five seconds. */
 function createOldFolder() {
   const database = createTemporaryDatabase();
   const paths = pathsIn(database.folder);

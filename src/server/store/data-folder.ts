@@ -5,7 +5,7 @@
  * |---|---|
  * | `store.db`, `store.db-wal`, `store.db-shm` | the SQLite database |
  * | `store.lock` | the socket with which a server, an import or a repair locks the folder |
- * | `store/` | the entry files of earlier versions, which are imported once |
+ * | `store/` | entry files, which are imported once (upgrade.ts) |
  * | `store.damaged/` | databases that a repair has replaced, and the files of `store/` that were not intact entries |
  *
  * A new database is written as `store.db.part`, so `store.db` is always complete. Renaming `store/`
@@ -13,23 +13,23 @@
  * it. If it is interrupted afterwards, the next start finishes it. Likewise, renaming the new
  * database to `store.db.repaired` commits a repair.
  */
-import { accessSync, constants, cpSync, lstatSync, mkdirSync } from "node:fs";
+
+import { accessSync, constants, lstatSync, mkdirSync } from "node:fs";
 import { link, open, rename, rm, writeFile } from "node:fs/promises";
 import type { Socket } from "node:net";
 import { dirname, join, resolve } from "node:path";
-import { setImmediate } from "node:timers/promises";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { errorCode } from "../../relay/base/text-file.ts";
 import { connectToHolder, lockFile } from "../base/file-system.ts";
-import { listEntryFiles, readEntryFile } from "./entry-files.ts";
 import { formatKey, validateFormat } from "./format.ts";
-import { createDatabase, describeFailure, type InsertEntry } from "./sqlite-file.ts";
+import { createDatabase, describeFailure } from "./sqlite-file.ts";
 import { checkDatabase, orDamaged, type Salvage, salvageDatabase } from "./sqlite-salvage.ts";
 import { openSqliteStore, type SqliteStoreDeps } from "./sqlite-store.ts";
 import { type Store, StoreError } from "./store.ts";
 import { tables } from "./tables.ts";
+import { importEntryFiles } from "./upgrade.ts";
 
 export interface DataFolderDeps extends Omit<SqliteStoreDeps, "file"> {
   readonly folder: string;
@@ -54,9 +54,6 @@ export const pathsIn = (folder: string) => ({
   imported: resolve(folder, "store.imported"),
   damaged: resolve(folder, "store.damaged"),
 });
-
-const progressEveryMs = 2000;
-const filesPerTurn = 100;
 
 /**
  * Locks the data folder and opens its store, which is created or imported if necessary. Closing the
@@ -212,11 +209,12 @@ async function finishRepair(folder: string): Promise<void> {
 }
 
 async function ensureDatabase(deps: DataFolderDeps): Promise<void> {
-  const { database, log, draft, entryFiles, imported } = pathsIn(deps.folder);
+  const paths = pathsIn(deps.folder);
+  const { database, log, draft, entryFiles, imported } = paths;
   if (exists(database)) {
     if (exists(entryFiles))
       throw new StoreError(
-        `both ${database} and the folder ${entryFiles} of an earlier version hold data. Move away the one that you do not need`,
+        `both ${database} and the folder ${entryFiles} hold data. Move away the one that you do not need`,
       );
   } else {
     if (exists(log) && lstatSync(log).size > 0)
@@ -224,45 +222,18 @@ async function ensureDatabase(deps: DataFolderDeps): Promise<void> {
         `${database} is missing, but its write-ahead log is not. Put the file back, or move the data folder aside`,
       );
     if (exists(entryFiles)) {
-      await createDatabase(draft, (insert) => importEntryFiles(deps, insert));
+      await createDatabase(draft, (insert) =>
+        importEntryFiles(paths, deps, (tableName, entry) => {
+          if (tableName === tables.meta.name && entry.key === formatKey) assertFormat(entry.value);
+          insert(tableName, entry);
+        }),
+      );
       await renameDurably(entryFiles, imported);
     } else if (!exists(imported)) await createDatabase(draft);
     await renameDurably(draft, database);
   }
-  // The old files must not be kept, because erasure and expiry would not reach them.
+  // The entry files must not be kept, because erasure and expiry would not reach them.
   await rm(imported, { recursive: true, force: true });
-}
-
-async function importEntryFiles({ folder, clock, log }: DataFolderDeps, insert: InsertEntry) {
-  const { database, entryFiles, damaged } = pathsIn(folder);
-  const announce = (text: string): void => log({ level: "warn", service: "store", text });
-  const files = listEntryFiles(entryFiles);
-  let progressDueMs = clock.monotonicMs();
-  let setAside = 0;
-  for (const [index, file] of files.entries()) {
-    if (index % filesPerTurn === 0) await setImmediate();
-    if (clock.monotonicMs() >= progressDueMs) {
-      progressDueMs = clock.monotonicMs() + progressEveryMs;
-      announce(`importing ${entryFiles} into ${database}: ${index} of ${files.length} entries`);
-    }
-    const entry = readEntryFile(entryFiles, file);
-    if (entry === undefined) {
-      const path = join(file.tableName, file.fileName);
-      mkdirSync(damaged, { recursive: true, mode: 0o700 });
-      cpSync(join(entryFiles, path), join(damaged, path), { recursive: true });
-      setAside += 1;
-      continue;
-    }
-    if (file.tableName === tables.meta.name && entry.key === formatKey) assertFormat(entry.value);
-    insert(file.tableName, entry);
-  }
-  announce(
-    `read all ${files.length - setAside} entries; the old files are deleted once the database is saved`,
-  );
-  if (setAside > 0)
-    announce(
-      `damaged or unknown files are kept in ${damaged} (${setAside}). Check and delete them`,
-    );
 }
 
 /** Data in another format stays as it is, so that the version that wrote it can still use it. */

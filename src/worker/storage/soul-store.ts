@@ -112,6 +112,7 @@ function readSoul(stored: unknown): StoredSoul {
   return { status: "unreadable", stored: printable(stored), error: { code: "not-a-soul" } };
 }
 
+/** A value that is not a list counts as one entry, so that it is never overwritten. */
 const archiveEntries = (stored: unknown): unknown[] => [stored ?? []].flat();
 
 /** Returns the archive's other entries unchanged, including those that cannot be parsed. */

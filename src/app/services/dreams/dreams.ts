@@ -55,7 +55,7 @@ export interface DreamsView {
 export const dreams = collection("dreams", dreamSchema);
 /**
  * The days whose dream the user has dismissed. Every day is stored, because the local date goes back
- * when the user travels west. Only the values count, because earlier versions used the id `day`.
+ * when the user travels west. The value is the day, and the id is arbitrary.
  */
 const dismissals = collection("dream-dismissals", v.number(), { isAutomatic: true });
 /**

@@ -10,11 +10,11 @@
 import * as v from "valibot";
 import { err, ok, type Result } from "../../../nara/base/result.ts";
 import { keySchema, validItemsOf } from "../../../nara/base/schemas.ts";
-import { canonicalBase64 } from "../../../nara/codec/base64.ts";
 import type { ServiceContext } from "../../../nara/runtime/service.ts";
 import type { AppPorts } from "../../base/app-ports.ts";
 import { timeSchema, tokenSchema } from "../../base/schemas.ts";
 import { isUnreadable } from "../../base/server-api.ts";
+import { upgradeKey } from "../../base/upgrade.ts";
 import { collection } from "../../user-data/records.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
 import { type Invitation, invitationSchema } from "./invitation.ts";
@@ -38,8 +38,7 @@ export const invitationTtlMs = 7 * 86_400_000;
 /** Equals the time for which the server stores undelivered mail. */
 export const friendRequestTtlMs = 30 * 86_400_000;
 
-/** Stored user data may spell a key in any way that base64 allows. */
-const storedKeySchema = v.pipe(v.string(), v.transform(canonicalBase64), keySchema);
+const storedKeySchema = v.pipe(v.string(), v.transform(upgradeKey), keySchema);
 
 const friendSchema = v.object({
   card: cardSchema,
@@ -71,10 +70,7 @@ export const invitations = collection(
  * invitation only once, so a removed friend cannot reuse it.
  */
 export const redemptions = collection("redemptions", v.literal(true));
-/**
- * The names of blocked naras, by public key. The collection is still called `muted` for
- * compatibility with stored data.
- */
+/** The names of blocked naras, by public key. */
 export const blockedNaras = collection("muted", v.string());
 /** The card of each blocked nara at the time of blocking, if it was known, by public key. */
 export const blockedCards = collection("blocked-cards", cardSchema);

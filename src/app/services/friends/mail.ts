@@ -2,6 +2,7 @@
  * The format of the mail that friends exchange. Incoming mail is untrusted input, so every part has
  * a schema.
  */
+
 import { bytesToHex } from "@noble/hashes/utils.js";
 import * as v from "valibot";
 import type { Random } from "../../../nara/base/ports.ts";
@@ -12,6 +13,7 @@ import { isValidPeerName } from "../../../nara/identity/names.ts";
 import { hands } from "../../base/hands.ts";
 import { timeSchema, tokenSchema } from "../../base/schemas.ts";
 import type { Notice } from "../../base/server-api.ts";
+import { upgradeMailContent } from "../../base/upgrade.ts";
 import { dreamPictureSchema } from "../../user-data/dream-picture.ts";
 import { letterLimit } from "./letter-limit.ts";
 
@@ -70,25 +72,22 @@ export const contentSchema = v.variant("type", [
 ]);
 export type MessageContent = v.InferOutput<typeof contentSchema>;
 
+const mailContentSchema = v.variant("type", [
+  contentSchema,
+  /** A receipt: its sender has stored the mail with these ids. */
+  v.object({ type: v.literal("receipt"), ids: v.array(tokenSchema) }),
+  /** A friend request: an invitation that only the recipient can accept. */
+  v.object({ type: v.literal("ask"), secret: tokenSchema, expiresAtMs: timeSchema }),
+]);
+
 const mailSchema = v.object({
   id: tokenSchema,
   atMs: timeSchema,
   from: cardSchema,
   sequence: sequenceSchema,
-  /** The secret of an accepted invitation (see `Friend.secret`). An empty string means absent. */
+  /** The secret of an accepted invitation (see `Friend.secret`). An invalid one is ignored. */
   secret: v.fallback(v.optional(tokenSchema), undefined),
-  content: v.variant("type", [
-    contentSchema,
-    /** Version 0 sent a game's second move as `answer`, and its mailboxes may hold some. */
-    v.pipe(
-      v.object({ ...moveSchema.entries, type: v.literal("answer") }),
-      v.transform((move) => ({ ...move, type: "move" as const })),
-    ),
-    /** A receipt: its sender has stored the mail with these ids. */
-    v.object({ type: v.literal("receipt"), ids: v.array(tokenSchema) }),
-    /** A friend request: an invitation that only the recipient can accept. */
-    v.object({ type: v.literal("ask"), secret: tokenSchema, expiresAtMs: timeSchema }),
-  ]),
+  content: v.pipe(v.unknown(), v.transform(upgradeMailContent), mailContentSchema),
 });
 export type Mail = v.InferOutput<typeof mailSchema>;
 

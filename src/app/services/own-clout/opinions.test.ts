@@ -202,7 +202,7 @@ test.each([
   },
 );
 
-test("a view that an earlier version stored with its latest gain still loads", () => {
+test("the stored view of version 0 loads", () => {
   const view = { points: 2, countedAtMs: 1, place: 1, naras: 3, isCurrent: true };
   expect(parse(ownCloutView, { ...view, gain: { points: 2, cause: "tease", atMs: 1 } })).toEqual(
     view,

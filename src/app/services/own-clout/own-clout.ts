@@ -248,7 +248,7 @@ export const ownCloutView = v.object({
   place: v.number(),
   /** The number of naras on the ladder. */
   naras: v.number(),
-  /** Missing from the views that earlier versions stored. */
+  /** The main reason for the points, if there is one. */
   cause: v.optional(v.picklist(cloutCauses)),
   /** False while the values are from the previous run, because no neighbour has responded yet. */
   isCurrent: v.boolean(),

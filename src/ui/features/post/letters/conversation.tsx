@@ -9,6 +9,7 @@ import { createMemo, createSignal, Show } from "solid-js";
 import { letterLimit } from "../../../../app/services/friends/letter-limit.ts";
 import type { FriendView } from "../../../../app/view/view.ts";
 import { charactersOf, cleanText, excessCharacters } from "../../../../nara/codec/written-text.ts";
+import { upgradeLetterDraft } from "../../../browser/upgrade.ts";
 import { Creature } from "../../../components/creature.tsx";
 import { createFeedback } from "../../../components/feedback.tsx";
 import { Dialog } from "../../../components/layout.tsx";
@@ -152,16 +153,13 @@ const Composer = (props: ComposerProps) => {
   const { tooLong } = useTexts("postcards");
   const friendName = useFriendName();
   const { key } = props.friend;
-  // Unlike the id, the key survives a change of name. Version 0 stored drafts by id.
+  // Unlike the id, the key survives a change of name.
   const draftName = `letter-draft:${client.view.me.publicKey}:${key}`;
-  const legacyName = `letter-draft:${client.view.me.id}:${key}`;
-  const [draft, setDraft] = createSignal(
-    pageStorage.read(draftName) ?? pageStorage.read(legacyName) ?? "",
-  );
+  upgradeLetterDraft(pageStorage, draftName, { naraId: client.view.me.id, friendKey: key });
+  const [draft, setDraft] = createSignal(pageStorage.read(draftName) ?? "");
   const saveDraft = (text: string): void => {
     setDraft(text);
     pageStorage.write(draftName, text || undefined);
-    pageStorage.write(legacyName, undefined);
   };
   const letter = createMemo(() => cleanText(draft()));
   const excess = createMemo(() => excessCharacters(letter(), letterLimit));
