@@ -48,7 +48,7 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 24
-      - run: npm install && npm test
+      - run: npm ci && npm test
 
   api-reference:
     runs-on: ubuntu-latest

@@ -1,7 +1,7 @@
 /**
- * Simulates the users of the load test. Each visitor of the first half invites one of the second
- * half, who usually lives in another village. Both then write letters at random times (a Poisson
- * process), and read the letters that arrive.
+ * Simulates the users of the load test. Half of them invite a later visitor, who usually lives in
+ * another village. Both then write letters at random times (a Poisson process), and read the letters
+ * that arrive.
  */
 
 import { randomBytes } from "node:crypto";
@@ -21,6 +21,8 @@ export interface LoadUser {
   syncState(): SyncState;
 }
 
+/** The number of arrivals between two friends, which fill two villages. */
+const maxFriendDistance = 50;
 const letterCharacters = 200;
 const readIntervalMs = 5000;
 /**
@@ -98,7 +100,9 @@ export function startCorrespondence({ visitors, minutes, lettersPerHour }: LoadO
     watch: (user: LoadUser): void => void users.push(user),
     /** Finds a friend for a user who has come online. */
     add(user: LoadUser): void {
-      const inviter = online[online.length - Math.ceil(visitors / 2)];
+      const distance = Math.min(maxFriendDistance, Math.ceil(visitors / 2));
+      const isInvited = online.length % (2 * distance) >= distance;
+      const inviter = isInvited ? online.at(-distance) : undefined;
       online.push(user);
       if (inviter !== undefined) void correspond(inviter, user);
     },

@@ -21,7 +21,7 @@ export interface ProbeReport extends Record<Phase, readonly number[]> {
 export interface LetterProbe {
   /** Stops writing letters. */
   pause(): void;
-  /** Returns the latencies of each phase, in ms. */
+  /** Returns the latencies of each phase so far, in ms and in the order of sending. */
   report(): Promise<ProbeReport>;
 }
 
@@ -29,17 +29,19 @@ export interface LetterProbe {
 export const probeArgument = "letter-probe";
 /** Even at this interval, the probe writes as many letters as 300 visitors. */
 const meanIntervalMs = 1000;
-const warmUpMs = 10_000;
-const idleMs = 40_000;
+const warmUpShare = 1 / 4;
 
-/** Resolves when the idle latency has been measured. Later letters count towards the arrivals. */
-export async function startLetterProbe(server: string): Promise<LetterProbe> {
+/**
+ * Resolves when the idle latency has been measured for `idleMs`, after a warm-up. Later letters count
+ * towards the arrivals.
+ */
+export async function startLetterProbe(server: string, idleMs: number): Promise<LetterProbe> {
   const child = fork(process.argv[1] ?? "", [probeArgument, server], { execArgv: [] });
   const exited = once(child, "exit").then(() => Promise.reject(new Error("The probe has failed.")));
   const receive = async () => (await Promise.race([once(child, "message"), exited]))[0];
   const send = (command: Command) => void child.send(command);
   await receive();
-  await sleep(warmUpMs);
+  await sleep(warmUpShare * idleMs);
   send("idle");
   await sleep(idleMs);
   send("arrivals");
@@ -77,11 +79,14 @@ export async function runLetterProbe(server: string): Promise<void> {
     letters
       .filter((letter) => letter.phase === wanted)
       .map(({ sentMs, arrivedMs = performance.now() }) => arrivedMs - sentMs);
+  const report = (): ProbeReport => ({
+    idle: latenciesOf("idle"),
+    arrivals: latenciesOf("arrivals"),
+    lost: letters.filter(({ arrivedMs }) => arrivedMs === undefined).length,
+  });
   process.on("message", (command: Command) => {
-    phase = command;
-    if (command !== "report") return;
-    const lost = letters.filter(({ arrivedMs }) => arrivedMs === undefined).length;
-    process.send?.({ idle: latenciesOf("idle"), arrivals: latenciesOf("arrivals"), lost });
+    if (command === "report") process.send?.(report());
+    else phase = command;
   });
   process.send?.("ready");
   while (phase !== "pause") {

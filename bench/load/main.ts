@@ -26,7 +26,7 @@ const greetingMs = 10_000;
 async function runLoadTest(options: LoadOptions, servers: LoadedServers): Promise<void> {
   const { visitors, realNaras, minutes, fault } = options;
   console.log("Measuring the latency of letters on the idle server.");
-  const probe = await startLetterProbe(servers.url);
+  const probe = await startLetterProbe(servers.url, Math.min(minuteMs, (minutes * minuteMs) / 6));
   // Real visitors have their own devices, so these must not take a core from the server or the probe.
   setPriority(constants.priority.PRIORITY_BELOW_NORMAL);
   console.log(

@@ -45,6 +45,8 @@ export function createLoadStats(crowd: Crowd, servers: LoadedServers, probe: Let
   };
   const first = measure();
   let last = first;
+  /** The numbers of samples that earlier progress lines have covered. */
+  let reported = { letters: 0, waits: 0 };
   const percentsByMinute: (readonly number[])[] = [];
   const cpuSecondsByMinute: (readonly number[])[] = [];
 
@@ -54,7 +56,7 @@ export function createLoadStats(crowd: Crowd, servers: LoadedServers, probe: Let
   const missing = (): number => sumOf((visitor) => visitor.missing.size);
 
   return {
-    /** Returns a progress line. Traffic and CPU usage cover the time since the previous line. */
+    /** Returns a progress line. Traffic, times and CPU usage cover the period since the last one. */
     async line(): Promise<string> {
       const [before, percents] = [last, percentsSince(last)];
       last = measure();
@@ -70,12 +72,23 @@ export function createLoadStats(crowd: Crowd, servers: LoadedServers, probe: Let
             `server ${percents.servers[index]} % ${Math.round(megabytes)} MB`,
         );
       const { lettersSent, lettersArrived, syncErrors } = correspondence.totals();
+      const report = await probe.report();
+      const latency = summariseLatency({
+        ...report,
+        arrivals: report.arrivals.slice(reported.letters),
+      });
+      const waits = distributionOf(crowd.secondsUntilOnline.slice(reported.waits));
+      reported = { letters: report.arrivals.length, waits: crowd.secondsUntilOnline.length };
       return [
         `${online()} online`,
         `${await servers.villages()} villages`,
         ...(real.length > 0 ? [`a real nara ${kilobytesOf(median(bytes))} KB`] : []),
         `${missing()} MISSING`,
         `${lettersArrived} of ${lettersSent} letters arrived`,
+        ...(latency.arrivals.samples > 0
+          ? [`p95 ${latency.arrivals.p95} ms (${latency.p95Ratio} × idle)`]
+          : []),
+        ...(waits.samples > 0 ? [`median wait ${waits.median} s`] : []),
         `${syncErrors} sync errors`,
         ...serverTexts,
         `load generator ${percents.own} %`,
