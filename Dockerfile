@@ -11,6 +11,8 @@ RUN npm run build
 RUN npm pkg delete devDependencies optionalDependencies overrides peerDependenciesMeta && npm prune
 
 FROM node:24-slim
+COPY --from=build /opt/nara-tab/LICENSE /opt/nara-tab/
+COPY --from=build /opt/nara-tab/NOTICE.md /opt/nara-tab/
 COPY --from=build /opt/nara-tab/package.json /opt/nara-tab/
 COPY --from=build /opt/nara-tab/node_modules /opt/nara-tab/node_modules
 COPY --from=build /opt/nara-tab/dist /opt/nara-tab/dist

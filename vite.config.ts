@@ -3,10 +3,12 @@
  * runs on Node into dist/server. scripts/build-library.mjs adds the library's browser build and its
  * types.
  */
+
 import { resolve } from "node:path";
 import { build, defineConfig, type EnvironmentOptions, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
 import solid from "vite-plugin-solid";
+import { writeLicences } from "./scripts/licences-plugin.ts";
 import {
   computeBuildId,
   inlineFileGuard,
@@ -34,6 +36,7 @@ const serviceWorker = VitePWA({
     // Do not precache the lab, or files that are needed only by embeds on other websites.
     globIgnores: ["lab/**", "embed*", "**/village*"],
     rollupFormat: "iife",
+    buildPlugins: { vite: [writeLicences()] },
   },
   integration: {
     beforeBuildServiceWorker: ({ injectManifest, outDir }) => {
@@ -94,6 +97,7 @@ export default defineConfig({
     inlineFileGuard(),
     markPages(define.injectedBuildId),
     precompress(),
+    writeLicences(),
     lab,
   ],
   define,

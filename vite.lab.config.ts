@@ -2,9 +2,11 @@
  * Configures `npm run build:lab`, which builds the lab into dist/lab. The lab shares no files with
  * the app, and all its URLs are relative, so the folder works under any path of any static host.
  */
+
 import { resolve } from "node:path";
 import { defineConfig, type Plugin } from "vite";
 import solid from "vite-plugin-solid";
+import { writeLicences } from "./scripts/licences-plugin.ts";
 import { computeBuildId, markPages } from "./scripts/loading-plugins.ts";
 import { labPolicy, trailingSlashScript } from "./src/shared/lab-policy.ts";
 
@@ -36,6 +38,7 @@ export default defineConfig({
     solid({ solid: { moduleName: "/src/ui/base/dom-guard.ts" } }),
     staticHosting,
     markPages(buildId),
+    writeLicences(),
   ],
   define: { injectedBuildId: buildId },
   build: {

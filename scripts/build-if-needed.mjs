@@ -18,6 +18,8 @@ const sources = [
   "village.html",
   "vite.config.ts",
   "vite.lab.config.ts",
+  "LICENSE",
+  "NOTICE.md",
   "package.json",
   "package-lock.json",
   ...["src", "scripts", "public"].flatMap(listPaths),

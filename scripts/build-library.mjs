@@ -4,7 +4,11 @@
  */
 import { rmSync } from "node:fs";
 import { dts } from "rolldown-plugin-dts";
-import { build } from "vite";
+import { build, runnerImport } from "vite";
+
+// Node 20 cannot import TypeScript.
+/** @type {{ module: typeof import("./licences-plugin.ts") }} */
+const { module: licences } = await runnerImport("./scripts/licences-plugin.ts");
 
 // Leave npm packages external. All other code is built for the browser target, so that it runs in
 // any runtime.
@@ -26,6 +30,7 @@ await build({
   configFile: false,
   publicDir: false,
   logLevel: "error",
+  plugins: [licences.writeLicences()],
   build: {
     outDir: "dist/library",
     emptyOutDir: false,

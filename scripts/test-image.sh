@@ -96,6 +96,8 @@ admin block 192.0.2.0/24 || fail "administration commands do not work"
 # Preview images need the optional native dependency, which pruning must keep.
 [ "$(request --output /dev/null --write-out '%{content_type}' "$url/card/alice.png")" = image/png ] ||
   fail "the server renders no preview images"
+[[ "$(request "$url/licences.txt")" = *"Package: mqtt"* ]] || fail "the page's licences are missing"
+has_package @fontsource-variable/lora/LICENSE || fail "the font's licence is missing"
 ! has_package @photostructure/sqlite || fail "the image has a SQLite driver that it never loads"
 stop || fail "the server did not shut down cleanly"
 

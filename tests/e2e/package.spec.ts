@@ -1,4 +1,4 @@
-import { rmSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "@playwright/test";
 import { freePort } from "./support/free-port.ts";
@@ -57,6 +57,13 @@ test("the package has its version, can be required, and has correct exports and 
   const path = join(folder, archive);
   expect(run(`npx publint run --strict "${path}"`, ".")).toContain("All good");
   expect(() => run(`npx attw --profile esm-only "${path}"`, ".")).not.toThrow();
+});
+
+test("the package has the notice, and the licences of what it bundles", () => {
+  const read = (path: string) => readFileSync(join(folder, "node_modules/nara-tab", path), "utf8");
+  for (const part of ["library", "page", "page/lab", "server"])
+    expect(read(`dist/${part}/licences.txt`)).toContain(read("NOTICE.md"));
+  expect(read("dist/library/licences.txt")).toContain(read("../mqtt/LICENSE.md").trim());
 });
 
 test("the package installs no canvas, so PNG cards fall back to the static image with one warning", async ({

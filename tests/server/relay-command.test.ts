@@ -100,6 +100,12 @@ test("1: a nara on the external broker owns the name that it announces", async (
   expect((await own.handshake("gopher", { keyOwner: "mallory" })).outcome).toMatch(/another key/);
 });
 
+test("the page's licences are served as plain text", async () => {
+  const { headers, text } = await get("/licences.txt");
+  expect(headers["content-type"]).toBe("text/plain; charset=utf-8");
+  expect(text).toContain("Package: mqtt");
+});
+
 test("3: other websites can neither connect, nor rebind DNS, nor frame a page", async () => {
   const headers = { origin: "https://evil.example" };
   expect(await relay.connectRaw("127.0.0.1", headers).closed).toMatch(/^1008/);

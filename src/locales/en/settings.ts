@@ -71,6 +71,7 @@ export const about = {
     question: "What is nara, really?",
     answer:
       "A distributed system with a hazy memory. Each creature is a node, and yours runs in this browser. Naras pass on what they see, forget some of it and form their own opinions, so none of them knows the whole story.",
+    licences: "Credits and licences",
     credit: <Part>(original: Part) => [
       "The idea and the protocol come from the original, ",
       original,

@@ -68,6 +68,7 @@ export const about: typeof english.about = {
     question: "¿Qué es nara, en realidad?",
     answer:
       "Un sistema distribuido con una memoria borrosa. Cada criatura es un nodo, y el tuyo funciona en este navegador. Los naras se cuentan lo que ven, olvidan una parte y se forman su propia opinión, así que ninguno conoce toda la historia.",
+    licences: "Créditos y licencias",
     credit: (original) => ["La idea y el protocolo vienen del proyecto original, ", original, "."],
   },
   neighbours: {

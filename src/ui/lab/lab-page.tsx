@@ -15,6 +15,7 @@ import { cast, castNamed } from "../../lab/contract/script.ts";
 import { type Catalogue, languages } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 import { errorText } from "../../nara/base/failure.ts";
+import { licenceFile } from "../../shared/licence-file.ts";
 import { listen } from "../base/scoped.ts";
 import { Boundary } from "../components/boundary.tsx";
 import { type DisplayContext, DisplayContextProvider } from "../context/display-context.ts";
@@ -89,6 +90,11 @@ export const LabPage = (props: { readonly catalogue: Catalogue; readonly texts: 
           </LabContextProvider.Provider>
         )}
       </Show>
+      <footer>
+        <a href={licenceFile} target="_blank" rel="noopener">
+          {texts.licences}
+        </a>
+      </footer>
     </div>
   );
 };

@@ -5,6 +5,7 @@ export const page = {
   loading: "Starting the naras…",
   copyLink: "Copy link to this moment",
   getNara: "Get your own nara",
+  licences: "Credits and licences",
   notices: {
     copied: "Link copied. It replays this run up to this moment.",
     notCopied: "Copy this link. It replays this run up to this moment.",

@@ -6,6 +6,7 @@ export const page: typeof english.page = {
   loading: "Iniciando los naras…",
   copyLink: "Copiar enlace",
   getNara: "Consigue tu nara",
+  licences: "Créditos y licencias",
   notices: {
     copied: "Enlace copiado. Reproduce esta simulación hasta este momento.",
     notCopied: "Copia este enlace. Reproduce esta simulación hasta este momento.",

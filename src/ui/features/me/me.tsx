@@ -5,6 +5,7 @@
 
 import { createResource, For, Show } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
+import { licenceFile } from "../../../shared/licence-file.ts";
 import type { OperatorInfo } from "../../../shared/server-contract.ts";
 import { Creature } from "../../components/creature.tsx";
 import { LabLink } from "../../components/lab-link.tsx";
@@ -100,7 +101,10 @@ export const About = () => {
             >
               eljojo/nara
             </a>,
-          )}
+          )}{" "}
+          <a href={import.meta.env.BASE_URL + licenceFile} target="_blank" rel="noopener">
+            {origin.licences}
+          </a>
         </p>
         <LabLink />
       </section>

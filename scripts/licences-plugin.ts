@@ -1,0 +1,84 @@
+/**
+ * Generates the licence file of a build. Vite's `build.license` is not enough, because it lists the
+ * chunks of a single build, without its workers or the packages that a dependency has prebundled.
+ */
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import type { Plugin } from "vite";
+import { licenceFile } from "../src/shared/licence-file.ts";
+
+const separator = `\n\n${"=".repeat(100)}\n`;
+/** Many static hosts declare no charset for text files. */
+const byteOrderMark = "\uFEFF";
+
+/**
+ * Writes LICENSE, NOTICE.md and the licence of each bundled package into one file in the output
+ * folder. Builds that share a folder add to the same file. A package without a licence file fails
+ * the build.
+ */
+export function writeLicences(): Plugin {
+  const packageFolders = new Set<string>();
+  const collector: Plugin = {
+    name: "licences",
+    apply: "build",
+    generateBundle(_options, bundle) {
+      const chunks = Object.values(bundle).filter((file) => file.type === "chunk");
+      const moduleIds = chunks.flatMap((chunk) => chunk.moduleIds);
+      for (const folder of moduleIds.flatMap(listPackagesIn)) packageFolders.add(folder);
+    },
+  };
+  return {
+    ...collector,
+    config: () => ({ worker: { plugins: () => [collector] } }),
+    writeBundle({ dir = "" }) {
+      const path = join(dir, licenceFile);
+      const [, ...existing] = existsSync(path) ? readText(path).split(separator) : [];
+      const sections = new Set([...existing, ...[...packageFolders].map(formatSection)]);
+      const notice = ["# nara-tab", readText("LICENSE"), readText("NOTICE.md")].join("\n\n");
+      writeFileSync(path, `${byteOrderMark}${[notice, ...[...sections].sort()].join(separator)}\n`);
+    },
+  };
+}
+
+/** Returns the folders of the packages whose code a module may contain. */
+function listPackagesIn(moduleId: string): string[] {
+  const path = moduleId.replaceAll("\\", "/");
+  const [folder, name] = /^[^\0]*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path) ?? [];
+  if (folder === undefined) return [];
+  // The browser build of mqtt is itself a bundle, of its dependencies and of polyfills for Node.
+  return name === "mqtt"
+    ? [...listDependencyTree(folder), findPackage("@jspm/core", folder)]
+    : [folder];
+}
+
+/** Returns the folders of a package and its transitive dependencies, except type declarations. */
+function listDependencyTree(root: string): Set<string> {
+  const folders = new Set([root]);
+  for (const folder of folders)
+    for (const name of Object.keys(readManifest(folder).dependencies ?? {}))
+      if (!name.startsWith("@types/")) folders.add(findPackage(name, folder));
+  return folders;
+}
+
+/** Returns a package's folder. Many packages do not export a package.json that Node could resolve. */
+function findPackage(name: string, dependentFolder: string): string {
+  const { resolve } = createRequire(join(dependentFolder, "package.json"));
+  const parents = resolve.paths(`${name}/package.json`) ?? [];
+  const folder = parents.map((parent) => join(parent, name)).find(existsSync);
+  if (folder === undefined) throw new Error(`${name} is not installed. Run "npm install".`);
+  return folder;
+}
+
+function formatSection(folder: string): string {
+  const { name } = readManifest(folder);
+  const files = readdirSync(folder).filter((file) => /^(licen[cs]e|copying|notice)/i.test(file));
+  if (files.length === 0) throw new Error(`${name} is bundled, but has no licence file.`);
+  const texts = files.sort().map((file) => readText(join(folder, file)));
+  return [`Package: ${name}`, ...texts].join("\n\n");
+}
+
+const readManifest = (folder: string): { name: string; dependencies?: object } =>
+  JSON.parse(readText(join(folder, "package.json")));
+
+const readText = (path: string): string => readFileSync(path, "utf8").trim();
