@@ -3,8 +3,6 @@
  * server with the default residents (docs/how-to/benchmarks.md).
  */
 import type { Browser, Page } from "@playwright/test";
-import { connectAsync } from "mqtt";
-import { naraNameOn } from "../../tests/e2e/support/nara-page.ts";
 import { startBuiltServer } from "../support/built-server.ts";
 import { withChromium } from "../support/chromium.ts";
 import { median, printMeasurement } from "../support/report.ts";
@@ -12,7 +10,9 @@ import { waitUntil } from "../support/wait-until.ts";
 import { type LinkSpeed, openLink } from "./slow-link.ts";
 
 const slow: LinkSpeed = { bitsPerS: 1_600_000, roundTripMs: 150 };
-const maxKilobytes = 357;
+const kilobytesPerS = slow.bitsPerS / 8 / 1024;
+/** The budget for the download, as the time that it occupies the link. */
+const maxTransferS = 2;
 
 /** Times from the start of the navigation. */
 interface PageTimes {
@@ -27,11 +27,11 @@ interface Visits {
   readonly return: PageTimes;
   /** Until the first visit connects to the plaza. Its hey_there follows after a random delay. */
   readonly connectedS: number;
-  /** Downloaded by the time that the hey_there reached the plaza. */
+  /** HTTP responses with headers, until the nara runs and connects. */
   readonly kilobytes: number;
 }
 
-/** @param checkout another built checkout, whose visits alternate with ours and are the baseline */
+/** @param checkout another built checkout, whose visits alternate with ours */
 export async function reportVisits(runs: number, checkout: string | undefined): Promise<void> {
   const ours: Visits[] = [];
   const theirs: Visits[] = [];
@@ -42,68 +42,78 @@ export async function reportVisits(runs: number, checkout: string | undefined): 
     }
   });
   console.log(`  Visits over 1.6 Mbit/s with 150 ms RTT, median of ${runs}.`);
-  console.log(`  Baseline: ${checkout ?? "the time until the nara runs in the same visit"}.`);
-  const printEach = (name: string, read: (visits: Visits) => number): void => {
+  console.log(
+    "  Baselines: the time that its bytes alone take for a first visit, and the first visit for a return.",
+  );
+  const printRuns = (read: (visits: Visits) => number): void => {
     const list = (all: Visits[]) => all.map((visits) => read(visits).toPrecision(3)).join(", ");
-    console.log(`      ${name}: ${list(ours)}${checkout ? ` (baseline ${list(theirs)})` : ""}`);
+    console.log(`      runs: ${list(ours)}`);
+    if (checkout === undefined) return;
+    const theirMedian = median(theirs.map(read));
+    const ratio = (median(ours.map(read)) / theirMedian).toFixed(2);
+    console.log(
+      `      ${ratio} × ${checkout}: ${theirMedian.toPrecision(3)} (runs: ${list(theirs)})`,
+    );
   };
-  for (const kind of ["first", "return"] as const) {
-    const shownS = (visits: Visits): number => visits[kind].shownS;
-    const runningS = (visits: Visits): number => visits[kind].runningS;
+  const printTime = (
+    name: string,
+    read: (visits: Visits) => number,
+    baseline: number,
+    maxRatio: number,
+  ): void => {
     printMeasurement({
-      name: `${kind} visit, until the page shows its nara`,
-      value: median(ours.map(shownS)),
+      name,
+      value: median(ours.map(read)),
       unit: "s",
-      baseline: median(checkout ? theirs.map(shownS) : ours.map(runningS)),
-      budget: { maxRatio: 0.5 },
+      baseline,
+      budget: { maxRatio },
     });
-    printEach("shown", shownS);
-    printEach("running", runningS);
-    if (kind === "first") printEach("connected", ({ connectedS }) => connectedS);
-  }
-  const kilobytesOf = (all: Visits[]): number => median(all.map(({ kilobytes }) => kilobytes));
+    printRuns(read);
+  };
+
+  const kilobytes = median(ours.map((visits) => visits.kilobytes));
+  const transferS = kilobytes / kilobytesPerS;
+  const firstS = (stage: keyof PageTimes): number => median(ours.map(({ first }) => first[stage]));
+  printTime("first visit, shown", ({ first }) => first.shownS, transferS, 1);
+  printTime("first visit, running", ({ first }) => first.runningS, transferS, 1.75);
+  printTime("first visit, connected", ({ connectedS }) => connectedS, transferS, 2);
+  printTime("return visit, shown", (visits) => visits.return.shownS, firstS("shownS"), 0.5);
+  printTime("return visit, running", (visits) => visits.return.runningS, firstS("runningS"), 0.5);
   printMeasurement({
-    name: "downloaded before its hey_there",
-    value: kilobytesOf(ours),
+    name: "downloaded until the nara connects",
+    value: kilobytes,
     unit: "KB",
-    ...(checkout && { baseline: kilobytesOf(theirs) }),
-    budget: { max: maxKilobytes },
+    budget: { max: maxTransferS * kilobytesPerS },
   });
-  printEach("HTTP responses with headers, without WebSockets", ({ kilobytes }) => kilobytes);
+  printRuns((visits) => visits.kilobytes);
 }
 
 async function visitTwice(browser: Browser, checkout: string): Promise<Visits> {
   const server = await startBuiltServer([], [], checkout);
   const link = await openLink(server.port, slow);
-  const plaza = await connectAsync(server.mqttUrl, { protocolVersion: 4 });
   const profile = await browser.newContext({ serviceWorkers: "allow" });
   try {
-    const bytesByName = new Map<string, number>();
-    plaza.on("message", (_topic, payload) => {
-      const { From: name } = JSON.parse(payload.toString()).hey_there;
-      if (!bytesByName.has(name)) bytesByName.set(name, link.httpBytes());
-    });
-    await plaza.subscribeAsync("nara/plaza/hey_there");
     await profile.addInitScript(markStages);
     const page = await profile.newPage();
     const first = await visit(page, link.url);
-    const name = await naraNameOn(page);
-    await waitUntil(`${name} says hey_there`, () => bytesByName.has(name));
-    const connectedS =
-      ((link.plazaOpenedAtMs() ?? NaN) - (await page.evaluate(() => performance.timeOrigin))) /
-      1000;
+    await waitUntil("the nara connects", () => link.plazaOpenedAtMs() !== undefined);
+    const kilobytes = link.httpBytes() / 1024;
+    const startedAtMs = await page.evaluate(() => performance.timeOrigin);
+    const connectedS = ((link.plazaOpenedAtMs() ?? NaN) - startedAtMs) / 1000;
 
-    // The user returns to a cached app, whose workers have ended.
+    // The user returns to a cached app, whose workers have ended. Getting there is not measured,
+    // so skip the birth animation, and fill the cache at full speed.
+    link.setBandwidth(Number.POSITIVE_INFINITY);
+    await page.evaluate(() => document.querySelector<HTMLElement>(".skip")?.click());
     await page.locator("html[data-step=home]").waitFor();
     await page.waitForFunction(() => navigator.serviceWorker.controller?.state === "activated");
     await page.close();
     const nextPage = await profile.newPage();
     await endWorkers(browser, nextPage);
-    const kilobytes = (bytesByName.get(name) ?? NaN) / 1024;
+    link.setBandwidth(slow.bitsPerS);
     return { first, return: await visit(nextPage, link.url), connectedS, kilobytes };
   } finally {
     await profile.close();
-    await plaza.endAsync();
     link.close();
     await server.stop();
   }

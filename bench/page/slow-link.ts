@@ -24,6 +24,8 @@ export interface Link {
   httpBytes(): number;
   /** When the first request to open the plaza's WebSocket was sent, in Unix milliseconds. */
   plazaOpenedAtMs(): number | undefined;
+  /** Changes the bandwidth in each direction. */
+  setBandwidth(bitsPerS: number): void;
   close(): void;
 }
 
@@ -54,6 +56,9 @@ export async function openLink(serverPort: number, speed: LinkSpeed): Promise<Li
     url: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`,
     httpBytes: () => httpBytes,
     plazaOpenedAtMs: () => plazaOpenedAtMs,
+    setBandwidth(bitsPerS) {
+      for (const direction of [up, down]) direction.setBandwidth(bitsPerS);
+    },
     close() {
       proxy.close();
       for (const socket of sockets) socket.destroy();
@@ -96,6 +101,9 @@ function createDirection({ bitsPerS, roundTripMs }: LinkSpeed) {
   };
 
   return {
+    setBandwidth(newBitsPerS: number): void {
+      bitsPerS = newBitsPerS;
+    },
     carry(from: Socket, to: Socket, onArrival: (packet: Buffer) => void): void {
       from.on("data", (data: Buffer) => {
         for (let start = 0; start < data.length; start += packetBytes) {

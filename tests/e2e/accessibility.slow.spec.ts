@@ -60,11 +60,6 @@ for (const colorScheme of ["light", "dark"] as const) {
     test.use({ colorScheme });
 
     test("axe finds no violation in any step of the birth animation", async ({ page }) => {
-      // Report four cores. With two, the page waits for its worker, which takes hundreds of steps
-      // of the paused clock.
-      await page.addInitScript(() =>
-        Object.defineProperty(navigator, "hardwareConcurrency", { value: 4 }),
-      );
       await page.clock.install({ time: 0 });
       await page.clock.pauseAt(1000);
       await inPausedTime(page, visit(page, server.url));

@@ -41,6 +41,23 @@ for (const width of [390, 1280]) {
   });
 }
 
+for (const [name, other] of Object.entries({
+  "the recovery cookie": /recovery\/cookie/,
+  "the server's time": /healthz/,
+})) {
+  test(`the runtime and ${name} are requested concurrently`, async ({ page }) => {
+    const pending = new Set<unknown>();
+    gateway.injectFault(new RegExp(`${runtime.source}|${other.source}`), (response) => {
+      pending.add(response.req.url);
+      response.on("close", () => pending.delete(response.req.url));
+    });
+    await page.goto(gateway.url);
+    await expect.poll(() => pending.size).toBe(2);
+    // Neither request has had to time out and be repeated.
+    expect(gateway.faultCount()).toBe(2);
+  });
+}
+
 test("the nara retains the keyboard focus when the app takes over", async ({ page }) => {
   await page.route(app, async (route) => {
     await patButton(page).focus();

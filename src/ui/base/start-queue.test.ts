@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from "vitest";
-import { betweenFrames, createStartQueue, type StartPriority } from "./start-queue.ts";
+import { afterNextFrame, createStartQueue, type StartPriority } from "./start-queue.ts";
 
 const setUp = () => {
   const tasks: (() => void)[] = [];
@@ -59,41 +59,33 @@ test("an error in one task does not stop the others", () => {
   expect(done).toEqual(["diary"]);
 });
 
-/** Simulates a page that renders a frame after `frameMs`. */
-const openPage = ({ cores = 4, isFirstVisit = true, frameMs = 16 }) => {
+/**
+ * Schedules a task in a page that renders a frame after `frameMs`, and returns the delays after
+ * which the task ran, in milliseconds.
+ */
+const delaysOfTask = (frameMs: number): readonly number[] => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const page = {
-    navigator: { hardwareConcurrency: cores },
     setTimeout,
     clearTimeout,
     requestAnimationFrame: (draw: () => void) => setTimeout(draw, frameMs),
     cancelAnimationFrame: clearTimeout,
   };
-  const scheduleTask = betweenFrames(page as unknown as Window, isFirstVisit);
-  /** Schedules a task, and returns the delays after which it ran, in milliseconds. */
-  return (): readonly number[] => {
-    const startMs = Date.now();
-    const timesMs: number[] = [];
-    scheduleTask(() => timesMs.push(Date.now() - startMs));
-    vi.runAllTimers();
-    return timesMs;
-  };
+  const startMs = Date.now();
+  const timesMs: number[] = [];
+  afterNextFrame(page as unknown as Window, () => timesMs.push(Date.now() - startMs));
+  vi.runAllTimers();
+  return timesMs;
 };
 
 /** One frame of 16 ms, plus the 1 ms that fake timers give a timeout without a delay. */
 const afterFrameMs = 17;
 
 test("a task runs once, after the next frame", () => {
-  expect(openPage({})()).toEqual([afterFrameMs]);
+  expect(delaysOfTask(16)).toEqual([afterFrameMs]);
 });
 
 test("in a page that draws no frames, a task runs once, after a tenth of a second", () => {
-  expect(openPage({ frameMs: 60_000 })()).toEqual([100]);
-});
-
-test("with two cores, only the first task of the first visit waits for the worker", () => {
-  const run = openPage({ cores: 2 });
-  expect([run(), run()]).toEqual([[400], [afterFrameMs]]);
-  expect(openPage({ cores: 2, isFirstVisit: false })()).toEqual([afterFrameMs]);
+  expect(delaysOfTask(60_000)).toEqual([100]);
 });

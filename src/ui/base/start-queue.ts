@@ -63,26 +63,6 @@ export const createStartQueue = (scheduleTask: (run: () => void) => void): Start
 /** Fallback timeout, because `requestAnimationFrame` does not fire in a hidden page. */
 const frameTimeoutMs = 100;
 
-/**
- * How long the nara's worker stays busy after its first message, while it loads mqtt.js and
- * publishes its hey_there.
- */
-const workerBusyMs = 400;
-
-/**
- * Returns a scheduler that runs each task after the next frame. On a device with at most two cores,
- * the page and the starting worker compete for the CPU. On the first visit there, the first task
- * therefore waits for `workerBusyMs`.
- */
-export const betweenFrames = (page: Window, isFirstVisit: boolean): ((run: () => void) => void) => {
-  let waitsForWorker = isFirstVisit && page.navigator.hardwareConcurrency <= 2;
-  return (run) => {
-    if (waitsForWorker) page.setTimeout(run, workerBusyMs);
-    else afterNextFrame(page, run);
-    waitsForWorker = false;
-  };
-};
-
 /** Calls `run` after the browser has painted the next frame. */
 export const afterNextFrame = (page: Window, run: () => void): void => {
   const frame = page.requestAnimationFrame(() => {

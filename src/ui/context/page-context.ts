@@ -18,7 +18,7 @@ import { type Catalogue, languages, loadCatalogue } from "../../locales/catalogu
 import type { Language } from "../../locales/languages.ts";
 import type { CreatureAppearance } from "../../shared/creature/drawing.ts";
 import { listen } from "../base/scoped.ts";
-import { betweenFrames, createStartQueue, type StartQueue } from "../base/start-queue.ts";
+import { afterNextFrame, createStartQueue, type StartQueue } from "../base/start-queue.ts";
 import { createInstaller, type Installer } from "../browser/installer.ts";
 import { createPageStorage, type PageStorage } from "../browser/page-storage.ts";
 import {
@@ -195,7 +195,7 @@ export const createPageContext = (
     appearanceOf: (name) =>
       [client.view.me, ...client.view.neighbours, ...absent()].find((nara) => nara.name === name),
     recentLines: createRecentLines(client.nowMs),
-    startQueue: createStartQueue(betweenFrames(window, lastAppearance === undefined)),
+    startQueue: createStartQueue((run) => afterNextFrame(window, run)),
     lastAppearance,
     now: () => deviceNow() + client.clockOffsetMs(),
     reducedMotion: window.matchMedia("(prefers-reduced-motion: reduce)").matches,

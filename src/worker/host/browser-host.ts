@@ -24,23 +24,28 @@ import type { NaraFactoryDeps } from "../hosted-nara/browser-ports.ts";
 import { acceptOtherTabs, openBroadcastChannel } from "../messaging/leading-tab.ts";
 import { trackCapabilities } from "../storage/capability-tracker.ts";
 import { trackStrangerPolicy } from "../storage/policy-tracker.ts";
-import { createRecoveryCookie, noRecoveryCookie } from "../storage/recovery-cookie.ts";
+import {
+  createRecoveryCookie,
+  noRecoveryCookie,
+  type RecoveryCookieDeps,
+} from "../storage/recovery-cookie.ts";
 import { createSoulStore } from "../storage/soul-store.ts";
 import { createHostStorage } from "../storage/storage.ts";
 import { createHost, type Host } from "./host.ts";
 import type { HostRuntime } from "./host-runtime.ts";
 
-type CreateRuntime = (deps: NaraFactoryDeps) => Promise<HostRuntime>;
+/** Downloads the worker's second stage. Like `import()`, it may be called repeatedly. */
+type ImportRuntime = () => Promise<{ createRuntime(deps: NaraFactoryDeps): Promise<HostRuntime> }>;
 
-export function startHost(createRuntime: CreateRuntime): void {
+export function startHost(importRuntime: ImportRuntime): void {
   // The runtime's chunk imports shared code from this script, which is evaluated again if the worker
   // was opened under another URL, and in some versions of WebKit. Only one host may be created.
   if ("SharedWorkerGlobalScope" in self) {
     const scope = self as unknown as SharedWorkerGlobalScope;
-    if (scope.onconnect === null) hostForAllTabs(scope, createRuntime);
+    if (scope.onconnect === null) hostForAllTabs(scope, importRuntime);
   } else {
     const scope = self as unknown as DedicatedWorkerGlobalScope;
-    if (scope.onmessage === null) hostForOneTab(scope, createRuntime);
+    if (scope.onmessage === null) hostForOneTab(scope, importRuntime);
   }
 }
 
@@ -48,8 +53,8 @@ export function startHost(createRuntime: CreateRuntime): void {
  * Runs the host in a SharedWorker. `onconnect` must be set synchronously, because a missed
  * `connect` event is not dispatched again.
  */
-function hostForAllTabs(scope: SharedWorkerGlobalScope, createRuntime: CreateRuntime): void {
-  const host = createBrowserHost(scope, createRuntime, chooseLocks(scope.navigator));
+function hostForAllTabs(scope: SharedWorkerGlobalScope, importRuntime: ImportRuntime): void {
+  const host = createBrowserHost(scope, importRuntime, chooseLocks(scope.navigator));
   const connect = holdHostLock(scope, host);
   scope.onconnect = ({ ports }) => {
     for (const port of ports) {
@@ -67,8 +72,8 @@ function hostForAllTabs(scope: SharedWorkerGlobalScope, createRuntime: CreateRun
  * Runs the host in a tab's dedicated worker. With Web Locks, that tab is the elected leader, and
  * its worker also serves the other tabs.
  */
-function hostForOneTab(scope: DedicatedWorkerGlobalScope, createRuntime: CreateRuntime): void {
-  const host = createBrowserHost(scope, createRuntime, {
+function hostForOneTab(scope: DedicatedWorkerGlobalScope, importRuntime: ImportRuntime): void {
+  const host = createBrowserHost(scope, importRuntime, {
     ...chooseLocks(scope.navigator),
     // Skip the lock that stops two workers from running the same nara, because only the leader has
     // a worker. A frozen leader would never release that lock, and would block the next leader.
@@ -106,7 +111,7 @@ type WorkerScope = Pick<WorkerGlobalScope, "addEventListener" | "crypto" | "navi
   close(): void;
 };
 
-function createBrowserHost(scope: WorkerScope, createRuntime: CreateRuntime, locks: Locks): Host {
+function createBrowserHost(scope: WorkerScope, importRuntime: ImportRuntime, locks: Locks): Host {
   const storage = createHostStorage(createIndexedDbStore(scope.name, () => void storage.check()));
   const policy = trackStrangerPolicy(storage);
   const capabilities = trackCapabilities(storage, hasServer ? undefined : new Set());
@@ -129,20 +134,30 @@ function createBrowserHost(scope: WorkerScope, createRuntime: CreateRuntime, loc
     log: logToConsole,
   };
   logUncaughtErrors(scope, shared.log);
+  const prepareRuntime = async (): Promise<HostRuntime> => {
+    const firstTimeCheck = time.check();
+    const { createRuntime } = await importRuntime();
+    const { subtle } = scope.crypto;
+    return createRuntime({ ...shared, values: storage, policy, subtle, time, firstTimeCheck });
+  };
   let runtime: Promise<HostRuntime> | undefined;
   const loadRuntime = (): Promise<HostRuntime> => {
-    const { subtle } = scope.crypto;
     runtime ??= watchDownload(
-      createRuntime({ ...shared, values: storage, policy, subtle, time }).catch(
-        async (error: unknown) => {
-          shared.log({ level: "error", service: "host", text: stackOf(error) });
-          // No nara runs yet, so abort even if the repair fails. The pages then report the error.
-          await repairChunks().finally(host.abort);
-          throw error;
-        },
-      ),
+      prepareRuntime().catch(async (error: unknown) => {
+        shared.log({ level: "error", service: "host", text: stackOf(error) });
+        // No nara runs yet, so abort even if the repair fails. The pages then report the error.
+        await repairChunks().finally(host.abort);
+        throw error;
+      }),
     );
     return runtime;
+  };
+  const requestCookie: RecoveryCookieDeps["request"] = (method, body) => {
+    const response = fetchText(recoveryCookiePath(location), method, body);
+    // On a first visit, this is the last request before the nara is shown. Prefetch the runtime
+    // behind it, so that the network does not idle. A failure is left to `loadRuntime`.
+    importRuntime().catch(() => {});
+    return response;
   };
   const host = createHost({
     ...shared,
@@ -158,7 +173,7 @@ function createBrowserHost(scope: WorkerScope, createRuntime: CreateRuntime, loc
         ? createRecoveryCookie({
             ...shared,
             unwrapSoul: async (...args) => (await loadRuntime()).unwrapSoul(...args),
-            request: (method, body) => fetchText(recoveryCookiePath(location), method, body),
+            request: requestCookie,
           })
         : noRecoveryCookie,
     time,

@@ -4,4 +4,4 @@
  */
 import { startHost } from "./browser-host.ts";
 
-startHost(async (deps) => (await import("./browser-runtime.ts")).createRuntime(deps));
+startHost(() => import("./browser-runtime.ts"));

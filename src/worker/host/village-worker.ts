@@ -4,15 +4,19 @@
  */
 import { unwrapSoul } from "../../app/base/ciphers.ts";
 import { ok } from "../../nara/base/result.ts";
+import type { NaraFactoryDeps } from "../hosted-nara/browser-ports.ts";
 import { createGuestFactory } from "../hosted-nara/guest-nara.ts";
 import { startHost } from "./browser-host.ts";
 import { createCommonCommands, createDispatcher } from "./dispatcher.ts";
+import type { HostRuntime } from "./host-runtime.ts";
 
-startHost(async (factoryDeps) => ({
+const createRuntime = async (factoryDeps: NaraFactoryDeps): Promise<HostRuntime> => ({
   naraFactory: await createGuestFactory(factoryDeps),
   createDispatcher: (runner, deps) => createDispatcher(runner, createCommonCommands(runner, deps)),
   unwrapSoul,
   // Nobody invites a guest, and no server registers its name.
   inviterIn: () => undefined,
   markNameEstablished: async () => ok(undefined),
-}));
+});
+
+startHost(async () => ({ createRuntime }));

@@ -26,6 +26,8 @@ export interface NaraFactoryDeps extends Pick<Ports, "clock" | "random" | "log">
   readonly policy: PolicyTracker;
   readonly subtle: SubtleCrypto | undefined;
   readonly time: ServerTime;
+  /** The first `time.check()`, which runs while the runtime downloads. */
+  readonly firstTimeCheck: Promise<void>;
 }
 
 /** Resolves with all ports except the network, once a nara may start. */
@@ -35,10 +37,10 @@ export async function preparePorts({
   log,
   policy,
   subtle,
-  time,
+  firstTimeCheck,
 }: NaraFactoryDeps): Promise<Pick<Ports, "clock" | "random" | "log" | "crypto">> {
   void watchDownload(loadMqttJs());
-  const timeIsChecked = waitAtMost(clock, maxWaitForTimeMs, time.check());
+  const timeIsChecked = waitAtMost(clock, maxWaitForTimeMs, firstTimeCheck);
   const crypto = await chooseCrypto(subtle, clock);
   await Promise.all([timeIsChecked, policy.loaded]);
   return { clock, random, log, crypto };
