@@ -58,16 +58,6 @@ try {
   // The link preview shows only the hill, at 1200 × 630 pixels.
   await mochi.setViewportSize({ width: 1000, height: 800 });
   writeFileSync("public/install/link-preview.jpg", await capture(mochi, "jpeg", 1.2, 525));
-
-  const lab = await browser.newPage({
-    viewport: { width: 1440, height: 780 },
-    reducedMotion: "reduce",
-  });
-  await lab.goto(`${server.url}/lab/`);
-  for (const name of ["Split the network", "Split and tease"])
-    await lab.getByRole("button", { name }).click();
-  await lab.getByRole("button", { name: "Heal the partition" }).waitFor();
-  writeFileSync("docs/lab.webp", await capture(lab, "webp", 1));
 } finally {
   await browser.close();
   await server.stop();
