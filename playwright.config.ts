@@ -1,5 +1,7 @@
+import { availableParallelism } from "node:os";
 import { defineConfig } from "@playwright/test";
 import { ensureChromium } from "./tests/e2e/support/chromium.ts";
+import { chromiumArgs } from "./tests/e2e/support/chromium-args.ts";
 
 /** Specs that take minutes or need other servers. `npm run test:slow` runs them. */
 const slowFiles = "*.slow.spec.ts";
@@ -7,16 +9,25 @@ const slowFiles = "*.slow.spec.ts";
 const journeysFile = "journeys.spec.ts";
 /** Marks the few tests that `npm test` runs. */
 const smokeTag = /@smoke/;
+/** Marks slow tests that use little CPU time, because they wait for the timers of real programs. */
+const waitingTag = /@waiting/;
+
+const cores = availableParallelism();
+/** One more than the cores, because every test spends some of its time waiting for naras. */
+const workers = cores + 1;
+/** The waiting tests start first, and run beside the others on these additional workers. */
+const waitingWorkers = Math.ceil(cores / 2);
 
 export default defineConfig({
   testDir: "tests/e2e",
   outputDir: "test-results/e2e",
   globalSetup: "./tests/e2e/support/build-if-needed.ts",
   projects: [
-    { name: "smoke", testIgnore: slowFiles, grep: smokeTag },
-    { name: "integration", testIgnore: [slowFiles, journeysFile], grepInvert: smokeTag },
-    { name: "journeys", testMatch: journeysFile, workers: 2 },
-    { name: "slow", testMatch: slowFiles },
+    { name: "smoke", testIgnore: slowFiles, grep: smokeTag, workers },
+    { name: "integration", testIgnore: [slowFiles, journeysFile], grepInvert: smokeTag, workers },
+    { name: "journeys", testMatch: journeysFile, workers: cores },
+    { name: "slow-waiting", testMatch: slowFiles, grep: waitingTag, workers: waitingWorkers },
+    { name: "slow", testMatch: slowFiles, grepInvert: waitingTag, workers },
   ],
   // The timeouts are generous, because parallel tests on two slow cores take up to three times as
   // long as a single one.
@@ -24,22 +35,14 @@ export default defineConfig({
   expect: { timeout: 30_000 },
   retries: 0,
   forbidOnly: true,
-  // One worker more than the slowest machine has cores, because tests mostly wait for naras.
-  workers: 3,
+  workers: workers + waitingWorkers,
   fullyParallel: true,
   reporter: "list",
   use: {
     browserName: "chromium",
     launchOptions: {
       executablePath: ensureChromium(),
-      args: [
-        "--disable-gpu",
-        "--disable-quic",
-        "--no-first-run",
-        "--disable-background-networking",
-        "--disable-component-update",
-        "--disable-sync",
-      ],
+      args: chromiumArgs("denied"),
     },
     // Each test has a fresh browser profile, in which a service worker would precache the whole app
     // again.

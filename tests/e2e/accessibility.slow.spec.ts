@@ -1,4 +1,4 @@
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import {
   firstNeighbourName,
@@ -11,6 +11,7 @@ import {
   visitAfterBirth,
 } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 
 /** Accessibility: axe checks, reflow, keyboard navigation, focus and reduced motion. */
 test.describe.configure({ mode: "default" });
@@ -174,7 +175,6 @@ test.describe("with one resident", () => {
     const passersBy = page.getByRole("region", { name: "Passers-by" });
     await expect(passersBy).toContainText(shortName(leaver), { timeout: 90_000 });
     await expect(neighbourLink(page, leaver)).toBeFocused();
-    for (const visitorPage of visitors.values()) await visitorPage.close();
   });
 });
 

@@ -2,13 +2,12 @@
  * Deep links: every view has a URL (docs/explanation/interface.md). A sheet is a view that opens as
  * a dialog.
  */
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { firstNeighbourName, naraNameOn, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 
 const server = serverForAllTests("--residents", "1");
-
-test.use({ reducedMotion: "no-preference" });
 
 const sheet = (page: Page) => page.getByRole("dialog");
 
@@ -22,19 +21,6 @@ test("a deep link opens its sheet, with the home page underneath", async ({ page
   await shared.getByRole("button", { name: "Close" }).click();
   await expect(sheet(shared)).toHaveCount(0);
   expect(await naraNameOn(shared)).toBe(await naraNameOn(page));
-});
-
-test("a deep link also shows a nara that is offline", async ({ page, browser }) => {
-  const asleep = await visitAfterBirth(page, server.url);
-  // Wait for the resident's howdy, which shows that the server knows the nara.
-  await expect(page.getByRole("region", { name: "Diary" })).toContainText("says howdy");
-  await page.close({ runBeforeUnload: true });
-  const newcomer = await browser.newPage();
-  await newcomer.goto(`${server.url}/embed/${asleep}`);
-  await expect(newcomer.getByText("asleep")).toBeVisible();
-  await newcomer.goto(`${server.url}/nara/${asleep}`);
-  await expect(sheet(newcomer).getByText("Asleep right now.")).toBeVisible();
-  await newcomer.close();
 });
 
 test("a link to something unknown shows a message, even if the URL is malformed or contains HTML", async ({

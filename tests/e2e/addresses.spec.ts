@@ -2,9 +2,10 @@
  * Browser history: every view has a URL (docs/explanation/interface.md). A sheet is a view that
  * opens as a dialog.
  */
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { firstNeighbourName, neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 
 const server = serverForAllTests("--residents", "1");
 

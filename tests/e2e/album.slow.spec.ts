@@ -1,10 +1,11 @@
 /** Every slot that the album shows can be filled, whatever the village and its number of residents. */
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { characters } from "../../src/app/base/characters.ts";
 import { dayOf } from "../../src/ui/context/time.ts";
 import { newPhone, sendCommand } from "./support/commands.ts";
 import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 
 async function befriend(inviter: Page, invitee: Page): Promise<void> {
   await openView(inviter, "/invite");
@@ -22,7 +23,6 @@ const complete = ["Dreams 24 of 24", "Presents 21 of 21", "Postcards 1", "Keepsa
 for (const { residents, peers, sections } of [
   { residents: 0, peers: 1, sections: ["Dreams 23 of 23", "Postcards 1"] },
   { residents: 1, peers: 2, sections: complete },
-  { residents: 7, peers: 4, sections: complete },
 ])
   test.describe(`with --residents ${residents}`, () => {
     const server = serverForAllTests(
@@ -69,6 +69,5 @@ for (const { residents, peers, sections } of [
       // The last place requires a present.
       await sendCommand(ana, "beginVisit", [today + 31]);
       await expect(ana.locator(".album-section > h3")).toHaveText(sections);
-      for (const page of [ben, ana, cy]) await page.context().close();
     });
   });

@@ -1,5 +1,5 @@
 /** Checks every view with axe, at laptop and phone width, in light and dark mode. */
-import { expect, type Locator, type Page, test } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
 import { addressOf, type ViewName } from "../../src/shared/addresses.ts";
 import { expectNoAxeViolations } from "./support/axe.ts";
 import { createMemoryDump } from "./support/memory-dump.ts";
@@ -11,6 +11,7 @@ import {
   visit,
 } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 
 const server = serverForAllTests("--residents", "3", "--passive-residents");
 

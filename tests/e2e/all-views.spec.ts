@@ -1,8 +1,8 @@
 /** Checks the main pages with axe. */
-import { test } from "@playwright/test";
 import { expectNoAxeViolations } from "./support/axe.ts";
 import { firstNeighbourName, navigateTo, visit } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 
 const server = serverForAllTests("--residents", "3", "--passive-residents");
 

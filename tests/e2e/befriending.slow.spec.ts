@@ -1,9 +1,10 @@
 /** How two users become friends in the page, interact, and block or remove each other. */
-import { type Browser, expect, type Page, test } from "@playwright/test";
+import { type Browser, expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { navigateTo, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { scanScreen } from "./support/qr-codes.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 let server: TestServer;
 

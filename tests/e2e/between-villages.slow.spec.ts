@@ -2,7 +2,7 @@
  * Features that work across the villages of one server: invitations, friends, profiles, link
  * previews and pats (clicks on an embedded nara).
  */
-import { type Browser, expect, type Page, test } from "@playwright/test";
+import { type Browser, expect, type Page } from "@playwright/test";
 import { createNara } from "../../src/library/node.ts";
 import { axeViolationsOf } from "./support/axe.ts";
 import {
@@ -13,6 +13,7 @@ import {
   visitAfterBirth,
 } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 import { startWebsite, type Website } from "./support/website.ts";
 
 let server: TestServer;
@@ -106,10 +107,9 @@ test("an invited user joins the friend's village, and is assigned to it again la
   await expectVillage(tablet, 2);
 });
 
-test("a nara in another village has a profile and a link preview, receives pats, and can be a friend", async ({
-  browser,
-  request,
-}) => {
+test("a nara in another village has a profile and a link preview, receives pats, and can be a friend", {
+  tag: "@waiting",
+}, async ({ browser, request }) => {
   const [ana, ben] = [await newPhone(browser), await newPhone(browser)];
   await visitAndConnect(ana);
   const benName = await visitAndConnect(ben);

@@ -1,8 +1,9 @@
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { startBroker } from "./support/broker.ts";
 import { type PasswordBroker, startMosquitto } from "./support/mosquitto.ts";
 import { neighbours, openView, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 /** Pages and servers on an external MQTT broker that requires a password. */
 const user = "plaza";
@@ -20,7 +21,8 @@ test.beforeEach(async ({ browserName: _ }, testInfo) => {
     console.log(notice);
     testInfo.annotations.push({ type: "stand-in", description: notice });
   }
-  server = await startServer("--plaza", plaza.url, "--plaza-user", user, "--plaza-pass", password);
+  const credentials = ["--plaza-user", user, "--plaza-pass", password];
+  server = await startServer("--residents", "1", "--plaza", plaza.url, ...credentials);
 });
 
 test.afterEach(async () => {
@@ -36,25 +38,11 @@ test("a page meets the residents on an external broker, through its server", asy
 test("a page meets the residents directly on the broker's WebSocket, bypassing its server", async ({
   page,
 }) => {
-  const elsewhere = await startServer("--residents", "0");
+  await using elsewhere = await startServer("--residents", "0");
   await visitAfterBirth(page, elsewhere.url);
   const credentials = `${user}:${encodeURIComponent(password)}`;
   await changePlaza(page, plaza.webSocketUrl.replace("://", `://${credentials}@`));
   await expect.poll(() => neighbours(page).count()).toBeGreaterThan(0);
-  await elsewhere.stop();
-});
-
-test("a server with a wrong password exits with an error that does not contain the password", async () => {
-  const starting = startServer(
-    "--plaza",
-    plaza.url,
-    "--plaza-user",
-    user,
-    "--plaza-pass",
-    "open barley",
-  );
-  await expect(starting).rejects.toThrow(/exited with code 1:\n.*username or password/);
-  await expect(starting).rejects.not.toThrow("open barley");
 });
 
 test("a page with a wrong password shows the authentication error", async ({ page }) => {

@@ -1,8 +1,9 @@
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { ownVectorsFolder, readVectors } from "../vectors/folder.ts";
 import { type Ed25519Case, smallOrderCases } from "../vectors/small-order-cases.ts";
 import { type ModuleServer, serveModules } from "./support/module-server.ts";
+import { test } from "./support/test.ts";
 
 const recorded = Object.values(readVectors(ownVectorsFolder, "ed25519.json")).flat();
 const cases = [...(recorded as Ed25519Case[]), ...smallOrderCases()];

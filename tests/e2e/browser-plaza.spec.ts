@@ -1,6 +1,7 @@
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { startBroker, type TestBroker } from "./support/broker.ts";
 import { type ModuleServer, serveModules } from "./support/module-server.ts";
+import { test } from "./support/test.ts";
 
 const user = "plaza";
 const password = "open sesame";

@@ -1,11 +1,12 @@
 /** What the page shows while it waits for its turn (docs/explanation/relay.md). */
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import { createNara } from "../../src/library/node.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { busyReason } from "../../src/tunnel/busy-reason.ts";
 import { neighbours, visit } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 import { createTunnelProxy } from "./support/tunnel-proxy.ts";
 import { startWebsite } from "./support/website.ts";
 

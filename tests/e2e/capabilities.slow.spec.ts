@@ -1,8 +1,9 @@
 /** What the page offers and claims under the server's options (docs/reference/capabilities.md). */
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { openSetting, shownCode } from "./support/devices.ts";
 import { neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 import { createTunnelProxy } from "./support/tunnel-proxy.ts";
 
 test.use({ viewport: { width: 390, height: 800 } });
@@ -34,7 +35,6 @@ test("in a private mesh, postcards, recovery and deletion all work", async ({ pa
   const laptop = await browser.newPage();
   await laptop.goto(link);
   await expect(laptop.getByText("has been deleted and can't be recovered")).toBeVisible();
-  await laptop.close();
 });
 
 test("a server that stores in memory promises nothing that a restart would undo", async ({

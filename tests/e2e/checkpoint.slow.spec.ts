@@ -1,9 +1,10 @@
 import { createPublicKey, verify } from "node:crypto";
-import { expect, type Locator, type Page, test } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { neighbours, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza, type PlazaListener } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 /**
  * The timeouts are long, because naras can agree on a checkpoint only once they know its subject's
@@ -28,7 +29,9 @@ test.afterEach(async () => {
 const chain = (page: Page): Locator =>
   page.getByRole("list", { name: "Checkpoints, newest first" });
 
-test("seven residents and a page agree on a checkpoint about the page's nara", async ({ page }) => {
+test("seven residents and a page agree on a checkpoint about the page's nara", {
+  tag: "@waiting",
+}, async ({ page }) => {
   const name = await visitAfterBirth(page, server.url);
   await page.getByRole("link", { name: "Neighbours", exact: true }).click();
   await expect(neighbours(page)).toHaveCount(7, { timeout: 60_000 });

@@ -1,16 +1,17 @@
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { meshIsJoined } from "./support/joined-mesh.ts";
 import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startServer } from "./support/server.ts";
 import { findSoul, storeSoul } from "./support/souls.ts";
+import { test } from "./support/test.ts";
 
 const residents = 5;
 
-/** Watches the clout card for `durationMs`, and returns each distinct content in order. */
-const sampleCard = (page: Page, durationMs: number) =>
-  page.evaluate(async (forMs) => {
+/** Starts recording each distinct content of the clout card, in order. */
+const recordCard = (page: Page) =>
+  page.evaluateHandle(() => {
     const samples: { points: string; note: string }[] = [];
     const textOf = (part: string) => document.querySelector(`.clout-card ${part}`)?.textContent;
     const sample = () => {
@@ -26,9 +27,8 @@ const sampleCard = (page: Page, durationMs: number) =>
       childList: true,
       characterData: true,
     });
-    await new Promise((resolve) => setTimeout(resolve, forMs));
     return samples;
-  }, durationMs);
+  });
 
 test("clout survives closing the page, and the clout sheet shows the rank", async ({ page }) => {
   const server = await startServer("--residents", String(residents), "--passive-residents");
@@ -56,8 +56,10 @@ test("clout survives closing the page, and the clout sheet shows the rank", asyn
       .poll(() => plaza.messages().some(({ topic }) => topic.endsWith("/chau")))
       .toBe(true);
     await page.goto(server.url);
-    const samples = await sampleCard(page, 60_000);
-    expect(samples).toEqual([
+    const samples = await recordCard(page);
+    // The card is busy while it shows the cached value.
+    await expect(card.locator("[aria-busy=false]")).toBeVisible({ timeout: 90_000 });
+    expect(await samples.jsonValue()).toEqual([
       { points: before, note: expect.stringContaining("thanks to postcards") },
     ]);
 

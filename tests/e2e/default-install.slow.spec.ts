@@ -1,21 +1,22 @@
 /**
  * The first ten minutes of a server with default options, as its residents' web APIs report them.
  */
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { compareBeliefs, noMistakes, type Presence } from "../../bench/beliefs/mistakes.ts";
 import { firstOfFreePorts } from "./support/free-port.ts";
 import { meshIsJoined } from "./support/joined-mesh.ts";
 import { visit } from "./support/nara-page.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 const residentCount = 7;
 const minuteMs = 60_000;
 const toleranceS = 60;
 
-test("within ten minutes, the residents of a new server agree on online states, start times and uptimes", async ({
-  browser,
-}) => {
+test("within ten minutes, the residents of a new server agree on online states, start times and uptimes", {
+  tag: "@waiting",
+}, async ({ browser }) => {
   test.setTimeout(13 * minuteMs);
   const firstApi = await firstOfFreePorts(residentCount);
   const startS = Date.now() / 1000;

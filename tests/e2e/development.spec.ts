@@ -9,10 +9,11 @@ import {
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { freePort } from "./support/free-port.ts";
 import { expectOwnName, naraNameOn } from "./support/nara-page.ts";
 import { type Program, startProgram } from "./support/program.ts";
+import { test } from "./support/test.ts";
 
 const sources = ["src", "scripts", "public", "index.html", "village.html", "vite.config.ts"];
 const manifests = ["package.json", "package-lock.json", "tsconfig.json"];

@@ -3,7 +3,7 @@
  * browser profile.
  */
 import { readFileSync } from "node:fs";
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import {
   addAuthenticator,
@@ -24,6 +24,7 @@ import {
 } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { type SilentProxy, startSilentProxy } from "./support/silent-proxy.ts";
+import { test } from "./support/test.ts";
 import { startWebsite } from "./support/website.ts";
 
 test.use({ viewport: { width: 390, height: 844 } });
@@ -264,7 +265,6 @@ test("a stranger's recovery link with the user's nickname is shown as a differen
   await inspect(page, "impostor");
   await button(page, "Cancel").click();
   await expectOwnName(page, name);
-  await stranger.context().close();
 });
 
 test("a fresh device offers one action for a link, a backup or a soul, and confirms it", async ({

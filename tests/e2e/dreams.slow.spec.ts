@@ -2,9 +2,10 @@
  * Dreams, the daily picture that a nara brings back, on Home and in the album
  * (docs/explanation/interface.md).
  */
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { openView, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 
 const server = serverForAllTests("--residents", "3", "--passive-residents");
 
@@ -37,5 +38,4 @@ test("a new user is offered a nap, and sends the dream to a friend", async ({ pa
   await conversation.getByRole("button", { name: /open/i }).click();
   await expect(conversation.getByRole("img", { name: title })).toBeVisible();
   await expect(conversation).toContainText(caption);
-  await ben.context().close();
 });

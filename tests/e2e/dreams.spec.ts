@@ -2,11 +2,12 @@
  * Dreams, the daily picture that a nara brings back, on Home and in the album
  * (docs/explanation/interface.md).
  */
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { returnAfterDays } from "./support/calendar.ts";
 import { visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 
 const server = serverForAllTests("--residents", "3", "--passive-residents");
 

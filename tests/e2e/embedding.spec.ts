@@ -1,11 +1,11 @@
 /** Embedding a single nara in another website, in an iframe (docs/how-to/embedding.md). */
-
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import type { EmbeddedNara } from "../../src/app/view/view.ts";
 import { creatureColours } from "../../src/shared/creature/drawing.ts";
 import { naraSnippet } from "../../src/ui/navigation/embedding.ts";
 import { axeViolationsOf } from "./support/axe.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 import { startWebsite, type Website } from "./support/website.ts";
 
 let server: TestServer;

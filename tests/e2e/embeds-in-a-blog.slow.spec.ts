@@ -1,11 +1,12 @@
 /** Both kinds of embed in the layouts and frameworks of real websites (docs/how-to/embedding.md). */
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { createElement } from "react";
 import { renderToString } from "react-dom/server";
 import { build } from "vite";
 import { naraSnippet, villageLine } from "../../src/ui/navigation/embedding.ts";
 import { Blog } from "./support/react-blog.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 import { startWebsite, type Website } from "./support/website.ts";
 
 let server: TestServer;
@@ -43,13 +44,13 @@ async function openWithoutScript(page: Page): Promise<() => void> {
 
 for (const [width, layout] of [
   [240, "display:block"],
-  [720, "display:block"],
   [1100, "display:flex;flex-direction:column;align-items:center"],
 ] as const) {
   test(`both snippets fill a column of ${width} px, without a layout shift`, async ({ page }) => {
     const snippets = villageLine(server.url, "naras") + naraSnippet(nara, server.url);
     website.html = `<main style="width:${width}px;${layout}">${snippets}</main>`;
     const loadScript = await openWithoutScript(page);
+    await expect(page.getByRole("link", { name: "naras", exact: true })).toBeVisible();
     const column = await page.getByRole("main").boundingBox();
     loadScript();
     await expectBothEmbeds(page);

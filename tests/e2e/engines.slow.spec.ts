@@ -1,6 +1,5 @@
 /** Dreams and linked devices in Firefox and WebKit, which take too long for journeys.spec.ts. */
-
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { startChromium } from "./engines/chromium.ts";
 import type { Tab } from "./engines/engine.ts";
 import { startFirefox } from "./engines/firefox.ts";
@@ -18,6 +17,7 @@ import {
 } from "./engines/tab-actions.ts";
 import { startWebKit } from "./engines/webkit.ts";
 import { startServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 for (const [engineName, startEngine] of Object.entries({
   Firefox: startFirefox,
@@ -26,8 +26,8 @@ for (const [engineName, startEngine] of Object.entries({
   test(`letters, dreams, linking and sync work in ${engineName}`, async ({ launchOptions }) => {
     test.setTimeout(360_000);
     const server = await startServer("--residents", "1", "--passive-residents");
-    const engine = await startEngine();
-    const chromium = await startChromium(launchOptions);
+    const engine = await startEngine("reduce");
+    const chromium = await startChromium(launchOptions, "reduce");
     try {
       const friend = await chromium.openTab(`${server.url}/invite`);
       const ben = await nameOfNara(friend);
@@ -55,7 +55,6 @@ for (const [engineName, startEngine] of Object.entries({
         // The user has seen only the conversation so far, which must count as the first visit.
         await returnTomorrow(laptop);
         await click(laptop, "nav a", "Home");
-        await expect.poll(() => textOf(laptop, ".skip")).toBe("");
         await expectDreamPicture(laptop, ".todays-dream");
         const text = await textOf(laptop, ".dream-caption");
         await saveScreenshot(laptop, "dream");

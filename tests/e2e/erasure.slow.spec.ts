@@ -3,11 +3,12 @@
  * (docs/explanation/server.md).
  */
 import { readFile } from "node:fs/promises";
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { continueAs, openSetting, shownCode, useHereButton } from "./support/devices.ts";
 import { expectOwnName, openView, shortName, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 test.use({ viewport: { width: 390, height: 800 } });
 

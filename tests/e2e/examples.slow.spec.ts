@@ -1,15 +1,20 @@
-/** Runs the examples, and the programs of the README and the tutorials, against the packed package. */
-
+/**
+ * Runs the examples, the programs of the README and the tutorials, and a page without a bundler
+ * against the packed package. They share a file, so that the package is built only once.
+ */
 import { execFile } from "node:child_process";
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
-import { expect, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
+import { startTestBroker, type TestBroker } from "../../src/adapters/plaza/testing/test-broker.ts";
+import type * as library from "../../src/library/index.ts";
 import { createNara } from "../../src/library/node.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { installPackage, runIn } from "./support/installed-package.ts";
 import { startProgram } from "./support/program.ts";
 import { startServerOf, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 import { startWebsite, type Website } from "./support/website.ts";
 
 test.describe.configure({ mode: "default" });
@@ -169,5 +174,56 @@ test.describe("the examples and the tutorials", () => {
     } finally {
       website.stop();
     }
+  });
+});
+
+test.describe("the option `database`, in a page without a bundler", () => {
+  let broker: TestBroker;
+  let website: Website;
+
+  test.beforeAll(async () => {
+    [broker, website] = await Promise.all([startTestBroker(), startWebsite()]);
+  });
+
+  test.afterAll(async () => {
+    website.stop();
+    await broker.stop();
+  });
+
+  /** Starts the stored nara. Adds an error's code to its message, which Playwright passes on. */
+  const startIn = (page: Page) =>
+    page.evaluateHandle(async (plaza) => {
+      const { createNara }: typeof library = await import(`${location.origin}/nara.js`);
+      const nara = await createNara({ plaza, database: "mine" }).catch(({ code, message }) => {
+        throw new Error(`${code}: ${message}`);
+      });
+      await nara.start();
+      return nara;
+    }, broker.webSocketUrl);
+
+  test("a database keeps its nara, and serves one tab at a time", async ({ context, page }) => {
+    const path = join(folder, "node_modules/nara-tab/dist/library/browser.js");
+    await context.route("**/nara.js", (route) => route.fulfill({ path }));
+    const otherPage = await context.newPage();
+    await Promise.all([page.goto(website.url), otherPage.goto(website.url)]);
+
+    const first = await startIn(page);
+    const soul = await first.evaluate((nara) => nara.soul);
+    await expect(startIn(otherPage)).rejects.toThrow(/storage-in-use: .*another tab/);
+    expect(await first.evaluate((nara) => nara.writeNote("Hello"))).toMatchObject({ ok: true });
+
+    const expectRestoredIn = async (tab: Page) => {
+      const restored = await startIn(tab);
+      expect(await restored.evaluate((nara) => nara.soul)).toBe(soul);
+      expect(await restored.evaluate((nara) => nara.readNote())).toMatchObject({
+        value: { note: { text: "Hello" } },
+      });
+    };
+    await first.evaluate((nara) => nara.stop());
+    await expectRestoredIn(otherPage);
+    await otherPage.close();
+    await expectRestoredIn(page);
+    await page.reload();
+    await expectRestoredIn(page);
   });
 });

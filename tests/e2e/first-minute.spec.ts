@@ -1,7 +1,8 @@
-import { expect, type Locator, test } from "@playwright/test";
-import { neighbours, timeline, visit } from "./support/nara-page.ts";
+import { expect, type Locator } from "@playwright/test";
+import { timeline, visit } from "./support/nara-page.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 let server: TestServer;
 
@@ -33,10 +34,12 @@ test("within a minute, a new nara has a name, a creature, howdys and diary entri
   await expect.poll(greeters, { timeout: 50_000 }).toBeGreaterThanOrEqual(3);
   await expect.poll(() => timeline(page).count(), { timeout: 50_000 }).toBeGreaterThanOrEqual(4);
   await expect(page.getByRole("button", { name: "Skip the animation" })).toHaveCount(0);
+  // The minute does not include the screenshots.
+  test.setTimeout(testInfo.project.timeout);
   await expectOnLaptopAndPhone("home", page.locator(".pat .creature .eye").first());
 
   await page.getByRole("link", { name: "Neighbours", exact: true }).click();
-  const neighbour = neighbours(page).first();
+  const neighbour = page.getByRole("region", { name: "Residents" }).getByRole("listitem").first();
   await neighbour.scrollIntoViewIfNeeded();
   await expectOnLaptopAndPhone("neighbours", neighbour.locator(".creature .body"));
   await listener.close();

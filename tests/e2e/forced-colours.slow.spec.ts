@@ -1,8 +1,9 @@
 /** Everything that carries information stays visible in forced-colours mode. */
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { finishFirstExperiment } from "./support/lab-page.ts";
 import { firstNeighbourName, openView, visit } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 
 const server = serverForAllTests("--passive-residents");
 

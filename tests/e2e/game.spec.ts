@@ -1,7 +1,16 @@
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
-import { neighbours, openView, timeline, visitAfterBirth } from "./support/nara-page.ts";
+import {
+  firstNeighbourName,
+  navigateTo,
+  neighbourLink,
+  neighbours,
+  openView,
+  timeline,
+  visitAfterBirth,
+} from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 let server: TestServer;
 
@@ -16,7 +25,8 @@ test.afterEach(async () => {
 test("a page plays rock-paper-scissors with a resident, by keyboard alone", async ({ page }) => {
   await visitAfterBirth(page, server.url);
   await expect(neighbours(page)).toHaveCount(1, { timeout: 60_000 });
-  await neighbours(page).getByRole("link").press("Enter");
+  await navigateTo(page, "Neighbours");
+  await neighbourLink(page, await firstNeighbourName(page)).press("Enter");
   await page.getByRole("link", { name: "Play", exact: true }).press("Enter");
   const game = page.getByRole("dialog", { name: /^Game with/ });
 
@@ -31,7 +41,7 @@ test("a page plays rock-paper-scissors with a resident, by keyboard alone", asyn
 
   expect(await axeViolationsOf(page)).toEqual([]);
   await page.keyboard.press("Escape");
-  await page.keyboard.press("Escape");
+  await openView(page, "/");
   await expect(timeline(page).filter({ hasText: "a game with" })).toHaveCount(1);
   await openView(page, "/album");
   await expect(page.getByRole("dialog", { name: "Album" })).toContainText("Game with");

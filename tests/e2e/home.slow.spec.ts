@@ -1,8 +1,9 @@
 /** The layout of Home, and the creature on it. */
-import { expect, type Locator, test } from "@playwright/test";
+import { expect, type Locator } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { navigateTo, openView, skipNamePrompt, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 
 const server = serverForAllTests("--residents", "3");
 
@@ -43,14 +44,17 @@ for (const viewport of [
       page.getByRole("navigation"),
     ];
     for (const element of elements) await expect(element).toBeInViewport({ ratio: 0.99 });
-    const boxes = await Promise.all(elements.map(boxOf));
-    const overlaps = boxes.flatMap((box, index) =>
-      boxes
-        .slice(index + 1)
-        .filter(({ left, right }) => left < box.right && box.left < right)
-        .filter(({ top, bottom }) => top < box.bottom && box.top < bottom),
-    );
-    expect(overlaps).toEqual([]);
+    const findOverlaps = async () => {
+      const boxes = await Promise.all(elements.map(boxOf));
+      return boxes.flatMap((box, index) =>
+        boxes
+          .slice(index + 1)
+          .filter(({ left, right }) => left < box.right && box.left < right)
+          .filter(({ top, bottom }) => top < box.bottom && box.top < bottom),
+      );
+    };
+    // Poll, because a new event can move the rows between two measurements.
+    await expect.poll(findOverlaps).toEqual([]);
     const tags = await page
       .locator(".name-tag")
       .evaluateAll((all) => all.map((tag) => tag.getBoundingClientRect().toJSON()));

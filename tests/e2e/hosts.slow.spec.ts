@@ -2,10 +2,11 @@
  * Leader election in browsers without SharedWorker: one tab hosts the nara for all tabs
  * (docs/explanation/browser.md).
  */
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { startBroker, type TestBroker } from "./support/broker.ts";
 import { timeline, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 let broker: TestBroker;
 let server: TestServer;

@@ -1,5 +1,5 @@
 /** Home offers installation once. Afterwards, only the Me page does. */
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import {
   navigateTo,
   openView,
@@ -8,6 +8,7 @@ import {
   visitAfterBirth,
 } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 
 const server = serverForAllTests("--residents", "0");
 
@@ -53,5 +54,4 @@ test("on iOS, notifications do not cause a second offer", async ({ page, browser
   await expect(page.getByText("To get notifications, add your nara")).toBeInViewport();
   await navigateTo(page, "Me");
   await expectNoFurtherOffer(page);
-  await friend.close();
 });

@@ -1,6 +1,6 @@
 /** The lab's links and controls, and the places in which it is hosted. */
 import { execSync } from "node:child_process";
-import { expect, type Locator, test } from "@playwright/test";
+import { expect, type Locator } from "@playwright/test";
 import { computeBuildId } from "../../scripts/loading-plugins.ts";
 import { cast, labLimits } from "../../src/lab/contract/script.ts";
 import { encodeLink } from "../../src/lab/link.ts";
@@ -10,6 +10,7 @@ import { buttonIn, finishFirstExperiment } from "./support/lab-page.ts";
 import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 import { startStaticHost } from "./support/static-host.ts";
+import { test } from "./support/test.ts";
 import { appIsCached } from "./support/two-builds.ts";
 import { startWebsite } from "./support/website.ts";
 

@@ -1,7 +1,8 @@
 /** The lab without a server (docs/how-to/hosting.md). */
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { finishFirstExperiment } from "./support/lab-page.ts";
 import { startStaticHost } from "./support/static-host.ts";
+import { test } from "./support/test.ts";
 
 test("an experiment runs under a subpath of a file server, without connections or storage", async ({
   page,

@@ -1,7 +1,8 @@
 /** The page and its embeds in Spanish (docs/how-to/translating.md). */
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { naraNameOn, shortName, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 import { startWebsite, type Website } from "./support/website.ts";
 
 let server: TestServer;

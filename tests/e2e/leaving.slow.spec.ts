@@ -2,11 +2,12 @@
  * A nara's chau is published when its page closes or its browser is killed
  * (docs/explanation/browser.md).
  */
-import { chromium, expect, test } from "@playwright/test";
+import { chromium, expect } from "@playwright/test";
 import { startBroker, type TestBroker } from "./support/broker.ts";
 import { meshIsJoined } from "./support/joined-mesh.ts";
 import { neighbourNamed, visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 let broker: TestBroker;
 let server: TestServer;
@@ -37,10 +38,9 @@ test("a nara sends its chau even if its worker terminates together with the last
   await expect.poll(() => broker.sendersOf("chau")).toEqual([name]);
 });
 
-test("a neighbour whose browser was killed goes offline, because the relay publishes its last will", async ({
-  page,
-  launchOptions,
-}) => {
+test("a neighbour whose browser was killed goes offline, because the relay publishes its last will", {
+  tag: "@waiting",
+}, async ({ page, launchOptions }) => {
   const otherBrowser = await chromium.launchServer(launchOptions);
   const connection = await chromium.connect(otherBrowser.wsEndpoint());
   await visitAfterBirth(page, server.url);

@@ -1,5 +1,5 @@
 /** Two friends exchange letters, and the page shows the delivery status of each letter. */
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { newPhone, sendCommand } from "./support/commands.ts";
 import {
@@ -10,6 +10,7 @@ import {
   visitAfterBirth,
 } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 let server: TestServer;
 

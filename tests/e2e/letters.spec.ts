@@ -1,8 +1,8 @@
 /** Two friends exchange letters, and the page shows the delivery status of each letter. */
-
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { newPhone, sendCommand } from "./support/commands.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 
 const server = serverForAllTests("--residents", "1", "--passive-residents");
 
@@ -29,5 +29,4 @@ test("a letter reaches a friend, and its draft survives a failed save", { tag: "
   await ana.getByRole("button", { name: "Tap to open" }).click();
   await expect(ana.locator(".letter-text")).toHaveText(["Dear Ana"]);
   await expect(ben.locator(".letter")).toHaveText([/Dear Ana.*Delivered/]);
-  await Promise.all([ana.context().close(), ben.context().close()]);
 });

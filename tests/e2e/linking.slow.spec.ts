@@ -1,11 +1,12 @@
 /** Linking a second device, by link, QR code or typed code (docs/explanation/user-data.md). */
-import { type Browser, chromium, expect, type Locator, type Page, test } from "@playwright/test";
+import { type Browser, chromium, expect, type Locator, type Page } from "@playwright/test";
 import { startBroker, type TestBroker } from "./support/broker.ts";
 import { continueAs, openSetting, shownCode, useHereButton } from "./support/devices.ts";
 import { firstOfFreePorts } from "./support/free-port.ts";
 import { neighbours, visitAfterBirth } from "./support/nara-page.ts";
 import { pixelsOf, showToCamera } from "./support/qr-codes.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 let broker: TestBroker;
 let server: TestServer;

@@ -2,10 +2,11 @@
  * Links that users share: to an offline nara, and invitations that other apps have mangled or
  * opened in an in-app browser.
  */
-import { type Browser, expect, type Page, test } from "@playwright/test";
+import { type Browser, expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { shortName, timeline, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 
 const server = serverForAllTests("--residents", "1", "--passive-residents");
 
@@ -37,6 +38,7 @@ test("a new user pats an offline nara and sends a friend request", async ({ brow
   await ben.goto(`${server.url}/embed/${name}`);
   await expect(ben.getByText("asleep")).toBeVisible();
   await ben.goto(`${server.url}/nara/${name}`);
+  await expect(ben.getByRole("dialog").getByText("Asleep right now.")).toBeVisible();
   await button(ben, "Pat").click();
   await expect(ben.getByText(`${shortName(name)} will find out`)).toBeVisible();
   await button(ben, "Ask to be friends").click();
@@ -51,7 +53,6 @@ test("a new user pats an offline nara and sends a friend request", async ({ brow
   expect(await axeViolationsOf(back)).toEqual([]);
   await button(back, "Accept").click();
   await expect(back).toHaveURL(/\/letters\//);
-  await back.context().close();
 });
 
 test("an invitation survives a percent-encoded hash, and a truncated invitation can be pasted in full", async ({
@@ -68,7 +69,6 @@ test("an invitation survives a percent-encoded hash, and a truncated invitation 
   await linkField(ben).fill(`> Join me! ${link.slice(0, -10)}=\n> ${link.slice(-10)} Love, Ana`);
   await button(ben, "Accept").click();
   await expect(ben).toHaveURL(/\/letters\//);
-  await ben.context().close();
 });
 
 test("an in-app browser suggests the default browser before a nara is created", async ({
@@ -89,5 +89,4 @@ test("an in-app browser suggests the default browser before a nara is created", 
   await expect(offer(page)).toBeVisible();
   await page.reload();
   await expect(offer(page)).toBeVisible();
-  await page.context().close();
 });

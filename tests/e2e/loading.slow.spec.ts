@@ -1,10 +1,11 @@
 /** The page shows its nara before the second stages have loaded (docs/explanation/browser.md). */
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { faults, type Gateway, startGateway } from "./support/gateway.ts";
 import { naraNameOn, navigateTo, shortName, visit } from "./support/nara-page.ts";
 import { copyAsNextBuild } from "./support/next-build.ts";
 import { startServerOf } from "./support/server.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 
 const server = serverForAllTests("--residents", "1");
 let gateway: Gateway;
@@ -82,14 +83,13 @@ for (const [stage, file] of Object.entries({ app, runtime })) {
     page,
   }) => {
     gateway.injectFault(file, faults["a lost connection"]);
-    const next = await startServerOf(copyAsNextBuild(), "--residents", "0");
+    await using next = await startServerOf(copyAsNextBuild(), "--residents", "0");
     await page.goto(gateway.url);
     const shown = await heading(page).textContent();
     await expect(page.getByText(/Couldn't load/)).toBeVisible();
     gateway.forwardTo(next.url);
     gateway.clearFault();
     expect(shortName(await naraNameOn(page))).toBe(shown);
-    await next.stop();
   });
 }
 

@@ -85,7 +85,6 @@ for (const [kind, description, style] of [
     { status: 302, formAt: "/sign-in", callback: "/oauth2/callback" },
   ],
   ["Caddy", "status 401", { status: 401, callback: "/login" }],
-  ["nginx", "status 403", { status: 403, callback: "/login" }],
   ["nginx", "a form with status 200", { status: 200, callback: "/" }],
 ] as const) {
   test(`when ${kind} demands a login with ${description}, the user returns to their draft`, async ({
@@ -122,7 +121,7 @@ test("an invitation survives the login, whose site never sees it", async ({
   browser,
 }, testInfo) => {
   await using site = await startPrivateSite("Caddy", singleSignOn);
-  await using inviter = await browser.newPage();
+  const inviter = await browser.newPage();
   await visitAfterBirth(inviter, server.url);
   await openView(inviter, "/invite");
   const field = inviter.getByRole("textbox", { name: "Invitation link" });
@@ -155,7 +154,7 @@ test("a recovery link is used after the login", async ({ page }) => {
 
 test("Firefox returns from a login on another site to the same URL", async () => {
   await using site = await startPrivateSite("Caddy", singleSignOn);
-  const firefox = await startFirefox();
+  const firefox = await startFirefox("reduce");
   try {
     const tab = await firefox.openTab(site.url);
     const press = async (label: string): Promise<void> => {

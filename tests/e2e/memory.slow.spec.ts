@@ -1,4 +1,4 @@
-import { expect, type Locator, type Page, test } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
 import { startBroker } from "./support/broker.ts";
 import { recordLongTasks, scrollToEnd } from "./support/long-tasks.ts";
 import { createMemoryDump, type MemoryDump } from "./support/memory-dump.ts";
@@ -11,6 +11,7 @@ import {
   visitAfterBirth,
 } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 /** The capacity of the short memory mode, and a smaller count for tests that need fewer events. */
 const largeCount = 20_000;
@@ -62,7 +63,9 @@ async function openWithEvents(
   return { ...imported, neighbour };
 }
 
-test("all 20 000 events can be scrolled through without long tasks", async ({ page }) => {
+test("all 20 000 events can be scrolled through without long tasks, and the keyboard jumps to either end", async ({
+  page,
+}) => {
   // The test renders hundreds of frames, which takes two minutes on two slow cores.
   test.setTimeout(360_000);
   const imported = await openWithEvents(page, largeCount);
@@ -88,17 +91,11 @@ test("all 20 000 events can be scrolled through without long tasks", async ({ pa
   expect(position).toBeGreaterThanOrEqual(largeCount);
   expect(size).toBe(position);
   expect(await rows(page).count()).toBeLessThan(60);
-});
 
-test("the keyboard jumps to the end of a long list and back", async ({ page }) => {
-  const imported = await openWithEvents(page, largeCount);
-  await openView(page, "/network");
-  await expect(rows(page).first()).toBeVisible();
-  await list(page).focus();
-  await page.keyboard.press("End");
-  await expect(rows(page).last()).toContainText(`${imported.events[0]!.emitter} says hey there`);
-  await page.keyboard.press("Home");
+  await list(page).press("Home");
   await expect(rows(page).first()).toHaveAttribute("aria-posinset", "1");
+  await page.keyboard.press("End");
+  await expect(rows(page).last()).toContainText(`${shortName(oldest.emitter)} says hey there`);
 });
 
 test("the list is filtered by kind and by name", async ({ page }) => {
@@ -128,7 +125,7 @@ test("the list is filtered by kind and by name", async ({ page }) => {
 
 test("an empty list shows the first event that arrives", async ({ page, context }) => {
   const plaza = await startBroker();
-  const alone = await startServer("--plaza", plaza.url, "--residents", "0");
+  await using alone = await startServer("--plaza", plaza.url, "--residents", "0");
   await plaza.stop();
   await visitAfterBirth(page, alone.url);
   await openView(page, "/network");
@@ -139,7 +136,6 @@ test("an empty list shows the first event that arrives", async ({ page, context 
   await importEvents(sameNara, createMemoryDump(100, "citizen-1", Date.now()).dump);
   await expect(rows(page).first()).toBeVisible();
   await expect(logPanel(page).getByText("No events yet.")).toBeHidden();
-  await alone.stop();
 });
 
 test("another nara imports exported events, and a second import adds nothing", async ({
@@ -173,5 +169,4 @@ test("another nara imports exported events, and a second import adds nothing", a
     await otherPanel.getByLabel("Import events").setInputFiles(await download.path());
     await expect(otherPanel.getByText(expected)).toBeVisible();
   }
-  await otherContext.close();
 });

@@ -1,8 +1,10 @@
 /** Pages use the mesh through the server's relay (docs/reference/server.md). */
-import { type Browser, expect, type Page, test } from "@playwright/test";
+import { type Browser, expect, type Page } from "@playwright/test";
 import { meshIsJoined } from "./support/joined-mesh.ts";
 import {
   missedEventsAreFetched,
+  navigateTo,
+  neighbourLink,
   neighbourNamed,
   openView,
   timeline,
@@ -11,6 +13,7 @@ import {
 import { listenToPlaza, type PlazaListener } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { findSoul, storeSoul } from "./support/souls.ts";
+import { test } from "./support/test.ts";
 
 let server: TestServer;
 let plaza: PlazaListener;
@@ -46,9 +49,9 @@ async function openNara(browser: Browser, name: string): Promise<Page> {
 const zines = async (page: Page, direction: "sent" | "received"): Promise<number> =>
   Number(await page.locator(`[data-zines-${direction}]`).getAttribute(`data-zines-${direction}`));
 
-test("two pages and three residents exchange zines, postcards and teases, and a third page fetches missed events", async ({
-  browser,
-}) => {
+test("two pages and three residents exchange zines, postcards and teases, and a third page fetches missed events", {
+  tag: "@waiting",
+}, async ({ browser }) => {
   test.setTimeout(300_000);
   const [me, you] = ["guest-1", "guest-2"];
   const [here, there] = [await openNara(browser, me), await openNara(browser, you)];
@@ -57,7 +60,8 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
   await expect(neighbourNamed(there, me)).toHaveCount(1);
 
   await test.step("a tease arrives", async () => {
-    await neighbourNamed(here, you).getByRole("link").press("Enter");
+    await navigateTo(here, "Neighbours");
+    await neighbourLink(here, you).press("Enter");
     const profile = here.getByRole("dialog");
     await profile.getByRole("button", { name: `Tease ${you}` }).click();
     await expect(profile.getByRole("status").filter({ hasText: "you whisper" })).toHaveCount(1);
@@ -77,7 +81,7 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
     await expect(postPage.getByRole("listitem").filter({ hasText: you })).not.toHaveCount(0);
   });
 
-  const late = await test.step("a third page fetches missed events", async () => {
+  await test.step("a third page fetches missed events", async () => {
     const page = await openNara(browser, "guest-3");
     await missedEventsAreFetched(page);
     await openView(page, "/network");
@@ -86,7 +90,6 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
     const text = `${me} says hey there`;
     await page.getByLabel("Search events").fill(text);
     await expect(page.getByRole("log").getByRole("listitem").first()).toContainText(text);
-    return page;
   });
 
   await test.step("both pages send and receive zines", async () => {
@@ -99,6 +102,4 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
       }
     }
   });
-
-  await Promise.all([here, there, late].map((page) => page.close()));
 });

@@ -2,12 +2,13 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Browser, expect, type Page, test } from "@playwright/test";
+import { type Browser, expect, type Page } from "@playwright/test";
 import { runServer } from "../server/support/server.ts";
 import { axeViolationsOf } from "./support/axe.ts";
 import { exposeWorkerPort, sendCommand } from "./support/commands.ts";
 import { navigateTo, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 let server: TestServer;
 let folder: string;

@@ -1,9 +1,10 @@
 /** The nickname prompt on the first visit, and how a generated name is displayed. */
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { openView, skipNamePrompt, visit } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
 import { findSoul, storeSoul } from "./support/souls.ts";
+import { test } from "./support/test.ts";
 
 const server = serverForAllTests("--residents", "1");
 const namePrompt = (page: Page) => page.getByLabel("What should the neighbours call you?");

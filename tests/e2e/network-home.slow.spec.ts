@@ -1,9 +1,10 @@
 /** How Home, the header and the letters adapt to the width of the screen. */
-import { type Browser, expect, type Page, test } from "@playwright/test";
+import { type Browser, expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { exposeWorkerPort, newPhone, sendCommand } from "./support/commands.ts";
 import { conversation, shortName, timeline, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 import { doubleTextSize } from "./support/text-size.ts";
 
 const server = serverForAllTests("--residents", "5", "--passive-residents");

@@ -1,4 +1,4 @@
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { connectAsync } from "mqtt";
 import { createNobleCrypto } from "../../src/adapters/crypto/noble-crypto.ts";
 import { nsOfMs } from "../../src/nara/base/nanoseconds.ts";
@@ -18,6 +18,7 @@ import {
   visitAfterBirth,
 } from "./support/nara-page.ts";
 import { startServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 const keyPairOf = (byte: number) => createNobleCrypto().keyPair(new Uint8Array(32).fill(byte));
 

@@ -1,8 +1,9 @@
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { exposeWorkerPort, newPhone, sendCommand } from "./support/commands.ts";
 import { navigateTo, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 let server: TestServer;
 
@@ -59,5 +60,4 @@ test("the map shows a neighbour's tease, a postcard's route and the stash", asyn
     await expect(map.getByRole("row").filter({ hasText: "confidant" })).toHaveCount(3);
     expect(await axeViolationsOf(page)).toEqual([]);
   });
-  await neighbour.context().close();
 });

@@ -1,8 +1,9 @@
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { createMemoryDump } from "./support/memory-dump.ts";
 import { firstNeighbourName, importDump, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 test.use({ viewport: { width: 1440, height: 900 } });
 

@@ -1,7 +1,8 @@
 /** A nara has the same name wherever the page shows it. */
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { openView, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 
 const server = serverForAllTests("--residents", "3");
 

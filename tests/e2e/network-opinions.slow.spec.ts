@@ -1,4 +1,4 @@
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { firstOfFreePorts } from "./support/free-port.ts";
 import { meshIsJoined } from "./support/joined-mesh.ts";
@@ -6,6 +6,7 @@ import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startServer } from "./support/server.ts";
 import { findSoul, storeSoul } from "./support/souls.ts";
+import { test } from "./support/test.ts";
 
 const residents = 7;
 

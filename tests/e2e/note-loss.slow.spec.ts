@@ -2,9 +2,10 @@
  * The device stores the user's note even without confidants, and the page warns before a draft is
  * lost (docs/explanation/events.md).
  */
-import { type Browser, expect, type Page, test } from "@playwright/test";
+import { type Browser, expect, type Page } from "@playwright/test";
 import { expectUnloadPrompt, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 let server: TestServer;
 let name: string;
@@ -53,29 +54,19 @@ test("a note without confidants persists until the next visit, and is then sent 
   await nextVisit.goto(`${server.url}/notebook`);
   await expect(nextVisit.getByLabel("Your note")).toHaveValue("milk");
   await expect(nextVisit.getByText("Your note is safe")).toBeVisible({ timeout: 120_000 });
-  await nextVisit.close();
 });
 
-test("a note without confidants moves to another device with its nara", async ({
+test("a note without confidants moves to another device, and a draft that stays behind can be copied", async ({
   page,
   browser,
 }) => {
   await save(page);
+  await page.getByLabel("Your note").fill("milk and eggs");
   await openMove(page);
   const phone = await moveToPhone(page, browser);
   await expect(phone.getByRole("heading", { name: shortName(name), level: 1 })).toBeVisible();
   await openView(phone, "/notebook");
   await expect(phone.getByLabel("Your note")).toHaveValue("milk");
-  await phone.close();
-});
-
-test("a draft can be copied after the nara has moved to another device", async ({
-  page,
-  browser,
-}) => {
-  await openMove(page);
-  const phone = await moveToPhone(page, browser);
-  await expect(page.getByLabel("Unsaved text from your notebook")).toHaveValue("milk");
+  await expect(page.getByLabel("Unsaved text from your notebook")).toHaveValue("milk and eggs");
   await expectUnloadPrompt(page);
-  await phone.close();
 });

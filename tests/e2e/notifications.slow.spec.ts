@@ -2,12 +2,13 @@
  * Web Push end to end, from the offer to a notification on the screen. Only the push service is
  * faked.
  */
-import { chromium, expect, type Page, test } from "@playwright/test";
+import { chromium, expect, type Page } from "@playwright/test";
 import { createNara } from "../../src/library/node.ts";
 import { startPushService } from "../support/push-service.ts";
 import { exposeWorkerPort, sendCommand } from "./support/commands.ts";
 import { visit, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 declare const registration: ServiceWorkerRegistration;
 

@@ -1,7 +1,8 @@
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { startBroker, type TestBroker } from "./support/broker.ts";
 import { naraNameOn, neighbourNamed, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 /** All tabs of a browser profile share one nara, with one connection to the plaza. */
 let broker: TestBroker;
@@ -81,8 +82,6 @@ test("another browser profile has another nara, and the two see each other", asy
   expect(you).not.toBe(me);
   await expect(neighbourNamed(here, you)).toHaveCount(1);
   await expect(neighbourNamed(there, me)).toHaveCount(1);
-  await mine.close();
-  await yours.close();
 });
 
 test("a reload preserves the soul and the name", async ({ page }) => {

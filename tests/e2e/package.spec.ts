@@ -1,12 +1,13 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { freePort } from "./support/free-port.ts";
 import { archive, installPackage, runIn, version } from "./support/installed-package.ts";
 import { meshIsJoined } from "./support/joined-mesh.ts";
 import { navigateTo, neighbours, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startProgram } from "./support/program.ts";
+import { test } from "./support/test.ts";
 
 test.describe.configure({ mode: "default" });
 

@@ -2,11 +2,12 @@
  * Visitors of a website pat (click) an embedded nara, and its user sees how many did
  * (docs/explanation/embedding.md).
  */
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { naraSnippet } from "../../src/ui/navigation/embedding.ts";
 import { statusAt } from "../server/support/web-client.ts";
 import { navigateTo, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 import { startWebsite, type Website } from "./support/website.ts";
 
 const server = serverForAllTests("--residents", "1", "--passive-residents");

@@ -5,9 +5,10 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Browser, expect, type Page, test } from "@playwright/test";
+import { type Browser, expect, type Page } from "@playwright/test";
 import { expectOwnName, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 const phone = { viewport: { width: 375, height: 600 }, reducedMotion: "reduce" } as const;
 const question = "Do you still have my umbrella?";

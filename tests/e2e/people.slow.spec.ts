@@ -1,9 +1,10 @@
 /** The page distinguishes users from residents, and shows users by their nicknames. */
-import { type Browser, expect, type Page, test } from "@playwright/test";
+import { type Browser, expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { navigateTo, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { findSoul, storeSoul, storeValue } from "./support/souls.ts";
+import { test } from "./support/test.ts";
 
 let server: TestServer;
 
@@ -53,11 +54,12 @@ test("users are listed before residents, by their nicknames", async ({ browser }
   await expect(profile.getByRole("list", { name: "Lately" })).toContainText("you tease Mochi");
   expect(await axeViolationsOf(ben)).toEqual([]);
 
-  const first = latestEvents(mochi).first();
-  await expect(first).toContainText("Ben teases you", { timeout: 60_000 });
-  await expect(first).not.toContainText("unprompted");
+  // The residents' welcome adds rows above the tease at any moment.
+  const tease = latestEvents(mochi).filter({ hasText: "Ben teases you" }).first();
+  await expect(tease).toBeVisible({ timeout: 60_000 });
+  await expect(tease).not.toContainText("unprompted");
   await expect(latestEvents(mochi).nth(2)).toBeVisible();
-  await first.getByRole("link").click();
+  await tease.getByRole("link").press("Enter");
   await expect(mochi.getByRole("dialog", { name: "Ben zebra-2" })).toBeVisible();
 });
 

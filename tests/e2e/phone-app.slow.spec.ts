@@ -8,7 +8,7 @@ test("text shared with the offline app becomes a draft, and is not sent", async 
   openBrowser,
 }) => {
   const browser = await openBrowser();
-  const server = await startServer("--residents", "0");
+  await using server = await startServer("--residents", "0");
   const page = await browser.newPage();
   await visitAfterBirth(page, server.url);
   await page.evaluate(() => navigator.serviceWorker.ready);
@@ -30,7 +30,7 @@ test("text shared with the offline app becomes a draft, and is not sent", async 
 
 test("a visit on the second day offers recovery once", async ({ openBrowser }) => {
   let browser = await openBrowser();
-  const server = await startServer("--residents", "1");
+  await using server = await startServer("--residents", "1");
   const page = await browser.newPage();
   await visitAfterBirth(page, server.url);
   await visitIsStored(page);
@@ -45,5 +45,4 @@ test("a visit on the second day offers recovery once", async ({ openBrowser }) =
   // Passkeys are not offered, because they do not work on an IP address.
   await expect(later.getByRole("button", { name: "Create a passkey" })).toHaveCount(0);
   await expect(later.getByText("Set up recovery")).toHaveCount(0);
-  await server.stop();
 });

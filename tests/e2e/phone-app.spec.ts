@@ -14,7 +14,7 @@ import { appIsCached } from "./support/two-builds.ts";
 
 test("the app opens offline", { tag: "@smoke" }, async ({ openBrowser }) => {
   const browser = await openBrowser();
-  const server = await startServer("--residents", "0");
+  await using server = await startServer("--residents", "0");
   const page = await browser.newPage();
   const name = await visit(page, server.url);
   await appIsCached(page);
@@ -34,7 +34,7 @@ test("the app is installable, and shows the last visit while offline", async ({
   openBrowser,
 }, testInfo) => {
   const browser = await openBrowser();
-  const server = await startServer("--residents", "1");
+  await using server = await startServer("--residents", "1");
   const page = await browser.newPage();
   const name = await visitAfterBirth(page, server.url);
   const devTools = await browser.newCDPSession(page);

@@ -1,9 +1,10 @@
-import { type Browser, expect, type Locator, type Page, test } from "@playwright/test";
+import { type Browser, expect, type Locator, type Page } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { meshIsJoined } from "./support/joined-mesh.ts";
 import { neighbours, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza, type PlazaListener } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 /**
  * Timeout for discovering neighbours. Naras learn each other's keys from newspapers, which are

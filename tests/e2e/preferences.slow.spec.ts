@@ -1,7 +1,8 @@
-import { expect, type Locator, type Page, test } from "@playwright/test";
+import { expect, type Locator, type Page } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import { neighbourNamed, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 /**
  * A nara's preferences (quiet hours, read-only mode, public web API), and explanations in the page.
@@ -63,7 +64,6 @@ test("preferences apply without a restart, and persist across a reload", async (
   await expect(reloadedPanel.getByRole("checkbox", { name: /^Read-only mode/ })).toBeChecked();
   await reloadedPanel.getByRole("checkbox", { name: /^Read-only mode/ }).uncheck();
   await expect(seen).not.toContainText("asleep");
-  await other.context().close();
 });
 
 test("every emoji of the flair is explained", async ({ page }) => {

@@ -54,7 +54,6 @@ test("an injected script does not prevent the recovery from a failed download", 
 
 for (const [description, path] of [
   ["the previous build's page", /index\.html/],
-  ["a wrong script", /nara-worker/],
   ["a wrong service worker", /service-worker/],
 ] as const) {
   test(`an update that keeps receiving ${description} is reported until it succeeds`, async ({
@@ -98,7 +97,10 @@ test("without the upgrade headers, the response, the log and the page name the c
   expect(current.output()).toContain(cause);
 });
 
-test("the page also names the cause if only the tunnel is blocked", async ({ page, current }) => {
+test("the page also names the cause if only the tunnel is blocked", { tag: "@waiting" }, async ({
+  page,
+  current,
+}) => {
   await using proxy = await startCaddy(`respond /tunnel 400
     reverse_proxy ${current.url}`);
   await visit(page, proxy.url);

@@ -1,5 +1,5 @@
 /** What the page does if the server does not grant its name (docs/explanation/relay.md). */
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { nameRefusalReason } from "../../src/tunnel/handshake.ts";
 import { takeName } from "../support/take-name.ts";
 import { axeViolationsOf } from "./support/axe.ts";
@@ -13,6 +13,7 @@ import {
   visitAfterBirth,
 } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 import { createTunnelProxy } from "./support/tunnel-proxy.ts";
 
 const server = serverForAllTests("--residents", "1");
@@ -102,7 +103,7 @@ test("a backup from before a change of name follows it without asking", async ({
   await expect(notice(page)).toContainText("The name quiet-fern was taken");
   const name = await naraNameOn(page);
 
-  await using laptop = await browser.newPage();
+  const laptop = await browser.newPage();
   await visitAfterBirth(laptop, server.url);
   await openSetting(laptop, "I already have a nara");
   await laptop.getByText("Use a backup file").click();

@@ -1,10 +1,11 @@
 /** Real pages behind `nara-tab relay`. */
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { openSetting } from "./support/devices.ts";
 import { meshIsJoined } from "./support/joined-mesh.ts";
 import { neighbourNamed, openView, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startRelayCommand, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 test.use({ viewport: { width: 390, height: 800 } });
 
@@ -17,7 +18,7 @@ test.afterEach(() => relay.stop());
 test("two pages meet and exchange a postcard", async ({ page, browser }) => {
   const plaza = await listenToPlaza(relay.plazaUrl);
   const alice = await visitAfterBirth(page, relay.url);
-  await using other = await browser.newPage();
+  const other = await browser.newPage();
   const bob = await visitAfterBirth(other, relay.url);
   for (const name of [alice, bob]) await meshIsJoined(relay.url, plaza.messages, name);
   await plaza.close();

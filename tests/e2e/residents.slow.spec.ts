@@ -1,11 +1,12 @@
 /** The residents' presents and welcome postcards (docs/explanation/interface.md). */
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { postcards } from "../../src/locales/es/resident-lines.ts";
 import { withTarget } from "../../src/nara/events/quips.ts";
 import { axeViolationsOf } from "./support/axe.ts";
 import { exposeWorkerPort, newPhone, sendCommand } from "./support/commands.ts";
 import { navigateTo, openView, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 /**
  * Each test has its own server, so that its nara does not carry postcards for the nara of another
@@ -88,7 +89,6 @@ test("a welcome stays out of the album, and only an impostor can be reported", a
   await sendCommand(impostor, "setPreferences", [{ nickname: "Pim" }]);
   await openView(page, `/nara/${name}`);
   await expect(report).toBeVisible();
-  await impostor.context().close();
 });
 
 test.describe("in Spanish", () => {

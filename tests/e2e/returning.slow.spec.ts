@@ -1,11 +1,11 @@
 /** What Home shows to a user who returns after an absence. */
-
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { scene as sceneTexts } from "../../src/locales/en/scene.ts";
 import { axeViolationsOf } from "./support/axe.ts";
 import { skipNamePrompt, visit } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { findSoul, storeSoul } from "./support/souls.ts";
+import { test } from "./support/test.ts";
 import { doubleTextSize } from "./support/text-size.ts";
 
 /** Each test has its own server, so that its nara does not meet the nara of another test. */
@@ -67,7 +67,9 @@ async function recordSpeech(page: Page): Promise<() => Promise<string[]>> {
   return () => speech.jsonValue();
 }
 
-test("a returning user sees on Home what happened during the absence", async ({ page }) => {
+test("a returning user is greeted, and sees on Home what happened during the absence", async ({
+  page,
+}) => {
   await page.addInitScript(prepareClock);
   await page.addInitScript(markWhenAbsenceIsWatched);
   await visit(page, server.url);
@@ -80,6 +82,7 @@ test("a returning user sees on Home what happened during the absence", async ({ 
   await expect(tease).toBeVisible({ timeout: 40_000 });
   await expect(tease).not.toContainText("while you were away");
   await expect(page.locator("html")).toHaveAttribute("data-watches-absence");
+  const speech = await recordSpeech(page);
   await returnAfterHiding(page);
   await expect(tease).toContainText("while you were away");
   for (const size of [
@@ -90,24 +93,12 @@ test("a returning user sees on Home what happened during the absence", async ({ 
     await expect(tease).toBeInViewport({ ratio: 1 });
     expect(await page.evaluate(() => window.scrollY)).toBe(0);
   }
-  expect(await axeViolationsOf(page)).toEqual([]);
-});
-
-test("when the user returns to a hidden page, the nara greets the user and waves at a resident", async ({
-  page,
-}) => {
-  await page.addInitScript(prepareClock);
-  await page.addInitScript(markWhenAbsenceIsWatched);
-  await visit(page, server.url);
-  await expect(page.locator(".latest")).toContainText("teases you", { timeout: 40_000 });
-  await expect(page.locator("html")).toHaveAttribute("data-watches-absence");
-  const speech = await recordSpeech(page);
-  await returnAfterHiding(page);
   const greetings = Object.values(sceneTexts.spoken.return).flat();
   await expect
     .poll(async () => (await speech()).some((text) => greetings.includes(text)))
     .toBe(true);
   await expect(page.getByRole("region", { name: "Diary" })).toContainText("you wave at");
+  expect(await axeViolationsOf(page)).toEqual([]);
 });
 
 test("Home promises a sprout for tomorrow, and shows it on the next day", async ({ page }) => {
@@ -123,14 +114,20 @@ test("Home promises a sprout for tomorrow, and shows it on the next day", async 
   await expect(page.getByText("A sprout!")).toBeInViewport({ ratio: 1 });
 });
 
-test("at 200 % text size, the stamp button is above the navigation", async ({ page }) => {
+test("at 200 % text size, a phone shows the joke of a tease, and the stamp button above the navigation", async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await doubleTextSize(page);
   await visit(page, server.url);
+  // A resident teases every newcomer.
+  const joke = page.locator(".diary li", { hasText: "teases you" }).first();
+  await expect(joke.getByText(/“.+”/)).toBeVisible({ timeout: 60_000 });
   // The button appears because a resident sends a postcard to every new nara.
   const button = await page
     .getByRole("link", { name: "Send a stamp" })
     .boundingBox({ timeout: 60_000 });
   const tab = await page.getByRole("link", { name: "Home", exact: true }).boundingBox();
   expect(button!.y + button!.height).toBeLessThanOrEqual(tab!.y);
+  expect(await axeViolationsOf(page)).toEqual([]);
 });

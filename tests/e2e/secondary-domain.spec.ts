@@ -1,10 +1,11 @@
 /** A server with two public domains (docs/explanation/user-data.md, "Several domains"). */
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { addAuthenticator, continueAs, openSetting, shownCode } from "./support/devices.ts";
 import { freePort } from "./support/free-port.ts";
 import { openView, visitAfterBirth } from "./support/nara-page.ts";
 import { scanScreen } from "./support/qr-codes.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 let server: TestServer | undefined;
 test.afterEach(() => server?.stop());

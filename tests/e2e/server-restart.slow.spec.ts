@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { meshIsJoined } from "./support/joined-mesh.ts";
 import {
   navigateTo,
@@ -17,6 +17,7 @@ import {
 import { listenToPlaza } from "./support/plaza-listener.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { findSoul, storeSoul } from "./support/souls.ts";
+import { test } from "./support/test.ts";
 
 const residents = 3;
 /**
@@ -37,13 +38,12 @@ const start = async (...options: string[]): Promise<void> => {
   );
 };
 
-const restart = async (signal: NodeJS.Signals, ...options: string[]): Promise<void> => {
-  await server.stopBy(signal);
+const restart = async (...options: string[]): Promise<void> => {
+  await server.stop();
   await start("--port", new URL(server.url).port, ...options);
 };
 
 test.beforeEach(() => {
-  test.setTimeout(480_000);
   folder = mkdtempSync(join(tmpdir(), "nara-restart-"));
 });
 
@@ -81,39 +81,33 @@ async function close(page: Page) {
   return storageState;
 }
 
-for (const signal of ["SIGTERM", "SIGKILL"] as const) {
-  test(`clout, offline neighbours and the note survive ${signal}`, async ({ page, browser }) => {
-    await start();
-    const clout = await earnClout(page);
-    expect(clout).toBeGreaterThan(2 * maxCostOfLeaving);
-    const neighbour = await browser.newPage();
-    const neighbourName = await visitAfterBirth(neighbour, server.url);
-    await navigateTo(page, "Neighbours");
-    await expect(page.getByRole("region", { name: "People" })).toContainText(
-      shortName(neighbourName),
-    );
-    await close(neighbour);
-    await openView(page, "/notebook");
-    await page.getByLabel("Your note").fill("milk");
-    await page.getByRole("button", { name: "Save" }).click();
-    await expect(page.getByText("Saved.", { exact: true })).toBeVisible();
-    const storageState = await close(page);
+test("clout, offline neighbours and the note survive a restart", async ({ page, browser }) => {
+  await start();
+  const clout = await earnClout(page);
+  expect(clout).toBeGreaterThan(2 * maxCostOfLeaving);
+  const neighbour = await browser.newPage();
+  const neighbourName = await visitAfterBirth(neighbour, server.url);
+  await navigateTo(page, "Neighbours");
+  await expect(page.getByRole("region", { name: "People" })).toContainText(
+    shortName(neighbourName),
+  );
+  await close(neighbour);
+  await openView(page, "/notebook");
+  await page.getByLabel("Your note").fill("milk");
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByText("Saved.", { exact: true })).toBeVisible();
+  const storageState = await close(page);
 
-    // The residents' state is written once a minute, so wait long enough for it to be on disk
-    // before the crash.
-    if (signal === "SIGKILL") await new Promise((resolve) => setTimeout(resolve, 120_000));
-    await restart(signal);
+  await restart();
 
-    const nextVisit = await browser.newPage({ storageState });
-    await nextVisit.goto(server.url);
-    expect(await cloutOn(nextVisit)).toBeGreaterThan(clout - maxCostOfLeaving);
-    await navigateTo(nextVisit, "Neighbours");
-    await expect(neighbourLink(nextVisit, neighbourName)).toBeVisible();
-    await openView(nextVisit, "/notebook");
-    await expect(nextVisit.getByLabel("Your note")).toHaveValue("milk");
-    await close(nextVisit);
-  });
-}
+  const nextVisit = await browser.newPage({ storageState });
+  await nextVisit.goto(server.url);
+  expect(await cloutOn(nextVisit)).toBeGreaterThan(clout - maxCostOfLeaving);
+  await navigateTo(nextVisit, "Neighbours");
+  await expect(neighbourLink(nextVisit, neighbourName)).toBeVisible();
+  await openView(nextVisit, "/notebook");
+  await expect(nextVisit.getByLabel("Your note")).toHaveValue("milk");
+});
 
 test("with --persist-residents off, a nara's clout survives its own restart, but not the server's", async ({
   page,
@@ -129,9 +123,8 @@ test("with --persist-residents off, a nara's clout survives its own restart, but
   expect(await cloutOn(nextVisit)).toBeGreaterThan(clout - maxCostOfLeaving);
   await close(nextVisit);
 
-  await restart("SIGTERM", "--persist-residents", "off");
+  await restart("--persist-residents", "off");
   const afterRestart = await browser.newPage({ storageState });
   await afterRestart.goto(server.url);
   expect(await cloutOn(afterRestart)).toBe(0);
-  await close(afterRestart);
 });

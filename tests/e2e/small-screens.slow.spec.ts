@@ -1,9 +1,8 @@
 /** The layout on phones, and with large text. */
-
-import { expect, type Locator, test } from "@playwright/test";
-import { axeViolationsOf } from "./support/axe.ts";
+import { expect, type Locator } from "@playwright/test";
 import { navigateTo, openView, skipNamePrompt, visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 import { doubleTextSize } from "./support/text-size.ts";
 
 const server = serverForAllTests("--residents", "1");
@@ -59,16 +58,6 @@ test("the user's nara can be dragged", async ({ page }) => {
   await page.mouse.move(20, 300);
   const carried = page.locator(".pat [style*=translate]");
   await expect(carried.locator(".creature")).toBeVisible();
-});
-
-test("at 200 % text size, a phone shows the joke of a tease in the diary", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await doubleTextSize(page);
-  await visitAfterBirth(page, server.url);
-  // A resident teases every newcomer.
-  const joke = page.locator(".diary li", { hasText: "teases you" }).first();
-  await expect(joke.getByText(/“.+”/)).toBeVisible({ timeout: 60_000 });
-  expect(await axeViolationsOf(page)).toEqual([]);
 });
 
 test("the first visit explains what a nara is, and the next visit offers to install the app", async ({

@@ -1,9 +1,10 @@
 /**
  * The placement of speech bubbles during the busy first minute, at different screen and text sizes.
  */
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { visitAfterBirth } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 import { doubleTextSize } from "./support/text-size.ts";
 
 const server = serverForAllTests();

@@ -1,5 +1,5 @@
 /** A note that confidants store is recovered in another browser (docs/explanation/events.md). */
-import { type Browser, expect, type Locator, type Page, test } from "@playwright/test";
+import { type Browser, expect, type Locator, type Page } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import {
   expectUnloadPrompt,
@@ -9,6 +9,7 @@ import {
   visitAfterBirth,
 } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 let server: TestServer;
 
@@ -122,5 +123,4 @@ test("a soul that is imported in another browser recovers its note", async ({ br
     server = await startServer("--port", new URL(server.url).port, ...residents);
     await expect(confidants(restoredNotebook)).toHaveCount(3, { timeout: replicationMs });
   });
-  await second.context.close();
 });

@@ -2,10 +2,11 @@
 import { execFileSync } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { startBroker } from "./support/broker.ts";
 import { naraNameOn, neighbours, visitAfterBirth } from "./support/nara-page.ts";
 import { startStaticHost } from "./support/static-host.ts";
+import { test } from "./support/test.ts";
 
 test("two pages on a static host meet on the broker, and deep links and invitations work", async ({
   browser,
@@ -57,7 +58,6 @@ test("two pages on a static host meet on the broker, and deep links and invitati
   await bob.goto(`${host.url}lab/`);
   await expect(bob.getByText("Get your own nara")).toHaveJSProperty("href", host.url);
 
-  await Promise.all([alice.close(), bob.close()]);
   host.stop();
   await broker.stop();
 });

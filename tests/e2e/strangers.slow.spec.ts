@@ -2,9 +2,10 @@
  * `--strangers hidden` in real pages, which hides text written by users who are not friends.
  * postcards.slow.spec.ts covers the default policy.
  */
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { neighbours, openView, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 
 let server: TestServer;
 test.afterEach(() => server.stop());

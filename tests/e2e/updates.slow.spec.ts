@@ -69,7 +69,7 @@ test("an open tab updates itself in Firefox, and keeps its nara and URL", async 
   gateway,
   next,
 }) => {
-  const firefox = await startFirefox();
+  const firefox = await startFirefox("reduce");
   try {
     const url = `${gateway.url}/about#fragment`;
     const tab = await firefox.openTab(url);

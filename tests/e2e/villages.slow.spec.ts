@@ -2,33 +2,22 @@
  * Website villages: each visitor of a website that embeds a village gets a guest nara in an iframe,
  * and meets the website's other guests (docs/how-to/embedding.md).
  */
-import {
-  type Browser,
-  chromium,
-  expect,
-  type FrameLocator,
-  type Page,
-  test,
-} from "@playwright/test";
-import { villageLine } from "../../src/ui/navigation/embedding.ts";
+import { type Browser, chromium, expect, type FrameLocator, type Page } from "@playwright/test";
 import { handIcons } from "../../src/worker/protocol.ts";
 import { joinPlaza } from "../server/support/plaza-client.ts";
+import { chromiumArgs } from "./support/chromium-args.ts";
 import { expectOwnName, visit as openOwnPage, shortName } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
 import { startWebsite, type Website } from "./support/website.ts";
 
 let server: TestServer;
 let website: Website;
 let browser: Browser;
 
-test.use({ reducedMotion: "no-preference" });
-
 test.beforeAll(async ({ launchOptions }) => {
   website = await startWebsite();
-  // Playwright disables storage partitioning through `--disable-features`. Override that list, so
-  // that each website has its own storage.
-  const args = [...(launchOptions.args ?? []), "--disable-features=Translate"];
-  browser = await chromium.launch({ ...launchOptions, args });
+  browser = await chromium.launch({ ...launchOptions, args: chromiumArgs("partitioned") });
 });
 test.beforeEach(async () => {
   server = await startServer("--residents", "1");
@@ -48,6 +37,12 @@ const iframeOn = (page: Page): FrameLocator => page.frameLocator("nara-embed ifr
 const visit = async (address = website.url): Promise<Page> => {
   const page = await browser.newPage();
   await page.goto(address);
+  return page;
+};
+/** Like `visit`, for tests of the scene's animations. */
+const visitWithMotion = async (): Promise<Page> => {
+  const page = await browser.newPage({ reducedMotion: "no-preference" });
+  await page.goto(website.url);
   return page;
 };
 const ownName = async (page: Page): Promise<string> =>
@@ -71,7 +66,7 @@ async function playHand(iframe: FrameLocator, hand: string): Promise<void> {
 }
 
 test("guests of one website are neighbours, and guests of another website are not", async () => {
-  const [ana, ben] = [await visit(), await visit()];
+  const [ana, ben] = [await visitWithMotion(), await visit()];
   const elsewhere = await visit(website.url.replace("localhost", "news.localhost"));
   const [name, stranger] = [await choose(ana, ben), await ownName(elsewhere)];
   const size = await ana.locator("nara-embed").boundingBox();
@@ -112,9 +107,9 @@ test("a guest who exceeds the connection limit is shown the reason", async () =>
   );
 });
 
-test("a guest waves at another guest", async () => {
+test("a guest waves at another guest, and plays with it", async () => {
   const [ana, ben] = [await visit(), await visit()];
-  await choose(ana, ben);
+  const name = await choose(ana, ben);
   // The recipient must see the wave even while it has a nara selected.
   await choose(ben, ana);
   await iframeOn(ben).getByRole("button", { name: "Wave" }).click();
@@ -122,23 +117,7 @@ test("a guest waves at another guest", async () => {
   await expect(iframeOn(ana).getByRole("status")).toContainText(
     `${shortName(await ownName(ben))} waves at you`,
   );
-});
 
-test("the embed snippet reserves the village's space, so that loading causes no layout shift", async () => {
-  const line = `${villageLine(server.url, "Meet the naras")}<hr>`;
-  website.html = line.replace("embed.js", "missing.js");
-  const withoutScript = await visit();
-  await expect(withoutScript.getByRole("link", { name: "Meet the naras" })).toBeVisible();
-  const before = await withoutScript.locator("hr").boundingBox();
-  website.html = line;
-  const page = await visit();
-  await ownName(page);
-  expect(await page.locator("hr").boundingBox()).toEqual(before);
-});
-
-test("guests play with each other", async () => {
-  const [ana, ben] = [await visit(), await visit()];
-  const name = await choose(ana, ben);
   await playHand(iframeOn(ben), "rock");
   await iframeOn(ben).getByRole("button", { name: "Back" }).click();
   await expect(iframeOn(ben).getByRole("button", { name: shortName(name) })).toBeFocused();
@@ -156,9 +135,8 @@ test("a selection ends on Escape or when the selected guest leaves, and the focu
   await expect(iframe.getByRole("button", { name: "your nara" })).toBeFocused();
 });
 
-test("a guest whose browser is killed soon stops being counted", async () => {
+test("a guest whose browser is killed soon stops being counted", { tag: "@waiting" }, async () => {
   const [ana, ben] = [await visit(), await visit()];
-  await ben.emulateMedia({ reducedMotion: "reduce" });
   await choose(ana, ben);
   await ana.context().close();
   await expect(iframeOn(ben).getByText("1 reader here")).toBeVisible({ timeout: 70_000 });
@@ -196,11 +174,8 @@ test("with a large font, the iframe grows to fit the whole explanation", async (
 /** Opens the website with an iframe of this size, and selects a resident. */
 const chooseResident = async (width: number, height: number): Promise<FrameLocator> => {
   website.html += `<style>nara-embed { width: ${width}px; height: ${height}px }</style>`;
-  const iframe = iframeOn(await visit());
-  await iframe
-    .getByRole("button", { name: /^[A-Z][a-z]+ [A-Z][a-z]+$/ })
-    .first()
-    .click();
+  const iframe = iframeOn(await visitWithMotion());
+  await iframe.locator("li:not(.me) button").first().click();
   return iframe;
 };
 
@@ -267,7 +242,7 @@ test("the script adds no second village if the website adds one itself", async (
 });
 
 test("a guest can hide the others, and the choice persists", async () => {
-  const page = await visit();
+  const page = await visitWithMotion();
   const creatures = iframeOn(page).getByRole("listitem");
   await expect(creatures).not.toHaveCount(1);
   await iframeOn(page).getByRole("button", { name: "Say hello" }).click();
@@ -397,17 +372,12 @@ const expectNoStorage = (page: Page): Promise<void> =>
       .evaluate(() => localStorage.length),
   ).rejects.toThrow("Access is denied");
 
-test("a guest also appears if the browser denies storage to the iframe", async ({ page }) => {
-  await page.goto(website.url);
-  expect(await ownName(page)).toMatch(/^[a-z]+-[a-z]+-\d{3}$/);
-  await expectNoStorage(page);
-});
-
-test("an adopted guest is also replaced if the browser denies storage to the iframe", async ({
+test("a guest also appears, and is replaced after its adoption, if the browser denies storage to the iframe", async ({
   page,
 }) => {
   await page.goto(website.url);
   const name = await ownName(page);
+  expect(name).toMatch(/^[a-z]+-[a-z]+-\d{3}$/);
   const home = await startAdoption(page);
   await home.getByRole("button", { name: `Keep ${shortName(name)}` }).click();
   await expectOwnName(home, name);

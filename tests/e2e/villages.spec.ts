@@ -2,9 +2,10 @@
  * Website villages: each visitor of a website that embeds a village gets a guest nara in an iframe,
  * and meets the website's other guests (docs/how-to/embedding.md).
  */
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { shortName } from "./support/nara-page.ts";
 import { serverForAllTests } from "./support/shared-server.ts";
+import { test } from "./support/test.ts";
 import { startWebsite } from "./support/website.ts";
 
 const server = serverForAllTests("--residents", "1");
@@ -23,6 +24,5 @@ test("two guests of a website meet, and one teases the other", async ({ browser 
   await teaser.getByRole("button", { name: shortName(name) }).click();
   await teaser.getByRole("button", { name: "Tease" }).click();
   await expect(teased.getByRole("status")).toContainText(`${shortName(teaserName)} teases you`);
-  await Promise.all(browser.contexts().map((context) => context.close()));
   website.stop();
 });

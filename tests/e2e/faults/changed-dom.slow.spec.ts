@@ -2,11 +2,12 @@
  * The page keeps working when browser translation or extensions modify its DOM
  * (src/ui/base/dom-guard.ts).
  */
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { addressOf } from "../../../src/shared/addresses.ts";
 import { naraSnippet, villageLine } from "../../../src/ui/navigation/embedding.ts";
 import { firstNeighbourName, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
+import { test } from "../support/test.ts";
 import { startWebsite } from "../support/website.ts";
 
 const server = serverForAllTests("--residents", "2", "--passive-residents");

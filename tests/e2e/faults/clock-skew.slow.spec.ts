@@ -3,11 +3,12 @@
  * server's clock, which makes the browser's clock appear wrong.
  */
 import { join } from "node:path";
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { naraSnippet } from "../../../src/ui/navigation/embedding.ts";
 import { navigateTo, neighbours, timeline, visitAfterBirth } from "../support/nara-page.ts";
 import { type Program, startProgram } from "../support/program.ts";
 import { buildFolder } from "../support/server.ts";
+import { test } from "../support/test.ts";
 import { startWebsite, type Website } from "../support/website.ts";
 
 let server: Program;

@@ -2,12 +2,13 @@
  * The service worker caches only files that pass the build's integrity check
  * (docs/explanation/browser.md).
  */
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { faults, type Gateway, startGateway } from "../support/gateway.ts";
 import { naraNameOn, navigateTo, shortName, visit } from "../support/nara-page.ts";
 import { copyAsNextBuild } from "../support/next-build.ts";
 import { startServerOf } from "../support/server.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
+import { test } from "../support/test.ts";
 
 test.use({ serviceWorkers: "allow" });
 const server = serverForAllTests("--residents", "1");
@@ -62,7 +63,7 @@ test("files that the browser has evicted are fetched from the server and cached 
 test("an update that receives a captive portal page is downloaded again", async ({ page }) => {
   const name = await visit(page, gateway.url);
   await appIsCached(page);
-  const next = await startServerOf(copyAsNextBuild(), "--residents", "0");
+  await using next = await startServerOf(copyAsNextBuild(), "--residents", "0");
   gateway.forwardTo(next.url);
   gateway.injectFault(/index\.html/, faults["a captive portal page"], 1);
   const isReloaded = page.waitForEvent("load");
@@ -70,5 +71,4 @@ test("an update that receives a captive portal page is downloaded again", async 
   await isReloaded;
   expect(gateway.faultCount()).toBe(1);
   expect(await naraNameOn(page)).toBe(name);
-  await next.stop();
 });

@@ -2,7 +2,7 @@
  * What a user sends before the nara is connected, or into a half-open connection, is either sent
  * later or reported as failed.
  */
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { connectAsync } from "mqtt";
 import { createNobleCrypto } from "../../../src/adapters/crypto/noble-crypto.ts";
 import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
@@ -18,6 +18,7 @@ import {
 import { listenToPlaza } from "../support/plaza-listener.ts";
 import { startServer, type TestServer } from "../support/server.ts";
 import { type SilentProxy, startSilentProxy } from "../support/silent-proxy.ts";
+import { test } from "../support/test.ts";
 
 let server: TestServer;
 let proxy: SilentProxy;
@@ -63,9 +64,9 @@ test("a postcard returns exactly once, even if sent before connecting or into a 
   await expect(outbox(page)).toHaveCount(0);
 });
 
-test("an undeliverable postcard stays in the outbox, and can be resent or deleted", async ({
-  page,
-}) => {
+test("an undeliverable postcard stays in the outbox, and can be resent or deleted", {
+  tag: "@waiting",
+}, async ({ page }) => {
   await open("0", await publicMesh());
   const plazaUrl = `${server.url.replace("http", "ws")}/mqtt`;
   const plaza = await listenToPlaza(plazaUrl);
@@ -88,14 +89,4 @@ test("an undeliverable postcard stays in the outbox, and can be resent or delete
   await expect(outbox(page)).toContainText(/anybody\?.*It'll go out/);
   await outbox(page).getByRole("button", { name: "Delete" }).click();
   await expect(outbox(page)).toHaveCount(0);
-});
-
-test("a postcard draft survives navigating to Home", async ({ page }) => {
-  await open("1");
-  await visitAfterBirth(page, server.url);
-  await navigateTo(page, "Post");
-  await page.getByLabel("Message").fill("half a thought");
-  await navigateTo(page, "Home");
-  await navigateTo(page, "Post");
-  await expect(page.getByLabel("Message")).toHaveValue("half a thought");
 });

@@ -2,10 +2,11 @@
  * Fault isolation in the page: a chunk that fails to load or a component that throws shows an error
  * and recovers, while the rest keeps working (docs/explanation/browser.md).
  */
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { faults, type Gateway, startGateway } from "../support/gateway.ts";
 import { naraNameOn, navigateTo, neighbours, openView, visit } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
+import { test } from "../support/test.ts";
 import { startWebsite } from "../support/website.ts";
 
 const server = serverForAllTests("--residents", "1");
@@ -65,7 +66,9 @@ test("a view that fails while offline reloads the page later, and drafts survive
   await expect(page.getByLabel("Message")).toHaveValue("Wish you were here");
 });
 
-test("a script that stays corrupt does not reload the page forever", async ({ page }) => {
+test("a script that stays corrupt does not reload the page forever", { tag: "@waiting" }, async ({
+  page,
+}) => {
   gateway.injectFault(/assets\/index.*js/, faults["a truncated script"]);
   let loads = 0;
   page.on("load", () => loads++);
@@ -80,9 +83,14 @@ test("a script that stays corrupt does not reload the page forever", async ({ pa
 
 test("a cached bad response is repaired for a chunk without dependencies", async ({ page }) => {
   gateway.injectFault(/resident-lines/, faults["a captive portal page"], 1);
-  await page.goto(gateway.url);
-  await page.waitForEvent("load");
-  const response = await page.waitForResponse(/resident-lines/);
+  let navigations = 0;
+  page.on("request", (request) => {
+    if (request.isNavigationRequest()) navigations++;
+  });
+  const [response] = await Promise.all([
+    page.waitForResponse((each) => navigations > 1 && each.url().includes("resident-lines")),
+    page.goto(gateway.url),
+  ]);
   expect(response.headers()["content-type"]).toContain("javascript");
 });
 
@@ -99,7 +107,9 @@ for (const file of [/nara-worker/, /mqtt.*js/, /assets\/es-/, /index.*css/]) {
 }
 
 for (const file of [/assets\/index.*js/, /nara-worker/, /mqtt.*js/, /lazy-views.*js/]) {
-  test(`the page loads fully after a download of ${file.source} hangs`, async ({ page }) => {
+  test(`the page loads fully after a download of ${file.source} hangs`, {
+    tag: "@waiting",
+  }, async ({ page }) => {
     test.slow();
     gateway.injectFault(file, faults["no response"], 1);
     await page.goto(`${gateway.url}/neighbours`, { waitUntil: "commit" });

@@ -2,10 +2,11 @@
  * Leak test: the numbers of IndexedDB connections, listeners, timers and DOM nodes stay flat,
  * however many views a user opens.
  */
-import { type CDPSession, expect, type Page, test } from "@playwright/test";
+import { type CDPSession, expect, type Page } from "@playwright/test";
 import { addresses, addressOf, isPage, type ViewName } from "../../../src/shared/addresses.ts";
 import { firstNeighbourName, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
+import { test } from "../support/test.ts";
 
 const server = serverForAllTests("--residents", "2", "--passive-residents");
 

@@ -3,10 +3,11 @@
  * reports the problem.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
-import { expect, type Page, test } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { naraNameOn, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { storeValue } from "../support/souls.ts";
+import { test } from "../support/test.ts";
 
 const server = serverForAllTests("--residents", "1", "--passive-residents");
 

@@ -2,9 +2,10 @@
  * Unicode in user text: joiners are preserved, bidi overrides are removed, and length is counted in
  * graphemes (src/nara/codec/written-text.ts).
  */
-import { expect, test } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
+import { test } from "../support/test.ts";
 
 const server = serverForAllTests("--residents", "2", "--passive-residents");
 const persian = "علی\u200cرضا";
@@ -25,7 +26,6 @@ test("a nickname keeps its joiners and loses its bidi override, and a neighbour 
   await expect(field).toHaveCSS("direction", "rtl");
   await openView(other, "/neighbours");
   await expect(other.getByRole("main")).toContainText(persian);
-  await other.close();
 });
 
 test("a postcard is counted in graphemes, and returns with its joiners intact", async ({

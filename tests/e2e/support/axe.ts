@@ -2,17 +2,23 @@
 import { expect, type Page } from "@playwright/test";
 import axe from "axe-core";
 
+/** The only rules whose result depends on the colour scheme. */
+const colourRules = ["color-contrast", "link-in-text-block"];
+
 /** Returns one line for each accessibility rule that the page violates. */
-export async function axeViolationsOf(page: Page): Promise<readonly string[]> {
+export async function axeViolationsOf(
+  page: Page,
+  options: axe.RunOptions = {},
+): Promise<readonly string[]> {
   // Inject axe only once per page, because loading it takes longer than checking a view.
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe.source);
-  return page.evaluate(async () => {
+  return page.evaluate(async (given) => {
     const inPage = (window as unknown as { readonly axe: typeof axe }).axe;
-    const { violations } = await inPage.run({ resultTypes: ["violations"] });
+    const { violations } = await inPage.run({ ...given, resultTypes: ["violations"] });
     return violations.map(
       ({ id, help, nodes }) => `${id}: ${help} (${nodes.map(({ target }) => target).join(", ")})`,
     );
-  });
+  }, options);
 }
 
 /** Checks the current view at laptop and phone width, in light and dark mode. */
@@ -21,7 +27,10 @@ export async function expectNoAxeViolations(page: Page, view: string): Promise<v
     await page.setViewportSize({ width, height: 844 });
     for (const colorScheme of ["light", "dark"] as const) {
       await page.emulateMedia({ colorScheme });
-      expect.soft(await axeViolationsOf(page), `${view}, ${width} px, ${colorScheme}`).toEqual([]);
+      const options = colorScheme === "dark" ? { runOnly: colourRules } : {};
+      expect
+        .soft(await axeViolationsOf(page, options), `${view}, ${width} px, ${colorScheme}`)
+        .toEqual([]);
     }
   }
 }

@@ -5,7 +5,8 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type BrowserContext, test as base, chromium, expect, type Page } from "@playwright/test";
+import { type BrowserContext, chromium, expect, type Page } from "@playwright/test";
+import { test as base } from "./test.ts";
 
 /** `openBrowser` opens the same profile each time. Close the browser before opening it again. */
 export const test = base.extend<{ openBrowser: () => Promise<BrowserContext> }>({

@@ -5,7 +5,7 @@ import type { AddressInfo } from "node:net";
 
 export interface LoginStyle {
   /** The status for a request without a session. Unless it is 302, the body is the form. */
-  readonly status: 200 | 302 | 401 | 403;
+  readonly status: 200 | 302 | 401;
   readonly formAt?: `/${string}` | "another site";
   /** The path that sets the cookie. */
   readonly callback: string;

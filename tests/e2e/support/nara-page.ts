@@ -110,8 +110,12 @@ export const firstNeighbourName = async (page: Page): Promise<string> =>
 export const neighbourNamed = (page: Page, name: string): Locator =>
   neighbours(page).filter({ has: page.locator(`[data-name="${name}"]`) });
 
+/**
+ * Locates a link on the "Neighbours" page. The hill's links are unsafe to act on, because they are
+ * rendered anew whenever their nara moves.
+ */
 export const neighbourLink = (page: Page, name: string): Locator =>
-  neighbourNamed(page, name).getByRole("link");
+  neighbourNamed(page, name).and(page.locator(".neighbour-cards > li")).getByRole("link");
 
 export const timeline = (page: Page): Locator =>
   page.getByRole("region", { name: "Diary" }).getByRole("listitem");

@@ -1,7 +1,8 @@
 /** Starts and stops the child processes that a test needs. */
 import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process";
 
-export interface Program {
+/** A child process. Disposing of it stops it. */
+export interface Program extends AsyncDisposable {
   readonly pid: number | undefined;
   /** Resolves when the process has exited. */
   readonly ended: Promise<unknown>;
@@ -47,6 +48,7 @@ export async function startProgram(
     readyMatch,
     output: () => output,
     stop: () => terminate(child, "SIGTERM"),
+    [Symbol.asyncDispose]: () => terminate(child, "SIGTERM"),
     stopBy: (signal) => terminate(child, signal),
   };
 }

@@ -3,11 +3,12 @@
  * forwards to the `current` build.
  */
 import { rmSync } from "node:fs";
-import { test as base, expect, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { type Gateway, startGateway } from "./gateway.ts";
 import { naraNameOn } from "./nara-page.ts";
 import { copyAsNextBuild } from "./next-build.ts";
 import { startServer, startServerOf, type TestServer } from "./server.ts";
+import { test as base } from "./test.ts";
 
 export const test = base.extend<{ current: TestServer; next: TestServer; gateway: Gateway }>({
   serviceWorkers: "allow",
