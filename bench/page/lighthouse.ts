@@ -7,6 +7,7 @@
  */
 import { spawnSync } from "node:child_process";
 import { ensureChromium } from "../../tests/e2e/support/chromium.ts";
+import { chromiumArgs } from "../../tests/e2e/support/chromium-args.ts";
 import { startBuiltServer } from "../support/built-server.ts";
 import { sandboxFlags } from "../support/chromium.ts";
 import { printMeasurement } from "../support/report.ts";
@@ -48,7 +49,7 @@ export async function reportLighthouse(isSmall: boolean): Promise<void> {
 
 /** Runs Lighthouse once. Its default preset emulates a phone. */
 function measure(url: string): LighthouseReport {
-  const flags = ["--headless=new", ...sandboxFlags];
+  const flags = ["--headless=new", ...chromiumArgs("partitioned"), ...sandboxFlags];
   const { status, stdout } = spawnSync(
     "npx",
     ["--yes", program, url, "--output=json", "--quiet", `--chrome-flags=${flags.join(" ")}`],

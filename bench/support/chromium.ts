@@ -1,6 +1,7 @@
 /** Launches Chromium without GPU acceleration, for all benchmarks that use real pages. */
 import { type Browser, chromium } from "@playwright/test";
 import { ensureChromium } from "../../tests/e2e/support/chromium.ts";
+import { chromiumArgs } from "../../tests/e2e/support/chromium-args.ts";
 
 /** Chromium does not start with its sandbox when it runs as root. */
 export const sandboxFlags = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
@@ -9,7 +10,7 @@ export const sandboxFlags = process.getuid?.() === 0 ? ["--no-sandbox"] : [];
 export async function withChromium<Output>(
   work: (browser: Browser) => Promise<Output>,
 ): Promise<Output> {
-  const args = ["--disable-gpu", ...sandboxFlags];
+  const args = [...chromiumArgs("partitioned"), ...sandboxFlags];
   const browser = await chromium.launch({ executablePath: ensureChromium(), args });
   return work(browser).finally(() => browser.close());
 }

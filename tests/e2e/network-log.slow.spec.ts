@@ -87,6 +87,17 @@ test("the log streams, holds still, exposes forgeries and finds residents", asyn
       await expect(teases).toHaveCount(3);
     });
 
+    await test.step("a row that is clicked before a search has started stays unfolded", async () => {
+      await page.getByLabel("Search events").evaluate((field: HTMLInputElement) => {
+        field.value = "zoe says hey there";
+        field.dispatchEvent(new Event("input", { bubbles: true }));
+        const buttons = [...document.querySelectorAll<HTMLElement>("[role=log] button")];
+        buttons.find(({ textContent }) => textContent?.includes("zoe teases"))?.click();
+      });
+      await expect(rows.filter({ hasText: "zoe says hey there" })).toBeVisible();
+      await expect(teases.getByRole("button", { expanded: true })).toBeVisible();
+    });
+
     await openView(page, "/network?event=unknown");
     await expect(page.getByText("doesn't remember this event")).toBeVisible();
   } finally {
