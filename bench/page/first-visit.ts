@@ -11,8 +11,7 @@ import { type LinkSpeed, openLink } from "./slow-link.ts";
 
 const slow: LinkSpeed = { bitsPerS: 1_600_000, roundTripMs: 150 };
 const kilobytesPerS = slow.bitsPerS / 8 / 1024;
-/** The budget for the download, as the time that it occupies the link. */
-const maxTransferS = 2;
+const maxKilobytes = 357;
 
 /** Times from the start of the navigation. */
 interface PageTimes {
@@ -83,7 +82,7 @@ export async function reportVisits(runs: number, checkout: string | undefined): 
     name: "downloaded until the nara connects",
     value: kilobytes,
     unit: "KB",
-    budget: { max: maxTransferS * kilobytesPerS },
+    budget: { max: maxKilobytes },
   });
   printRuns((visits) => visits.kilobytes);
 }
