@@ -93,8 +93,9 @@ first_residents=$(residents)
 upload=$url/rendezvous/$(printf '%064d' 1)
 request --request PUT --data survivor "$upload" || fail "the server stores nothing"
 admin block 192.0.2.0/24 || fail "administration commands do not work"
-# Preview images need the optional native dependency, which pruning must keep.
-[ "$(request --output /dev/null --write-out '%{content_type}' "$url/card/alice.png")" = image/png ] ||
+# Preview images need the optional native dependency, which pruning must keep. The image of an
+# unknown nara has the status 404.
+[ "$(curl --silent --max-time 30 --output /dev/null --write-out '%{content_type}' "$url/card/alice.png")" = image/png ] ||
   fail "the server renders no preview images"
 [[ "$(request "$url/licences.txt")" = *"Package: mqtt"* ]] || fail "the page's licences are missing"
 has_package @fontsource-variable/lora/LICENSE || fail "the font's licence is missing"

@@ -103,6 +103,14 @@ test("one URL serves a nara, which survives edits to the page, the worker and th
     await expect.poll(script).toContain("an edited embed");
   });
 
+  await test.step("the previews find their scripts", async () => {
+    for (const preview of ["dreams", "scenes"]) {
+      const html = await (await page.request.get(url + preview)).text();
+      const [, script = "missing.tsx"] = /src="([^"]+\.tsx)/.exec(html) ?? [];
+      await expect(await page.request.get(new URL(script, url).href)).toBeOK();
+    }
+  });
+
   await test.step("a restart keeps the nara and the server's data", async () => {
     await page.goto("about:blank");
     await program?.stop();

@@ -104,10 +104,9 @@ export function parseCommandLine(args: readonly string[]): Result<CommandLine> {
 export function describeCommands(): string {
   const commands = Object.entries(adminCommands);
   return [
-    "nara-tab COMMAND [options]",
-    "",
-    "Commands work whether or not the server is running. Pass the server's --data-dir",
-    "or --nats, and its --souls, if any.",
+    "Administration commands:",
+    "  They work whether or not the server is running. Pass the server's --data-dir",
+    "  or --nats, and its --souls and --max-users, if any.",
     "",
     ...commands.map(([name, command]) => formatHelpEntry(usage(name, command), command.help)),
   ].join("\n");

@@ -105,7 +105,7 @@ async function exportTo(
   async function* entries() {
     for await (const entry of readEntries(deps, startedMs, onDamaged)) {
       count += 1;
-      showProgress(`Exporting ${entry.table} (${count} entries so far)`);
+      showProgress(`Exporting ${entry.table} (entries so far: ${count})`);
       yield entry;
     }
   }
@@ -345,7 +345,7 @@ async function verifyFile(file: FileHandle, { showProgress }: ProcessDeps): Prom
     const { name } = specOf(entry);
     entriesByTable.set(name, (entriesByTable.get(name) ?? 0) + 1);
     entries += 1;
-    showProgress(`Verifying the file (${entries} entries so far)`);
+    showProgress(`Verifying the file (entries so far: ${entries})`);
   });
   return { entries, entriesByTable };
 }

@@ -16,7 +16,7 @@ export const repairCommand: AdminCommand<ProcessDeps> = {
       );
     }
     const repair = await repairDatabase({ folder, clock }, (saved) =>
-      showProgress(`Reading the database (${saved} entries so far)`),
+      showProgress(`Reading the database (entries so far: ${saved})`),
     );
     if (repair === undefined) print("The database is intact. Nothing was changed.");
     else for (const line of describeRepair(repair)) print(line);

@@ -46,6 +46,7 @@ export const helpText = (): string =>
     "Usage: nara-tab [options]",
     "       nara-tab relay [options]  (only the relay; see nara-tab relay --help)",
     "       nara-tab doctor URL       (check a server; see nara-tab doctor --help)",
+    "       nara-tab COMMAND          (administer a server; see the last section)",
     "       npm start -- [options]    (from a source checkout)",
     "",
     "Serves the nara web app, an MQTT broker (the plaza) and a relay for HTTP between",

@@ -101,10 +101,7 @@ export const About = () => {
             >
               eljojo/nara
             </a>,
-          )}{" "}
-          <a href={import.meta.env.BASE_URL + licenceFile} target="_blank" rel="noopener">
-            {origin.licences}
-          </a>
+          )}
         </p>
         <LabLink />
       </section>
@@ -131,6 +128,11 @@ export const About = () => {
         </p>
       </section>
       <OperatorLinks />
+      <p>
+        <a href={import.meta.env.BASE_URL + licenceFile} target="_blank" rel="noopener">
+          {origin.licences}
+        </a>
+      </p>
       <Show when={!window.isSecureContext}>
         <p class="help">{texts.cannotInstall}</p>
       </Show>
