@@ -11,7 +11,17 @@ const slowTests = "**/*.slow.test.ts";
 const globalSetup = ["tests/e2e/support/build-if-needed.ts"];
 
 /** Tests that simulate whole networks, in virtual time. */
-const networkTests = "{tests/attacks,tests/networks,src/lab/run}/*.test.ts";
+const networkTests = [
+  "{tests/attacks,tests/networks,src/lab/run}/*.test.ts",
+  "src/lab/experiments.test.ts",
+  "src/library/{custom-services,nara-events,testing}.test.ts",
+  "tests/properties/consistent-life.test.ts",
+  "tests/sim/judge.test.ts",
+];
+const slowNetworkTests = `{tests/attacks,tests/networks,tests/sim,src/lab}/${slowTests}`;
+/** Network tests that measure the heap, and therefore need a process of their own. */
+const heapTests = "tests/*/{full-stores,hostile-plaza,mesh-memory}.slow.test.ts";
+const importRulesTest = "tests/import-rules.test.ts";
 const serverTests = "tests/server/*.test.ts";
 const smokeTest = "tests/server/smoke.test.ts";
 
@@ -25,14 +35,15 @@ const workerOptions = {
 
 const projects = {
   // npm test
+  imports: { include: [importRulesTest], ...workerOptions },
   unit: {
     include: ["{src,tests}/**/*.test.ts"],
-    exclude: [slowTests, networkTests, serverTests],
+    exclude: [slowTests, ...networkTests, serverTests, importRulesTest],
     ...workerOptions,
   },
   smoke: { include: [smokeTest], globalSetup },
   // npm run test:integration
-  networks: { include: [networkTests], exclude: [slowTests], ...workerOptions },
+  networks: { include: networkTests, exclude: [slowTests], ...workerOptions },
   server: {
     include: [serverTests],
     exclude: [slowTests, smokeTest],
@@ -40,7 +51,9 @@ const projects = {
     ...workerOptions,
   },
   // npm run test:slow
-  slow: { include: [`{src,tests}/${slowTests}`], globalSetup },
+  slow: { include: [`{src,tests}/${slowTests}`], exclude: [slowNetworkTests], globalSetup },
+  "slow-heap": { include: [heapTests], ...workerOptions, isolate: true },
+  "slow-networks": { include: [slowNetworkTests], exclude: [heapTests], ...workerOptions },
 };
 
 /**
@@ -57,7 +70,7 @@ const timeouts = {
  * Without a cache, Vitest starts the largest files first. These are small but slow, and would
  * otherwise run last, beside an idle core.
  */
-const longestFiles = /\/(regressions|import-rules)\.test\.ts$/;
+const longestFiles = /\/(regressions|scenarios\.slow)\.test\.ts$/;
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -22,3 +22,13 @@ jobs:
       - run: npm ci
       # Without --seed, the seeds are fresh. A failure prints the command that replays it.
       - run: npm run sim -- --fuzz --network ${{ matrix.network }} --minutes 30
+
+  churn:
+    runs-on: ubuntu-latest
+    container: node:24-bookworm
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - run: npm ci
+      # A whole day with 50 naras. `npm run test:slow` runs only a small version.
+      - run: npm run sim -- --scenario churn --seed 7

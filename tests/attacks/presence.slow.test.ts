@@ -103,8 +103,11 @@ test("the unsigned part of a howdy changes neither its sender's appearance nor a
   await clock.pass({ seconds: 30 });
   const oldest = "🧓";
   expect(alice.status().flair).not.toContain(oldest);
-  for (const { status } of residents.flatMap((resident) => resident.neighbours()))
-    expect(status.flair).not.toBe("💩");
+  const flairs = residents
+    .flatMap((resident) => resident.neighbours())
+    .map(({ status }) => status.flair);
+  expect(flairs).not.toEqual([]);
+  expect(flairs).not.toContain("💩");
 });
 
 test("replayed newspapers do not make a departed nara appear online to a newcomer", async () => {
@@ -197,7 +200,7 @@ test("hey_theres that impersonate bootstrap peers do not cut a newcomer off from
   const { keyring, trust } = alice.runtime;
   for (const { name, publicKey } of bootstrapPeers) expect(keyring.keyOf(name)).toBe(publicKey);
   expect(bootstrapPeers.every(({ name }) => trust.tierOf(name) === "bootstrap")).toBe(true);
-  expect(alice.neighbours().every(({ greetedMe }) => greetedMe)).toBe(true);
+  expect(new Set(alice.neighbours().map(({ greetedMe }) => greetedMe))).toEqual(new Set([true]));
 });
 
 test("nobody can take the name or the id of a visitor that left a day ago", async () => {

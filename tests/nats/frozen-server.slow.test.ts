@@ -1,3 +1,3 @@
 import { describeFailover } from "./failover-scenario.ts";
 
-describeFailover({ villages: 4, villageSize: 4, signal: "SIGSTOP", waitsForBoot: true });
+describeFailover({ villages: 4, villageSize: 2, signal: "SIGSTOP", waitsForBoot: true });

@@ -175,6 +175,7 @@ test("one dishonest voter among eight changes the result only within the toleran
   await withLiar.network.clock.pass({ minutes: 2 });
   const [checkpoint] = chain(withLiar.alice);
   expect(withLiar.network.published("nara/checkpoint/vote", "mallory").length).toBeGreaterThan(0);
+  expect(checkpoint).toBeDefined();
   expect(votersOf(checkpoint)).not.toContain("mallory");
   expect(checkpoint?.stats.restarts).toBe(truth?.restarts);
   const offMs = (checkpoint?.stats.firstSeenAtMs ?? 0) - (truth?.firstSeenAtMs ?? 0);

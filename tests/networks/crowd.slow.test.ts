@@ -32,9 +32,7 @@ async function joinOneByOne(
   }
 }
 
-test("at most twelve naras respond to each hey_there of a crowd, even if their inboxes are backlogged", {
-  timeout: 120_000,
-}, async () => {
+test("at most twelve naras respond to each hey_there of a crowd, even if their inboxes are backlogged", async () => {
   const network = createNetwork({ verifyMs, crypto: createSimulatedCrypto() });
   const naras = [];
   for (let index = 0; index < crowdSize; index++) {
@@ -58,9 +56,7 @@ test("at most twelve naras respond to each hey_there of a crowd, even if their i
   expect(network.errors).toEqual([]);
 });
 
-test("at most twelve naras respond to each hey_there, even if a crowd receives its messages with a long delay", {
-  timeout: 120_000,
-}, async () => {
+test("at most twelve naras respond to each hey_there, even if a crowd receives its messages with a long delay", async () => {
   const network = createNetwork({ plazaLatencyMs: 200, crypto: createSimulatedCrypto() });
   const { broker, clock } = network;
   const latePlaza: Plaza = {
@@ -80,9 +76,7 @@ test("at most twelve naras respond to each hey_there, even if a crowd receives i
   expect(howdyCounts.get("nara-23")).toBeGreaterThanOrEqual(3);
 });
 
-test("at most twelve naras respond to a hey_there, even if a suspend makes all their howdy timers fire at once", {
-  timeout: 120_000,
-}, async () => {
+test("at most twelve naras respond to a hey_there, even if a suspend makes all their howdy timers fire at once", async () => {
   const network = createNetwork({ plazaLatencyMs: 20, crypto: createSimulatedCrypto() });
   const { clock } = network;
   await joinOneByOne(network, "nara", 24);

@@ -79,7 +79,7 @@ test("a nara that starts soon after a chau learns that its author is offline", a
   void guest.stop();
   const newcomer = join("newcomer", { meshIp: "10.0.0.21" });
   await clock.pass({ minutes: 2 });
-  expect(onlineStates(newcomer).guest ?? "OFFLINE").toBe("OFFLINE");
+  expect(onlineStates(newcomer).guest).toBe("OFFLINE");
 });
 
 test("within a minute, a newcomer knows naras from which it has received no message", async () => {

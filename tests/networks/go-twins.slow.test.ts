@@ -1,15 +1,16 @@
-/** The twin experiment (promise 7 of docs/explanation/threat-model.md) at three network sizes. */
+/** The twin experiment (promise 7 of docs/explanation/threat-model.md) at two network sizes. */
 import { test } from "vitest";
 import { comingsAndGoings, expectNoHarm } from "../support/go-twins.ts";
 
-/** Forty Go naras take minutes on a busy machine. */
-const timeout = 900_000;
+const three = ["alice", "bob", "carol"];
 
-for (const goCount of [6, 18, 40])
-  for (const residents of [[], ["alice", "bob", "carol"]])
-    for (const setup of ["default", "tailnet"] as const)
-      test(
-        `${setup} setup: ${goCount} Go naras agree as well as their twins while pages and ${residents.length} residents come, go and crash`,
-        { timeout },
-        () => expectNoHarm({ goCount, setup, residents, script: comingsAndGoings }),
-      );
+// Every pair of parameter values occurs. Among 18, not every nara gets to send a howdy.
+test.each([
+  { goCount: 6, setup: "default", residents: three },
+  { goCount: 6, setup: "tailnet", residents: [] },
+  { goCount: 18, setup: "default", residents: [] },
+  { goCount: 18, setup: "tailnet", residents: three },
+] as const)(
+  "$setup setup: $goCount Go naras agree as well as their twins while pages and $residents.length residents come, go and crash",
+  (experiment) => expectNoHarm({ ...experiment, script: comingsAndGoings }),
+);

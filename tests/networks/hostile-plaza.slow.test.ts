@@ -415,6 +415,8 @@ test("hostile messages with valid signatures affect only their author", async ()
   const newspapers = undelivered.filter(({ topic }) => topic.startsWith("nara/newspaper/"));
   const howdys = undelivered.filter(({ topic }) => topic === "nara/plaza/howdy");
   const knownNaras = victim.view().neighbours;
+  expect(knownNaras).not.toEqual([]);
+  const { id, gemstone } = victim.view().me;
   let attackers = 0;
 
   const messageSpec = fc.oneof(
@@ -460,7 +462,7 @@ test("hostile messages with valid signatures affect only their author", async ()
           }
         }
         const { me, neighbours } = victim.view();
-        expect(me).toMatchObject({ name: "victim", id: me.id, gemstone: me.gemstone });
+        expect(me).toMatchObject({ name: "victim", id, gemstone });
         for (const neighbour of neighbours)
           expectDisplayable(neighbour, Number(nowNs / 1_000_000n));
         for (const original of knownNaras) {

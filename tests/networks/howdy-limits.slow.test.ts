@@ -7,9 +7,6 @@ import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts"
 import { createNetwork, type Network, type NetworkSettings } from "../support/network.ts";
 import { createScriptedNara } from "../support/scripted-nara.ts";
 
-/** A long timeout, because every nara processes the messages of all other naras. */
-const timeout = 120_000;
-
 async function startResidents(size: number, settings: NetworkSettings = {}) {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto, ...settings });
@@ -37,9 +34,7 @@ test("residents that have just started greet a newcomer whose clock is slow", as
   expect(greetingsOf(network, ["alice"])).toEqual([7]);
 });
 
-test("at most twelve naras publish a howdy to a newcomer, even if messages are delayed by seconds", {
-  timeout,
-}, async () => {
+test("at most twelve naras publish a howdy to a newcomer, even if messages are delayed by seconds", async () => {
   const { network } = await startResidents(30, { plazaLatencyMs: 5_000 });
   await network.clock.pass({ minutes: 1 });
   const newcomers = ["alice", "bob", "carol"];
@@ -53,9 +48,7 @@ test("at most twelve naras publish a howdy to a newcomer, even if messages are d
   expect(Math.min(...greetings)).toBeGreaterThanOrEqual(1);
 });
 
-test("backlogged naras do not send a howdy just because their inboxes dropped the howdys of other naras", {
-  timeout,
-}, async () => {
+test("backlogged naras do not send a howdy just because their inboxes dropped the howdys of other naras", async () => {
   const { network, createSybil } = await startResidents(3, { verifyMs: 1_000 });
   const { broker, clock } = network;
   await clock.pass({ seconds: 10 });
@@ -70,9 +63,7 @@ test("backlogged naras do not send a howdy just because their inboxes dropped th
   expect(greetingsOf(network, ["alice"])).toEqual([0]);
 });
 
-test("a howdy that lists departed naras does not make a newcomer forget them", {
-  timeout,
-}, async () => {
+test("a howdy that lists departed naras does not make a newcomer forget them", async () => {
   const crypto = createSimulatedCrypto();
   const { broker, clock, join } = createNetwork({ crypto });
   for (const index of [1, 2, 3]) join(`resident-${index}`, { meshIp: `100.64.0.${index}` });

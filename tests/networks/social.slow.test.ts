@@ -45,7 +45,7 @@ function startNaras(joining: readonly string[] = names) {
 
 test("naras tease each other rarely, and each target at most once in five minutes", async () => {
   const { clock, naras, errors } = startNaras();
-  await clock.pass({ hours: 2 });
+  await clock.pass({ hours: 1 });
   const teases = naras.flatMap((nara) => teasesIn(nara).filter(({ actor }) => actor === nara.name));
   expect(teases.length).toBeGreaterThan(0);
   for (const { actor, target } of teases) {
@@ -58,7 +58,7 @@ test("naras tease each other rarely, and each target at most once in five minute
     }
   }
   for (const nara of naras) {
-    expect(teases.filter(({ actor }) => actor === nara.name).length).toBeLessThanOrEqual(2 * 30);
+    expect(teases.filter(({ actor }) => actor === nara.name).length).toBeLessThanOrEqual(30);
   }
   expect(errors).toEqual([]);
 });
@@ -232,7 +232,7 @@ test("a nara whose user has disabled trends follows none", async () => {
 });
 
 test("a nara that becomes read-only publishes a chau and nothing more, and returns without a restart", async () => {
-  const { clock, naras, broker, mesh } = startNaras();
+  const { clock, naras, broker, mesh } = startNaras(["ana", "bob", "cleo"]);
   const [ana, bob] = naras;
   if (ana === undefined || bob === undefined) throw new Error("ana or bob is missing");
   await clock.pass({ minutes: 5 });
@@ -255,10 +255,12 @@ test("a nara that becomes read-only publishes a chau and nothing more, and retur
 });
 
 test("in stealth mode, a newspaper contains only the name and appearance", async () => {
-  const { clock, naras, published } = startNaras();
+  const { clock, naras, published, join } = startNaras(["ana", "bob"]);
   const [ana, bob] = naras;
   if (ana === undefined || bob === undefined) throw new Error("ana or bob is missing");
   await ana.setPreferences({ ...defaultPreferences, stealth: true });
+  await clock.pass({ minutes: 1 });
+  join("cleo");
   await clock.pass({ minutes: 20 });
   const statuses = published("nara/newspaper/ana").map(
     ({ Status }) => Status as Record<string, unknown>,
@@ -273,6 +275,7 @@ test("in stealth mode, a newspaper contains only the name and appearance", async
     expect(status.Aura).toMatchObject({ primary: expect.stringMatching(/^#/) });
   }
   const howdys = published("nara/plaza/howdy", "ana");
+  expect(howdys).not.toEqual([]);
   for (const { Me } of howdys) expect((Me as Record<string, unknown>).Observations).toEqual({});
   expect(onlineStates(bob).ana).toBe("ONLINE");
 });

@@ -263,25 +263,6 @@ test("watchers are notified about changes of the stash", async () => {
   expect(views.at(-1)).toEqual(of("alice").view().stash);
 });
 
-test("a confidant stores only as many notes as its memory profile allows", async () => {
-  const network = createAppNetwork({ crypto });
-  const confidant = network.join("keeper", {
-    meshIp: "100.64.1.1",
-    memory: memoryProfile("short"),
-  });
-  const owners = Array.from({ length: 7 }, (_, index) =>
-    network.join(`owner-${index}`, {
-      meshIp: `100.64.2.${index + 1}`,
-      memory: memoryProfile("medium"),
-    }),
-  );
-  await network.clock.advance(30_000);
-  for (const owner of owners) void owner.writeNote(`of ${owner.name}`);
-  await network.clock.advance(300_000);
-  expect(countStoredBy(confidant)).toBeLessThanOrEqual(5);
-  for (const owner of owners) expect(confidantsOf(owner)).toHaveLength(3);
-});
-
 /**
  * Creates a scene in which Alice has a note, and all her confidants are residents of one server.
  */

@@ -7,9 +7,6 @@ import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts"
 import { createNetwork } from "../support/network.ts";
 import { createScriptedNara, type ScriptedNara } from "../support/scripted-nara.ts";
 
-/** A long timeout, because the nara processes thousands of messages. */
-const timeout = 120_000;
-
 /** Starts bob with one established neighbour, and then fills his capacity with Sybil identities. */
 async function startCrowd() {
   const crypto = createSimulatedCrypto();
@@ -39,9 +36,7 @@ async function startCrowd() {
 const knows = (nara: Nara, name: string): boolean =>
   nara.neighbours().some((neighbour) => neighbour.name === name);
 
-test("a Sybil flood evicts neither an established neighbour nor the latest newcomers, whose names stay protected", {
-  timeout,
-}, async () => {
+test("a Sybil flood evicts neither an established neighbour nor the latest newcomers, whose names stay protected", async () => {
   const { bob, clock, greet, crowdArrives } = await startCrowd();
   const alice = greet("alice");
   await clock.pass({ ms: 100 });

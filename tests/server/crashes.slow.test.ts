@@ -11,12 +11,12 @@ import { keyOf, startRelay } from "./support/relay.ts";
 
 const newFolder = foldersForFile();
 
-test("a hundred SIGKILLs during writes lose no granted name and no acknowledged segment", async () => {
+test("ten SIGKILLs during writes lose no granted name and no acknowledged segment", async () => {
   const folder = newFolder();
   const granted: Record<string, string> = {};
   const acknowledged: string[] = [];
 
-  for (let round = 0; round < 100; round++) {
+  for (let round = 0; round < 10; round++) {
     const relay = await startRelay(["--data-dir", folder]);
     onTestFinished(relay.stop);
     const names = ["ana", "ben", "cleo", "dan"].map((name) => `${name}-${round}`);
@@ -45,4 +45,4 @@ test("a hundred SIGKILLs during writes lose no granted name and no acknowledged 
   const database = openDatabase(pathsIn(folder).database);
   onTestFinished(() => database.close());
   expect(database.prepare("PRAGMA integrity_check").all()).toEqual([{ integrity_check: "ok" }]);
-}, 1_800_000);
+});

@@ -128,9 +128,7 @@ test("a server that has lost its broker fails", async () => {
   const broker = await startBroker();
   const url = await urlOf(startServer(["--plaza", broker.url]));
   await broker.stop();
-  await expect
-    .poll(async () => (await fetch(`${url}/readyz`)).status, { timeout: 30_000 })
-    .toBe(503);
+  await expect.poll(async () => (await fetch(`${url}/readyz`)).status).toBe(503);
   expect((await doctor([url, "--quick"])).output).toMatch(/FAIL server .*not ready.*plaza/);
 });
 

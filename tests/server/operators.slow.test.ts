@@ -30,6 +30,7 @@ import {
   residentsOf,
   signerNamed,
 } from "./support/fixtures.ts";
+import { inProcess } from "./support/in-process.ts";
 import { chatTopic, joinPlaza } from "./support/plaza-client.ts";
 import { type RunningRelay, startRelay } from "./support/relay.ts";
 import {
@@ -42,8 +43,7 @@ import {
 import { fetchPath, newsOf, statusAt } from "./support/web-client.ts";
 
 const newFolder = foldersForFile();
-const withinSeconds = (check: () => unknown) =>
-  vi.waitFor(check, { timeout: 25_000, interval: 100 });
+const soon = (check: () => unknown) => vi.waitFor(check, { timeout: 60_000, interval: 100 });
 
 async function relayFor(
   { onTestFinished }: TestContext,
@@ -163,11 +163,14 @@ describe.concurrent.each(["plaza", "bus"] as const)("the %s", (component) => {
       const broker = await brokerFor(context, component);
       const send = await broker.start();
       const line = `${optionOf[component]} ${broker.url}`;
-      const [here, there] = [await relayFor(context, line), await relayFor(context, line)];
+      const [here, there] = [
+        await relayFor(context, line, inProcess),
+        await relayFor(context, line, inProcess),
+      ];
       expect(await statusAt(here.server, "/readyz")).toBe(200);
 
       send(signal);
-      await withinSeconds(async () =>
+      await soon(async () =>
         expect(await fetchPath(here.server, "/readyz")).toMatchObject({
           status: 503,
           text: expect.stringContaining(component),
@@ -178,8 +181,8 @@ describe.concurrent.each(["plaza", "bus"] as const)("the %s", (component) => {
       if (signal === "SIGSTOP") send("SIGCONT");
       else await broker.start();
       for (const { server } of [here, there])
-        await withinSeconds(async () => expect(await statusAt(server, "/readyz")).toBe(200));
-      await withinSeconds(await connectPages(component, here, there));
+        await soon(async () => expect(await statusAt(server, "/readyz")).toBe(200));
+      await soon(await connectPages(component, here, there));
     },
   );
 
@@ -192,8 +195,12 @@ describe.concurrent.each(["plaza", "bus"] as const)("the %s", (component) => {
       ];
       if (state === "hanging") (await first.start())("SIGSTOP");
       await second.start();
-      const here = await relayFor(context, `${optionOf[component]} ${first.url},${second.url}`);
-      const there = await relayFor(context, `${optionOf[component]} ${second.url}`);
+      const here = await relayFor(
+        context,
+        `${optionOf[component]} ${first.url},${second.url}`,
+        inProcess,
+      );
+      const there = await relayFor(context, `${optionOf[component]} ${second.url}`, inProcess);
       await (await connectPages(component, here, there))();
     },
   );
@@ -210,16 +217,21 @@ describe.concurrent.each(["plaza", "bus"] as const)("the %s", (component) => {
       const here = await relayFor(
         context,
         `${optionOf[component]} ${first.url} ${optionOf[component]} ${second.url}`,
+        inProcess,
       );
-      const there = await relayFor(context, `${optionOf[component]} ${first.url},${second.url}`);
+      const there = await relayFor(
+        context,
+        `${optionOf[component]} ${first.url},${second.url}`,
+        inProcess,
+      );
       // These clients never reconnect, so the check below proves that their connections survived.
       const expectContact = await connectPages(component, here, there);
       await expectContact();
       send(signal);
-      await withinSeconds(() => {
+      await soon(() => {
         for (const { server } of [here, there]) expect(server.stderr()).toContain(second.url);
       });
-      await withinSeconds(expectContact);
+      await soon(expectContact);
       expect(await statusAt(here.server, "/readyz")).toBe(200);
     },
   );

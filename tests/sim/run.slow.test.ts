@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { runScenario } from "./run.ts";
 import { scenarios } from "./scenarios/all.ts";
-import { defaultInstall } from "./scenarios/default-install.ts";
 
 test("a run is deterministic for a seed, and differs between seeds", async () => {
   const churn = scenarios.find(({ name }) => name === "churn")!;
@@ -16,10 +15,4 @@ test("a run is also deterministic with real Ed25519", async () => {
   const keys = scenarios.find(({ name }) => name === "real-keys")!;
   const runOnce = () => runScenario(keys, { seed: 3, size: { naras: 3, hours: 0.1 } });
   expect((await runOnce()).traceHash).toBe((await runOnce()).traceHash);
-});
-
-// `npm run test:slow` also runs all other scenarios.
-test("a new server passes its scenario", async () => {
-  const options = { seed: "7", size: defaultInstall.testSize };
-  expect((await runScenario(defaultInstall, options)).failures).toEqual([]);
 });
