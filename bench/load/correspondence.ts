@@ -21,7 +21,7 @@ export interface LoadUser {
   syncState(): SyncState;
 }
 
-/** The number of arrivals between two friends, which fill two villages. */
+/** Friends arrive this many visitors apart, so that they live in different villages. */
 const maxFriendDistance = 50;
 const letterCharacters = 200;
 const readIntervalMs = 5000;

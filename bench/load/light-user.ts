@@ -52,7 +52,10 @@ export async function startLightUser(nara: LightNara, crypto: Crypto): Promise<L
   } as unknown as ServiceContext;
 
   const feed = { addSource: () => () => {}, hideBlocked() {} };
-  const presence = { own: { aura: () => ({ primary: "#336699", secondary: "#996633" }) } };
+  const presence = {
+    own: { aura: () => ({ primary: "#336699", secondary: "#996633" }) },
+    onNeighbourChange: () => () => {},
+  };
   const ports = provideAppPorts({ device, server }).setup(context, {} as never);
   const userData = userDataService.setup(context, { ports } as never);
   const sync = deviceSyncService.setup(context, { ports, userData } as never);

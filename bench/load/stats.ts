@@ -90,6 +90,7 @@ export function createLoadStats(crowd: Crowd, servers: LoadedServers, probe: Let
           : []),
         ...(waits.samples > 0 ? [`median wait ${waits.median} s`] : []),
         `${syncErrors} sync errors`,
+        ...Object.entries(crowd.failures).map(([error, count]) => `${count} failed (${error})`),
         ...serverTexts,
         `load generator ${percents.own} %`,
       ].join(", ");

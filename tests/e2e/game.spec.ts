@@ -2,7 +2,6 @@ import { expect } from "@playwright/test";
 import { axeViolationsOf } from "./support/axe.ts";
 import {
   firstNeighbourName,
-  navigateTo,
   neighbourLink,
   neighbours,
   openView,
@@ -25,7 +24,7 @@ test.afterEach(async () => {
 test("a page plays rock-paper-scissors with a resident, by keyboard alone", async ({ page }) => {
   await visitAfterBirth(page, server.url);
   await expect(neighbours(page)).toHaveCount(1, { timeout: 60_000 });
-  await navigateTo(page, "Neighbours");
+  await openView(page, "/neighbours");
   await neighbourLink(page, await firstNeighbourName(page)).press("Enter");
   await page.getByRole("link", { name: "Play", exact: true }).press("Enter");
   const game = page.getByRole("dialog", { name: /^Game with/ });

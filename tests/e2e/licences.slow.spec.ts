@@ -9,7 +9,7 @@ test("the help and the lab link to their licences, which the service worker does
   openBrowser,
 }) => {
   const browser = await openBrowser();
-  const server = await startServer("--residents", "0");
+  await using server = await startServer("--residents", "0");
   const page = await browser.newPage();
   await visit(page, server.url);
   await appIsCached(page);
@@ -25,5 +25,4 @@ test("the help and the lab link to their licences, which the service worker does
     await page.getByRole("link", { name: "Credits and licences" }).click();
     await expect((await opened).locator("pre")).toContainText(`Package: ${bundled}`);
   }
-  await server.stop();
 });

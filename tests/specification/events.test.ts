@@ -219,6 +219,14 @@ describe("Security", () => {
     }
   });
 
+  test("Hearsay Protection: one nara that votes twice makes no checkpoint", async () => {
+    const nara = createAttackedNara();
+    const attestedBy = (...voters: (typeof bob)[]) =>
+      newSyncEvent("checkpoint", nowNs, checkpointOf(bob, voters));
+    expect((await nara.ingest([attestedBy(mallory, mallory)])).added).toBe(0);
+    expect((await nara.ingest([attestedBy(carol, dave)])).added).toBe(1);
+  });
+
   test("Hearsay Protection: the observations of several naras outweigh one nara's lie", async () => {
     const nara = createAttackedNara();
     const startS = nowNs / 1_000_000_000n - 1000n;

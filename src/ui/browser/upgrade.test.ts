@@ -23,7 +23,7 @@ function openStorage() {
 test("a draft of version 0 survives a full storage, and does not return once it is sent", () => {
   const storage = openStorage();
   const write: typeof storage.write = (name, text) => !text && storage.write(name, text);
-  upgradeLetterDraft({ ...storage, write }, "draft", anaToBen);
+  expect(upgradeLetterDraft({ ...storage, write }, "draft", anaToBen)).toBe("See you");
   upgradeLetterDraft(storage, "draft", anaToBen);
   expect(storage.read("draft")).toBe("See you");
 

@@ -10,7 +10,7 @@ const lastAppearanceSchema = v.object({
   name: v.string(),
   nickname: v.optional(v.string()),
   aura: v.object({ primary: v.string(), secondary: v.string() }),
-  // Without these two, the nara cannot be drawn, but the entry still marks a returning user.
+  // Version 0 may lack these two. Its entry cannot be drawn, but still marks a returning user.
   id: v.optional(v.string()),
   personality: v.optional(
     v.object({ agreeableness: v.number(), sociability: v.number(), chill: v.number() }),

@@ -152,7 +152,7 @@ function createBrowserHost(scope: WorkerScope, importRuntime: ImportRuntime, loc
     );
     return runtime;
   };
-  const requestCookie: RecoveryCookieDeps["request"] = (method, body) => {
+  const requestCookieAndPrefetch: RecoveryCookieDeps["request"] = (method, body) => {
     const response = fetchText(recoveryCookiePath(location), method, body);
     // On a first visit, this is the last request before the nara is shown. Prefetch the runtime
     // behind it, so that the network does not idle. A failure is left to `loadRuntime`.
@@ -173,7 +173,7 @@ function createBrowserHost(scope: WorkerScope, importRuntime: ImportRuntime, loc
         ? createRecoveryCookie({
             ...shared,
             unwrapSoul: async (...args) => (await loadRuntime()).unwrapSoul(...args),
-            request: requestCookie,
+            request: requestCookieAndPrefetch,
           })
         : noRecoveryCookie,
     time,

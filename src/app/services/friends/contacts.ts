@@ -70,7 +70,7 @@ export const invitations = collection(
  * invitation only once, so a removed friend cannot reuse it.
  */
 export const redemptions = collection("redemptions", v.literal(true));
-/** The names of blocked naras, by public key. */
+/** The names of blocked naras, by public key. The collection's name is stored, and must not change. */
 export const blockedNaras = collection("muted", v.string());
 /** The card of each blocked nara at the time of blocking, if it was known, by public key. */
 export const blockedCards = collection("blocked-cards", cardSchema);

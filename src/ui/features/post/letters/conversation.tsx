@@ -155,8 +155,11 @@ const Composer = (props: ComposerProps) => {
   const { key } = props.friend;
   // Unlike the id, the key survives a change of name.
   const draftName = `letter-draft:${client.view.me.publicKey}:${key}`;
-  upgradeLetterDraft(pageStorage, draftName, { naraId: client.view.me.id, friendKey: key });
-  const [draft, setDraft] = createSignal(pageStorage.read(draftName) ?? "");
+  const stored = upgradeLetterDraft(pageStorage, draftName, {
+    naraId: client.view.me.id,
+    friendKey: key,
+  });
+  const [draft, setDraft] = createSignal(stored ?? "");
   const saveDraft = (text: string): void => {
     setDraft(text);
     pageStorage.write(draftName, text || undefined);
