@@ -12,7 +12,7 @@ import { chromium, type Page } from "@playwright/test";
 import { ensureChromium } from "../tests/e2e/support/chromium.ts";
 import { startStaticHost } from "../tests/e2e/support/static-host.ts";
 
-const minFrameMs = 150;
+const minFrameMs = 100;
 const readingMs = 2500;
 
 const folder = mkdtempSync(join(tmpdir(), "nara-recording-"));
@@ -23,13 +23,16 @@ try {
   const button = (name: string) => page.getByRole("button", { name });
   await page.goto(host.url);
   await button("Split the network").click();
-  await button("Split and tease").waitFor();
+  // Let the naras get acquainted, and settle in their places.
+  await button("Split and tease").click({ trial: true });
+  await page.waitForTimeout(readingMs);
 
   const frames = await record(page, async () => {
     for (const name of ["Split and tease", "Heal the partition"]) {
       await button(name).waitFor();
       await page.waitForTimeout(readingMs);
       await button(name).click();
+      await page.mouse.move(0, 0);
     }
     await button("Split again").waitFor();
     await page.waitForTimeout(readingMs);
