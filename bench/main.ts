@@ -1,5 +1,5 @@
 /**
- * `npm run bench`: runs groups of benchmarks (docs/how-to/benchmarks.md).
+ * `npm run bench`: runs groups of benchmarks (bench/README.md).
  *
  * Exit codes: 0 if all groups ran, even if budgets were missed; 1 if a group failed to run; 2 for
  * invalid options.

@@ -1,6 +1,6 @@
 /**
  * Measures a first visit and a return visit over a slow link, with a new Chromium profile and a
- * server with the default residents (docs/how-to/benchmarks.md).
+ * server with the default residents (bench/README.md).
  */
 import type { Browser, Page } from "@playwright/test";
 import { startBuiltServer } from "../support/built-server.ts";

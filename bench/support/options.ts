@@ -1,5 +1,5 @@
 /**
- * The command-line options that are passed to each group of benchmarks (docs/how-to/benchmarks.md).
+ * The command-line options that are passed to each group of benchmarks (bench/README.md).
  */
 export interface BenchOptions {
   /** Smoke-test mode: runs all code, but with few events and short durations. */
