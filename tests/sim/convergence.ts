@@ -223,10 +223,12 @@ function boundsOf(
   const overcounts = awake
     .filter(({ toMs }) => toMs < nowMs)
     .map(({ toMs }, index) => overcountMs(toMs, awake[index + 1]?.fromMs ?? nowMs));
+  const witnessed = accounts.flatMap(({ sightings }) => witnessedIntervals(sightings));
   return {
     latestStartMs: Math.min(...accounts.map(({ sightings }) => sightings[0]?.atMs ?? Infinity)),
     minRestarts: Math.max(0, ...accounts.map(restartsIn)),
-    minUptimeMs: lengthOf(accounts.flatMap(({ sightings }) => witnessedIntervals(sightings))),
+    // A short sleep can lie between two heartbeats.
+    minUptimeMs: lengthOf(intersect(witnessed, awake)),
     maxUptimeMs: overcounts.reduce((sum, ms) => sum + ms, trueUptimeMs),
   };
 }
@@ -241,6 +243,13 @@ const witnessedIntervals = (sightings: readonly Sighting[]): Interval[] =>
   pairsOf(sightings)
     .filter(([a, b]) => a.run === b.run && b.atMs - a.atMs <= heartbeatGapMs)
     .map(([a, b]) => ({ fromMs: a.atMs, toMs: b.atMs }));
+
+const intersect = (left: readonly Interval[], right: readonly Interval[]): Interval[] =>
+  left.flatMap((a) =>
+    right
+      .filter((b) => a.fromMs < b.toMs && b.fromMs < a.toMs)
+      .map((b) => ({ fromMs: Math.max(a.fromMs, b.fromMs), toMs: Math.min(a.toMs, b.toMs) })),
+  );
 
 /** Returns the length of the union of the intervals. */
 function lengthOf(intervals: readonly Interval[]): number {
