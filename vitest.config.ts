@@ -35,7 +35,6 @@ const workerOptions = {
 
 const projects = {
   // npm test
-  imports: { include: [importRulesTest], ...workerOptions },
   unit: {
     include: ["{src,tests}/**/*.test.ts"],
     exclude: [slowTests, ...networkTests, serverTests, importRulesTest],
@@ -43,6 +42,7 @@ const projects = {
   },
   smoke: { include: [smokeTest], globalSetup },
   // npm run test:integration
+  imports: { include: [importRulesTest], ...workerOptions },
   networks: { include: networkTests, exclude: [slowTests], ...workerOptions },
   server: {
     include: [serverTests],

@@ -5,11 +5,7 @@ import "./require-dev-dependencies.mjs";
 
 /** Commands by step name. The steps of a stage run in parallel, because each uses only one core. */
 const stages = [
-  {
-    Checks: "npm run --silent check",
-    "Import rules": "vitest run --project imports",
-    Build: "node scripts/build-if-needed.mjs",
-  },
+  { Checks: "npm run --silent check", Build: "node scripts/build-if-needed.mjs" },
   { "Unit tests, vectors and server": "vitest run --project unit --project smoke" },
   { "Browser tests": "playwright test --project smoke" },
 ];
