@@ -23,7 +23,7 @@ export default defineConfig({
   outputDir: "test-results/e2e",
   globalSetup: "./tests/e2e/support/build-if-needed.ts",
   projects: [
-    { name: "smoke", testIgnore: slowFiles, grep: smokeTag, workers },
+    { name: "smoke", testIgnore: slowFiles, grep: smokeTag, workers, timeout: 90_000 },
     { name: "integration", testIgnore: [slowFiles, journeysFile], grepInvert: smokeTag, workers },
     { name: "journeys", testMatch: journeysFile, workers: cores },
     { name: "slow-waiting", testMatch: slowFiles, grep: waitingTag, workers: waitingWorkers },

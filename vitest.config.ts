@@ -33,14 +33,22 @@ const workerOptions = {
   execArgv: ["--min-semi-space-size=64", "--max-semi-space-size=64"],
 };
 
+/** A hanging test of the quick suite fails quickly. Most take milliseconds, and some two seconds. */
+const quickTimeouts = {
+  testTimeout: 20_000,
+  hookTimeout: 20_000,
+  expect: { poll: { timeout: 15_000 } },
+};
+
 const projects = {
   // npm test
   unit: {
     include: ["{src,tests}/**/*.test.ts"],
     exclude: [slowTests, ...networkTests, serverTests, importRulesTest],
     ...workerOptions,
+    ...quickTimeouts,
   },
-  smoke: { include: [smokeTest], globalSetup },
+  smoke: { include: [smokeTest], globalSetup, ...quickTimeouts },
   // npm run test:integration
   imports: { include: [importRulesTest], ...workerOptions },
   networks: { include: networkTests, exclude: [slowTests], ...workerOptions },
@@ -57,7 +65,7 @@ const projects = {
 };
 
 /**
- * The timeouts only serve to detect hangs. They are long because many tests simulate hours of
+ * The default timeouts only serve to detect hangs. They are long because many tests simulate hours of
  * virtual time, which is slow on a busy machine.
  */
 const timeouts = {

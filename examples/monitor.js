@@ -36,7 +36,7 @@ function report(/** @type {string} */ subject, /** @type {string} */ line) {
 
 const nara = await createAttentiveNara();
 await nara.start();
-for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => nara.stop());
+for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => nara.stop());
 console.log(`This is what ${nara.name} believes. Other naras may disagree.`);
 if (nara.view().mesh.error)
   console.log("The teases of Go naras need the mesh. For their clout, use `nara-tab relay`.");

@@ -1,4 +1,4 @@
-/** `npm test`: runs the quick suite until a step fails, and prints a summary. */
+/** `npm test`: runs all steps of the quick suite, and prints a summary. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import "./require-dev-dependencies.mjs";
@@ -22,6 +22,10 @@ if (process.platform === "win32" && Number.parseInt(process.versions.node, 10) <
   process.exit(1);
 }
 
+// The tests choose their own options and build mode, whatever the user's shell exports.
+for (const name of Object.keys(process.env))
+  if (/^(NARA_TAB_.*|VITE_.*|PORT|NODE_ENV)$/.test(name)) delete process.env[name];
+
 const summary = new Map(stages.flatMap(Object.keys).map((name) => [name, "not run"]));
 const timeSince = (/** @type {number} */ startMs) =>
   `${Math.round((performance.now() - startMs) / 1000)} s`;
@@ -35,7 +39,8 @@ async function runStep(/** @type {[string, string]} */ [name, command]) {
 
 for (const steps of stages) {
   await Promise.all(Object.entries(steps).map(runStep));
-  if (process.exitCode) break;
+  // The tests need the build, but no step needs another one to pass.
+  if (summary.get("Build")?.startsWith("FAILED")) break;
 }
 
 console.log();

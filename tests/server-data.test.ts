@@ -113,6 +113,7 @@ async function admin(options: Options, ...args: string[]): Promise<string> {
     stdout: new PassThrough(),
     print,
     printError: print,
+    completeAdvice: String,
   };
   await unwrap(runCommand(parsed.value.invocation!, { options, log, terminal }));
   return lines.join("\n");

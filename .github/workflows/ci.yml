@@ -15,8 +15,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The oldest supported version, and a current one.
-        node: [20, 24]
+        # The oldest supported version, that of the image, and the newest one.
+        node: [20, 24, 26]
     # On Debian, .ci/run and the tests install the browsers themselves.
     container: node:${{ matrix.node }}-bookworm
     timeout-minutes: 30

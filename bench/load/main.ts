@@ -9,6 +9,7 @@ import { createNodeCrypto } from "../../src/adapters/crypto/server-crypto.ts";
 import { createSystemRandom } from "../../src/adapters/random.ts";
 import { errorMessage } from "../../src/nara/base/result.ts";
 import { type Identity, mintIdentity } from "../../src/nara/identity/identity.ts";
+import { shutdownSignals } from "../../src/relay/process/daemon.ts";
 import { drainMs, startCorrespondence } from "./correspondence.ts";
 import { probeArgument, runLetterProbe, startLetterProbe } from "./letter-probe.ts";
 import { startLightClient } from "./light-client.ts";
@@ -154,8 +155,10 @@ async function main(): Promise<number> {
   const stop = async (): Promise<void> => {
     for (const cleanup of cleanups.splice(0).reverse()) await cleanup();
   };
-  for (const signal of ["SIGINT", "SIGTERM"])
-    process.once(signal, () => void stop().then(() => process.exit(1)));
+  const signalled = new Promise((resolve) => {
+    for (const signal of shutdownSignals) process.on(signal, resolve);
+  });
+  void signalled.then(stop).then(() => process.exit(1));
   try {
     await runLoadTest(
       options.value,

@@ -4,6 +4,9 @@
  */
 import { dirname, join, resolve } from "node:path";
 import { err } from "../../src/nara/base/result.ts";
+import { normaliseHelp } from "../../src/relay/options/given-options.ts";
+import { findLauncher } from "../../src/relay/process/advice.ts";
+import { shutdownSignals } from "../../src/relay/process/daemon.ts";
 import { launchServer } from "../../src/server/launch.ts";
 import { defaultDataDir } from "../../src/server/options/option-table.ts";
 import { type ProcessPorts, run } from "../../src/server/run.ts";
@@ -27,7 +30,8 @@ const isStoreChosen =
 let listening: Listening | undefined;
 
 const ports: ProcessPorts = {
-  args,
+  launcher: findLauncher(process.env, "scripts/dev/main.mjs"),
+  args: normaliseHelp(args),
   // Stay apart from `npm start`, whose service worker would answer with a cached production build.
   environment: {
     NARA_TAB_PORT: "5173",
@@ -40,7 +44,10 @@ const ports: ProcessPorts = {
   openStreams: () => process,
   exit: process.exit,
   // Unlike a signal, a closed channel works on Windows, and after the supervisor has been killed.
-  onSignal: (listener) => process.on("disconnect", listener).on("SIGINT", () => {}),
+  onSignal: (listener) => {
+    process.on("disconnect", listener);
+    for (const signal of shutdownSignals) process.on(signal, () => {});
+  },
   onNpmEnded: () => {},
   onExportSignal: (listener) => process.on("SIGUSR2", listener),
   onUncaughtError: (listener) => process.on("uncaughtException", listener),

@@ -1,14 +1,22 @@
 /** The command `nara-tab relay`. */
 
 import { limits } from "./base/limits.ts";
+import { findOptionTakenByNpm } from "./options/given-options.ts";
+import { relayOptionTable } from "./options/option-table.ts";
 import { parseRelayOptions } from "./options/options.ts";
+import { createAdviceCompleter } from "./process/advice.ts";
 import { banner } from "./process/banner.ts";
 import { type DaemonPorts, exitWithError, openLog, runDaemon } from "./process/daemon.ts";
 import { startStandaloneRelay } from "./standalone.ts";
 
 /** @param pageFolder the built web app. Required if the relay runs from its sources */
-export async function runRelay(ports: DaemonPorts, pageFolder?: string): Promise<void> {
-  const command = parseRelayOptions(ports.args, ports.environment);
+export async function runRelay(process: DaemonPorts, pageFolder?: string): Promise<void> {
+  const { launcher, args, environment } = process;
+  const completeAdvice = createAdviceCompleter(launcher, ["relay", ...args], relayOptionTable);
+  const ports = { ...process, completeAdvice };
+  const npmError = findOptionTakenByNpm(relayOptionTable, environment);
+  if (npmError !== undefined) return exitWithError(ports, npmError);
+  const command = parseRelayOptions(args, environment);
   if (!command.ok) return exitWithError(ports, command.error);
   if (command.value.type === "print") {
     ports.print(command.value.text);

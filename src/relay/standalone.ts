@@ -73,7 +73,7 @@ export function startStandaloneRelay(
       arrivals: createArrivalQueue(context),
       pages: createStaticPages(builtPage),
       certificate,
-      routes: createNoRecoveryRoutes(),
+      routes: createNoRecoveryRoutes(rules),
       capabilities: new Set(["mesh"]),
       strangers: defaultStrangerPolicy,
       operator: {},

@@ -1,5 +1,8 @@
 #!/usr/bin/env node
 import process from "node:process";
+import { normaliseHelp } from "../relay/options/given-options.ts";
+import { findLauncher } from "../relay/process/advice.ts";
+import { shutdownSignals } from "../relay/process/daemon.ts";
 import type { ProcessPorts } from "./run.ts";
 
 /**
@@ -18,21 +21,24 @@ function onNpmEnded(listener: () => void): void {
   setInterval(() => process.ppid !== parent && listener(), 250).unref();
 }
 
-// Ignore EPIPE, because the reader of a pipe may exit early, as in `nara-tab status | head`.
-process.stdout.on("error", (error: NodeJS.ErrnoException) => {
-  if (error.code !== "EPIPE") throw error;
-});
+// The reader of a pipe may exit early, as in `nara-tab status | head` (EPIPE), and the terminal may
+// be closed before the shutdown has ended (EIO).
+for (const output of [process.stdout, process.stderr])
+  output.on("error", (error: NodeJS.ErrnoException) => {
+    if (error.code !== "EPIPE" && !(error.code === "EIO" && output.isTTY)) throw error;
+  });
 
+const [, script = "", ...givenArgs] = process.argv;
 const ports: ProcessPorts = {
-  args: process.argv.slice(2),
+  launcher: findLauncher(process.env, script),
+  args: normaliseHelp(givenArgs),
   environment: process.env,
   print: (text) => console.log(text),
   printError: (line) => console.error(line),
   openStreams: () => ({ stdin: process.stdin, stdout: process.stdout }),
   exit: (code) => process.exit(code),
   onSignal: (listener) => {
-    process.on("SIGINT", listener);
-    process.on("SIGTERM", listener);
+    for (const signal of shutdownSignals) process.on(signal, listener);
   },
   onNpmEnded,
   onExportSignal: (listener) => process.on("SIGUSR2", listener),

@@ -1,6 +1,6 @@
 import { PassThrough } from "node:stream";
 import decodeQR from "qr/decode.js";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { err, ok, type Result } from "../nara/base/result.ts";
 import { banner } from "../relay/process/banner.ts";
 import { type ProcessPorts, run, type StartServer } from "./run.ts";
@@ -27,6 +27,7 @@ function fakeProcess(line = ""): FakeProcess {
     exit = resolve;
   });
   return {
+    launcher: "npm start --",
     args: line === "" ? [] : line.split(" "),
     environment: {},
     print: (text) => printed.push(text),
@@ -93,7 +94,7 @@ test("an invalid option or a failed startup prints one line on stderr and exits 
   const typo = fakeProcess("--prot 80");
   await run(typo, neverStarts);
   expect(await typo.ended).toBe(1);
-  expect(typo.errors).toEqual([`nara-tab: unknown option "--prot" (see --help)`]);
+  expect(typo.errors).toEqual(['nara-tab: unknown option "--prot" (see `npm start -- --help`)']);
 
   const failed = fakeProcess();
   await run(failed, async () => err("port 8080\non 127.0.0.1 is already in use"));
@@ -146,12 +147,51 @@ test("SIGUSR2 exports the events only with --export-events", async () => {
   expect(dumps).toBe(2);
 });
 
-test("a second signal exits immediately", async () => {
-  const program = fakeProcess();
+test("a duplicate of the signal is ignored, but another one after a second forces the exit", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const program = { ...fakeProcess(), exit: vi.fn() };
   await run(program, serverThat({ stop: () => new Promise(() => {}) }));
   program.signal();
+  vi.advanceTimersByTime(900);
   program.signal();
+  expect(program.exit).not.toHaveBeenCalled();
+  vi.advanceTimersByTime(100);
+  program.signal();
+  expect(program.exit).toHaveBeenCalledWith(1);
+});
+
+test.each([
+  ["--port 80 --verbose", "--port 81", "--verbose --port 81"],
+  ["--trust-proxy private", "--trust-proxy ::1", "--trust-proxy private --trust-proxy ::1"],
+  ["--port 80 --data-dir=db", "nara-tab repair", "repair --data-dir db"],
+  ["--data-dir db", "nara-tab relay --help", "relay --help"],
+  [
+    "--plaza mqtt://me:secret@host --plaza-pass secret",
+    "--port 81",
+    "--plaza URL --plaza-pass PASSWORD --port 81",
+  ],
+  [
+    "--nats nats://host --nats-token secret",
+    "nara-tab sweep",
+    "sweep --nats nats://host --nats-token TOKEN",
+  ],
+])("after %s, the advice %s is printed as a whole command", async (line, advice, expected) => {
+  const program = fakeProcess(line);
+  await run(program, async (_, log) => {
+    log({ level: "warn", service: "test", text: `try \`${advice}\`` });
+    return err(`try \`${advice}\``);
+  });
+  const text = `try \`npm start -- ${expected}\``;
+  expect(program.errors).toEqual([`! test: ${text}`, `nara-tab: ${text}`]);
+});
+
+test("an option that npm has taken for itself is an error", async () => {
+  const environment = { npm_lifecycle_event: "start", npm_config_plaza_tcp: "true" };
+  const program = { ...fakeProcess("off"), environment };
+  await run(program, neverStarts);
   expect(await program.ended).toBe(1);
+  expect(program.errors.join()).toContain("npm has taken --plaza-tcp");
 });
 
 test("any uncaught error is printed with its stack, and ends the process", async () => {

@@ -5,11 +5,14 @@
 
 import type { Log } from "../nara/base/ports.ts";
 import type { Result } from "../nara/base/result.ts";
+import { findOptionTakenByNpm } from "../relay/options/given-options.ts";
+import { createAdviceCompleter } from "../relay/process/advice.ts";
 import { type BannerDetails, banner } from "../relay/process/banner.ts";
 import { type DaemonPorts, exitWithError, openLog, runDaemon } from "../relay/process/daemon.ts";
 import { describeCommands, parseCommandLine, runCommand } from "./admin/cli.ts";
 import type { StandardStreams } from "./admin/command.ts";
 import { limits } from "./base/limits.ts";
+import { optionTable } from "./options/option-table.ts";
 import { type Options, parseOptions } from "./options/options.ts";
 import type { RunningServer } from "./server.ts";
 
@@ -21,11 +24,16 @@ export interface ProcessPorts extends DaemonPorts {
 
 export type StartServer = (options: Options, log: Log) => Promise<Result<RunningServer>>;
 
-export async function run(ports: ProcessPorts, start: StartServer): Promise<void> {
-  const line = parseCommandLine(ports.args);
+export async function run(process: ProcessPorts, start: StartServer): Promise<void> {
+  const { launcher, args, environment, print, printError } = process;
+  const completeAdvice = createAdviceCompleter(launcher, args, optionTable);
+  const ports = { ...process, completeAdvice };
+  const npmError = findOptionTakenByNpm(optionTable, environment);
+  if (npmError !== undefined) return exitWithError(ports, npmError);
+  const line = parseCommandLine(args);
   if (!line.ok) return exitWithError(ports, line.error);
   const { invocation, optionArgs } = line.value;
-  const command = parseOptions(optionArgs, ports.environment);
+  const command = parseOptions(optionArgs, environment);
   if (!command.ok) return exitWithError(ports, command.error);
   if (command.value.type === "print") {
     const { text, isHelp } = command.value;
@@ -35,7 +43,7 @@ export async function run(ports: ProcessPorts, start: StartServer): Promise<void
   const { options } = command.value;
   const log = openLog(ports, command.value);
   if (invocation !== undefined) {
-    const terminal = { ...ports.openStreams(), print: ports.print, printError: ports.printError };
+    const terminal = { ...ports.openStreams(), print, printError, completeAdvice };
     const result = await runCommand(invocation, { options, log, terminal });
     // Flush stdout first, because exiting would drop output that a slow pipe has not read yet.
     await new Promise((resolve) => terminal.stdout.write("", resolve));

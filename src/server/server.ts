@@ -7,14 +7,20 @@
 import type { Server } from "node:net";
 import { createSystemClock } from "../adapters/clock.ts";
 import type { Log, Ports } from "../nara/base/ports.ts";
-import { err, type Result } from "../nara/base/result.ts";
+import { err, ok, type Result } from "../nara/base/result.ts";
 import { scopeClock } from "../nara/base/scoped-clock.ts";
 import type { MemoryProfile } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { Nara } from "../nara/nara.ts";
 import { createArrivalQueue } from "../relay/admission/arrival-queue.ts";
 import { type ClientIpLimits, createClientIps } from "../relay/admission/client-ips.ts";
-import { hostAndPort, listenOn, readCertificate } from "../relay/admission/http-server.ts";
+import {
+  explainListenError,
+  hostAndPort,
+  listenOn,
+  readCertificate,
+  tryToListen,
+} from "../relay/admission/http-server.ts";
 import { createRequestRules } from "../relay/admission/request-rules.ts";
 import { quotaPerHolder } from "../relay/base/name-registry.ts";
 import { withProvisionalNames } from "../relay/base/provisional-names.ts";
@@ -275,17 +281,12 @@ async function startComponents(
     forwardToNara: relay.forwardToNara,
     outages,
   });
-  const listen = async (server: Server, port: number, optionToChange: string) => {
-    atStop(() => server.close());
-    return unwrapOrThrow(await listenOn(server, { host, port, optionToChange }));
-  };
-  const port = await listen(web, options.port, "--port");
+  atStop(() => web.close());
+  const port = unwrapOrThrow(await listenOn(web, { ...options, optionToChange: "--port" }));
   unwrapOrThrow(await relay.listen());
   const tcp = createTcpServer(clientIps, (client) => villages.first.admit(client, residents));
-  const tcpPort =
-    options.plazaTcp === undefined
-      ? undefined
-      : await listen(tcp, options.plazaTcp, "--plaza-tcp PORT, or --plaza-tcp off");
+  atStop(() => tcp.close());
+  const tcpPort = unwrapOrThrow(await openMqttPort(tcp, options, log));
   const apis = options.api === undefined ? [] : residents.webApis();
   const webApis = unwrapOrThrow(
     await startWebApis({ ...shared, host, port: options.api ?? 0, apis }),
@@ -308,4 +309,30 @@ async function startComponents(
     webApis: webApis.urls,
     exportEvents: residents.exportEvents,
   };
+}
+
+/**
+ * Resolves with the port of `--plaza-tcp`, or with undefined if there is none. Pages do not need
+ * it, so the server runs without the default port if a broker such as Mosquitto has it.
+ */
+async function openMqttPort(
+  server: Server,
+  { host, plazaTcp: port, isPlazaTcpRequired }: Options,
+  log: Log,
+): Promise<Result<number | undefined>> {
+  if (port === undefined) return ok(undefined);
+  const opened = await tryToListen(server, { host, port });
+  if (opened.ok) return opened;
+  const problem = await explainListenError(opened.error, {
+    host,
+    port,
+    optionToChange: "--plaza-tcp",
+  });
+  const error = `${problem}, or none with \`--plaza-tcp off\``;
+  if (isPlazaTcpRequired) return err(error);
+  const effect =
+    opened.error.code === "EADDRINUSE" ? `MQTT clients on port ${port} reach another broker. ` : "";
+  const text = `${effect}This server runs without an MQTT port, which pages do not need, because ${error}`;
+  log({ level: "warn", service: "plaza", text });
+  return ok(undefined);
 }

@@ -82,10 +82,15 @@ export const decodeSubject = (encoded: string): string => {
  * cookie restores a nara after the browser has evicted its storage. The path includes the port,
  * because cookies do not distinguish ports (docs/explanation/user-data.md).
  */
-export const recoveryCookiePath = (page: {
+export const recoveryCookiePath = (page: PageUrl): string => `recovery/cookie/${portOf(page)}`;
+
+interface PageUrl {
   readonly protocol: string;
   readonly port: string;
-}): string => `recovery/cookie/${page.port || (page.protocol === "https:" ? 443 : 80)}`;
+}
+
+export const portOf = ({ protocol, port }: PageUrl): string =>
+  port || (protocol === "https:" ? "443" : "80");
 
 /** Matches a `#` after `/accept` that has been percent-encoded one or more times. */
 const encodedHash = /(?<=\/accept)%(25)*23/;

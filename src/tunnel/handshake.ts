@@ -108,6 +108,16 @@ export interface VillagePreference {
   readonly near: string;
 }
 
+/**
+ * Returns the query in which a nara states the `host:port` that it has dialled. The relay needs it
+ * for the challenge, and a proxy may rewrite the headers.
+ */
+export const dialledHostQuery = (host: string): string => `?host=${host}`;
+
+/** Returns the host of a {@link dialledHostQuery} in a request target. */
+export const parseDialledHost = (target: string): string | undefined =>
+  /\?host=([\w.:[\]-]{1,261})(?:&|$)/.exec(target)?.[1];
+
 export interface Challenge {
   /** 32 random bytes for this challenge only. */
   readonly nonce: Uint8Array;

@@ -71,7 +71,7 @@ test("a reported letter has proven authorship, is logged without its text, is st
   const { log, reports, latestId, reportLetter } = await start();
   await reportLetter();
   await reportLetter();
-  expect(log).toEqual([`a user has reported a letter; run: nara-tab reports ${latestId()}`]);
+  expect(log).toEqual([`a user has reported a letter; run \`nara-tab reports ${latestId()}\``]);
   expect(await reports()).toMatch(/^\S+ {2}\w{16} {2}letter +proven +eve, reported by ana$/);
   const shown = await reports(latestId());
   expect(shown).toContain("Letter:\n> You smell\n\nReporter's comment:\n> Rude");

@@ -123,7 +123,13 @@ async function setUp() {
       }),
     async run(command: typeof eraseCommand, operand: string, stdout = new PassThrough()) {
       const options = await unwrap(Promise.resolve(parseProgramOptions({})));
-      const terminal = { stdin: new PassThrough(), stdout, print() {}, printError() {} };
+      const terminal = {
+        stdin: new PassThrough(),
+        stdout,
+        print() {},
+        printError() {},
+        completeAdvice: String,
+      };
       return command
         .run(
           { operands: [operand], switches: new Set(["yes"]) },

@@ -24,7 +24,9 @@ async function startIn(folder: string, ...options: string[]) {
 test("--help lists the commands, and a usage error prints one clear line", async () => {
   const missing = join(newFolder(), "missing");
   expect(await admin("--help")).toMatch(/^ {2}import FILE \[--replace\] +restore an export/m);
-  expect(await adminError("stats")).toBe('nara-tab: unknown command "stats" (see --help)\n');
+  expect(await adminError("stats")).toMatch(
+    /^nara-tab: unknown command "stats" \(see `.* --help`\)\n$/,
+  );
   expect(await adminError("export")).toBe("nara-tab: usage: nara-tab export FILE [options]\n");
   expect(await adminError("status", "--replace")).toContain('unknown option "--replace"');
   expect(await adminError("--data-dir", missing, "status")).toContain(`no data in ${missing}`);
@@ -48,7 +50,7 @@ test("a running server is backed up through a pipe and restored, also with a lon
   expect((await restore("--replace")).stderr).toMatch(/Stop it first/);
   await startedTooEarly.stop();
   const souls = await entriesIn(target, tables.souls);
-  expect((await restore()).stderr).toMatch(/not empty.*add --replace/);
+  expect((await restore()).stderr).toMatch(/not empty.* import .* --replace`/);
   expect(await entriesIn(target, tables.souls)).toEqual(souls);
   expect((await restore("--replace")).code).toBe(0);
   expect(await admin("status", "--data-dir", target)).toMatch(/^servers +none running$/m);

@@ -1,7 +1,7 @@
-/** Tests the README's commands in checkouts that were made with other settings of Git and npm. */
+/** Tests the README's commands in checkouts that were made with other tools and settings. */
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, readFileSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { delimiter, dirname, join, resolve } from "node:path";
 import { expect, test } from "vitest";
 import { foldersForFile } from "./support/fixtures.ts";
 
@@ -43,3 +43,50 @@ test.for(["start", "test", "build"])(
     expect(status).toBe(1);
   },
 );
+
+function writeFiles(folder: string, files: Readonly<Record<string, string>>): void {
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text, { mode: 0o755 });
+  }
+}
+
+test("the style check covers the project's files, but not those of the user or their editor", () => {
+  const cwd = copyToNewFolder("biome.json", "package.json");
+  symlinkSync(resolve("node_modules"), join(cwd, "node_modules"));
+  const check = () => spawnSync("node_modules/.bin/biome", ["check"], { cwd }).status;
+  writeFiles(cwd, {
+    "try.mjs": "let a=1",
+    "nara.json": '{"port":1}',
+    ".vscode/settings.json": '{"a":1}',
+    "examples/.nara/identity.json": '{"a":1}',
+    "another-project/biome.json": "{}",
+  });
+  expect(check()).toBe(0);
+  writeFiles(cwd, { "src/new.ts": "let a=1" });
+  expect(check()).toBe(1);
+});
+
+test("if a check fails, npm test still runs the tests, and then fails", () => {
+  const cwd = copyToNewFolder("scripts");
+  writeFiles(cwd, {
+    "node_modules/vite/package.json": "{}",
+    "scripts/build-if-needed.mjs": "",
+    "bin/npm": "exit 1",
+    "bin/vitest": 'test -z "$NARA_TAB_PLAZA"',
+    "bin/playwright": "exit 0",
+  });
+  const env = { PATH: `bin${delimiter}${process.env.PATH}`, NARA_TAB_PLAZA: "mqtt://mine" };
+  const { status, stdout } = spawnSync(process.execPath, ["scripts/test.mjs"], { cwd, env });
+  expect(String(stdout)).toMatch(/Checks +FAILED.*server +passed.*Browser tests +passed/s);
+  expect(status).toBe(1);
+});
+
+test("npm and pnpm have a policy for each install script", () => {
+  const readJson = (path: string) => JSON.parse(readFileSync(path, "utf8"));
+  const names = Object.entries<object>(readJson("package-lock.json").packages)
+    .filter(([, entry]) => "hasInstallScript" in entry)
+    .map(([path]) => path.replace(/.*node_modules\//, ""));
+  expect(Object.keys(readJson("package.json").allowScripts)).toEqual(expect.arrayContaining(names));
+  for (const name of names) expect(readFileSync("pnpm-workspace.yaml", "utf8")).toContain(name);
+});

@@ -2,11 +2,22 @@
  * Tests the server's command line: options, environment, configuration file, startup errors and
  * signals.
  */
+
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import { cpSync, existsSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { createServer } from "node:net";
 import { networkInterfaces } from "node:os";
 import { join, resolve } from "node:path";
-import { expect, test } from "vitest";
-import { foldersForFile, residentsOf, serverForTest, startupErrorOf } from "./support/fixtures.ts";
+import { expect, onTestFinished, test } from "vitest";
+import { tryToListen } from "../../src/relay/admission/http-server.ts";
+import {
+  eventually,
+  foldersForFile,
+  residentsOf,
+  serverForTest,
+  startupErrorOf,
+} from "./support/fixtures.ts";
 import { inProcess } from "./support/in-process.ts";
 import { joinPlaza, openWebSocket } from "./support/plaza-client.ts";
 import { buildFolder, freeRange, runServer } from "./support/server.ts";
@@ -40,6 +51,65 @@ test("if a port is in use, the error names the option to change, and no souls ar
   ).toContain("--port");
   expect(existsSync(souls)).toBe(false);
   expect(await startupErrorOf(`--plaza-tcp ${port}`, inProcess)).toContain("--plaza-tcp");
+});
+
+test("the server runs without the default MQTT port if it is in use, unless it was chosen", async () => {
+  const host = "127.0.18.83";
+  const broker = createServer();
+  onTestFinished(() => void broker.close());
+  // If this fails, a real broker has the port, which serves the test just as well.
+  await tryToListen(broker, { host, port: 1883 });
+  const byDefault = { ...inProcess, without: ["--plaza-tcp"] };
+  const server = await serverForTest(`--host ${host}`, byDefault);
+  expect(server.stderr()).toContain("MQTT clients on port 1883 reach another broker");
+  expect(server.stdout()).not.toContain("mqtt://");
+
+  const config = join(newFolder(), "nara.json");
+  writeFileSync(config, '{"plaza-tcp": 1883}');
+  for (const [line, env] of [
+    ["--plaza-tcp 1883", {}],
+    [`--config ${config}`, {}],
+    ["", { NARA_TAB_PLAZA_TCP: "1883" }],
+  ] as const)
+    expect(await startupErrorOf(`--host ${host} ${line}`, { ...byDefault, env })).toContain(
+      "already in use",
+    );
+});
+
+test("the advice of npm start works as printed, and one Ctrl+C then shuts down gracefully", async () => {
+  const { first: port } = await freeRange();
+  await serverForTest(`--port ${port}`, inProcess);
+  const events = join(newFolder(), "my events.jsonl");
+  // bash replaces itself with the server, which then gets each signal from npm too.
+  const env = { PATH: process.env.PATH, npm_config_script_shell: "bash" };
+  const line = `npm start -- --port ${port} --plaza-tcp off --data-dir off --export-events "${events}"`;
+  const { stderr } = spawnSync(line, { shell: "bash", env, encoding: "utf8" });
+  const advice = /`(npm start .*)`/.exec(stderr)![1]!;
+
+  const npm = spawn(advice, { shell: "bash", env, detached: true });
+  onTestFinished(() => void npm.kill());
+  let output = "";
+  npm.stdout.on("data", (chunk) => {
+    output += chunk;
+  });
+  await eventually(() => expect(output).toContain("Ctrl+C"));
+  process.kill(-npm.pid!, "SIGINT");
+  expect(await once(npm, "close")).toEqual([0, null]);
+  expect(existsSync(events)).toBe(true);
+});
+
+test.each([
+  ["dist/server/main.js -h", "nara-tab [options]"],
+  ["dist/server/main.js help", "nara-tab [options]"],
+  ["dist/server/main.js help relay", "nara-tab relay"],
+  ["dist/server/main.js doctor -h", "nara-tab doctor"],
+  ["scripts/build-static.mjs --help", "npm run build:static"],
+])("%s prints the usage", (line, usage) => {
+  expect(spawnSync(process.execPath, line.split(" "), { encoding: "utf8" })).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining(`Usage: ${usage}`),
+    stderr: "",
+  });
 });
 
 test("a server without a built page does not start", async () => {
@@ -103,7 +173,7 @@ test("--lan prints an address for phones, or says that there is no network", asy
   expect((await fetch(`http://127.0.0.2:${server.port}/`)).status).toBe(200);
 });
 
-test.each(["SIGINT", "SIGTERM"] as const)(
+test.each(["SIGINT", "SIGTERM", "SIGHUP"] as const)(
   "on %s residents say chau, connections close with a reason, and the exit code is 0",
   async (signal) => {
     const server = await serverForTest("--residents 1");

@@ -125,7 +125,7 @@ test("the operator inspects and erases naras, while the server runs and while it
   expect(shown).toContain(`key      ${alice.publicKey}\nvillage  1`);
   expect(shown).toMatch(/^mail +1 /m);
   expect(shown).not.toMatch(/AAAA|push\.example/);
-  expect(await adminError("erase", name, ...data)).toContain("Add --yes");
+  expect(await adminError("erase", name, ...data)).toMatch(/`.* erase .* --yes`/);
   expect(await adminError("erase", "nobody", "--yes", ...data)).toContain("nothing is stored");
   const [resident = ""] = residentsOf(relay.server);
   expect(await adminError("erase", resident, "--yes", ...data)).toContain("is a resident");

@@ -63,6 +63,16 @@ test("behind a proxy that terminates TLS, the cookie is Secure", async () => {
   expect(String(headers["set-cookie"])).toContain("; Secure");
 });
 
+test("behind a proxy that rewrites Origin to localhost, the cookie belongs to the public URL", async () => {
+  const put = (port: number, headers: Record<string, string>) =>
+    fetchPath(relay.server, `/recovery/cookie/${port}`, { method: "PUT", body: key, headers });
+  const { headers } = await put(443, { origin });
+  expect(String(headers["set-cookie"])).toMatch(/Path=\/recovery\/cookie\/443;.* Secure/);
+  expect((await put(443, { origin, "sec-fetch-site": "cross-site" })).status).toBe(403);
+  expect((await put(444, { origin })).status).toBe(403);
+  await expect.poll(relay.server.stderr).toMatch(/forwarded port.*--public-url URL/);
+});
+
 test.each([
   ["no origin", {}],
   ["a sandboxed iframe", { origin: "null" }],

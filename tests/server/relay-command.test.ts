@@ -55,8 +55,9 @@ test("the build loads no nara, and none of the server's code and libraries", asy
   const sources = (await codeLoadedBy("src/relay/run.ts")).files;
   const main = readFileSync("dist/server/main.js", "utf8");
   const [, chunk] = /runRelay.*import\("\.\/(.+?)"/.exec(main) ?? [];
-  const { packages } = await codeLoadedBy(`dist/server/${chunk}`);
-  expect(main).not.toMatch(/^import .*"\.\//m);
+  const { packages, files } = await codeLoadedBy(`dist/server/${chunk}`);
+  for (const [, shared] of main.matchAll(/^import .*"\.\/(.+?)"/gm))
+    expect(files).toContain(`dist/server/${shared}`);
   const foreign = /^src\/(server|app|nara\/(services|ledger|life|trust|nara\.ts))/;
   expect(sources).toContain("src/relay/standalone.ts");
   expect(sources.filter((file) => foreign.test(file))).toEqual([]);

@@ -115,6 +115,7 @@ async function start(source?: Store, daily: Partial<typeof limits.daily> = {}) {
     const print = (line: string) => void output.push(line);
     const streams = { stdin: new PassThrough(), stdout: new PassThrough() };
     const result = await executeCommand(invocation!, {
+      completeAdvice: String,
       ...deps,
       ...streams,
       options,

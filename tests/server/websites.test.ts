@@ -34,7 +34,7 @@ const own = `127.0.0.1:${server.port}`;
  * Opens a tunnel, and returns "challenge", or the close code and reason if the server rejects it.
  */
 async function startOfTunnel(target: { readonly port: number }, route: ConnectOptions) {
-  const { socket, closed } = openWebSocket(target, { ...route, at: "/tunnel" }, tunnelProtocol);
+  const { socket, closed } = openWebSocket(target, { at: "/tunnel", ...route }, tunnelProtocol);
   const first = await Promise.race([closed, once(socket, "message").then(() => "challenge")]);
   socket.terminate();
   return first;
@@ -73,6 +73,11 @@ test.each<[Record<string, string>, number, string]>([
   [{ origin: "https://friend.example.evil.example" }, 403, "--origin"],
   [{ origin: "https://blog.example" }, 403, "--origin"],
   [{ origin: "null" }, 403, ""],
+  [
+    { host: "localhost:1", origin: "http://localhost:1", "sec-fetch-site": "cross-site" },
+    403,
+    "rewrites",
+  ],
 ])("a request with %j is rejected everywhere with %i", async (headers, status, option) => {
   const rejection = { status, text: expect.stringContaining(option) };
   for (const path of ["/", "/metrics", "/card/alice.png", "/embed/../metrics"]) {
@@ -90,6 +95,14 @@ test.each<[Record<string, string>, number, string]>([
   }
   expect(await startOfTunnel(server, { headers })).toEqual(closed);
   await eventually(() => expect(server.stderr()).toContain(option));
+});
+
+test("a nara that states the host that it has dialled gets a challenge only for one of ours", async () => {
+  expect(await startOfTunnel(server, { at: "/tunnel?host=two.example" })).toBe("challenge");
+  expect(await startOfTunnel(server, { at: "/tunnel?host=evil.example" })).toEqual({
+    code: 1008,
+    reason: expect.stringContaining("--public-url"),
+  });
 });
 
 test("the page is served for any IP address as host, but a tunnel only for an address of this machine", async () => {

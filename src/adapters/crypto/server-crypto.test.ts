@@ -16,7 +16,7 @@ cryptoAcceptance("the server's crypto", () =>
   createServerCrypto(createNodeCrypto(createSystemClock())),
 );
 
-test("a valid signature is verified only once, for concurrent and for later requests", async () => {
+test("a signature is verified only once, for concurrent and for later requests", async () => {
   const verified: SignatureClaim[] = [];
   const crypto = createServerCrypto({
     verify(claims) {
@@ -32,9 +32,8 @@ test("a valid signature is verified only once, for concurrent and for later requ
     [true, false, true],
     [false, true],
   ]);
-  expect(await crypto.verify([good])).toEqual([true]);
+  expect(await crypto.verify([good, bad])).toEqual([true, false]);
   expect(verified).toEqual([good, bad]);
-  expect(await crypto.verify([bad])).toEqual([false]);
 });
 
 test("a signature that was created in this process skips verification", async () => {
@@ -50,16 +49,19 @@ test("the cache does not match the same bytes split differently between signatur
   expect(await crypto.verify([{ ...good, signature, message: message.slice(1) }])).toEqual([false]);
 });
 
-test("the server verifies small-order points without falling back to noble", async () => {
+const neutral = Uint8Array.of(1, ...new Uint8Array(31));
+/** Go accepts this signature of any message, whereas newer versions of Node reject it. */
+const cornerCase = {
+  publicKey: neutral,
+  message,
+  signature: Uint8Array.of(...neutral, ...new Uint8Array(32)),
+};
+
+test("noble verifies the corner cases, whatever this version of Node says, and nothing else", async () => {
   const decode = vi.spyOn(Point, "fromBytes");
   onTestFinished(() => decode.mockRestore());
-  const neutral = Uint8Array.of(1, ...new Uint8Array(31));
-  const claims = [
-    { ...good, signature: Uint8Array.of(...neutral, ...good.signature.subarray(32)) },
-    { ...good, publicKey: neutral },
-  ];
-  expect(await createNodeCrypto(createSystemClock()).verify(claims)).toEqual([false, false]);
-  expect(decode).not.toHaveBeenCalled();
-  await noble.verify(claims);
-  expect(decode).toHaveBeenCalled();
+  const claims = [good, cornerCase, bad, { ...good, signature: cornerCase.signature }];
+  const verdicts = await createNodeCrypto(createSystemClock()).verify(claims);
+  expect(verdicts).toEqual([true, true, false, false]);
+  expect(decode).toHaveBeenCalledTimes(2);
 });

@@ -1,6 +1,6 @@
 /**
  * Implements the `Crypto` port (Ed25519) for a Node process that runs many naras, with a shared
- * cache of valid signatures (docs/explanation/events.md).
+ * cache of verdicts (docs/explanation/events.md).
  */
 import {
   createHash,
@@ -10,9 +10,11 @@ import {
   sign,
   verify,
 } from "node:crypto";
+import pLimit from "p-limit";
 import { BoundedMap } from "../../nara/base/bounded-map.ts";
 import type { Clock, Crypto, KeyPair, SignatureClaim } from "../../nara/base/ports.ts";
-import { verifyBatchSize } from "./web-crypto.ts";
+import { createNobleCrypto, isCornerCase, isWellFormed } from "./noble-crypto.ts";
+import { completeResults, type EngineResult, verifyBatchSize } from "./web-crypto.ts";
 
 /**
  * Capacity of the cache, which then takes about 2 MB. Sixty naras create this many signatures in a
@@ -24,14 +26,14 @@ const pkcs8Prefix = Buffer.from("302e020100300506032b657004220420", "hex");
 const maxCachedKeys = 1024;
 
 /**
- * Creates a `Crypto` that all naras of a process share. They receive the same messages, so valid
- * signatures are cached, and concurrent verifications of the same signature are coalesced.
+ * Creates a `Crypto` that all naras of a process share. They receive the same messages, so
+ * verdicts are cached, and concurrent verifications of the same signature are coalesced.
  * Signatures that are created here enter the cache without verification.
  *
  * @param verifier verifies the signatures that are not cached
  */
 export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
-  const valid = new BoundedMap<string, true>(maxCachedSignatures);
+  const verdicts = new BoundedMap<string, boolean>(maxCachedSignatures);
   const inFlight = new Map<string, Promise<boolean>>();
 
   const beginVerifying = (claims: ReadonlyMap<string, SignatureClaim>): void => {
@@ -39,7 +41,7 @@ export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
     for (const [index, digest] of [...claims.keys()].entries()) {
       const result = results.then((all) => {
         inFlight.delete(digest);
-        if (all[index] === true) valid.set(digest, true);
+        verdicts.set(digest, all[index] === true);
         return all[index] === true;
       });
       inFlight.set(digest, result);
@@ -53,7 +55,7 @@ export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
         publicKey,
         sign(message) {
           const signature = sign(message);
-          valid.set(digestOf({ publicKey, message, signature }), true);
+          verdicts.set(digestOf({ publicKey, message, signature }), true);
           return signature;
         },
       };
@@ -62,18 +64,20 @@ export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
       const newClaims = new Map<string, SignatureClaim>();
       const digests = claims.map((claim) => {
         const digest = digestOf(claim);
-        if (!valid.has(digest) && !inFlight.has(digest)) newClaims.set(digest, claim);
+        if (!verdicts.has(digest) && !inFlight.has(digest)) newClaims.set(digest, claim);
         return digest;
       });
       if (newClaims.size > 0) beginVerifying(newClaims);
-      return Promise.all(digests.map((digest) => inFlight.get(digest) ?? valid.has(digest)));
+      return Promise.all(
+        digests.map((digest) => inFlight.get(digest) ?? verdicts.get(digest) === true),
+      );
     },
   };
 }
 
 /**
- * Creates a `Crypto` on `node:crypto`, which agrees with Go even on corner cases. Signatures are
- * verified in Node's thread pool.
+ * Creates a `Crypto` on `node:crypto`, which verifies signatures in Node's thread pool. Versions of
+ * Node disagree about corner cases, so noble verifies those, as it does in browsers.
  *
  * @param clock used to yield to the event loop before each batch
  */
@@ -87,22 +91,35 @@ export function createNodeCrypto(clock: Pick<Clock, "yieldToEventLoop">): Crypto
     return key;
   };
 
+  const verifyWithNode = (claim: SignatureClaim): EngineResult | Promise<EngineResult> => {
+    const { publicKey, message, signature } = claim;
+    if (!isWellFormed(claim)) return false;
+    if (isCornerCase(publicKey) || isCornerCase(signature)) return undefined;
+    return new Promise<boolean>((resolve, reject) =>
+      verify(null, message, importKey(publicKey), signature, (error, isValid) =>
+        error ? reject(error) : resolve(isValid),
+      ),
+    ).catch(() => undefined);
+  };
+
+  // noble is slow, and anybody can send corner cases. They have a queue of their own, so that a
+  // flood of them does not get ahead of the other calls that wait for the event loop.
+  const noble = createNobleCrypto(clock);
+  const serialQueue = pLimit(1);
+  const fallback: Pick<Crypto, "verify"> = {
+    verify: (claims) => serialQueue(() => noble.verify(claims)),
+  };
+
   return {
     keyPair,
     async verify(claims) {
-      /** Resolves to false if Node rejects the key. */
-      const isValid = ({ publicKey, message, signature }: SignatureClaim): Promise<boolean> =>
-        new Promise<boolean>((resolve) => {
-          const key = importKey(publicKey);
-          verify(null, message, key, signature, (_, result) => resolve(result === true));
-        }).catch(() => false);
-      const results: boolean[] = [];
+      const results: EngineResult[] = [];
       for (let start = 0; start < claims.length; start += verifyBatchSize) {
         await clock.yieldToEventLoop();
         const batch = claims.slice(start, start + verifyBatchSize);
-        results.push(...(await Promise.all(batch.map(isValid))));
+        results.push(...(await Promise.all(batch.map(verifyWithNode))));
       }
-      return results;
+      return completeResults(claims, results, fallback);
     },
   };
 }

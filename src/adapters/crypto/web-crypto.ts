@@ -65,17 +65,25 @@ export function createWebCrypto(
         await batches.at(-1);
         batches.push(batch);
       }
-      const results = (await Promise.all(batches)).flat();
-      const undecided = claims.filter((_, index) => results[index] === undefined);
-      if (undecided.length === 0) return results.map((result) => result === true);
-      const decided = (await fallback.verify(undecided)).values();
-      return results.map((result) => result ?? decided.next().value ?? false);
+      return completeResults(claims, (await Promise.all(batches)).flat(), fallback);
     },
   };
 }
 
 /** Whether a signature is valid. Undefined means that the fallback must decide. */
-type EngineResult = boolean | undefined;
+export type EngineResult = boolean | undefined;
+
+/** Returns the verdict on each claim. `fallback` verifies those that the engine left undecided. */
+export async function completeResults(
+  claims: readonly SignatureClaim[],
+  results: readonly EngineResult[],
+  fallback: Pick<Crypto, "verify">,
+): Promise<boolean[]> {
+  const undecided = claims.filter((_, index) => results[index] === undefined);
+  if (undecided.length === 0) return results.map((result) => result === true);
+  const decided = (await fallback.verify(undecided)).values();
+  return results.map((result) => result ?? decided.next().value ?? false);
+}
 
 /**
  * Awaits all results, and maps a rejected verification to undefined. Rejections are rare, so the

@@ -38,6 +38,7 @@ import {
   toFieldText,
 } from "../../tunnel/frames.ts";
 import {
+  dialledHostQuery,
   displacedReason,
   erasedReason,
   firstVillage,
@@ -320,7 +321,7 @@ function openTunnel(
   };
   let socket: WebSocket;
   try {
-    socket = open(url, tunnelProtocol);
+    socket = open(new URL(dialledHostQuery(new URL(url).host), url).href, tunnelProtocol);
   } catch {
     clock.after(0, () => onEnded(`${url} is not the address of a relay`));
     return onEnded;

@@ -392,7 +392,7 @@ export const peerOf = ({ remoteAddress }: Socket): string | undefined =>
   remoteAddress?.replace(/^::ffff:(?=.*\.)|%.*$/g, "");
 
 const suggestProxy = (address: string): string =>
-  `Requests from ${address} carry X-Forwarded-For. If that is your proxy, start the server with --trust-proxy ${address}.`;
+  `Requests from ${address} carry X-Forwarded-For. If that is your proxy, start the server with \`--trust-proxy ${address}\`.`;
 
 /**
  * Returns the rightmost address in `X-Forwarded-For` that is not a trusted proxy. Entries further

@@ -12,7 +12,7 @@
 import { constants, createPrivateKey, X509Certificate } from "node:crypto";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import { createServer as createHttpsServer } from "node:https";
-import type { AddressInfo, Server as NetServer, Socket } from "node:net";
+import { type AddressInfo, Server as NetServer, type Socket } from "node:net";
 import { createSecureContext, type SecureContextOptions, type Server as TlsServer } from "node:tls";
 import { isDeepStrictEqual } from "node:util";
 import type { Log } from "../../nara/base/ports.ts";
@@ -211,25 +211,47 @@ export function rejectRequest(response: ServerResponse, status: number, message:
   response.end(`${message}\n`);
 }
 
-export interface ListenOptions {
+export interface ListenAddress {
   readonly host: string;
   /** 0 selects any free port. */
   readonly port: number;
+}
+
+export interface ListenOptions extends ListenAddress {
   /** The command-line option to suggest if the port cannot be opened, if another port will do. */
   readonly optionToChange: string | undefined;
 }
 
 /** Starts listening. Resolves with the port, or with an error message for the operator. */
-export function listenOn(server: NetServer, options: ListenOptions): Promise<Result<number>> {
+export async function listenOn(server: NetServer, options: ListenOptions): Promise<Result<number>> {
+  const opened = await tryToListen(server, options);
+  return opened.ok ? opened : err(await explainListenError(opened.error, options));
+}
+
+export function tryToListen(
+  server: NetServer,
+  { host, port }: ListenAddress,
+): Promise<Result<number, NodeJS.ErrnoException>> {
   return new Promise((resolve) => {
-    const onError = (error: NodeJS.ErrnoException): void =>
-      resolve(err(listenErrorText(error, options)));
+    const onError = (error: Error): void => resolve(err(error));
     server.on("error", onError);
-    server.listen(options.port, options.host, () => {
+    server.listen(port, host, () => {
       server.off("error", onError);
       resolve(ok((server.address() as AddressInfo).port));
     });
   });
+}
+
+/** Returns a free, unprivileged port that is close to the given one, or else 0. */
+async function suggestPort({ host, port }: ListenAddress): Promise<number> {
+  const first = port < 1024 ? 8000 + port : port + 1;
+  for (let candidate = first; candidate < Math.min(first + 20, 2 ** 16); candidate++) {
+    const probe = new NetServer();
+    const opened = await tryToListen(probe, { host, port: candidate });
+    probe.close();
+    if (opened.ok) return candidate;
+  }
+  return 0;
 }
 
 /**
@@ -243,11 +265,13 @@ export function hostAndPort(host: string, port: number): string {
   return `${name.includes(":") ? `[${name}]` : name}:${port}`;
 }
 
-function listenErrorText(
+export async function explainListenError(
   error: NodeJS.ErrnoException,
   { host, port, optionToChange }: ListenOptions,
-): string {
-  const remedy = optionToChange && `choose another with ${optionToChange}`;
+): Promise<string> {
+  const remedy =
+    optionToChange &&
+    `choose another with \`${optionToChange} ${await suggestPort({ host, port })}\``;
   switch (error.code) {
     case "EADDRINUSE":
       return `port ${port} on ${host} is already in use: ${remedy ?? "stop the program that uses it"}`;
@@ -256,7 +280,7 @@ function listenErrorText(
     case "EADDRNOTAVAIL":
     case "ENOTFOUND":
     case "EAI_AGAIN":
-      return `${host} is not an address of this machine: choose another with --host`;
+      return `${host} is not an address of this machine: choose another with \`--host ADDRESS\``;
     default:
       return `port ${port} on ${host} cannot be opened (${error.code ?? error.message})`;
   }

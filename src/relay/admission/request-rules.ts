@@ -12,14 +12,18 @@
  *   clients send none, and are accepted.
  * - A request without `Origin` is rejected if `Sec-Fetch-Site` shows that another website is
  *   loading it as a subresource, such as an image. The page's static files are exempt.
+ *
+ * The port forwarding of a cloud editor rewrites both `Host` and `Origin` to localhost. Where the
+ * page's real address matters, the page therefore states it, and `--public-url` must confirm it.
  */
 import type { IncomingHttpHeaders } from "node:http";
 import { isIP } from "node:net";
 import { hostname, type NetworkInterfaceInfo, networkInterfaces } from "node:os";
 import { memoize } from "../../nara/base/bounded-map.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
+import { portOf } from "../../shared/addresses.ts";
 import type { RelayContext } from "../base/context.ts";
-import { parseAuthority } from "../base/network-address.ts";
+import { isLoopbackHost, parseAuthority } from "../base/network-address.ts";
 
 export interface AccessError {
   readonly status: 400 | 403 | 421;
@@ -44,8 +48,15 @@ export interface RequestRules {
    * authenticate its WebSocket. The host must belong to this server, unless the server does not
    * know its own address. Otherwise a malicious server could obtain a signature from one of its
    * clients, and present it here. Errors are not counted in the metrics.
+   *
+   * @param stated the host according to the nara. Without it, the headers decide
    */
-  requestedHost(headers: IncomingHttpHeaders): Result<string, AccessError>;
+  requestedHost(headers: IncomingHttpHeaders, stated?: string): Result<string, AccessError>;
+  /**
+   * Returns the origin of the page that has sent a request, if it has the port that the page states.
+   * That is `Origin`, or a public URL if a proxy has rewritten that header.
+   */
+  findPageOrigin(headers: IncomingHttpHeaders, statedPort: string): URL | undefined;
 }
 
 export interface RequestRulesDeps extends Pick<RelayContext, "warn" | "metrics"> {
@@ -91,7 +102,7 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
       // paste.
       message:
         `This server does not know the host name ${host}. ` +
-        "If it is a name of this server, add it with --public-url.",
+        "If it is this server's, add it with `--public-url URL`.",
     });
   };
 
@@ -115,8 +126,15 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
     if (mayTrustProxy && isThroughHttpsProxy(headers)) return undefined;
     return unknownHost(host.toLowerCase());
   };
-  const validateOrigin = ({ origin, host = "" }: IncomingHttpHeaders): AccessError | undefined => {
+  const validateOrigin = (headers: IncomingHttpHeaders): AccessError | undefined => {
+    const { origin, host = "", "sec-fetch-site": site = "" } = headers;
     if (origin === undefined) return undefined;
+    if (["cross-site", "same-site"].includes(site) && mayBeRewritten(headers))
+      return logged({
+        status: 403,
+        reason: "cross-origin request not allowed",
+        message: "Requests from other websites are not allowed if a proxy rewrites their Origin.",
+      });
     if (isAllowedPage(origin, host)) return undefined;
     const page = normaliseOrigin(origin);
     return logged({
@@ -148,15 +166,21 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
       counted(validateHost(headers) ?? validateCrossSite(headers)),
     validatePageRequest: (headers: IncomingHttpHeaders) =>
       counted(validateHost(headers, true) ?? validateOrigin(headers)),
-    requestedHost: ({
-      host = "",
-      origin = "",
-    }: IncomingHttpHeaders): Result<string, AccessError> => {
+    findPageOrigin(headers, statedPort) {
+      const { origin = "" } = headers;
+      const hasStatedPort = (url: URL): boolean => portOf(url) === statedPort;
+      if (URL.canParse(origin) && hasStatedPort(new URL(origin))) return new URL(origin);
+      if (!mayBeRewritten(headers)) return undefined;
+      const page = publicUrls.map((url) => new URL(url)).find(hasStatedPort);
+      if (page === undefined) warn("web", forwardedPortAdvice);
+      return page;
+    },
+    requestedHost({ host = "", origin = "" }, stated) {
       // Prefer `Origin`, because a proxy may have rewritten `Host`, and a page always connects to
       // the server that served the page.
       const isListed = publicOrigins.has(normaliseOrigin(origin));
       const requested =
-        isListed || isOwnPage(origin, host) ? new URL(origin).host : host.toLowerCase();
+        stated ?? (isListed || isOwnPage(origin, host) ? new URL(origin).host : host.toLowerCase());
       const parsed = parseHost(requested);
       return deps.isAddressUnknown || (parsed !== undefined && ownHosts.has(parsed.host))
         ? ok(requested)
@@ -164,6 +188,14 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
     },
   };
 }
+
+const forwardedPortAdvice =
+  "A page was opened through a proxy that hides its address, such as the forwarded port of a " +
+  "cloud editor. Pass the URL from the browser's address bar with `--public-url URL`.";
+
+/** Returns whether `Host` and `Origin` both name localhost, as port forwarding leaves them. */
+const mayBeRewritten = ({ host = "", origin = "" }: IncomingHttpHeaders): boolean =>
+  matchesHost(origin, host) && isLoopbackHost(parseHost(host)?.host ?? "");
 
 /**
  * Returns whether another website is loading the response as a subresource. Following a link is

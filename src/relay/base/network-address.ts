@@ -111,3 +111,6 @@ export function parseAuthority(
  * Returns the host name of a URL in the form that sockets need: IPv6 addresses without brackets.
  */
 export const hostOfUrl = ({ hostname }: URL): string => hostname.replace(/^\[(.*)\]$/, "$1");
+
+export const isLoopbackHost = (host: string): boolean =>
+  /(^|\.)localhost$/.test(host) || scopeOf(host) === "loopback";

@@ -10,7 +10,7 @@
  */
 import { hashId } from "../../nara/codec/hash-id.ts";
 import { meshPort, privateHost } from "../../nara/mesh/wire/protocol.ts";
-import { type Authority, parseAuthority, scopeOf } from "../base/network-address.ts";
+import { type Authority, isLoopbackHost, parseAuthority } from "../base/network-address.ts";
 
 /** Where outside naras reach this relay. */
 export interface RelayEndpoint {
@@ -63,9 +63,6 @@ export function userOfAuthorization(header = ""): string {
   const [, credentials = ""] = /^basic +(\S+)$/i.exec(header) ?? [];
   return Buffer.from(credentials, "base64").toString("latin1").split(":", 1)[0] ?? "";
 }
-
-export const isLoopbackHost = (host: string): boolean =>
-  /(^|\.)localhost$/.test(host) || scopeOf(host) === "loopback";
 
 /** Returns a sentence for each way in which an endpoint can harm Go naras. */
 export function warningsAboutEndpoint({ host, port }: RelayEndpoint): readonly string[] {

@@ -192,7 +192,7 @@ export function createEgressHint(log: Log): EgressHint {
       text:
         `blocked a request to the nara at ${text}, because its address is ` +
         `${isLoopback ? "on this machine" : "in a private network"}. ` +
-        `To allow it, use --allow-egress ${isLoopback ? "127.0.0.0/8" : text}`,
+        `To allow it, use \`--allow-egress ${isLoopback ? "127.0.0.0/8" : text}\``,
     });
   };
 }

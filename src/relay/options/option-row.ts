@@ -24,6 +24,10 @@ export interface OptionRow {
   readonly isPath?: true;
   /** Whether a valid value may contain "@". The errors of its schema must not echo the value. */
   readonly allowsAtSign?: true;
+  /** Whether the value must never be printed. */
+  readonly isSecret?: true;
+  /** Whether an administration command needs this option to reach the server's data. */
+  readonly selectsData?: true;
   readonly help: string;
   /** A shorter `help`, for `nara-tab relay --help`. */
   readonly summary?: string;

@@ -132,6 +132,7 @@ export const relayOptionTable = {
   "plaza-pass": {
     requires: "plaza",
     value: "PASSWORD",
+    isSecret: true,
     help: "password for the external broker; never sent to browsers",
     summary: "password for that broker",
     schema: anyText,
@@ -171,6 +172,7 @@ export const relayOptionTable = {
     schema: parsedBy(parseEgressList),
   },
   config: {
+    selectsData: true,
     isPath: true,
     value: "FILE",
     help: 'JSON configuration file, such as {"port": 8080, "verbose": true}',

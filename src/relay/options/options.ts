@@ -4,8 +4,13 @@ import { isIPv4 } from "node:net";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { CertificateFiles } from "../admission/http-server.ts";
 import { interfaceAddresses } from "../admission/request-rules.ts";
-import { isInRanges, parseIpRanges, tailnetRanges } from "../base/network-address.ts";
-import { isLoopbackHost, type RelayEndpoint } from "../mesh/addresses.ts";
+import {
+  isInRanges,
+  isLoopbackHost,
+  parseIpRanges,
+  tailnetRanges,
+} from "../base/network-address.ts";
+import type { RelayEndpoint } from "../mesh/addresses.ts";
 import type { Environment } from "./given-options.ts";
 import type { OptionValues } from "./option-row.ts";
 import { relayOptionTable } from "./option-table.ts";
@@ -46,7 +51,7 @@ export interface RelayOptions extends RelayValues {
 const parser: OptionParser<typeof relayOptionTable, RelayOptions> = {
   table: relayOptionTable,
   unknownOption: (label) =>
-    `the relay has no option ${label} (see nara-tab relay --help, or nara-tab --help for the full server)`,
+    `the relay has no option ${label} (see \`nara-tab relay --help\`, or \`nara-tab --help\` for the full server)`,
   helpText: () =>
     [
       "Usage: nara-tab relay [options]",

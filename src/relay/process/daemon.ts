@@ -5,20 +5,36 @@ import type { Result } from "../../nara/base/result.ts";
 import { createLog, toSingleLine } from "../base/context.ts";
 import type { RelayOptions } from "../options/options.ts";
 import type { RunRequest } from "../options/parse-options.ts";
+import type { CompleteAdvice } from "./advice.ts";
 
 /** The program's access to its process, injected so that tests can replace it. */
 export interface DaemonPorts {
+  /** What the user types before the arguments, such as `nara-tab` or `npm start --`. */
+  readonly launcher: string;
   readonly args: readonly string[];
   readonly environment: Readonly<Record<string, string | undefined>>;
   print(text: string): void;
   printError(line: string): void;
   exit(code: number): void;
-  /** Registers a listener for SIGINT and SIGTERM. */
+  /** Registers a listener for the `shutdownSignals`. */
   onSignal(listener: () => void): void;
   /** Registers a listener for the exit of the npm process that started the server. */
   onNpmEnded(listener: () => void): void;
   onUncaughtError(listener: (error: unknown) => void): void;
 }
+
+/** The ports of a command whose options are known, so that it can complete its advice. */
+export interface CommandPorts extends DaemonPorts {
+  readonly completeAdvice: CompleteAdvice;
+}
+
+export const shutdownSignals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+
+/**
+ * Signals within this time count as one. A terminal sends its signal to the whole process group,
+ * and npm then forwards its own copy.
+ */
+const duplicateSignalMs = 1000;
 
 interface Daemon<Running> {
   readonly options: Pick<RelayOptions, "logFormat">;
@@ -28,33 +44,35 @@ interface Daemon<Running> {
   start(): Promise<Result<Running>>;
 }
 
-export function exitWithError(ports: DaemonPorts, error: string): void {
-  ports.printError(`nara-tab: ${toSingleLine(error)}`);
+export function exitWithError(ports: CommandPorts, error: string): void {
+  ports.printError(`nara-tab: ${ports.completeAdvice(toSingleLine(error))}`);
   ports.exit(1);
 }
 
 /** Creates the log that the options select, and writes the warnings about them to it. */
-export function openLog(ports: DaemonPorts, { options, warnings }: RunRequest<RelayOptions>): Log {
-  const log = createLog(options.logFormat, options.verbose, ports.printError);
+export function openLog(ports: CommandPorts, { options, warnings }: RunRequest<RelayOptions>): Log {
+  const write = createLog(options.logFormat, options.verbose, ports.printError);
+  const log: Log = (line) => write({ ...line, text: ports.completeAdvice(line.text) });
   for (const text of warnings) log({ level: "warn", service: "options", text });
   return log;
 }
 
 /**
- * Starts a server, and stops it on a signal or an uncaught error. A second signal exits at once. If
- * the start fails, it exits with code 1 and resolves with undefined.
+ * Starts a server, and stops it on a signal or an uncaught error. A signal that comes more than a
+ * second later forces the exit. If the start fails, it exits with code 1 and resolves with undefined.
  */
 export async function runDaemon<Running extends { stop(): Promise<void> }>(
-  ports: DaemonPorts,
+  ports: CommandPorts,
   { options, log, stopMs, start }: Daemon<Running>,
 ): Promise<Running | undefined> {
   const reportError = (text: string): void =>
     options.logFormat === "json"
       ? log({ level: "error", service: "server", text })
-      : ports.printError(`nara-tab: ${text}`);
+      : ports.printError(`nara-tab: ${ports.completeAdvice(text)}`);
   let server: Running | undefined;
-  let signals = 0;
+  let stoppingSinceMs: number | undefined;
   const shutDown = (code: number): void => {
+    stoppingSinceMs = performance.now();
     const deadline = setTimeout(() => {
       reportError("shutdown timed out before all connections were closed");
       ports.exit(code === 0 ? 1 : code);
@@ -67,22 +85,19 @@ export async function runDaemon<Running extends { stop(): Promise<void> }>(
         ports.exit(code);
       });
   };
-  const receiveSignal = (): void => {
-    signals += 1;
-    if (signals > 1 || server === undefined) ports.exit(signals > 1 ? 1 : 0);
-    else shutDown(0);
-  };
-  ports.onSignal(receiveSignal);
+  ports.onSignal(() => {
+    if (stoppingSinceMs === undefined) shutDown(0);
+    else if (performance.now() - stoppingSinceMs >= duplicateSignalMs) ports.exit(1);
+  });
   ports.onNpmEnded(() => {
-    if (signals > 0) return;
+    if (stoppingSinceMs !== undefined) return;
     reportError("stopping, because npm has exited");
-    receiveSignal();
+    shutDown(0);
   });
   ports.onUncaughtError((error) => {
     const details = error instanceof Error ? (error.stack ?? error.message) : String(error);
     reportError(`internal error: ${details}`);
-    if (signals === 0) shutDown(1);
-    signals += 1;
+    if (stoppingSinceMs === undefined) shutDown(1);
   });
 
   const started = await start();

@@ -26,7 +26,7 @@ import {
 } from "../../shared/server-contract.ts";
 import { busyReason, serverBusy } from "../../tunnel/busy-reason.ts";
 import { maxFrameBytes } from "../../tunnel/frames.ts";
-import { storeFailureReason, tunnelProtocol } from "../../tunnel/handshake.ts";
+import { parseDialledHost, storeFailureReason, tunnelProtocol } from "../../tunnel/handshake.ts";
 import type { ArrivalQueue } from "../admission/arrival-queue.ts";
 import type { ClientIp, ClientIps } from "../admission/client-ips.ts";
 import {
@@ -184,7 +184,7 @@ function createUpgrade({ rules, arrivals, admitTunnel, plazaAt, warn, metrics }:
 
   const admit = (connection: Connection, request: IncomingMessage, plaza?: PlazaEntrance) => {
     if (plaza !== undefined) return plaza.admit(connection);
-    const host = rules.requestedHost(request.headers);
+    const host = rules.requestedHost(request.headers, parseDialledHost(request.url ?? ""));
     if (host.ok) admitTunnel(connection, host.value);
     else closeWithError(connection, host.error);
   };

@@ -59,7 +59,10 @@ export interface Invocation extends AdminArgs {
 export interface CommandOptions {
   readonly options: Options;
   readonly log: Log;
-  readonly terminal: Pick<ProcessDeps, "stdin" | "stdout" | "print" | "printError">;
+  readonly terminal: Pick<
+    ProcessDeps,
+    "stdin" | "stdout" | "print" | "printError" | "completeAdvice"
+  >;
 }
 
 const progressEveryMs = 2000;
@@ -79,12 +82,12 @@ export function parseCommandLine(args: readonly string[]): Result<CommandLine> {
   const [name = "", ...operands] = positionals;
   const command = isCommandName(name) ? adminCommands[name] : undefined;
   if (command === undefined) {
-    if (name === "relay") return err("relay must come first: nara-tab relay [options]");
-    if (name === "doctor") return err("doctor must come first: nara-tab doctor URL");
+    if (name === "relay") return err("relay must come first: `nara-tab relay [options]`");
+    if (name === "doctor") return err("doctor must come first: `nara-tab doctor URL`");
     // Report an unknown command only if it is the first argument. A later word may be the value of
     // a mistyped option, and the option parser reports that mistake.
     const isMistyped = tokens[0]?.kind === "positional";
-    if (isMistyped) return err(`unknown command ${quoted(name)} (see --help)`);
+    if (isMistyped) return err(`unknown command ${quoted(name)} (see \`nara-tab --help\`)`);
     return ok({ invocation: undefined, optionArgs: args });
   }
   const switches = new Set<string>();
@@ -118,7 +121,7 @@ export async function runCommand(
 ): Promise<Result<void>> {
   const required = command.operands.filter((operand) => !operand.startsWith("["));
   if (operands.length < required.length || operands.length > command.operands.length)
-    return err(`usage: nara-tab ${usage(name, command)} [options]`);
+    return err(`usage: \`nara-tab ${usage(name, command)}\``);
   const context = createContext(log);
   const { clock } = context;
 

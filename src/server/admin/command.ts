@@ -6,6 +6,7 @@
 
 import type { Clock } from "../../nara/base/ports.ts";
 import type { Result } from "../../nara/base/result.ts";
+import type { CompleteAdvice } from "../../relay/process/advice.ts";
 import type { Bus } from "../cluster/bus.ts";
 import type { Options } from "../options/options.ts";
 import type { Store } from "../store/store.ts";
@@ -57,6 +58,8 @@ export interface StandardStreams {
 /** Additional dependencies for commands that need the server's options or the standard streams. */
 export interface ProcessDeps extends AdminDeps, StandardStreams {
   readonly options: Options;
+  /** For advice that a command prints. Its error is completed by the caller. */
+  readonly completeAdvice: CompleteAdvice;
   /** Writes a line to standard error. */
   printError(line: string): void;
   /**

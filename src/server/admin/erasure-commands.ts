@@ -53,7 +53,9 @@ export const eraseCommand: AdminCommand<ProcessDeps> = {
       return err("the store has failed, so the erasure is incomplete. Run the command again");
     deps.print(`Erased ${name}.`);
     deps.print(
-      "Mentions in others' entries are hidden. A running server removes them within a day, and `nara-tab sweep` does so now.",
+      deps.completeAdvice(
+        "Mentions in others' entries are hidden. A running server removes them within a day, and `nara-tab sweep` does so now.",
+      ),
     );
     return ok(undefined);
   },
@@ -152,7 +154,7 @@ async function ensureNotResident(deps: ProcessDeps, name: string): Promise<Resul
 }
 
 async function confirm({ stdin, printError }: ProcessDeps, name: string): Promise<Result<void>> {
-  if (!stdin.isTTY) return err("nothing was erased. Add --yes to confirm without a terminal");
+  if (!stdin.isTTY) return err("nothing was erased. To confirm without a terminal, use `--yes`");
   printError(`\nThis cannot be undone. To erase ${name}, type its name:`);
   const input = Readable.from(stdin);
   const typed = await createInterface({ input })[Symbol.asyncIterator]().next();

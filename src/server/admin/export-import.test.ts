@@ -40,6 +40,7 @@ function setUp(...args: string[]) {
     stdout: new PassThrough(),
     print() {},
     printError() {},
+    completeAdvice: String,
     showProgress() {},
   };
   const argsWith = (switches: string[] = []) => ({ operands: [file], switches: new Set(switches) });

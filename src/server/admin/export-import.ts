@@ -374,7 +374,7 @@ async function verifyTarget(mayReplace: boolean, deps: ProcessDeps) {
   if (used.length > 0) {
     const shown = [...used.slice(0, 6), ...(used.length > 6 ? ["…"] : [])].join(", ");
     throw new Error(
-      `the target is not empty (${shown}). A server writes data on its first start. To delete that data and import, add --replace`,
+      `the target is not empty (${shown}). A server writes data on its first start. To delete that data and import, use \`--replace\``,
     );
   }
 }

@@ -32,7 +32,7 @@ export const reportsCommand: AdminCommand = {
       return stored && (decodeJson(reportSchema, stored) ?? "damaged");
     };
     if (id === undefined) {
-      if (switches.has("dismiss")) return err("usage: nara-tab reports ID --dismiss");
+      if (switches.has("dismiss")) return err("usage: `nara-tab reports ID --dismiss`");
       const lines = [];
       for (const key of await table.list("")) {
         const report = await read(key);
@@ -159,7 +159,7 @@ export const unblockCommand: AdminCommand = {
     );
     if (blocks.length === 0)
       return err(
-        `${parsed.value} is not in the list that "nara-tab block" prints; also check the --blocklist file`,
+        `${parsed.value} is not in the list that \`nara-tab block\` prints; also check the --blocklist file`,
       );
     for (const block of blocks) {
       await table.delete(block.target);

@@ -39,7 +39,7 @@ async function setUp() {
       const lines: string[] = [];
       const print = (line: string) => void lines.push(line);
       const streams = { stdin: new PassThrough(), stdout: new PassThrough() };
-      const terminal = { ...streams, print, printError: print };
+      const terminal = { ...streams, print, printError: print, completeAdvice: String };
       const result = await runCommand(invocation!, { options, log() {}, terminal });
       expect(streams.stdout.errored).toBeNull();
       return result.ok ? ok(lines.join("\n")) : result;
@@ -101,7 +101,7 @@ test.for([
 ] as const)("an export that meets a damaged %s advises a repair", async ([, change]) => {
   const { run, damage } = await setUp();
   damage(change);
-  expect(await run("export", "-")).toEqual(errorWith(/run "nara-tab repair"$/));
+  expect(await run("export", "-")).toEqual(errorWith(/run `nara-tab repair`$/));
 });
 
 test("a damaged schema is replaced", async () => {
@@ -171,7 +171,7 @@ test.for([
     await unwrap(run("export", backup));
     damage(change);
     const before = fs.readFileSync(file);
-    expect(await run("import", backup, "--replace")).toEqual(errorWith(/run "nara-tab repair"$/));
+    expect(await run("import", backup, "--replace")).toEqual(errorWith(/run `nara-tab repair`$/));
     expect(fs.readFileSync(file).equals(before)).toBe(true);
     await unwrap(run("repair"));
     await unwrap(run("import", backup, "--replace"));

@@ -8,22 +8,26 @@ export const repairCommand: AdminCommand<ProcessDeps> = {
   switches: ["discard"],
   replacesData: true,
   help: "rebuild a damaged database from its readable entries, or with --discard from none (stop the server first); keeps the damaged file",
-  async prepareFolder(folder, { clock, print, showProgress }, switches) {
+  async prepareFolder(folder, { clock, print, showProgress, completeAdvice }, switches) {
     if (switches.has("discard")) {
       const file = await discardDatabase({ folder, clock });
       return print(
-        `The database is now empty, and the old one is kept as ${file}. Restore a backup with "nara-tab import FILE --replace".`,
+        completeAdvice(
+          `The database is now empty, and the old one is kept as ${file}. Restore a backup with \`nara-tab import FILE --replace\`.`,
+        ),
       );
     }
     const repair = await repairDatabase({ folder, clock }, (saved) =>
       showProgress(`Reading the database (entries so far: ${saved})`),
     );
     if (repair === undefined) print("The database is intact. Nothing was changed.");
-    else for (const line of describeRepair(repair)) print(line);
+    else for (const line of describeRepair(repair)) print(completeAdvice(line));
   },
   run: async (_args, { options }) =>
     options.nats.length > 0
-      ? err("repair works only on a data folder. In NATS, restore a backup with import --replace")
+      ? err(
+          "repair works only on a data folder. In NATS, restore a backup with `nara-tab import FILE --replace`",
+        )
       : ok(undefined),
 };
 
@@ -36,6 +40,6 @@ function* describeRepair({ saved, losses, areLossesKnown, damagedFile, lossFile 
   if (!areLossesKnown) yield "An unknown number of other entries is lost.";
   yield areLossesKnown && losses.length === 0
     ? "Nothing was lost."
-    : 'To return to a backup instead, run "nara-tab import FILE --replace".';
+    : "To return to a backup instead, run `nara-tab import FILE --replace`.";
   yield `The damaged database is kept as ${damagedFile}. Erasure does not reach it, so delete it when you no longer need it.`;
 }

@@ -88,7 +88,7 @@ export function createReportHandlers(deps: ReportDeps): ApiHandlers<"report.send
         deps.log({
           level: "warn",
           service: "reports",
-          text: `a user has reported a ${item.type}; run: nara-tab reports ${id}`,
+          text: `a user has reported a ${item.type}; run \`nara-tab reports ${id}\``,
         });
       return result === "exists" ? ok({}) : toWriteResponse(result);
     },

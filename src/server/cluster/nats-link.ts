@@ -197,7 +197,7 @@ async function connectToFirst(
 function explainError(error: unknown): string {
   const message = errorMessage(error);
   if (/self.signed|unable to (verify|get)/.test(message))
-    return `${message}. Specify its CA certificate with --nats-tlsca`;
+    return `${message}. Specify its CA certificate with \`--nats-tlsca FILE\``;
   if (/alert (bad certificate|certificate|unknown ca)/.test(message))
     return "it requires a valid client certificate (--nats-tlscert and --nats-tlskey)";
   if (/wrong version number/.test(message)) return "it does not expect --nats-tlsfirst";
@@ -220,7 +220,9 @@ function probeNode(url: URL, tls: NatsCredentials["tls"]): Promise<string | unde
   return new Promise<string | undefined>((resolve) => {
     socket.setTimeout(connectTimeoutMs, () => {
       const mayAwaitTls = !socket.connecting && !tls?.handshakeFirst;
-      resolve(mayAwaitTls ? "timeout. If it has handshake_first, add --nats-tlsfirst" : "timeout");
+      resolve(
+        mayAwaitTls ? "timeout. If it has handshake_first, use `--nats-tlsfirst`" : "timeout",
+      );
     });
     socket.on("data", () => resolve(undefined));
     socket.on("error", (error) => resolve(errorMessage(error) || "connection failed"));

@@ -51,7 +51,12 @@ To trust a private CA, name its PEM file in the environment variable NODE_EXTRA_
 
 /** Resolves with the exit code. */
 export async function runDoctor(
-  { args, print, printError }: Pick<DaemonPorts, "args" | "print" | "printError">,
+  {
+    launcher,
+    args,
+    print,
+    printError,
+  }: Pick<DaemonPorts, "launcher" | "args" | "print" | "printError">,
   clock: DoctorClock = createSystemClock(),
 ): Promise<number> {
   if (args.includes("--help")) {
@@ -60,7 +65,7 @@ export async function runDoctor(
   }
   const parsed = parseDoctorArgs(args);
   if (!parsed.ok) {
-    printError(`nara-tab: ${parsed.error} (see nara-tab doctor --help)`);
+    printError(`nara-tab: ${parsed.error} (see \`${launcher} doctor --help\`)`);
     return 1;
   }
   const { url, headers, isQuick } = parsed.value;

@@ -11,14 +11,15 @@ import { parseJsonAs } from "../../nara/base/schemas.ts";
 import { kb, limits } from "../../relay/base/limits.ts";
 import { serverHeader } from "../../shared/proxies.ts";
 import { parseBusyReason } from "../../tunnel/busy-reason.ts";
-import { challengeSchema, tunnelProtocol } from "../../tunnel/handshake.ts";
+import { challengeSchema, dialledHostQuery, tunnelProtocol } from "../../tunnel/handshake.ts";
 import type { ProbeResponse, ProbeResult, ProbeSocket } from "./client.ts";
 import type { Deployment } from "./deployment.ts";
 import { explainResult, hostRemedy } from "./explanations.ts";
 import { fail, pass, skip, type Verdict, warn } from "./verdict.ts";
 
 export async function checkTunnel({ client, settings }: Deployment): Promise<Verdict> {
-  const socket = await client.connect("/tunnel", tunnelProtocol);
+  const { host } = new URL(settings.origin);
+  const socket = await client.connect(`/tunnel${dialledHostQuery(host)}`, tunnelProtocol);
   if (!socket.ok) return judgeFailedUpgrade("/tunnel", socket.error);
   const message = await socket.value.receive();
   socket.value.close();
@@ -26,7 +27,7 @@ export async function checkTunnel({ client, settings }: Deployment): Promise<Ver
   const challenge = parseJsonAs(challengeSchema, String(message.value));
   if (challenge === undefined)
     return fail("/tunnel leads to another service. Forward it to the server.");
-  return challenge.host === new URL(settings.origin).host
+  return challenge.host === host
     ? pass("The WebSocket at /tunnel works.")
     : fail(
         `/tunnel identifies itself as ${challenge.host}, so naras refuse it. ${hostRemedy} It must forward Origin too.`,

@@ -73,8 +73,8 @@ test("relative paths in a configuration file are relative to its folder", () => 
 
 test("an invalid configuration file is rejected with the reason", () => {
   const cases: readonly (readonly [unknown, string])[] = [
-    [{ prot: 80 }, 'unknown option "prot" in FILE (see --help)'],
-    [{ help: true }, 'unknown option "help" in FILE (see --help)'],
+    [{ prot: 80 }, 'unknown option "prot" in FILE (see `nara-tab --help`)'],
+    [{ help: true }, 'unknown option "help" in FILE (see `nara-tab --help`)'],
     [{ port: 70_000 }, '"port" in FILE must be an integer from 0 to 65535, not "70000"'],
     [{ port: null }, '"port" in FILE must be a string or a number'],
     [{ verbose: "yes" }, `"verbose" in FILE must be true or false`],

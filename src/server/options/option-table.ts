@@ -119,7 +119,7 @@ export const optionTable = {
     defaultValue: "1883",
     platformDefault: "off",
     defaultWith: offInCluster,
-    help: "TCP port of the built-in MQTT broker, for Go naras and MQTT tools",
+    help: "TCP port of the built-in MQTT broker, for Go naras and MQTT tools; if the default port is in use, the server runs without one",
     schema: v.union(
       [off, wholeNumber(0, highestPort, ", or off")],
       `must be an integer from 0 to ${highestPort}, or off`,
@@ -149,6 +149,7 @@ export const optionTable = {
     ),
   },
   "data-dir": {
+    selectsData: true,
     value: "FOLDER|off",
     defaultValue: defaultDataDir,
     help: "folder for persistent data; off: lose everything at exit, and offer no sync, notifications or abuse reports",
@@ -162,6 +163,7 @@ export const optionTable = {
     schema: wholeNumber(1, 100_000_000),
   },
   souls: {
+    selectsData: true,
     value: "FILE",
     help: "read the residents' souls (secret keys) from FILE instead of the store",
     schema: soulsFile,
@@ -240,6 +242,7 @@ export const optionTable = {
     isPath: true,
   },
   nats: {
+    selectsData: true,
     allowsAtSign: true,
     conflictsWith: ["data-dir", "api"],
     value: "URL",
@@ -249,6 +252,7 @@ export const optionTable = {
     schema: listOf(natsUrl, beforeUrl),
   },
   "nats-user": {
+    selectsData: true,
     requires: "nats",
     conflictsWith: ["nats-token", "nats-nkey", "nats-creds"],
     value: "USER",
@@ -256,19 +260,24 @@ export const optionTable = {
     schema: anyText,
   },
   "nats-password": {
+    selectsData: true,
     requires: "nats-user",
     value: "PASSWORD",
+    isSecret: true,
     help: "NATS password",
     schema: anyText,
   },
   "nats-token": {
+    selectsData: true,
     requires: "nats",
     conflictsWith: ["nats-nkey", "nats-creds"],
     value: "TOKEN",
+    isSecret: true,
     help: "NATS authentication token",
     schema: anyText,
   },
   "nats-nkey": {
+    selectsData: true,
     requires: "nats",
     conflictsWith: ["nats-creds"],
     value: "FILE",
@@ -277,6 +286,7 @@ export const optionTable = {
     isPath: true,
   },
   "nats-creds": {
+    selectsData: true,
     requires: "nats",
     value: "FILE",
     help: "NATS credentials file (JWT and NKey seed)",
@@ -284,6 +294,7 @@ export const optionTable = {
     isPath: true,
   },
   "nats-tlsca": {
+    selectsData: true,
     requires: "nats",
     value: "FILE",
     help: "CA certificates for verifying NATS, in PEM format, instead of the public CAs",
@@ -291,6 +302,7 @@ export const optionTable = {
     isPath: true,
   },
   "nats-tlscert": {
+    selectsData: true,
     requires: "nats-tlskey",
     value: "FILE",
     help: "NATS client certificate in PEM format",
@@ -298,6 +310,7 @@ export const optionTable = {
     isPath: true,
   },
   "nats-tlskey": {
+    selectsData: true,
     requires: "nats-tlscert",
     value: "FILE",
     help: "private key of the NATS client certificate",
@@ -305,6 +318,7 @@ export const optionTable = {
     isPath: true,
   },
   "nats-tlsfirst": {
+    selectsData: true,
     requires: "nats",
     help: "perform the TLS handshake before the NATS INFO message (handshake_first)",
     schema: onOrOff,

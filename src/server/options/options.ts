@@ -42,6 +42,8 @@ interface DerivedOptions {
    */
   readonly residents: number | undefined;
   readonly preferences: NaraPreferences;
+  /** Whether the operator has chosen the MQTT port, so that the server must not run without it. */
+  readonly isPlazaTcpRequired: boolean;
   /** Undefined if all naras share one village. */
   readonly villageSize: number | undefined;
   /** Undefined if the server stores nothing on its local disk. */
@@ -54,7 +56,7 @@ export type ServerCommand = ParsedCommand<Options>;
 
 const parser: OptionParser<typeof optionTable, Options> = {
   table: optionTable,
-  unknownOption: (label) => `unknown option ${label} (see --help)`,
+  unknownOption: (label) => `unknown option ${label} (see \`nara-tab --help\`)`,
   helpText,
   combine: combineValues,
 };
@@ -99,7 +101,6 @@ function combineValues(given: GivenOptions, values: Values, machine: HostMachine
   return relay.ok ? ok(optionsFrom(given, { ...values, ...relay.value })) : relay;
 }
 
-/** Returns the options section of `--help`. */
 function findServerConflict(given: GivenOptions, values: Values): string | undefined {
   const labelOf = (name: OptionName): string | undefined => given.get(name)?.label;
   if (values.api !== undefined && values.residents === 0) {
@@ -118,7 +119,7 @@ function findOverlookedData(given: GivenOptions, { souls, nats }: Values): strin
   if (souls === undefined || given.has("data-dir") || nats.length > 0) return undefined;
   const folder = `${souls}.data`;
   return existsSync(folder)
-    ? `${folder} exists, but --souls does not select the data folder. To use that data, add --data-dir ${folder}`
+    ? `${folder} exists, but --souls does not select the data folder. To keep that data, use \`--data-dir ${folder}\``
     : undefined;
 }
 
@@ -129,6 +130,7 @@ function optionsFrom(given: GivenOptions, values: Values & RelayOptions): Option
   return {
     ...values,
     plazaTcp: values.plaza.length === 0 ? values.plazaTcp : undefined,
+    isPlazaTcpRequired: given.has("plaza-tcp"),
     // Villages require the built-in broker, because this server cannot partition an external
     // broker.
     villageSize: values.plaza.length === 0 ? values.villageSize : undefined,

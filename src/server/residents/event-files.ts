@@ -100,12 +100,14 @@ const notWritableText = (file: string, error: unknown): string =>
 async function checkExportFile(file: string, soulsFile: string | undefined): Promise<Result<void>> {
   if (soulsFile !== undefined && resolve(file) === resolve(soulsFile))
     return err(
-      `${file} contains the souls of the residents: choose another file with --export-events`,
+      `${file} contains the souls of the residents: choose another file with \`--export-events FILE\``,
     );
   try {
     await access(dirname(file), constants.W_OK);
     if (!existsSync(file) || (await isEventFile(file))) return ok(undefined);
-    return err(`${file} exists and contains no events: choose another file with --export-events`);
+    return err(
+      `${file} exists and contains no events: choose another file with \`--export-events FILE\``,
+    );
   } catch (error) {
     return err(notWritableText(file, error));
   }

@@ -76,11 +76,11 @@ export async function openDataFolder(
   const lock = await lockFile(paths.entryFiles, onConnection);
   if (lock === undefined)
     return err(
-      `another server or an import is using ${folder}. Stop it first, or choose another folder with --data-dir`,
+      `another server or an import is using ${folder}. Stop it first, or choose another folder with \`--data-dir FOLDER\``,
     );
   if (!lock.protects)
     return err(
-      `${folder} cannot be locked, because its disk is full or does not support Unix sockets. Free some space, or choose a folder on a local disk with --data-dir`,
+      `${folder} cannot be locked, because its disk is full or does not support Unix sockets. Free some space, or choose a folder on a local disk with \`--data-dir FOLDER\``,
     );
 
   let store: ReturnType<typeof openSqliteStore> | undefined;

@@ -228,7 +228,7 @@ export const classifyFailure = (error: unknown): SqliteFailure =>
   failuresByMessage.find(([pattern]) => pattern.test(errorMessage(error)))?.[1] ??
   "other";
 
-export const repairAdvice = 'Stop the server, and run "nara-tab repair"';
+export const repairAdvice = "Stop the server, and run `nara-tab repair`";
 
 /** Describes an error of SQLite or of the file system in one line, with the remedy. */
 export function describeFailure(path: string, error: unknown): string {
@@ -243,7 +243,7 @@ export function describeFailure(path: string, error: unknown): string {
     case "full":
       return `${path} cannot be written, because the disk is full. Free some space`;
     case "forbidden":
-      return `${path} cannot be used (${reason}). Give this user write access to the data folder (chown -R ${process.getuid?.() ?? "USER"} FOLDER), or choose another folder with --data-dir`;
+      return `${path} cannot be used (${reason}). Give this user write access to the data folder (chown -R ${process.getuid?.() ?? "USER"} FOLDER), or choose another folder with \`--data-dir FOLDER\``;
     case "other":
       return `${path} cannot be used (${reason}). Check the path, the disk and its free space`;
   }

@@ -8,7 +8,9 @@ import { getCookie } from "hono/cookie";
 import type { Clock } from "../../nara/base/ports.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
+import type { RequestRules } from "../../relay/admission/request-rules.ts";
 import {
+  type CookieEnv,
   cookieName,
   cookieRoute,
   createCookieRoutes,
@@ -43,8 +45,8 @@ const keyPattern = /^[0-9a-f]{64}$/;
  * uses POST because browsers then always send `Origin`, which request-rules.ts validates to prevent
  * CSRF.
  */
-export function createRecoveryRoutes(store: Store): WebRoutes {
-  const routes = createCookieRoutes();
+export function createRecoveryRoutes(store: Store, rules: RequestRules): Hono<CookieEnv> {
+  const routes = createCookieRoutes(rules);
   const gone = async ({ body }: Context, id: string): Promise<Response> =>
     body((await isErasedEntry(store, id)) ? erasedMarker : "", 410);
   routes.get("/recovery/souls/:id{[0-9a-f]{64}}", async (context) => {

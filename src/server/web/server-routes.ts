@@ -43,7 +43,7 @@ export function createServerRoutes(
   routes.route("/", createEmbedNews(deps));
   routes.route("/", createPatRoute(deps, deps.pats));
   routes.route("/", createRendezvous(deps));
-  routes.route("/", createRecoveryRoutes(deps.store));
+  routes.route("/", createRecoveryRoutes(deps.store, rules));
   routes.route("/", createCards(deps));
   return {
     routes,

@@ -3,7 +3,7 @@
  * routing, it also intercepts the requests of workers.
  */
 import { once } from "node:events";
-import { createServer, request, type ServerResponse } from "node:http";
+import { createServer, type IncomingHttpHeaders, request, type ServerResponse } from "node:http";
 import { type AddressInfo, connect } from "node:net";
 import { pipeline } from "node:stream";
 
@@ -40,7 +40,11 @@ export interface Gateway {
   stop(): void;
 }
 
-export async function startGateway(serverUrl: string): Promise<Gateway> {
+/** @param rewrite changes the headers of each request */
+export async function startGateway(
+  serverUrl: string,
+  rewrite = (headers: IncomingHttpHeaders) => headers,
+): Promise<Gateway> {
   const host = "127.0.0.1";
   let { port } = new URL(serverUrl);
   let rule: { paths: RegExp; fault: Fault; times: number } | undefined;
@@ -53,7 +57,7 @@ export async function startGateway(serverUrl: string): Promise<Gateway> {
       faultCount++;
       return rule.fault(response);
     }
-    const forwarded = request({ host, port, path, method, headers }, (upstream) =>
+    const forwarded = request({ host, port, path, method, headers: rewrite(headers) }, (upstream) =>
       pipeline(
         upstream,
         response.writeHead(upstream.statusCode ?? 502, upstream.headers),
@@ -65,7 +69,7 @@ export async function startGateway(serverUrl: string): Promise<Gateway> {
   gateway.on("upgrade", ({ url, headers }, browser) => {
     hasReachedPlaza ||= headers["sec-websocket-protocol"]?.includes("mqtt") ?? false;
     const server = connect(Number(port), host);
-    const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
+    const lines = Object.entries(rewrite(headers)).map(([name, value]) => `${name}: ${value}\r\n`);
     server.write(`GET ${url} HTTP/1.1\r\n${lines.join("")}\r\n`);
     server.on("data", (bytes: Buffer) => {
       const offset = hasOtherTunnelVersion ? bytes.indexOf('"versions":[') : -1;

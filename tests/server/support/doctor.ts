@@ -6,7 +6,7 @@ import { runDoctor } from "../../../src/server/doctor/doctor.ts";
 export async function doctor(args: readonly string[], clock = createSystemClock()) {
   const lines: string[] = [];
   const print = (line: string) => lines.push(line.replace(/ +/g, " "));
-  const code = await runDoctor({ args, print, printError: print }, clock);
+  const code = await runDoctor({ launcher: "nara-tab", args, print, printError: print }, clock);
   return { code, output: lines.join("\n") };
 }
 

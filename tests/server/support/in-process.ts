@@ -36,6 +36,7 @@ function runInProcess(
     if (stream.writable) stream.write(`${text}\n`);
   };
   const ports: ProcessPorts = {
+    launcher: "nara-tab",
     args,
     environment: env,
     print: printTo(stdout),

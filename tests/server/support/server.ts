@@ -128,13 +128,22 @@ function withDefaults(options: readonly string[], { without = [], command }: Sta
   return [...(command ? [command] : []), ...defaults, ...options];
 }
 
+/** All that a server inherits: what Node needs to load its libraries, and to share a faked date. */
+const loaderVariables = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) => /^((DY)?LD_|FAKETIME)/.test(name)),
+);
+
 function runInChildProcess(
   options: readonly string[],
   { env, cwd, nodeOptions = [], wrapper = [], build = buildFolder }: StartOptions,
 ): RunningCommand {
   const main = join(build, "server", "main.js");
   const [command = "", ...args] = [...wrapper, process.execPath, ...nodeOptions, main, ...options];
-  const child = spawn(command, args, { env: { ...env }, cwd, stdio: ["ignore", "pipe", "pipe"] });
+  const child = spawn(command, args, {
+    env: { ...loaderVariables, ...env },
+    cwd,
+    stdio: ["ignore", "pipe", "pipe"],
+  });
   const kill = () => child.kill("SIGKILL");
   process.once("exit", kill);
   const ended = new Promise<number | null>((end) => child.once("close", end));

@@ -58,6 +58,9 @@ export async function startTestBroker(required?: {
     streams.add(stream);
     stream.once("close", () => streams.delete(stream));
     aedes.handle(stream);
+    // Aedes expects one `read()` to empty the buffer, but since Node 26, it returns only one chunk.
+    const read = stream.read.bind(stream);
+    stream.read = (bytes) => read(bytes ?? (stream.readableLength || undefined));
   };
   const tcp = createServer(accept);
   const http = createHttpServer();

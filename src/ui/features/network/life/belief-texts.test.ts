@@ -5,7 +5,7 @@ import { life } from "../../../../locales/en/network/life.ts";
 import { beliefText, ownVoteText, previousText, valueText } from "./belief-texts.ts";
 
 const { beliefs, checkpoints: texts } = life;
-const nowMs = Date.UTC(2026, 2, 4, 12);
+const nowMs = new Date(2026, 2, 4, 12).getTime();
 const nowS = nowMs / 1000;
 
 test("digits of large numbers are in groups of three", () => {

@@ -1,0 +1,96 @@
+/**
+ * Completes the advice in messages for the operator, so that it can be typed as printed.
+ *
+ * The code that finds a problem does not know how the program was started. It therefore puts its
+ * advice in backticks, in one of two forms. After `npm start -- --lan --data-dir db`:
+ *
+ * | advice | meaning | printed as |
+ * |---|---|---|
+ * | `--port 81` | repeat this command with that option | `npm start -- --lan --data-dir db --port 81` |
+ * | `nara-tab repair` | run another command, on the same data | `npm start -- repair --data-dir db` |
+ */
+
+import { basename, delimiter, dirname, relative } from "node:path";
+import { parseArgs } from "node:util";
+import { argumentTypesOf, type Environment } from "../options/given-options.ts";
+import type { OptionRow, OptionTable } from "../options/option-row.ts";
+
+export type CompleteAdvice = (message: string) => string;
+
+/**
+ * Returns what the user types before the program's arguments, such as `npm start --`.
+ *
+ * @param script the path by which the program was called, as in `process.argv[1]`
+ */
+export function findLauncher(environment: Environment, script: string): string {
+  const {
+    npm_lifecycle_event: event,
+    npm_config_user_agent: agent = "npm",
+    PATH = "",
+  } = environment;
+  if (event === "npx") return "npx nara-tab";
+  if (environment.npm_package_name === "nara-tab" && (event === "start" || event === "dev")) {
+    const [manager] = agent.split("/");
+    const command = `${manager} ${event === "start" ? "start" : "run dev"}`;
+    // Only npm needs a separator.
+    return manager === "npm" ? `${command} --` : command;
+  }
+  // A package manager extends `PATH` only for the script that it runs.
+  const isOnPath = event === undefined && PATH.split(delimiter).includes(dirname(script));
+  if (isOnPath) return basename(script);
+  const path = relative(".", script);
+  return `node ${quoteForShell(path.startsWith("..") ? script : path)}`;
+}
+
+/**
+ * @param launcher see {@link findLauncher}
+ * @param args all arguments that follow the launcher
+ */
+export function createAdviceCompleter(
+  launcher: string,
+  args: readonly string[],
+  table: OptionTable,
+): CompleteAdvice {
+  const given = describeArguments(args, table);
+  const wordsFor = (advice: string): readonly string[] => {
+    if (advice.startsWith("--")) {
+      const replaced = table[advice.slice(2).replace(/ .*/, "")];
+      const kept = given.filter(({ row }) => row === undefined || row.isList || row !== replaced);
+      return [...kept.map(({ text }) => text), advice];
+    }
+    const command = advice.replace("nara-tab ", "");
+    const usesData = !/^(-|relay|doctor)/.test(command);
+    const kept = given.filter(({ row }) => usesData && row?.selectsData);
+    return [command, ...kept.map(({ text }) => text)];
+  };
+  return (message) =>
+    message.replace(/(?<=`)(--|nara-tab )[^`]+(?=`)/g, (advice) =>
+      [launcher, ...wordsFor(advice)].join(" "),
+    );
+}
+
+/** An operand, or an option together with its value. */
+interface Argument {
+  /** Quoted for a shell. A secret is replaced by its placeholder. */
+  readonly text: string;
+  readonly row?: OptionRow | undefined;
+}
+
+function describeArguments(args: readonly string[], table: OptionTable): readonly Argument[] {
+  const options = argumentTypesOf(table);
+  const { tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true });
+  return tokens.flatMap((token): Argument | [] => {
+    if (token.kind === "option-terminator") return [];
+    if (token.kind === "positional") return { text: quoteForShell(token.value) };
+    const { name, rawName, value } = token;
+    const row = table[name];
+    if (value === undefined || row === undefined) return { text: rawName, row };
+    const isSecret = row.isSecret || (row.value === "URL" && /[@?]/.test(value));
+    return { text: `${rawName} ${isSecret ? row.value : quoteForShell(value)}`, row };
+  });
+}
+
+function quoteForShell(word: string): string {
+  if (/^[\w@+=:,./-]+$/.test(word)) return word;
+  return process.platform === "win32" ? `"${word}"` : `'${word.replaceAll("'", "'\\''")}'`;
+}

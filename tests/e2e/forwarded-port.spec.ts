@@ -1,0 +1,38 @@
+/** The forwarded port of a cloud editor, which rewrites `Host` and `Origin` to localhost. */
+import { expect } from "@playwright/test";
+import { freePort } from "./support/free-port.ts";
+import { startGateway } from "./support/gateway.ts";
+import { visit } from "./support/nara-page.ts";
+import { startRelayCommand, startServer } from "./support/server.ts";
+import { test } from "./support/test.ts";
+
+async function forwardPort() {
+  const port = String(await freePort());
+  const host = `localhost:${port}`;
+  const gateway = await startGateway(`http://${host}`, (headers) => ({
+    ...headers,
+    host,
+    ...(headers.origin && { origin: `http://${host}` }),
+  }));
+  const url = gateway.url.replace("127.0.0.1", "editor.localhost");
+  return { port, url, [Symbol.dispose]: gateway.stop };
+}
+
+for (const [program, start] of Object.entries({ server: startServer, relay: startRelayCommand })) {
+  test(`the ${program} asks for --public-url, with which a page joins the plaza and the mesh`, async ({
+    page,
+  }) => {
+    using forwarded = await forwardPort();
+    const { port, url } = forwarded;
+    await using unaware = await start("--port", port);
+    await page.goto(url);
+    await expect.poll(unaware.output).toContain("--public-url URL");
+    await page.goto("about:blank");
+    await unaware.stop();
+
+    await using server = await start("--port", port, "--public-url", url, "--verbose");
+    const name = await visit(page, url);
+    await expect.poll(server.output).toContain(`mesh: ${name} connected`);
+    await expect.poll(server.output).toContain(`plaza: ${name}`);
+  });
+}
