@@ -284,12 +284,20 @@ async function startComponents(
   atStop(() => web.close());
   const port = unwrapOrThrow(await listenOn(web, { ...options, optionToChange: "--port" }));
   unwrapOrThrow(await relay.listen());
-  const tcp = createTcpServer(clientIps, (client) => villages.first.admit(client, residents));
+  const tcp = createTcpServer(clientIps, context.boundaryAt("mqtt"), (client) =>
+    villages.first.admit(client, residents),
+  );
   atStop(() => tcp.close());
   const tcpPort = unwrapOrThrow(await openMqttPort(tcp, options, log));
   const apis = options.api === undefined ? [] : residents.webApis();
   const webApis = unwrapOrThrow(
-    await startWebApis({ ...shared, host, port: options.api ?? 0, apis }),
+    await startWebApis({
+      ...shared,
+      boundary: context.boundaryAt("web-api"),
+      host,
+      port: options.api ?? 0,
+      apis,
+    }),
   );
   atStop(webApis.stop);
 

@@ -42,8 +42,8 @@ export function createTunnelHooks(deps: TunnelHooksDeps): TunnelHooks {
   const isErased = ({ name, publicKey }: NaraKey): boolean => erasures.has(name, publicKey);
 
   /** Counts a nara as a daily active user, also if it stays connected for days. */
-  const countAsActive = (name: string): Cancel => {
-    const mark = (): void => void activeUsers.put(name, new Uint8Array());
+  const countAsActive = (name: string, { contain }: Connection): Cancel => {
+    const mark = (): void => void contain(() => activeUsers.put(name, new Uint8Array()));
     const renewal = setInterval(mark, tables.activeUsers.ttlMs / 2);
     mark();
     return () => clearInterval(renewal);
@@ -55,7 +55,7 @@ export function createTunnelHooks(deps: TunnelHooksDeps): TunnelHooks {
       if (isErased(nara)) return closeErased(deps, connection, nara);
       connection.onClose(
         erasures.onChange(() => {
-          if (isErased(nara)) void closeErased(deps, connection, nara);
+          if (isErased(nara)) connection.contain(() => closeErased(deps, connection, nara));
         }),
       );
     },
@@ -66,10 +66,10 @@ export function createTunnelHooks(deps: TunnelHooksDeps): TunnelHooks {
       const { village, plaza, whenReady, leave } = seat.value;
       if (!connection.isOpen()) return void leave();
       connection.onClose(leave);
-      connection.onClose(countAsActive(nara.name));
+      connection.onClose(countAsActive(nara.name, connection));
       const bootstrapPeers = await deps.bootstrapPeersOf(village);
       if (village !== firstVillage) await waitAtMost(clock, maxWaitForResidentsMs, whenReady());
-      const api = openApiSession(deps.api, { ...nara, village }, clientIp, allowanceOf(clientIp));
+      const api = openApiSession(deps.api, { ...nara, village }, connection, allowanceOf(clientIp));
       return { village, bootstrapPeers, lastWills: plaza.lastWills, api };
     },
   };

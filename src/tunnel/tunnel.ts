@@ -115,6 +115,8 @@ export interface TunnelDeps {
    *   releases its bytes
    */
   readonly charge?: (bytes: number) => boolean;
+  /** An error boundary for the work that has no caller: timers, and responses to requests. */
+  readonly contain?: (work: () => unknown) => void;
 }
 
 interface Exchange {
@@ -156,7 +158,8 @@ const unpinned = (view: Uint8Array): Uint8Array =>
   view.buffer.byteLength - view.length > maxPinnedBytes ? new Uint8Array(view) : view;
 
 export function createTunnel(deps: TunnelDeps): Tunnel {
-  const { clock, socket } = deps;
+  const { clock, socket, contain = (work) => work() } = deps;
+  const after: Clock["after"] = (delayMs, task) => clock.after(delayMs, () => contain(task));
   const exchanges = new Map<number, Exchange>();
   /** The remaining bytes of each large body that is being sent. */
   const unsentBodies = new Map<Exchange, Uint8Array>();
@@ -164,7 +167,7 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
   let servedCount = 0;
   let unacknowledged = 0;
   let lastFrameAtMs = clock.monotonicMs();
-  let stopHeartbeat = clock.after(tunnelLimits.pingIntervalMs, heartbeat);
+  let stopHeartbeat = after(tunnelLimits.pingIntervalMs, heartbeat);
   let isClosed = false;
 
   function send(frame: TunnelFrame): void {
@@ -187,7 +190,7 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
       controller: new AbortController(),
       onProgress,
       maxIncomingBytes,
-      stopTimer: clock.after(timeoutMs, () => cancel(exchange, "deadline")),
+      stopTimer: after(timeoutMs, () => cancel(exchange, "deadline")),
       chargedBytes: 0,
       incoming: undefined,
     };
@@ -303,8 +306,7 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
     const body = unpinned(bytes);
     release(exchange);
     if ("status" in head) finish(exchange, ok({ head, body }));
-    else
-      void deps.serve(head, body, exchange.controller).then((result) => respond(exchange, result));
+    else contain(async () => respond(exchange, await deps.serve(head, body, exchange.controller)));
   }
 
   function onFrame(frame: TunnelFrame) {
@@ -336,7 +338,7 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
   function heartbeat() {
     const idleMs = clock.monotonicMs() - lastFrameAtMs;
     if (idleMs >= tunnelLimits.idleTimeoutMs) return close("idle timeout");
-    stopHeartbeat = clock.after(tunnelLimits.pingIntervalMs, heartbeat);
+    stopHeartbeat = after(tunnelLimits.pingIntervalMs, heartbeat);
     if (idleMs >= tunnelLimits.pingIntervalMs) send({ type: "ping", id: 0 });
   }
 

@@ -3,6 +3,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { err, ok } from "../../src/nara/base/result.ts";
+import { createRelayContext } from "../../src/relay/base/context.ts";
 import { maxBusMessageBytes } from "../../src/server/cluster/bus.ts";
 import { busAcceptance, neverMs } from "../../src/server/cluster/bus-acceptance.ts";
 import { createNatsBus } from "../../src/server/cluster/nats-bus.ts";
@@ -27,7 +28,10 @@ async function join(...urls: readonly string[]) {
   const opened = await openNatsLink({ urls, log });
   if (!opened.ok) throw new Error(opened.error);
   const link = opened.value;
-  const [bus, store] = [createNatsBus(link, log), createNatsStore(link, log)];
+  const [bus, store] = [
+    createNatsBus(link, log, createRelayContext(log).boundaryAt("bus")),
+    createNatsStore(link, log),
+  ];
   onTestFinished(() => store.close().then(link.close));
   const reconnected = () =>
     new Promise<void>((resolve) => link.onChange(() => link.connection() && resolve()));

@@ -2,27 +2,34 @@
  * A common interface for long-lived connections: WebSockets, MQTT over TCP, and server-sent events.
  * It enforces the limits in `limits.connection` (send queue size, deadline and ping timeout), and
  * charges buffered data in both directions to the client IP's memory limit. A connection that
- * exceeds a limit is closed with a reason.
+ * exceeds a limit is closed with a reason, and so is one whose handlers throw.
  */
 
-import type { ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import type { WebSocket } from "ws";
 import { createListeners } from "../../nara/base/listeners.ts";
+import type { Boundary, Contain } from "../base/boundary.ts";
 import { limits } from "../base/limits.ts";
 import { type ClientIp, closeTimeoutMs, limitMessages } from "./client-ips.ts";
+import type { HttpExchange } from "./http-server.ts";
 
 /** WebSocket close codes, RFC 6455 §7.4.1 and its registry. */
 export const closeCode = {
   normal: 1000,
   goingAway: 1001,
   policy: 1008,
+  internalError: 1011,
   restart: 1012,
   tryLater: 1013,
 } as const;
 
 export interface Connection {
   readonly clientIp: ClientIp;
+  /**
+   * Runs work for this connection, which is closed if the work fails. The handlers below are
+   * contained already.
+   */
+  readonly contain: Contain;
   /** Receives each WebSocket message or TCP chunk. The protocol layer assigns this handler. */
   onMessage(bytes: Buffer, isBinary: boolean): void;
   /**
@@ -73,11 +80,12 @@ export function createWebSocketConnection(
   ws: WebSocket,
   socket: Socket,
   clientIp: ClientIp,
+  boundary: Boundary,
 ): Connection {
   let hasPong = true;
   let partialBytes = 0;
   let isMessageComplete = false;
-  const { connection, receive, countPartial, finish } = openConnection(socket, clientIp, {
+  const { connection, receive, countPartial, finish } = openConnection(socket, clientIp, boundary, {
     write: (data, onWritten) => ws.send(data, onWritten),
     end: (code, reason) => {
       if (reason === undefined) return ws.close(code);
@@ -114,8 +122,12 @@ export function createWebSocketConnection(
   return connection;
 }
 
-export function createTcpConnection(socket: Socket, clientIp: ClientIp): Connection {
-  const { connection, receive, finish } = openConnection(socket, clientIp, {
+export function createTcpConnection(
+  socket: Socket,
+  clientIp: ClientIp,
+  boundary: Boundary,
+): Connection {
+  const { connection, receive, finish } = openConnection(socket, clientIp, boundary, {
     write: (data, onWritten) => socket.write(data, onWritten),
     end: () => socket.end(),
   });
@@ -126,7 +138,7 @@ export function createTcpConnection(socket: Socket, clientIp: ClientIp): Connect
 }
 
 /** Starts a response with server-sent events, and returns it as a connection. */
-export function openEventStream(response: ServerResponse, clientIp: ClientIp): Connection {
+export function openEventStream({ response, clientIp, boundary }: HttpExchange): Connection {
   const { socket } = response.req;
   // Disable the idle timeout, because there may be no event for a long time.
   socket.setTimeout(0);
@@ -135,7 +147,7 @@ export function openEventStream(response: ServerResponse, clientIp: ClientIp): C
     // Over TLS, nginx would otherwise hold the events back until its buffer is full.
     "x-accel-buffering": "no",
   });
-  const { connection, finish } = openConnection(socket, clientIp, {
+  const { connection, finish } = openConnection(socket, clientIp, boundary, {
     write: (data, onWritten) => response.write(data, onWritten),
     end: () => response.end(),
   });
@@ -143,7 +155,12 @@ export function openEventStream(response: ServerResponse, clientIp: ClientIp): C
   return connection;
 }
 
-function openConnection(socket: Socket, clientIp: ClientIp, transport: Transport) {
+function openConnection(
+  socket: Socket,
+  clientIp: ClientIp,
+  boundary: Boundary,
+  transport: Transport,
+) {
   const { queueBytes, heartbeatMs } = limits.connection;
   const hold = clientIp.hold();
   const buffered = { unsent: 0, partial: 0, retained: 0 };
@@ -180,17 +197,22 @@ function openConnection(socket: Socket, clientIp: ClientIp, transport: Transport
   };
   const close = (code: number, reason?: string): void => {
     if (state !== "open") return;
-    const finalMessage = connection.finalMessage?.(code, reason);
-    if (finalMessage !== undefined) transport.write(finalMessage, () => {});
-    transport.end(code, reason);
+    boundary.contain(() => {
+      const finalMessage = connection.finalMessage?.(code, reason);
+      if (finalMessage !== undefined) transport.write(finalMessage, () => {});
+      transport.end(code, reason);
+    });
     stopServing("closing", reason);
     deadline = setTimeout(() => socket.destroy(), closeTimeoutMs);
   };
+  const abort = (): void => close(closeCode.internalError, "internal error");
+  const contain: Contain = (work) => boundary.contain(work, abort);
 
   const connection: Connection = {
     clientIp,
+    contain,
     onMessage: () => {},
-    onClose: (listener) => void closeListeners.add(listener),
+    onClose: (listener) => void closeListeners.add((reason) => contain(() => listener(reason))),
     isOpen: () => state === "open",
     send(data) {
       if (state !== "open") return;
@@ -222,7 +244,7 @@ function openConnection(socket: Socket, clientIp: ClientIp, transport: Transport
       if (state !== "open") return;
       // A client that sends messages, and has nothing left to read, needs no ping.
       if (buffered.unsent === 0) heartbeat.refresh();
-      connection.onMessage(bytes, isBinary);
+      contain(() => connection.onMessage(bytes, isBinary));
     },
     countPartial: (bytes: number): void => count("partial", bytes),
     finish(): void {

@@ -8,6 +8,8 @@
  *    sent.
  * 4. The handler is scheduled fairly among client IPs, so that a flood from one does not delay
  *    others, and its CPU time is charged (scheduler.ts).
+ *
+ * An exception in any step ends only that request.
  */
 import { constants, createPrivateKey, X509Certificate } from "node:crypto";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
@@ -18,6 +20,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { Log } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { createByteQueue } from "../../tunnel/byte-queue.ts";
+import type { Boundary } from "../base/boundary.ts";
 import { limits } from "../base/limits.ts";
 import { errorReason, readTextFile } from "../base/text-file.ts";
 import { type ClientIp, type ClientIps, limitMessages, type MemoryHold } from "./client-ips.ts";
@@ -28,10 +31,13 @@ export interface HttpExchange {
   readonly response: ServerResponse;
   readonly body: Uint8Array;
   readonly clientIp: ClientIp;
+  /** The boundary of the port, for work that continues after the handler. */
+  readonly boundary: Boundary;
 }
 
 export interface HttpServerDeps {
   readonly clientIps: ClientIps;
+  readonly boundary: Boundary;
   maxBodyBytes(request: IncomingMessage): number;
   /** If set, the server uses HTTPS. */
   readonly tls?: SecureContextOptions | undefined;
@@ -47,7 +53,7 @@ export interface HttpServerDeps {
 
 /** Creates the server without listening. See `listenOn`. */
 export function createHttpServer(deps: HttpServerDeps): Server {
-  const { clientIps, tls, upgrade } = deps;
+  const { clientIps, boundary, tls, upgrade } = deps;
   const { deadlineMs, heartbeatMs } = limits.connection;
   const options = {
     headersTimeout: deadlineMs,
@@ -70,14 +76,24 @@ export function createHttpServer(deps: HttpServerDeps): Server {
   server.maxHeadersCount = 0;
 
   const cost = tls === undefined ? 1 : limits.cost.tlsHandshake;
-  server.on("connection", (socket: Socket) => clientIps.admit(socket, { cost, mayBeProxy: true }));
+  server.on("connection", (socket: Socket) =>
+    boundary.contain(
+      () => clientIps.admit(socket, { cost, mayBeProxy: true }),
+      () => socket.destroy(),
+    ),
+  );
   server.on(tls === undefined ? "connection" : "secureConnection", (socket: Socket) =>
     clientIps.meterCpuTime(socket),
   );
 
+  const containRequest = (response: ServerResponse, work: () => unknown) =>
+    boundary.contain(work, () =>
+      response.headersSent ? response.destroy() : rejectRequest(response, 500, "internal error"),
+    );
+
   /** The pending responses of each connection. */
   const pendingResponses = new WeakMap<Socket, ServerResponse[]>();
-  const onRequest = (request: IncomingMessage, response: ServerResponse) => {
+  const admitRequest = (request: IncomingMessage, response: ServerResponse) => {
     const { socket } = request;
     const earlier = pendingResponses.get(socket)?.filter(({ closed }) => !closed) ?? [];
     // Reject HTTP pipelining. One pending response is tolerated, because a well-behaved client's
@@ -93,12 +109,16 @@ export function createHttpServer(deps: HttpServerDeps): Server {
     readBody(response, deps.maxBodyBytes(request), holdUntilClosed(clientIp, response), (body) => {
       const scheduleHandler = (): void =>
         scheduleWhileOpen(clientIp, socket, () =>
-          deps.handle({ request, response, body, clientIp }),
+          containRequest(response, () =>
+            deps.handle({ request, response, body, clientIp, boundary }),
+          ),
         );
       if (earlier[0]?.closed === false) earlier[0].once("close", scheduleHandler);
       else scheduleHandler();
     });
   };
+  const onRequest = (request: IncomingMessage, response: ServerResponse) =>
+    containRequest(response, () => admitRequest(request, response));
   server.on("request", onRequest).on("checkExpectation", onRequest);
 
   if (upgrade === undefined) return server;
@@ -106,10 +126,15 @@ export function createHttpServer(deps: HttpServerDeps): Server {
     // After an upgrade, Node removes its own error listener, and an unhandled error would crash the
     // process.
     socket.on("error", ignore);
-    const clientIp = clientIps.forRequest(request);
-    if (clientIp === undefined) return void socket.destroy();
-    const limit = checkLimits(clientIp);
-    scheduleWhileOpen(clientIp, socket, () => upgrade(request, head, clientIp, limit));
+    const contain = (work: () => unknown) => boundary.contain(work, () => socket.destroy());
+    contain(() => {
+      const clientIp = clientIps.forRequest(request);
+      if (clientIp === undefined) return void socket.destroy();
+      const limit = checkLimits(clientIp);
+      scheduleWhileOpen(clientIp, socket, () =>
+        contain(() => upgrade(request, head, clientIp, limit)),
+      );
+    });
   });
 }
 

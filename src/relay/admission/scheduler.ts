@@ -13,7 +13,7 @@ import type { CpuMeter } from "./cpu-meter.ts";
 export interface Scheduler {
   /**
    * Runs `work` in a later iteration of the event loop, and charges its CPU time. If it returns a
-   * promise, which must not reject, it is charged until that has settled.
+   * promise, it is charged until that has settled. It must neither throw nor reject.
    *
    * @returns a function that removes the task from the queue
    */
@@ -21,7 +21,7 @@ export interface Scheduler {
   /** Schedules `work`, and passes on its result or rejection. */
   run<Output>(work: () => Promise<Output>): Promise<Output>;
   /** Charges background work that the current task has started. `work` must not reject. */
-  chargeUntil(work: Promise<unknown>): void;
+  chargeUntil(work: Promise<unknown> | undefined): void;
 }
 
 interface SchedulerDeps {
@@ -94,7 +94,16 @@ export function createScheduler({ limits, clock, meter, onThrottled }: Scheduler
 
   return {
     schedule,
-    run: (work) => new Promise((resolve, reject) => schedule(() => work().then(resolve, reject))),
-    chargeUntil: meter.extend,
+    run: (work) =>
+      new Promise((resolve, reject) =>
+        schedule(async () => {
+          try {
+            resolve(await work());
+          } catch (error) {
+            reject(error);
+          }
+        }),
+      ),
+    chargeUntil: (work) => work && meter.extend(work),
   };
 }

@@ -7,6 +7,7 @@ import { createSystemRandom } from "../../adapters/random.ts";
 import type { Clock, Crypto, Log, LogLevel, LogLine, Random } from "../../nara/base/ports.ts";
 import { sleep } from "../../nara/base/retry.ts";
 import { TokenBucket } from "../../nara/base/token-bucket.ts";
+import { type Boundary, type BoundaryName, createBoundary } from "./boundary.ts";
 import { limits } from "./limits.ts";
 import { noMetrics, type RelayMetrics } from "./metrics.ts";
 
@@ -17,16 +18,24 @@ export interface RelayContext {
   readonly log: Log;
   readonly warn: Warn;
   readonly metrics: RelayMetrics;
+  boundaryAt(name: BoundaryName): Boundary;
 }
 
-export function createRelayContext(log: Log, clock: Clock = createSystemClock()): RelayContext {
+export function createRelayContext(
+  log: Log,
+  clock: Clock = createSystemClock(),
+  metrics = noMetrics,
+): RelayContext {
+  // Errors have a rate limit of their own, so that a flood of warnings cannot hide them.
+  const logError = createWarn((line) => log({ ...line, level: "error" }), clock.monotonicMs);
   return {
     clock,
     random: createSystemRandom(),
     crypto: createServerCrypto(createNodeCrypto(clock)),
     log,
     warn: createWarn(log, clock.monotonicMs),
-    metrics: noMetrics,
+    metrics,
+    boundaryAt: (name) => createBoundary(name, metrics, logError),
   };
 }
 

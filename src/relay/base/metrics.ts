@@ -13,8 +13,15 @@ export interface RelayMetrics {
   add(name: TrafficCounter, amount: number): void;
   /** Counts a rejected connection, request or message. `reason` becomes a label value. */
   countRejection(reason: string): void;
+  /** Counts an exception that an error boundary has caught. */
+  countInternalError(boundary: string): void;
   /** Records the duration of a mesh request. */
   observeMs(durationMs: number): void;
 }
 
-export const noMetrics: RelayMetrics = { add() {}, countRejection() {}, observeMs() {} };
+export const noMetrics: RelayMetrics = {
+  add() {},
+  countRejection() {},
+  countInternalError() {},
+  observeMs() {},
+};

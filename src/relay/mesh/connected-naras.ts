@@ -171,10 +171,11 @@ export function createConnectedNaras(deps: ConnectedNarasDeps): ConnectedNaras {
       return here?.village === village ? here : otherRelays?.find(village, name);
     },
     async add(nara: ConnectingNara): Promise<void> {
-      const arrived = Promise.resolve(arrivals.get(nara.name)).then(() => arrive(nara));
+      const arrived = Promise.allSettled([arrivals.get(nara.name)]).then(() => arrive(nara));
       arrivals.set(nara.name, arrived);
-      await arrived;
-      if (arrivals.get(nara.name) === arrived) arrivals.delete(nara.name);
+      await arrived.finally(() => {
+        if (arrivals.get(nara.name) === arrived) arrivals.delete(nara.name);
+      });
     },
     updateAll() {
       for (const nara of byName.values()) nara.update(statusOf(nara));

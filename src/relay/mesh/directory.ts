@@ -169,7 +169,7 @@ const hasAddress = <Nara extends Announcement>(nara: Nara | undefined): nara is 
  * @param onHeyThere called for each new hey_there with a valid signature
  */
 export function watchAnnouncements(
-  { clock, crypto, random }: RelayContext,
+  { clock, crypto, random, boundaryAt }: RelayContext,
   plaza: Plaza,
   onHeyThere: (nara: NaraKey) => void,
 ): Announcements {
@@ -239,13 +239,14 @@ export function watchAnnouncements(
   const isOnline = ({ heardAtMs }: Announcement): boolean =>
     heardAtMs !== undefined && clock.monotonicMs() - heardAtMs < onlineTtlMs;
 
+  const boundary = boundaryAt("plaza");
   const connection = createPlazaConnection({
     plaza,
     clock,
     random,
     clientId: "nara-relay",
     filters: presenceFilters,
-    onFrame: (frame) => void onFrame(frame),
+    onFrame: (frame) => void boundary.contain(() => onFrame(frame)),
     onSubscribeRejected: () => {},
   });
   connection.start();

@@ -25,15 +25,14 @@ import {
   rejectRequest,
 } from "../admission/http-server.ts";
 import type { RequestRules } from "../admission/request-rules.ts";
+import type { RelayContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
-import type { RelayMetrics } from "../base/metrics.ts";
 import { isLabel, userOfAuthorization } from "./addresses.ts";
 import { chargeRequest, fieldsFromRaw, forwardedFields } from "./forwarding.ts";
 import type { Routes } from "./routes.ts";
 
-interface IngressDeps {
+interface IngressDeps extends Pick<RelayContext, "metrics" | "boundaryAt"> {
   readonly clientIps: ClientIps;
-  readonly metrics: RelayMetrics;
   readonly rules: Pick<RequestRules, "validate">;
   readonly forward: Routes["fromOutside"];
 }
@@ -56,6 +55,7 @@ const statusOfCancel: Readonly<Record<CancelReason, number>> = {
 export const createMeshServer = (deps: IngressDeps, onCall: () => void): Server =>
   createHttpServer({
     clientIps: deps.clientIps,
+    boundary: deps.boundaryAt("mesh"),
     maxBodyBytes: () => limits.connection.bodyBytes,
     validate: (request) => deps.rules.validate({ ...request.headers, host: hostOf(request) }),
     handle(exchange) {

@@ -129,7 +129,7 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
     endpoint,
     ping(authority) {
       const head = { method: "GET", authority, target: "/ping", fields: [] };
-      void egress(clientIps.residents, head, new Uint8Array());
+      deps.boundaryAt("mesh").contain(() => egress(clientIps.residents, head, new Uint8Array()));
     },
   });
   outside.onChange(connected.updateAll);
@@ -167,7 +167,7 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
         connection.close(closeCode.tryLater, storeFailureReason);
       });
       connection.clientIp.chargeUntil(
-        startSession(sessionDeps, connection, host).catch(closeForNow),
+        connection.contain(() => startSession(sessionDeps, connection, host).catch(closeForNow)),
       );
     },
     connected,

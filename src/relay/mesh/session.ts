@@ -203,6 +203,7 @@ async function serveNara(
     },
     update: (status) => connection.send(encodeTunnelStatus(status)),
     welcome(status, leave) {
+      connection.onClose(leave);
       const hints = bootstrapPeers
         .flatMap((peer) => deps.connected.byName.get(peer.name) ?? [])
         .filter((peer) => peer.village === village);
@@ -220,13 +221,14 @@ async function serveNara(
         text: `${name} connected at ${status.address}, in village ${village}`,
       });
       connection.onClose((reason) => {
-        leave();
         detachApi?.();
-        clientIp.schedule(async () => {
-          if (lastWill !== undefined) await lastWills.publishAfter(tunnelGraceMs, lastWill, nara);
-        });
+        clientIp.schedule(() =>
+          connection.contain(async () => {
+            if (lastWill !== undefined) await lastWills.publishAfter(tunnelGraceMs, lastWill, nara);
+          }),
+        );
         if (deps.hooks.isErased?.(nara)) return;
-        void deps.names.claim(nara, deps.quotaOf(clientIp));
+        connection.contain(() => deps.names.claim(nara, deps.quotaOf(clientIp)));
         log({ level: "info", service: "mesh", text: `${name}'s tunnel closed. ${reason ?? ""}` });
       });
       return send;
@@ -291,6 +293,7 @@ function openTunnel(
   let retainedBytes = 0;
   const tunnel = createTunnel({
     side: "relay",
+    contain: connection.contain,
     clock,
     socket: {
       send: connection.send,

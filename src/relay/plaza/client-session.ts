@@ -125,7 +125,7 @@ export function startClientSession(connection: Connection, host: SessionHost): v
     const membership = host.join({
       // Backpressure: skip the message if the client's send queue is filling up. Otherwise a flood
       // from other clients would overflow the queue and disconnect this client.
-      deliver: (message) => connection.hasCapacity() && deliver(message),
+      deliver: (message) => connection.hasCapacity() && connection.contain(() => deliver(message)),
       close: connection.close,
     });
     connection.onClose(membership.leave);
@@ -154,7 +154,7 @@ export function startClientSession(connection: Connection, host: SessionHost): v
       if (qos === 1)
         send({ cmd: "puback", messageId, reasonCode: reasonCode[error?.code ?? "success"] });
     };
-    if (result instanceof Promise) void result.then(acknowledge);
+    if (result instanceof Promise) connection.contain(() => result.then(acknowledge));
     else acknowledge(result);
   };
 

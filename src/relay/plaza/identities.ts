@@ -36,8 +36,8 @@ export interface PlazaIdentities extends Pick<IdentityGuard, "forget"> {
   mayPublishLastWill(chau: Uint8Array): Promise<boolean>;
   /** Records a message that this server sends, so that it learns nothing from the echo. */
   recordSent(topic: string, payload: Uint8Array): void;
-  observeUplink(topic: string, payload: Uint8Array): void;
-  observeResident(topic: string, payload: Uint8Array): void;
+  observeUplink(topic: string, payload: Uint8Array): Promise<void>;
+  observeResident(topic: string, payload: Uint8Array): Promise<void>;
 }
 
 export interface PlazaIdentitiesDeps extends RelayContext {
@@ -72,9 +72,12 @@ export function createPlazaIdentities(
     if (pendingBytes > limits.plaza.queueBytes || !verifications.take(1)) return;
     const bytes = payload.length + pendingMessageBytes;
     pendingBytes += bytes;
-    if (origin === "broker") await claimName(statement);
-    await guard.observe(statement, origin).catch(onUnavailable(() => undefined));
-    pendingBytes -= bytes;
+    try {
+      if (origin === "broker") await claimName(statement);
+      await guard.observe(statement, origin).catch(onUnavailable(() => undefined));
+    } finally {
+      pendingBytes -= bytes;
+    }
   };
 
   return {
@@ -104,12 +107,12 @@ export function createPlazaIdentities(
     recordSent(topic, payload) {
       if (uplink !== undefined) echoes.set(hashOf(topic, payload), true);
     },
-    observeUplink(topic, payload) {
+    async observeUplink(topic, payload) {
       // A bridge has no addresses. Its messages come from servers that have claimed the names already.
       const origin = uplink?.addresses.length ? "broker" : "server";
-      if (!echoes.has(hashOf(topic, payload))) void observe(topic, payload, origin);
+      if (!echoes.has(hashOf(topic, payload))) await observe(topic, payload, origin);
     },
-    observeResident: (topic, payload) => void observe(topic, payload, "server"),
+    observeResident: (topic, payload) => observe(topic, payload, "server"),
     forget: guard.forget,
   };
 }

@@ -120,8 +120,7 @@ export function createLastWills(deps: LastWillsDeps): LastWills {
     if (isFlushed) return;
     const verification = schedule(delayMs, text, owner);
     verifications.add(verification);
-    await verification;
-    verifications.delete(verification);
+    await verification.finally(() => verifications.delete(verification));
   };
   storage?.load((text) => publishAfter(reconnectGraceMs, text));
 
@@ -135,7 +134,7 @@ export function createLastWills(deps: LastWillsDeps): LastWills {
     },
     async flush(): Promise<void> {
       isFlushed = true;
-      await Promise.all(verifications);
+      await Promise.allSettled(verifications);
       for (const { chau } of [...pending.values()]) publish(chau);
     },
   };

@@ -28,7 +28,7 @@ export function createPacketReader() {
   let bytesToSkip = 0;
   let parsed: Result<Packet, MqttError> | undefined;
   parser.on("packet", (packet) => {
-    parsed = ok(packet);
+    parsed = hasInvalidId(packet) ? malformed("Invalid packet identifier") : ok(packet);
   });
   parser.on("error", (error) => {
     parsed = malformed(errorMessage(error));
@@ -82,6 +82,12 @@ export function createPacketReader() {
     },
   };
 }
+
+/**
+ * A packet identifier must not be 0 (§2.2.1). The library does not check that, and reports a missing
+ * one as −1.
+ */
+const hasInvalidId = ({ messageId }: Packet): boolean => messageId !== undefined && messageId < 1;
 
 const malformed = (detail: string) =>
   err<MqttError>({ code: "malformedPacket", reason: `malformed MQTT packet (${detail})` });

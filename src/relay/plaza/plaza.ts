@@ -20,6 +20,7 @@ import type {
   ErasedNaras,
   Plaza,
   PlazaAttempt,
+  PlazaFrame,
   PlazaLink,
   PlazaQos,
 } from "../../nara/base/ports.ts";
@@ -107,6 +108,7 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
   const { uplink, audience, isFromErased = () => false } = settings;
   const { clients: maxClients, eventRequests } = settings.limits;
   const broker = createBroker(clock);
+  const boundary = deps.boundaryAt("plaza");
   const clients = new Map<Connection, PlazaClient>();
   const ledgerRequestBuckets = new LRUCache<string, TokenBucket>({
     maxSize: limits.server.cacheEntries,
@@ -124,20 +126,26 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
   };
   const lastWills = createLastWills({
     ...deps,
+    clock: {
+      ...clock,
+      after: (delayMs, task) => clock.after(delayMs, () => boundary.contain(task)),
+    },
     storage: settings.willStorage,
     mayPublish: identities?.mayPublishLastWill,
     publish: (chau) => publish(chauTopic, chau, 0),
   });
 
-  uplink?.onFrame(({ topic, payload, retained }) => {
+  const receiveFromUplink = async ({ topic, payload, retained }: PlazaFrame): Promise<void> => {
     if (retained || payload.length > limits.connection.packetBytes) return;
-    if (topic === lastWillTopic)
-      return void lastWills.cancelIfSuperseded(fromUtf8(payload), () => true);
+    if (topic === lastWillTopic) return lastWills.cancelIfSuperseded(fromUtf8(payload), () => true);
     const senders = sendersOf(payload);
     if (blocklist.hasNara(...senders) || isFromErased(topic, senders)) return;
-    identities?.observeUplink(topic, payload);
     broker.publish(topic, payload);
-  });
+    await identities?.observeUplink(topic, payload);
+  };
+  // All clients share the uplink, so an exception costs only the message, and not the link.
+  const uplinkBoundary = deps.boundaryAt("uplink");
+  uplink?.onFrame((frame) => uplinkBoundary.contain(() => receiveFromUplink(frame)));
   uplink?.onOutage((reason) => {
     for (const member of broker.members()) member.close(closeCode.restart, reason);
   });
@@ -172,7 +180,7 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
     };
     return (topic, view, qos) => {
       if (filter === undefined) {
-        void claimName(topic, view);
+        connection.contain(() => claimName(topic, view));
         return send(topic, view, qos);
       }
       // Copy the payload, because it may be a view that pins a much larger buffer.
@@ -185,7 +193,8 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
       uncheckedMessages += 1;
       return serialQueue(async () => {
         // Claim first, so that a new name is bound to this connection. A slow write may finish later.
-        await waitAtMost(clock, maxClaimWaitMs, claimName(topic, payload));
+        const claimed = Promise.resolve(connection.contain(() => claimName(topic, payload)));
+        await waitAtMost(clock, maxClaimWaitMs, claimed);
         const filtered = await filter(topic, payload);
         return filtered.ok ? send(topic, filtered.value, qos) : filtered.error;
       }).finally(() => {
@@ -212,14 +221,14 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
     const offender = (): string => `${client.name ?? "a client"} at ${clientIp.network}`;
     const publishForClient = publisherFor(connection, tcp);
     clients.set(connection, client);
-    connection.onClose((reason) => {
+    connection.onClose(async (reason) => {
       clients.delete(connection);
       releaseSlot();
       if (reason !== undefined && outageReason() === undefined)
         warn("plaza", `disconnected ${offender()}: ${reason}`);
       else log({ level: "info", service: "plaza", text: `${label()} disconnected` });
       if (client.lastWill !== undefined && clientIp.mayRequest(limits.cost.proof))
-        void lastWills.publishAfter(reconnectGraceMs, client.lastWill);
+        await lastWills.publishAfter(reconnectGraceMs, client.lastWill);
     });
     startClientSession(connection, {
       join: broker.join,
@@ -268,7 +277,7 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
         // guests of a website village, nothing else shows that they have reconnected. Their pending
         // last will may be on another server of the cluster, so the new one is broadcast.
         if (audience === "visitors" || uplink === undefined)
-          void lastWills.cancelIfSuperseded(text, mayVerify);
+          connection.contain(() => lastWills.cancelIfSuperseded(text, mayVerify));
         else if (mayVerify()) publish(lastWillTopic, utf8(text), 0, clientIp.network);
       },
     });
@@ -285,7 +294,7 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
     };
     const membership = broker.join({
       deliver: ({ topic, payload }) =>
-        isOpen && attempt.onFrame({ topic, payload, retained: false }),
+        isOpen && boundary.contain(() => attempt.onFrame({ topic, payload, retained: false })),
       close: (_code, reason) => close(reason),
     });
     queueMicrotask(() => {
@@ -296,7 +305,7 @@ export function createPlaza(deps: PlazaDeps, settings: PlazaSettings): RelayPlaz
     return {
       subscribe: async (filter) => membership.subscribe(filter),
       publish(topic, payload, qos) {
-        identities?.observeResident(topic, payload);
+        boundary.contain(() => identities?.observeResident(topic, payload));
         return isOpen && publish(topic, payload, qos);
       },
       close: async () => close(leftReason),

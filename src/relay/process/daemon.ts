@@ -2,6 +2,7 @@
 
 import type { Log } from "../../nara/base/ports.ts";
 import type { Result } from "../../nara/base/result.ts";
+import { describeInternalError } from "../base/boundary.ts";
 import { createLog, toSingleLine } from "../base/context.ts";
 import type { RelayOptions } from "../options/options.ts";
 import type { RunRequest } from "../options/parse-options.ts";
@@ -95,8 +96,7 @@ export async function runDaemon<Running extends { stop(): Promise<void> }>(
     shutDown(0);
   });
   ports.onUncaughtError((error) => {
-    const details = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    reportError(`internal error: ${details}`);
+    reportError(describeInternalError(error));
     if (stoppingSinceMs === undefined) shutDown(1);
   });
 

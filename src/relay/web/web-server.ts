@@ -89,6 +89,7 @@ export function describeOutages(outages: Outages): readonly string[] {
 /** Creates the server without listening. */
 export function createWebServer(deps: WebServerDeps): Server {
   const { clientIps, certificate } = deps;
+  const boundary = deps.boundaryAt("web");
   const routes = createRoutes(deps);
   const exchanges = new WeakMap<object, HttpExchange>();
   const listener = getRequestListener(
@@ -98,6 +99,7 @@ export function createWebServer(deps: WebServerDeps): Server {
   );
   const server = createHttpServer({
     clientIps,
+    boundary,
     tls: certificate?.secureContext,
     maxBodyBytes: (request) =>
       recipientInPath(request) ? limits.connection.bodyBytes : maxWrappedSoulBytes,
@@ -143,7 +145,7 @@ const isHealthCheck = (request: IncomingMessage): boolean =>
   ["/healthz", "/readyz"].includes(pathOf(request));
 
 function createRoutes(deps: WebServerDeps): WebRoutes {
-  const { outages, log } = deps;
+  const { outages } = deps;
   // These responses must not be cached: pages read the server's current time, its capabilities and
   // the value of `--strangers` from `/healthz`.
   const noStore = { "cache-control": "no-store" };
@@ -167,17 +169,25 @@ function createRoutes(deps: WebServerDeps): WebRoutes {
   routes.route("/", createDiagnosticsRoute(deps.clock, deps.diagnostics));
   routes.route("/", deps.routes);
   routes.route("/", deps.pages);
-  return routes.onError((error, { req }) => {
+  return routes.onError((error, { env }) => {
     if (error instanceof UnavailableError) {
       deps.warn("web", `a request failed: ${error.message}`);
       return errorPage(503, `${storeFailureReason}\n`, { ...noStore, "retry-after": "5" });
     }
-    log({ level: "error", service: "web", text: `${req.path}: ${error.stack}` });
+    env.boundary.report(error);
     return errorPage(500, "Internal server error\n");
   });
 }
 
-function createUpgrade({ rules, arrivals, admitTunnel, plazaAt, warn, metrics }: WebServerDeps) {
+function createUpgrade({
+  rules,
+  arrivals,
+  admitTunnel,
+  plazaAt,
+  warn,
+  metrics,
+  boundaryAt,
+}: WebServerDeps) {
   // MQTT 3.1 clients request the subprotocol `mqttv3.1`.
   const plazaSockets = webSocketServer(limits.connection.bodyBytes, "mqtt", "mqttv3.1");
   const tunnelSockets = webSocketServer(maxFrameBytes, tunnelProtocol);
@@ -203,11 +213,16 @@ function createUpgrade({ rules, arrivals, admitTunnel, plazaAt, warn, metrics }:
       const response = "HTTP/1.1 404 Not Found\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
       return void socket.end(response, () => socket.destroy());
     }
+    const boundary = boundaryAt(isTunnel ? "tunnel" : "mqtt");
     // Complete the handshake even to reject the client: browsers expose the reason of a close frame
     // to the page, but not the body of a failed handshake.
-    const accept = (serve: (connection: Connection) => void): void =>
-      (isTunnel ? tunnelSockets : plazaSockets).handleUpgrade(request, socket, head, (ws) =>
-        serve(createWebSocketConnection(ws, socket, clientIp)),
+    const accept = (serve: (connection: Connection) => void) =>
+      boundary.contain(
+        () =>
+          (isTunnel ? tunnelSockets : plazaSockets).handleUpgrade(request, socket, head, (ws) =>
+            serve(createWebSocketConnection(ws, socket, clientIp, boundary)),
+          ),
+        () => socket.destroy(),
       );
     const enter = () => accept((connection) => admit(connection, request, plaza));
     const tryLater = (reason: string) => accept(({ close }) => close(closeCode.tryLater, reason));

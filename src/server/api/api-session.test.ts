@@ -31,7 +31,7 @@ test("a request is charged to its client IP until its handler and its background
   const { serve, sessionKey } = openApiSession(
     api,
     { name: "eve", publicKey, village: 1 },
-    clientIp,
+    { clientIp, contain: (work) => void work() },
     createApiAllowance(createDailyQuota(createVirtualClock())),
   );
   const message = { method: "mail.send", params: "A".repeat(160_000) };

@@ -6,7 +6,7 @@ import pLimit, { type LimitFunction } from "p-limit";
 import * as v from "valibot";
 import { err, ok } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
-import type { ClientIp } from "../../relay/admission/client-ips.ts";
+import type { Connection } from "../../relay/admission/connection.ts";
 import type { NaraInVillage } from "../../relay/mesh/connected-naras.ts";
 import type { TunnelApi } from "../../relay/mesh/session.ts";
 import {
@@ -55,7 +55,7 @@ const replayWindow = 256;
 export function openApiSession(
   api: Api,
   nara: NaraInVillage,
-  clientIp: ClientIp,
+  { clientIp, contain }: Pick<Connection, "clientIp" | "contain">,
   { quota, handlers }: ApiAllowance,
 ): TunnelApi {
   const { publicKey, privateKey } = generateKeyPairSync("x25519");
@@ -72,7 +72,7 @@ export function openApiSession(
     waitUntil(work) {
       const hold = clientIp.hold();
       hold(backgroundTaskBytes);
-      clientIp.chargeUntil(work.finally(() => hold(0)));
+      clientIp.chargeUntil(contain(() => work.finally(() => hold(0))));
     },
   };
   const mayTransfer = ({ length }: Uint8Array): boolean =>

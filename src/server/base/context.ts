@@ -8,7 +8,7 @@ export interface ServerContext extends RelayContext {
   readonly metrics: Metrics;
 }
 
-export const createContext = (log: Log, clock?: Clock): ServerContext => ({
-  ...createRelayContext(log, clock),
-  metrics: createMetrics(),
-});
+export function createContext(log: Log, clock?: Clock): ServerContext {
+  const metrics = createMetrics();
+  return { ...createRelayContext(log, clock, metrics), metrics };
+}

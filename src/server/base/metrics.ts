@@ -27,6 +27,10 @@ export const counters = {
     help: "Connections that were told to retry, because this server is busy.",
   },
   rejections: { help: "Rejected connections, requests and messages.", label: "reason" },
+  internal_errors: {
+    help: "Exceptions that have ended a connection, request or message, by boundary. Each is a bug.",
+    label: "boundary",
+  },
   push_attempts: {
     help: "Push notification attempts, by result: accepted, expired, gone, rejected or transient.",
     label: "result",
@@ -143,6 +147,7 @@ export function createMetrics(): Metrics {
 
   return {
     add,
+    countInternalError: (boundary) => add("internal_errors", 1, boundary),
     countRejection: (reason: string) => add("rejections", 1, reason),
     observeMs: (durationMs: number) => durations.observe(durationMs / 1000),
     watchProcess: () => collectDefaultMetrics({ register: registry }),

@@ -9,13 +9,14 @@
 
 import type { Cancel } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
+import type { Boundary } from "../../relay/base/boundary.ts";
 
 /** Larger messages are not delivered to other servers. */
 export const maxBusMessageBytes = 17 * 1024 * 1024;
 
 /**
  * Handles a message. For a request, it returns the response, or undefined to decline and let
- * another subscriber respond. The bus does not catch errors.
+ * another subscriber respond.
  */
 export type BusHandler = (message: Uint8Array) => Promise<Uint8Array | undefined> | undefined;
 
@@ -95,6 +96,19 @@ export function createMemoryBus(): Bus {
     },
   };
 }
+
+/** Wraps a bus, so that a handler that throws is reported, and declines its message. */
+export const withBoundary = (bus: Bus, { report }: Boundary): Bus => ({
+  ...bus,
+  subscribe: (subject, handler) =>
+    bus.subscribe(subject, async (message) => {
+      try {
+        return await handler(message);
+      } catch (error) {
+        return void report(error);
+      }
+    }),
+});
 
 /** Tracks pending requests by id, each with a timeout. */
 export function createPendingRequests() {

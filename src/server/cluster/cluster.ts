@@ -9,7 +9,7 @@ import type { ServerContext } from "../base/context.ts";
 import { openDataFolder } from "../store/data-folder.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import type { Store } from "../store/store.ts";
-import { type Bus, createMemoryBus } from "./bus.ts";
+import { type Bus, createMemoryBus, withBoundary } from "./bus.ts";
 import { serveCommand } from "./command-socket.ts";
 import { createLeases, type Leases, singleServerLeases } from "./leases.ts";
 import { createNatsBus } from "./nats-bus.ts";
@@ -38,14 +38,19 @@ export async function openCluster(
   context: ServerContext,
   { nats, dataDir, maxUsers, ...credentials }: ClusterSettings,
 ): Promise<Result<Cluster>> {
+  const boundary = context.boundaryAt("bus");
   if (nats.length === 0) {
-    const bus = createMemoryBus();
+    const bus = withBoundary(createMemoryBus(), boundary);
     const store =
       dataDir === undefined
         ? ok(createMemoryStore(context.clock, maxUsers))
         : await openDataFolder(
             { ...context, folder: dataDir, maxUsers },
-            (connection) => void serveCommand(connection, bus),
+            (connection) =>
+              void boundary.contain(
+                () => serveCommand(connection, bus),
+                () => connection.destroy(),
+              ),
           );
     return store.ok ? ok(createCluster(store.value, bus, singleServerLeases)) : store;
   }
@@ -57,7 +62,7 @@ export async function openCluster(
     await store.close().then(link.value.close);
     return err(error);
   }
-  const bus = createNatsBus(link.value, context.log);
+  const bus = createNatsBus(link.value, context.log, boundary);
   const cluster = createCluster(store, bus, createLeases(context, store));
   return ok({ ...cluster, close: () => cluster.close().then(link.value.close) });
 }

@@ -13,6 +13,7 @@ import type { Msg, NatsConnection, Subscription } from "@nats-io/transport-node"
 import { LRUCache } from "lru-cache";
 import type { Log } from "../../nara/base/ports.ts";
 import { err, ok } from "../../nara/base/result.ts";
+import type { Boundary } from "../../relay/base/boundary.ts";
 import { limits } from "../base/limits.ts";
 import {
   type Bus,
@@ -20,12 +21,13 @@ import {
   createMemoryBus,
   createPendingRequests,
   maxBusMessageBytes,
+  withBoundary,
 } from "./bus.ts";
 import { type NatsLink, respondsToPing, subjectRoot } from "./nats-link.ts";
 
 interface NatsListener {
   readonly subject: string;
-  readonly onChunk: (chunk: Msg) => void;
+  readonly onChunk: (chunk: Msg) => unknown;
   subscription?: Subscription | undefined;
 }
 
@@ -38,8 +40,8 @@ const defaultMaxPayload = 1024 * 1024;
 const confirmEveryBytes = 256 * 1024;
 const maxPlainSubjectLength = 200;
 
-export function createNatsBus(link: NatsLink, log: Log): Bus {
-  const local = createMemoryBus();
+export function createNatsBus(link: NatsLink, log: Log, boundary: Boundary): Bus {
+  const local = withBoundary(createMemoryBus(), boundary);
   const requests = createPendingRequests();
   const join = createChunkJoiner();
   const inbox = `${subjectRoot}.answer.${randomUUID()}.`;
@@ -53,7 +55,7 @@ export function createNatsBus(link: NatsLink, log: Log): Bus {
   function listen(listener: NatsListener): void {
     listener.subscription = connection()?.subscribe(listener.subject, {
       callback: (error, chunk) => {
-        if (error === null) listener.onChunk(chunk);
+        if (error === null) boundary.contain(() => listener.onChunk(chunk));
         else log({ level: "warn", service: "bus", text: error.message });
       },
     });
@@ -107,14 +109,11 @@ export function createNatsBus(link: NatsLink, log: Log): Bus {
       const here = local.subscribe(subject, handler);
       const listener: NatsListener = {
         subject: natsSubject(subject),
-        onChunk({ sid, data, reply }) {
+        async onChunk({ sid, data, reply }) {
           const message = join(sid, data);
-          if (message === undefined) return;
-          // Run the handler outside the callback, because the NATS client would swallow its errors.
-          queueMicrotask(async () => {
-            const response = listeners.has(listener) ? await handler(message) : undefined;
-            if (response !== undefined && reply) send(reply, response);
-          });
+          if (message === undefined || !listeners.has(listener)) return;
+          const response = await handler(message);
+          if (response !== undefined && reply) send(reply, response);
         },
       };
       listeners.add(listener);

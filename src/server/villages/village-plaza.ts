@@ -1,6 +1,6 @@
 /** Configures the relay's plaza for one village: its limits, stored last wills and erased naras. */
 
-import { createServer, type Server } from "node:net";
+import { createServer, type Server, type Socket } from "node:net";
 import { chauTopic } from "../../nara/events/presence.ts";
 import { type ClientIps, limitMessages } from "../../relay/admission/client-ips.ts";
 import {
@@ -8,6 +8,7 @@ import {
   closeCode,
   createTcpConnection,
 } from "../../relay/admission/connection.ts";
+import type { Boundary } from "../../relay/base/boundary.ts";
 import { createPlaza, type PlazaDeps, type RelayPlaza } from "../../relay/plaza/plaza.ts";
 import type { Uplink } from "../../relay/plaza/uplink.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
@@ -72,15 +73,23 @@ export function createVillagePlaza(
  * Creates the MQTT-over-TCP server (`--plaza-tcp`) through which the reference implementation and
  * MQTT tools reach the first village. The caller must call `listen` on it.
  */
-export const createTcpServer = (
+export function createTcpServer(
   clientIps: ClientIps,
+  boundary: Boundary,
   admit: (client: Connection) => void,
-): Server =>
-  createServer({ noDelay: true }, (socket) => {
+): Server {
+  const accept = (socket: Socket): void => {
     const clientIp = clientIps.admit(socket);
     if (clientIp === undefined) return;
-    const connection = createTcpConnection(socket, clientIp);
+    const connection = createTcpConnection(socket, clientIp, boundary);
     clientIps.meterCpuTime(socket);
     if (clientIp.isWithinConnectionLimit()) admit(connection);
     else connection.close(closeCode.tryLater, limitMessages.connections);
-  });
+  };
+  return createServer({ noDelay: true }, (socket) =>
+    boundary.contain(
+      () => accept(socket),
+      () => socket.destroy(),
+    ),
+  );
+}

@@ -7,7 +7,7 @@ import type { ClientIp } from "../../relay/admission/client-ips.ts";
 import { createMemoryNames, createNameQuotas } from "../../relay/base/memory-names.ts";
 import { withProvisionalNames } from "../../relay/base/provisional-names.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
-import { createMetrics } from "../base/metrics.ts";
+import { createContext } from "../base/context.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { createLeases } from "../cluster/leases.ts";
 import { createOccupancy } from "../cluster/occupancy.ts";
@@ -29,13 +29,11 @@ function createServers() {
   const context = { clock, random: createSystemRandom(), crypto: createNobleCrypto() };
   const start = (name: string, leases = createLeases(context, store)) => {
     const villages = createVillages({
+      ...createContext(() => {}, clock),
       ...context,
       store,
       leases,
       websites: [],
-      log() {},
-      warn() {},
-      metrics: createMetrics(),
       erasures: { hasName: () => false, hasKey: () => false },
       names: withProvisionalNames(createMemoryNames(clock), undefined),
       quotaOf: createNameQuotas(clock),

@@ -11,9 +11,10 @@ import * as v from "valibot";
 import type { EmbeddedNara } from "../../app/view/view.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Clock, Random } from "../../nara/base/ports.ts";
+import { sleep } from "../../nara/base/retry.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
-import { type Connection, openEventStream } from "../../relay/admission/connection.ts";
+import { type Connection, closeCode, openEventStream } from "../../relay/admission/connection.ts";
 import type { WebRoutes } from "../../relay/web/web-routes.ts";
 import { limits } from "../base/limits.ts";
 import { ignoreStoreError, onStoreError } from "../store/failures.ts";
@@ -43,19 +44,21 @@ export function createEmbedNews({ clock, findNara }: EmbedDeps): WebRoutes {
   const withTime = (event: string): string =>
     `event: time\ndata: ${msOf(clock.nowNs())}\n\n${event}`;
 
-  const poll = async (name: string, connections: ReadonlySet<Connection>, lastEvent: string) => {
-    const event = await eventAbout(name).catch(onStoreError(() => lastEvent));
-    if (connections.size === 0) return void watchers.delete(name);
-    if (event !== lastEvent) for (const watcher of connections) watcher.send(withTime(event));
-    const intervalMs = Math.max(
-      minPollIntervalMs,
-      (1000 * watchers.size) / limits.hosting.lookUpsPerSecond,
-    );
-    clock.after(intervalMs, () => void poll(name, connections, event));
+  /** Sends each change to the watchers of a nara, until the last one has left. */
+  const poll = async (name: string, connections: ReadonlySet<Connection>, firstEvent: string) => {
+    for (let lastEvent = firstEvent; connections.size > 0; ) {
+      const event = await eventAbout(name).catch(onStoreError(() => lastEvent));
+      if (event !== lastEvent) for (const watcher of connections) watcher.send(withTime(event));
+      lastEvent = event;
+      const fairIntervalMs = (1000 * watchers.size) / limits.hosting.lookUpsPerSecond;
+      await sleep(clock, Math.max(minPollIntervalMs, fairIntervalMs));
+    }
+    watchers.delete(name);
   };
 
   const routes: WebRoutes = new Hono();
-  return routes.get("/embed/:name/news", async ({ req, env: { response, clientIp } }, next) => {
+  return routes.get("/embed/:name/news", async ({ req, env }, next) => {
+    const { response } = env;
     const name = req.param("name");
     if (req.method !== "GET" || !isValidPeerName(name)) return next();
     // The sandboxed iframe has an opaque origin, so CORS must allow all origins.
@@ -64,14 +67,20 @@ export function createEmbedNews({ clock, findNara }: EmbedDeps): WebRoutes {
     response.setHeader("x-content-type-options", "nosniff");
     const event = await eventAbout(name);
     if (response.closed) return RESPONSE_ALREADY_SENT;
-    const watcher = openEventStream(response, clientIp);
+    const watcher = openEventStream(env);
     const connections = watchers.get(name) ?? new Set();
     connections.add(watcher);
     watcher.onClose(() => connections.delete(watcher));
     watcher.send(withTime(event));
     if (!watchers.has(name)) {
       watchers.set(name, connections);
-      void poll(name, connections, event);
+      env.boundary.contain(
+        () => poll(name, connections, event),
+        () => {
+          watchers.delete(name);
+          for (const { close } of connections) close(closeCode.internalError);
+        },
+      );
     }
     return RESPONSE_ALREADY_SENT;
   });
@@ -152,14 +161,20 @@ export function createPatRoute({ findNara }: EmbedDeps, pats: PatCounter): WebRo
   // The sandboxed iframe has an opaque origin, so CORS must allow all origins.
   const headers = { "access-control-allow-origin": "*" };
   const routes: WebRoutes = new Hono();
-  return routes.post("/embed/:name/pat", async ({ req, env: { clientIp }, body }) => {
+  return routes.post("/embed/:name/pat", async ({ req, env: { clientIp, boundary }, body }) => {
     const key = (await findNara(req.param("name")))?.publicKey;
     if (!key) return body(null, 404, headers);
     // Bound the pending writes. Passing 0 gives each client IP the minimum number of slots,
     // `limits.clientIp.minSlots`.
     const releaseSlot = clientIp.acquireSlot("pats", 0);
     if (releaseSlot === undefined) return body(null, 429, headers);
-    clientIp.chargeUntil(pats.add(key, clientIp.network).catch(ignoreStoreError).then(releaseSlot));
+    clientIp.chargeUntil(
+      pats
+        .add(key, clientIp.network)
+        .catch(ignoreStoreError)
+        .catch(boundary.report)
+        .then(releaseSlot),
+    );
     return body(null, 204, headers);
   });
 }

@@ -19,10 +19,12 @@ import {
   rejectRequest,
 } from "../../relay/admission/http-server.ts";
 import type { RequestRules } from "../../relay/admission/request-rules.ts";
+import type { Boundary } from "../../relay/base/boundary.ts";
 import { fromFieldText, toFieldText } from "../../tunnel/frames.ts";
 
 export interface WebApisDeps {
   readonly clientIps: ClientIps;
+  readonly boundary: Boundary;
   readonly rules: RequestRules;
   readonly host: string;
   /** The port of the first resident. The others get consecutive ports. 0 selects any free ports. */
@@ -52,6 +54,7 @@ export async function startWebApis(deps: WebApisDeps) {
   for (const [index, api] of apis.entries()) {
     const server = createHttpServer({
       clientIps,
+      boundary: deps.boundary,
       maxBodyBytes: () => maxBatchBytes,
       validate: ({ headers }) => rules.validate(headers),
       handle: (exchange) => api.then((joined) => handleRequest(joined, exchange)),
@@ -92,7 +95,8 @@ async function handleRequest(api: WebApi, exchange: HttpExchange): Promise<void>
 }
 
 /** Streams events as they happen. A slow client misses events, as in the Go implementation. */
-function sendEvents(api: WebApi, { response, clientIp }: HttpExchange) {
+function sendEvents(api: WebApi, exchange: HttpExchange) {
+  const { response, clientIp } = exchange;
   const releaseSlot = clientIp.acquireSlot("event streams", maxListeners);
   if (releaseSlot === undefined) return rejectRequest(response, 503, limitMessages.slots);
   response.once("close", releaseSlot).setHeader("cache-control", "no-cache");
@@ -100,7 +104,7 @@ function sendEvents(api: WebApi, { response, clientIp }: HttpExchange) {
   // listener.
   let stream: ReturnType<typeof openEventStream> | undefined;
   const unsubscribe = api.subscribe((text) => {
-    stream ??= openEventStream(response, clientIp);
+    stream ??= openEventStream(exchange);
     if (stream.hasCapacity()) stream.send(text);
   });
   if (unsubscribe === undefined)
