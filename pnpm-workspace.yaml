@@ -1,4 +1,5 @@
-# The SQLite driver ships its binaries, so its install script is not needed. `allowScripts` in
+# These packages ship their binaries, so their install scripts are not needed. `allowScripts` in
 # package.json tells npm the same.
 allowBuilds:
   "@photostructure/sqlite": false
+  fsevents: false

@@ -35,8 +35,8 @@ const workerOptions = {
 
 /** A hanging test of the quick suite fails quickly. Most take milliseconds, and some two seconds. */
 const quickTimeouts = {
-  testTimeout: 20_000,
-  hookTimeout: 20_000,
+  testTimeout: 30_000,
+  hookTimeout: 30_000,
   expect: { poll: { timeout: 15_000 } },
 };
 

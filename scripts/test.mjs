@@ -39,7 +39,7 @@ async function runStep(/** @type {[string, string]} */ [name, command]) {
 
 for (const steps of stages) {
   await Promise.all(Object.entries(steps).map(runStep));
-  // The tests need the build, but no step needs another one to pass.
+  // Only a failed build keeps the later steps from running.
   if (summary.get("Build")?.startsWith("FAILED")) break;
 }
 

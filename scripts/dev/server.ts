@@ -4,7 +4,7 @@
  */
 import { dirname, join, resolve } from "node:path";
 import { err } from "../../src/nara/base/result.ts";
-import { normaliseHelp } from "../../src/relay/options/given-options.ts";
+import { normaliseArguments } from "../../src/relay/options/given-options.ts";
 import { findLauncher } from "../../src/relay/process/advice.ts";
 import { shutdownSignals } from "../../src/relay/process/daemon.ts";
 import { launchServer } from "../../src/server/launch.ts";
@@ -31,7 +31,7 @@ let listening: Listening | undefined;
 
 const ports: ProcessPorts = {
   launcher: findLauncher(process.env, "scripts/dev/main.mjs"),
-  args: normaliseHelp(args),
+  args: normaliseArguments(args),
   // Stay apart from `npm start`, whose service worker would answer with a cached production build.
   environment: {
     NARA_TAB_PORT: "5173",
@@ -45,8 +45,7 @@ const ports: ProcessPorts = {
   exit: process.exit,
   // Unlike a signal, a closed channel works on Windows, and after the supervisor has been killed.
   onSignal: (listener) => {
-    process.on("disconnect", listener);
-    for (const signal of shutdownSignals) process.on(signal, () => {});
+    for (const event of ["disconnect", ...shutdownSignals]) process.on(event, listener);
   },
   onNpmEnded: () => {},
   onExportSignal: (listener) => process.on("SIGUSR2", listener),

@@ -1,22 +1,23 @@
 /** The command `nara-tab relay`. */
 
 import { limits } from "./base/limits.ts";
-import { findOptionTakenByNpm } from "./options/given-options.ts";
 import { relayOptionTable } from "./options/option-table.ts";
 import { parseRelayOptions } from "./options/options.ts";
-import { createAdviceCompleter } from "./process/advice.ts";
 import { banner } from "./process/banner.ts";
-import { type DaemonPorts, exitWithError, openLog, runDaemon } from "./process/daemon.ts";
+import {
+  type DaemonPorts,
+  exitWithError,
+  openCommand,
+  openLog,
+  runDaemon,
+} from "./process/daemon.ts";
 import { startStandaloneRelay } from "./standalone.ts";
 
 /** @param pageFolder the built web app. Required if the relay runs from its sources */
-export async function runRelay(process: DaemonPorts, pageFolder?: string): Promise<void> {
-  const { launcher, args, environment } = process;
-  const completeAdvice = createAdviceCompleter(launcher, ["relay", ...args], relayOptionTable);
-  const ports = { ...process, completeAdvice };
-  const npmError = findOptionTakenByNpm(relayOptionTable, environment);
-  if (npmError !== undefined) return exitWithError(ports, npmError);
-  const command = parseRelayOptions(args, environment);
+export async function runRelay(given: DaemonPorts, pageFolder?: string): Promise<void> {
+  const ports = openCommand({ ...given, args: ["relay", ...given.args] }, relayOptionTable);
+  if (ports === undefined) return;
+  const command = parseRelayOptions(given.args, given.environment);
   if (!command.ok) return exitWithError(ports, command.error);
   if (command.value.type === "print") {
     ports.print(command.value.text);
@@ -26,5 +27,6 @@ export async function runRelay(process: DaemonPorts, pageFolder?: string): Promi
   const log = openLog(ports, command.value);
   const start = () => startStandaloneRelay(options, log, pageFolder);
   const relay = await runDaemon(ports, { options, log, stopMs: limits.server.stopMs, start });
-  if (relay !== undefined) ports.print(banner(relay, options, { program: "relay" }));
+  if (relay !== undefined)
+    ports.print(banner(relay, options, { program: "relay" }, ports.completeAdvice));
 }

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import process from "node:process";
-import { normaliseHelp } from "../relay/options/given-options.ts";
+import { normaliseArguments } from "../relay/options/given-options.ts";
 import { findLauncher } from "../relay/process/advice.ts";
 import { shutdownSignals } from "../relay/process/daemon.ts";
 import type { ProcessPorts } from "./run.ts";
@@ -31,7 +31,7 @@ for (const output of [process.stdout, process.stderr])
 const [, script = "", ...givenArgs] = process.argv;
 const ports: ProcessPorts = {
   launcher: findLauncher(process.env, script),
-  args: normaliseHelp(givenArgs),
+  args: normaliseArguments(givenArgs),
   environment: process.env,
   print: (text) => console.log(text),
   printError: (line) => console.error(line),

@@ -186,12 +186,20 @@ test.each([
   expect(program.errors).toEqual([`! test: ${text}`, `nara-tab: ${text}`]);
 });
 
+test("advice names the data that a variable has selected, and is not found in a client's text", async () => {
+  const program = { ...fakeProcess(), environment: { NARA_TAB_DATA_DIR: "db" } };
+  await run(program, async () => err("http://a`--lan`b `--lan;id` `nara-tab repair`"));
+  expect(program.errors).toEqual([
+    "nara-tab: http://a`--lan`b `--lan;id` `npm start -- repair --data-dir db`",
+  ]);
+});
+
 test("an option that npm has taken for itself is an error", async () => {
-  const environment = { npm_lifecycle_event: "start", npm_config_plaza_tcp: "true" };
+  const environment = { npm_config_plaza_tcp: "true" };
   const program = { ...fakeProcess("off"), environment };
   await run(program, neverStarts);
   expect(await program.ended).toBe(1);
-  expect(program.errors.join()).toContain("npm has taken --plaza-tcp");
+  expect(program.errors.join()).toContain("`npm start -- --plaza-tcp off`");
 });
 
 test("any uncaught error is printed with its stack, and ends the process", async () => {
@@ -229,6 +237,7 @@ test("with --lan, the banner has the address for phones, its QR code, and what n
       logFormat: "text",
     },
     { program: "server" },
+    String,
   );
   expect(text).toMatch(/open http:\/\/192\.168\.1\.20:8080\/\n.*try http:\/\/10\.0\.0\.7:8080\//);
   expect(text).toContain("on all interfaces");

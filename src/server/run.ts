@@ -5,10 +5,14 @@
 
 import type { Log } from "../nara/base/ports.ts";
 import type { Result } from "../nara/base/result.ts";
-import { findOptionTakenByNpm } from "../relay/options/given-options.ts";
-import { createAdviceCompleter } from "../relay/process/advice.ts";
 import { type BannerDetails, banner } from "../relay/process/banner.ts";
-import { type DaemonPorts, exitWithError, openLog, runDaemon } from "../relay/process/daemon.ts";
+import {
+  type DaemonPorts,
+  exitWithError,
+  openCommand,
+  openLog,
+  runDaemon,
+} from "../relay/process/daemon.ts";
 import { describeCommands, parseCommandLine, runCommand } from "./admin/cli.ts";
 import type { StandardStreams } from "./admin/command.ts";
 import { limits } from "./base/limits.ts";
@@ -24,12 +28,10 @@ export interface ProcessPorts extends DaemonPorts {
 
 export type StartServer = (options: Options, log: Log) => Promise<Result<RunningServer>>;
 
-export async function run(process: ProcessPorts, start: StartServer): Promise<void> {
-  const { launcher, args, environment, print, printError } = process;
-  const completeAdvice = createAdviceCompleter(launcher, args, optionTable);
-  const ports = { ...process, completeAdvice };
-  const npmError = findOptionTakenByNpm(optionTable, environment);
-  if (npmError !== undefined) return exitWithError(ports, npmError);
+export async function run(given: ProcessPorts, start: StartServer): Promise<void> {
+  const ports = openCommand(given, optionTable);
+  if (ports === undefined) return;
+  const { args, environment, print, printError, completeAdvice } = ports;
   const line = parseCommandLine(args);
   if (!line.ok) return exitWithError(ports, line.error);
   const { invocation, optionArgs } = line.value;
@@ -55,7 +57,7 @@ export async function run(process: ProcessPorts, start: StartServer): Promise<vo
   const server = await runDaemon(ports, { options, log, stopMs, start: () => start(options, log) });
   if (server === undefined) return;
   if (options.exportEvents !== undefined) ports.onExportSignal(() => void server.exportEvents());
-  ports.print(banner(server, options, describeServer(server, options)));
+  ports.print(banner(server, options, describeServer(server, options), completeAdvice));
 }
 
 const describeServer = (

@@ -336,11 +336,9 @@ async function openMqttPort(
     port,
     optionToChange: "--plaza-tcp",
   });
-  const error = `${problem}, or none with \`--plaza-tcp off\``;
-  if (isPlazaTcpRequired) return err(error);
-  const effect =
-    opened.error.code === "EADDRINUSE" ? `MQTT clients on port ${port} reach another broker. ` : "";
-  const text = `${effect}This server runs without an MQTT port, which pages do not need, because ${error}`;
+  if (isPlazaTcpRequired) return err(`${problem}, or none with \`--plaza-tcp off\``);
+  const effect = opened.error.code === "EADDRINUSE" ? "reach another broker" : "cannot connect";
+  const text = `${problem}. Until then, pages work, but MQTT clients on port ${port} ${effect}`;
   log({ level: "warn", service: "plaza", text });
   return ok(undefined);
 }

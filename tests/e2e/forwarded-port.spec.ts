@@ -34,5 +34,7 @@ for (const [program, start] of Object.entries({ server: startServer, relay: star
     const name = await visit(page, url);
     await expect.poll(server.output).toContain(`mesh: ${name} connected`);
     await expect.poll(server.output).toContain(`plaza: ${name}`);
+    if (program === "server")
+      await expect.poll(() => page.context().cookies()).toMatchObject([{ name: "nara-recovery" }]);
   });
 }

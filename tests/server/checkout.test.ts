@@ -87,6 +87,7 @@ test("npm and pnpm have a policy for each install script", () => {
   const names = Object.entries<object>(readJson("package-lock.json").packages)
     .filter(([, entry]) => "hasInstallScript" in entry)
     .map(([path]) => path.replace(/.*node_modules\//, ""));
-  expect(Object.keys(readJson("package.json").allowScripts)).toEqual(expect.arrayContaining(names));
-  for (const name of names) expect(readFileSync("pnpm-workspace.yaml", "utf8")).toContain(name);
+  const declared = Object.keys(readJson("package.json").allowScripts);
+  expect(declared).toEqual(expect.arrayContaining(names));
+  for (const name of declared) expect(readFileSync("pnpm-workspace.yaml", "utf8")).toContain(name);
 });

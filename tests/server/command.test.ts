@@ -83,7 +83,7 @@ test("the advice of npm start works as printed, and one Ctrl+C then shuts down g
   // bash replaces itself with the server, which then gets each signal from npm too.
   const env = { PATH: process.env.PATH, npm_config_script_shell: "bash" };
   const line = `npm start -- --port ${port} --plaza-tcp off --data-dir off --export-events "${events}"`;
-  const { stderr } = spawnSync(line, { shell: "bash", env, encoding: "utf8" });
+  const { stderr } = spawnSync(line, { shell: "bash", env, encoding: "utf8", timeout: 120_000 });
   const advice = /`(npm start .*)`/.exec(stderr)![1]!;
 
   const npm = spawn(advice, { shell: "bash", env, detached: true });

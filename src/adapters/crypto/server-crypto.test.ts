@@ -4,7 +4,7 @@ import type { SignatureClaim } from "../../nara/base/ports.ts";
 import { createSystemClock } from "../clock.ts";
 import { cryptoAcceptance } from "./crypto-acceptance.ts";
 import { createNobleCrypto } from "./noble-crypto.ts";
-import { createNodeCrypto, createServerCrypto } from "./server-crypto.ts";
+import { createNodeCrypto, createServerCrypto, maxPendingCornerCases } from "./server-crypto.ts";
 
 const noble = createNobleCrypto();
 const keys = noble.keyPair(new Uint8Array(32).fill(7));
@@ -64,4 +64,16 @@ test("noble verifies the corner cases, whatever this version of Node says, and n
   const verdicts = await createNodeCrypto(createSystemClock()).verify(claims);
   expect(verdicts).toEqual([true, true, false, false]);
   expect(decode).toHaveBeenCalledTimes(2);
+});
+
+test("a flood of corner cases is bounded, and other calls overtake it", async () => {
+  const crypto = createNodeCrypto(createSystemClock());
+  const flood = (length: number) => crypto.verify(Array.from({ length }, () => cornerCase));
+  const first = flood(50);
+  expect(await Promise.race([first, flood(1)])).toEqual([true]);
+  await first;
+  expect((await flood(2 * maxPendingCornerCases)).filter(Boolean)).toHaveLength(
+    maxPendingCornerCases,
+  );
+  expect(await flood(1)).toEqual([true]);
 });

@@ -24,6 +24,8 @@ const maxCachedSignatures = 20_000;
 /** The DER prefix that turns a seed into a PKCS #8 private key (RFC 8410 §10.3). */
 const pkcs8Prefix = Buffer.from("302e020100300506032b657004220420", "hex");
 const maxCachedKeys = 1024;
+/** This many corner cases take noble about two seconds. */
+export const maxPendingCornerCases = 512;
 
 /**
  * Creates a `Crypto` that all naras of a process share. They receive the same messages, so
@@ -102,13 +104,7 @@ export function createNodeCrypto(clock: Pick<Clock, "yieldToEventLoop">): Crypto
     ).catch(() => undefined);
   };
 
-  // noble is slow, and anybody can send corner cases. They have a queue of their own, so that a
-  // flood of them does not get ahead of the other calls that wait for the event loop.
-  const noble = createNobleCrypto(clock);
-  const serialQueue = pLimit(1);
-  const fallback: Pick<Crypto, "verify"> = {
-    verify: (claims) => serialQueue(() => noble.verify(claims)),
-  };
+  const fallback = createFallback(clock);
 
   return {
     keyPair,
@@ -120,6 +116,29 @@ export function createNodeCrypto(clock: Pick<Clock, "yieldToEventLoop">): Crypto
         results.push(...(await Promise.all(batch.map(verifyWithNode))));
       }
       return completeResults(claims, results, fallback);
+    },
+  };
+}
+
+/**
+ * Creates the verifier of corner cases. They cost far more than the rate limits assume, and no
+ * honest nara creates one. So calls take turns, and in a flood, those that overflow the backlog are
+ * shed as invalid (promise 4 in docs/explanation/threat-model.md).
+ */
+function createFallback(clock: Pick<Clock, "yieldToEventLoop">): Pick<Crypto, "verify"> {
+  const noble = createNobleCrypto(clock);
+  const serialQueue = pLimit(1);
+  let pending = 0;
+  return {
+    async verify(claims) {
+      const admitted = claims.slice(0, maxPendingCornerCases - pending);
+      pending += admitted.length;
+      const verdicts: boolean[] = [];
+      for (const claim of admitted) {
+        verdicts.push(...(await serialQueue(() => noble.verify([claim]))));
+        pending -= 1;
+      }
+      return claims.map((_, index) => verdicts[index] === true);
     },
   };
 }

@@ -49,9 +49,9 @@ export interface RequestRules {
    * know its own address. Otherwise a malicious server could obtain a signature from one of its
    * clients, and present it here. Errors are not counted in the metrics.
    *
-   * @param stated the host according to the nara. Without it, the headers decide
+   * @param dialledHost the host according to the nara. Without it, the headers decide
    */
-  requestedHost(headers: IncomingHttpHeaders, stated?: string): Result<string, AccessError>;
+  requestedHost(headers: IncomingHttpHeaders, dialledHost?: string): Result<string, AccessError>;
   /**
    * Returns the origin of the page that has sent a request, if it has the port that the page states.
    * That is `Origin`, or a public URL if a proxy has rewritten that header.
@@ -143,7 +143,7 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
       message:
         page === "null"
           ? "Requests from an opaque origin are not allowed."
-          : `The origin ${page} is not allowed. Add it with --origin, or with --public-url if it is this server's.`,
+          : `The origin ${page} is not allowed. Add it with \`--origin URL\`, or if it is ours, \`--public-url URL\`.`,
     });
   };
   const validateEmbedding = (headers: IncomingHttpHeaders): AccessError | undefined => {
@@ -175,12 +175,13 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
       if (page === undefined) warn("web", forwardedPortAdvice);
       return page;
     },
-    requestedHost({ host = "", origin = "" }, stated) {
+    requestedHost({ host = "", origin = "" }, dialledHost) {
       // Prefer `Origin`, because a proxy may have rewritten `Host`, and a page always connects to
       // the server that served the page.
       const isListed = publicOrigins.has(normaliseOrigin(origin));
       const requested =
-        stated ?? (isListed || isOwnPage(origin, host) ? new URL(origin).host : host.toLowerCase());
+        dialledHost ??
+        (isListed || isOwnPage(origin, host) ? new URL(origin).host : host.toLowerCase());
       const parsed = parseHost(requested);
       return deps.isAddressUnknown || (parsed !== undefined && ownHosts.has(parsed.host))
         ? ok(requested)

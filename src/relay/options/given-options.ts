@@ -56,30 +56,16 @@ export function collectOptions(
   return fromFile.ok ? ok(new Map([...fromFile.value, ...given])) : fromFile;
 }
 
-/** Rewrites the other ways to ask for help, which are `-h` and `help [COMMAND]`, as `--help`. */
-export function normaliseHelp(args: readonly string[]): readonly string[] {
+/**
+ * Rewrites the other ways to ask for help, which are `-h` and `help [COMMAND]`, as `--help`. Drops
+ * the separator that npm requires, and that other package managers pass on.
+ */
+export function normaliseArguments(args: readonly string[]): readonly string[] {
   const [first, second] = args;
+  if (first === "--") return normaliseArguments(args.slice(1));
   if (first === "help") return [...args.slice(1), "--help"];
   if ((first === "relay" || first === "doctor") && second === "help") return [first, "--help"];
   return args.map((arg) => (arg === "-h" ? "--help" : arg));
-}
-
-/**
- * Returns an error message if npm has taken one of our options, as in `npm start --lan`. It passes
- * such an option on only as a variable, so the option would silently have no effect.
- */
-export function findOptionTakenByNpm(
-  table: OptionTable,
-  environment: Environment,
-): string | undefined {
-  if (!["start", "dev"].includes(environment.npm_lifecycle_event ?? "")) return undefined;
-  const name = Object.keys(table).find(
-    (name) => environment[`npm_config_${name.replaceAll("-", "_")}`],
-  );
-  return (
-    name &&
-    `npm has taken --${name} as its own option. Put "--" before all arguments, as in \`nara-tab --help\``
-  );
 }
 
 export const usage = (name: string, { value }: OptionRow): string =>
@@ -144,7 +130,9 @@ function readArguments(
       const [word] = /^(--[a-z][a-z-]*|-[a-zA-Z])(?==|$)/.exec(args[token.index] ?? "") ?? [];
       if (word !== undefined) return err(unknownOption(quoted(word)));
       const where = previous === undefined ? "before the options" : `after ${previous}`;
-      return err(`unexpected argument ${where}. Quote values that contain spaces`);
+      return err(
+        `unexpected argument ${where}. Quote values that contain spaces (see \`nara-tab --help\`)`,
+      );
     }
     const { name, rawName: label, value, inlineValue } = token;
     previous = label;

@@ -271,4 +271,5 @@ function addSubscription(
   };
 }
 
-const quote = (topic: string): string => JSON.stringify(topic.slice(0, 60));
+/** Replaces backticks, with which a client could pass its text off as advice (process/advice.ts). */
+const quote = (topic: string): string => JSON.stringify(topic.slice(0, 60).replaceAll("`", "'"));

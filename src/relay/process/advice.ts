@@ -12,8 +12,16 @@
 
 import { basename, delimiter, dirname, relative } from "node:path";
 import { parseArgs } from "node:util";
-import { argumentTypesOf, type Environment } from "../options/given-options.ts";
+import { argumentTypesOf, type Environment, variableOf } from "../options/given-options.ts";
 import type { OptionRow, OptionTable } from "../options/option-row.ts";
+
+/** How the program was started. */
+export interface Launch {
+  /** What the user types before the arguments, such as `nara-tab` or `npm start --`. */
+  readonly launcher: string;
+  readonly args: readonly string[];
+  readonly environment: Environment;
+}
 
 export type CompleteAdvice = (message: string) => string;
 
@@ -42,16 +50,21 @@ export function findLauncher(environment: Environment, script: string): string {
   return `node ${quoteForShell(path.startsWith("..") ? script : path)}`;
 }
 
-/**
- * @param launcher see {@link findLauncher}
- * @param args all arguments that follow the launcher
- */
+/** Messages also quote clients, so only separate words without shell operators count as advice. */
+const advicePattern = /(?<= `)(--|nara-tab )[\w .:/[\]-]+(?=`)/g;
+
 export function createAdviceCompleter(
-  launcher: string,
-  args: readonly string[],
+  { launcher, args, environment }: Launch,
   table: OptionTable,
 ): CompleteAdvice {
-  const given = describeArguments(args, table);
+  const typed = describeArguments(args, table);
+  // A variable may have been set for this command only, and the next must not reach other data.
+  const fromVariables = Object.entries(table).flatMap(([name, row]) => {
+    const value = environment[variableOf(name)];
+    const isNeeded = row.selectsData && row.value && !typed.some((other) => other.row === row);
+    return value && isNeeded ? `--${name}=${value}` : [];
+  });
+  const given = [...typed, ...describeArguments(fromVariables, table)];
   const wordsFor = (advice: string): readonly string[] => {
     if (advice.startsWith("--")) {
       const replaced = table[advice.slice(2).replace(/ .*/, "")];
@@ -64,9 +77,36 @@ export function createAdviceCompleter(
     return [command, ...kept.map(({ text }) => text)];
   };
   return (message) =>
-    message.replace(/(?<=`)(--|nara-tab )[^`]+(?=`)/g, (advice) =>
-      [launcher, ...wordsFor(advice)].join(" "),
-    );
+    message.replace(advicePattern, (advice) => [launcher, ...wordsFor(advice)].join(" "));
+}
+
+/**
+ * Returns an error message if npm has taken some of our options, as in `npm start --port 81`. It
+ * turns such an option into a variable, and leaves a separate value among the arguments.
+ */
+export function findOptionsTakenByNpm(
+  { launcher, args, environment }: Launch,
+  table: OptionTable,
+): string | undefined {
+  const taken = Object.entries(table).flatMap(([name, { value: placeholder }]) => {
+    const text = environment[`npm_config_${name.replaceAll("-", "_")}`];
+    return text ? { option: `--${name}`, placeholder, text } : [];
+  });
+  if (taken.length === 0 || !launcher.startsWith("npm ")) return undefined;
+  const strayValues = taken.filter(
+    ({ placeholder, text }) => placeholder && text === "true",
+  ).length;
+  const restored = taken.flatMap(({ option, placeholder, text }) => {
+    if (placeholder === undefined) return option;
+    // With several stray values, it is unknown which belongs to which option.
+    return [option, text === "true" ? (strayValues === 1 && args.at(-1)) || placeholder : text];
+  });
+  const words = describeArguments(
+    [...args.slice(0, args.length - strayValues), ...restored],
+    table,
+  );
+  const command = [launcher, ...words.map(({ text }) => text)].join(" ");
+  return `npm keeps the options before "--" for itself. Run \`${command}\``;
 }
 
 /** An operand, or an option together with its value. */

@@ -5,6 +5,7 @@ import { hostAndPort } from "../admission/http-server.ts";
 import { jsonLine } from "../base/context.ts";
 import { publicAddressOf } from "../mesh/addresses.ts";
 import type { RelayOptions } from "../options/options.ts";
+import type { CompleteAdvice } from "./advice.ts";
 
 export interface RelayAddresses {
   /** The URL to open in a browser. */
@@ -50,11 +51,14 @@ export function banner(
   { url, plazaAddresses }: RelayAddresses,
   options: Pick<RelayOptions, "host" | "publicUrl" | "lanAddresses" | "logFormat" | "endpoint">,
   { program, lines = [], fields }: BannerDetails,
+  completeAdvice: CompleteAdvice,
 ): string {
   const running = `The ${program} is running`;
   const mesh = options.endpoint
     ? `${publicAddressOf("NAME", options.endpoint)} (not known yet whether outside naras reach it)`
-    : "private (to include outside naras, use --tailnet or --mesh-host)";
+    : completeAdvice(
+        "private (to include outside naras, see --tailnet and --mesh-host in `nara-tab --help`)",
+      );
   if (options.logFormat === "json")
     return jsonLine(
       { level: "info", service: "server", text: `${running}.` },

@@ -4,16 +4,18 @@ import type { Log } from "../../nara/base/ports.ts";
 import type { Result } from "../../nara/base/result.ts";
 import { describeInternalError } from "../base/boundary.ts";
 import { createLog, toSingleLine } from "../base/context.ts";
+import type { OptionTable } from "../options/option-row.ts";
 import type { RelayOptions } from "../options/options.ts";
 import type { RunRequest } from "../options/parse-options.ts";
-import type { CompleteAdvice } from "./advice.ts";
+import {
+  type CompleteAdvice,
+  createAdviceCompleter,
+  findOptionsTakenByNpm,
+  type Launch,
+} from "./advice.ts";
 
 /** The program's access to its process, injected so that tests can replace it. */
-export interface DaemonPorts {
-  /** What the user types before the arguments, such as `nara-tab` or `npm start --`. */
-  readonly launcher: string;
-  readonly args: readonly string[];
-  readonly environment: Readonly<Record<string, string | undefined>>;
+export interface DaemonPorts extends Launch {
   print(text: string): void;
   printError(line: string): void;
   exit(code: number): void;
@@ -43,6 +45,16 @@ interface Daemon<Running> {
   /** The timeout for a graceful shutdown. */
   readonly stopMs: number;
   start(): Promise<Result<Running>>;
+}
+
+/** Returns the ports for a command, or exits if npm has kept some of its options from it. */
+export function openCommand<Ports extends DaemonPorts>(
+  given: Ports,
+  table: OptionTable,
+): (Ports & CommandPorts) | undefined {
+  const ports = { ...given, completeAdvice: createAdviceCompleter(given, table) };
+  const error = findOptionsTakenByNpm(given, table);
+  return error === undefined ? ports : void exitWithError(ports, error);
 }
 
 export function exitWithError(ports: CommandPorts, error: string): void {

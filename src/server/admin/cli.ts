@@ -197,7 +197,9 @@ async function connectToData(
   if (options.nats.length > 0) return openCluster(context, { ...options, maxUsers });
   const { dataDir: folder, soulsFile = [] } = options;
   if (folder === undefined)
-    return err("these options configure no persistent storage. Specify --data-dir or --nats");
+    return err(
+      "these options configure no persistent storage. Use `--data-dir FOLDER` or `--nats URL`",
+    );
 
   const owner = ownerOf(resolve(folder));
   const missing = [folder, soulsFile].flat().filter((path) => !existsSync(path));

@@ -49,7 +49,8 @@ export const reportsCommand: AdminCommand = {
     if (switches.has("dismiss")) {
       await table.delete(id);
       print(`Dismissed report ${id}.`);
-    } else if (report === "damaged") return err(`report ${id} is damaged; --dismiss deletes it`);
+    } else if (report === "damaged")
+      return err(`report ${id} is damaged; \`--dismiss\` deletes it`);
     else for (const line of formatReport(report)) print(escapeControls(line));
     return ok(undefined);
   },

@@ -30,7 +30,7 @@ export async function checkTunnel({ client, settings }: Deployment): Promise<Ver
   return challenge.host === host
     ? pass("The WebSocket at /tunnel works.")
     : fail(
-        `/tunnel identifies itself as ${challenge.host}, so naras refuse it. ${hostRemedy} It must forward Origin too.`,
+        `/tunnel identifies itself as ${challenge.host}, so naras refuse it. ${hostRemedy} It must forward Origin and the query string too.`,
       );
 }
 

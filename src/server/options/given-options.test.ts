@@ -116,7 +116,7 @@ test("a data folder next to the souls file is an error, unless an option says wh
   for (const result of parseSoulsFromEachSource(souls))
     expect(result).toEqual({
       ok: false,
-      error: expect.stringContaining(`--data-dir ${souls}.data`),
+      error: expect.stringMatching(/souls\.data exists.*--data-dir/),
     });
   for (const line of ["--data-dir other", "--data-dir off", "--nats nats://one"])
     expect(parse(line).ok, line).toBe(true);

@@ -47,7 +47,7 @@ export const helpText = (): string =>
     "       nara-tab relay [options]  (only the relay; see nara-tab relay --help)",
     "       nara-tab doctor URL       (check a server; see nara-tab doctor --help)",
     "       nara-tab COMMAND          (administer a server; see the last section)",
-    "       npm start -- [options]    (from a source checkout)",
+    'In a source checkout, type "npm start --" in place of "nara-tab".',
     "",
     "Serves the nara web app, an MQTT broker (the plaza) and a relay for HTTP between",
     "naras (the mesh). Users are divided into villages. Each village has a few naras",

@@ -119,7 +119,7 @@ function findOverlookedData(given: GivenOptions, { souls, nats }: Values): strin
   if (souls === undefined || given.has("data-dir") || nats.length > 0) return undefined;
   const folder = `${souls}.data`;
   return existsSync(folder)
-    ? `${folder} exists, but --souls does not select the data folder. To keep that data, use \`--data-dir ${folder}\``
+    ? `${folder} exists, but --souls does not select the data folder. To use that data, name it in \`--data-dir FOLDER\``
     : undefined;
 }
 

@@ -138,7 +138,8 @@ export function watchCapacity(
       else if (threshold > (loggedThresholds.get(table) ?? 0)) {
         loggedThresholds.set(table, threshold);
         const effect = ratio < 1 ? "will reject new entries at 100 %" : "rejects new entries";
-        const remedy = table === tables.registrations.name ? ". Raise --max-users" : "";
+        const remedy =
+          table === tables.registrations.name ? ". Raise the limit with `--max-users N`" : "";
         const text = `the table ${table} is ${Math.floor(ratio * 100)} % full (entries: ${entries}), and ${effect}${remedy}`;
         log({ level: "warn", service: "store", text });
       }

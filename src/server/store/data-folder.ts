@@ -112,7 +112,7 @@ export async function shareDataFolder(deps: DataFolderDeps): Promise<Result<Stor
     }
     if (exists(paths.database)) return ok(openSqliteStore({ ...deps, file: paths.database }));
     return err(
-      `there is no data in ${resolve(deps.folder)}. Specify the server's --data-dir or --nats`,
+      `there is no data in ${resolve(deps.folder)}. Select the server's data with \`--data-dir FOLDER\` or \`--nats URL\``,
     );
   } catch (error) {
     if (errorCode(error) !== "EACCES") return err(describeFailure(paths.database, error));
@@ -178,7 +178,9 @@ export async function discardDatabase(
 
 function assertExists(database: string): void {
   if (!exists(database))
-    throw new StoreError(`${database} does not exist. Specify the server's --data-dir`);
+    throw new StoreError(
+      `${database} does not exist. Select the server's data with \`--data-dir FOLDER\``,
+    );
 }
 
 /** Keeps the database in `store.damaged/`, and returns its path there, without the extension. */

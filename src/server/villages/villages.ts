@@ -277,7 +277,7 @@ export function createVillages(deps: VillagesDeps): Villages {
       const advice =
         typeof id === "number"
           ? "Add a server."
-          : "Use --embed-on to restrict which websites may have one.";
+          : "Use `--embed-on URL` to restrict which websites may have one.";
       warn("plaza", `reached the limit of ${hosted.size} hosted villages. ${advice}`);
       return false;
     }
