@@ -3,6 +3,10 @@
  * memory of voters.
  */
 import { expect, test } from "vitest";
+import { encodeBase64 } from "../../src/nara/codec/base64.ts";
+import { utf8 } from "../../src/nara/codec/utf8.ts";
+import { attestationText } from "../../src/nara/events/checkpoint.ts";
+import { factsOf } from "../../src/nara/events/event-facts.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
 import { maxCheckpointsAboutUntrusted } from "../../src/nara/ledger/untrusted-limits.ts";
@@ -95,4 +99,28 @@ test("looking up the checkpoints about a nara does not scan its other events", (
   expect(readsBefore).toBeGreaterThan(0);
   expect(ledger.targeting("checkpoint", "bob")).toEqual([checkpoint]);
   expect(reads).toBe(readsBefore);
+});
+
+test("only verified votes count as signers, once for each key", async () => {
+  const [erin, frank, grace] = [signingNara("erin"), signingNara("frank"), signingNara("grace")];
+  const nara = createAttackedNara({ tierOf: trusting("bob", "carol") });
+  for (const { name, id, publicKey } of [erin, frank]) nara.keyring.pin(name, id, publicKey);
+  nara.keyring.pin("dave-too", "dave-too-id", dave.publicKey);
+  nara.keyring.pin(grace.name, undefined, grace.publicKey);
+  nara.keyring.claimId(frank.id, grace.name);
+  const honest = checkpointOf(bob, [bob, carol, dave]);
+  const voteAs = (id: string, { keyPair } = grace) => ({
+    id,
+    signature: encodeBase64(keyPair.sign(utf8(attestationText(honest, id)))),
+  });
+  const votes = [
+    ...[dave.id, erin.id, frank.id, "unknown-id"].map((id) => voteAs(id)),
+    ...[bob, carol, dave, dave].map((voter) => voteAs(voter.id, voter)),
+    voteAs("dave-too-id", dave),
+  ];
+  const voter_ids = votes.map(({ id }) => id);
+  const signatures = votes.map(({ signature }) => signature);
+  await nara.ingest([newSyncEvent("checkpoint", nowNs, { ...honest, voter_ids, signatures })]);
+  expect(nara.ledger.events().map(factsOf)).toMatchObject([{ signers: 3 }]);
+  expect(nara.ledger.events()).toMatchObject([{ payload: { signatures: honest.signatures } }]);
 });

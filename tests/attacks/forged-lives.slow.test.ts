@@ -5,126 +5,26 @@
 
 import { expect, test } from "vitest";
 import { nsPerS } from "../../src/nara/base/nanoseconds.ts";
-import { encodeBase64 } from "../../src/nara/codec/base64.ts";
-import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
-import { formatAttestation } from "../../src/nara/events/checkpoint.ts";
-import { encodeSyncEvent, newSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { votesPerMinutePerTier } from "../../src/nara/services/checkpoints/checkpoints.ts";
 import { listCheckpointsAbout } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
+import type { CheckpointStats } from "../../src/nara/services/checkpoints/messages.ts";
 import {
-  type Attestation,
-  type CheckpointStats,
-  type Proposal,
-  toCheckpoint,
-  toObservation,
-} from "../../src/nara/services/checkpoints/messages.ts";
-import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
-import { createNetwork, type Network } from "../support/network.ts";
-import { createScriptedNara } from "../support/scripted-nara.ts";
+  createSybil,
+  identityOf,
+  publishCheckpoint,
+  residentNames,
+  startResidents,
+  statsOf,
+  stayOnline,
+  votesOn,
+} from "./attacked-village.ts";
 import { proposalIn } from "./voting-nara.ts";
 
-const crypto = createSimulatedCrypto();
-const residentNames = ["ana", "bob", "cleo", "dan", "eva", "finn", "gil"];
 /** The largest values that voters would tolerate if they compared them with zero. */
 const bornIn1970: CheckpointStats = { restarts: 5n, totalUptimeS: 60n, startTimeS: 60n };
 const unknownStart: CheckpointStats = { ...bornIn1970, startTimeS: 0n };
-
-const identityOf = (name: string) => createNetwork({ crypto }).join(name).runtime.me;
-
-async function startResidents(minutes = 3) {
-  const bootstrapPeers = residentNames.map((name) => ({
-    name,
-    publicKey: identityOf(name).publicKey,
-  }));
-  const network = createNetwork({ crypto, plazaLatencyMs: 20 });
-  const [ana] = residentNames.map((name, index) =>
-    network.join(name, { meshIp: `100.64.0.${index + 1}`, bootstrapPeers }),
-  );
-  await network.clock.pass({ minutes });
-  const openPage = (name: string): Nara =>
-    network.join(name, { meshIp: "100.64.1.1", bootstrapPeers });
-  return { network, clock: network.clock, ana: ana!, openPage };
-}
-
-function createSybil({ broker, clock }: Network, name: string, id = `id-of-${name}`) {
-  const keyPair = crypto.keyPair(utf8(name.padEnd(32, ".")));
-  const sybil = createScriptedNara(name, { keyPair: () => keyPair });
-  const publish = (topic: string, bytes: Uint8Array): void =>
-    broker.inject(`nara/${topic}`, bytes, { from: name });
-  const publishSigned = <Message extends Attestation>(
-    topic: string,
-    attestation: Message,
-  ): Message => {
-    const signed = {
-      ...attestation,
-      signature: encodeBase64(keyPair.sign(utf8(formatAttestation(attestation)))),
-    };
-    const json = JSON.stringify(signed, (_, value) =>
-      typeof value === "bigint" ? Number(value) : value,
-    );
-    publish(topic, utf8(json));
-    return signed;
-  };
-  return {
-    greet: (atNs = clock.nowNs()) => publish("plaza/hey_there", sybil.heyThere(atNs)),
-    leave: () => publish("plaza/chau", sybil.chau(clock.nowNs())),
-    sendHeartbeat: () => publish("plaza/social", sybil.heartbeat(clock.nowNs())),
-    claimId: () => publish(`newspaper/${name}`, sybil.newspaper(id)),
-    propose: (stats: CheckpointStats): Proposal =>
-      publishSigned("checkpoint/propose", {
-        version: 2n,
-        subject: name,
-        subject_id: id,
-        attester: name,
-        attester_id: id,
-        observation: toObservation(stats),
-        last_seen_checkpoint_id: "",
-        as_of_time: clock.nowNs() / nsPerS,
-        signature: "",
-        round: 1n,
-      }),
-    voteFor: (proposed: Proposal, restarts: bigint) =>
-      publishSigned("checkpoint/vote", {
-        ...proposed,
-        attester: name,
-        attester_id: id,
-        observation: { ...proposed.observation, restarts },
-        proposal_ts: proposed.as_of_time,
-        approved: false,
-      }),
-  };
-}
-
-async function stayOnline(
-  { clock }: Network,
-  keys: readonly ReturnType<typeof createSybil>[],
-  minutes: number,
-): Promise<void> {
-  for (let minute = 0; minute < minutes; minute++) {
-    for (const key of keys) key.sendHeartbeat();
-    await clock.pass({ minutes: 1 });
-  }
-}
-
-type Signer = Pick<Attestation, "attester_id" | "signature">;
-
-const votesOn = (network: Network) => network.published("nara/checkpoint/vote") as Signer[];
-
-function publishCheckpoint(
-  { broker, clock }: Network,
-  proposed: Proposal,
-  signers: readonly Signer[],
-  atNs = clock.nowNs(),
-): void {
-  const event = newSyncEvent("checkpoint", atNs, {
-    ...toCheckpoint(proposed),
-    round: 1n,
-    voter_ids: signers.map(({ attester_id }) => attester_id),
-    signatures: signers.map(({ signature }) => signature),
-  });
-  broker.inject("nara/checkpoint/final", utf8(encodeSyncEvent(event)));
-}
 
 test("residents do not approve a checkpoint in which a new key started in 1970", async () => {
   const { network, clock } = await startResidents();
@@ -238,15 +138,6 @@ test("a backdated hey_there to newly started residents gains neither age nor upt
 
 const uptimeMinutesOf = ({ runtime }: Nara, name: string): number =>
   runtime.lives.lifeOf(name).totalUptimeS / 60;
-
-function statsOf({ runtime }: Nara, name: string): CheckpointStats {
-  const { restarts, totalUptimeS, startTimeS } = runtime.lives.lifeOf(name);
-  return {
-    restarts: BigInt(restarts),
-    totalUptimeS: BigInt(totalUptimeS),
-    startTimeS: BigInt(startTimeS),
-  };
-}
 
 test("two backdated hey_theres of a new key do not turn the absence after them into uptime", async () => {
   const { network, clock, ana } = await startResidents();

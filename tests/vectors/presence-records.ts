@@ -20,6 +20,7 @@ export const summaryOf = (life: LifeRecord): LifeSummary => ({
   restarts: life.restarts,
   lastRestartMs: life.lastRestartS * 1000,
   uptimeMs: life.totalUptimeS * 1000,
+  claimedMs: 0,
   lastSeenMs: life.lastSeenS * 1000,
 });
 

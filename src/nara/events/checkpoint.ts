@@ -145,7 +145,7 @@ export const checkpoint = storedEvent("checkpoint", {
   isFetchedAfterSleep: true,
 });
 
-/** Counts the naras that a checkpoint lists as its signers, which include its subject. */
+/** Counts a checkpoint's signers, including its subject. The ledger stores only verified votes. */
 export const countSigners = ({ voter_ids }: CheckpointPayload): number => new Set(voter_ids).size;
 
 /** What a nara signs to confirm the restarts and uptime of another nara, or of itself. */

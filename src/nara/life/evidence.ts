@@ -26,6 +26,8 @@ export interface LifeSummary {
   readonly lastRestartMs: number;
   /** The uptime until `lastSeenMs`. For a MISSING nara, it includes the grace period. */
   readonly uptimeMs: number;
+  /** The part of the uptime that the nara's own checkpoint proposals have added. */
+  readonly claimedMs: number;
   readonly lastSeenMs: number;
 }
 
@@ -35,8 +37,13 @@ export const unknownLife: LifeSummary = {
   restarts: 0,
   lastRestartMs: 0,
   uptimeMs: 0,
+  claimedMs: 0,
   lastSeenMs: 0,
 };
+
+/** Returns the uptime without its claimed part. Tiers and evictions depend only on this. */
+export const attestedMsOf = ({ uptimeMs, claimedMs }: LifeSummary): number =>
+  Math.max(0, uptimeMs - claimedMs);
 
 /** An event or a contact that shows whether a nara was online at a certain time. */
 export interface LivenessEvidence {

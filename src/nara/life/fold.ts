@@ -17,6 +17,7 @@
 import { voterTolerance } from "../events/checkpoint.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 import {
+  attestedMsOf,
   type Evidence,
   isStart,
   isWitnessed,
@@ -37,6 +38,8 @@ export interface FoldContext {
   readonly timeoutMs: number;
   /** The uncertainty of the summary's uptime. Default: none. */
   readonly summaryUncertainty?: Uncertainty | undefined;
+  /** When the observer first met the nara. Default: it has always known the nara. */
+  readonly metAtMs?: number;
   /** The trusted reports, oldest first. */
   readonly reports?: readonly LifeReport[];
   /** The start time according to others. It applies if the summary has none. */
@@ -181,6 +184,7 @@ function applyEvidence(state: FoldState, item: LivenessEvidence, context: FoldCo
     restarts: before.restarts + Number(isRestart),
     lastRestartMs: isRestart ? atMs : before.lastRestartMs,
     uptimeMs: state.life.uptimeMs,
+    claimedMs: before.claimedMs,
     lastSeenMs: atMs,
   };
   if (agreedUptimeMs !== undefined) applyCheckpoint(state, agreedUptimeMs, context);
@@ -277,15 +281,24 @@ function advance(
 /**
  * Replaces the estimate with the uptime that a checkpoint's voters have agreed on, so that small
  * errors do not accumulate. That is not done if the observer is certain of more.
+ *
+ * The subject chooses the figure within the voters' tolerance, so a gain counts as claimed. Only a
+ * gain that must date from before the first meeting is attested, up to the nara's age.
  */
-function applyCheckpoint(state: FoldState, agreedMs: number, { isGoNara }: FoldContext): void {
+function applyCheckpoint(state: FoldState, agreedMs: number, context: FoldContext): void {
+  const { isGoNara, metAtMs = 0 } = context;
   const { life, uncertainty } = state;
   // Go naras stop counting a nara's uptime at its first checkpoint or absence.
   const slackMs = isGoNara
     ? 0
     : uncertainty.presumedMs + Number(voterTolerance.totalUptimeS) * 1000;
   if (agreedMs < life.uptimeMs - slackMs) return;
-  state.life = { ...life, uptimeMs: agreedMs };
+  const gainMs = agreedMs - life.uptimeMs;
+  const sinceMeetingMs = Math.max(0, life.lastSeenMs - metAtMs);
+  const unattestedAgeMs = life.lastSeenMs - life.startMs - attestedMsOf(life);
+  const historyMs = Math.max(0, Math.min(gainMs - sinceMeetingMs, unattestedAgeMs));
+  const claimedMs = Math.max(0, life.claimedMs + gainMs - historyMs);
+  state.life = { ...life, uptimeMs: agreedMs, claimedMs };
   state.uncertainty = { ...certain };
 }
 

@@ -91,3 +91,42 @@ test.each([
     expect(isForgettable(life, life.lastSeenS + retainedDays * dayS + 1)).toBe(true);
   },
 );
+
+function bobsCheckpoint(atS: number, uptimeS: number): SyncEvent {
+  const { tsNs, payload } = checkpointAt(startMs / 1000 + atS, uptimeS, 0);
+  return newSyncEvent("checkpoint", tsNs, { ...payload, subject_id: "id", voter_ids: ["id"] });
+}
+
+test.for([true, false])(
+  "repeated checkpoints add no minutes online, however old their subject is (bootstrap peers: %s)",
+  (hasBootstrapPeers) => {
+    const { lives, passUntil } = createWatchedLives(startMs, { hasBootstrapPeers });
+    lives.restore("bob", { ...unknownLife, startMs: 1 });
+    lives.recordEvent(byBob("social", 0));
+    for (let atS = 120; atS <= 9000; atS += 10) {
+      passUntil(startMs + atS * 1000);
+      lives.recordEvent(bobsCheckpoint(atS, bobIn(lives).totalUptimeS + 107));
+    }
+    expect(bobIn(lives).totalUptimeS).toBeGreaterThan(dayS);
+    expect(lives.onlineMinutesOf("bob")).toBe(150);
+  },
+);
+
+test.each([
+  { atS: -60, ageDays: 40, onlineDays: 30 },
+  { atS: 120, ageDays: 40, onlineDays: 30 },
+  { atS: -60, ageDays: 0.5, onlineDays: 0.5 },
+])(
+  "a checkpoint of 30 days, $atS s after meeting a nara aged $ageDays days, attests $onlineDays days online",
+  ({ atS, ageDays, onlineDays }) => {
+    const { lives, ledger, passUntil } = createWatchedLives(startMs);
+    lives.restore("bob", { ...unknownLife, startMs: startMs - ageDays * dayS * 1000 });
+    lives.recordEvent(byBob("social", 0));
+    passUntil(startMs + 280_000);
+    const event = bobsCheckpoint(atS, 30 * dayS);
+    lives.recordEvent(event);
+    ledger.add(alreadyChecked(event));
+    passUntil(startMs + 290_000);
+    expect(lives.onlineMinutesOf("bob") / 1440).toBeCloseTo(onlineDays, 1);
+  },
+);

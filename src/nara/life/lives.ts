@@ -24,6 +24,7 @@ import { embedsKey, type SyncEvent, type SyncEventOf, targetOf } from "../events
 import type { OnlineState } from "../identity/appearance.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import {
+  attestedMsOf,
   type Evidence,
   evidenceSpacingMs,
   firstSeenIn,
@@ -80,10 +81,15 @@ export interface Lives {
   /** Returns the input from which a nara's current life is computed. */
   inputOf(name: string): LifeInput;
   /**
-   * Returns a nara's uptime in whole minutes, as of the last change to its life. This reads a
-   * cached value, so it is much faster than `lifeOf`.
+   * Returns a nara's attested uptime (`attestedMsOf`) in whole minutes, as of the last change to its
+   * life. This reads a cached value, so it is much faster than `lifeOf`.
    */
   onlineMinutesOf(name: string): number;
+  /**
+   * Returns the time of the latest proven checkpoint about a nara in Unix seconds, even if the
+   * ledger has evicted it. 0 means never.
+   */
+  lastCheckpointSOf(name: string): number;
   has(name: string): boolean;
   /**
    * Returns whether a nara is presumed to be a Go nara, because neither a heartbeat nor a signed
@@ -187,6 +193,7 @@ interface TrackedLife {
   howdyStartMs: number;
   /** The start time according to all sources but the summary, or 0 if unknown. */
   reportedStartMs: number;
+  lastCheckpointS: number;
   compactedAtMs: number;
   reportedAbsencesMs: readonly number[];
   /** Since when the nara has been presumed a Go nara. Undefined once it is known to be ours. */
@@ -218,7 +225,7 @@ export function createLives(deps: LivesDeps): Lives {
   const tracked = createTieredStore<TrackedLife>({
     max: maxLives,
     tierOf: (name) => (name === me ? "bootstrap" : deps.tierOf(name)),
-    onlineMsOf: ({ folded }) => folded.uptimeMs,
+    onlineMsOf: ({ folded }) => attestedMsOf(folded),
     onEvicted: (name) => changed.add(name),
   });
   /**
@@ -233,6 +240,7 @@ export function createLives(deps: LivesDeps): Lives {
     offlineIntervals: offlineTracker.intervals(),
     timeoutMs: timeoutMsFor(name),
     summaryUncertainty: entry.summaryUncertainty,
+    metAtMs: entry.metAtMs,
     reports: entry.reports,
     reportedStartMs: entry.reportedStartMs,
     reportedAbsencesMs: entry.reportedAbsencesMs,
@@ -252,6 +260,7 @@ export function createLives(deps: LivesDeps): Lives {
       metAtMs: nowMs(),
       howdyStartMs: 0,
       reportedStartMs: 0,
+      lastCheckpointS: 0,
       compactedAtMs: nowMs(),
       reportedAbsencesMs: [],
       goNaraSinceMs: name === me ? undefined : nowMs(),
@@ -354,7 +363,10 @@ export function createLives(deps: LivesDeps): Lives {
   const recordCheckpoint = (event: SyncEventOf<"checkpoint">): void => {
     const { subject, as_of_time, observation } = event.payload;
     const atMs = Number(as_of_time) * 1000;
-    if (!isSignedBySubject(event) || tracked.get(subject) === undefined || !isRecent(atMs)) return;
+    const entry = tracked.get(subject);
+    if (entry === undefined) return;
+    entry.lastCheckpointS = Math.max(entry.lastCheckpointS, Number(as_of_time));
+    if (!isSignedBySubject(event) || !isRecent(atMs)) return;
     const agreedUptimeMs = Number(observation.total_uptime) * 1000;
     addEvidence(subject, { kind: "contact", atMs, id: event.id, agreedUptimeMs });
   };
@@ -424,6 +436,9 @@ export function createLives(deps: LivesDeps): Lives {
       (a, b) => a.atMs - b.atMs,
     );
     entry.reports = all.filter((report) => !isRefuted(report, all));
+    for (const { type, atMs } of current)
+      if (type === "checkpoint")
+        entry.lastCheckpointS = Math.max(entry.lastCheckpointS, Math.floor(atMs / 1000));
     readStart(entry, startClaimsIn(name, events), firstSeenMs);
   };
 
@@ -489,7 +504,9 @@ export function createLives(deps: LivesDeps): Lives {
     trustedEventsAbout,
     lifeOf: (name) => lifeFrom(foldNow(name, entryOf(name))),
     summaryOf: (name) => foldNow(name, entryOf(name)).summary,
-    onlineMinutesOf: (name) => Math.floor((tracked.get(name)?.folded.uptimeMs ?? 0) / 60_000),
+    onlineMinutesOf: (name) =>
+      Math.floor(attestedMsOf(tracked.get(name)?.folded ?? unknownLife) / 60_000),
+    lastCheckpointSOf: (name) => entryOf(name).lastCheckpointS,
     has: (name) => tracked.get(name) !== undefined,
     mayBeGoNara: (name) => entryOf(name).goNaraSinceMs !== undefined,
     runningGoNaras: () =>

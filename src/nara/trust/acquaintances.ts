@@ -67,6 +67,7 @@ export const acquaintanceType = convertedType(
     restarts: omitEmpty(safeInt),
     last_restart_ms: omitEmpty(safeInt),
     uptime_ms: omitEmpty(safeInt),
+    claimed_ms: omitEmpty(safeInt),
     last_seen_ms: omitEmpty(safeInt),
   }),
   (wire): Acquaintance => ({
@@ -80,6 +81,7 @@ export const acquaintanceType = convertedType(
       restarts: wire.restarts,
       lastRestartMs: wire.last_restart_ms,
       uptimeMs: wire.uptime_ms,
+      claimedMs: wire.claimed_ms,
       lastSeenMs: wire.last_seen_ms,
     },
   }),
@@ -93,6 +95,7 @@ export const acquaintanceType = convertedType(
     restarts: life.restarts,
     last_restart_ms: life.lastRestartMs,
     uptime_ms: life.uptimeMs,
+    claimed_ms: life.claimedMs,
     last_seen_ms: life.lastSeenMs,
   }),
 );

@@ -44,11 +44,8 @@ export const maxVerifiedVotes = 10;
 export interface VoteClaim extends SignatureClaim {
   readonly voterId: string;
   readonly voter: IdOwner;
-  /**
-   * Whether the voter is identified beyond doubt: the id is pinned to a key, and its owner is
-   * either trusted or the checkpoint's subject.
-   */
-  readonly isCertain: boolean;
+  /** The position of the vote in the checkpoint. */
+  readonly index: number;
   readonly isTrusted: boolean;
 }
 
@@ -97,6 +94,8 @@ export function votesToVerify(
     const signature = decodeBase64(checkpoint.signatures?.[index] ?? "");
     const message = utf8(attestationText(checkpoint, voterId));
     for (const voter of isCertain ? owners.slice(0, 1) : owners) {
+      // Anybody can claim an id, and the vote would be attributed to the nara that it is pinned to.
+      if ((knownKey ?? voter.publicKey) !== voter.publicKey && !isTrusted(voter.name)) continue;
       const publicKey = keyBytes(voter.publicKey);
       if (publicKey !== undefined && signature?.length === 64) {
         (isSubject || isTrusted(voter.name) ? claims : untrusted).push({
@@ -105,7 +104,7 @@ export function votesToVerify(
           message,
           voterId,
           voter,
-          isCertain,
+          index,
           isTrusted: isTrusted(voter.name),
         });
       } else if (isCertain) return err({ reason: "invalid_signature" });
@@ -119,8 +118,8 @@ export function votesToVerify(
 }
 
 /**
- * Returns whether a vote in an accepted checkpoint is guaranteed to be valid. That is the case for
- * the subject and for trusted voters.
+ * Returns whether a vote in an accepted checkpoint is by the subject or a trusted voter. The other
+ * votes are valid too, but may come from Sybil identities.
  */
 export const isVerifiedVoter = (
   voterId: string,
@@ -142,23 +141,32 @@ export const hasEnoughVoters = (votes: readonly VoteClaim[]): boolean =>
 export const provesCheckpoint = (votes: readonly VoteClaim[]): boolean =>
   hasEnoughVoters(votes.filter(({ isTrusted }) => isTrusted));
 
+/** Returns the first vote of each key and of each id. */
+export function distinctVotes(votes: readonly VoteClaim[]): readonly VoteClaim[] {
+  const distinct: VoteClaim[] = [];
+  for (const vote of votes) {
+    const isSameVoter = ({ voterId, voter }: VoteClaim): boolean =>
+      voterId === vote.voterId || voter.publicKey === vote.voter.publicKey;
+    if (!distinct.some(isSameVoter)) distinct.push(vote);
+  }
+  return distinct;
+}
+
 /**
- * Removes the invalid votes of the subject and of trusted naras, because later code assumes that
- * their votes are valid (`isVerifiedVoter`). Honest checkpoints can contain invalid votes: each
- * vote also signs the id of the previous checkpoint, and the reference includes votes that disagree
- * on that id.
+ * Removes all votes but the verified ones. No signature covers the list of votes, so anybody can pad
+ * it. Honest checkpoints can contain invalid votes too: each vote also signs the id of the previous
+ * checkpoint, and the reference includes votes that disagree on that id.
  */
-export function withoutInvalidVotes(
+export function withOnlyVotes(
   checkpoint: CheckpointPayload,
-  invalid: readonly VoteClaim[],
+  verified: readonly VoteClaim[],
 ): CheckpointPayload {
-  const { voter_ids, signatures } = checkpoint;
-  const isValid = (_: string, index: number): boolean =>
-    !invalid.some(({ isCertain, voterId }) => isCertain && voterId === voter_ids?.[index]);
+  const isVerified = (_: string, index: number): boolean =>
+    verified.some((vote) => vote.index === index);
   return {
     ...checkpoint,
-    voter_ids: voter_ids?.filter(isValid) ?? null,
-    signatures: signatures?.filter(isValid) ?? null,
+    voter_ids: checkpoint.voter_ids?.filter(isVerified) ?? null,
+    signatures: checkpoint.signatures?.filter(isVerified) ?? null,
   };
 }
 

@@ -29,11 +29,12 @@ import { alreadyChecked, type CheckedEvent } from "../ledger/event-trust.ts";
 import {
   type CheckpointProofDeps,
   type CheckpointVotes,
+  distinctVotes,
   hasEnoughVoters,
   provesCheckpoint,
   type VoteClaim,
   votesToVerify,
-  withoutInvalidVotes,
+  withOnlyVotes,
 } from "./checkpoint-proof.ts";
 import type { Keyring } from "./keyring.ts";
 
@@ -250,9 +251,8 @@ function toCheckpointResult(
   { claims, error }: CheckpointVotes,
   validity: readonly boolean[],
 ): VerificationResult {
-  const valid = claims.filter((_, index) => validity[index] === true);
-  const invalid = claims.filter((_, index) => validity[index] !== true);
-  const payload = withoutInvalidVotes(received.payload, invalid);
+  const valid = distinctVotes(claims.filter((_, index) => validity[index] === true));
+  const payload = withOnlyVotes(received.payload, valid);
   const event = alreadyChecked({ ...received, payload });
   if (!hasEnoughVoters(valid)) return error;
   if (!provesCheckpoint(valid)) return { ...error, hearsay: event };

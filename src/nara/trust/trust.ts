@@ -1,7 +1,8 @@
 /**
  * Assigns each nara a trust tier. Sybil identities cost nothing, so all code that weighs
  * observations or allocates memory or CPU time uses the tier instead of counting naras. Within a
- * tier, naras are ordered by their time online (docs/explanation/trust-and-life.md).
+ * tier, naras are ordered by their time online, which excludes the uptime that they have claimed in
+ * checkpoints (docs/explanation/trust-and-life.md).
  *
  * | tier | members |
  * |---|---|

@@ -106,7 +106,7 @@ export const checkpointsService = builtInService({
       const mayLoseId = !keyring.isProven(subject) || keyring.ownersOfId(subject_id).length > 1;
       if (mayLoseId && !isTrusted(subject)) return "id_conflict";
       const isTooSoon =
-        as_of_time - (latestOf(subject)?.payload.as_of_time ?? 0n) < minCheckpointIntervalS;
+        Number(as_of_time) - nara.lives.lastCheckpointSOf(subject) < minCheckpointIntervalS;
       // Round 2 of a trusted subject is exempt. The subject starts round 2 if round 1 fails, but
       // anyone could meanwhile assemble a checkpoint from the votes of round 1. That checkpoint
       // must not block round 2.

@@ -132,6 +132,7 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
       restarts,
       lastRestartMs: restarts > 0 ? runStartS * 1000 : 0,
       uptimeMs: totalUptimeS * 1000,
+      claimedMs: 0,
       lastSeenMs: msOf(clock.nowNs()) - 1,
     });
   }

@@ -28,6 +28,7 @@ const evidence = (
     restarts: 0,
     lastRestartMs: 0,
     uptimeMs: 90 * min,
+    claimedMs: 0,
     lastSeenMs: 100 * min,
     ...life,
   },
