@@ -40,6 +40,7 @@ const vite = await createServer({
       /ws proxy.*(EPIPE|ECONNRESET)/s.test(line) || logger.error(line, options),
   },
   plugins: [
+    rejectOtherOrigins(),
     replaceWorkers(),
     printWorkerErrors(),
     {
@@ -53,6 +54,8 @@ const vite = await createServer({
     port: server.port,
     // A browser keeps one nara for each origin, so another port would mean another nara.
     strictPort: true,
+    // By default, Vite lets pages on other local ports read all responses.
+    cors: false,
     ws: { path: "/@hmr" },
     watch: { ignored: [`${pathOf("dist")}/**`, "**/.nara/**"] },
     warmup: { clientFiles: ["src/ui/app/{main,app}.tsx", "src/worker/host/browser-*.ts"] },
@@ -86,6 +89,30 @@ async function findPage(url) {
   const path = url.replace(/\?.*/s, "");
   const { viewAt } = await vite.ssrLoadModule("/src/shared/addresses.ts");
   return otherPages.find(([route]) => route.test(path))?.[1] ?? (viewAt(path) && "/index.html");
+}
+
+/**
+ * Restricts the routes that act on the developer's machine to this server's own pages. Browsers send
+ * `Sec-Fetch-Site` only to localhost and over HTTPS, and a website can suppress the other two
+ * headers, so a request without any of them is rejected too.
+ *
+ * @returns {import("vite").Plugin}
+ */
+function rejectOtherOrigins() {
+  return {
+    name: "reject-other-origins",
+    configureServer({ middlewares }) {
+      for (const route of ["/@worker-error", "/__open-in-editor"])
+        middlewares.use(route, ({ headers }, response, next) => {
+          const { host, origin, referer, "sec-fetch-site": site } = headers;
+          const isOwn = site
+            ? site === "same-origin"
+            : `${origin ?? referer}/`.startsWith(`http://${host}/`);
+          if (isOwn) next();
+          else response.writeHead(403).end();
+        });
+    },
+  };
 }
 
 /**

@@ -41,6 +41,36 @@ const neighboursOn = async (page: Page) => {
   return page.locator("[data-name]").evaluateAll((all) => all.map(({ dataset }) => dataset.name));
 };
 
+test("other websites cannot write to the terminal, open the editor or read sources", async ({
+  request,
+}) => {
+  const port = String(await freePort());
+  const args = ["scripts/dev/main.mjs", "--port", port, "--plaza-tcp", "off", "--residents", "0"];
+  program = await startProgram(process.execPath, args, /Ctrl\+C/, { cwd: folder });
+  const [url = ""] = output().match(/\w+:\/\/\S+/) ?? [];
+  const otherPort = { origin: "http://localhost:1" };
+  const foreign = [
+    otherPort,
+    { origin: "null" },
+    { referer: "http://evil.example/" },
+    { "sec-fetch-site": "same-site" },
+    {},
+  ];
+  const own = [
+    { "sec-fetch-site": "same-origin" },
+    { origin: new URL(url).origin },
+    { referer: url },
+  ];
+  for (const path of ["@worker-error", "__open-in-editor", "__OPEN-in-editor/x"]) {
+    const statusWith = async (headers: Record<string, string>) =>
+      (await request.post(url + path, { headers })).status();
+    for (const headers of foreign) expect(await statusWith(headers), path).toBe(403);
+    for (const headers of own) expect(await statusWith(headers), path).not.toBe(403);
+  }
+  const source = await request.get(`${url}src/shared/build-id.ts`, { headers: otherPort });
+  expect(source.headers()).not.toHaveProperty("access-control-allow-origin");
+});
+
 test("one URL serves a nara, which survives edits to the page, the worker and the server", async ({
   page,
 }) => {
