@@ -47,7 +47,7 @@ export function startStandaloneRelay(
     atStop(clientIps.closeAll);
     const rules = createRequestRules({ ...options, ...context, usesTls: Boolean(certificate) });
     const uplink = unwrapOrThrow(await openUplink(context, options));
-    const names = withProvisionalNames(createMemoryNames(clock), uplink);
+    const names = withProvisionalNames(createMemoryNames(clock), uplink, context.warn);
     const shared = { ...context, clientIps, rules, names, quotaOf: createNameQuotas(clock) };
 
     // The plaza.

@@ -151,7 +151,7 @@ async function startComponents(
   // Names, and villages, each with its own plaza.
   const uplink = unwrapOrThrow(await openUplink(context, options));
   const storedNames = createStoredNames({ store, clock, residents: bootstrapPeers });
-  const names = withProvisionalNames(storedNames, uplink);
+  const names = withProvisionalNames(storedNames, uplink, context.warn);
   const shared = { ...context, store, bus, blocklist, erasures, names, quotaOf, clientIps, rules };
   const villages = createVillages({
     ...shared,

@@ -1,5 +1,7 @@
-import { expect, test } from "vitest";
-import { createSendQueue } from "./uplink.ts";
+import { expect, onTestFinished, test } from "vitest";
+import { startTestBroker } from "../../adapters/plaza/testing/test-broker.ts";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
+import { createSendQueue, openUplink } from "./uplink.ts";
 
 function startWithSlowBroker() {
   const topics: string[] = [];
@@ -51,4 +53,32 @@ test("the queue is bounded, and flush sends all of it", () => {
   expect(accepted.length).toBeLessThan(200);
   sender.flush();
   expect(topics).toHaveLength(accepted.length);
+});
+
+test("an outage does not count as connected time", async () => {
+  const [clock, broker] = [createVirtualClock(), await startTestBroker()];
+  onTestFinished(broker.stop);
+  const plaza = [
+    {
+      scheme: "mqtt" as const,
+      host: "127.0.0.1",
+      port: broker.tcpPort,
+      address: broker.tcpUrl,
+      query: "",
+      user: "",
+      password: "",
+    },
+  ];
+  const opened = await openUplink({ clock, log() {} }, { plaza, plazaInsecure: false });
+  const uplink = opened.ok ? opened.value : undefined;
+  if (uplink === undefined) throw new Error("the uplink has not opened");
+  onTestFinished(uplink.stop);
+  const healthChange = () => new Promise<void>((resolve) => uplink.onHealthChange(resolve));
+
+  await clock.pass({ ms: 300 });
+  broker.cut("nara-tab");
+  await healthChange();
+  await Promise.all([healthChange(), clock.sleep({ hours: 1 })]);
+  await clock.pass({ ms: 200 });
+  expect(uplink.connectedForMs()).toBe(500);
 });

@@ -57,8 +57,8 @@ export interface BrokerUplink extends Uplink {
   /** Returns whether our messages come back from the broker. */
   health(): RoundTripHealth;
   onHealthChange(listener: () => void): Cancel;
-  /** Returns the time since the connection first worked, which is 0 until then. */
-  joinedForMs(): number;
+  /** Returns the total time for which the connection has been open. */
+  connectedForMs(): number;
 }
 
 export interface ExternalBroker {
@@ -114,12 +114,15 @@ export async function openUplink(
   let state: UplinkState = { status: "failover" };
   const isIn = (wanted: UplinkState["status"]): boolean => state.status === wanted;
   const healthChanges = createListeners<void>();
+  let lastChange = { atMs: 0, connectedMs: 0 };
+  const connectedForMs = (): number =>
+    lastChange.connectedMs + (isIn("open") ? clock.monotonicMs() - lastChange.atMs : 0);
   const enter = (next: UplinkState): void => {
+    lastChange = { atMs: clock.monotonicMs(), connectedMs: connectedForMs() };
     const hasChanged = !isIn(next.status);
     state = next;
     if (hasChanged) healthChanges.notify();
   };
-  let joinedAtMs: number | undefined;
   let attempts = 0;
   const latestAddress = () => urls[(attempts - 1) % urls.length]?.address;
 
@@ -142,7 +145,6 @@ export async function openUplink(
       if (opened.ok) {
         if (opened !== first) warn(`reconnected to the broker at ${latestAddress()}`);
         const { link } = opened.value;
-        joinedAtMs ??= clock.monotonicMs();
         enter({ status: "open", link, sender: createSendQueue(link) });
         const reason = await opened.value.ended;
         if (isIn("stopped")) return;
@@ -174,7 +176,7 @@ export async function openUplink(
     outageReason: () => (state.status === "down" ? state.reason : undefined),
     health: () => healthOfState[state.status],
     onHealthChange: healthChanges.add,
-    joinedForMs: () => (joinedAtMs === undefined ? 0 : clock.monotonicMs() - joinedAtMs),
+    connectedForMs,
     async stop() {
       const last = state;
       state = { status: "stopped" };

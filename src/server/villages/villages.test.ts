@@ -35,7 +35,7 @@ function createServers() {
       leases,
       websites: [],
       erasures: { hasName: () => false, hasKey: () => false },
-      names: withProvisionalNames(createMemoryNames(clock), undefined),
+      names: withProvisionalNames(createMemoryNames(clock), undefined, () => {}),
       quotaOf: createNameQuotas(clock),
       blocklist: emptyBlocklist,
       occupancy: createOccupancy(clock, bus),
