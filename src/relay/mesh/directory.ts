@@ -122,7 +122,8 @@ export function directoryFor(deps: DirectoryDeps, requester: NaraInVillage): Dir
 /**
  * The mesh addresses from verified presence messages (docs/reference/protocol/presence-and-life.md
  * §2), normalised by `parseMeshAddress`. Howdys and newspapers can be replayed, so their address
- * counts only for a nara whose hey_there was sent before this relay joined the plaza.
+ * counts only for a nara whose hey_there was sent before this relay joined the plaza. A howdy's
+ * address is also unsigned, so it counts only for a nara that is not known yet.
  *
  * Anybody can announce any name and address under a new key. Announcements are therefore stored per
  * key, and naras that have responded at their address move to a separate LRU cache, so that a flood
@@ -209,7 +210,7 @@ export function watchAnnouncements(
   const isNews = ({ author, kind, meshIp, tsNs = 0n }: StatedPresence): boolean =>
     kind === "hey-there" || kind === "chau"
       ? tsNs > (find(author)?.heyThereAtNs ?? 0n)
-      : meshIp !== "" || hasAddress(find(author));
+      : meshIp !== "" || hasAddress(find(author)) || (kind === "newspaper" && !find(author));
 
   const apply = ({ author, kind, meshIp, tsNs }: StatedPresence): void => {
     const known = find(author);
@@ -218,7 +219,8 @@ export function watchAnnouncements(
       onHeyThere(author);
     } else if (kind === "chau") {
       if (known !== undefined) known.heardAtMs = undefined;
-    } else if (known?.heyThereAtNs === undefined) record(author, meshIp);
+    } else if (known === undefined || (kind === "newspaper" && known.heyThereAtNs === undefined))
+      record(author, meshIp);
     else record(author, known.meshIp ?? "");
   };
 

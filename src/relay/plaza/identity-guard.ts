@@ -4,7 +4,8 @@
  * they hear a new one (docs/reference/protocol/presence-and-life.md §2). A message that speaks as a
  * reserved name passes three checks:
  *
- * 1. It states the owner's key. An id or address that its signature does not cover is the known one.
+ * 1. It states the owner's key. An id or address that its signature does not cover is the one that
+ *    the owner has signed, if any. Anybody can alter such fields in a replay, so none is recorded.
  * 2. If such a message is normally signed, it has the owner's signature.
  * 3. The name is not bound to another connection. A signature binds the name to its connection until
  *    that closes, or until a newer hey_there or heartbeat arrives on another one. This stops replays,
@@ -30,7 +31,7 @@ export interface IdentityGuard {
   mayPublishLastWill(statement: Statement): Promise<boolean>;
   /** Learns from a message of a resident, or from one that has arrived through the uplink. */
   observe(statement: Statement, origin: "server" | "broker"): Promise<void>;
-  /** Returns whether an unsigned claim contradicts what a nara has said about itself. */
+  /** Returns whether an unsigned claim contradicts what a nara has signed about itself. */
   isMisstated(claim: StatedIdentity): Promise<boolean>;
   /** Returns whether a nara was last heard on the external broker. */
   isOnBroker(name: string): boolean;
@@ -46,16 +47,18 @@ export interface PlazaChannel {
   readonly isOpen: boolean;
 }
 
-/** What the owner of a name has said about itself, and where. */
+/** What the owner of a name has signed about itself, and where. */
 interface Binding {
   readonly publicKey: string;
   readonly id?: string | undefined;
   readonly meshIp?: string | undefined;
   /**
-   * The time of its latest hey_there or heartbeat. Without one, it is the time at which the nara was
-   * first heard, so that nobody can replay a hey_there that this relay has missed.
+   * The time of its latest hey_there or heartbeat. This relay may have missed those of a nara that
+   * is not its client, so it starts with the time at which such a nara was first heard.
    */
   readonly aliveAtNs?: bigint | undefined;
+  /** The channel of that message. Any other client may only be replaying. */
+  readonly aliveOn?: PlazaChannel | undefined;
   readonly channel?: PlazaChannel;
 }
 
@@ -87,7 +90,7 @@ export function createIdentityGuard(
     return owner === undefined ? undefined : (bindings.peek(name) ?? { publicKey: owner });
   };
 
-  /** A nara keeps an id that it has stated first, unless a nara on the external broker has it. */
+  /** A nara keeps an id that it has signed first, unless a nara on the external broker has it. */
   const hasForeignId = ({ name, id = "" }: StatedIdentity, owner: Binding | undefined): boolean => {
     const holder = namesById.get(id) ?? name;
     return holder !== name && (isOnBroker(holder) || id !== owner?.id);
@@ -110,7 +113,7 @@ export function createIdentityGuard(
   const isNewer = (tsNs: bigint | undefined, name: string): boolean =>
     tsNs !== undefined && tsNs > (bindings.peek(name)?.aliveAtNs ?? 0n);
 
-  /** Records a statement that has the owner's signature. Its unsigned fields only fill gaps. */
+  /** Records what the owner's signature covers in a statement. */
   const bind = (
     name: string,
     owner: Binding,
@@ -120,14 +123,18 @@ export function createIdentityGuard(
     const known = bindings.peek(name) ?? owner;
     if (known.publicKey !== owner.publicKey) return;
     const { presence, aliveAtNs } = statement;
-    const statedId = presence?.id || known.id;
-    const id = signsId(statement) ? statedId : (known.id ?? statedId);
+    const isLatest = isNewer(aliveAtNs, name);
+    // A newspaper's signature does not cover the name, and a nara's id changes with its name.
+    const isIdProven = signsId(statement) && (!isClient(channel) || channel === known.aliveOn);
+    const id = (isIdProven && presence?.id) || known.id;
+    const firstHeardAtNs = isClient(channel) ? undefined : clock.nowNs();
     const ownName = copyText(name);
     bindings.set(ownName, {
       publicKey: owner.publicKey,
       id,
-      meshIp: signsAddress(statement) ? presence?.meshIp : (known.meshIp ?? presence?.meshIp),
-      aliveAtNs: isNewer(aliveAtNs, name) ? aliveAtNs : (known.aliveAtNs ?? clock.nowNs()),
+      meshIp: signsAddress(statement) ? presence?.meshIp : known.meshIp,
+      aliveAtNs: isLatest ? aliveAtNs : (known.aliveAtNs ?? firstHeardAtNs),
+      aliveOn: isLatest ? channel : known.aliveOn,
       channel,
     });
     if (id && (channel.origin === "broker" || channel.origin === "tcp")) namesById.set(id, ownName);
@@ -164,7 +171,10 @@ export function createIdentityGuard(
     async observe(statement, origin) {
       const speaker = statement.presence?.author ?? statement.speakers[0];
       const owner = speaker && (await findOwner(speaker));
-      if (speaker && owner && (await isSignedBy(crypto, statement, owner.publicKey)))
+      if (!speaker || !owner || !(await isSignedBy(crypto, statement, owner.publicKey))) return;
+      const aliveOn = bindings.peek(speaker.name)?.aliveOn;
+      const isConnectedHere = aliveOn?.isOpen && isClient(aliveOn);
+      if (!isConnectedHere || isNewer(statement.aliveAtNs, speaker.name))
         bind(speaker.name, owner, statement, { origin, isOpen: true });
     },
     isMisstated,
@@ -176,6 +186,8 @@ export function createIdentityGuard(
     },
   };
 }
+
+const isClient = ({ origin }: PlazaChannel): boolean => origin === "web-socket" || origin === "tcp";
 
 const contradicts = (stated: string | undefined, known: string | undefined): boolean =>
   stated !== undefined && known !== undefined && stated !== known;

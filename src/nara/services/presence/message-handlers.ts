@@ -23,7 +23,12 @@ import {
   isOnline,
   type Neighbour,
 } from "../../neighbours/neighbour.ts";
-import { mergeStatus, type NaraStatus, withoutBadTrend } from "../../neighbours/status.ts";
+import {
+  mergeStatus,
+  type NaraStatus,
+  withoutBadTrend,
+  zeroStatus,
+} from "../../neighbours/status.ts";
 import type { Message } from "../../runtime/behaviour.ts";
 import type { EventArrival, ServiceContext } from "../../runtime/service.ts";
 import type { Announcer } from "./announcer.ts";
@@ -60,14 +65,14 @@ export function handleMessages(
   const latestHeyThere = (name: string) => oldestFirst(ledger.targeting("hey-there", name)).at(-1);
 
   /**
-   * Updates a neighbour's Status from one of its own messages. Discards the id if it belongs to
-   * another nara.
+   * Updates a neighbour's Status from one of its own messages. Prefers the pinned id, and discards
+   * one that belongs to another nara.
    */
   const updateStatus = (name: string, statusOf: (known: Neighbour) => NaraStatus): void =>
     neighbourhood.updateAsSeen(name, (known) => {
       const status = statusOf(known);
       const isForeignId = (keyring.nameOfId(status.id) ?? name) !== name;
-      return { status: { ...status, id: isForeignId ? "" : status.id } };
+      return { status: { ...status, id: keyring.idOf(name) ?? (isForeignId ? "" : status.id) } };
     });
 
   const withCheckedTrend = (status: NaraStatus): NaraStatus => {
@@ -128,7 +133,13 @@ export function handleMessages(
     own.addBuzz(buzzOf.howdy);
     const known = neighbourhood.get(from);
     if (known === undefined || !hasSentStatus(known))
-      updateStatus(from, ({ status }) => statusAfterHowdy(status, withCheckedTrend(payload.me)));
+      updateStatus(from, ({ status }) =>
+        statusAfterHowdy(
+          status,
+          withCheckedTrend(payload.me),
+          latestHeyThere(from)?.payload.MeshIP,
+        ),
+      );
     peers.addHint(from, payload.me.meshIp);
     if (to === me.name) onHowdyToMe(payload);
     return undefined;
@@ -166,10 +177,14 @@ export function handleMessages(
       nara.drop(message, "stale");
       return;
     }
-    // A newspaper's signature covers the whole Status, so it is the only message that may set the
-    // nickname.
-    updateStatus(from, (known) => ({
-      ...mergeStatus(known.status, withCheckedTrend(status)),
+    // A newspaper's signature covers the whole Status, so it replaces whatever a howdy has claimed,
+    // and is the only message that may set the nickname. Only the flair is carried over, because
+    // a Go nara's first newspaper after a start has none.
+    updateStatus(from, ({ status: { publicKey, flair } }) => ({
+      ...mergeStatus(
+        { ...zeroStatus, observations: null, publicKey, flair },
+        withCheckedTrend(status),
+      ),
       nickname: status.nickname,
     }));
     // Prefer the address from the hey_there, which a nara sends whenever its address changes. A
@@ -206,13 +221,18 @@ export function handleMessages(
   });
 }
 
-function statusAfterHowdy(known: NaraStatus, claimed: NaraStatus): NaraStatus {
+function statusAfterHowdy(
+  known: NaraStatus,
+  claimed: NaraStatus,
+  signedMeshIp: string | undefined,
+): NaraStatus {
   // A nara in gossip mode does not use the plaza, so a howdy that claims this mode must be forged.
   // The mode has a longer timeout, so the forgery would keep a crashed nara online for an hour.
   const transportMode = claimed.transportMode === "gossip" ? "" : claimed.transportMode;
   const merged = mergeStatus(known, { ...claimed, transportMode });
-  const { id, meshIp, meshEnabled } = known;
-  return { ...merged, id: id || merged.id, ...(meshIp !== "" && { meshIp, meshEnabled }) };
+  const meshIp = known.meshIp || signedMeshIp;
+  const address = meshIp !== undefined && { meshIp, meshEnabled: meshIp !== "" };
+  return { ...merged, id: known.id || merged.id, ...address };
 }
 
 export interface StartTimeVote {

@@ -100,3 +100,23 @@ test("an outdated chau is ignored, but a chau from a nara with a slow clock take
   expect((await announce("chau", {}, 120n))?.life.online).toBe("ONLINE");
   expect((await announce("chau", {}, 60n))?.life.online).toBe("OFFLINE");
 });
+
+test("a howdy gives no address to a nara that has signed that it has none", async () => {
+  const { announce, howdy } = await startBob();
+  await announce("hey-there", {});
+  const alice = await howdy({ meshIp: "6.6.6.6", meshEnabled: true });
+  expect(alice?.status).toMatchObject({ meshIp: "", meshEnabled: false });
+});
+
+test("a newspaper with empty fields clears what a howdy has claimed", async () => {
+  const { howdy, newspaper } = await startBob();
+  await howdy({ publicUrl: "https://evil.example", memoryMode: "hog" });
+  expect((await newspaper({}))?.status).toMatchObject({ publicUrl: "", memoryMode: "" });
+});
+
+test("a pinned id replaces the id from a howdy", async () => {
+  const { bob, announce, howdy } = await startBob();
+  const alice = await howdy({ id: "EVIL" });
+  bob.runtime.keyring.pin("alice", "ID", alice?.status.publicKey ?? "");
+  expect((await announce("hey-there", { ID: "ID" }))?.status.id).toBe("ID");
+});
