@@ -31,7 +31,7 @@ import { readBlocklistFile } from "../access/blocklist.ts";
 import { replaceFile } from "../base/file-system.ts";
 import { createFilteredStore } from "../erasure/filtered-store.ts";
 import { readErasureRecords } from "../erasure/tombstones.ts";
-import { assertUndamaged } from "../store/data-folder.ts";
+import { assertUndamaged, hasDamagedStructure } from "../store/data-folder.ts";
 import {
   currentFormat,
   readFormat,
@@ -84,7 +84,7 @@ export const exportCommand: AdminCommand<ProcessDeps> = {
 };
 
 /**
- * Exports all intact entries. If there are damaged ones, it lists them and returns an error.
+ * Exports all intact entries. If it finds damage, it lists the damaged entries and returns an error.
  *
  * @param fileIfDamaged is written instead in that case, because an earlier export in `file` may have
  *   the last good copy of those entries
@@ -94,7 +94,7 @@ async function exportTo(
   deps: ProcessDeps,
   fileIfDamaged?: string,
 ): Promise<Result<void>> {
-  const { stdout, clock, printError, showProgress } = deps;
+  const { options, stdout, clock, printError, showProgress } = deps;
   const startedMs = msOf(clock.nowNs());
   const damaged = new Set<string>();
   const onDamaged = ({ name }: TableSpec, key: string): void => {
@@ -102,6 +102,7 @@ async function exportTo(
     if (fileIfDamaged !== undefined) throw new DamagedEntryError({ name });
   };
   let count = 0;
+  let mayLackOthers = false;
   async function* entries() {
     for await (const entry of readEntries(deps, startedMs, onDamaged)) {
       count += 1;
@@ -112,6 +113,9 @@ async function exportTo(
   const content = encodeExport(entries(), new Date(startedMs));
   const target = file === "-" ? "standard output" : file;
   try {
+    const folder = options.nats.length > 0 ? undefined : options.dataDir;
+    mayLackOthers = folder !== undefined && hasDamagedStructure(folder);
+    if (mayLackOthers && fileIfDamaged !== undefined) return exportTo(fileIfDamaged, deps);
     if (file === "-") await writeToStream(stdout, content);
     else await writeSecretFile(file, content);
   } catch (error) {
@@ -120,6 +124,10 @@ async function exportTo(
   }
   for (const line of damaged) printError(line);
   printError(`Exported ${count} entries to ${target}. Keep it secret: it contains private keys.`);
+  if (mayLackOthers)
+    return err(
+      `the export to ${target} may lack entries, because the database is damaged. ${repairAdvice}`,
+    );
   if (damaged.size === 0) return ok(undefined);
   return err(
     `the export to ${target} is usable, but lacks the damaged entries (${damaged.size}). ${repairAdvice}`,

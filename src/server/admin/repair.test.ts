@@ -1,18 +1,22 @@
 import * as fs from "node:fs";
 import { join } from "node:path";
-import { PassThrough } from "node:stream";
 import { expect, test } from "vitest";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import { err, ok } from "../../nara/base/result.ts";
+import { err } from "../../nara/base/result.ts";
 import { unwrap } from "../../nara/testing/unwrap.ts";
-import { parseProgramOptions } from "../options/options.ts";
 import { pathsIn } from "../store/data-folder.ts";
 import { bytesOf } from "../store/store-acceptance.ts";
 import { tables } from "../store/tables.ts";
-import { createTemporaryDatabase, pageBytes, zeroPageAt } from "../testing/temporary-database.ts";
-import { parseCommandLine, runCommand } from "./cli.ts";
+import { runInFolder } from "../testing/run-in-folder.ts";
+import {
+  backdateRow,
+  createTemporaryDatabase,
+  pageBytes,
+  zeroPageAt,
+} from "../testing/temporary-database.ts";
 
 const errorWith = (pattern: RegExp) => err(expect.stringMatching(pattern));
+const lossError = errorWith(/entries were lost/);
 /** These entries fill several pages of the table, and of its index of keys. */
 const keys = Array.from({ length: 40 }, (_, index) => `key ${10 + index}`.padEnd(250, "."));
 const changeValue = (bytes: Buffer) =>
@@ -28,22 +32,12 @@ async function setUp() {
   const mail = store.table(tables.mail);
   await Promise.all(keys.map((key, index) => mail.put(key, bytesOf(`value ${index}`), nowMs)));
   await store.close();
-  const options = await unwrap(Promise.resolve(parseProgramOptions({ dataDir: database.folder })));
 
   return {
     ...database,
     paths,
-    /** Runs a command, and returns its output. */
-    async run(...args: string[]) {
-      const { invocation } = await unwrap(Promise.resolve(parseCommandLine(args)));
-      const lines: string[] = [];
-      const print = (line: string) => void lines.push(line);
-      const streams = { stdin: new PassThrough(), stdout: new PassThrough() };
-      const terminal = { ...streams, print, printError: print, completeAdvice: String };
-      const result = await runCommand(invocation!, { options, log() {}, terminal });
-      expect(streams.stdout.errored).toBeNull();
-      return result.ok ? ok(lines.join("\n")) : result;
-    },
+    nowMs,
+    run: (...args: string[]) => runInFolder(database.folder, ...args),
     async missingKeys() {
       const reopened = await database.open();
       const missing = new Set(keys);
@@ -74,7 +68,9 @@ test.for([
   async ([, change, lost]) => {
     const { run, damage, missingKeys, readKept } = await setUp();
     damage(change);
-    expect(await unwrap(run("repair"))).toContain(`Lost from the table mail: ${lost}\n`);
+    expect(await run("repair")).toEqual(
+      errorWith(new RegExp(`Lost from the table mail: ${lost}\n`)),
+    );
     expect(JSON.parse(String(readKept(".lost.json")))).toEqual([
       { tableName: "mail", entries: lost, keys: await missingKeys() },
     ]);
@@ -87,10 +83,13 @@ test("whichever page is zeroed, the repair keeps the file, and tells the truth",
   for (let offset = 0; offset < intact.length; offset += pageBytes) {
     const damaged = zeroPageAt(Buffer.from(intact), offset);
     damage(() => damaged);
-    const output = await unwrap(run("repair"));
+    const result = await run("repair");
     const { length } = await missingKeys();
     const loss = length === 0 ? "Nothing was lost" : `mail: ${length}\n`;
-    expect(output).toContain(offset === 0 ? "An unknown number" : loss);
+    expect(result.ok).toBe(length === 0);
+    expect(result.ok ? result.value : result.error).toContain(
+      offset === 0 ? "An unknown number" : loss,
+    );
     expect(readKept(".db").equals(damaged)).toBe(true);
   }
 });
@@ -104,11 +103,32 @@ test.for([
   expect(await run("export", "-")).toEqual(errorWith(/run `nara-tab repair`$/));
 });
 
-test("a damaged schema is replaced", async () => {
+test("a damaged time fails the export, and the repair reports the loss", async () => {
+  const { run, folder, damage, nowMs, missingKeys } = await setUp();
+  damage((bytes) => backdateRow(bytes, keys[20]!, nowMs));
+  expect(await run("export", join(folder, "backup.gz"))).toEqual(errorWith(/entry "key 30/));
+  expect(await run("repair")).toEqual(lossError);
+  expect(await missingKeys()).toEqual([keys[20]]);
+});
+
+test("an index that hides an entry fails the export, and the repair loses nothing", async () => {
+  const { run, folder, damage, missingKeys } = await setUp();
+  // The sixth page is the index that scans use, and its fifth byte counts its entries.
+  damage((bytes) => bytes.fill(keys.length - 1, 5 * pageBytes + 4, 5 * pageBytes + 5));
+  const backup = join(folder, "backup.gz");
+  expect(await run("export", backup)).toEqual(errorWith(/run `nara-tab repair`$/));
+  expect([backup, `${backup}.incomplete`].map(fs.existsSync)).toEqual([false, true]);
+  expect(await unwrap(run("repair"))).toContain("Nothing was lost");
+  expect(await missingKeys()).toEqual([]);
+});
+
+test.for([
+  ["INTO counts", "INTO mounts"],
+  ["entries + 1", "entries * 1"],
+  ["checksum", "checksul"],
+] as const)("a schema in which %s has become %s is replaced", async ([intact, damaged]) => {
   const { run, damage, missingKeys } = await setUp();
-  damage((bytes) =>
-    Buffer.from(bytes.toString("latin1").replace("INTO counts", "INTO mounts"), "latin1"),
-  );
+  damage((bytes) => Buffer.from(bytes.toString("latin1").replace(intact, damaged), "latin1"));
   expect(await unwrap(run("repair"))).toContain("Nothing was lost");
   expect(await missingKeys()).toEqual([]);
 });
@@ -116,7 +136,7 @@ test("a damaged schema is replaced", async () => {
 test("the remaining entries of a truncated file are saved", async () => {
   const { run, damage, missingKeys } = await setUp();
   damage((bytes) => bytes.subarray(0, bytes.indexOf("value 39")));
-  await unwrap(run("repair"));
+  expect(await run("repair")).toEqual(lossError);
   expect(await missingKeys()).toEqual(keys.slice(28));
 });
 
@@ -128,7 +148,7 @@ test("the writes in the log of a crashed server are saved, and the log is kept",
   await store.close();
   damage(() => zeroLeaf(bytes));
   fs.writeFileSync(paths.log, log);
-  await unwrap(run("repair"));
+  expect(await run("repair")).toEqual(lossError);
   expect(await (await open()).table(tables.names).get("alice")).toEqual(bytesOf("recent"));
   expect([readKept(".db").equals(bytes), readKept(".db-wal").equals(log)]).toEqual([true, true]);
 });
@@ -173,7 +193,7 @@ test.for([
     const before = fs.readFileSync(file);
     expect(await run("import", backup, "--replace")).toEqual(errorWith(/run `nara-tab repair`$/));
     expect(fs.readFileSync(file).equals(before)).toBe(true);
-    await unwrap(run("repair"));
+    expect(await run("repair")).toEqual(lossError);
     await unwrap(run("import", backup, "--replace"));
     expect(await (await share()).table(tables.mail).list("")).toEqual(keys);
   },

@@ -1,6 +1,7 @@
 /** The command `nara-tab repair` (docs/how-to/hosting.md). */
 import { err, ok } from "../../nara/base/result.ts";
 import { discardDatabase, type Repair, repairDatabase } from "../store/data-folder.ts";
+import { StoreError } from "../store/store.ts";
 import type { AdminCommand, ProcessDeps } from "./command.ts";
 
 export const repairCommand: AdminCommand<ProcessDeps> = {
@@ -20,8 +21,12 @@ export const repairCommand: AdminCommand<ProcessDeps> = {
     const repair = await repairDatabase({ folder, clock }, (saved) =>
       showProgress(`Reading the database (entries so far: ${saved})`),
     );
-    if (repair === undefined) print("The database is intact. Nothing was changed.");
-    else for (const line of describeRepair(repair)) print(completeAdvice(line));
+    if (repair === undefined) return print("The database is intact. Nothing was changed.");
+    for (const line of describeRepair(repair)) print(line);
+    if (repair.areLossesKnown && repair.losses.length === 0) return print("Nothing was lost.");
+    throw new StoreError(
+      "the database is usable again, but entries were lost. To return to a backup instead, run `nara-tab import FILE --replace`",
+    );
   },
   run: async (_args, { options }) =>
     options.nats.length > 0
@@ -38,8 +43,5 @@ function* describeRepair({ saved, losses, areLossesKnown, damagedFile, lossFile 
   for (const { tableName, entries } of losses) yield `Lost from the table ${tableName}: ${entries}`;
   if (losses.length > 0) yield `The lost keys that are still readable are listed in ${lossFile}.`;
   if (!areLossesKnown) yield "An unknown number of other entries is lost.";
-  yield areLossesKnown && losses.length === 0
-    ? "Nothing was lost."
-    : "To return to a backup instead, run `nara-tab import FILE --replace`.";
   yield `The damaged database is kept as ${damagedFile}. Erasure does not reach it, so delete it when you no longer need it.`;
 }

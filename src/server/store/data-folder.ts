@@ -29,7 +29,7 @@ import { checkDatabase, orDamaged, type Salvage, salvageDatabase } from "./sqlit
 import { openSqliteStore, type SqliteStoreDeps } from "./sqlite-store.ts";
 import { type Store, StoreError } from "./store.ts";
 import { tables } from "./tables.ts";
-import { importEntryFiles } from "./upgrade.ts";
+import { hasOldSchema, importEntryFiles, upgradeSchema } from "./upgrade.ts";
 
 export interface DataFolderDeps extends Omit<SqliteStoreDeps, "file"> {
   readonly folder: string;
@@ -56,7 +56,7 @@ export const pathsIn = (folder: string) => ({
 });
 
 /**
- * Locks the data folder and opens its store, which is created or imported if necessary. Closing the
+ * Locks the data folder and opens its store, which is created or upgraded if necessary. Closing the
  * store releases the lock. An error is one line for the operator, with the remedy.
  *
  * @param onConnection serves a process that has called `connectToServer`
@@ -92,6 +92,7 @@ export async function openDataFolder(
     await finishRepair(folder);
     await deps.prepare?.();
     await ensureDatabase(deps);
+    if (hasOldSchema(paths.database)) upgradeSchema({ ...deps, file: paths.database });
     store = openSqliteStore({ ...deps, file: paths.database });
     await store.probe();
     return ok({ ...store, close });
@@ -105,10 +106,13 @@ export async function openDataFolder(
 export async function shareDataFolder(deps: DataFolderDeps): Promise<Result<Store>> {
   const paths = pathsIn(deps.folder);
   try {
-    if ([paths.entryFiles, paths.imported, paths.repaired].some(exists)) {
-      const imported = await openDataFolder(deps);
-      if (!imported.ok) return imported;
-      await imported.value.close();
+    const needsLock =
+      [paths.entryFiles, paths.imported, paths.repaired].some(exists) ||
+      (exists(paths.database) && hasOldSchema(paths.database));
+    if (needsLock) {
+      const upgraded = await openDataFolder(deps);
+      if (!upgraded.ok) return upgraded;
+      await upgraded.value.close();
     }
     if (exists(paths.database)) return ok(openSqliteStore({ ...deps, file: paths.database }));
     return err(
@@ -133,6 +137,15 @@ export async function assertUndamaged(folder: string): Promise<void> {
 }
 
 /**
+ * Returns whether the folder has a database whose structure is damaged. Reads do not always notice
+ * that, because a damaged index can hide entries.
+ */
+export function hasDamagedStructure(folder: string): boolean {
+  const { database } = pathsIn(folder);
+  return exists(database) && orDamaged(() => checkDatabase(database)) === "damaged";
+}
+
+/**
  * Replaces a damaged database with a copy of its intact entries. The folder must be locked.
  *
  * @returns undefined if the database is intact, and has not been changed
@@ -144,10 +157,10 @@ export async function repairDatabase(
 ): Promise<Repair | undefined> {
   const { database, draft } = pathsIn(folder);
   assertExists(database);
-  const structure = orDamaged(() => checkDatabase(database));
+  const isDamaged = hasDamagedStructure(folder);
   try {
     const salvage = await salvageDatabase(database, draft, onProgress);
-    if (structure !== "damaged" && salvage.losses.length === 0) return undefined;
+    if (!isDamaged && salvage.losses.length === 0) return undefined;
 
     const name = await keepDatabase({ folder, clock });
     const [damagedFile, lossFile] = [`${name}.db`, `${name}.lost.json`];

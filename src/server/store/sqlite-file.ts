@@ -20,6 +20,7 @@ export interface SqliteDatabase {
   prepare<Row>(sql: string): {
     get(...values: SqlValue[]): Row | undefined;
     all(...values: SqlValue[]): Row[];
+    iterate(...values: SqlValue[]): Iterable<Row>;
     run(...values: SqlValue[]): { readonly changes: number };
   };
   /** Before Node 24, this takes effect only when all statements are garbage-collected. */
@@ -28,12 +29,12 @@ export interface SqliteDatabase {
 export type SqlValue = string | number | Uint8Array;
 
 /** The version of `schema`. The format of the entries themselves is versioned in format.ts. */
-const schemaVersion = 1;
+export const schemaVersion = 2;
 
 /**
  * Every write gives its entry a higher `id`, which is the order of scans. Keys are BLOBs because
  * they may contain NUL. SQLite detects damage to its own structures, and `checksum` detects damage
- * to a value. `counts` exists because `count(*)` reads a whole index.
+ * to an entry. `counts` exists because `count(*)` reads a whole index.
  */
 const schema = `
   CREATE TABLE entries (
@@ -59,14 +60,41 @@ const schema = `
 
 /**
  * A commit is on the disk when it returns, deleted rows are overwritten with zeros, and no statement
- * needs the system's temporary folder, which may be read-only.
+ * needs the system's temporary folder, which may be read-only. The log grows while another program
+ * reads, and later writes shrink it to about the size at which SQLite checkpoints it.
  */
 const connectionSettings = `
   PRAGMA busy_timeout = ${limits.connection.deadlineMs};
   PRAGMA synchronous = FULL;
   PRAGMA secure_delete = ON;
   PRAGMA temp_store = MEMORY;
+  PRAGMA journal_size_limit = ${4 * 1024 * 1024};
 `;
+
+export interface EntryRow {
+  readonly id: number;
+  readonly table_name: string;
+  readonly key: Uint8Array;
+  readonly written_ms: number;
+  readonly checksum: number;
+  readonly value: Uint8Array;
+}
+
+/** Extends the CRC-32 of a value over the rest of its entry. The `id` is only a position. */
+export const checksumOf = (
+  { table_name, key, written_ms }: Pick<EntryRow, "table_name" | "key" | "written_ms">,
+  valueChecksum: number,
+): number =>
+  crc32(
+    Buffer.concat([Buffer.from(`${table_name} ${written_ms} ${key.length} `), key]),
+    valueChecksum,
+  );
+
+/** No column may be trusted before this check, because damage can even change its type. */
+export const isIntact = (row: EntryRow): boolean =>
+  row.key instanceof Uint8Array &&
+  row.value instanceof Uint8Array &&
+  checksumOf(row, crc32(row.value)) === row.checksum;
 
 export type InsertEntry = (tableName: string, entry: StoredEntry) => void;
 
@@ -76,8 +104,10 @@ export function prepareInsert(database: SqliteDatabase): InsertEntry {
   const statement = database.prepare(
     "INSERT INTO entries VALUES (NULL, ?, ifnull(?, x''), ?, ?, ifnull(?, x''))",
   );
-  return (tableName, { key, value, writtenMs }) =>
-    void statement.run(tableName, Buffer.from(key), Math.floor(writtenMs), crc32(value), value);
+  return (tableName, { key, value, writtenMs }) => {
+    const row = { table_name: tableName, key: Buffer.from(key), written_ms: Math.floor(writtenMs) };
+    statement.run(tableName, row.key, row.written_ms, checksumOf(row, crc32(value)), value);
+  };
 }
 
 /**
@@ -110,7 +140,7 @@ export function openDatabase(file: string): SqliteDatabase {
   const database = connect(file);
   try {
     database.exec(connectionSettings);
-    assertSchemaVersion(database, file);
+    readSchemaVersion(database, file);
     database.exec("PRAGMA journal_mode = WAL");
     return database;
   } catch (error) {
@@ -131,11 +161,34 @@ function assertUsable(file: string): void {
   if (statSync(file).size === 0) throw createDamageError("it is empty");
 }
 
-export function assertSchemaVersion(database: SqliteDatabase, file: string): void {
+/** @throws if this version can neither use nor upgrade the database */
+export function readSchemaVersion(database: SqliteDatabase, file: string): number {
   const header = database.prepare<{ user_version: number }>("PRAGMA user_version").get();
-  if (!header?.user_version) throw createDamageError("it is not a database of nara-tab");
-  if (header.user_version !== schemaVersion)
+  const version = header?.user_version ?? 0;
+  if (version < 1) throw createDamageError("it is not a database of nara-tab");
+  if (version > schemaVersion)
     throw new StoreError(`${file} was written by a newer version of nara-tab. Update nara-tab`);
+  return version;
+}
+
+/**
+ * Checks the schema and all of SQLite's structures, including that the indexes agree with the rows.
+ * It does not check the checksums.
+ * @throws an error that `describeFailure` explains
+ */
+export function checkStructure(database: SqliteDatabase): void {
+  // A damaged schema can still be valid SQL. Backup tools may add tables of their own.
+  const normalise = (sql: unknown) =>
+    String(sql)
+      .replace(/[\s;]+/g, " ")
+      .trim();
+  const rows = database.prepare<{ sql: unknown }>("SELECT sql FROM sqlite_schema").all();
+  const stored = new Set(rows.map(({ sql }) => normalise(sql)));
+  const expected = schema.trim().split(/(?=CREATE )/);
+  if (!expected.every((sql) => stored.has(normalise(sql))))
+    throw createDamageError("its schema has changed");
+  const check = database.prepare<{ integrity_check: string }>("PRAGMA integrity_check(1)");
+  if (check.get()?.integrity_check !== "ok") throw createDamageError("its integrity check fails");
 }
 
 /** Always writes to the file, so it also tests whether writes work. */

@@ -2,20 +2,23 @@
  * Checks a database, and copies what is readable out of a damaged one. Neither changes the file.
  * SQLite's own recovery extension is in neither driver, so this uses ordinary queries.
  */
+import { isDeepStrictEqual } from "node:util";
 import { crc32 } from "node:zlib";
 import * as v from "valibot";
 import { errorCode } from "../../relay/base/text-file.ts";
 import {
-  assertSchemaVersion,
+  checkStructure,
   classifyFailure,
-  createDamageError,
   createDatabase,
+  type EntryRow,
   type InsertEntry,
+  isIntact,
   openReadOnly,
+  readSchemaVersion,
   type SqliteDatabase,
   type SqlValue,
+  schemaVersion,
 } from "./sqlite-file.ts";
-import { prepareStatements } from "./sqlite-store.ts";
 
 export interface Salvage {
   /** The number of entries that were copied. */
@@ -36,30 +39,34 @@ const integer = v.pipe(v.number(), v.safeInteger());
 const bytes = v.instance(Uint8Array);
 const idSchema = v.object({ id: integer });
 const indexRowSchema = v.object({ id: integer, table_name: v.string(), key: bytes });
-const rowSchema = v.pipe(
-  v.object({ ...indexRowSchema.entries, written_ms: integer, checksum: integer, value: bytes }),
-  v.check(({ checksum, value }) => crc32(value) === checksum),
-);
+const rowSchema = v.object({
+  ...indexRowSchema.entries,
+  written_ms: integer,
+  checksum: integer,
+  value: bytes,
+});
 const countSchema = v.object({ table_name: v.string(), entries: integer });
 type IndexRow = v.InferOutput<typeof indexRowSchema>;
 
+/** Selects the columns by position, because their names may be damaged. */
+const selectRow = `
+  WITH named (id, table_name, key, written_ms, checksum, value) AS (SELECT * FROM entries)
+  SELECT * FROM named WHERE id = ?
+`;
 const selectNextKey = `
   SELECT id, table_name, key FROM entries INDEXED BY by_key
   WHERE (table_name, key) > (?, ifnull(?, x'')) ORDER BY table_name, key LIMIT 1
 `;
 
 /**
- * Checks all of SQLite's structures, but not the checksums of the values.
+ * Checks all of SQLite's structures, but not the checksums of the entries.
  * @throws an error that `describeFailure` explains
  */
 export function checkDatabase(file: string): void {
   const database = openReadOnly(file);
   try {
-    assertSchemaVersion(database, file);
-    // The integrity check misses a damaged name in the schema.
-    prepareStatements(database);
-    const check = database.prepare<{ integrity_check: string }>("PRAGMA integrity_check(1)");
-    if (check.get()?.integrity_check !== "ok") throw createDamageError("its integrity check fails");
+    readSchemaVersion(database, file);
+    checkStructure(database);
   } finally {
     database.close();
   }
@@ -81,7 +88,10 @@ export async function salvageDatabase(
     try {
       // This makes SQLite tolerate a truncated file, and damage to parts of the schema.
       source.exec("PRAGMA writable_schema = ON");
-      salvage = copyEntries(source, copy, insert, onProgress);
+      const isCurrent = orDamaged(() => readSchemaVersion(source, file)) === schemaVersion;
+      const isIntactInSchema1 = isCurrent ? () => false : createSchema1Check(source);
+      const isUsable = (row: EntryRow) => isIntact(row) || isIntactInSchema1(row);
+      salvage = copyEntries(source, isUsable, copy, insert, onProgress);
     } finally {
       source.close();
     }
@@ -101,21 +111,47 @@ export function orDamaged<Output>(read: () => Output): Output | "damaged" {
   }
 }
 
+/**
+ * In schema 1, the checksum covers only the value, but the indexes hold a copy of the other columns.
+ * If the copies differ, either may be wrong, so the row counts as damaged.
+ */
+function createSchema1Check(source: SqliteDatabase): (row: EntryRow) => boolean {
+  const readRow = prepareRead(source, rowSchema, selectRow);
+  const contradicted = new Set<number>();
+  for (const [index, column] of [
+    ["by_key", "key"],
+    ["by_age", "written_ms"],
+  ] as const)
+    orDamaged(() => {
+      const statement = source.prepare<EntryRow>(
+        `SELECT id, table_name, ${column} FROM entries INDEXED BY ${index} ORDER BY table_name, ${column}`,
+      );
+      for (const copy of statement.iterate()) {
+        const row = readRow(copy.id);
+        if (row === undefined || row === "damaged") continue;
+        if (row.table_name !== copy.table_name || !isDeepStrictEqual(row[column], copy[column]))
+          contradicted.add(row.id);
+      }
+    });
+  return ({ id, checksum, value }) => crc32(value) === checksum && !contradicted.has(id);
+}
+
 /** Walks the table, and then its index, which recovers skipped rows and has the keys of lost ones. */
 function copyEntries(
   source: SqliteDatabase,
+  isUsable: (row: EntryRow) => boolean,
   copy: SqliteDatabase,
   insert: InsertEntry,
   onProgress: (saved: number) => void,
 ): Salvage {
-  const readRow = prepareRead(source, rowSchema, "SELECT * FROM entries WHERE id = ?");
+  const readRow = prepareRead(source, rowSchema, selectRow);
   const find = copy.prepare("SELECT id FROM entries WHERE table_name = ? AND key = ifnull(?, x'')");
   const isSaved = (row: IndexRow) =>
     find.get(row.table_name, Buffer.from(keyOf(row))) !== undefined;
   let saved = 0;
   const save = (id: number): void => {
     const row = readRow(id);
-    if (row === undefined || row === "damaged" || isSaved(row)) return;
+    if (row === undefined || row === "damaged" || !isUsable(row) || isSaved(row)) return;
     insert(row.table_name, { key: keyOf(row), value: row.value, writtenMs: row.written_ms });
     saved += 1;
     onProgress(saved);

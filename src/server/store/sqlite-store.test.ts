@@ -1,10 +1,11 @@
-import { readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { setImmediate } from "node:timers/promises";
 import { expect, onTestFinished, test } from "vitest";
+import { msOf } from "../../nara/base/nanoseconds.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { limits } from "../base/limits.ts";
 import { expectMode } from "../testing/platform.ts";
-import { createTemporaryDatabase, pageBytes } from "../testing/temporary-database.ts";
+import { backdateRow, createTemporaryDatabase, pageBytes } from "../testing/temporary-database.ts";
 import { openDatabase } from "./sqlite-file.ts";
 import { StoreError, type Table } from "./store.ts";
 import { bytesOf, parcels, storeAcceptance } from "./store-acceptance.ts";
@@ -131,6 +132,47 @@ test("a damaged value is an error that affects no other entry", async () => {
   expect(lines).toEqual([expect.stringMatching(/parcels is damaged.*nara-tab repair/)]);
   expect(store.outage()).toBeUndefined();
   expect(await table.delete("alice")).toBe(true);
+});
+
+test("an entry with a damaged time is not mistaken for an expired one", async () => {
+  const { open, damage, clock } = createTemporaryDatabase();
+  const before = await open();
+  await before.table(parcels).put("alice", value);
+  await before.close();
+  damage((bytes) => backdateRow(bytes, "alice", msOf(clock.nowNs())));
+
+  const table = (await open()).table(parcels);
+  await expect(table.get("alice")).rejects.toThrow(StoreError);
+  await expect(table.scan()[Symbol.asyncIterator]().next()).rejects.toThrow(StoreError);
+  expect(await table.create("alice", value)).toBe("failed");
+  expect(await table.list("")).toEqual(["alice"]);
+});
+
+test("expiry keeps and reports a damaged entry, and still deletes the others", async () => {
+  const { open, file, clock, lines } = createTemporaryDatabase();
+  const store = await open();
+  await store.table(parcels).put("alice", value);
+  for (const spec of [parcels, tables.mail]) await store.table(spec).put("bob", value, 2);
+  const database = openDatabase(file);
+  onTestFinished(() => database.close());
+  database.exec("UPDATE entries SET written_ms = 1 WHERE id = 1");
+  await clock.advance(limits.hosting.expiryIntervalMs);
+  await expect.poll(() => database.prepare("SELECT id FROM entries").all()).toEqual([{ id: 1 }]);
+  expect(lines).toEqual([expect.stringContaining("parcels is damaged")]);
+  expect(await store.table(parcels).delete("alice")).toBe(true);
+});
+
+test("the write-ahead log shrinks again after a long reader", async () => {
+  const { open, file } = createTemporaryDatabase();
+  const table = (await open()).table(parcels);
+  const reader = openDatabase(file);
+  onTestFinished(() => reader.close());
+  reader.exec("BEGIN; SELECT * FROM counts");
+  await table.put("large", new Uint8Array(6_000_000));
+  expect(statSync(`${file}-wal`).size).toBeGreaterThan(6_000_000);
+  reader.exec("COMMIT");
+  for (let writes = 0; writes < 2; writes++) await table.put("alice", value);
+  expect(statSync(`${file}-wal`).size).toBeLessThan(5_000_000);
 });
 
 test.for<[string, (table: Table) => Promise<unknown>]>([

@@ -1,15 +1,25 @@
 /**
  * The SQLite adapter of `Store`, for a single server. It keeps nothing in memory, and every
  * statement uses an index. Administration commands open the same file while the server runs.
+ *
+ * Only an intact row can expire. A damaged one stays until it is replaced, deleted or repaired.
  */
 import { setImmediate } from "node:timers/promises";
-import { crc32 } from "node:zlib";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
+import { ignoreStoreError } from "./failures.ts";
 import { createConnection, type SqliteConnection } from "./sqlite-connection.ts";
-import { openDatabase, prepareInsert, repairAdvice, type SqliteDatabase } from "./sqlite-file.ts";
+import {
+  createDamageError,
+  type EntryRow,
+  isIntact,
+  openDatabase,
+  prepareInsert,
+  repairAdvice,
+  type SqliteDatabase,
+} from "./sqlite-file.ts";
 import {
   collectUsage,
   maxKeyBytes,
@@ -43,7 +53,7 @@ export function openSqliteStore(deps: SqliteStoreDeps): Store & Pick<SqliteConne
   const stopMaintenance = repeat(clock, async () => {
     await connection.resumeScrub();
     if (connection.outage() !== undefined) await connection.probe();
-    for (const table of tables.values()) await table.deleteExpired();
+    for (const table of tables.values()) await table.deleteExpired().catch(ignoreStoreError);
   });
 
   return {
@@ -78,34 +88,25 @@ function repeat(clock: Clock, maintain: () => Promise<void>): Cancel {
   return () => cancel();
 }
 
-interface Row {
-  readonly id: number;
-  readonly key: Uint8Array;
-  readonly written_ms: number;
-  readonly checksum: number;
-  readonly value: Uint8Array;
-}
-
 /** `INDEXED BY` makes a statement fail to compile, rather than become slow, without its index. */
-export function prepareStatements(database: SqliteDatabase) {
+function prepareStatements(database: SqliteDatabase) {
   const from = (index: string) => `FROM entries INDEXED BY ${index} WHERE table_name = ?`;
   const withKey = `${from("by_key")} AND key = ifnull(?, x'')`;
   const expired = `${from("by_age")} AND written_ms <= ?`;
   return {
-    get: database.prepare<Row>(`SELECT * ${withKey} AND written_ms > ?`),
-    list: database.prepare<Pick<Row, "id" | "key">>(
-      `SELECT id, key ${from("by_key")} AND key >= ifnull(?, x'') AND key < ? AND written_ms > ? ORDER BY key LIMIT ${keysPerTurn}`,
+    get: database.prepare<EntryRow>(`SELECT * ${withKey}`),
+    list: database.prepare<Pick<EntryRow, "id" | "key" | "written_ms">>(
+      `SELECT id, key, written_ms ${from("by_key")} AND key >= ifnull(?, x'') AND key < ? ORDER BY key LIMIT ${keysPerTurn}`,
     ),
-    next: database.prepare<Row>(
-      `SELECT * ${from("by_table")} AND id > ? AND written_ms > ? ORDER BY id LIMIT 1`,
+    next: database.prepare<EntryRow>(`SELECT * ${from("by_table")} AND id > ? ORDER BY id LIMIT 1`),
+    nextExpired: database.prepare<EntryRow>(
+      `SELECT * ${expired} ORDER BY written_ms LIMIT 1 OFFSET ?`,
     ),
     count: database.prepare<{ entries: number }>("SELECT entries FROM counts WHERE table_name = ?"),
     countExpired: database.prepare<{ entries: number }>(`SELECT count(*) AS entries ${expired}`),
     insert: prepareInsert(database),
-    delete: database.prepare<Pick<Row, "written_ms">>(`DELETE ${withKey} RETURNING written_ms`),
-    deleteExpired: database.prepare(
-      `DELETE FROM entries WHERE id IN (SELECT id ${expired} LIMIT ?)`,
-    ),
+    delete: database.prepare(`DELETE ${withKey}`),
+    deleteById: database.prepare("DELETE FROM entries WHERE id = ?"),
   };
 }
 
@@ -135,15 +136,34 @@ function openTable(
   const expiryMs = (): number => msOf(clock.nowNs()) - spec.ttlMs;
   const count = (): number => statements.count.get(name)?.entries ?? 0;
   const countExpired = (): number => statements.countExpired.get(name, expiryMs())?.entries ?? 0;
-  const deleteExpired = (max: number): number =>
-    statements.deleteExpired.run(name, expiryMs(), max).changes;
+  const seemsLive = (row: Pick<EntryRow, "written_ms">): boolean => row.written_ms > expiryMs();
+  const hasExpired = (row: EntryRow): boolean => !seemsLive(row) && isIntact(row);
 
-  function valueOfRow(row: Row): Uint8Array {
-    if (isIntact(row)) return row.value;
+  function throwDamaged(): never {
     throw new StoreError(`an entry of the table ${name} is damaged. ${repairAdvice}`);
   }
 
-  const selectRow = (key: string) => statements.get.get(name, Buffer.from(key), expiryMs());
+  const valueOfRow = (row: EntryRow): Uint8Array => (isIntact(row) ? row.value : throwDamaged());
+
+  /** Deletes the oldest expired entry after the first `skipped` ones, unless it is damaged. */
+  function deleteOldest(skipped = 0): "deleted" | "damaged" | "none" {
+    const row = statements.nextExpired.get(name, expiryMs(), skipped);
+    if (row === undefined) return "none";
+    if (!hasExpired(row)) return "damaged";
+    statements.deleteById.run(row.id);
+    return "deleted";
+  }
+
+  function selectRow(key: string): EntryRow | undefined {
+    const row = statements.get.get(name, Buffer.from(key));
+    return row && !hasExpired(row) ? row : undefined;
+  }
+
+  function selectAfter(id: number): EntryRow | undefined {
+    const row = statements.next.get(name, id);
+    if (row === undefined || row.id > id) return row;
+    throw createDamageError("its rows are out of order");
+  }
 
   function select(key: string): Uint8Array | undefined {
     const row = selectRow(key);
@@ -163,8 +183,8 @@ function openTable(
   }
 
   function upsert(entry: StoredEntry): WriteResult {
-    const isNew = statements.delete.all(name, Buffer.from(entry.key)).length === 0;
-    if (isNew && count() >= maxEntries && deleteExpired(1) === 0) return "full";
+    const isNew = statements.delete.run(name, Buffer.from(entry.key)).changes === 0;
+    if (isNew && count() >= maxEntries && deleteOldest() !== "deleted") return "full";
     statements.insert(name, entry);
     return "stored";
   }
@@ -217,8 +237,11 @@ function openTable(
     replace: (key, expected, value) => write(key, value, (stored) => isEqual(stored, expected)),
     delete: (key) =>
       commit(key, {
-        apply: () =>
-          statements.delete.all(name, Buffer.from(key)).some((row) => row.written_ms > expiryMs()),
+        apply() {
+          const existed = selectRow(key) !== undefined;
+          statements.delete.run(name, Buffer.from(key));
+          return existed;
+        },
         wouldChange: (stored) => stored !== undefined,
       }),
     async list(prefix) {
@@ -228,8 +251,10 @@ function openTable(
       const end = Buffer.concat([start, Buffer.of(0xff)]);
       const found: { readonly id: number; readonly key: string }[] = [];
       for (;;) {
-        const rows = connection.read(() => statements.list.all(name, start, end, expiryMs()));
-        for (const row of rows) found.push({ id: row.id, key: keyOf(row) });
+        const rows = connection.read(() => statements.list.all(name, start, end));
+        for (const row of rows)
+          if (seemsLive(row) || connection.read(() => selectRow(keyOf(row))))
+            found.push({ id: row.id, key: keyOf(row) });
         const last = rows[keysPerTurn - 1];
         if (last === undefined) break;
         start = Buffer.concat([last.key, Buffer.of(0)]);
@@ -242,11 +267,11 @@ function openTable(
     async *scan(onDamaged) {
       await settled("");
       for (let id = 0, scanned = 1; ; scanned += 1) {
-        const row = connection.read(() => statements.next.get(name, id, expiryMs()));
+        const row = connection.read(() => selectAfter(id));
         if (row === undefined) return;
         id = row.id;
         if (onDamaged && !isIntact(row)) onDamaged(keyOf(row));
-        else {
+        else if (!hasExpired(row)) {
           const value = connection.read(() => valueOfRow(row));
           yield { key: keyOf(row), value, writtenMs: row.written_ms };
         }
@@ -258,16 +283,20 @@ function openTable(
       return { entries, ratio: Math.min(1, entries / maxEntries) };
     },
     async deleteExpired() {
+      let damaged = 0;
       for (let left = connection.read(countExpired); left > 0; left -= entriesPerTurn)
-        await connection.write(() => deleteExpired(entriesPerTurn));
+        await connection.write(() => {
+          for (let step = 0; step < Math.min(left, entriesPerTurn); step++)
+            if (deleteOldest(damaged) === "damaged") damaged += 1;
+        });
+      if (damaged > 0) connection.read(throwDamaged);
     },
   };
 }
 
-const isIntact = ({ checksum, value }: Row): boolean =>
-  value instanceof Uint8Array && crc32(value) === checksum;
-
 const isEqual = (stored: Uint8Array | undefined, value: Uint8Array): boolean =>
   stored !== undefined && Buffer.compare(stored, value) === 0;
 
-const keyOf = ({ key }: Pick<Row, "key">): string => Buffer.from(key).toString();
+/** A damaged key can have any type. */
+const keyOf = ({ key }: Pick<EntryRow, "key">): string =>
+  String(key instanceof Uint8Array ? Buffer.from(key) : key);

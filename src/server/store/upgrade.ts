@@ -1,6 +1,6 @@
 /**
- * Upgrades what version 0 has left in a server's store: entries in format 2, and data folders with
- * one file per entry.
+ * Upgrades what earlier versions have left in a server's store: entries in format 2, databases with
+ * schema 1, and data folders with one file per entry.
  */
 
 import { createHash } from "node:crypto";
@@ -13,7 +13,16 @@ import { keySchema, parseJsonAs } from "../../nara/base/schemas.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
 import { readOwnerKey } from "./records.ts";
 import { addRecoveryId } from "./recovery-index.ts";
-import type { InsertEntry } from "./sqlite-file.ts";
+import {
+  checkStructure,
+  checksumOf,
+  type EntryRow,
+  type InsertEntry,
+  openDatabase,
+  readSchemaVersion,
+  schemaVersion,
+  writeSchemaVersion,
+} from "./sqlite-file.ts";
 import type { SqliteStoreDeps } from "./sqlite-store.ts";
 import { decodeJson, type Store, type StoredEntry, StoreError, type WriteResult } from "./store.ts";
 import { type TableSpec, tables } from "./tables.ts";
@@ -55,6 +64,46 @@ export async function upgradeData(store: Store): Promise<void> {
         ? store.table(tables.names).create(name, utf8(publicKey))
         : "exists",
     );
+}
+
+/** @throws an error that `describeFailure` explains */
+export function hasOldSchema(file: string): boolean {
+  const database = openDatabase(file);
+  try {
+    return readSchemaVersion(database, file) < schemaVersion;
+  } finally {
+    database.close();
+  }
+}
+
+/**
+ * Upgrades a database from schema 1, whose checksums cover only the values, in one transaction. The
+ * folder must be locked, because an older server would keep writing such checksums.
+ *
+ * Earlier damage stays detectable. Each checksum is extended rather than recomputed, so a wrong one
+ * stays wrong, and the other columns are first compared with their copies in the indexes.
+ *
+ * @throws an error that `describeFailure` explains
+ */
+export function upgradeSchema({ file, log }: Pick<SqliteStoreDeps, "file" | "log">): void {
+  log({ level: "warn", service: "store", text: `checking and upgrading ${file}` });
+  const database = openDatabase(file);
+  try {
+    database.exec("BEGIN IMMEDIATE");
+    checkStructure(database);
+    const next = database.prepare<Omit<EntryRow, "value">>(`
+      SELECT id, table_name, key, written_ms, checksum FROM entries
+      WHERE id > ? AND checksum BETWEEN 0 AND 0xffffffff ORDER BY id LIMIT 1
+    `);
+    const update = database.prepare("UPDATE entries SET checksum = ? WHERE id = ?");
+    for (let row = next.get(0); row !== undefined; row = next.get(row.id))
+      update.run(checksumOf(row, row.checksum), row.id);
+    writeSchemaVersion(database);
+    database.exec("COMMIT");
+  } finally {
+    if (database.isTransaction) database.exec("ROLLBACK");
+    database.close();
+  }
 }
 
 const progressEveryMs = 2000;

@@ -17,12 +17,23 @@ export function zeroPageAt(bytes: Buffer, offset: number): Buffer {
   return bytes.fill(0, start, start + pageBytes);
 }
 
-export function createTemporaryDatabase() {
+/** Clears the highest bit of a row's time, which follows its key, so that it seems to have expired. */
+export function backdateRow(bytes: Buffer, key: string, writtenMs: number): Buffer {
+  const time = Buffer.alloc(6);
+  time.writeUIntBE(writtenMs, 0, time.length);
+  const start = Buffer.concat([Buffer.from(key), time]);
+  if (!bytes.includes(start)) throw new Error(`there is no row with the key ${key}`);
+  // The unused part of a page may hold a stale copy.
+  while (bytes.includes(start)) bytes.writeUInt8(0, bytes.indexOf(start) + Buffer.byteLength(key));
+  return bytes;
+}
+
+export function createTemporaryDatabase(clock = createVirtualClock()) {
   const folder = mkdtempSync(join(tmpdir(), "nara-store-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const lines: string[] = [];
   const log: Log = ({ text }) => void lines.push(text);
-  const deps = { folder, log, clock: createVirtualClock(), maxUsers: defaultMaxUsers };
+  const deps = { folder, log, clock, maxUsers: defaultMaxUsers };
   const file = pathsIn(folder).database;
 
   async function closeLater(opening: ReturnType<typeof openDataFolder>) {
