@@ -23,6 +23,16 @@ jobs:
       # Without --seed, the seeds are fresh. A failure prints the command that replays it.
       - run: npm run sim -- --fuzz --network ${{ matrix.network }} --minutes 30
 
+  listeners:
+    runs-on: ubuntu-latest
+    container: node:24-bookworm
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - run: npm ci
+      # Five minutes for each listener, with a fresh seed. A failure prints the command that replays it.
+      - run: FUZZ_SECONDS=300 npm run fuzz
+
   churn:
     runs-on: ubuntu-latest
     container: node:24-bookworm

@@ -61,7 +61,12 @@ export function openWebSocket(
   return { socket, closed };
 }
 
-async function openLink(server: Ports, route: ConnectOptions, onBytes: (bytes: Buffer) => void) {
+/** Opens a connection that carries raw bytes. */
+export async function openLink(
+  server: Ports,
+  route: ConnectOptions,
+  onBytes: (bytes: Buffer) => void,
+) {
   if (route.at === "tcp") {
     const socket = rawSocket(server.mqttPort, route.from).on("data", onBytes);
     const closed = new Promise<CloseInfo>((resolve) => socket.once("close", () => resolve({})));

@@ -69,7 +69,7 @@ export async function startServer(
   if (started === null || typeof started === "number")
     throw new Error(`The server exited with ${started}:\n${server.stderr()}`);
   const [, scheme, port] = started;
-  const mqttPort = Number(/mqtt:\/\/\S+:(\d+)/.exec(server.stdout())?.[1]);
+  const mqttPort = Number(/mqtt:\/\/[^\s"]+:(\d+)/.exec(server.stdout())?.[1]);
   return { ...server, url: `${scheme}://127.0.0.1:${port}`, port: Number(port), mqttPort };
 }
 
