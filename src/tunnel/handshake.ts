@@ -21,7 +21,6 @@ import { err, ok, type Result } from "../nara/base/result.ts";
 import { keySchema, parseJsonAs, wholeNumber } from "../nara/base/schemas.ts";
 import { decodeBase64, encodeBase64 } from "../nara/codec/base64.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
-import { queryValue } from "../nara/mesh/wire/http.ts";
 
 /** The WebSocket subprotocol. */
 export const tunnelProtocol = "nara-tunnel";
@@ -117,7 +116,7 @@ export const dialledHostQuery = (host: string): string => `?host=${host}`;
 
 /** Returns the host of a {@link dialledHostQuery} in a request target. */
 export const parseDialledHost = (target: string): string | undefined =>
-  queryValue(target.split("?")[1] ?? "", "host").match(/^[\w.:[\]-]{1,261}$/)?.[0];
+  new URLSearchParams(target.split("?")[1]).get("host")?.match(/^[\w.:[\]-]{1,261}$/)?.[0];
 
 export interface Challenge {
   /** 32 random bytes for this challenge only. */

@@ -16,7 +16,7 @@ import { argumentTypesOf, type Environment, variableOf } from "../options/given-
 import type { OptionRow, OptionTable } from "../options/option-row.ts";
 
 /** How the program was started. */
-export interface Launch {
+export interface ProgramCall {
   /** What the user types before the arguments, such as `nara-tab` or `npm start --`. */
   readonly launcher: string;
   readonly args: readonly string[];
@@ -54,7 +54,7 @@ export function findLauncher(environment: Environment, script: string): string {
 const advicePattern = /(?<= `)(--|nara-tab )[\w .:/[\]-]+(?=`)/g;
 
 export function createAdviceCompleter(
-  { launcher, args, environment }: Launch,
+  { launcher, args, environment }: ProgramCall,
   table: OptionTable,
 ): CompleteAdvice {
   const typed = describeArguments(args, table);
@@ -85,7 +85,7 @@ export function createAdviceCompleter(
  * turns such an option into a variable, and leaves a separate value among the arguments.
  */
 export function findOptionsTakenByNpm(
-  { launcher, args, environment }: Launch,
+  { launcher, args, environment }: ProgramCall,
   table: OptionTable,
 ): string | undefined {
   const taken = Object.entries(table).flatMap(([name, { value: placeholder }]) => {

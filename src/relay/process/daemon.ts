@@ -11,11 +11,11 @@ import {
   type CompleteAdvice,
   createAdviceCompleter,
   findOptionsTakenByNpm,
-  type Launch,
+  type ProgramCall,
 } from "./advice.ts";
 
 /** The program's access to its process, injected so that tests can replace it. */
-export interface DaemonPorts extends Launch {
+export interface DaemonPorts extends ProgramCall {
   print(text: string): void;
   printError(line: string): void;
   exit(code: number): void;
