@@ -56,6 +56,15 @@ test("an exception in a listener of the web API's stream is logged, and other li
   expect(errors).toHaveLength(events.length);
 });
 
+test("an exception while a nara handles the responses to its own requests is logged", async () => {
+  const { clock, join, errors } = createNetwork({ crypto });
+  const alice = join("alice");
+  alice.runtime.ingestion.ingest = async () => fail();
+  join("bob");
+  await clock.pass({ minutes: 5 });
+  expect(JSON.stringify(errors)).toContain("A background task failed: broken listener");
+});
+
 test("without a log, all listeners are called before the first exception is rethrown", () => {
   const listeners = createListeners<void>();
   let laterCalls = 0;

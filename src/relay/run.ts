@@ -7,15 +7,18 @@ import { banner } from "./process/banner.ts";
 import {
   type DaemonPorts,
   exitWithError,
-  openCommand,
   openLog,
+  prepareCommandOrExit,
   runDaemon,
 } from "./process/daemon.ts";
 import { startStandaloneRelay } from "./standalone.ts";
 
 /** @param pageFolder the built web app. Required if the relay runs from its sources */
 export async function runRelay(given: DaemonPorts, pageFolder?: string): Promise<void> {
-  const ports = openCommand({ ...given, args: ["relay", ...given.args] }, relayOptionTable);
+  const ports = prepareCommandOrExit(
+    { ...given, args: ["relay", ...given.args] },
+    relayOptionTable,
+  );
   if (ports === undefined) return;
   const command = parseRelayOptions(given.args, given.environment);
   if (!command.ok) return exitWithError(ports, command.error);

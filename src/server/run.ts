@@ -9,8 +9,8 @@ import { type BannerDetails, banner } from "../relay/process/banner.ts";
 import {
   type DaemonPorts,
   exitWithError,
-  openCommand,
   openLog,
+  prepareCommandOrExit,
   runDaemon,
 } from "../relay/process/daemon.ts";
 import { describeCommands, parseCommandLine, runCommand } from "./admin/cli.ts";
@@ -29,7 +29,7 @@ export interface ProcessPorts extends DaemonPorts {
 export type StartServer = (options: Options, log: Log) => Promise<Result<RunningServer>>;
 
 export async function run(given: ProcessPorts, start: StartServer): Promise<void> {
-  const ports = openCommand(given, optionTable);
+  const ports = prepareCommandOrExit(given, optionTable);
   if (ports === undefined) return;
   const { args, environment, print, printError, completeAdvice } = ports;
   const line = parseCommandLine(args);

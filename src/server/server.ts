@@ -205,6 +205,7 @@ async function startComponents(
   atStop(api.stop);
 
   // The residents.
+  const onRequestError = context.boundaryAt("resident").report;
   const residents = unwrapOrThrow(
     await prepareResidents({
       ...shared,
@@ -213,7 +214,8 @@ async function startComponents(
       assignments,
       embeddedNaras,
       relay: createResidentRelay({ ...shared, relay, otherRelays, identities }),
-      createResident,
+      createResident: (identity, ports, memory) =>
+        createResident(identity, { ...ports, onRequestError }, memory),
     }),
   );
 

@@ -54,6 +54,17 @@ busAcceptance("NATS", async () => {
   return [(await join(url)).bus, (await join(url)).bus];
 });
 
+test("a handler that throws on a message from NATS still gets the next one", async () => {
+  const { url } = await startNode();
+  const [here, there] = [await join(url), await join(url)];
+  await there.bus.subscribe("echo", async (message) => {
+    if (message.length === 0) throw new Error("planted bug");
+    return message;
+  }).ready;
+  here.bus.publish("echo", new Uint8Array());
+  expect(await here.bus.request("echo", hello, neverMs)).toEqual(ok(hello));
+});
+
 storeAcceptance("one NATS node", async () => ({
   store: (await join((await startNode()).url)).store,
   pass: sleep,

@@ -129,16 +129,19 @@ test.for(["before", "after"])(
     const rows = [...intact.toString("latin1").matchAll(tableNames)].map(({ index }) => index);
     const offsets = fc.oneof(fc.nat(intact.length - 1), near(pages, 0, 24), near(rows, -10, 60));
 
+    const outcomes = new Set<boolean>();
     const property = fc.asyncProperty(offsets, fc.nat(7), async (offset, bit) => {
       const damaged = flipBit(Buffer.from(intact), offset, bit);
       old.damage(() => damaged);
       if ((await old.runExport()).ok) expect(old.exported()).toEqual(allEntries);
       old.damage(() => damaged);
       const repair = await old.runRepair();
+      outcomes.add(repair.ok);
       if (repair.ok) expect(await old.entries()).toEqual(allEntries);
       else if (repair.error.includes("Rebuilt"))
         expect(allEntries).toEqual(expect.arrayContaining(await old.entries()));
     });
     await fc.assert(property, { seed: 1, numRuns: 60, unbiased: true, endOnFailure: true });
+    expect(outcomes).toEqual(new Set([true, false]));
   },
 );

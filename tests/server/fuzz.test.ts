@@ -24,7 +24,7 @@ const listeners: Readonly<Record<string, SendInput>> = {
 
 const { FUZZ_LISTENER, FUZZ_SECONDS, FUZZ_INPUTS, FUZZ_SEED, FUZZ_BUILD } = process.env;
 const seed = Number(FUZZ_SEED ?? (FUZZ_SECONDS ? randomInt(2 ** 31) : 1));
-const maxInputs = Number(FUZZ_INPUTS ?? (FUZZ_SECONDS ? Infinity : 300));
+const maxInputs = Number(FUZZ_INPUTS ?? (FUZZ_SECONDS ? Infinity : 500));
 const durationMs = 1000 * Number(FUZZ_SECONDS ?? Infinity);
 const inputsPerServiceCheck = 50;
 const stepTimeoutMs = 60_000;

@@ -16,7 +16,7 @@ cryptoAcceptance("the server's crypto", () =>
   createServerCrypto(createNodeCrypto(createSystemClock())),
 );
 
-test("a signature is verified only once, for concurrent and for later requests", async () => {
+test("a valid signature is verified only once, for concurrent and for later requests", async () => {
   const verified: SignatureClaim[] = [];
   const crypto = createServerCrypto({
     verify(claims) {
@@ -32,8 +32,9 @@ test("a signature is verified only once, for concurrent and for later requests",
     [true, false, true],
     [false, true],
   ]);
-  expect(await crypto.verify([good, bad])).toEqual([true, false]);
+  expect(await crypto.verify([good])).toEqual([true]);
   expect(verified).toEqual([good, bad]);
+  expect(await crypto.verify([bad])).toEqual([false]);
 });
 
 test("a signature that was created in this process skips verification", async () => {

@@ -1,6 +1,6 @@
 /**
  * Implements the `Crypto` port (Ed25519) for a Node process that runs many naras, with a shared
- * cache of verdicts (docs/explanation/events.md).
+ * cache of valid signatures (docs/explanation/events.md).
  */
 import {
   createHash,
@@ -28,14 +28,14 @@ const maxCachedKeys = 1024;
 export const maxPendingCornerCases = 512;
 
 /**
- * Creates a `Crypto` that all naras of a process share. They receive the same messages, so
- * verdicts are cached, and concurrent verifications of the same signature are coalesced.
+ * Creates a `Crypto` that all naras of a process share. They receive the same messages, so valid
+ * signatures are cached, and concurrent verifications of the same signature are coalesced.
  * Signatures that are created here enter the cache without verification.
  *
  * @param verifier verifies the signatures that are not cached
  */
 export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
-  const verdicts = new BoundedMap<string, boolean>(maxCachedSignatures);
+  const valid = new BoundedMap<string, true>(maxCachedSignatures);
   const inFlight = new Map<string, Promise<boolean>>();
 
   const beginVerifying = (claims: ReadonlyMap<string, SignatureClaim>): void => {
@@ -43,7 +43,7 @@ export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
     for (const [index, digest] of [...claims.keys()].entries()) {
       const result = results.then((all) => {
         inFlight.delete(digest);
-        verdicts.set(digest, all[index] === true);
+        if (all[index] === true) valid.set(digest, true);
         return all[index] === true;
       });
       inFlight.set(digest, result);
@@ -57,7 +57,7 @@ export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
         publicKey,
         sign(message) {
           const signature = sign(message);
-          verdicts.set(digestOf({ publicKey, message, signature }), true);
+          valid.set(digestOf({ publicKey, message, signature }), true);
           return signature;
         },
       };
@@ -66,13 +66,11 @@ export function createServerCrypto(verifier: Pick<Crypto, "verify">): Crypto {
       const newClaims = new Map<string, SignatureClaim>();
       const digests = claims.map((claim) => {
         const digest = digestOf(claim);
-        if (!verdicts.has(digest) && !inFlight.has(digest)) newClaims.set(digest, claim);
+        if (!valid.has(digest) && !inFlight.has(digest)) newClaims.set(digest, claim);
         return digest;
       });
       if (newClaims.size > 0) beginVerifying(newClaims);
-      return Promise.all(
-        digests.map((digest) => inFlight.get(digest) ?? verdicts.get(digest) === true),
-      );
+      return Promise.all(digests.map((digest) => inFlight.get(digest) ?? valid.has(digest)));
     },
   };
 }
@@ -122,8 +120,8 @@ export function createNodeCrypto(clock: Pick<Clock, "yieldToEventLoop">): Crypto
 
 /**
  * Creates the verifier of corner cases. They cost far more than the rate limits assume, and no
- * honest nara creates one. So calls take turns, and in a flood, those that overflow the backlog are
- * shed as invalid (promise 4 in docs/explanation/threat-model.md).
+ * honest nara creates one. They are verified one at a time, round-robin between calls. In a flood,
+ * those that overflow the backlog are shed as invalid (promise 4 of the threat model).
  */
 function createFallback(clock: Pick<Clock, "yieldToEventLoop">): Pick<Crypto, "verify"> {
   const noble = createNobleCrypto(clock);

@@ -67,3 +67,7 @@ export function isolated<Args extends readonly unknown[]>(
     }
   };
 }
+
+/** Lets work continue in the background. A rejection is logged, and does not end the process. */
+export const detach = (work: Promise<unknown>, log: ErrorLog): void =>
+  isolated(() => work, log, "A background task")();

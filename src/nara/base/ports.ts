@@ -237,6 +237,8 @@ export interface Ports {
   readonly sharing?: Sharing;
   /** Present only for the residents of a server. */
   readonly erasures?: ErasedNaras;
+  /** Receives each exception that has failed a request. Peers can repeat such a request at will. */
+  readonly onRequestError?: (error: unknown) => void;
 }
 
 /**

@@ -42,7 +42,7 @@ export const unknownLife: LifeSummary = {
 };
 
 /** Returns the uptime without its claimed part. Tiers and evictions depend only on this. */
-export const attestedMsOf = ({ uptimeMs, claimedMs }: LifeSummary): number =>
+export const creditedMsOf = ({ uptimeMs, claimedMs }: LifeSummary): number =>
   Math.max(0, uptimeMs - claimedMs);
 
 /** An event or a contact that shows whether a nara was online at a certain time. */

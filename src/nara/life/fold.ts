@@ -17,7 +17,7 @@
 import { voterTolerance } from "../events/checkpoint.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 import {
-  attestedMsOf,
+  creditedMsOf,
   type Evidence,
   isStart,
   isWitnessed,
@@ -38,7 +38,7 @@ export interface FoldContext {
   readonly timeoutMs: number;
   /** The uncertainty of the summary's uptime. Default: none. */
   readonly summaryUncertainty?: Uncertainty | undefined;
-  /** When the observer first met the nara. Default: it has always known the nara. */
+  /** When the observer met the nara, in this run. Default: it has always known the nara. */
   readonly metAtMs?: number;
   /** The trusted reports, oldest first. */
   readonly reports?: readonly LifeReport[];
@@ -282,8 +282,9 @@ function advance(
  * Replaces the estimate with the uptime that a checkpoint's voters have agreed on, so that small
  * errors do not accumulate. That is not done if the observer is certain of more.
  *
- * The subject chooses the figure within the voters' tolerance, so a gain counts as claimed. Only a
- * gain that must date from before the first meeting is attested, up to the nara's age.
+ * The subject chooses the figure within the voters' tolerance, so a gain counts as claimed. At most
+ * the time since the meeting can have accrued since then, so any further gain is earlier history.
+ * That is credited, up to the nara's age.
  */
 function applyCheckpoint(state: FoldState, agreedMs: number, context: FoldContext): void {
   const { isGoNara, metAtMs = 0 } = context;
@@ -295,8 +296,8 @@ function applyCheckpoint(state: FoldState, agreedMs: number, context: FoldContex
   if (agreedMs < life.uptimeMs - slackMs) return;
   const gainMs = agreedMs - life.uptimeMs;
   const sinceMeetingMs = Math.max(0, life.lastSeenMs - metAtMs);
-  const unattestedAgeMs = life.lastSeenMs - life.startMs - attestedMsOf(life);
-  const historyMs = Math.max(0, Math.min(gainMs - sinceMeetingMs, unattestedAgeMs));
+  const uncreditedAgeMs = life.lastSeenMs - life.startMs - creditedMsOf(life);
+  const historyMs = Math.max(0, Math.min(gainMs - sinceMeetingMs, uncreditedAgeMs));
   const claimedMs = Math.max(0, life.claimedMs + gainMs - historyMs);
   state.life = { ...life, uptimeMs: agreedMs, claimedMs };
   state.uncertainty = { ...certain };

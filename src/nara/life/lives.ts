@@ -24,7 +24,7 @@ import { embedsKey, type SyncEvent, type SyncEventOf, targetOf } from "../events
 import type { OnlineState } from "../identity/appearance.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import {
-  attestedMsOf,
+  creditedMsOf,
   type Evidence,
   evidenceSpacingMs,
   firstSeenIn,
@@ -81,7 +81,7 @@ export interface Lives {
   /** Returns the input from which a nara's current life is computed. */
   inputOf(name: string): LifeInput;
   /**
-   * Returns a nara's attested uptime (`attestedMsOf`) in whole minutes, as of the last change to its
+   * Returns a nara's credited uptime (`creditedMsOf`) in whole minutes, as of the last change to its
    * life. This reads a cached value, so it is much faster than `lifeOf`.
    */
   onlineMinutesOf(name: string): number;
@@ -225,7 +225,7 @@ export function createLives(deps: LivesDeps): Lives {
   const tracked = createTieredStore<TrackedLife>({
     max: maxLives,
     tierOf: (name) => (name === me ? "bootstrap" : deps.tierOf(name)),
-    onlineMsOf: ({ folded }) => attestedMsOf(folded),
+    onlineMsOf: ({ folded }) => creditedMsOf(folded),
     onEvicted: (name) => changed.add(name),
   });
   /**
@@ -505,7 +505,7 @@ export function createLives(deps: LivesDeps): Lives {
     lifeOf: (name) => lifeFrom(foldNow(name, entryOf(name))),
     summaryOf: (name) => foldNow(name, entryOf(name)).summary,
     onlineMinutesOf: (name) =>
-      Math.floor(attestedMsOf(tracked.get(name)?.folded ?? unknownLife) / 60_000),
+      Math.floor(creditedMsOf(tracked.get(name)?.folded ?? unknownLife) / 60_000),
     lastCheckpointSOf: (name) => entryOf(name).lastCheckpointS,
     has: (name) => tracked.get(name) !== undefined,
     mayBeGoNara: (name) => entryOf(name).goNaraSinceMs !== undefined,

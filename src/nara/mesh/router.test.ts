@@ -314,15 +314,18 @@ test("an unproven key is not disclosed, and no redirect leads to this nara", asy
   expect((await nara.handle(unsigned("/peer/query?target=rumoured&asked=carol"))).status).toBe(404);
 });
 
-test("an exception in an endpoint becomes a response with status 500", async () => {
+test("an exception in an endpoint is reported, and becomes a response with status 500", async () => {
+  const errors: unknown[] = [];
   nara = naraBob({
     more: {
+      onRequestError: (error) => errors.push(error),
       meshIp: () => {
         throw new Error("lost");
       },
     },
   });
   expect((await nara.handle(unsigned("/ping"))).status).toBe(500);
+  expect(errors).toEqual([new Error("lost")]);
   expect((await nara.handle(unsigned("/coordinates"))).status).toBe(200);
 });
 

@@ -100,7 +100,8 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
         });
       }
       return response;
-    } catch {
+    } catch (error) {
+      deps.onRequestError?.(error);
       return textResponse(500, "Internal Server Error");
     }
   };

@@ -7,7 +7,7 @@
  * state that the UI shows). Services and the view subscribe to the runtime instead.
  */
 
-import { createListeners, isolated } from "../base/listeners.ts";
+import { createListeners, detach, isolated } from "../base/listeners.ts";
 import { type Cancel, createLogger, type KeyPair, type Ports } from "../base/ports.ts";
 import type { Result } from "../base/result.ts";
 import { utf8 } from "../codec/utf8.ts";
@@ -144,7 +144,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
   const receiver = createReceiver({
     ...pathDeps,
     ports,
-    onMissingKey: (name) => void mesh.resolveKey(name),
+    onMissingKey: (name) => detach(mesh.resolveKey(name), log),
   });
   const { ingestion } = receiver;
   const connection = createPlazaConnection({

@@ -121,7 +121,7 @@ export function votesToVerify(
  * Returns whether a vote in an accepted checkpoint is by the subject or a trusted voter. The other
  * votes are valid too, but may come from Sybil identities.
  */
-export const isVerifiedVoter = (
+export const isCountedVoter = (
   voterId: string,
   { subject_id }: CheckpointPayload,
   { keyring, tierOf }: { readonly keyring: Pick<Keyring, "nameOfId">; readonly tierOf: TierOf },
@@ -157,7 +157,7 @@ export function distinctVotes(votes: readonly VoteClaim[]): readonly VoteClaim[]
  * it. Honest checkpoints can contain invalid votes too: each vote also signs the id of the previous
  * checkpoint, and the reference includes votes that disagree on that id.
  */
-export function withOnlyVotes(
+export function withVerifiedVotes(
   checkpoint: CheckpointPayload,
   verified: readonly VoteClaim[],
 ): CheckpointPayload {

@@ -34,7 +34,7 @@ import {
   provesCheckpoint,
   type VoteClaim,
   votesToVerify,
-  withOnlyVotes,
+  withVerifiedVotes,
 } from "./checkpoint-proof.ts";
 import type { Keyring } from "./keyring.ts";
 
@@ -252,7 +252,7 @@ function toCheckpointResult(
   validity: readonly boolean[],
 ): VerificationResult {
   const valid = distinctVotes(claims.filter((_, index) => validity[index] === true));
-  const payload = withOnlyVotes(received.payload, valid);
+  const payload = withVerifiedVotes(received.payload, valid);
   const event = alreadyChecked({ ...received, payload });
   if (!hasEnoughVoters(valid)) return error;
   if (!provesCheckpoint(valid)) return { ...error, hearsay: event };

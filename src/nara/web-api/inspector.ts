@@ -18,7 +18,7 @@ import {
 import { latestCheckpointOf, provenOnly } from "../ledger/queries.ts";
 import { reportedPresence, type UptimePeriod, uptimePeriods } from "../life/reports.ts";
 import { queryValue, rawJsonResponse, textResponse } from "../mesh/wire/http.ts";
-import { isVerifiedVoter } from "../trust/checkpoint-proof.ts";
+import { isCountedVoter } from "../trust/checkpoint-proof.ts";
 import { describeEvent } from "./event-description.ts";
 import {
   goJson,
@@ -151,7 +151,7 @@ function summaryOf(event: SyncEventOf<"checkpoint">, deps: WebApiDeps): Json {
   const known = voters.filter((id) => deps.keyring.keyOfId(id) !== undefined);
   const verified = isProven(event, deps);
   const verifiedCount = verified
-    ? voters.filter((id) => isVerifiedVoter(id, payload, deps)).length
+    ? voters.filter((id) => isCountedVoter(id, payload, deps)).length
     : 0;
   return structOf({
     subject: payload.subject,
@@ -174,7 +174,7 @@ function checkpointDetail(event: SyncEventOf<"checkpoint">, deps: WebApiDeps): J
   const { subject, subject_id, voter_ids, signatures } = event.payload;
   const voterIds = voter_ids ?? [];
   const verified = isProven(event, deps);
-  const isVerified = (id: string): boolean => verified && isVerifiedVoter(id, event.payload, deps);
+  const isVerified = (id: string): boolean => verified && isCountedVoter(id, event.payload, deps);
   const verificationErrorOf = (id: string): string =>
     deps.keyring.keyOfId(id) === undefined ? "public key not found" : "vote was not counted";
   const voters = voterIds.map((id, index) =>

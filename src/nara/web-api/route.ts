@@ -8,7 +8,7 @@
 import type { DropReason } from "../base/drops.ts";
 import type { ErrorLog } from "../base/listeners.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
-import type { Clock, Crypto, MeshHeaders, MeshResponse } from "../base/ports.ts";
+import type { Clock, Crypto, MeshHeaders, MeshResponse, Ports } from "../base/ports.ts";
 import type { Result } from "../base/result.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { goFloat, goMap, goString } from "../codec/go-format.ts";
@@ -26,7 +26,7 @@ import type { Stash } from "../services/stash/stash.ts";
 import type { Keyring } from "../trust/keyring.ts";
 
 /** What the routes need from the nara. Only `startJourney` and `stash` can change its state. */
-export interface WebApiDeps {
+export interface WebApiDeps extends Pick<Ports, "onRequestError"> {
   /** Logs exceptions thrown by event stream listeners. */
   readonly logger?: ErrorLog;
   readonly me: {

@@ -85,7 +85,8 @@ export function createWebApi(deps: WebApiDeps, fallback: MeshHandler): WebApi {
         return await workBudget.measure(caller, () =>
           route.handle({ ...request, path, rest, rawQuery }),
         );
-      } catch {
+      } catch (error) {
+        deps.onRequestError?.(error);
         return textResponse(500, "Internal Server Error");
       }
     },

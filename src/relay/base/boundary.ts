@@ -14,6 +14,7 @@ import type { RelayMetrics } from "./metrics.ts";
  * |---|---|
  * | web, mesh, web-api | an HTTP request on the main port, the mesh port or a port of `--api` |
  * | mqtt, tunnel | a client's connection |
+ * | resident | a request to or from a resident |
  * | plaza | a message or last will that the plaza has accepted |
  * | uplink | a plaza message from an external broker or another server |
  * | bus | a message from NATS or an administration command |
@@ -24,6 +25,7 @@ export type BoundaryName =
   | "web-api"
   | "mqtt"
   | "tunnel"
+  | "resident"
   | "plaza"
   | "uplink"
   | "bus";
@@ -40,7 +42,7 @@ export interface Boundary {
    * `abort`, which closes what was being served.
    */
   contain(work: () => unknown, abort?: () => void): ReturnType<Contain>;
-  /** Counts and logs an exception that a library has caught. */
+  /** Counts and logs an exception that the caller has caught itself. */
   report(error: unknown): void;
 }
 

@@ -207,6 +207,7 @@ export function watchAnnouncements(
     return entry;
   };
 
+  /** A first newspaper counts even without an address, so that no howdy can supply one later. */
   const isNews = ({ author, kind, meshIp, tsNs = 0n }: StatedPresence): boolean =>
     kind === "hey-there" || kind === "chau"
       ? tsNs > (find(author)?.heyThereAtNs ?? 0n)

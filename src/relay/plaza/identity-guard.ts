@@ -5,7 +5,8 @@
  * reserved name passes three checks:
  *
  * 1. It states the owner's key. An id or address that its signature does not cover is the one that
- *    the owner has signed, if any. Anybody can alter such fields in a replay, so none is recorded.
+ *    is known. Anybody can alter such fields in a replay, so they are learned only from newspapers
+ *    and from the newest hey_there, which the owner can always supersede.
  * 2. If such a message is normally signed, it has the owner's signature.
  * 3. The name is not bound to another connection. A signature binds the name to its connection until
  *    that closes, or until a newer hey_there or heartbeat arrives on another one. This stops replays,
@@ -31,7 +32,7 @@ export interface IdentityGuard {
   mayPublishLastWill(statement: Statement): Promise<boolean>;
   /** Learns from a message of a resident, or from one that has arrived through the uplink. */
   observe(statement: Statement, origin: "server" | "broker"): Promise<void>;
-  /** Returns whether an unsigned claim contradicts what a nara has signed about itself. */
+  /** Returns whether an unsigned claim contradicts what a nara has said about itself. */
   isMisstated(claim: StatedIdentity): Promise<boolean>;
   /** Returns whether a nara was last heard on the external broker. */
   isOnBroker(name: string): boolean;
@@ -47,18 +48,21 @@ export interface PlazaChannel {
   readonly isOpen: boolean;
 }
 
-/** What the owner of a name has signed about itself, and where. */
+/** What the owner of a name has said about itself, and where. */
 interface Binding {
   readonly publicKey: string;
-  readonly id?: string | undefined;
+  /** The id in its newspaper. It outranks `greetedId`. */
+  readonly signedId?: string | undefined;
+  /** The unsigned id in its newest hey_there. */
+  readonly greetedId?: string | undefined;
   readonly meshIp?: string | undefined;
   /**
    * The time of its latest hey_there or heartbeat. This relay may have missed those of a nara that
    * is not its client, so it starts with the time at which such a nara was first heard.
    */
   readonly aliveAtNs?: bigint | undefined;
-  /** The channel of that message. Any other client may only be replaying. */
-  readonly aliveOn?: PlazaChannel | undefined;
+  /** The channel of its latest hey_there or heartbeat. Any other client may only be replaying. */
+  readonly livenessChannel?: PlazaChannel | undefined;
   readonly channel?: PlazaChannel;
 }
 
@@ -90,30 +94,40 @@ export function createIdentityGuard(
     return owner === undefined ? undefined : (bindings.peek(name) ?? { publicKey: owner });
   };
 
-  /** A nara keeps an id that it has signed first, unless a nara on the external broker has it. */
+  /** A nara keeps an id that it has stated first, unless a nara on the external broker has it. */
   const hasForeignId = ({ name, id = "" }: StatedIdentity, owner: Binding | undefined): boolean => {
     const holder = namesById.get(id) ?? name;
-    return holder !== name && (isOnBroker(holder) || id !== owner?.id);
+    return holder !== name && (isOnBroker(holder) || id !== idOf(owner));
   };
 
-  const isMisstated = async (stated: StatedIdentity, isIdSigned = false): Promise<boolean> => {
+  /** Returns the id that a statement must not contradict. */
+  const requiredId = (name: string, owner?: Binding, statement?: Statement): string | undefined => {
+    if (statement !== undefined && signsId(statement)) return undefined;
+    if (statement === undefined || !isNewestHeyThere(statement, name)) return idOf(owner);
+    // Nobody sees a client's hey_there before this guard, but a copy can overtake one on the uplink.
+    return owner?.channel && isClient(owner.channel) ? undefined : owner?.signedId;
+  };
+
+  const isMisstated = async (stated: StatedIdentity, statement?: Statement): Promise<boolean> => {
     const owner = await findOwner(stated);
     return (
       contradicts(stated.publicKey || undefined, owner?.publicKey) ||
       contradicts(stated.meshIp, owner?.meshIp) ||
-      (!isIdSigned && contradicts(stated.id || undefined, owner?.id)) ||
+      contradicts(stated.id || undefined, requiredId(stated.name, owner, statement)) ||
       hasForeignId(stated, owner)
     );
   };
   const misstatesSpeaker = async (statement: Statement): Promise<boolean> => {
-    const checks = statement.speakers.map((speaker) => isMisstated(speaker, signsId(statement)));
+    const checks = statement.speakers.map((speaker) => isMisstated(speaker, statement));
     return (await Promise.all(checks)).includes(true);
   };
 
   const isNewer = (tsNs: bigint | undefined, name: string): boolean =>
     tsNs !== undefined && tsNs > (bindings.peek(name)?.aliveAtNs ?? 0n);
+  const isNewestHeyThere = ({ presence, aliveAtNs }: Statement, name: string): boolean =>
+    presence?.kind === "hey-there" && isNewer(aliveAtNs, name);
 
-  /** Records what the owner's signature covers in a statement. */
+  /** Records a statement that has the owner's signature. */
   const bind = (
     name: string,
     owner: Binding,
@@ -124,17 +138,24 @@ export function createIdentityGuard(
     if (known.publicKey !== owner.publicKey) return;
     const { presence, aliveAtNs } = statement;
     const isLatest = isNewer(aliveAtNs, name);
-    // A newspaper's signature does not cover the name, and a nara's id changes with its name.
-    const isIdProven = signsId(statement) && (!isClient(channel) || channel === known.aliveOn);
-    const id = (isIdProven && presence?.id) || known.id;
+    // A newspaper's signature does not cover the name, and a nara's id changes with its name. A
+    // replay may thus carry a former id, so a client's id counts only on the liveness channel.
+    const isIdProven =
+      signsId(statement) && (!isClient(channel) || channel === known.livenessChannel);
+    const statedId = presence?.id || undefined;
+    const ids =
+      statedId && isNewestHeyThere(statement, name)
+        ? { greetedId: statedId, signedId: isClient(channel) ? undefined : known.signedId }
+        : { greetedId: known.greetedId, signedId: (isIdProven && statedId) || known.signedId };
+    const id = idOf(ids);
     const firstHeardAtNs = isClient(channel) ? undefined : clock.nowNs();
     const ownName = copyText(name);
     bindings.set(ownName, {
       publicKey: owner.publicKey,
-      id,
+      ...ids,
       meshIp: signsAddress(statement) ? presence?.meshIp : known.meshIp,
       aliveAtNs: isLatest ? aliveAtNs : (known.aliveAtNs ?? firstHeardAtNs),
-      aliveOn: isLatest ? channel : known.aliveOn,
+      livenessChannel: isLatest ? channel : known.livenessChannel,
       channel,
     });
     if (id && (channel.origin === "broker" || channel.origin === "tcp")) namesById.set(id, ownName);
@@ -172,12 +193,13 @@ export function createIdentityGuard(
       const speaker = statement.presence?.author ?? statement.speakers[0];
       const owner = speaker && (await findOwner(speaker));
       if (!speaker || !owner || !(await isSignedBy(crypto, statement, owner.publicKey))) return;
-      const aliveOn = bindings.peek(speaker.name)?.aliveOn;
-      const isConnectedHere = aliveOn?.isOpen && isClient(aliveOn);
+      // A replay on the uplink must not take the name from a client that is still connected.
+      const livenessChannel = bindings.peek(speaker.name)?.livenessChannel;
+      const isConnectedHere = livenessChannel?.isOpen && isClient(livenessChannel);
       if (!isConnectedHere || isNewer(statement.aliveAtNs, speaker.name))
         bind(speaker.name, owner, statement, { origin, isOpen: true });
     },
-    isMisstated,
+    isMisstated: (claim) => isMisstated(claim),
     isOnBroker,
     forget(erased) {
       for (const [name, { publicKey }] of [...bindings.entries()])
@@ -186,6 +208,9 @@ export function createIdentityGuard(
     },
   };
 }
+
+const idOf = (known: Partial<Binding> | undefined): string | undefined =>
+  known?.signedId ?? known?.greetedId;
 
 const isClient = ({ origin }: PlazaChannel): boolean => origin === "web-socket" || origin === "tcp";
 

@@ -50,7 +50,7 @@ export function findLauncher(environment: Environment, script: string): string {
   return `node ${quoteForShell(path.startsWith("..") ? script : path)}`;
 }
 
-/** Messages also quote clients, so only separate words without shell operators count as advice. */
+/** Messages can contain client input, so the pattern excludes shell metacharacters. */
 const advicePattern = /(?<= `)(--|nara-tab )[\w .:/[\]-]+(?=`)/g;
 
 export function createAdviceCompleter(
@@ -58,7 +58,7 @@ export function createAdviceCompleter(
   table: OptionTable,
 ): CompleteAdvice {
   const typed = describeArguments(args, table);
-  // A variable may have been set for this command only, and the next must not reach other data.
+  // A variable may have been set for this command only, and the advice must select the same data.
   const fromVariables = Object.entries(table).flatMap(([name, row]) => {
     const value = environment[variableOf(name)];
     const isNeeded = row.selectsData && row.value && !typed.some((other) => other.row === row);

@@ -48,7 +48,7 @@ interface Daemon<Running> {
 }
 
 /** Returns the ports for a command, or exits if npm has kept some of its options from it. */
-export function openCommand<Ports extends DaemonPorts>(
+export function prepareCommandOrExit<Ports extends DaemonPorts>(
   given: Ports,
   table: OptionTable,
 ): (Ports & CommandPorts) | undefined {

@@ -102,7 +102,7 @@ async function exportTo(
     if (fileIfDamaged !== undefined) throw new DamagedEntryError({ name });
   };
   let count = 0;
-  let mayLackOthers = false;
+  let isStructureDamaged = false;
   async function* entries() {
     for await (const entry of readEntries(deps, startedMs, onDamaged)) {
       count += 1;
@@ -114,8 +114,8 @@ async function exportTo(
   const target = file === "-" ? "standard output" : file;
   try {
     const folder = options.nats.length > 0 ? undefined : options.dataDir;
-    mayLackOthers = folder !== undefined && hasDamagedStructure(folder);
-    if (mayLackOthers && fileIfDamaged !== undefined) return exportTo(fileIfDamaged, deps);
+    isStructureDamaged = folder !== undefined && hasDamagedStructure(folder);
+    if (isStructureDamaged && fileIfDamaged !== undefined) return exportTo(fileIfDamaged, deps);
     if (file === "-") await writeToStream(stdout, content);
     else await writeSecretFile(file, content);
   } catch (error) {
@@ -124,7 +124,7 @@ async function exportTo(
   }
   for (const line of damaged) printError(line);
   printError(`Exported ${count} entries to ${target}. Keep it secret: it contains private keys.`);
-  if (mayLackOthers)
+  if (isStructureDamaged)
     return err(
       `the export to ${target} may lack entries, because the database is damaged. ${repairAdvice}`,
     );

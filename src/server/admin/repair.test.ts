@@ -111,6 +111,23 @@ test("a damaged time fails the export, and the repair reports the loss", async (
   expect(await missingKeys()).toEqual([keys[20]]);
 });
 
+test("a key that is damaged only in the index is no loss", async () => {
+  const { run, damage, missingKeys } = await setUp();
+  // In a row, the time follows the key, and begins with the byte 1. In the index, the row's id does.
+  damage((bytes) =>
+    Buffer.from(
+      bytes
+        .toString("latin1")
+        .replace(/(key 30\.{243})\.(.)/gs, (whole, start, next) =>
+          next === "\x01" ? whole : `${start}/${next}`,
+        ),
+      "latin1",
+    ),
+  );
+  expect(await unwrap(run("repair"))).toContain("Nothing was lost");
+  expect(await missingKeys()).toEqual([]);
+});
+
 test("an index that hides an entry fails the export, and the repair loses nothing", async () => {
   const { run, folder, damage, missingKeys } = await setUp();
   // The sixth page is the index that scans use, and its fifth byte counts its entries.

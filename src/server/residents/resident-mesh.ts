@@ -27,6 +27,8 @@ import { err, ok } from "../../nara/base/result.ts";
 import type { Identity } from "../../nara/identity/identity.ts";
 import { withDeadline } from "../../nara/mesh/client.ts";
 import type { ClientIp, ClientIps, MemoryHold } from "../../relay/admission/client-ips.ts";
+import type { Boundary } from "../../relay/base/boundary.ts";
+import type { RelayContext } from "../../relay/base/context.ts";
 import type { NaraInVillage } from "../../relay/mesh/connected-naras.ts";
 import type { Directory } from "../../relay/mesh/directory.ts";
 import type { Relay } from "../../relay/mesh/relay.ts";
@@ -52,7 +54,7 @@ export interface ResidentRelay {
   hasVisitor(name: string): boolean;
 }
 
-interface ResidentRelayDeps {
+interface ResidentRelayDeps extends Pick<RelayContext, "boundaryAt"> {
   readonly clock: Pick<Clock, "after">;
   readonly clientIps: Pick<ClientIps, "residents">;
   readonly relay: Relay;
@@ -65,10 +67,11 @@ export function createResidentRelay(deps: ResidentRelayDeps): ResidentRelay {
   const { clock, relay, otherRelays } = deps;
   const clientIp = deps.clientIps.residents;
   const residentNames = new Set(deps.identities.map(({ name }) => name));
+  const boundary = deps.boundaryAt("resident");
   const newPermit = createReadPermits();
   return {
     connectResident(resident, bootstrapPeers) {
-      const route = relay.routeFrom(resident, clientIp);
+      const route = containRequests(relay.routeFrom(resident, clientIp), boundary);
       const directory = relay.directoryOf(resident, bootstrapPeers);
       const mesh = createResidentMesh({ clock, clientIp, newPermit, route, directory });
       let disconnect: Cancel = () => {};
@@ -80,7 +83,7 @@ export function createResidentRelay(deps: ResidentRelayDeps): ResidentRelay {
         welcome(status, leave) {
           disconnect = leave;
           mesh.setStatus(status);
-          return mesh.handleRequest;
+          return containRequests(mesh.handleRequest, boundary);
         },
       });
       return {
@@ -93,6 +96,15 @@ export function createResidentRelay(deps: ResidentRelayDeps): ResidentRelay {
       (relay.connected.byName.has(name) || otherRelays.hasSeen(name)) && !residentNames.has(name),
   };
 }
+
+/** A resident has no connection to close, so an exception fails only the request. */
+const containRequests =
+  (send: SendRequest, { report }: Boundary): SendRequest =>
+  (...request) =>
+    send(...request).catch((error: unknown) => {
+      report(error);
+      return err("failed");
+    });
 
 /** A permit of the semaphore, for decoding one list of events. */
 export interface ReadPermit {
@@ -177,8 +189,7 @@ function createResidentMesh(deps: ResidentMeshDeps) {
     if (handler === undefined) return err("unreachable");
     const { wait: waitForReadPermit, release } = newPermit();
     const request = toMeshRequest(head, body);
-    const response = await handler({ ...request, waitForReadPermit });
-    release();
+    const response = await handler({ ...request, waitForReadPermit }).finally(release);
     return ok(toCallResponse(response));
   };
 

@@ -111,7 +111,7 @@ export async function shareDataFolder(deps: DataFolderDeps): Promise<Result<Stor
       (exists(paths.database) && hasOldSchema(paths.database));
     if (needsLock) {
       const upgraded = await openDataFolder(deps);
-      if (!upgraded.ok) return upgraded;
+      if (!upgraded.ok) return err(`the data must be upgraded first, but ${upgraded.error}`);
       await upgraded.value.close();
     }
     if (exists(paths.database)) return ok(openSqliteStore({ ...deps, file: paths.database }));

@@ -149,12 +149,15 @@ function copyEntries(
   const isSaved = (row: IndexRow) =>
     find.get(row.table_name, Buffer.from(keyOf(row))) !== undefined;
   let saved = 0;
-  const save = (id: number): void => {
+  /** Returns whether the row is in the copy afterwards. */
+  const save = (id: number): boolean => {
     const row = readRow(id);
-    if (row === undefined || row === "damaged" || !isUsable(row) || isSaved(row)) return;
+    if (row === undefined || row === "damaged" || !isUsable(row)) return false;
+    if (isSaved(row)) return true;
     insert(row.table_name, { key: keyOf(row), value: row.value, writtenMs: row.written_ms });
     saved += 1;
     onProgress(saved);
+    return true;
   };
   for (const id of walkTable(source)) save(id);
 
@@ -162,10 +165,8 @@ function copyEntries(
   let isIndexIntact = true;
   for (const row of walkIndex(source, copy)) {
     if (row === "damaged") isIndexIntact = false;
-    else if (!isSaved(row)) {
-      save(row.id);
-      if (!isSaved(row)) lost.push(row);
-    }
+    // If the index leads to an intact row with another key, only the index is damaged.
+    else if (!isSaved(row) && !save(row.id)) lost.push(row);
   }
 
   const [before, after] = [readCounts(source), readCounts(copy)];

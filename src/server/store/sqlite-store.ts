@@ -289,6 +289,7 @@ function openTable(
           for (let step = 0; step < Math.min(left, entriesPerTurn); step++)
             if (deleteOldest(damaged) === "damaged") damaged += 1;
         });
+      // A failed read is logged with its remedy.
       if (damaged > 0) connection.read(throwDamaged);
     },
   };

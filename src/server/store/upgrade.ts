@@ -16,6 +16,7 @@ import { addRecoveryId } from "./recovery-index.ts";
 import {
   checkStructure,
   checksumOf,
+  classifyFailure,
   type EntryRow,
   type InsertEntry,
   openDatabase,
@@ -86,7 +87,11 @@ export function hasOldSchema(file: string): boolean {
  * @throws an error that `describeFailure` explains
  */
 export function upgradeSchema({ file, log }: Pick<SqliteStoreDeps, "file" | "log">): void {
-  log({ level: "warn", service: "store", text: `checking and upgrading ${file}` });
+  log({
+    level: "warn",
+    service: "store",
+    text: `checking and upgrading ${file}. This needs free space of its size, and can take minutes`,
+  });
   const database = openDatabase(file);
   try {
     database.exec("BEGIN IMMEDIATE");
@@ -100,8 +105,12 @@ export function upgradeSchema({ file, log }: Pick<SqliteStoreDeps, "file" | "log
       update.run(checksumOf(row, row.checksum), row.id);
     writeSchemaVersion(database);
     database.exec("COMMIT");
-  } finally {
+  } catch (error) {
     if (database.isTransaction) database.exec("ROLLBACK");
+    // The uncommitted log may be what has filled the disk.
+    if (classifyFailure(error) !== "damaged") database.exec("PRAGMA wal_checkpoint(TRUNCATE)");
+    throw error;
+  } finally {
     database.close();
   }
 }

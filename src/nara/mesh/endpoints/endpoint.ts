@@ -118,7 +118,7 @@ export interface ZineExchange {
 }
 
 /** The combined dependencies of all endpoints. */
-export interface EndpointDeps extends Pick<Ports, "sharing"> {
+export interface EndpointDeps extends Pick<Ports, "sharing" | "onRequestError"> {
   readonly me: {
     readonly name: string;
     /** Base64. */

@@ -4,7 +4,7 @@
  */
 import { provenOnly } from "../../ledger/queries.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import { isVerifiedVoter } from "../../trust/checkpoint-proof.ts";
+import { isCountedVoter } from "../../trust/checkpoint-proof.ts";
 import { type Attestation, type CheckpointVote, voteWindowS } from "./messages.ts";
 import type { Round } from "./voting.ts";
 
@@ -111,7 +111,7 @@ export const listCheckpointsAbout = (
        * duplicates.
        */
       voters: (payload.voter_ids ?? [])
-        .filter((voterId) => isVerifiedVoter(voterId, payload, { keyring, tierOf: trust.tierOf }))
+        .filter((voterId) => isCountedVoter(voterId, payload, { keyring, tierOf: trust.tierOf }))
         .map((voterId) => ({
           /** The voter's name, or undefined if it is no longer known. */
           name: keyring.nameOfId(voterId),

@@ -20,6 +20,7 @@
  */
 
 import { minCheckpointIntervalS, minNeighboursForVote } from "../../base/limits.ts";
+import { detach } from "../../base/listeners.ts";
 import { nsPerS } from "../../base/nanoseconds.ts";
 import { err, ok } from "../../base/result.ts";
 import { type CheckpointPayload, checkpoint, countSigners } from "../../events/checkpoint.ts";
@@ -202,7 +203,7 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     if (deps.staleReason() !== undefined) {
       fail(round, { code: "vote-cut-off" });
     } else if (agreed !== undefined) {
-      void publish(round, agreed);
+      detach(publish(round, agreed), nara.log);
     } else if (trusted.length === 0) {
       fail(round, { code: "no-votes" });
     } else if (state.status === "second vote") {

@@ -8,6 +8,7 @@
  */
 
 import { maxCoordinateError, maxCoordinateMs } from "../../base/limits.ts";
+import { detach } from "../../base/listeners.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
 import type { Random } from "../../base/ports.ts";
 import { ping } from "../../events/ping.ts";
@@ -62,9 +63,12 @@ export const coordinatesService = builtInService({
     const startPing = (): void => {
       if (isPinging) return;
       isPinging = true;
-      void pingNext().finally(() => {
-        isPinging = false;
-      });
+      detach(
+        pingNext().finally(() => {
+          isPinging = false;
+        }),
+        nara.log,
+      );
     };
 
     /**

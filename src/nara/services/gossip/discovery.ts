@@ -6,6 +6,7 @@
  * Discovery; docs/reference/differences.md, HTTP between naras).
  */
 
+import { detach } from "../../base/listeners.ts";
 import type { MeshHint } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
 import type { Result } from "../../base/result.ts";
@@ -78,7 +79,7 @@ export function createDiscovery(
     if (exchanged.ok && !wasOnline && isQuiet(name))
       nara.emit(seen, { observer: me.name, subject: name, via: "mesh" });
     if (exchanged.ok || exchanged.error.status !== unauthorisedStatus) return;
-    nara.after(retryDelayMs, () => void exchangeZine(name));
+    nara.after(retryDelayMs, () => exchangeZine(name));
   };
 
   const search = async (): Promise<void> => {
@@ -99,18 +100,18 @@ export function createDiscovery(
   };
 
   const searchIfDue = (): void => {
-    if (isDue) void search();
+    if (isDue) detach(search(), nara.log);
   };
   const subscriptions = [mesh.onChange(searchIfDue), settings.transport.onChange(searchIfDue)];
 
   return {
     start() {
-      nara.after(firstSearchMs, () => void search());
+      nara.after(firstSearchMs, () => search());
       nara.after(secondSearchMs, () => {
-        void search();
+        detach(search(), nara.log);
         nara.every(
           () => searchPeriodMs,
-          () => void search(),
+          () => search(),
         );
       });
     },

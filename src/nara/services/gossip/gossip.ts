@@ -12,7 +12,7 @@
  *   (life/go-naras.ts).
  */
 
-import { createListeners } from "../../base/listeners.ts";
+import { createListeners, detach } from "../../base/listeners.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import { shuffled } from "../../base/random.ts";
 import { ok, type Result } from "../../base/result.ts";
@@ -188,7 +188,7 @@ export const gossipService = builtInService({
         const { own } = presence;
         const { gossipsFasterWhileBooting } = nara.trust.policy();
         scheduleRound(gossipsFasterWhileBooting ? own.chattiness() : own.settledChattiness());
-        if (maySendZines()) void sendZines();
+        if (maySendZines()) detach(sendZines(), nara.log);
       });
     };
 
@@ -217,7 +217,7 @@ export const gossipService = builtInService({
       pushedIds = new Set(ids);
       const receivers = reachableNeighbours(nara, presence).filter(({ name }) => goNaras.has(name));
       for (const { name } of shuffled(receivers, nara.random).slice(0, goPush.maxReceivers))
-        void exchangeZine(name, contents);
+        detach(exchangeZine(name, contents), nara.log);
     };
 
     return {
@@ -234,10 +234,13 @@ export const gossipService = builtInService({
         new Promise<void>((resolve) => {
           discovery.stop();
           const stopWaiting = nara.after(finalZineTimeoutMs, resolve);
-          void sendZines().then(() => {
-            stopWaiting();
-            resolve();
-          });
+          detach(
+            sendZines().then(() => {
+              stopWaiting();
+              resolve();
+            }),
+            nara.log,
+          );
         }),
     };
   },

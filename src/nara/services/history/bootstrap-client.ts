@@ -7,6 +7,7 @@
  * fetched only once, from one bootstrap peer. All other requests cover only recently seen naras.
  */
 
+import { detach } from "../../base/listeners.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import type { BootstrapPeer } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
@@ -66,7 +67,7 @@ export function createBootstrapClient(nara: ServiceContext) {
   const pinAll = (): void => {
     for (const peer of others()) {
       keyring.pinFromServer(peer);
-      void resolveAddress(peer);
+      detach(resolveAddress(peer), nara.log);
     }
   };
 
@@ -218,19 +219,19 @@ function checkNewNames(
         // Move the name to the end of the queue.
         if (unchecked.delete(name)) unchecked.add(name);
       }
-      return void nara.after(checkDelayMs.afterFailure, () => void checkBatch());
+      return void nara.after(checkDelayMs.afterFailure, () => checkBatch());
     }
     for (const owner of owners) if (names.includes(owner.name)) keyring.pinFromServer(owner);
     for (const name of names) unchecked.delete(name);
     isChecking = unchecked.size > 0;
-    if (isChecking) nara.after(0, () => void checkBatch());
+    if (isChecking) nara.after(0, () => checkBatch());
   };
 
   keyring.onKeyForgotten((name) => unchecked.delete(name));
   keyring.onKeyPinned(({ name }) => {
     if (isListed(name)) return;
     unchecked.add(name);
-    if (!isChecking) nara.after(checkDelayMs.batch, () => void checkBatch());
+    if (!isChecking) nara.after(checkDelayMs.batch, () => checkBatch());
     isChecking = true;
   });
   return unchecked;

@@ -19,7 +19,7 @@
  */
 
 import { zineSpanNs } from "../../base/limits.ts";
-import { createListeners } from "../../base/listeners.ts";
+import { createListeners, detach } from "../../base/listeners.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
@@ -224,7 +224,7 @@ export const historyService = builtInService({
 
     const recover = async (): Promise<void> => {
       await searchForPeers();
-      void retry(fetchGoReports, { ...backoffs.goReports, clock: nara });
+      detach(retry(fetchGoReports, { ...backoffs.goReports, clock: nara }), nara.log);
       enter("fetching");
       const hooks = { onIngested: countIngested, isEnough: () => eventCount >= sizes().wanted };
       const fetchJob = (job: PullJob, peers?: readonly string[]) => fetch(job, hooks, peers);
@@ -247,7 +247,7 @@ export const historyService = builtInService({
       const thisCatchUp = { sinceNs };
       activeCatchUp = thisCatchUp;
       await untilReachable();
-      void retry(fetchGoReports, { ...backoffs.goReports, clock: nara });
+      detach(retry(fetchGoReports, { ...backoffs.goReports, clock: nara }), nara.log);
       const ownTeases = jobs.teases([me.name], sinceNs);
       const queriedPeers = rankPeers().slice(0, ownTeases.budget.peers);
       const missed = jobs.missed(sizes(), sinceNs);
@@ -291,7 +291,7 @@ export const historyService = builtInService({
     const scheduleBootstrapQuery = (delayMs: number, round = 0): void => {
       cancelBootstrapQuery?.();
       cancelBootstrapQuery = nara.after(delayMs, () => {
-        void bootstrapClient.fetchAcquaintances();
+        detach(bootstrapClient.fetchAcquaintances(), nara.log);
         scheduleBootstrapQuery(backoffMs(backoffs.bootstrapPeers, round), round + 1);
       });
     };
@@ -353,11 +353,11 @@ export const historyService = builtInService({
 
     presence.onMissedMessages((sinceNs) => {
       scheduleBootstrapQuery(0);
-      void catchUp(sinceNs);
+      detach(catchUp(sinceNs), nara.log);
     });
     presence.onUnresponsive((name) => {
       const isEnough = (): boolean => nara.lives.lifeOf(name).online === "OFFLINE";
-      void run(jobs.whetherLeft(name), rankPeers(), { isEnough });
+      detach(run(jobs.whetherLeft(name), rankPeers(), { isEnough }), nara.log);
     });
 
     const viewIn = (wanted: RecoveryState): RecoveryView | null =>
@@ -367,7 +367,7 @@ export const historyService = builtInService({
       rankPeers,
       isChecked: bootstrapClient.isChecked,
       /** Fetches the events that this nara has missed since `sinceNs` (Unix nanoseconds). */
-      catchUp: (sinceNs: bigint) => void catchUp(sinceNs),
+      catchUp: (sinceNs: bigint) => detach(catchUp(sinceNs), nara.log),
       /**
        * Fetches all events that affect this nara's clout, and the latest events that affect the
        * clout of other naras. Retries until a peer responds.
@@ -387,11 +387,11 @@ export const historyService = builtInService({
       start() {
         bootstrapClient.startCheckingNames();
         scheduleBootstrapQuery(firstBootstrapQueryMs);
-        void recover();
+        detach(recover(), nara.log);
         startReportRepair(nara, reachableNames, run);
         nara.every(
           () => background.minDelayMs + Math.floor(background.spreadMs * random.fraction()),
-          () => void syncInBackground(),
+          () => syncInBackground(),
         );
       },
       stop() {

@@ -69,6 +69,6 @@ export function startReportRepair(
 
   nara.every(
     () => periodMs,
-    () => void repair(),
+    () => repair(),
   );
 }

@@ -188,7 +188,7 @@ export function createHowdyResponder(
    */
   const scheduleEarlierReplies = (): void => {
     nara.after(maxReplyDelayMs, () =>
-      nara.after(2 * (lastAgeMs ?? 0), () => void replyToEarlierGreetings()),
+      nara.after(2 * (lastAgeMs ?? 0), () => replyToEarlierGreetings()),
     );
   };
 

@@ -9,6 +9,7 @@
  */
 import { BoundedMap } from "../../base/bounded-map.ts";
 import type { DropReason } from "../../base/drops.ts";
+import { detach } from "../../base/listeners.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import { perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { chau, heyThere } from "../../events/presence.ts";
@@ -203,9 +204,10 @@ export function handleMessages(
     peers.setProven(name, latestHeyThere(name)?.payload.MeshIP);
 
   // No message carries a private address, so look one up for every neighbour that is online.
-  neighbourhood.onSighting(({ after }) => void nara.mesh.locate(after.name));
+  neighbourhood.onSighting(({ after }) => detach(nara.mesh.locate(after.name), nara.log));
   nara.mesh.onChange(() => {
-    for (const { name } of neighbourhood.all().filter(isOnline)) void nara.mesh.locate(name);
+    for (const { name } of neighbourhood.all().filter(isOnline))
+      detach(nara.mesh.locate(name), nara.log);
   });
 
   neighbourhood.onForgotten(replayDetector.forget);

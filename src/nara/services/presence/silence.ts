@@ -4,6 +4,8 @@
  * Verification ping). If a neighbour does not respond, the plaza may have lost its chau, so the
  * chau is requested from other naras.
  */
+
+import { detach } from "../../base/listeners.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { ping } from "../../events/ping.ts";
@@ -96,7 +98,7 @@ export function createSilenceCheck(
         lastMs === undefined || (isOnline(neighbour) && nowMs() - lastMs >= pingIntervalMs);
       if (isDue && isWithinRate("pings", perMinute.pings)) {
         pingedAtMs.set(neighbour.name, nowMs());
-        void probe(neighbour, lastMs === undefined);
+        detach(probe(neighbour, lastMs === undefined), nara.log);
       } else if (lastMs !== undefined) pingedAtMs.set(neighbour.name, lastMs);
     }
   };

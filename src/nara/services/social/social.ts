@@ -11,7 +11,7 @@
 import * as v from "valibot";
 import { BoundedMap } from "../../base/bounded-map.ts";
 import { teaseCooldownS } from "../../base/limits.ts";
-import { createListeners } from "../../base/listeners.ts";
+import { createListeners, detach } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { err, ok } from "../../base/result.ts";
 import { createRateLimit, perMinute, TokenBucket } from "../../base/token-bucket.ts";
@@ -164,7 +164,8 @@ export const socialService = builtInService({
         { me: me.name, target, reason },
         clock.nowNs(),
       );
-      if (!isDuplicate && mayTease(target) && mayTeaseNow()) void sendAutoTease(target, reason);
+      if (!isDuplicate && mayTease(target) && mayTeaseNow())
+        detach(sendAutoTease(target, reason), nara.log);
     };
 
     const considerTease = ({ before, after }: NeighbourChange): void => {
