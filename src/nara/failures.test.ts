@@ -58,9 +58,9 @@ test("an exception in a listener of the web API's stream is logged, and other li
 
 test("an exception while a nara handles the responses to its own requests is logged", async () => {
   const { clock, join, errors } = createNetwork({ crypto });
-  const alice = join("alice");
+  const alice = join("alice", { meshIp: "100.64.0.1" });
   alice.runtime.ingestion.ingest = async () => fail();
-  join("bob");
+  join("bob", { meshIp: "100.64.0.2" });
   await clock.pass({ minutes: 5 });
   expect(JSON.stringify(errors)).toContain("A background task failed: broken listener");
 });

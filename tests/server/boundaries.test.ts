@@ -175,10 +175,12 @@ test("malformed packets from an external broker cause no exception", async () =>
   const url = await unwrap(
     Promise.resolve(parsePlazaUrl(`mqtt://127.0.0.1:${await listen(broker)}`)),
   );
-  const field = fc.constantFrom("id", "\x00\x06nara/x", "\x00", "\x01", "\xff");
+  // Prefer the types of packet that a client expects.
+  const firstByte = fc.oneof(fc.constantFrom(0x20, 0x30, 0x32, 0x40, 0x90, 0xd0), fc.nat(255));
+  const field = fc.constantFrom("id", "\x00\x06nara/x", "\x00", "\x00\x00", "\x01", "\x80");
   const packet = fc
-    .tuple(fc.nat(15), fc.constantFrom(0, 0, 2, 4), fc.string({ unit: field, maxLength: 3 }))
-    .map(([type, flags, body]) => String.fromCharCode(16 * type + flags, body.length) + body);
+    .tuple(firstByte, fc.string({ unit: field, maxLength: 3 }))
+    .map(([first, body]) => String.fromCharCode(first, body.length) + body);
   const property = fc.asyncProperty(
     fc.string({ unit: packet, minLength: 1, maxLength: 2 }),
     async (text) => {

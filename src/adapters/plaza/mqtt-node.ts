@@ -1,6 +1,7 @@
 /** Implements the `Plaza` port for Node: an MQTT connection over TCP, TLS or WebSocket. */
 
 import { connect as connectTcp, isIP } from "node:net";
+import { Duplex } from "node:stream";
 import { connect as connectTls } from "node:tls";
 import type { Plaza, PlazaError } from "../../nara/base/ports.ts";
 import { ok, type Result } from "../../nara/base/result.ts";
@@ -11,6 +12,7 @@ import {
   describeNodeSocketError,
   describeWebSocketClose,
 } from "./mqtt-plaza.ts";
+import { createPacketSplitter } from "./packet-splitter.ts";
 import { type PlazaUrl, parsePlazaUrl } from "./plaza-url.ts";
 
 export interface NodePlazaOptions {
@@ -36,9 +38,11 @@ export function createNodePlaza(settings: NodePlazaOptions): Result<Plaza> {
       password: settings.password ?? url.password,
       clientClass: requireMqttClient(),
       openConnection: () =>
-        url.scheme === "ws" || url.scheme === "wss"
-          ? openWebSocket(url, insecure)
-          : openSocket(url, insecure),
+        withPacketSplitter(
+          url.scheme === "ws" || url.scheme === "wss"
+            ? openWebSocket(url, insecure)
+            : openSocket(url, insecure),
+        ),
     }),
   );
 }
@@ -52,11 +56,43 @@ const openTimeoutMs = 10_000;
  */
 const maxMessageBytes = 4 * 1024 * 1024;
 
+type NodeConnection = BrokerConnection & { readonly stream: Duplex };
+
+/** Passes on only the packets that are safe for mqtt.js, and closes the connection at any other. */
+function withPacketSplitter({ stream: socket, explain }: NodeConnection): BrokerConnection {
+  const split = createPacketSplitter();
+  let violation: PlazaError | undefined;
+  // A failed write also closes the socket, whose error `explain` reports.
+  const stream = new Duplex({
+    read: () => socket.resume(),
+    writev: (chunks, done) =>
+      socket.write(Buffer.concat(chunks.map(({ chunk }) => chunk)), () => done()),
+    final: (done) => socket.end(() => done()),
+    destroy(error, done) {
+      if (socket.closed) done(error);
+      else socket.once("close", () => done(error)).destroy();
+    },
+  });
+  socket.on("data", (chunk: Buffer) => {
+    const packets = split(chunk);
+    if (!packets.ok) {
+      violation = {
+        code: "closed",
+        detail: `the broker has violated the protocol: ${packets.error}`,
+      };
+      socket.destroy();
+    } else for (const packet of packets.value) if (!stream.push(packet)) socket.pause();
+  });
+  socket.once("close", () => stream.push(null));
+  stream.once("end", () => stream.destroy());
+  return { stream, explain: async () => violation ?? explain() };
+}
+
 /**
  * Opens a TCP or TLS connection.
  * @param insecure disables certificate verification
  */
-function openSocket(url: PlazaUrl, insecure: boolean): BrokerConnection {
+function openSocket(url: PlazaUrl, insecure: boolean): NodeConnection {
   const { host, port } = url;
   const secure = url.scheme === "mqtts";
   const socket = secure
@@ -82,7 +118,7 @@ function openSocket(url: PlazaUrl, insecure: boolean): BrokerConnection {
   };
 }
 
-function openWebSocket(url: PlazaUrl, insecure: boolean): BrokerConnection {
+function openWebSocket(url: PlazaUrl, insecure: boolean): NodeConnection {
   const socket = new webSockets.WebSocket(url.address + url.query, ["mqtt"], {
     rejectUnauthorized: !insecure,
     handshakeTimeout: openTimeoutMs,

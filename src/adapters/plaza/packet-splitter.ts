@@ -2,8 +2,9 @@
  * Splits the byte stream from a broker into complete MQTT packets of bounded size.
  *
  * This protects against a malicious broker: on its own, mqtt.js would buffer up to 256 MB of an
- * incomplete packet, and an unlimited number of QoS 2 messages. Section numbers refer to the OASIS
- * MQTT 3.1.1 standard.
+ * incomplete packet, and an unlimited number of QoS 2 messages. It also throws, where no caller can
+ * catch it, if it has to acknowledge a packet without an identifier. Section numbers refer to the
+ * OASIS MQTT 3.1.1 standard.
  */
 import { maxFrameBytes } from "../../nara/base/limits.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
@@ -67,6 +68,10 @@ export function createPacketSplitter(): SplitIntoPackets {
       if (header === "unfinished") break;
       const { headerBytes, bodyBytes } = header;
       if (buffered.length() < headerBytes + Math.min(bodyBytes, maxBodyBytes)) break;
+      const topicBytes =
+        256 * (buffered.at(headerBytes) ?? 0) + (buffered.at(headerBytes + 1) ?? 0);
+      const needsId = isMessage(first) && (first & 0x02) !== 0;
+      if (needsId && bodyBytes < 2 + topicBytes + 2) return err("missing packet identifier");
       if (bodyBytes <= maxBodyBytes) {
         packets.push(buffered.take(headerBytes + bodyBytes));
       } else {

@@ -103,9 +103,7 @@ export function createIdentityGuard(
   /** Returns the id that a statement must not contradict. */
   const requiredId = (name: string, owner?: Binding, statement?: Statement): string | undefined => {
     if (statement !== undefined && signsId(statement)) return undefined;
-    if (statement === undefined || !isNewestHeyThere(statement, name)) return idOf(owner);
-    // Nobody sees a client's hey_there before this guard, but a copy can overtake one on the uplink.
-    return owner?.channel && isClient(owner.channel) ? undefined : owner?.signedId;
+    return statement && isNewestHeyThere(statement, name) ? owner?.signedId : idOf(owner);
   };
 
   const isMisstated = async (stated: StatedIdentity, statement?: Statement): Promise<boolean> => {
@@ -142,11 +140,10 @@ export function createIdentityGuard(
     // replay may thus carry a former id, so a client's id counts only on the liveness channel.
     const isIdProven =
       signsId(statement) && (!isClient(channel) || channel === known.livenessChannel);
-    const statedId = presence?.id || undefined;
-    const ids =
-      statedId && isNewestHeyThere(statement, name)
-        ? { greetedId: statedId, signedId: isClient(channel) ? undefined : known.signedId }
-        : { greetedId: known.greetedId, signedId: (isIdProven && statedId) || known.signedId };
+    const ids = {
+      signedId: (isIdProven && presence?.id) || known.signedId,
+      greetedId: (isNewestHeyThere(statement, name) && presence?.id) || known.greetedId,
+    };
     const id = idOf(ids);
     const firstHeardAtNs = isClient(channel) ? undefined : clock.nowNs();
     const ownName = copyText(name);
