@@ -7,7 +7,7 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { attestationText } from "../../src/nara/events/checkpoint.ts";
 import { factsOf } from "../../src/nara/events/event-facts.ts";
-import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { encodeSyncEvent, newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
 import { maxCheckpointsAboutUntrusted } from "../../src/nara/ledger/untrusted-limits.ts";
 import { votesPerMinutePerTier } from "../../src/nara/services/checkpoints/checkpoints.ts";
@@ -122,5 +122,12 @@ test("only verified votes count as signers, once for each key", async () => {
   const signatures = votes.map(({ signature }) => signature);
   await nara.ingest([newSyncEvent("checkpoint", nowNs, { ...honest, voter_ids, signatures })]);
   expect(nara.ledger.events().map(factsOf)).toMatchObject([{ signers: 3 }]);
-  expect(nara.ledger.events()).toMatchObject([{ payload: { signatures: honest.signatures } }]);
+  // A vote that cannot be checked here is still forwarded.
+  const forwarded = nara.ledger
+    .events()
+    .map((event) => JSON.parse(encodeSyncEvent(event)).checkpoint);
+  expect(forwarded).toMatchObject([
+    { signatures: [voteAs("unknown-id").signature, ...honest.signatures!] },
+  ]);
+  expect(forwarded[0]).not.toHaveProperty("unknownVoterIds");
 });

@@ -43,7 +43,13 @@ const payload = struct({
   signatures: omitEmpty(list(text, maxVoters)),
 });
 
-export type CheckpointPayload = ValueOf<typeof payload>;
+export type CheckpointPayload = ValueOf<typeof payload> & {
+  /**
+   * The voters whose keys were unknown when the checkpoint was verified. Their votes count for
+   * nothing here, but are forwarded, because other naras may need them. This field is never sent.
+   */
+  readonly unknownVoterIds?: readonly string[];
+};
 
 /**
  * The largest difference, inclusive, between a proposal and a voter's own values at which the voter
@@ -145,8 +151,12 @@ export const checkpoint = storedEvent("checkpoint", {
   isFetchedAfterSleep: true,
 });
 
-/** Counts a checkpoint's signers, including its subject. The ledger stores only verified votes. */
-export const countSigners = ({ voter_ids }: CheckpointPayload): number => new Set(voter_ids).size;
+/** Returns the ids of those whose votes in a stored checkpoint are verified, including its subject. */
+export const signersOf = ({
+  voter_ids,
+  unknownVoterIds = [],
+}: CheckpointPayload): ReadonlySet<string> =>
+  new Set(voter_ids?.filter((id) => !unknownVoterIds.includes(id)));
 
 /** What a nara signs to confirm the restarts and uptime of another nara, or of itself. */
 type AttestedFields = Pick<

@@ -2,7 +2,7 @@
  * Says what an event means. The wire format spreads that over the kind, a type and a reason, and has
  * several encodings for some facts.
  */
-import { countSigners } from "./checkpoint.ts";
+import { signersOf } from "./checkpoint.ts";
 import { stamps } from "./gestures.ts";
 import type { ObservationPayload } from "./observation.ts";
 import { isHeartbeat, type SocialPayload, waves } from "./social.ts";
@@ -82,7 +82,7 @@ export function factsOf({ kind, payload }: SyncEvent): EventFacts {
       return {
         type: kind,
         actor: payload.subject,
-        signers: countSigners(payload),
+        signers: signersOf(payload).size,
         restarts: Number(payload.observation.restarts),
         uptimeS: Number(payload.observation.total_uptime),
       };

@@ -3,6 +3,7 @@
  * gaps (evidence.ts), and the start time. Go naras run the reference implementation.
  */
 import { msOf } from "../base/nanoseconds.ts";
+import { signersOf } from "../events/checkpoint.ts";
 import { isReconnect } from "../events/presence.ts";
 import { isSigned, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
 import { type LifeReport, livenessTtlMs, maxSkewMs } from "./evidence.ts";
@@ -78,7 +79,7 @@ export function toStatusChange({
  * from two votes that disagreed with the subject's proposal.
  */
 export const isSignedBySubject = ({ payload }: SyncEventOf<"checkpoint">): boolean =>
-  payload.voter_ids?.includes(payload.subject_id) === true;
+  signersOf(payload).has(payload.subject_id);
 
 function checkpointReport(
   event: SyncEventOf<"checkpoint">,

@@ -18,7 +18,7 @@ import { err, ok, type Result } from "../base/result.ts";
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
 import { decodeBase64 } from "../codec/base64.ts";
 import { utf8 } from "../codec/utf8.ts";
-import { attestationText, type CheckpointPayload } from "../events/checkpoint.ts";
+import { attestationText, type CheckpointPayload, signersOf } from "../events/checkpoint.ts";
 import type { IdOwner, Keyring } from "./keyring.ts";
 
 /**
@@ -51,6 +51,8 @@ export interface VoteClaim extends SignatureClaim {
 
 export interface CheckpointVotes {
   readonly claims: readonly VoteClaim[];
+  /** The ids of the voters that are pinned to no key. */
+  readonly unpinnedIds: readonly string[];
   /** The error to report if the valid votes do not prove the checkpoint. */
   readonly error: DropError;
 }
@@ -114,20 +116,22 @@ export function votesToVerify(
     ? { reason: "invalid_signature" }
     : { reason: missingId === undefined ? "untrusted_voters" : "unknown_voter", missingId };
   claims.push(...untrusted.slice(0, Math.max(0, maxVerifiedVotes - claims.length)));
-  return hasEnoughVoters(claims) ? ok({ claims, error }) : err(error);
+  const unpinnedIds = voterIds.filter((id) => keyring.keyOfId(id) === undefined);
+  return hasEnoughVoters(claims) ? ok({ claims, unpinnedIds, error }) : err(error);
 }
 
 /**
- * Returns whether a vote in an accepted checkpoint is by the subject or a trusted voter. The other
- * votes are valid too, but may come from Sybil identities.
+ * Returns whether a vote in an accepted checkpoint is verified, and is by the subject or a trusted
+ * voter. Other votes may come from Sybil identities.
  */
 export const isCountedVoter = (
   voterId: string,
-  { subject_id }: CheckpointPayload,
+  checkpoint: CheckpointPayload,
   { keyring, tierOf }: { readonly keyring: Pick<Keyring, "nameOfId">; readonly tierOf: TierOf },
 ): boolean => {
+  if (!signersOf(checkpoint).has(voterId)) return false;
   const name = keyring.nameOfId(voterId);
-  return voterId === subject_id || (name !== undefined && isTrustedTier(tierOf(name)));
+  return voterId === checkpoint.subject_id || (name !== undefined && isTrustedTier(tierOf(name)));
 };
 
 /**
@@ -153,20 +157,27 @@ export function distinctVotes(votes: readonly VoteClaim[]): readonly VoteClaim[]
 }
 
 /**
- * Removes all votes but the verified ones. No signature covers the list of votes, so anybody can pad
- * it. Honest checkpoints can contain invalid votes too: each vote also signs the id of the previous
- * checkpoint, and the reference includes votes that disagree on that id.
+ * Removes the unverified votes of known voters, and marks those of unknown ones. No signature covers
+ * the list of votes, so anybody can pad it. Honest checkpoints can contain invalid votes too: each
+ * vote also signs the id of the previous checkpoint, and the reference includes votes that disagree
+ * on that id.
  */
-export function withVerifiedVotes(
-  checkpoint: CheckpointPayload,
+export function withoutInvalidVotes(
+  { unknownVoterIds: _, ...checkpoint }: CheckpointPayload,
   verified: readonly VoteClaim[],
+  unpinnedIds: readonly string[],
 ): CheckpointPayload {
-  const isVerified = (_: string, index: number): boolean =>
-    verified.some((vote) => vote.index === index);
+  const unknownVoterIds = unpinnedIds.filter(
+    (id) => !verified.some(({ voterId }) => voterId === id),
+  );
+  const isKept = (_: string, index: number): boolean =>
+    verified.some((vote) => vote.index === index) ||
+    unknownVoterIds.includes(checkpoint.voter_ids?.[index] ?? "");
   return {
     ...checkpoint,
-    voter_ids: checkpoint.voter_ids?.filter(isVerified) ?? null,
-    signatures: checkpoint.signatures?.filter(isVerified) ?? null,
+    ...(unknownVoterIds.length > 0 && { unknownVoterIds }),
+    voter_ids: checkpoint.voter_ids?.filter(isKept) ?? null,
+    signatures: checkpoint.signatures?.filter(isKept) ?? null,
   };
 }
 

@@ -34,7 +34,7 @@ import {
   provesCheckpoint,
   type VoteClaim,
   votesToVerify,
-  withVerifiedVotes,
+  withoutInvalidVotes,
 } from "./checkpoint-proof.ts";
 import type { Keyring } from "./keyring.ts";
 
@@ -248,11 +248,11 @@ export function createEventVerifier(deps: EventVerifierDeps): EventVerifier {
 
 function toCheckpointResult(
   received: SyncEventOf<"checkpoint">,
-  { claims, error }: CheckpointVotes,
+  { claims, unpinnedIds, error }: CheckpointVotes,
   validity: readonly boolean[],
 ): VerificationResult {
   const valid = distinctVotes(claims.filter((_, index) => validity[index] === true));
-  const payload = withVerifiedVotes(received.payload, valid);
+  const payload = withoutInvalidVotes(received.payload, valid, unpinnedIds);
   const event = alreadyChecked({ ...received, payload });
   if (!hasEnoughVoters(valid)) return error;
   if (!provesCheckpoint(valid)) return { ...error, hearsay: event };

@@ -23,7 +23,7 @@ import { minCheckpointIntervalS, minNeighboursForVote } from "../../base/limits.
 import { detach } from "../../base/listeners.ts";
 import { nsPerS } from "../../base/nanoseconds.ts";
 import { err, ok } from "../../base/result.ts";
-import { type CheckpointPayload, checkpoint, countSigners } from "../../events/checkpoint.ts";
+import { type CheckpointPayload, checkpoint, signersOf } from "../../events/checkpoint.ts";
 import { newSyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import { latestCheckpointOf } from "../../ledger/queries.ts";
 import type { Neighbour } from "../../neighbours/neighbour.ts";
@@ -229,7 +229,7 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     if (stored?.payload.as_of_time !== payload.as_of_time)
       return fail(round, { code: "invalid-checkpoint" });
     nara.publish(checkpoint, event);
-    const signers = countSigners(stored.payload);
+    const signers = signersOf(stored.payload).size;
     enter({ status: "idle", round, outcome: { status: "agreed", id: stored.id, signers } });
   };
 
