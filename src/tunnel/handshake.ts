@@ -114,10 +114,6 @@ export interface VillagePreference {
  */
 export const dialledHostQuery = (host: string): string => `?host=${host}`;
 
-/** Returns the host of a {@link dialledHostQuery} in a request target. */
-export const parseDialledHost = (target: string): string | undefined =>
-  new URLSearchParams(target.split("?")[1]).get("host")?.match(/^[\w.:[\]-]{1,261}$/)?.[0];
-
 export interface Challenge {
   /** 32 random bytes for this challenge only. */
   readonly nonce: Uint8Array;

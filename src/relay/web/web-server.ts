@@ -26,7 +26,7 @@ import {
 } from "../../shared/server-contract.ts";
 import { busyReason, serverBusy } from "../../tunnel/busy-reason.ts";
 import { maxFrameBytes } from "../../tunnel/frames.ts";
-import { parseDialledHost, storeFailureReason, tunnelProtocol } from "../../tunnel/handshake.ts";
+import { storeFailureReason, tunnelProtocol } from "../../tunnel/handshake.ts";
 import type { ArrivalQueue } from "../admission/arrival-queue.ts";
 import type { ClientIp, ClientIps } from "../admission/client-ips.ts";
 import {
@@ -194,7 +194,7 @@ function createUpgrade({
 
   const admit = (connection: Connection, request: IncomingMessage, plaza?: PlazaEntrance) => {
     if (plaza !== undefined) return plaza.admit(connection);
-    const host = rules.requestedHost(request.headers, parseDialledHost(request.url ?? ""));
+    const host = rules.requestedHost(request.headers, dialledHostOf(request));
     if (host.ok) admitTunnel(connection, host.value);
     else closeWithError(connection, host.error);
   };
@@ -272,3 +272,7 @@ function webSocketServer(
 }
 
 export const pathOf = ({ url = "" }: IncomingMessage): string => url.split("?", 1)[0] ?? "";
+
+/** Reads the `dialledHostQuery` of a tunnel. */
+const dialledHostOf = ({ url = "" }: IncomingMessage): string | undefined =>
+  new URLSearchParams(url.split("?")[1]).get("host")?.match(/^[\w.:[\]-]{1,261}$/)?.[0];

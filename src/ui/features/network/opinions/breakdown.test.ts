@@ -31,8 +31,10 @@ test("the rounded terms add up to the total, and each is within a hundredth of i
       const { amounts, total } = breakDown(opinionFrom(values));
       expect(sumOf(amounts)).toBeCloseTo(total, 9);
       for (const [index, value] of values.entries())
-        expect(Math.abs(amounts[index]! - 100 * value)).toBeLessThan(1);
+        expect(Math.abs(10 * amounts[index]! - Math.round(1000 * value))).toBeLessThanOrEqual(10);
     }),
+    // A term between a negative and a positive tie is off by exactly a hundredth.
+    { examples: [[[-0.055, 0.1]]] },
   );
 });
 
