@@ -66,6 +66,15 @@ test.each(Object.entries(replays))("alice is heard after a replay of her %s", as
   expect(await publish(howdy({ ID: "other" }))).toContain("misstates");
 });
 
+test("alice is heard after a replay of both her hey_there and a former newspaper", async () => {
+  const { publish, heyThere, howdy, newspaper } = start();
+  const [mallory, own] = [connect(), connect()];
+  for (const message of [heyThere("other", -5000), newspaper("former")])
+    await publish(message, mallory);
+  for (const message of [heyThere("id"), howdy({ ID: "id" }), newspaper("id")])
+    expect(await publish(message, own)).toBeUndefined();
+});
+
 test("a Go nara's id is protected from its hey_there on", async () => {
   const { publish, heyThere, howdy, newspaper } = start();
   const own = connect("tcp");

@@ -103,7 +103,7 @@ export function createIdentityGuard(
   /** Returns the id that a statement must not contradict. */
   const requiredId = (name: string, owner?: Binding, statement?: Statement): string | undefined => {
     if (statement !== undefined && signsId(statement)) return undefined;
-    return statement && isNewestHeyThere(statement, name) ? owner?.signedId : idOf(owner);
+    return statement && isNewestHeyThere(statement, name) ? lastingIdOf(owner) : idOf(owner);
   };
 
   const isMisstated = async (stated: StatedIdentity, statement?: Statement): Promise<boolean> => {
@@ -140,10 +140,10 @@ export function createIdentityGuard(
     // replay may thus carry a former id, so a client's id counts only on the liveness channel.
     const isIdProven =
       signsId(statement) && (!isClient(channel) || channel === known.livenessChannel);
-    const ids = {
-      signedId: (isIdProven && presence?.id) || known.signedId,
-      greetedId: (isNewestHeyThere(statement, name) && presence?.id) || known.greetedId,
-    };
+    const ids =
+      presence?.id && isNewestHeyThere(statement, name)
+        ? { signedId: lastingIdOf(known), greetedId: presence.id }
+        : { signedId: (isIdProven && presence?.id) || known.signedId, greetedId: known.greetedId };
     const id = idOf(ids);
     const firstHeardAtNs = isClient(channel) ? undefined : clock.nowNs();
     const ownName = copyText(name);
@@ -208,6 +208,13 @@ export function createIdentityGuard(
 
 const idOf = (known: Partial<Binding> | undefined): string | undefined =>
   known?.signedId ?? known?.greetedId;
+
+/**
+ * Returns the id that even a newer hey_there cannot change. A visitor has none: it can be renamed,
+ * so its signed id may be a former one, from a replayed newspaper.
+ */
+const lastingIdOf = (known: Binding | undefined): string | undefined =>
+  known?.livenessChannel?.origin === "web-socket" ? undefined : known?.signedId;
 
 const isClient = ({ origin }: PlazaChannel): boolean => origin === "web-socket" || origin === "tcp";
 
