@@ -118,6 +118,8 @@ const withDefaults = (options: CommandLineOptions): CommandLineOptions => ({
 
 /** Replaces the flags in a message, such as `--data-dir`, with the names that the caller uses. */
 const withOptionNames = (message: string): string =>
-  message.replace(/(?<=^|[\s(])--([a-z-]+)/g, (flag, name) =>
-    Object.hasOwn(optionTable, name) ? `"${camelCase(name)}"` : flag,
-  );
+  message
+    .replace(/`(--[a-z-]+) ([^`]+)`/g, "$1: $2")
+    .replace(/(?<=^|[\s(`])--([a-z-]+)/g, (flag, name) =>
+      Object.hasOwn(optionTable, name) ? `"${camelCase(name)}"` : flag,
+    );

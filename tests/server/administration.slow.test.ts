@@ -27,7 +27,7 @@ test("--help lists the commands, and a usage error prints one clear line", async
   expect(await adminError("stats")).toMatch(
     /^nara-tab: unknown command "stats" \(see `.* --help`\)\n$/,
   );
-  expect(await adminError("export")).toBe("nara-tab: usage: nara-tab export FILE [options]\n");
+  expect(await adminError("export")).toMatch(/^nara-tab: usage: `.* export FILE`\n$/);
   expect(await adminError("status", "--replace")).toContain('unknown option "--replace"');
   expect(await adminError("--data-dir", missing, "status")).toContain(`no data in ${missing}`);
   expect(existsSync(missing)).toBe(false);

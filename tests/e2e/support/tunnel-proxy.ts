@@ -25,7 +25,7 @@ export async function createTunnelProxy(target: string, ownPath?: string) {
   });
   proxy.on("upgrade", (incoming, socket, head) => {
     upgraded.push(socket);
-    const closing = /^\/(tunnel$|mqtt\/)/.test(incoming.url ?? "") && refusal;
+    const closing = /^\/(tunnel\b|mqtt\/)/.test(incoming.url ?? "") && refusal;
     if (closing)
       return webSockets.handleUpgrade(incoming, socket, head, (tunnel) => tunnel.close(...closing));
     const fields = Object.entries(incoming.headers).map(([name, value]) => `${name}: ${value}\r\n`);
