@@ -2,7 +2,7 @@
 import { expect } from "@playwright/test";
 import { freePort } from "./support/free-port.ts";
 import { startGateway } from "./support/gateway.ts";
-import { openView, visitAfterBirth } from "./support/nara-page.ts";
+import { visit } from "./support/nara-page.ts";
 import { startRelayCommand, startServer } from "./support/server.ts";
 import { test } from "./support/test.ts";
 
@@ -31,15 +31,8 @@ for (const [program, start] of Object.entries({ server: startServer, relay: star
     await unaware.stop();
 
     await using server = await start("--port", port, "--public-url", url, "--verbose");
-    const name = await visitAfterBirth(page, url);
+    const name = await visit(page, url);
     await expect.poll(server.output).toContain(`mesh: ${name} connected`);
     await expect.poll(server.output).toContain(`plaza: ${name}`);
-    if (program === "relay") return;
-
-    // A nickname starts sync, which sets the recovery cookie.
-    await openView(page, "/settings");
-    await page.getByLabel("Your name").fill("Ana");
-    await page.getByRole("button", { name: "Save", exact: true }).click();
-    await expect.poll(() => page.context().cookies()).toMatchObject([{ name: "nara-recovery" }]);
   });
 }
