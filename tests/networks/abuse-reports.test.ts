@@ -56,7 +56,7 @@ async function start() {
     const result = await reportsCommand.run(args, deps);
     return result.ok ? lines.join("\n") : result.error;
   };
-  const latestId = () => log.at(-1)?.split(" ").at(-1);
+  const latestId = () => log.at(-1)?.match(/reports (\w+)/)?.[1];
   const send = (params: ReportParams, reporter = ana): Promise<Result<unknown>> =>
     during(connectionOf(reporter).request("report.send", params));
   const sendAndShow = async (params: ReportParams, reporter = ana) => {
