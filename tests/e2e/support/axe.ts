@@ -25,6 +25,10 @@ export async function axeViolationsOf(
 export async function expectNoAxeViolations(page: Page, view: string): Promise<void> {
   for (const width of [1280, 390]) {
     await page.setViewportSize({ width, height: 844 });
+    // A view that measures itself sees the new size in one frame, and adapts to it in the next.
+    await page.evaluate(async () => {
+      for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+    });
     for (const colorScheme of ["light", "dark"] as const) {
       await page.emulateMedia({ colorScheme });
       const options = colorScheme === "dark" ? { runOnly: colourRules } : {};
