@@ -280,6 +280,19 @@ test("a stream of erasures causes one sweep in six hours, and the last erasure i
   expect([count("list mail"), await tracesIn(raw)]).toEqual([2, []]);
 });
 
+test("a clock that was a year fast does not delay the next sweep", async () => {
+  const { startServer, raw, clock, count } = await setUp();
+  const server = await startServer();
+  const { nowNs } = clock;
+  clock.nowNs = () => nowNs() + 365n * 86_400_000_000_000n;
+  await server.erase(naraOf("carol"));
+  await clock.pass({ minutes: 21 });
+  await server.erase(alice);
+  clock.nowNs = nowNs;
+  await clock.pass({ hours: 7 });
+  expect([count("compact"), await tracesIn(raw)]).toEqual([2, []]);
+});
+
 test("an interrupted sweep resumes, and leaves later erasures to the next one", async () => {
   const { startServer, raw, clock, count, spy, run, errors } = await setUp();
   const server = await startServer();

@@ -21,6 +21,7 @@ import {
   createErasedSet,
   type ErasureRecords,
   type NaraSet,
+  type PendingErasure,
   pendingKeyOf,
   readErasureRecords,
   writeTombstones,
@@ -102,19 +103,24 @@ export async function sweepIfDue(
 
 const startAt = (cutoffMs: number): Progress => ({ status: "running", cutoffMs, sweptTables: [] });
 
+/** Returns whether only a wrong clock can have stored this time. Nothing waits for such a time. */
+const isMisdated = (atMs: number, nowMs: number): boolean => atMs > nowMs + propagationMs;
+
 /** Returns the sweep to start or resume in a store with tombstones, or undefined if none is due. */
 function planSweep(
   state: SweepState | undefined,
   { pending }: ErasureRecords,
   nowMs: number,
 ): Progress | undefined {
-  if (state?.status === "running") return state;
-  if (state && nowMs < state.endedMs + limits.hosting.sweepIntervalMs) return undefined;
   const cutoffMs = nowMs - propagationMs;
+  if (state?.status === "running")
+    return isMisdated(state.cutoffMs, nowMs) ? startAt(cutoffMs) : state;
+  const isTooSoon = state && nowMs < state.endedMs + limits.hosting.sweepIntervalMs;
+  if (isTooSoon && !isMisdated(state.endedMs, nowMs)) return undefined;
   // Imported tombstones may have no pending record, and need one complete sweep.
   const isDue =
     pending.length > 0
-      ? pending.some(({ atMs }) => atMs <= cutoffMs)
+      ? pending.some(({ atMs }) => atMs <= cutoffMs || isMisdated(atMs, nowMs))
       : state?.status !== "complete";
   return isDue ? startAt(cutoffMs) : undefined;
 }
@@ -141,7 +147,11 @@ async function sweep(
   if ((await orFailed(() => store.compact())) === "failed")
     failures.add("the store cannot be compacted");
 
-  const served = failures.size > 0 ? [] : pending.filter(({ atMs }) => atMs <= progress.cutoffMs);
+  // A misdated erasure may be newer than the tables that a resumed sweep has skipped.
+  const isServed = ({ atMs }: PendingErasure): boolean =>
+    atMs <= progress.cutoffMs ||
+    (progress.sweptTables.length === 0 && isMisdated(atMs, msOf(clock.nowNs())));
+  const served = failures.size > 0 ? [] : pending.filter(isServed);
   for (const erasure of served) {
     await pace();
     if ((await writeTombstones(store, erasure)) !== "stored")

@@ -8,6 +8,7 @@
  * - Each village has one stored state, which holds each event once and one summary per nara.
  * - The summaries are never older than the events, so a restored event is not counted twice.
  * - Stored data is never overwritten before it has been restored. A failed read is retried.
+ * - Nothing is restored with a time in the future, which a wrong clock may have stored.
  */
 
 import { createHash } from "node:crypto";
@@ -152,8 +153,10 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
   const rekeyed = new Set<string>();
 
   const hasStopped = ({ name, life }: Acquaintance, nowMs: number): boolean =>
-    isResident(name) &&
-    !(deps.isInCluster && life.online === "ONLINE" && nowMs - life.lastSeenMs <= livenessTtlMs);
+    isResident(name) && !(deps.isInCluster && afterDowntime(life, nowMs).online === "ONLINE");
+
+  /** The last moment of earlier runs. Whatever this run observes is later. */
+  const restoredUntilMs = msOf(clock.nowNs()) - 1;
 
   const readSummaries = async () => {
     const { items, damaged } = await summaryList.read();
@@ -166,7 +169,7 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
       .filter(({ name }) => !rekeyed.has(name))
       .map((entry) => ({
         ...entry,
-        life: afterDowntime(entry.life, nowMs),
+        life: clampLife(afterDowntime(entry.life, nowMs), restoredUntilMs),
         stoppedByMs: hasStopped(entry, nowMs) ? nowMs : undefined,
       }));
   };
@@ -177,6 +180,7 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     // Restore the newest events first, because a user who reconnects immediately needs those.
     // Events that carry a public key go before all others.
     const newestFirst = items
+      .filter(({ tsNs }) => msOf(tsNs) <= restoredUntilMs)
       .filter((event) => !mentionsOf(event).some((name) => rekeyed.has(name)))
       .reverse();
     return [...newestFirst.filter(embedsKey), ...newestFirst.filter((event) => !embedsKey(event))];
@@ -268,12 +272,29 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
 
 /**
  * Resets a nara's online state to unknown if the nara was last seen so long ago that it may have
- * left while the server was down.
+ * left while the server was down. If that time is far in the future, the downtime is unknown.
  */
 const afterDowntime = (life: LifeSummary, nowMs: number): LifeSummary =>
-  life.online === "ONLINE" && nowMs - life.lastSeenMs > livenessTtlMs
+  life.online === "ONLINE" && Math.abs(nowMs - life.lastSeenMs) > livenessTtlMs
     ? { ...life, online: undefined }
     : life;
+
+/**
+ * Moves the times after `latestMs` back, all by the same amount, because a life ignores evidence
+ * that is older than its summary. The wrong clock may also be the current one, so earlier times,
+ * the restarts and the uptime stay as they are.
+ */
+function clampLife(life: LifeSummary, latestMs: number): LifeSummary {
+  const { startMs, lastRestartMs, lastSeenMs } = life;
+  const aheadMs = Math.max(startMs, lastRestartMs, lastSeenMs) - latestMs;
+  const clamp = (atMs: number): number => (atMs > latestMs ? Math.max(0, atMs - aheadMs) : atMs);
+  return {
+    ...life,
+    startMs: clamp(startMs),
+    lastRestartMs: clamp(lastRestartMs),
+    lastSeenMs: clamp(lastSeenMs),
+  };
+}
 
 /**
  * Removes the votes of unknown naras from a checkpoint. Such a vote cannot be verified. It also

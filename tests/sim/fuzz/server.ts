@@ -2,6 +2,7 @@
  * A server in the simulator, made of the production code for the relay's addresses, the last wills
  * and the residents' persisted state. Only the sockets are simulated.
  */
+import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
 import type { BootstrapPeer, Cancel } from "../../../src/nara/base/ports.ts";
 import { scopeClock } from "../../../src/nara/base/scoped-clock.ts";
 import { chauTopic } from "../../../src/nara/events/presence.ts";
@@ -23,6 +24,8 @@ export interface SimulatedServer extends Process {
   addPage(name: string, create?: CreateInstance): SimulatedNara;
   /** Cuts both of a nara's connections to this server, until it is cancelled. */
   disconnect(name: string): Cancel;
+  /** Offsets the wall clock of the server and its residents from the true time. */
+  skew(byMs: number): void;
 }
 
 export interface ServerSettings {
@@ -33,7 +36,9 @@ export interface ServerSettings {
 
 /** Creates a server that is down. */
 export function createServer(world: World, settings: ServerSettings): SimulatedServer {
-  const { clock, crypto, plaza, mesh } = world;
+  const { crypto, plaza, mesh } = world;
+  let skewNs = 0n;
+  const clock = { ...world.clock, nowNs: () => world.clock.nowNs() + skewNs };
   const hasOwnPlaza = settings.plaza === "own";
   const relay = createSimulatedRelay(world, hasOwnPlaza ? "default" : "tailnet");
   const store = createMemoryStore(clock);
@@ -124,6 +129,10 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
     residents,
     addPage: (name, create = createNara) => add(name, "page", create),
     disconnect,
+    skew(byMs) {
+      skewNs = nsOfMs(byMs);
+      for (const resident of residents) resident.skew(byMs);
+    },
     state: () => (run === undefined ? "down" : "up"),
     start() {
       run = startRun();
