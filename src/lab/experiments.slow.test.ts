@@ -48,7 +48,8 @@ test("a crashed nara gets its note and its memories back", async () => {
 });
 
 test("a newcomer misses uptime only if ledgers are small and there is no checkpoint", async () => {
-  const { run } = await playExperiment("memory");
+  const { run, after } = await playExperiment("memory");
+  expect(after[0]!.naras.flatMap(({ memory }) => Object.keys(memory.forgotten))).toEqual([]);
   const errorS = (of: LabRun, name: string) =>
     Math.abs(
       of.snapshot({}).naras.find((nara) => nara.name === name)!.uptimeS -

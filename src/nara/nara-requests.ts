@@ -79,7 +79,14 @@ export function createNaraRequests(
       return neighbour === undefined ? undefined : toMeshNeighbour(neighbour);
     },
     neighbours: () => presence.neighbours().map(toMeshNeighbour),
-    acquaintances: () => listAcquaintances(runtime).filter(({ name }) => history.isChecked(name)),
+    acquaintances() {
+      const { me, lives, trust } = runtime;
+      // A nara that relies on bootstrap peers would only repeat their summaries.
+      if (!trust.policy().reconstructsLives && trust.tierOf(me.name) !== "bootstrap") return [];
+      return listAcquaintances(runtime).filter(
+        ({ name }) => history.isChecked(name) && !lives.needsSummary(name),
+      );
+    },
     onLivenessEvidence: presence.recordMeshContact,
     onZine: gossip.countExchange,
     zineContents: gossip.zineContents,

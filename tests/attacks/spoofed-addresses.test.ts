@@ -7,7 +7,7 @@ import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
-import { acquaintancesResponse } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
+import { acquaintancesResponse } from "../../src/nara/mesh/endpoints/acquaintances.ts";
 import { maxPeers } from "../../src/nara/mesh/peers.ts";
 import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
@@ -57,11 +57,7 @@ function createScene({ isBootstrapPeer }: { readonly isBootstrapPeer: boolean })
 
 test("a signed response that a third party has proxied does not prove an address", async () => {
   const { clock, runtime } = createScene({ isBootstrapPeer: false });
-  const pending = runtime.mesh.client.queryBootstrapPeer(
-    "bob",
-    "/acquaintances",
-    acquaintancesResponse,
-  );
+  const pending = runtime.mesh.client.queryBeliefs("bob", "/acquaintances", acquaintancesResponse);
   await clock.pass({ seconds: 1 });
   expect((await pending).ok).toBe(true);
   expect(runtime.mesh.peers.isProven("bob")).toBe(false);

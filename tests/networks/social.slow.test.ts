@@ -399,10 +399,7 @@ test("a page fetches the actual opinions of its bootstrap peers, and queries no 
   );
   // A page does not serve its own opinions, because they are private.
   expect(
-    await waitFor(
-      clock,
-      ana.runtime.mesh.client.queryBootstrapPeer("page", "/clout", cloutResponse),
-    ),
+    await waitFor(clock, ana.runtime.mesh.client.queryBeliefs("page", "/clout", cloutResponse)),
   ).toMatchObject({
     ok: false,
   });

@@ -2,6 +2,7 @@
  * Property tests for the life of a nara: its online state, start, restarts and uptime. A life must
  * depend only on its stored summary, the liveness evidence since then, and the current time.
  */
+
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { nsOfMs } from "../../src/nara/base/nanoseconds.ts";
@@ -11,8 +12,9 @@ import {
   maxWitnessedGapMs,
   unknownLife,
 } from "../../src/nara/life/evidence.ts";
-import { foldLife } from "../../src/nara/life/fold.ts";
+import { foldLife, foldPrefix } from "../../src/nara/life/fold.ts";
 import type { Lives } from "../../src/nara/life/lives.ts";
+import { toReports } from "../../src/nara/life/read-reports.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { changeAt, checkpointAt, restartAt } from "../../src/nara/testing/reports-about-bob.ts";
 import { createWatchedLives } from "../../src/nara/testing/watched-lives.ts";
@@ -247,5 +249,34 @@ test("with bootstrap peers, reports can only shorten the grace period of a life 
       expect(shortenedS).toBeGreaterThanOrEqual(0);
       expect(shortenedS).toBeLessThanOrEqual(300 * timeouts.length);
     }),
+  );
+});
+
+test("a prefix can be folded into the summary at any time, also between reports", () => {
+  const anyReports = fc.array(reportsFrom(-500), { maxLength: 12, size: "max" });
+  const anyCutMs = fc.integer({ min: startMs, max: startMs + 7_000_000 });
+  fc.assert(
+    fc.property(
+      anyEvidence,
+      anyReports,
+      anyOfflineIntervals,
+      anyCutMs,
+      (evidence, events, offlineIntervals, cutMs) => {
+        const rules = { name: "bob", firstSeenMs: Infinity, believesHeyThere: () => true };
+        const reports = toReports(events, rules).sort((a, b) => a.atMs - b.atMs);
+        const nowMs = Math.max(cutMs, endOf(evidence)) + 600_000;
+        const context = { nowMs, offlineIntervals, timeoutMs, reports };
+        const { summary, uncertainty } = foldPrefix(unknownLife, evidence, context, cutMs);
+        const last = evidence.findLast(({ atMs }) => atMs < cutMs);
+        // A contact during an absence is the exception that fold.ts states.
+        fc.pre(last?.kind !== "contact" || summary.online === "ONLINE");
+        const rest = evidence.filter(({ atMs }) => atMs >= cutMs);
+        const whole = foldLife(unknownLife, evidence, context);
+        expect(
+          foldLife(summary, rest, { ...context, summaryUncertainty: uncertainty }),
+        ).toMatchObject({ summary: whole.summary, uptimeMs: whole.uptimeMs });
+      },
+    ),
+    { numRuns: 500 },
   );
 });

@@ -18,7 +18,6 @@ import { createIdentity } from "../../src/nara/identity/identity.ts";
 import type { NaraPreferences } from "../../src/nara/identity/preferences.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
 import type { CreateEndpoint } from "../../src/nara/mesh/endpoints/endpoint.ts";
-import { acquaintancesEndpoint } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import type { TransportChoice } from "../../src/nara/mesh/transport-mode.ts";
 import { createNara, type Nara, type NaraDeps } from "../../src/nara/nara.ts";
 import type { CheckpointSchedule } from "../../src/nara/runtime/settings.ts";
@@ -149,7 +148,6 @@ export function createNetworkOf<Member extends Nara, Options extends JoinOptions
       const nara = create(
         {
           // Every nara serves this endpoint, because any of them may be a bootstrap peer.
-          extraEndpoints: [acquaintancesEndpoint],
           ...naraOptions,
           identity: { ...createIdentity(bindSoul(seedOf(seed), name), name), isNewborn },
           ports: {

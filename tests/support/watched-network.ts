@@ -11,7 +11,6 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { OnlineState } from "../../src/nara/identity/appearance.ts";
 import { createIdentity } from "../../src/nara/identity/identity.ts";
 import { bindSoul } from "../../src/nara/identity/soul.ts";
-import { acquaintancesEndpoint } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara, type Nara, type NaraDeps } from "../../src/nara/nara.ts";
 import { createMachine, type Machine } from "../../src/simulation/machine.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
@@ -71,7 +70,6 @@ export async function startWatchedNetwork(hasBootstrapPeers: boolean) {
     const nara = createNara({
       identity: identityOf(name),
       earlierLife,
-      extraEndpoints: [acquaintancesEndpoint],
       ports: machine.attach({
         ...ports,
         plaza: lossyPlaza(ports.plaza, isLost),

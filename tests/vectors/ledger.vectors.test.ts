@@ -165,14 +165,17 @@ function mayDiffer(ledger: Ledger, event: SyncEvent): boolean {
     return pings.length >= 5 && pings.some((ping) => actorOf(ping) !== actorOf(event));
   }
   if (event.kind !== "observation") return false;
-  // When an observer has the maximum number of observations about a subject, this port keeps the
-  // first-seen observation, and evicts nothing for a rejected event.
+  // When an observer has the maximum number of observations about a subject, this port counts each
+  // type apart, refuses one that is no newer than all others, and evicts nothing for a rejected one.
   const pair = ledger
     .targeting("observation", event.payload.subject)
     .filter((other) => actorOf(other) === actorOf(event));
   const isRejected = stored !== undefined || validateEvent(event) !== undefined;
-  const hasFirstSeen = pair.some(({ payload }) => payload.type === "first-seen");
-  return pair.length >= 20 && (isRejected || hasFirstSeen);
+  const isMixed = pair.some(({ payload }) => payload.type !== event.payload.type);
+  const isOldest = pair.every(({ tsNs }) => tsNs >= event.tsNs);
+  const hasOwnRule =
+    event.payload.type === "first-seen" || (event.payload.type === "restart" && isSigned(event));
+  return pair.length >= 20 && (isRejected || isMixed || isOldest || hasOwnRule);
 }
 
 /**

@@ -119,7 +119,7 @@ export type EventFate = { readonly atMs: number; readonly nara: CastName } & (
       "objection"
     > &
       EventRoute)
-  | { readonly type: "forgotten"; readonly cause: "evicted" | "shutdown" }
+  | { readonly type: "forgotten"; readonly cause: "evicted" | "replaced" | "shutdown" }
 );
 
 interface EventRoute {

@@ -181,11 +181,16 @@ export const experiments: Record<ExperimentId, Experiment> = {
       // Witnesses can report the last ten minutes again, so only older history can be lost.
       warmUp(15 * 60),
       {
-        actions: [],
+        // Bookkeeping replaces itself, so it takes real events to fill a ledger.
+        actions: everybody.flatMap((nara) =>
+          allBut(nara)
+            .slice(-3)
+            .map((target) => ({ type: "tease", nara, target })),
+        ),
         speed: 30,
-        shows: { messages: ["ping"] },
+        shows: { messages: ["social", "zine"] },
         until: (run) =>
-          (truthOf(run, "igor")?.memory.forgotten.ping ?? 0) >= 20 &&
+          (truthOf(run, "igor")?.memory.forgotten.ping ?? 0) >= 5 &&
           run.naras.every(({ memory }) =>
             Object.keys(memory.forgotten).every((tier) => tier === "ping"),
           ),

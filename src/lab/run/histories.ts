@@ -82,7 +82,10 @@ function fateOf(
   { nara, atMs }: Pick<EventFate, "nara" | "atMs">,
   creator: CastName,
 ): EventFate {
-  if (entry.type === "forgotten") return { type: "forgotten", cause: "evicted", nara, atMs };
+  if (entry.type === "forgotten") {
+    const cause = entry.reason === "replaced" ? "replaced" : "evicted";
+    return { type: "forgotten", cause, nara, atMs };
+  }
   const { origin } = entry;
   const { path } = origin;
   const sender = path === "plaza" || path === "direct" ? creator : undefined;

@@ -13,12 +13,18 @@ const smallTalkIntervalMs = 30_000;
 /** A rumour is followed until the next one, which leaves it time to spread. */
 const smallTalk = ["rumour", "postcard", "tease"] as const;
 
+/** A little more than the memory experiment's ledgers hold after its warm-up. */
+const nearlyFullEvents = 205;
+
 export function startingConditionsOf({ scenario, naraCount }: Omit<LabScript, "actions">) {
   if (scenario === undefined) return { joinIntervalMs: 0, maxEvents: labLimits.maxLedgerEvents };
   return {
     joinIntervalMs: Math.floor(gossipIntervalMs / naraCount),
     // Each pair of naras leaves a few lasting events, so such a ledger fills while one watches.
-    maxEvents: Math.max(250, 50 * Math.round((4 * naraCount ** 2) / 50)),
+    maxEvents:
+      scenario === "memory"
+        ? nearlyFullEvents
+        : Math.max(250, 50 * Math.round((4 * naraCount ** 2) / 50)),
   };
 }
 

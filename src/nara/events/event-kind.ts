@@ -1,6 +1,6 @@
 /**
  * The interface that each kind of event implements: its wire format, signed content, validation
- * and eviction priority.
+ * and retention.
  *
  * "§" refers to docs/reference/protocol/events-and-ledger.md unless another document is named.
  */
@@ -10,6 +10,28 @@ import type { GoType } from "../codec/go-types.ts";
 
 /** Eviction priority. A full ledger evicts priority 4 first and priority 0 last (§5, Prune). */
 export type Priority = 0 | 1 | 2 | 3 | 4;
+
+/**
+ * How long the ledger retains an event (ledger/retention.ts). A regular event stays until the ledger
+ * is full. A replaceable event also gives way to newer events of its series.
+ */
+export type Retention = { readonly class: "regular" } | Replaceable;
+
+export interface Replaceable {
+  readonly class: "replaceable";
+  /** Events with the same target and the same value here form a series. Unique across kinds. */
+  readonly series: string;
+  /** The maximum number of events in the series. */
+  readonly limit: number;
+  /** Whether the earliest event stays too. It counts towards the limit. */
+  readonly keepsEarliest?: boolean;
+  /** Whether several actors share the series, so that none may displace all the others. */
+  readonly isShared?: boolean;
+  /** A higher limit for unsigned events, while the ledger has no checkpoint about the target. */
+  readonly unsignedLimit?: number;
+}
+
+export const regular: Retention = { class: "regular" };
 
 /** How events of a kind are sent and received on the plaza. */
 export interface EventTopic<Payload> {
@@ -93,6 +115,12 @@ export interface EventKind<
   isKnownWrong?(payload: Payload): boolean;
   priority(payload: Payload): Priority;
   /**
+   * Returns the event's retention class. Default: regular.
+   *
+   * @param eventNs the event's timestamp, in Unix nanoseconds
+   */
+  retention(payload: Payload, eventNs: bigint): Retention;
+  /**
    * Returns whether the event is always included when a peer requests a random sample of the ledger
    * (§6).
    */
@@ -105,7 +133,7 @@ export interface EventKind<
 }
 
 type SetByDeclaration = "type" | "kind";
-type Optional = "mentions" | "freeTexts" | "alwaysSampled";
+type Optional = "mentions" | "freeTexts" | "alwaysSampled" | "retention";
 
 /**
  * The options of {@link storedEvent}: an `EventKind` in which members with defaults are optional.
@@ -130,6 +158,7 @@ export function storedEvent<Payload, const Name extends string, const PayloadKey
     mentions: (payload) => distinctNames(options.actor(payload), options.target(payload)),
     freeTexts: () => [],
     alwaysSampled: () => false,
+    retention: () => regular,
     ...options,
   };
 }

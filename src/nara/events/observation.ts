@@ -38,6 +38,14 @@ const toleranceS = maxFutureNs / nsPerS;
 /** Importance of events that every nara should know (docs/reference/protocol/events-and-ledger.md §2). */
 export const criticalImportance = 3n;
 
+/** The number of observations of each type that are retained per observer and subject (§5). */
+export const maxObservationsPerPair = 20;
+/**
+ * Go naras count restarts from their unsigned reports, so up to this many stay until a checkpoint
+ * covers them. A nara that restarts daily reaches the limit after almost three years.
+ */
+const maxRestartsPerPair = 1000;
+
 export const observation = storedEvent("observation", {
   payloadKey: "observation",
   payload,
@@ -62,6 +70,13 @@ export const observation = storedEvent("observation", {
   target: (p) => p.subject,
   freeTexts: (p) => [p.online_state],
   priority,
+  retention: (p) => ({
+    class: "replaceable",
+    series: `${p.type} ${p.observer}`,
+    limit: maxObservationsPerPair,
+    keepsEarliest: p.type === "first-seen",
+    unsignedLimit: p.type === "restart" ? maxRestartsPerPair : maxObservationsPerPair,
+  }),
   alwaysSampled: (p) => p.importance === criticalImportance,
   isFetchedAfterSleep: true,
 });

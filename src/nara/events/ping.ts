@@ -31,5 +31,7 @@ export const ping = storedEvent("ping", {
   actor: (p) => p.observer,
   target: (p) => p.target,
   priority: () => 4,
+  // Five for each target, across all observers (§5, Ping retention).
+  retention: () => ({ class: "replaceable", series: "ping", limit: 5, isShared: true }),
   isFetchedAfterSleep: false,
 });

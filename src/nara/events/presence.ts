@@ -34,6 +34,9 @@ const introductionRules = {
   isFetchedAfterSleep: true,
 };
 
+/** The number of a nara's latest runs whose hey_there and chau the ledger retains. */
+export const retainedRuns = 10;
+
 export const heyThereTopic = "nara/plaza/hey_there";
 
 /** Announces that a nara has come online, and publishes its key. */
@@ -49,6 +52,10 @@ export const heyThere = storedEvent("hey-there", {
     Signature: text,
   }),
   ...introductionRules,
+  retention: (_, eventNs) =>
+    isReconnect(eventNs)
+      ? { class: "replaceable", series: "reconnect", limit: 2 }
+      : { class: "replaceable", series: "start", limit: retainedRuns + 1, keepsEarliest: true },
   content: (p) => `hey_there:${p.From}:${p.PublicKey}:${p.MeshIP}`,
   validate: (p) =>
     p.From === "" || p.PublicKey === "" ? "From and PublicKey must not be empty" : undefined,
@@ -87,6 +94,7 @@ export const chau = storedEvent("chau", {
   payloadKey: "chau",
   payload: struct({ From: text, PublicKey: text, ID: text, Signature: text }),
   ...introductionRules,
+  retention: () => ({ class: "replaceable", series: "chau", limit: retainedRuns }),
   content: (p) => `chau:${p.From}:${p.PublicKey}`,
   validate: (p) => (p.From === "" ? "From must not be empty" : undefined),
 });

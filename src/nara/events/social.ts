@@ -4,7 +4,7 @@
  */
 
 import { omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
-import { distinctNames, storedEvent } from "./event-kind.ts";
+import { distinctNames, regular, storedEvent } from "./event-kind.ts";
 import type { Stamp } from "./gestures.ts";
 
 const payload = struct({
@@ -100,5 +100,8 @@ export const social = storedEvent("social", {
   mentions: (p) => distinctNames(p.actor, p.target, p.witness),
   freeTexts: (p) => [p.reason],
   priority: () => 2,
+  // Three heartbeats cover the five minutes for which they count as liveness evidence.
+  retention: (p) =>
+    isHeartbeat(p) ? { class: "replaceable", series: "heartbeat", limit: 3 } : regular,
   isFetchedAfterSleep: false,
 });

@@ -31,7 +31,7 @@ import { type PlainReader, plainReader, plainStruct, plainWord } from "../codec/
 import { utf8Length } from "../codec/utf8.ts";
 import { isValidPeerName } from "../identity/names.ts";
 import { checkpoint } from "./checkpoint.ts";
-import type { EventKind, Priority } from "./event-kind.ts";
+import type { EventKind, Priority, Retention } from "./event-kind.ts";
 import { observation } from "./observation.ts";
 import { ping } from "./ping.ts";
 import { chau, heyThere, seen } from "./presence.ts";
@@ -218,6 +218,9 @@ export const namesIn = (event: SyncEvent): readonly string[] => [
 
 /** Returns the event's eviction priority; the ledger evicts priority 0 last (§5). */
 export const priorityOf = (event: SyncEvent): Priority => kindOf(event).priority(event.payload);
+
+export const retentionOf = (event: SyncEvent): Retention =>
+  kindOf(event).retention(event.payload, event.tsNs);
 
 /**
  * Returns whether the event is always included when a peer requests a random sample of the ledger

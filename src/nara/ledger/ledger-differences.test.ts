@@ -6,10 +6,10 @@
 
 import { expect, test } from "vitest";
 import type { TierOf } from "../base/tiers.ts";
+import { maxObservationsPerPair } from "../events/observation.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { createLedger, type Ledger } from "./ledger.ts";
-import { maxObservationsPerPair, maxRestartsPerPair } from "./retention.ts";
 
 const tease = (tsNs: bigint, actor = "alice", target = "bob") =>
   newSyncEvent("social", tsNs, { type: "tease", actor, target });
@@ -187,12 +187,12 @@ test("status changes do not displace the first-seen report of the same observer"
   const firstSeen = newSyncEvent("observation", 1n, { ...payload, importance: 3n });
   const ledger = ledgerOf(100, firstSeen, ...times(maxObservationsPerPair + 5, change));
   expect(ledger.has(firstSeen.id)).toBe(true);
-  expect(ledger.count()).toBe(maxObservationsPerPair);
+  expect(ledger.count()).toBe(maxObservationsPerPair + 1);
 });
 
 test("the number of restarts of a pair is limited even without a checkpoint", () => {
-  const ledger = ledgerOf(5000, ...times(maxRestartsPerPair + 2, restart));
-  expect(ledger.count()).toBe(maxRestartsPerPair);
+  const ledger = ledgerOf(5000, ...times(1002, restart));
+  expect(ledger.count()).toBe(1000);
   expect(ledger.has(restart(2n).id)).toBe(false);
   expect(ledger.has(restart(3n).id)).toBe(true);
 });
@@ -328,7 +328,7 @@ test("untrusted hearsay of a restart does not lift the limit of its pair", () =>
   const ledger = createLedger({ capacity: 100, ...allButMallory });
   addEvent(ledger, restart(1n), hearsay("mallory"));
   for (const event of times(30, change)) addEvent(ledger, event, hearsay("carol"));
-  expect(ledger.count()).toBe(maxObservationsPerPair);
+  expect(ledger.count()).toBe(maxObservationsPerPair + 1);
 });
 
 test("the number of hearsay observations of a pair is limited too", () => {

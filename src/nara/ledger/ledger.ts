@@ -12,7 +12,8 @@
  * |---|---|
  * | `event-store.ts` | storage and indexes |
  * | `event-trust.ts` | who attests to an event |
- * | `retention.ts`, `eviction-queue.ts` | eviction policy |
+ * | `retention.ts` | how bookkeeping replaces itself |
+ * | `eviction-queue.ts` | what a full ledger evicts |
  * | `untrusted-limits.ts` | quotas for untrusted naras |
  * | `queries.ts` | queries for proven events and checkpoints |
  */
@@ -26,8 +27,10 @@ import {
   isSigned,
   kindOf,
   mentionsOf,
+  retentionOf,
   type SyncEvent,
   type SyncEventOf,
+  targetOf,
 } from "../events/sync-event.ts";
 import {
   createEventStore,
@@ -45,15 +48,7 @@ import {
   trustAll,
 } from "./event-trust.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
-import {
-  type AdmissionVerdict,
-  admitObservation,
-  admitPing,
-  admitted,
-  type EventWithTrust,
-  minRivalsForLimit,
-} from "./retention.ts";
-
+import { attestations, type Contender, selectLoser } from "./retention.ts";
 import { createCheckpointLimit, createNameLimit, maxLargeEvents } from "./untrusted-limits.ts";
 
 export type AddOptions =
@@ -76,14 +71,12 @@ export interface AddedEvent extends EventTrust {
  * | reason | meaning |
  * |---|---|
  * | capacity | the ledger was full, or its capacity was reduced |
- * | ping_retention | a newer ping to the same target displaced it |
- * | compaction | its observer had too many observations about the same subject |
  * | removed | a nara that it mentions was removed, or a new key was pinned for its signer or voucher |
- * | replaced | a newer checkpoint superseded this unproven checkpoint |
+ * | replaced | a newer or better-attested event took the place of this heartbeat, greeting, ping, observation or unproven checkpoint |
  *
  * @category Trace
  */
-export type RemovalReason = "capacity" | "ping_retention" | "compaction" | "removed" | "replaced";
+export type RemovalReason = "capacity" | "removed" | "replaced";
 
 export interface RemovedEvent extends EventTrust {
   readonly event: SyncEvent;
@@ -98,7 +91,7 @@ export interface RemovedEvent extends EventTrust {
  * |---|---|
  * | duplicate | the ledger already has an equal or better copy |
  * | ledger_full | all stored events are more important, or the quota for large events is used up |
- * | outdated | the ledger has newer pings to the same target, or better-attested observations by the same observer about the same subject |
+ * | outdated | the event is replaceable, and its series is full of newer or better-attested events |
  */
 export type AddError = "duplicate" | "ledger_full" | "outdated";
 type AddResult = Result<AddedEvent, AddError>;
@@ -152,6 +145,8 @@ export interface Ledger {
    * Adds an event, as `proven` by default, and calls the listeners synchronously. Never throws.
    */
   add(event: CheckedEvent, options?: AddOptions): AddResult;
+  /** Returns whether `add` would reject a new, proven event as `outdated`. */
+  isOutdated(event: SyncEvent): boolean;
   /**
    * Removes all events that mention or are signed by any of these naras, and returns the number
    * removed. Makes a single pass over the ledger, regardless of the number of names.
@@ -311,26 +306,25 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     return err("duplicate");
   };
 
-  const withTrust = (event: SyncEvent, trust: EventTrust): EventWithTrust => ({
-    event,
-    isHearsay: trust.proof === "vouched",
-    isTrusted: isTrusted(event, trust, tierOf),
-  });
+  const toContender = (event: SyncEvent, trust: EventTrust): Contender => {
+    const { proven, trustedHearsay, untrustedHearsay } = attestations;
+    if (trust.proof === "proven") return { event, attestation: proven };
+    return {
+      event,
+      attestation: isTrusted(event, trust, tierOf) ? trustedHearsay : untrustedHearsay,
+    };
+  };
 
-  const admit = (event: SyncEvent, trust: EventTrust): AdmissionVerdict => {
-    const rivals = Array.from(store.rivalsOf(event), (slot) => ({
-      slot,
-      event: store.eventAt(slot),
-    }));
-    if (event.kind === "ping") return admitPing(event, rivals);
-    if (event.kind !== "observation") return admitted;
-    const { subject } = event.payload;
-    const rivalsWithTrust = rivals.map(({ slot, event }) => ({
-      slot,
-      ...withTrust(event, store.trustAt(slot)),
-    }));
-    return admitObservation(withTrust(event, trust), rivalsWithTrust, () =>
-      hasCheckpoint(store, subject),
+  /** Returns the event that must give way if a new event's series is full. It may be the new one. */
+  const loserInSeries = (event: SyncEvent, trust: EventTrust): SyncEvent | undefined => {
+    const retention = retentionOf(event);
+    if (retention.class === "regular" || store.rivalCount(event) < retention.limit)
+      return undefined;
+    const rivals = Array.from(store.rivalsOf(event), (slot) =>
+      toContender(store.eventAt(slot), store.trustAt(slot)),
+    );
+    return selectLoser(toContender(event, trust), rivals, retention, () =>
+      hasCheckpoint(store, targetOf(event)),
     );
   };
 
@@ -362,15 +356,14 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     if (slot !== undefined) return addCopy(slot, event, trust, exceedsLargeLimit);
     if (exceedsLargeLimit) return err("ledger_full");
     if (isUntrusted) removeAndNotify(countAndPickSurplus(event, capacity), "capacity");
-    const admission = store.rivalCount(event) < minRivalsForLimit ? admitted : admit(event, trust);
-    if (admission === "outdated") return err("outdated");
+    const loser = loserInSeries(event, trust);
+    if (loser === event) return err("outdated");
     const oldCheckpoint = isCheckpointAboutUntrusted(event) && checkpointLimits[trust.proof](event);
     let removed: RemovedEvent | undefined;
     if (oldCheckpoint) {
       removed = readById(oldCheckpoint.id, (oldSlot) => removeSlot(oldSlot, "capacity"));
-    } else if (admission.displaced !== undefined) {
-      const reason = event.kind === "ping" ? "ping_retention" : "compaction";
-      removed = removeSlot(admission.displaced.slot, reason);
+    } else if (loser !== undefined) {
+      removed = readById(loser.id, (oldSlot) => removeSlot(oldSlot, "replaced"));
     } else if (store.size() >= capacity) {
       const evicted = store.wouldBeEvictedFirst(event, trust) ? undefined : store.nextToEvict();
       if (evicted === undefined) return err("ledger_full");
@@ -424,6 +417,7 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     },
     trim,
     add,
+    isOutdated: (event) => loserInSeries(event, provenTrust) === event,
     removeNaras: (names) => removeAndNotify(slotsNaming(store, names), "removed"),
     purgeOnNewKey,
 

@@ -2,7 +2,7 @@
  * Indexes the slots of the event store by the nara names in their events. A slot is the integer
  * that identifies a stored event (slots.ts).
  */
-import { actorOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
+import { actorOf, retentionOf, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import { createColumn, createSlotLists, emptyList, type SlotList } from "./slots.ts";
 
 interface NameEntry {
@@ -12,10 +12,9 @@ interface NameEntry {
   emittedCount: number;
   readonly asActor: SlotList;
   readonly asTarget: SlotList;
-  readonly pings: SlotList;
   readonly checkpoints: SlotList;
-  /** The observations about this nara, keyed by observer. */
-  readonly observedBy: Map<string, SlotList>;
+  /** The replaceable events that target this nara, by series. */
+  readonly series: Map<string, SlotList>;
 }
 
 export function createNameIndex() {
@@ -23,7 +22,7 @@ export function createNameIndex() {
   const actorLinks = createSlotLists();
   const targetLinks = createSlotLists();
   /**
-   * The links of the ping, checkpoint and observation lists. These lists can share links, because
+   * The links of the checkpoint lists and the series. These lists can share links, because
    * an event is in at most one of them.
    */
   const sameKindLinks = createSlotLists();
@@ -42,27 +41,22 @@ export function createNameIndex() {
       emittedCount: 0,
       asActor: emptyList(),
       asTarget: emptyList(),
-      pings: emptyList(),
       checkpoints: emptyList(),
-      observedBy: new Map<string, SlotList>(),
+      series: new Map<string, SlotList>(),
     };
     byName.set(name, entry);
     return entry;
   };
 
-  /**
-   * Returns the per-target list for a ping, checkpoint or observation, and undefined for other
-   * kinds. Observations have one list per observer, which is created on demand.
-   */
+  /** Returns the list of a checkpoint or a replaceable event. A series is created on demand. */
   const sameKindList = (event: SyncEvent, target: NameEntry): SlotList | undefined => {
-    if (event.kind === "ping") return target.pings;
     if (event.kind === "checkpoint") return target.checkpoints;
-    if (event.kind !== "observation") return undefined;
-    const { observer } = event.payload;
-    const known = target.observedBy.get(observer);
+    const series = seriesOf(event);
+    if (series === undefined) return undefined;
+    const known = target.series.get(series);
     if (known !== undefined) return known;
     const list = emptyList();
-    target.observedBy.set(observer, list);
+    target.series.set(series, list);
     return list;
   };
 
@@ -106,7 +100,8 @@ export function createNameIndex() {
       targetLinks.remove(target.asTarget, slot);
       const list = sameKindList(event, target);
       if (list !== undefined) sameKindLinks.remove(list, slot);
-      if (event.kind === "observation" && list?.size === 0) target.observedBy.delete(actor);
+      const emptySeries = list?.size === 0 ? seriesOf(event) : undefined;
+      if (emptySeries !== undefined) target.series.delete(emptySeries);
       if (isByOther(event, actor, name)) {
         entryOf(event.emitter).emittedCount--;
         deleteIfUnused(event.emitter);
@@ -139,8 +134,7 @@ export function createNameIndex() {
     },
     /**
      * Iterates over the slots of an event's "rivals", in order of arrival. Rivals are the events
-     * that count against the same retention limit (retention.ts): pings to the same target, or
-     * observations by the same observer about the same subject. Other kinds have no rivals.
+     * of the same series (retention.ts). A regular event has none.
      */
     rivalsOf: (event: SyncEvent) => sameKindLinks.walk(rivalsIn(byName, event)),
     /** Iterates over the slots of checkpoints about the named nara, in order of arrival. */
@@ -157,7 +151,11 @@ const isByOther = ({ emitter }: SyncEvent, actor: string, target: string): boole
   emitter !== "" && emitter !== actor && emitter !== target;
 
 function rivalsIn(byName: ReadonlyMap<string, NameEntry>, event: SyncEvent): SlotList | undefined {
-  if (event.kind === "ping") return byName.get(event.payload.target)?.pings;
-  if (event.kind !== "observation") return undefined;
-  return byName.get(event.payload.subject)?.observedBy.get(event.payload.observer);
+  const series = seriesOf(event);
+  return series === undefined ? undefined : byName.get(targetOf(event))?.series.get(series);
+}
+
+function seriesOf(event: SyncEvent): string | undefined {
+  const retention = retentionOf(event);
+  return retention.class === "replaceable" ? retention.series : undefined;
 }

@@ -1,140 +1,66 @@
 /**
- * Limits how many similar events the ledger retains. There is one limit for the pings to each
- * target, and one for each "pair" of observer and subject of observations. A new event's "rivals"
- * are the stored events that count against the same limit.
+ * Decides which event a full series loses. Bookkeeping (heartbeats, greetings, pings and
+ * observations) is replaceable: its kind assigns each event to a series of limited length
+ * (events/event-kind.ts). A new event's "rivals" are the stored events of its series.
  *
- * An event is "trusted" if a trusted nara has signed it or vouches for it. Independently of that,
- * an observation is "hearsay" if its author has not signed it, so that it rests on the word of the
- * peers that sent it.
+ * The new event competes with its rivals, and the weakest loses: the worst attested, and among those
+ * the oldest. In a tie, the new event loses. An event that was displaced would lose again, so it
+ * stays out without a tombstone.
  *
- * "§5" refers to docs/reference/protocol/events-and-ledger.md (Ping retention; Add, observation).
- *
- * Differences from the Go implementation:
- * - Hearsay never displaces a signed observation of its pair.
- * - A trusted observation displaces hearsay before it displaces signed observations.
- * - One observer cannot displace the pings of all other observers.
- * - Status changes do not displace the first-seen observation of their pair.
- * - The number of restarts per pair is bounded even without a checkpoint.
+ * For the Go implementation's rules, see docs/reference/protocol/events-and-ledger.md §5, and
+ * docs/reference/differences.md, Ledger.
  */
-import { actorOf, type SyncEvent } from "../events/sync-event.ts";
+import type { Replaceable } from "../events/event-kind.ts";
+import { actorOf, isSigned, type SyncEvent } from "../events/sync-event.ts";
 
-/** Maximum number of pings to one target, across all observers (§5). */
-const maxPingsPerTarget = 5;
-/** Once a pair has this many observations, a new one normally displaces an older one (§5). */
-export const maxObservationsPerPair = 20;
-/**
- * Maximum number of restart observations per pair if no checkpoint summarises them. A nara that
- * restarts daily reaches this after almost three years.
- */
-export const maxRestartsPerPair = 1000;
+/** How well an event is attested. Hearsay is trusted if a trusted nara vouches for it. */
+export const attestations = { untrustedHearsay: 0, trustedHearsay: 1, proven: 2 };
 
-/** An event with fewer rivals than this is always admitted. */
-export const minRivalsForLimit = Math.min(maxPingsPerTarget, maxObservationsPerPair);
-
-export interface EventWithTrust {
+export interface Contender {
   readonly event: SyncEvent;
-  readonly isHearsay: boolean;
-  /** Whether a trusted nara has signed the event or vouches for it. */
-  readonly isTrusted: boolean;
-}
-
-export interface Rival {
-  readonly slot: number;
-  readonly event: SyncEvent;
-}
-
-type RivalWithTrust = Rival & EventWithTrust;
-
-export interface Admission {
-  /** The event that must be evicted, or undefined if the limit has not been reached. */
-  readonly displaced: Rival | undefined;
+  /** One of {@link attestations}. */
+  readonly attestation: number;
 }
 
 /**
- * The decision about a new event. `outdated` rejects it, because its rivals are newer or better
- * attested.
- */
-export type AdmissionVerdict = Admission | "outdated";
-
-export const admitted: Admission = { displaced: undefined };
-
-/**
- * Decides whether a new ping is admitted. `rivals` are the stored pings to the same target, in
- * order of arrival.
+ * Returns the event that a full series loses, which may be the new one. Returns undefined if the
+ * series may grow towards its `unsignedLimit` instead.
  *
- * At the limit, the observer with the most pings (including the new ping) loses its oldest ping. In
- * a tie, the observer of the new ping loses. A ping that would displace a ping of its own observer
- * is admitted only if it is newer.
+ * @param rivals In order of arrival.
+ * @param hasCheckpoint Returns whether the ledger has a proven checkpoint about the target.
  */
-export function admitPing(event: SyncEvent, rivals: readonly Rival[]): AdmissionVerdict {
-  if (rivals.length < maxPingsPerTarget) return admitted;
-  const counts = pingsByObserver([...rivals.map((rival) => rival.event), event]);
-  const countOf = (ping: SyncEvent): number => counts.get(actorOf(ping)) ?? 0;
-  const most = Math.max(...counts.values());
-  const fromMostActive = rivals.filter((rival) => countOf(rival.event) === most);
-  const fromSameObserver = fromMostActive.filter(
-    (rival) => actorOf(rival.event) === actorOf(event),
-  );
-  const oldest = oldestOf(fromSameObserver) ?? oldestOf(fromMostActive);
-  if (oldest === undefined) return "outdated";
-  const mayDisplace = countOf(event) < most || event.tsNs > oldest.event.tsNs;
-  return mayDisplace ? { displaced: oldest } : "outdated";
-}
-
-function pingsByObserver(pings: readonly SyncEvent[]): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const ping of pings) counts.set(actorOf(ping), (counts.get(actorOf(ping)) ?? 0) + 1);
-  return counts;
+export function selectLoser(
+  added: Contender,
+  rivals: readonly Contender[],
+  { keepsEarliest, isShared, unsignedLimit = 0 }: Replaceable,
+  hasCheckpoint: () => boolean,
+): SyncEvent | undefined {
+  const worst = Math.min(...rivals.map(({ attestation }) => attestation));
+  if (added.attestation < worst) return added.event;
+  const weakest = rivals
+    .filter(({ attestation }) => attestation === worst)
+    .map(({ event }) => event);
+  if (added.attestation > worst) return oldestOf(weakest);
+  if (!isSigned(added.event) && rivals.length < unsignedLimit && !hasCheckpoint()) return undefined;
+  if (isShared) return oldestOf(ofBusiestActors(added.event, weakest));
+  const exempt = keepsEarliest ? oldestOf([...weakest, added.event]) : undefined;
+  return oldestOf([added.event, ...weakest].filter((event) => event !== exempt));
 }
 
 /**
- * Decides whether a new observation is admitted. `pair` holds the stored observations with the same
- * observer and subject, in order of arrival.
- *
- * @param hasCheckpoint returns whether enough trusted voters have signed a checkpoint about the
- *   subject. Such a checkpoint summarises old restarts, so they may be evicted
+ * Returns the events of the actors that have the most, counting the new event. If the new event's
+ * actor is one of them and already has a stored event, only that actor's events are returned.
  */
-export function admitObservation(
-  { isHearsay, isTrusted }: EventWithTrust,
-  pair: readonly RivalWithTrust[],
-  hasCheckpoint: () => boolean,
-): AdmissionVerdict {
-  if (pair.length < maxObservationsPerPair) return admitted;
-  // A trusted observation displaces untrusted hearsay first, then other hearsay. Untrusted hearsay
-  // can displace only untrusted hearsay.
-  const hearsay = pair.filter((rival) => rival.isHearsay);
-  const untrusted = hearsay.filter((rival) => !rival.isTrusted);
-  if (isTrusted && untrusted.length > 0) return { displaced: oldestOf(untrusted) };
-  const candidates = isTrusted ? hearsay : untrusted;
-  if (isHearsay) {
-    return candidates.length === 0
-      ? "outdated"
-      : displaceLeastImportant(candidates, pair, hasCheckpoint);
-  }
-  const displaced = oldestOf(candidates.filter(isStatusChange)) ?? oldestOf(candidates);
-  return displaced === undefined
-    ? displaceLeastImportant(pair, pair, hasCheckpoint)
-    : { displaced };
+function ofBusiestActors(added: SyncEvent, stored: readonly SyncEvent[]): readonly SyncEvent[] {
+  const all = [added, ...stored];
+  const ofSameActor = (event: SyncEvent) =>
+    all.filter((other) => actorOf(other) === actorOf(event));
+  const most = Math.max(...all.map((event) => ofSameActor(event).length));
+  const own = ofSameActor(added);
+  if (own.length === most && most > 1) return own;
+  return all.filter((event) => ofSameActor(event).length === most);
 }
 
-function displaceLeastImportant(
-  candidates: readonly Rival[],
-  pair: readonly Rival[],
-  hasCheckpoint: () => boolean,
-): Admission {
-  const displaced = oldestOf(candidates.filter(isStatusChange));
-  if (displaced !== undefined) return { displaced };
-  const mayEvictRestart = pair.length >= maxRestartsPerPair || hasCheckpoint();
-  return mayEvictRestart ? { displaced: oldestOf(candidates) } : admitted;
-}
-
-const isStatusChange = ({ event }: Rival): boolean =>
-  event.kind === "observation" && event.payload.type === "status-change";
-
-/** Returns the oldest rival, or the first of them in a tie. */
-const oldestOf = (rivals: readonly Rival[]): Rival | undefined =>
-  rivals.reduce<Rival | undefined>(
-    (oldest, rival) =>
-      oldest !== undefined && oldest.event.tsNs <= rival.event.tsNs ? oldest : rival,
-    undefined,
-  );
+/** Returns the oldest of at least one event, or the first of them in a tie. */
+const oldestOf = (events: readonly SyncEvent[]): SyncEvent =>
+  events.reduce((oldest, event) => (oldest.tsNs <= event.tsNs ? oldest : event));

@@ -24,6 +24,8 @@ export interface OwnRecord {
   readonly changes: readonly LifeChange[];
   /** Whether each of the nara's starts ends a run, which is not true of a Go nara's hey_there. */
   readonly hasCertainStarts: boolean;
+  /** Returns whether newer reports of the observer have left no room for this one in the ledger. */
+  isOutdated(report: MissingReport): boolean;
 }
 
 /**
@@ -84,7 +86,7 @@ export function missingConfirmation(
 
 /** Reports a nara as ONLINE where it was witnessed during a reported absence. */
 function refuteAbsence(
-  { stretches }: OwnRecord,
+  { stretches, isOutdated }: OwnRecord,
   changes: readonly LifeReport[],
 ): MissingReport | undefined {
   for (const [index, absence] of changes.entries()) {
@@ -94,7 +96,9 @@ function refuteAbsence(
     if (absence.online === "OFFLINE" && endMs - absence.atMs <= maxWitnessedGapMs) continue;
     for (const { fromMs, toMs } of stretches) {
       const atMs = Math.max(fromMs, nextWholeSecondMs(absence.atMs));
-      if (Math.min(toMs, endMs) - atMs > maxSkewMs) return statusChange("ONLINE", atMs);
+      if (Math.min(toMs, endMs) - atMs <= maxSkewMs) continue;
+      const report = statusChange("ONLINE", atMs);
+      if (!isOutdated(report)) return report;
     }
   }
   return undefined;
@@ -104,7 +108,10 @@ function refuteAbsence(
 function endRun(record: OwnRecord, changes: readonly LifeReport[]): MissingReport | undefined {
   const unreported = record.changes.find(
     ({ online, atMs, isFirstHand }) =>
-      isFirstHand && online === "MISSING" && isOnlineAt(changes, atMs),
+      isFirstHand &&
+      online === "MISSING" &&
+      isOnlineAt(changes, atMs) &&
+      !record.isOutdated(statusChange(online, atMs)),
   );
   return unreported && statusChange("MISSING", unreported.atMs);
 }
@@ -114,7 +121,7 @@ function endRun(record: OwnRecord, changes: readonly LifeReport[]): MissingRepor
  * that run ended. Others would assume that it ended soon after its last report.
  */
 function confirmRunBeforeStart(
-  { stretches, hasCertainStarts }: OwnRecord,
+  { stretches, hasCertainStarts, isOutdated }: OwnRecord,
   changes: readonly LifeReport[],
   reports: readonly LifeReport[],
 ): MissingReport | undefined {
@@ -135,7 +142,8 @@ function confirmRunBeforeStart(
         change.atMs >= seenMs - maxSkewMs &&
         change.atMs < (isAbsence(change) ? startMs : startMs - maxSkewMs),
     );
-    if (!isReported && isOnlineAt(changes, seenMs)) return statusChange("ONLINE", seenMs);
+    const report = statusChange("ONLINE", seenMs);
+    if (!isReported && isOnlineAt(changes, seenMs) && !isOutdated(report)) return report;
   }
   return undefined;
 }

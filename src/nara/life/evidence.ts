@@ -232,6 +232,14 @@ export function witnessedStretches(summary: LifeSummary, evidence: readonly Evid
   return stretches;
 }
 
+/** Joins two consecutive lists of stretches, between which a stretch may have been cut in two. */
+export function joinStretches(earlier: readonly Stretch[], later: readonly Stretch[]): Stretch[] {
+  const [last, first] = [earlier.at(-1), later[0]];
+  return last && first && !first.isStart && first.fromMs - last.toMs <= maxWitnessedGapMs
+    ? [...earlier.slice(0, -1), { ...last, toMs: first.toMs }, ...later.slice(1)]
+    : [...earlier, ...later];
+}
+
 /** Recent routine evidence is thinned out to about one item per interval of this length. */
 export const evidenceSpacingMs = 60_000;
 

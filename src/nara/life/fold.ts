@@ -12,7 +12,9 @@
  * Invariants:
  * - Reports never change witnessed time.
  * - The result does not depend on the order in which evidence and reports have arrived.
- * - Folding any prefix of the evidence into the summary first does not change the result.
+ * - Folding a prefix into the summary first (`foldPrefix`) does not change the result. There is one
+ *   exception. A contact during an absence leaves no trace in a summary, so if the prefix ends with
+ *   one, the reports within a timeout of it may count although the contact had ruled them out.
  */
 import { voterTolerance } from "../events/checkpoint.ts";
 import type { OnlineState } from "../identity/appearance.ts";
@@ -150,6 +152,29 @@ export function foldLife(
     changes,
     uncertainty,
   };
+}
+
+/**
+ * Folds the time before `beforeMs` into a new summary, which replaces the evidence from that time.
+ * Reports after the summary's `lastSeenMs` must still be applied to it.
+ *
+ * A summary counts as the observer's own evidence, so it must not end with a report that the nara is
+ * running: the witness would no longer cover the silence that follows. The summary therefore ends
+ * with an item of evidence, unless the nara has left and nothing has happened since.
+ */
+export function foldPrefix(
+  summary: LifeSummary,
+  evidence: readonly Evidence[],
+  context: FoldContext,
+  beforeMs: number,
+): FoldedLife {
+  const isOld = ({ atMs }: Evidence | LifeReport): boolean => atMs < beforeMs;
+  if (evidence.every(isOld) && (context.reports ?? []).every(isOld)) {
+    const folded = foldLife(summary, evidence, { ...context, nowMs: beforeMs });
+    if (isAbsent(folded.summary)) return folded;
+  }
+  // Pass 0 as the current time, so that nothing is applied after the last evidence.
+  return foldLife(summary, evidence.filter(isOld), { ...context, nowMs: 0 });
 }
 
 function applySummary(state: FoldState, summary: LifeSummary, context: FoldContext): void {

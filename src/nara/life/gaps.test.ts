@@ -28,6 +28,7 @@ function observe(
   evidence: readonly LivenessEvidence[],
   events: readonly SyncEvent[],
   overrides: Partial<FoldContext> = {},
+  outdatedUntilS = 0,
 ) {
   const rules = {
     name: "bob",
@@ -44,7 +45,15 @@ function observe(
     ...overrides,
   });
   const stretches = witnessedStretches(unknownLife, evidence);
-  const correction = missingCorrection({ stretches, changes, hasCertainStarts: true }, reports);
+  const correction = missingCorrection(
+    {
+      stretches,
+      changes,
+      hasCertainStarts: true,
+      isOutdated: ({ atNs }) => secondsOf(atNs) <= outdatedUntilS,
+    },
+    reports,
+  );
   return {
     online: summary.online,
     restarts: summary.restarts,
@@ -206,4 +215,11 @@ test("the time between a chau and a start is not unknown, whoever else has repor
 
 test("a contact just before a hey_there does not hide the restart", () => {
   expect(observe([born, at(1000, "contact"), at(1003, "hey-there")], []).restarts).toBe(1);
+});
+
+test("a witness skips a correction for which the ledger has no room, and makes the next one", () => {
+  const events = [changeAt(500, "MISSING"), changeAt(900, "ONLINE"), changeAt(1500, "MISSING")];
+  const evidence = [born, ...heard(200, 2000)];
+  expect(observe(evidence, events).correction).toBe("ONLINE 501");
+  expect(observe(evidence, events, {}, 900).correction).toBe("ONLINE 1501");
 });

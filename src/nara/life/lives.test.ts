@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { nsOfMs } from "../base/nanoseconds.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { alreadyChecked } from "../ledger/event-trust.ts";
-import { checkpointAt } from "../testing/reports-about-bob.ts";
+import { changeAt, checkpointAt } from "../testing/reports-about-bob.ts";
 import { createWatchedLives } from "../testing/watched-lives.ts";
 import { unknownLife } from "./evidence.ts";
 import { foldInput, isForgettable, type Lives } from "./lives.ts";
@@ -130,3 +130,20 @@ test.each([
     expect(lives.onlineMinutesOf("bob") / 1440).toBeCloseTo(onlineDays, 1);
   },
 );
+
+test("the uptime that a witness has reported for a partition survives compaction", () => {
+  const { lives, ledger, passUntil } = createWatchedLives(startMs);
+  lives.recordEvent(byBob("hey-there", 0));
+  passUntil(startMs + 3_600_000);
+  lives.recordEvent(byBob("chau", 3600));
+  for (const report of [
+    changeAt(startMs / 1000 + 300, "MISSING"),
+    changeAt(startMs / 1000 + 301, "ONLINE"),
+  ])
+    ledger.add(alreadyChecked(report));
+  for (const hours of [2, 26]) {
+    passUntil(startMs + hours * 3_600_000);
+    expect(bobIn(lives).totalUptimeS).toBe(3599);
+  }
+  expect(lives.inputOf("bob").evidence).toEqual([]);
+});

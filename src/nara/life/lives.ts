@@ -10,7 +10,7 @@
  * |---|---|---|
  * | reports fill | any gap, whenever they arrive | only the time before the first meeting, for ten minutes |
  * | the start time | can always become earlier | is settled after those ten minutes |
- * | a summary of the bootstrap peers | | replaces the life at any time |
+ * | a summary from peers | covers a replaced past (replaced-past.ts), once | replaces the life at any time |
  * | evidence is retained for | a day | ten minutes |
  *
  * A Go nara runs the reference implementation, and sends no heartbeats (go-naras.ts).
@@ -19,7 +19,7 @@
 import { msOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
 import { createTieredStore, isTrustedTier, type TierOf } from "../base/tiers.ts";
-import { isReconnect } from "../events/presence.ts";
+import { isReconnect, retainedRuns } from "../events/presence.ts";
 import { embedsKey, type SyncEvent, type SyncEventOf, targetOf } from "../events/sync-event.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 import type { Ledger } from "../ledger/ledger.ts";
@@ -29,17 +29,25 @@ import {
   evidenceSpacingMs,
   firstSeenIn,
   isLivenessEvidence,
-  isWitnessed,
+  joinStretches,
   type LifeReport,
   type LifeSummary,
   type LivenessEvidence,
   livenessTtlMs,
+  type Stretch,
   unknownLife,
   withEvidence,
   withoutRoutineBefore,
-  withReportsInGaps,
+  witnessedStretches,
 } from "./evidence.ts";
-import { type FoldContext, type FoldedLife, foldLife, isAbsent, type Uncertainty } from "./fold.ts";
+import {
+  type FoldContext,
+  type FoldedLife,
+  foldLife,
+  foldPrefix,
+  isAbsent,
+  type Uncertainty,
+} from "./fold.ts";
 import { isHeartbeatEvent, isRunningGoNara } from "./go-naras.ts";
 import { isWithin, type OfflineTracker } from "./offline-tracker.ts";
 import {
@@ -51,6 +59,7 @@ import {
   toReports,
   toStatusChange,
 } from "./read-reports.ts";
+import { replacedUntilMs, rewindSummary, withoutReplacedPast } from "./replaced-past.ts";
 
 /**
  * A life in the protocol's units. Times are Unix seconds, and 0 means unknown or never.
@@ -80,6 +89,8 @@ export interface Lives {
   summaryOf(name: string): LifeSummary;
   /** Returns the input from which a nara's current life is computed. */
   inputOf(name: string): LifeInput;
+  /** Returns the latest periods in which this nara has witnessed another, oldest first. */
+  stretchesOf(name: string): readonly Stretch[];
   /**
    * Returns a nara's credited uptime (`creditedMsOf`) in whole minutes, as of the last change to its
    * life. This reads a cached value, so it is much faster than `lifeOf`.
@@ -123,6 +134,16 @@ export interface Lives {
    * time.
    */
   adoptFromBootstrapPeers(name: string, summary: LifeSummary): void;
+  /**
+   * Returns whether this nara needs a summary from equal peers, because the ledgers have replaced
+   * part of a nara's past. That is so for at most ten minutes after meeting the nara.
+   */
+  needsSummary(name: string): boolean;
+  /**
+   * Adopts a plausible summary from equal peers for the time before this nara's own evidence. Does
+   * nothing unless `needsSummary` is true and the summary covers the replaced past.
+   */
+  adoptFromEqualPeers(name: string, summary: LifeSummary): void;
   /**
    * Records a nara's start time according to howdys, in Unix milliseconds. It is used only if no
    * report has a start time.
@@ -178,6 +199,10 @@ interface TrackedLife {
   evidence: readonly Evidence[];
   /** The reports about the time after the summary, oldest first. */
   reports: readonly LifeReport[];
+  /** The latest witnessed stretches whose evidence has been folded into the summary. */
+  pastStretches: readonly Stretch[];
+  /** The end of the replaced past when the reports were last read, or 0 if there is none. */
+  replacedUntilMs: number;
   /** The cached result of the latest fold. */
   folded: LifeSummary;
   /**
@@ -235,8 +260,8 @@ export function createLives(deps: LivesDeps): Lives {
   const dirty = new Set<string>();
   const nowMs = (): number => msOf(clock.nowNs());
   const isRecent = (atMs: number): boolean => nowMs() - atMs <= livenessTtlMs;
-  const contextFor = (name: string, entry: TrackedLife, atMs = nowMs()): FoldContext => ({
-    nowMs: atMs,
+  const contextFor = (name: string, entry: TrackedLife): FoldContext => ({
+    nowMs: nowMs(),
     offlineIntervals: offlineTracker.intervals(),
     timeoutMs: timeoutMsFor(name),
     summaryUncertainty: entry.summaryUncertainty,
@@ -256,6 +281,8 @@ export function createLives(deps: LivesDeps): Lives {
       summary: unknownLife,
       evidence: [],
       reports: [],
+      pastStretches: [],
+      replacedUntilMs: 0,
       folded: unknownLife,
       metAtMs: nowMs(),
       howdyStartMs: 0,
@@ -292,14 +319,9 @@ export function createLives(deps: LivesDeps): Lives {
   const compact = (name: string, entry: TrackedLife, beforeMs: number): void => {
     const { summary, evidence } = entry;
     const old = evidence.filter(({ atMs }) => atMs < beforeMs);
-    const next = evidence[old.length];
-    const last = old.at(-1) ?? { kind: "event", atMs: summary.lastSeenMs };
-    // The time between the last old item and `beforeMs` is a silence only if it lies in a gap.
-    const context = contextFor(name, entry, next && isWitnessed(last, next) ? 0 : beforeMs);
-    const inGaps = withReportsInGaps(summary, evidence, contextFor(name, entry));
-    const ids = new Set(inGaps.flatMap((item) => (item.kind === "report" ? item.id : [])));
-    const reports = entry.reports.filter(({ id }) => ids.has(id));
-    const folded = foldLife(summary, old, { ...context, reports });
+    const folded = foldPrefix(summary, evidence, contextFor(name, entry), beforeMs);
+    const stretches = joinStretches(entry.pastStretches, witnessedStretches(summary, old));
+    entry.pastStretches = stretches.slice(-retainedRuns);
     [entry.summary, entry.summaryUncertainty] = [folded.summary, folded.uncertainty];
     entry.evidence = evidence.slice(old.length);
     entry.reports = entry.reports.filter(({ atMs }) => atMs > entry.summary.lastSeenMs);
@@ -421,20 +443,28 @@ export function createLives(deps: LivesDeps): Lives {
     // An event that is evidence must not count again, under the date of a clock that is ahead.
     const seenIds = new Set(evidence.filter(isLivenessEvidence).map(({ id }) => id));
     const isOurs = entry.goNaraSinceMs === undefined;
-    const current = toReports(events, { name, firstSeenMs, isOurs, believesHeyThere }).filter(
-      ({ id, atMs }) =>
-        !seenIds.has(id) && atMs > summary.lastSeenMs && (isStandalone || atMs < firstSeenMs),
+    entry.replacedUntilMs = replacedUntilMs(events);
+    const inLedger = toReports(events, { name, firstSeenMs, isOurs, believesHeyThere });
+    const isUsable = ({ id, atMs }: LifeReport): boolean =>
+      !seenIds.has(id) && atMs > summary.lastSeenMs && (isStandalone || atMs < firstSeenMs);
+    // What was read before it became part of the replaced past still counts in full.
+    const past = entry.reports.filter(
+      (report) => report.atMs < entry.replacedUntilMs && isUsable(report),
     );
-    // Anybody can sign any number of events about itself, so few of them are retained.
-    const own = current.filter(({ isOwnWord }) => isOwnWord).sort((a, b) => a.atMs - b.atMs);
-    const surplus = new Set(own.slice(0, evidence.length > 0 ? -maxEvidence : -2));
+    const pastIds = new Set(past.map(({ id }) => id));
+    const current = withoutReplacedPast(inLedger, entry.replacedUntilMs).filter(
+      (report) => isUsable(report) && !pastIds.has(report.id),
+    );
     const ids = new Set(current.map(({ id }) => id));
     const evicted = entry.reports
       .filter(({ id, isOwnWord }) => !isOwnWord && !ids.has(id))
       .slice(-maxEvictedReports);
-    const all = [...evicted, ...current.filter((report) => !surplus.has(report))].sort(
-      (a, b) => a.atMs - b.atMs,
-    );
+    // Anybody can sign any number of events about itself, so few of them are retained.
+    const own = [...past, ...current].filter(({ isOwnWord }) => isOwnWord).sort(byTime);
+    const surplus = new Set(own.slice(0, evidence.length > 0 ? -maxEvidence : -2));
+    const all = [...evicted, ...past.filter(({ isOwnWord }) => isOwnWord), ...current]
+      .filter((report) => !surplus.has(report))
+      .sort(byTime);
     entry.reports = all.filter((report) => !isRefuted(report, all));
     for (const { type, atMs } of current)
       if (type === "checkpoint")
@@ -492,6 +522,13 @@ export function createLives(deps: LivesDeps): Lives {
     return { summary: entry.summary, evidence: entry.evidence, context: contextFor(name, entry) };
   };
 
+  const needsSummary = (name: string): boolean => {
+    const { summary, replacedUntilMs, metAtMs } = entryOf(name);
+    const isUncovered =
+      summary.lastSeenMs === 0 && replacedUntilMs > 0 && replacedUntilMs < metAtMs;
+    return isUncovered && nowMs() - metAtMs < settleMs && deps.reconstructsLives();
+  };
+
   ledger.onAdd(({ event }) => {
     const name = targetOf(event);
     const isAboutLife =
@@ -501,6 +538,11 @@ export function createLives(deps: LivesDeps): Lives {
 
   return {
     inputOf,
+    needsSummary,
+    stretchesOf(name) {
+      const { pastStretches, summary, evidence } = entryOf(name);
+      return joinStretches(pastStretches, witnessedStretches(summary, evidence));
+    },
     trustedEventsAbout,
     lifeOf: (name) => lifeFrom(foldNow(name, entryOf(name))),
     summaryOf: (name) => foldNow(name, entryOf(name)).summary,
@@ -553,6 +595,17 @@ export function createLives(deps: LivesDeps): Lives {
       ];
       refold(name, entry);
     },
+    adoptFromEqualPeers(name, offered) {
+      const entry = entryOf(name);
+      if (!needsSummary(name) || offered.lastSeenMs < entry.replacedUntilMs) return;
+      const summary = rewindSummary(offered, entry.evidence, contextFor(name, entry));
+      entry.summary = { ...summary, startMs: entry.folded.startMs };
+      entry.summaryUncertainty = assumedUncertaintyOf(entry.summary);
+      entry.evidence = entry.evidence.filter(({ atMs }) => atMs >= summary.lastSeenMs);
+      entry.reports = entry.reports.filter(({ atMs }) => atMs > summary.lastSeenMs);
+      refold(name, entry);
+      changed.add(name);
+    },
     recordHowdyStart(name, startMs) {
       const entry = tracked.get(name);
       if (entry === undefined) return;
@@ -565,14 +618,11 @@ export function createLives(deps: LivesDeps): Lives {
       // Record the stop as a synthetic chau. It is dated no later than the end of the grace period,
       // which is when other observers end the run after a crash.
       const atMs = Math.min(stoppedByMs ?? 0, summary.lastSeenMs + livenessTtlMs + 1);
-      // Uncertainty is not stored, but observers may differ by a grace period if there was a gap.
-      const downtimeMs = Math.max(0, summary.lastSeenMs - summary.startMs - summary.uptimeMs);
-      const unknownMs = Math.min(downtimeMs, livenessTtlMs);
       // Do not fold yet, because the timeout depends on mesh addresses that are still unknown.
       tracked.set(name, {
         ...entryOf(name),
         summary,
-        summaryUncertainty: { presumedMs: 0, unknownMs, witnessedMs: 0 },
+        summaryUncertainty: assumedUncertaintyOf(summary),
         evidence: isStopping ? [{ kind: "chau", atMs, timeoutMs: livenessTtlMs }] : [],
         folded: summary,
         atLastEvidence: undefined,
@@ -624,6 +674,14 @@ export const lifeFrom = ({
   lastSeenS: Math.floor(summary.lastSeenMs / 1000),
   totalUptimeS: Math.floor(uptimeMs / 1000),
 });
+
+const byTime = (a: LifeReport, b: LifeReport): number => a.atMs - b.atMs;
+
+/** Uncertainty is neither stored nor sent, but observers may differ by a grace period after a gap. */
+function assumedUncertaintyOf({ startMs, lastSeenMs, uptimeMs }: LifeSummary): Uncertainty {
+  const downtimeMs = Math.max(0, lastSeenMs - startMs - uptimeMs);
+  return { presumedMs: 0, unknownMs: Math.min(downtimeMs, livenessTtlMs), witnessedMs: 0 };
+}
 
 const isSame = (a: LifeSummary, b: LifeSummary): boolean =>
   a.online === b.online &&

@@ -173,11 +173,10 @@ export interface MeshClient {
    */
   sendMessage(name: string, message: string, kind?: string): Promise<string | undefined>;
   /**
-   * Queries a resident of this nara's own server for the naras that the resident knows
-   * (`/acquaintances`), or for the resident's clout scores (`/clout`). The reference has neither
-   * endpoint.
+   * Queries a trusted peer for the naras that it knows (`/acquaintances`), or a resident for its
+   * clout scores (`/clout`). The reference has neither endpoint.
    */
-  queryBootstrapPeer<Value>(
+  queryBeliefs<Value>(
     name: string,
     path: "/acquaintances" | "/clout",
     responseType: GoType<Value>,
@@ -494,7 +493,7 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
       return response.ok ? undefined : response.error.message;
     },
 
-    queryBootstrapPeer: <Value>(
+    queryBeliefs: <Value>(
       name: string,
       path: "/acquaintances" | "/clout",
       responseType: GoType<Value>,

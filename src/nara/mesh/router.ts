@@ -11,6 +11,7 @@ import { maxFrameBytes } from "../base/limits.ts";
 import type { Clock, MeshHandler, MeshRequest, MeshResponse } from "../base/ports.ts";
 import { encodeBase64 } from "../codec/base64.ts";
 import { fromUtf8 } from "../codec/utf8.ts";
+import { acquaintancesEndpoint } from "./endpoints/acquaintances.ts";
 import {
   dmEndpoint,
   gossipZineEndpoint,
@@ -205,6 +206,7 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
 
 const endpointsOf = (deps: EndpointDeps): readonly Endpoint[] => [
   pingEndpoint(deps),
+  acquaintancesEndpoint(deps),
   coordinatesEndpoint(deps),
   peerQueryEndpoint(deps),
   eventsSyncEndpoint(deps),

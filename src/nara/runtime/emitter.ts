@@ -162,7 +162,7 @@ export function createEmitter(deps: EmitterDeps): Emitter {
       } else {
         dropEvent(added.error, event, own);
         // What this nara has no room to remember must still reach the others.
-        if (added.error !== "ledger_full") return added;
+        if (added.error === "duplicate") return added;
       }
     } else {
       tracer.record?.({ type: "dropped", reason: "filtered", event, origin: own, isProven: true });

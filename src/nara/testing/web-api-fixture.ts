@@ -13,7 +13,7 @@ import { newSyncEvent, signSyncEvent } from "../events/sync-event.ts";
 import { trustAll } from "../ledger/event-trust.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
 import { livenessTtlMs, unknownLife } from "../life/evidence.ts";
-import { createLives } from "../life/lives.ts";
+import { createLives, type Lives } from "../life/lives.ts";
 import { createOfflineTracker } from "../life/offline-tracker.ts";
 import { createWorkBudget } from "../mesh/endpoints/work-budget.ts";
 import { signRequest } from "../mesh/wire/auth.ts";
@@ -32,6 +32,7 @@ type Signer = ReturnType<typeof testIdentityNamed>;
 export interface WebApiFixture {
   readonly api: WebApi;
   readonly ledger: Ledger;
+  readonly lives: Lives;
   readonly clock: VirtualClock;
   readonly drops: readonly DropReason[];
   readonly alice: ReturnType<typeof testIdentityNamed>;
@@ -166,6 +167,7 @@ export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebAp
     api,
     ledger,
     clock,
+    lives,
     drops,
     alice,
     teaseId,

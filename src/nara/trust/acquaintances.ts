@@ -3,7 +3,7 @@
  * restarts and uptime) of each.
  *
  * Residents serve this list to the browser naras on their server, and store the list in their
- * backups. It is an extension that the reference does not have.
+ * backups. Equal peers serve it to each other. It is an extension that the reference does not have.
  */
 import { isTrustedTier } from "../base/tiers.ts";
 import { canonicalBase64 } from "../codec/base64.ts";

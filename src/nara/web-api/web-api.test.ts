@@ -8,6 +8,7 @@ import { newPostcard } from "../services/postcards/chain.ts";
 import type { Note } from "../services/stash/note.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { testIdentityNamed, textOf } from "../testing/mesh-nara.ts";
+import { saidAt } from "../testing/reports-about-bob.ts";
 import { createWebApiFixture } from "../testing/web-api-fixture.ts";
 import { maxListeners } from "./web-api.ts";
 
@@ -312,3 +313,27 @@ test("all other paths and invalid ones are passed on to the mesh", async () => {
   expect((await get("/status/bob")).status).toBe(404);
   expect(textOf(await get("/events"))).toBe("SSE not supported\n");
 });
+
+test.for([10, 11, 24])(
+  "after %i visits, the uptime timeline shows the last ten, and sums up the others",
+  async (visits) => {
+    const { get, ledger, lives, clock } = createWebApiFixture();
+    const nowS = secondsOf(clock.nowNs());
+    for (let ago = visits; ago > 0; ago--) {
+      addEvent(ledger, saidAt(nowS - ago * 480, "hey-there"));
+      addEvent(ledger, saidAt(nowS - ago * 480 + 60, "chau"));
+    }
+    lives.restore("bob", {
+      ...lives.summaryOf("bob"),
+      online: "OFFLINE",
+      uptimeMs: visits * 60_000,
+    });
+    const { periods }: { periods: { type: string; duration: number }[] } = JSON.parse(
+      textOf(await get("/api/inspector/uptime/bob")),
+    );
+    const durationsOf = (wanted: string) =>
+      periods.flatMap(({ type, duration }) => (type === wanted ? duration : []));
+    expect(durationsOf("online")).toEqual(Array(10).fill(60));
+    expect(durationsOf("historical")[0] ?? 0).toBe((visits - 10) * 60);
+  },
+);

@@ -33,7 +33,7 @@ function createMemory(capacity = 100, strangers = new Set<string>()) {
   return { ledger, statsAbout, counts };
 }
 
-test("ping retention and compaction count as forgetting", () => {
+test("replaced pings and reports are counted apart from evicted events", () => {
   const { ledger, counts } = createMemory();
   for (let atS = 1; atS <= 22; atS++) {
     addEvent(ledger, newSyncEvent("ping", ns(atS), { observer: "ann", target: "bob", rtt: atS }));
@@ -41,9 +41,9 @@ test("ping retention and compaction count as forgetting", () => {
   }
   expect(counts()).toEqual({
     "ping remembered": 5,
-    "ping ping_retention": 17,
+    "ping replaced": 17,
     "presence remembered": 20,
-    "presence compaction": 2,
+    "presence replaced": 2,
   });
 });
 

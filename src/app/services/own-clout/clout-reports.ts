@@ -34,7 +34,7 @@ export function createCloutReports(nara: ServiceContext): CloutReports {
     return entry && clock.monotonicMs() - entry.atMs < maxAgeMs ? entry.report : undefined;
   };
   const request = async (name: string): Promise<void> => {
-    const response = await mesh.client.queryBootstrapPeer(name, "/clout", cloutResponse);
+    const response = await mesh.client.queryBeliefs(name, "/clout", cloutResponse);
     const report = response.ok
       ? new Map(response.value.naras?.map((rated) => [rated.name, rated.points]))
       : "silent";

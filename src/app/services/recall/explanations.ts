@@ -18,14 +18,14 @@ import {
 import type { OnlineState } from "../../../nara/identity/appearance.ts";
 import { isLivenessEvidence, livenessTtlMs, unknownLife } from "../../../nara/life/evidence.ts";
 import { foldLife } from "../../../nara/life/fold.ts";
-import {
-  foldInput,
-  type Life,
-  type LifeInput,
-  type Lives,
-  lifeFrom,
-} from "../../../nara/life/lives.ts";
+import { foldInput, type Life, type LifeInput, lifeFrom } from "../../../nara/life/lives.ts";
 import { startClaimsIn, toReports } from "../../../nara/life/read-reports.ts";
+import {
+  replacedUntilMs,
+  retainedPeriods,
+  uptimeBeforeS,
+  withoutReplacedPast,
+} from "../../../nara/life/replaced-past.ts";
 import { reportedUptime, reportsAbout } from "../../../nara/life/reports.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import type { Ingestion } from "../../../nara/trust/ingestion.ts";
@@ -128,7 +128,7 @@ export function explainEvent(id: string, nara: ExplanationDeps) {
 
 function explain(name: string, agoMs: number, nara: ExplanationDeps): readonly Explained[] {
   const atMs = msOf(nara.clock.nowNs()) - agoMs;
-  const input = agoMs === 0 ? nara.lives.inputOf(name) : earlierInput(name, atMs, nara.lives);
+  const input = agoMs === 0 ? nara.lives.inputOf(name) : earlierInput(name, atMs, nara);
   return [...explainLife(name, input, nara), explainClout(name, agoMs, nara)];
 }
 
@@ -142,10 +142,18 @@ const beliefSelectors: Record<Exclude<Belief, "clout">, (life: Life) => number> 
 
 /**
  * Reconstructs the input for a life at an earlier time. Past states are not stored, so only the
- * events in the ledger can be used.
+ * events in the ledger can be used. The uptime of a replaced past is the part of today's total that
+ * the later events do not account for. Within that past, only checkpoints tell the uptime.
  */
-function earlierInput(name: string, nowMs: number, lives: Lives): LifeInput {
-  const events = lives.trustedEventsAbout(name).filter(({ tsNs }) => msOf(tsNs) < nowMs);
+function earlierInput(name: string, nowMs: number, { lives, clock }: ExplanationDeps): LifeInput {
+  const all = lives.trustedEventsAbout(name);
+  const sinceMs = replacedUntilMs(all);
+  const isAfterReplacedPast = sinceMs > 0 && nowMs >= sinceMs;
+  const { totalUptimeS } = lives.lifeOf(name);
+  const replacedS = isAfterReplacedPast
+    ? uptimeBeforeS(retainedPeriods(name, all), totalUptimeS, secondsOf(clock.nowNs()))
+    : 0;
+  const events = all.filter(({ tsNs }) => msOf(tsNs) < nowMs);
   const reports = toReports(events, {
     name,
     firstSeenMs: nowMs,
@@ -157,15 +165,23 @@ function earlierInput(name: string, nowMs: number, lives: Lives): LifeInput {
     nowMs,
     offlineIntervals: [{ fromMs: undefined, toMs: undefined }],
     timeoutMs: livenessTtlMs,
-    reports: reports.sort((a, b) => a.atMs - b.atMs),
+    reports: withoutReplacedPast(reports, sinceMs)
+      // `replacedS` already includes the checkpoints of the replaced past.
+      .filter(({ type, atMs }) => !(isAfterReplacedPast && type === "checkpoint" && atMs < sinceMs))
+      .sort((a, b) => a.atMs - b.atMs),
     reportedStartMs: startClaimsIn(name, events).agreedMs,
   };
   // A run whose end nobody has reported was still going on.
-  const isRunningThen = reportedUptime(reportsAbout(name, events)).isUp;
+  const { isUp } = reportedUptime(reportsAbout(name, events));
+  const isRunningThen = isUp && nowMs >= sinceMs;
   const evidence = isRunningThen
     ? [{ kind: "event", atMs: nowMs, timeoutMs: livenessTtlMs } as const]
     : [];
-  return { summary: unknownLife, evidence, context };
+  return {
+    summary: { ...unknownLife, uptimeMs: Math.max(0, replacedS) * 1000 },
+    evidence,
+    context,
+  };
 }
 
 /** Returns the latest summary in the input, with its source and the evidence after it. */

@@ -216,7 +216,7 @@ test("clout is explained by the newest teases, whose points add up to it", () =>
 });
 
 test("a search covers the whole ledger, a part of it in each request", () => {
-  const newer = Array.from({ length: 4500 }, (_, index) => chau(index + 2, "bob"));
+  const newer = Array.from({ length: 4500 }, (_, index) => tease(index + 2, "cleo", "bob"));
   const { recall } = memoryOf([tease(1, "ann", "bob"), ...newer], 5000);
   const query = { ...everything, terms: [{ word: "ANN", names: [], keys: [] }] };
   expect(recall.page(query)).toEqual({ entries: [], cursor: expect.any(String) });

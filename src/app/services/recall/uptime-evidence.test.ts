@@ -32,3 +32,14 @@ test("the evidence consists of the nara's own events and the reports of trusted 
     watchedUntilMs: 9000,
   });
 });
+
+test("witnessed time stays in the evidence without heartbeats in the ledger", () => {
+  const { lives, ledger, passUntil } = createWatchedLives(1_000_000, { hasBootstrapPeers: true });
+  for (let atMs = 1_000_000; atMs <= 4_000_000; atMs += 125_000) {
+    passUntil(atMs);
+    lives.recordEvent({ ...newSyncEvent("social", nsOfMs(atMs), {}), emitter: "bob" });
+  }
+  expect(describeUptime("bob", { me: { name: "me" }, ledger, lives }).activeAtMs).toEqual(
+    Array.from({ length: 23 }, (_, index) => 1_125_000 + index * 125_000),
+  );
+});

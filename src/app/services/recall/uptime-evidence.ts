@@ -2,6 +2,7 @@
 
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { embedsKey, oldestFirst } from "../../../nara/events/sync-event.ts";
+import { heartbeatPeriodMs, type Stretch } from "../../../nara/life/evidence.ts";
 import { foldInput } from "../../../nara/life/lives.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import { activityOf } from "../../activity/event-activity.ts";
@@ -33,12 +34,20 @@ export function describeUptime(name: string, nara: ReaderDeps<"ledger" | "lives"
       .filter((event) => embedsKey(event) || event.kind === "observation")
       .slice(-maxChanges)
       .map((event) => activityOf(event, nara)),
-    /** The times of the other events that the nara signed, such as heartbeats. */
+    /** Moments at which the nara signed another event or was witnessed, oldest first. */
     activeAtMs: events
       .filter(
         (event) => event.emitter === name && !embedsKey(event) && event.kind !== "observation",
       )
-      .slice(-maxActivities)
-      .map(({ tsNs }) => msOf(tsNs)),
+      .map(({ tsNs }) => msOf(tsNs))
+      .concat(nara.lives.stretchesOf(name).flatMap(momentsIn))
+      .sort((a, b) => a - b)
+      .slice(-maxActivities),
   };
+}
+
+/** Returns moments inside a witnessed stretch, which stand in for its replaced heartbeats. */
+function momentsIn({ fromMs, toMs }: Stretch): number[] {
+  const length = Math.min(maxActivities, Math.ceil((toMs - fromMs) / heartbeatPeriodMs) - 1);
+  return Array.from({ length }, (_, index) => toMs - (index + 1) * heartbeatPeriodMs);
 }

@@ -125,8 +125,8 @@ export const stories = byId({
     title: "Run out of memory",
     steps: [
       {
-        text: "The bar below each nara is its ledger, its memory of events. These ledgers are running out of space. What will they forget first?",
-        button: "Let them fill up",
+        text: "The bar below each nara is its ledger, its memory of events. A round of teases will fill these ledgers. What will they forget first?",
+        button: "Let everybody tease",
         waiting: "Watch the grey end of the bars…",
       },
       {

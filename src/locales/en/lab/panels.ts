@@ -42,7 +42,11 @@ export const panels = {
     ignored: (nara: string) => `${nara} ignores it`,
     rejected: (nara: string, from?: string) => `${nara} rejects ${from ? `${from}'s copy` : "it"}`,
     forgotten: (nara: string) => `${nara} forgets it`,
-    causes: { evicted: "evicted from memory", shutdown: "lost at shutdown" },
+    causes: {
+      evicted: "evicted from memory",
+      replaced: "replaced by a newer one",
+      shutdown: "lost at shutdown",
+    },
   },
   spread: {
     title: "Who knows it?",

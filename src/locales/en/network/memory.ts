@@ -17,10 +17,8 @@ export const memory = {
     `When memory is full, it forgets ${stranger} first, then ${ping}. It keeps ${milestone}, such as restarts, longest.`,
   reasons: {
     capacity: "memory full",
-    ping_retention: "replaced by newer pings",
-    compaction: "too many similar reports",
     removed: "nara removed or its key changed",
-    replaced: "replaced by a newer checkpoint",
+    replaced: "replaced by newer ones",
   },
   chartLabel: "Chart of remembered and forgotten events by age. The table has the same data.",
   tick: (ageMs: number) => (ageMs === 0 ? "now" : `${common.duration(ageMs)} ago`),

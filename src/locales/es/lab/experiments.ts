@@ -113,8 +113,8 @@ export const stories: typeof english.stories = {
     title: "Se acaba la memoria",
     steps: [
       {
-        text: "La barra de cada nara es su registro, su memoria de eventos. Se les está acabando el espacio. ¿Qué olvidarán primero?",
-        button: "Dejar que se llenen",
+        text: "La barra de cada nara es su registro, su memoria de eventos. Una ronda de bromas los llenará. ¿Qué olvidarán primero?",
+        button: "Que todos bromeen",
         waiting: "Mira el extremo gris de las barras…",
       },
       {

@@ -35,7 +35,11 @@ export const panels: typeof english.panels = {
     ignored: (nara) => `${nara} lo ignora`,
     rejected: (nara, from) => `${nara} ${from ? `rechaza la copia de ${from}` : "lo rechaza"}`,
     forgotten: (nara) => `${nara} lo olvida`,
-    causes: { evicted: "descartado de la memoria", shutdown: "perdido al apagarse" },
+    causes: {
+      evicted: "descartado de la memoria",
+      replaced: "sustituido por otro más reciente",
+      shutdown: "perdido al apagarse",
+    },
   },
   spread: {
     title: "¿Quién lo sabe?",

@@ -14,10 +14,8 @@ export const memory: typeof english.memory = {
     `Si se llena, olvida primero las ${stranger} y luego los ${ping}. Los ${milestone}, como los reinicios, duran más.`,
   reasons: {
     capacity: "memoria llena",
-    ping_retention: "hay pings más recientes",
-    compaction: "demasiados informes parecidos",
     removed: "nara eliminado o con otra clave",
-    replaced: "hay un checkpoint más reciente",
+    replaced: "hay otros más recientes",
   },
   chartLabel:
     "Gráfico de eventos recordados y olvidados por antigüedad. La tabla tiene los mismos datos.",

@@ -6,7 +6,7 @@ import { err } from "../../base/result.ts";
 import { newSyncEvent } from "../../events/sync-event.ts";
 import { createMeshNara, testIdentityNamed } from "../../testing/mesh-nara.ts";
 import { createMeshClient, type MeshClient } from "../client.ts";
-import { acquaintancesResponse } from "../endpoints/resident-endpoints.ts";
+import { acquaintancesResponse } from "../endpoints/acquaintances.ts";
 import { createPeerRegistry } from "../peers.ts";
 import { isMeshRequest, meshRequests } from "./protocol.ts";
 
@@ -53,8 +53,7 @@ test("a relay forwards all requests that naras send to each other", async () => 
     relayPostcard: () =>
       client.relayPostcard("bob", { id: "postcard-1", message: "", originator: "alice", hops: [] }),
     sendMessage: () => client.sendMessage("bob", "{}"),
-    queryBootstrapPeer: () =>
-      client.queryBootstrapPeer("bob", "/acquaintances", acquaintancesResponse),
+    queryBeliefs: () => client.queryBeliefs("bob", "/acquaintances", acquaintancesResponse),
   };
   for (const request of Object.values(requests)) await request();
   expect(sent).toHaveLength(Object.keys(requests).length);

@@ -13,7 +13,7 @@ import type { BootstrapPeer } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
 import type { LifeSummary } from "../../life/evidence.ts";
 import { isAbsent } from "../../life/fold.ts";
-import { acquaintancesResponse } from "../../mesh/endpoints/resident-endpoints.ts";
+import { acquaintancesResponse } from "../../mesh/endpoints/acquaintances.ts";
 import { createItemGuard } from "../../runtime/item-guard.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { type Acquaintance, medianEntries, pinAcquaintance } from "../../trust/acquaintances.ts";
@@ -97,7 +97,7 @@ export function createBootstrapClient(nara: ServiceContext) {
     query: string | undefined,
   ): Promise<readonly Acquaintance[]> => {
     await resolveAddress(peer);
-    const response = await mesh.client.queryBootstrapPeer(
+    const response = await mesh.client.queryBeliefs(
       peer.name,
       "/acquaintances",
       acquaintancesResponse,

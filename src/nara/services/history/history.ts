@@ -11,6 +11,7 @@
  * | every two minutes, without bootstrap peers | the reports of one of our naras, each in turn (report-repair.ts) |
  * | a timer with exponential backoff | the keys and lives that the bootstrap peers know (bootstrap-client.ts) |
  * | a silent nara does not respond to a ping | its chau |
+ * | meeting a nara whose early greetings or reports were replaced | its summary, from equal peers (peer-summaries.ts) |
  * | on demand | the events that determine this nara's clout |
  *
  * Bootstrap peers are residents of this nara's server, which it trusts by configuration. A life is
@@ -30,6 +31,7 @@ import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { countUnprovedCheckpoints } from "../../trust/checkpoint-proof.ts";
 import { type Presence, presenceService } from "../presence/presence.ts";
 import { createBootstrapClient } from "./bootstrap-client.ts";
+import { startFetchingSummaries } from "./peer-summaries.ts";
 import { createPlazaExchange } from "./plaza-exchange.ts";
 import {
   bootSizesOf,
@@ -385,6 +387,7 @@ export const historyService = builtInService({
       lastRecovery: () => viewIn("recovered"),
       onProgress: progress.add,
       start() {
+        startFetchingSummaries(nara, rankPeers);
         bootstrapClient.startCheckingNames();
         scheduleBootstrapQuery(firstBootstrapQueryMs);
         detach(recover(), nara.log);

@@ -12,7 +12,7 @@
 import { zineSpanNs } from "../../base/limits.ts";
 import { msOf, nsOfS } from "../../base/nanoseconds.ts";
 import { observation } from "../../events/observation.ts";
-import { type SyncEvent, targetOf } from "../../events/sync-event.ts";
+import { newSyncEvent, type SyncEvent, targetOf } from "../../events/sync-event.ts";
 import { missingConfirmation, missingCorrection } from "../../life/corrections.ts";
 import { livenessTtlMs, type Stretch, witnessedStretches } from "../../life/evidence.ts";
 import type { LifeChange } from "../../life/fold.ts";
@@ -135,8 +135,17 @@ export function createReporter(nara: ServiceContext) {
       ({ emitter, tsNs }) => emitter === me.name && tsNs > checkpointNs,
     );
     const mayCorrect = own.length < maxReportsWithCorrections;
+    const isOutdated = ({ fields, atNs }: MissingReport): boolean =>
+      ledger.isOutdated(
+        newSyncEvent("observation", atNs, { ...fields, observer: me.name, subject }),
+      );
     const correction = (): MissingReport | undefined => {
-      const record = { stretches, changes: folded.changes, hasCertainStarts: !isGoNara };
+      const record = {
+        stretches,
+        changes: folded.changes,
+        hasCertainStarts: !isGoNara,
+        isOutdated,
+      };
       const { reports: trusted = [] } = input.context;
       const untrusted = goReports.observations
         .filter(({ id }) => mayCorrect && !ledger.isTrusted(id))
@@ -151,7 +160,8 @@ export function createReporter(nara: ServiceContext) {
     };
     const change = (known: Reports): MissingReport | undefined => {
       const found = missingChange(life, known, reportsOutages, unknownTimes);
-      if (found === undefined || !isStandalone || isGoNara) return found;
+      if (found === undefined || isOutdated(found)) return undefined;
+      if (!isStandalone || isGoNara) return found;
       // Equal peers fill their gaps with this report, so it must not overrule a real witness.
       return isPresumption(found, stretches, offlineTracker.intervals()) ? undefined : found;
     };
