@@ -8,14 +8,17 @@
  * |---|---|---|
  * | directory | once for each neighbour | the relay |
  * | acquaintances | 8 s later, after another 30 s, then with doubling intervals | one bootstrap peer, or three if it has news |
- * | latest events and checkpoints | after 30 s | one bootstrap peer |
+ * | latest events and checkpoints | after 5 s | one bootstrap peer |
+ * | changes feed | then every four minutes | the first bootstrap peer |
  * | ping | every 30 s | one neighbour |
  * | zine | after a minute, then depending on chattiness | one or two neighbours, half of them bootstrap peers |
  * | tease | about every ten minutes | one neighbour |
  */
+
 import { maxBatchBytes, zineSpanNs } from "../../src/nara/base/limits.ts";
 import type { Cancel, MeshHandler, MeshResponse } from "../../src/nara/base/ports.ts";
 import { pick, shuffled } from "../../src/nara/base/random.ts";
+import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { isHeartbeat } from "../../src/nara/events/social.ts";
 import { encodeSyncEvent, newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
@@ -37,8 +40,14 @@ import {
   trustedReceiverCount,
 } from "../../src/nara/services/gossip/gossip.ts";
 import { sameTimeWithinMs } from "../../src/nara/services/history/bootstrap-client.ts";
-import { jobs, latestFromOnePeer } from "../../src/nara/services/history/policy.ts";
+import { jobs } from "../../src/nara/services/history/policy.ts";
 import type { PullJob } from "../../src/nara/services/history/pull.ts";
+import {
+  changesRequest,
+  changesResponse,
+  initialCursor,
+  listChanges,
+} from "../../src/nara/sync/changes.ts";
 import { runCoroutine } from "../../src/nara/sync/event-list.ts";
 import {
   eventsForRequest,
@@ -114,33 +123,41 @@ export function startLightMesh(nara: LightNara): void {
     });
   };
 
-  /**
-   * Fetches recent events and checkpoints from a bootstrap peer, as a nara does at startup. The
-   * events, which include the residents' observations, go into the village's shared ledger.
-   */
+  /** Runs a job. The events go into the village's shared ledger. */
+  const fetchEvents = async (peer: string, { query }: PullJob): Promise<void> => {
+    const { mode, size, kinds: services, subjects, ids } = query;
+    const sizes = { page_size: size, limit: size, max_events: size };
+    const request = { from: me.name, mode, services, subjects, ids, unfiltered: true, ...sizes };
+    const body = await sendTo(peer, "/events/sync", JSON.stringify(request));
+    const list = body && (await runCoroutine(readSyncResponse(fromUtf8(body)), clock));
+    for (const event of list?.ok ? list.value.events : []) village().store(event);
+  };
+
+  const run = clock.nowNs();
+  let cursor = initialCursor;
+  /** The ledger is shared, so this assumes the worst: that no zine has delivered anything. */
+  const pollFeed = async (): Promise<void> => {
+    const hub = mesh.bootstrapPeers()[0]?.name ?? "";
+    const personality = { agreeableness: 50, sociability: 50, chill: 50 };
+    const request = { cursor, kinds: ["social"], personality, window: true, since_time: 0n };
+    const body = await sendTo(hub, "/events/changes", encodeGo(changesRequest, request));
+    const changes = body && decodeGo(changesResponse, fromUtf8(body));
+    if (!changes?.ok) return;
+    cursor = changes.value.cursor;
+    if (changes.value.ids?.length) await fetchEvents(hub, jobs.listed(changes.value.ids));
+  };
+
+  /** Fetches recent events and checkpoints from a bootstrap peer, as a nara does at startup. */
   const recover = async (): Promise<void> => {
-    const [peer] = bootstrapNames();
-    if (peer === undefined) return void nara.after(30_000, () => void recover());
-    const latest = [jobs.greetings(neighbourNames()), jobs.recent(), jobs.cloutOfAll()].map(
-      latestFromOnePeer,
+    const [peer = ""] = bootstrapNames();
+    if (!addresses.get(peer)) return void nara.after(2000, () => void recover());
+    nara.every(
+      () => 240_000,
+      () => void pollFeed(),
     );
-    for (const { query } of [...latest, jobs.checkpoints() as PullJob]) {
-      const size =
-        query.mode === "page"
-          ? { mode: "page", page_size: query.size }
-          : { max_events: query.size };
-      const request = {
-        from: me.name,
-        services: query.kinds,
-        subjects: query.subjects,
-        unfiltered: true,
-        ...size,
-      };
-      const responseBody = await sendTo(peer, "/events/sync", JSON.stringify(request));
-      const list =
-        responseBody && (await runCoroutine(readSyncResponse(fromUtf8(responseBody)), clock));
-      for (const event of list?.ok ? list.value.events : []) village().store(event);
-    }
+    await pollFeed();
+    for (const job of [jobs.recent(), jobs.checkpoints(), jobs.greetings(neighbourNames())])
+      await fetchEvents(peer, job);
   };
   const ping = async (): Promise<void> => {
     const [target = ""] = neighbourNames();
@@ -208,6 +225,12 @@ export function startLightMesh(nara: LightNara): void {
         const responder = { ...me, nowNs: clock.nowNs(), random, printEvent };
         return rawJsonResponse(respondToSync(request.value, events, responder).json);
       }
+      case "/events/changes": {
+        const request = decodeGo(changesRequest, fromUtf8(body));
+        if (!request.ok) return notFound();
+        const changes = listChanges(request.value, { ledger, run, hasExpired: () => false });
+        return goJsonResponse(changesResponse, changes);
+      }
       case "/dm":
       case "/mesh/message":
         return successResponse(me.name, true);
@@ -230,7 +253,7 @@ export function startLightMesh(nara: LightNara): void {
   });
   // A real nara does this for each message of a neighbour, which most light clients do not decode.
   nara.every(() => 5000, locateNeighbours);
-  nara.after(30_000, () => void recover());
+  nara.after(5000, () => void recover());
   nara.every(
     () => pingPeriodMs,
     () => void ping(),

@@ -90,7 +90,6 @@ test("endless pagination is followed up to a limit, and other naras are still qu
   let pages = 0;
   const scene = await createScene(async (request) => {
     if (!isSync(request)) return notFound;
-    // The periodic request for the latest reports has no pages.
     if (fromUtf8(request.body).includes('"mode":"page"')) pages += 1;
     const tsNs = BigInt(1_600_000_000 + pages) * 1_000_000_000n;
     const payload = { observer: "eve", target: `made-up-${pages}`, rtt: 1 };
@@ -112,6 +111,27 @@ test("endless pagination is followed up to a limit, and other naras are still qu
   expect(pages).toBe(before);
   expect(requestsToEve()).toBeLessThan(1000);
   await expectBobUnaffected(network, carol);
+});
+
+test.each([
+  ["no ids", 0],
+  ["made-up ids", 500],
+])("an endless changes feed with %s costs a bounded number of requests", async (_, length) => {
+  let pages = 0;
+  const scene = await createScene(async (request) => {
+    const { network } = scene;
+    if (isSync(request))
+      return signedByEve(network, writeSyncResponse(noEvents, eve, network.clock.nowNs()).json);
+    if (request.target !== "/events/changes") return notFound;
+    pages += 1;
+    const ids = Array.from({ length }, (_, index) => `${pages}-${index}`);
+    return signedByEve(network, JSON.stringify({ ids, has_more: true }));
+  });
+  await scene.network.clock.pass({ minutes: 5 });
+  // Bob and carol each poll eve once or twice.
+  expect(pages).toBeGreaterThan(1);
+  expect(pages).toBeLessThanOrEqual(4 * 200);
+  await expectBobUnaffected(scene.network, scene.carol);
 });
 
 test("a nara that never responds is abandoned after a few timeouts", async () => {

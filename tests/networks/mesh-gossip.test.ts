@@ -1,8 +1,12 @@
 /** Tests zines, direct messages and transport modes in small networks. */
+
 import { expect, test } from "vitest";
 import type { AppNara } from "../../src/app/app-nara.ts";
+import type { MeshTransport } from "../../src/nara/base/ports.ts";
+import { ok } from "../../src/nara/base/result.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { notFound } from "../../src/nara/mesh/wire/http.ts";
 import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { type AppNetwork, createAppNetwork } from "../support/app-network.ts";
 import { onlineStates } from "../support/network.ts";
@@ -13,8 +17,15 @@ const requestsTo = (network: AppNetwork, path: string, address?: string) =>
       request.target.startsWith(path) && (address === undefined || baseUrl.includes(address)),
   );
 
+/** Blocks the changes feed, which would deliver whatever the zines fail to. */
+const wrapMesh = (mesh: MeshTransport): MeshTransport => ({
+  ...mesh,
+  send: async (url, request, limits) =>
+    request.target === "/events/changes" ? ok(notFound()) : mesh.send(url, request, limits),
+});
+
 const joinAll = (network: AppNetwork, names: readonly string[]): readonly AppNara[] =>
-  names.map((name, index) => network.join(name, { meshIp: `100.64.0.${index + 1}` }));
+  names.map((name, index) => network.join(name, { meshIp: `100.64.0.${index + 1}`, wrapMesh }));
 
 test("two naras exchange zines in both directions and count them", async () => {
   const network = createAppNetwork();

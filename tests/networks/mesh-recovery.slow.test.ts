@@ -36,7 +36,7 @@ const addEvents = async (nara: AppNara, events: readonly SyncEvent[]): Promise<v
 
 /**
  * Advances the clock, and returns the sync requests that `requester` sends meanwhile, except those
- * that are limited to certain subjects, and the periodic ones for reports.
+ * that are limited to certain subjects, or to the ids from a changes feed.
  */
 async function historyRequestsDuring(
   network: AppNetwork,
@@ -50,7 +50,7 @@ async function historyRequestsDuring(
     .filter(({ request }) => request.target === "/events/sync")
     .map(({ request }) => JSON.parse(fromUtf8(request.body)))
     .filter(({ from, subjects }) => from === requester && subjects === null)
-    .filter(({ services }) => !services?.includes("observation"));
+    .filter(({ mode }) => mode !== "ids");
 }
 
 const isByWitness = ({ emitter }: SyncEvent): boolean => emitter === "witness";
@@ -141,12 +141,16 @@ test("a nara stops requesting history once its neighbours have sent everything",
   const before = network.mesh.traffic.length;
   await network.clock.pass({ hours: 1 });
   const later = network.mesh.traffic.slice(before);
-  // Each nara only asks for new reports, every two minutes, and there are none.
-  const syncs = later.filter(({ request }) => request.target === "/events/sync");
-  expect(syncs.length).toBeLessThanOrEqual(30 * (names.length + 1));
-  expect(syncs.flatMap(({ response }) => JSON.parse(fromUtf8(response.body)).events ?? [])).toEqual(
-    [],
+  // Each nara polls one changes feed every two minutes, and fetches only what is new.
+  const sentTo = (path: string) => later.filter(({ request }) => request.target === path);
+  expect(sentTo("/events/changes").length).toBeLessThanOrEqual(30 * (names.length + 1));
+  const fetched = sentTo("/events/sync").flatMap(({ from, response }) =>
+    JSON.parse(fromUtf8(response.body)).events.map(({ id, ts }: { id: string; ts: number }) => {
+      expect(Number(network.clock.nowNs()) - ts).toBeLessThan(70 * 60e9);
+      return `${from} ${id}`;
+    }),
   );
+  expect(fetched).toEqual([...new Set(fetched)]);
   expect(later.filter(({ request }) => request.target.startsWith("/peer/query"))).toEqual([]);
 });
 
@@ -157,7 +161,9 @@ test("if the relay fails during a recovery, the received events are retained and
   await addEvents(alice, oldPings(network, 2500));
   const carol = network.join("carol", { meshIp: "100.64.0.3" });
   carol.runtime.keyring.pin("witness", witness.id, witness.publicKey);
-  await network.clock.pass({ seconds: 32 });
+  for (let step = 0; step < 300 && countWitnessEvents(carol) === 0; step++)
+    await network.clock.pass({ ms: 100 });
+  await network.clock.pass({ ms: 500 });
   const half = carol.view().mesh.recoveryProgress;
   expect(half?.eventCount).toBeGreaterThan(900);
   expect(half).toMatchObject({ sources: ["alice"] });
@@ -184,7 +190,6 @@ test("an unresponsive neighbour does not prevent a nara from querying the other 
   await addEvents(bob, oldPings(network, 50));
   const carol = network.join("carol", { meshIp: "100.64.0.3" });
   carol.runtime.keyring.pin("witness", witness.id, witness.publicKey);
-  await network.clock.pass({ seconds: 20 });
   network.mesh.cut("100.64.0.1");
   await network.clock.pass({ minutes: 8 });
   expect(countWitnessEvents(carol)).toBe(50);
@@ -259,7 +264,9 @@ test("the key of an unknown sender is resolved through neighbours, so that its r
   alice.setTransport("gossip");
   await network.clock.pass({ seconds: 1 });
   const dave = network.join("dave", { meshIp: "100.64.0.4" });
-  await network.clock.pass({ seconds: 10 });
+  // Stop before dave fetches his history, which would introduce him to alice.
+  while (network.published("nara/plaza/hey_there", "dave").length === 0)
+    await network.clock.pass({ ms: 100 });
   expect(alice.runtime.keyring.keyOf("dave")).toBeUndefined();
   dave.runtime.keyring.pin("alice", alice.runtime.me.id, alice.runtime.me.publicKey);
   dave.runtime.mesh.peers.setProven("alice", "100.64.0.1");

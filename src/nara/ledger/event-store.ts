@@ -30,6 +30,12 @@ import {
   type SlotList,
 } from "./slots.ts";
 
+/** An event with its position in the order of arrival. Sequence numbers are never reused. */
+export interface EventArrival {
+  readonly sequence: number;
+  readonly event: SyncEvent;
+}
+
 /** The ledger's storage and indexes. It addresses events by slot number. */
 export interface EventStore {
   /** Returns the slot of the event with this id, or undefined if there is no such event. */
@@ -66,6 +72,8 @@ export interface EventStore {
   sizesByKind(): ReadonlyMap<EventKindName, number>;
   /** Iterates over all slots in order of arrival. */
   all(): Iterable<number>;
+  arrivalsFrom(sequence: number): Iterable<EventArrival>;
+  nextSequence(): number;
   /**
    * Returns all events in order of arrival. This is a hot path, so it avoids the generator behind
    * `all`.
@@ -203,6 +211,17 @@ export function createEventStore(naras: KnownNaras): EventStore {
     sizesByKind: () =>
       new Map([...listsByKind].flatMap(([kind, { size }]) => (size > 0 ? [[kind, size]] : []))),
     all: () => arrivalOrder.walk(allSlots),
+    *arrivalsFrom(sequence) {
+      // Search from the end, because most callers want only the last few events.
+      let first = noSlot;
+      for (let slot = allSlots.last; slot !== noSlot; slot = arrivalOrder.previous(slot)) {
+        if (arrivals.at(slot) < sequence) break;
+        first = slot;
+      }
+      for (let slot = first; slot !== noSlot; slot = arrivalOrder.next(slot))
+        yield { sequence: arrivals.at(slot), event: eventAt(slot) };
+    },
+    nextSequence: () => arrivalCount,
     events() {
       const all: SyncEvent[] = [];
       for (let slot = allSlots.first; slot !== noSlot; slot = arrivalOrder.next(slot)) {

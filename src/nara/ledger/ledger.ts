@@ -34,6 +34,7 @@ import {
 } from "../events/sync-event.ts";
 import {
   createEventStore,
+  type EventArrival,
   type EventStore,
   isLarge,
   provenTrust,
@@ -175,6 +176,10 @@ export interface Ledger {
   /** Returns whether a stored event may be forwarded to peers. */
   mayShare(event: SyncEvent): boolean;
   events(): readonly SyncEvent[];
+  /** Iterates over the events from a sequence number on. The ledger must not change meanwhile. */
+  arrivalsFrom(sequence: number): Iterable<EventArrival>;
+  /** Returns the sequence number that the next event will get. */
+  nextSequence(): number;
   /** Returns the events that may be forwarded to peers, as a pool to sample from. */
   sharedSamplePool(): SamplePool;
   ofKind<Kind extends EventKindName>(kind: Kind): readonly SyncEventOf<Kind>[];
@@ -428,6 +433,8 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     isTrusted: (id) => readById(id, isTrustedAt) ?? false,
     mayShare: ({ id }) => readById(id, store.mayShareAt) ?? false,
     events: store.events,
+    arrivalsFrom: store.arrivalsFrom,
+    nextSequence: store.nextSequence,
     sharedSamplePool: store.sharedSamplePool,
     ofKind: <Kind extends EventKindName>(kind: Kind) =>
       eventsAt(store.ofKind(kind)) as readonly SyncEventOf<Kind>[],

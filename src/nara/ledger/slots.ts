@@ -73,6 +73,8 @@ export function createSlotLists() {
     },
     /** Returns the next slot in the list, or {@link noSlot} at the end. */
     next: (slot: number): number => after.at(slot),
+    /** Returns the previous slot in the list, or {@link noSlot} at the start. */
+    previous: (slot: number): number => before.at(slot),
     /** Iterates over the slots of a list, in insertion order. */
     *walk(list: SlotList | undefined): Iterable<number> {
       for (let slot = list?.first ?? noSlot; slot !== noSlot; slot = after.at(slot)) yield slot;

@@ -102,6 +102,8 @@ export interface Lives {
    */
   lastCheckpointSOf(name: string): number;
   has(name: string): boolean;
+  /** Returns whether a nara has been absent for so long that its key and events may be deleted. */
+  hasExpired(name: string): boolean;
   /**
    * Returns whether a nara is presumed to be a Go nara, because neither a heartbeat nor a signed
    * report from it has arrived. That is also true of an unknown nara, and of most in their first 35 s.
@@ -550,6 +552,19 @@ export function createLives(deps: LivesDeps): Lives {
       Math.floor(creditedMsOf(tracked.get(name)?.folded ?? unknownLife) / 60_000),
     lastCheckpointSOf: (name) => entryOf(name).lastCheckpointS,
     has: (name) => tracked.get(name) !== undefined,
+    hasExpired(name) {
+      const entry = tracked.get(name);
+      const nowS = msOf(clock.nowNs()) / 1000;
+      // The cached fold rules out nearly every nara.
+      if (entry === undefined || nowS - entry.folded.lastSeenMs / 1000 <= weekS) return false;
+      const life = lifeFrom(foldNow(name, entry));
+      // A life ignores backdated events, so a nara that is known only from history was never seen.
+      const lastSeenS = ledger
+        .about(name)
+        .filter(({ emitter }) => emitter === name || life.lastSeenS === 0)
+        .reduce((latestS, { tsNs }) => Math.max(latestS, msOf(tsNs) / 1000), life.lastSeenS);
+      return isForgettable({ ...life, lastSeenS }, nowS);
+    },
     mayBeGoNara: (name) => entryOf(name).goNaraSinceMs !== undefined,
     runningGoNaras: () =>
       [...tracked.entries()].flatMap(([name, { goNaraSinceMs, folded }]) =>

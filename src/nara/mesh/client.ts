@@ -28,6 +28,12 @@ import type { JsonError } from "../codec/json-reader.ts";
 import { fromUtf8, utf8 } from "../codec/utf8.ts";
 import { encodeSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import type { Coordinate } from "../identity/barrio.ts";
+import {
+  type ChangesRequest,
+  type ChangesResponse,
+  changesRequest,
+  changesResponse,
+} from "../sync/changes.ts";
 import { type Author, type Coroutine, type EventList, runCoroutine } from "../sync/event-list.ts";
 import { syncRequest } from "../sync/sync-request.ts";
 import { readSyncResponse, type SyncResponse, syncResponseClaim } from "../sync/sync-response.ts";
@@ -71,7 +77,8 @@ export interface SyncOptions {
   readonly kinds?: readonly string[] | null;
   readonly subjects?: readonly string[] | null;
   /** Default: the legacy mode. */
-  readonly mode?: "sample" | "page" | "recent" | undefined;
+  readonly mode?: "sample" | "page" | "recent" | "ids" | "greetings" | undefined;
+  readonly ids?: readonly string[] | undefined;
   readonly sampleSize?: number;
   /** Fetches events after this time, in Unix nanoseconds. Default: from the oldest event. */
   readonly cursorNs?: bigint;
@@ -150,6 +157,8 @@ export interface MeshClient {
    * still verify each event.
    */
   fetchEvents(name: string, query: SyncOptions): PeerResult<SyncResponse>;
+  /** Reads the changes feed of one of our naras. */
+  fetchChanges(name: string, request: ChangesRequest): PeerResult<ChangesResponse>;
   /**
    * Sends a zine with the given events, and returns the peer's zine after verifying its signature
    * and age.
@@ -190,7 +199,8 @@ const queryTimeoutMs = 5000;
 const deliveryTimeoutMs = 15_000;
 const queryLimits = { deadlineMs: queryTimeoutMs, maxBodyBytes: maxFrameBytes };
 const deliveryLimits = { deadlineMs: deliveryTimeoutMs, maxBodyBytes: maxFrameBytes };
-const eventListLimits = { deadlineMs: deliveryTimeoutMs, maxBodyBytes: maxBatchBytes };
+/** The limit for a list with the events of one page of the changes feed, or with their keys. */
+const maxShortListBytes = 2 * 1024 * 1024;
 
 /** The limit on requests in flight, each of which holds a connection and a response buffer. */
 const maxOpenRequests = 64;
@@ -353,7 +363,7 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
     read: (text: string) => Coroutine<Result<Value, JsonError>>,
     what = "response",
   ): PeerResult<Value> => {
-    const response = await requestText(name, { ...request, ...eventListLimits });
+    const response = await requestText(name, request);
     if (!response.ok) return response;
     const list = await runCoroutine(read(response.value.text), clock);
     return list.ok ? list : unreadable(request, what, list.error);
@@ -417,7 +427,9 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
     fetchEvents: (name: string, query: SyncOptions): PeerResult<SyncResponse> =>
       withListRequest(async (hostHooks) => {
         const body = encodeGo(syncRequest, toSyncRequest(me.name, query));
-        const request = { ...post("/events/sync", body), ...hostHooks };
+        const isShort = query.mode === "ids" || query.mode === "greetings";
+        const maxBodyBytes = isShort ? maxShortListBytes : maxBatchBytes;
+        const request = { ...post("/events/sync", body), maxBodyBytes, ...hostHooks };
         const read = await requestList(name, request, readSyncResponse);
         if (!read.ok) return read;
         if (read.value.from !== name) {
@@ -440,10 +452,18 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
         return read;
       }),
 
+    fetchChanges: (name, request) =>
+      requestJson(
+        name,
+        changesResponse,
+        post("/events/changes", encodeGo(changesRequest, request)),
+      ),
+
     exchangeZine: (name: string, mine: readonly PrintedEvent[]): PeerResult<Zine> =>
       withListRequest(async (hostHooks) => {
         const request = {
           ...post("/gossip/zine", zineOf(mine), tracer?.record && { eventCount: mine.length }),
+          maxBodyBytes: maxBatchBytes,
           ...hostHooks,
         };
         const read = await requestList(name, request, readZine, "zine");
@@ -564,4 +584,5 @@ const toSyncRequest = (from: string, query: SyncOptions) => ({
   slice_total: BigInt(query.sliceTotal ?? 0),
   max_events: BigInt(query.maxEvents ?? 0),
   unfiltered: true,
+  ids: query.ids ?? null,
 });

@@ -27,7 +27,11 @@ import {
   type PublicEndpoint,
 } from "./endpoints/endpoint.ts";
 import { eventsImportEndpoint } from "./endpoints/events-import.ts";
-import { checkpointsAllEndpoint, eventsSyncEndpoint } from "./endpoints/events-sync.ts";
+import {
+  checkpointsAllEndpoint,
+  eventsChangesEndpoint,
+  eventsSyncEndpoint,
+} from "./endpoints/events-sync.ts";
 import { coordinatesEndpoint, peerQueryEndpoint, pingEndpoint } from "./endpoints/peer-info.ts";
 import {
   dropReasons,
@@ -210,6 +214,7 @@ const endpointsOf = (deps: EndpointDeps): readonly Endpoint[] => [
   coordinatesEndpoint(deps),
   peerQueryEndpoint(deps),
   eventsSyncEndpoint(deps),
+  eventsChangesEndpoint(deps),
   gossipZineEndpoint(deps),
   dmEndpoint(deps),
   worldRelayEndpoint(deps),

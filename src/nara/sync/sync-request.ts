@@ -7,7 +7,11 @@
  * | `sample` | a weighted random sample (sample.ts) |
  * | `page` | all events, with cursor pagination |
  * | `recent` | the latest events |
+ * | `ids` | the events that the request lists |
+ * | `greetings` | the latest hey_there and chau of each subject |
  * | anything else (legacy) | every n-th event |
+ *
+ * `ids` and `greetings` are extensions, which a Go nara takes for the legacy mode.
  */
 
 import { maxBatchEvents, maxSyncEvents } from "../base/limits.ts";
@@ -32,6 +36,7 @@ import {
   targetOf,
 } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger.ts";
+import { maxChanges } from "./changes.ts";
 import type { Author } from "./event-list.ts";
 import { filterPool, sampleEvents } from "./sample.ts";
 import {
@@ -46,7 +51,7 @@ export const syncRequest = struct({
   from: text,
   services: list(text),
   subjects: list(text),
-  /** "sample", "page" or "recent". Any other value selects the legacy mode. */
+  /** See the table above. */
   mode: omitEmpty(text),
   sample_size: omitEmpty(int64),
   /** Decimal nanoseconds. */
@@ -63,6 +68,8 @@ export const syncRequest = struct({
    * from Go naras (life/go-naras.ts), because they sync before their first heartbeat.
    */
   unfiltered: omitEmpty(bool),
+  /** The events for the mode `ids`. */
+  ids: omitEmpty(list(text, maxChanges)),
 });
 
 export interface SyncResponder extends Author {
@@ -119,7 +126,7 @@ export function readSyncRequest(body: string): Result<SyncRequest> {
  */
 export function eventsForRequest(
   request: SyncRequest,
-  ledger: Pick<Ledger, "since" | "mayShare" | "ofKind" | "newest" | "sharedSamplePool">,
+  ledger: Ledger,
   maySend: (event: SyncEvent) => boolean = () => true,
 ): Iterable<SyncEvent> {
   const matches = matcherOf(request);
@@ -135,6 +142,12 @@ export function eventsForRequest(
       return filterPool(ledger.sharedSamplePool(), maySend);
     case "page":
       return ledger.since(parseCursor(request.cursor), maxBatchEvents, isIncluded);
+    case "ids":
+      return [...new Set(request.ids)].flatMap((id) => ledger.get(id) ?? []).filter(isIncluded);
+    case "greetings":
+      return [...new Set(request.subjects)]
+        .flatMap((name) => [ledger.targeting("hey-there", name), ledger.targeting("chau", name)])
+        .flatMap((greetings) => newestFirst<SyncEvent>(greetings).find(isIncluded) ?? []);
     case "recent": {
       const last = ledger.newest(recentSize(request), isIncluded).at(-1);
       // Include all events with the oldest selected timestamp. `recentEvents` then chooses among

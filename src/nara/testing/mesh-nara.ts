@@ -111,7 +111,12 @@ export function createMeshNara(settings: MeshNaraSettings): MeshNara {
     neighbour: (name) => neighbours.find((neighbour) => neighbour.name === name),
     neighbours: () => neighbours,
     acquaintances: () => [],
-    lives: { mayBeGoNara: () => false, names: () => [], trustedEventsAbout: () => [] },
+    lives: {
+      mayBeGoNara: () => false,
+      hasExpired: () => false,
+      names: () => [],
+      trustedEventsAbout: () => [],
+    },
     clout: { scores: () => new Map() },
     extraEndpoints: residentEndpoints,
     zineContents: () => zineContentsAt(clock.nowNs()),

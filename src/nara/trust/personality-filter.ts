@@ -57,6 +57,24 @@ export function storesSocial(personality: Personality, type: string, reason: str
   return reason !== "random" || sociability >= lowestSociability.random;
 }
 
+/** One example of each class of social events that `storesSocial` distinguishes. */
+const socialClasses = [
+  ["tease", "comeback"],
+  ["tease", "random"],
+  ["tease", "trend-abandon"],
+  ["tease", "nice-number"],
+  ["observation", "journey-pass"],
+] as const;
+
+/**
+ * Returns labels for the classes of social events that a personality stores. A nara that has all
+ * the interests of another stores every social event that the other stores.
+ */
+export const interestsOf = (personality: Personality): readonly string[] =>
+  socialClasses
+    .filter(([type, reason]) => storesSocial(personality, type, reason))
+    .map(([, reason]) => reason);
+
 /**
  * Returns false for an observation of normal importance if the nara's chill is very high. All other
  * events pass.

@@ -20,6 +20,7 @@ import type { SyncEvent } from "../../events/sync-event.ts";
 import type { Coordinate } from "../../identity/barrio.ts";
 import type { Ledger } from "../../ledger/ledger.ts";
 import type { ReportLookup } from "../../life/go-naras.ts";
+import type { Lives } from "../../life/lives.ts";
 import type { Clout } from "../../projections/clout.ts";
 import type { PrintedEvent } from "../../sync/zine.ts";
 import type { Acquaintance } from "../../trust/acquaintances.ts";
@@ -130,7 +131,7 @@ export interface EndpointDeps extends Pick<Ports, "sharing" | "onRequestError"> 
   readonly crypto: Pick<Crypto, "verify">;
   readonly keyring: Pick<Keyring, "confirm" | "idOf" | "keyOf">;
   readonly ledger: Ledger;
-  readonly lives: ReportLookup;
+  readonly lives: ReportLookup & Pick<Lives, "hasExpired">;
   readonly clout: Pick<Clout, "scores">;
   /** Additional endpoints, such as those that only residents serve. */
   readonly extraEndpoints?: readonly CreateEndpoint[] | undefined;

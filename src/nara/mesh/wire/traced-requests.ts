@@ -12,6 +12,7 @@ const kindOfPath: Readonly<Record<MeshPath, string>> = {
   "/api/checkpoints/all": "checkpoints",
   "/acquaintances": "acquaintances",
   "/clout": "clout",
+  "/events/changes": "sync",
   "/events/sync": "sync",
   "/gossip/zine": "zine",
   "/world/relay": "postcard",

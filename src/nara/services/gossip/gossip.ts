@@ -17,7 +17,6 @@ import { msOf } from "../../base/nanoseconds.ts";
 import { shuffled } from "../../base/random.ts";
 import { ok, type Result } from "../../base/result.ts";
 import { isTrustedTier } from "../../base/tiers.ts";
-import { isHeartbeat } from "../../events/social.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import {
   goPush,
@@ -32,6 +31,7 @@ import type { TransportMode } from "../../mesh/transport-mode.ts";
 import { newspaperIntervalS } from "../../neighbours/buzz.ts";
 import { reachableNeighbours } from "../../neighbours/neighbour.ts";
 import { builtInService } from "../../runtime/service.ts";
+import { isInteraction } from "../../sync/changes.ts";
 import {
   createZineContents,
   ingestZine,
@@ -116,7 +116,7 @@ export const gossipService = builtInService({
     };
     const contentsAt = createZineContents(nara.ledger, author);
     const isOwnOrInteraction = (event: SyncEvent): boolean =>
-      event.emitter === nara.me.name || (event.kind === "social" && !isHeartbeat(event.payload));
+      event.emitter === nara.me.name || isInteraction(event);
     const interactionsAt = createZineContents(
       {
         mayShare: nara.ledger.mayShare,

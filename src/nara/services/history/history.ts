@@ -5,10 +5,10 @@
  *
  * | trigger | what is fetched |
  * |---|---|
- * | startup | the initial history, then checkpoints. While no peer is reachable over the mesh, one request is sent over the plaza |
+ * | the first hey_there | the initial history, then checkpoints. While no peer is reachable over the mesh, one request is sent over the plaza |
  * | the end of an offline interval | the missed events |
  * | about every 30 minutes | recent events, if the policy and the memory mode call for it |
- * | every two minutes, without bootstrap peers | the reports of one of our naras, each in turn (report-repair.ts) |
+ * | every few minutes | whatever one of our naras has and this nara lacks (anti-entropy.ts) |
  * | a timer with exponential backoff | the keys and lives that the bootstrap peers know (bootstrap-client.ts) |
  * | a silent nara does not respond to a ping | its chau |
  * | meeting a nara whose early greetings or reports were replaced | its summary, from equal peers (peer-summaries.ts) |
@@ -25,31 +25,27 @@ import { secondsOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
 import { backoffMs, retry, sleep, waitAtMost } from "../../base/retry.ts";
-import { mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
+import type { SyncEvent } from "../../events/sync-event.ts";
+import { looksLikeGoNara } from "../../life/go-naras.ts";
 import { canReach, isOnline } from "../../neighbours/neighbour.ts";
 import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { countUnprovedCheckpoints } from "../../trust/checkpoint-proof.ts";
 import { type Presence, presenceService } from "../presence/presence.ts";
+import { createAntiEntropy } from "./anti-entropy.ts";
 import { createBootstrapClient } from "./bootstrap-client.ts";
+import { fetchKeys, findMissingKeys } from "./missing-keys.ts";
 import { startFetchingSummaries } from "./peer-summaries.ts";
 import { createPlazaExchange } from "./plaza-exchange.ts";
-import {
-  bootSizesOf,
-  fetchLatestEvents,
-  fetchWholeHistory,
-  fromOnePeer,
-  jobs,
-  latestFromOnePeer,
-} from "./policy.ts";
+import { bootSizesOf, fetchWholeHistory, fromOnePeer, jobs } from "./policy.ts";
 import {
   type PullHooks,
   type PullJob,
   type PullResult,
   peersWith,
   pull,
+  type RunJob,
   respondingPeers,
 } from "./pull.ts";
-import { startReportRepair } from "./report-repair.ts";
 
 /** The progress of the recovery at startup, for the page. */
 export interface RecoveryView {
@@ -63,14 +59,16 @@ type RecoveryState = "searching" | "fetching" | "recovered";
 
 const minuteMs = 60_000;
 const backoffs = {
-  /** Polls at startup until a neighbour is reachable (§3). */
-  search: { firstMs: 30_000, maxMs: 30_000 },
+  /** Polls at startup until a neighbour is reachable. */
+  search: { firstMs: 250, maxMs: 2000 },
   /** Polls after a connection loss until a neighbour is reachable again. */
   reconnect: { firstMs: 500, maxMs: 15_000 },
   /**
    * Retries a job to which no peer responded. The delay is long enough for the server to restart.
    */
   job: { firstMs: 30_000, maxMs: 30_000, maxRetries: 2 },
+  /** Retries reading the changes feeds, until the periodic polls take over. */
+  feeds: { firstMs: 2000, maxRetries: 4 },
   /** Fetches checkpoints again while the ids of some voters are unknown. */
   checkpoints: { firstMs: minuteMs, maxRetries: 5 },
   /** Retries fetching observations from Go naras, which may not have reconnected yet. */
@@ -82,6 +80,18 @@ const backoffs = {
    * later, because their responses change slowly.
    */
   bootstrapPeers: { firstMs: 30_000, maxMs: 10 * minuteMs },
+};
+const startupMs = {
+  /** The longest wait for this nara's hey_there, which cannot be sent while the plaza is down. */
+  heyThere: 30_000,
+  /** The time that peers need to learn this nara's key from its hey_there. */
+  keySpread: 1000,
+  /** The time in which all howdys arrive, and with them the best sources of history. */
+  howdys: 6000,
+  /** The wait for a reachable peer, after which events are requested over the plaza. */
+  plazaFallback: 10_000,
+  /** The time in which the bootstrap peers list all neighbours. */
+  neighbours: 15_000,
 };
 /**
  * The delay before the first query. The bootstrap peers must first learn this nara's key from its
@@ -96,8 +106,8 @@ const background = {
 };
 /** A neighbour may still be fetching its own history for this long after its hey_there. */
 const newcomerSpanNs = 120_000_000_000n;
-/** Naras that were offline together have all sent a new hey_there after this time. */
-const rejoinedAfterMs = 45_000;
+/** How many neighbours are asked for missed teases, each of which reaches only a few naras. */
+const peersForOwnTeases = 5;
 /**
  * How many neighbours are queried over the plaza: at startup, by memory mode (§3, MQTT), and for
  * this nara's clout.
@@ -108,8 +118,6 @@ const peersOnPlaza = { short: 2, long: 5, ownClout: 12 };
  * still ingested.
  */
 const plazaTimeoutsMs = { first: minuteMs, others: 3000 };
-/** The maximum number of unknown naras whose hey_theres are fetched in one request. */
-const maxStrangers = 50;
 
 export const historyService = builtInService({
   name: "history",
@@ -118,27 +126,25 @@ export const historyService = builtInService({
     const { me, mesh, random, settings } = nara;
     const plaza = createPlazaExchange(nara);
     const bootstrapClient = createBootstrapClient(nara);
-    const { onlineNames, reachableNames, rankPeers } = createPeerSelection(nara, presence);
+    const { onlineNames, reachableNames, rankPeers, isGoNara } = createPeerSelection(
+      nara,
+      presence,
+    );
     const needsWholeHistory = (): boolean => nara.trust.policy().fetchesWholeHistory;
-    /**
-     * Adapts a job that fetches events about other naras. A nara that relies on bootstrap peers
-     * needs no full history, so it fetches only the latest events from one peer.
-     */
-    const forOthers = (job: PullJob): PullJob =>
-      needsWholeHistory() ? job : latestFromOnePeer(job);
     const sizes = () => bootSizesOf(settings.memory.mode, nara.ledger.capacity);
     let isStopped = false;
 
-    /** Runs a job once, without retries. */
-    const run = (
-      job: PullJob,
-      peers: readonly string[],
-      hooks: PullHooks = {},
-    ): Promise<PullResult> =>
+    const run: RunJob = (job, peers, hooks = {}) =>
       pull(nara, job, peers, {
         ...hooks,
         isEnough: () => isStopped || hooks.isEnough?.() === true,
       });
+
+    /** Selects all events, after fetching from the same peer the keys that verify them. */
+    const withKeys = async (events: readonly SyncEvent[], peer: string) => {
+      await fetchKeys(run, findMissingKeys(nara.keyring, events), peer);
+      return events;
+    };
 
     const untilReachable = () =>
       retry(async () => reachableNames().length > 0, { ...backoffs.reconnect, clock: nara });
@@ -177,17 +183,30 @@ export const historyService = builtInService({
       progress.notify();
     };
 
+    const antiEntropy = createAntiEntropy({
+      nara,
+      run,
+      peers: () => (isStopped ? [] : rankPeers().filter((name) => !isGoNara(name))),
+      onIngested(result, peer) {
+        if (state !== "recovered") countIngested(result, peer);
+      },
+    });
+
+    const heyThereSent = new Promise<void>((resolve) => presence.onHeyThereSent(resolve));
+
     const searchForPeers = async (): Promise<void> => {
+      await waitAtMost(nara, startupMs.heyThere, heyThereSent);
+      const fallbackAtMs = nara.clock.monotonicMs() + startupMs.plazaFallback;
       let hasQueriedPlaza = false;
       const attempt = async (): Promise<boolean> => {
         if (reachableNames().length > 0) return true;
         const online = onlineNames();
         const max = settings.memory.mode === "short" ? peersOnPlaza.short : peersOnPlaza.long;
-        if (!hasQueriedPlaza)
+        if (!hasQueriedPlaza && nara.clock.monotonicMs() >= fallbackAtMs)
           hasQueriedPlaza = plaza.requestEvents(online.slice(0, max), [...online, me.name]) > 0;
         return false;
       };
-      await sleep(nara, backoffs.search.firstMs);
+      await sleep(nara, startupMs.keySpread);
       await retry(attempt, { ...backoffs.search, clock: nara });
     };
 
@@ -224,14 +243,33 @@ export const historyService = builtInService({
       return goNaras.length === 0 || respondingPeers(await run(job, peers)).length > 0;
     };
 
+    const recoverWholeHistory = async (): Promise<void> => {
+      const hooks = { onIngested: countIngested, isEnough: () => eventCount >= sizes().wanted };
+      // The first peer supplies the latest interactions, while the others introduce themselves.
+      const latest = run(jobs.interactions([]), rankPeers().slice(0, 1), {
+        ...hooks,
+        select: withKeys,
+      });
+      await Promise.all([latest, sleep(nara, startupMs.howdys)]);
+      detach(retry(fetchGoReports, { ...backoffs.goReports, clock: nara }), nara.log);
+      await fetchWholeHistory((job, peers) => fetch(job, hooks, peers), sizes());
+    };
+
+    /** A nara that relies on bootstrap peers needs only the latest events, to show to its user. */
+    const recoverLatestEvents = async (): Promise<void> => {
+      await retry(antiEntropy.catchUp, { ...backoffs.feeds, clock: nara });
+      await fetch(fromOnePeer(jobs.recent()), { onIngested: countIngested, select: withKeys });
+      // The neighbours' hey_theres supply their addresses.
+      nara.after(startupMs.neighbours, () =>
+        run(fromOnePeer(jobs.greetings(onlineNames())), rankPeers()),
+      );
+    };
+
     const recover = async (): Promise<void> => {
       await searchForPeers();
-      detach(retry(fetchGoReports, { ...backoffs.goReports, clock: nara }), nara.log);
       enter("fetching");
-      const hooks = { onIngested: countIngested, isEnough: () => eventCount >= sizes().wanted };
-      const fetchJob = (job: PullJob, peers?: readonly string[]) => fetch(job, hooks, peers);
-      if (needsWholeHistory()) await fetchWholeHistory(fetchJob, sizes());
-      else await fetchLatestEvents(fetchJob, onlineNames());
+      await (needsWholeHistory() ? recoverWholeHistory() : recoverLatestEvents());
+      antiEntropy.start();
       await retry(fetchCheckpoints, { ...backoffs.checkpoints, clock: nara });
     };
 
@@ -250,24 +288,21 @@ export const historyService = builtInService({
       activeCatchUp = thisCatchUp;
       await untilReachable();
       detach(retry(fetchGoReports, { ...backoffs.goReports, clock: nara }), nara.log);
-      const ownTeases = jobs.teases([me.name], sinceNs);
-      const queriedPeers = rankPeers().slice(0, ownTeases.budget.peers);
-      const missed = jobs.missed(sizes(), sinceNs);
       const hooks = { isEnough: () => activeCatchUp !== thisCatchUp };
-      const [, , queried] = await Promise.all([
-        fetch(ownTeases, hooks),
-        fetch(forOthers(jobs.teases(queriedPeers, sinceNs)), hooks),
-        fetch(forOthers(missed), hooks),
+      // Go naras have no changes feed.
+      const goNaras = needsWholeHistory() ? rankPeers().filter(isGoNara) : [];
+      await Promise.all([
+        // The user sees even those teases of this nara that its personality or its window omits.
+        fetch(
+          jobs.interactions([me.name], sinceNs),
+          hooks,
+          rankPeers().slice(0, peersForOwnTeases),
+        ),
+        fetch(jobs.interactions([], sinceNs), hooks, goNaras),
+        fetch(jobs.missed(sizes(), sinceNs), hooks, goNaras),
+        state === "recovered" && retry(antiEntropy.catchUp, { ...backoffs.feeds, clock: nara }),
       ]);
-      if (activeCatchUp !== thisCatchUp) return;
-      activeCatchUp = undefined;
-      if (!needsWholeHistory()) return;
-      // The first peers may have been offline together with this nara, so ask others too.
-      await sleep(nara, rejoinedAfterMs);
-      await run(
-        missed,
-        rankPeers().filter((name) => !queried.has(name)),
-      );
+      if (activeCatchUp === thisCatchUp) activeCatchUp = undefined;
     };
 
     /**
@@ -284,7 +319,7 @@ export const historyService = builtInService({
       const select = (events: readonly SyncEvent[]) =>
         events.filter((event) => isWorthSyncing(event, sinceNs));
       await run(jobs.recent(), peers, { select });
-      await run(jobs.observations(sinceNs), peers, { select });
+      await run(jobs.observations(sinceNs), peers.filter(isGoNara), { select });
     };
 
     /** Undefined until this nara has started. */
@@ -305,21 +340,14 @@ export const historyService = builtInService({
     });
     bootstrapClient.pinAll();
 
-    /**
-     * Selects the events that affect any nara's clout. To verify events that mention unknown naras,
-     * first fetches the keys of those naras from the same peer.
-     */
+    /** Selects the events that affect any nara's clout. */
     const cloutHooks: PullHooks = {
-      async select(events, peer) {
+      select(events, peer) {
         const nowS = secondsOf(nara.clock.nowNs());
         const counted = events.filter((event) =>
           nara.projections.clout.contributionOf(event, nowS),
         );
-        const strangers = [...new Set(counted.flatMap(mentionsOf))]
-          .filter((name) => nara.keyring.keyOf(name) === undefined)
-          .slice(0, maxStrangers);
-        if (strangers.length > 0) await run(jobs.greetings(strangers), [peer]);
-        return counted;
+        return withKeys(counted, peer);
       },
     };
 
@@ -348,8 +376,11 @@ export const historyService = builtInService({
       // Without reachable peers, fall back to the plaza. A nara that relies on bootstrap peers
       // waits for its mesh connection instead.
       if (peers.length === 0 && needsWholeHistory()) return fetchCloutOnPlaza();
-      const responders = respondingPeers(await run(jobs.cloutOf(me.name, 0n), peers, cloutHooks));
-      await run(forOthers(jobs.cloutOfAll()), responders, cloutHooks);
+      const responders = respondingPeers(
+        await run(jobs.interactions([me.name]), peers, cloutHooks),
+      );
+      if (needsWholeHistory()) await run(jobs.interactions([]), responders, cloutHooks);
+      else await antiEntropy.catchUp();
       return responders.length > 0;
     };
 
@@ -359,7 +390,7 @@ export const historyService = builtInService({
     });
     presence.onUnresponsive((name) => {
       const isEnough = (): boolean => nara.lives.lifeOf(name).online === "OFFLINE";
-      detach(run(jobs.whetherLeft(name), rankPeers(), { isEnough }), nara.log);
+      detach(run(jobs.greetings([name]), rankPeers(), { isEnough }), nara.log);
     });
 
     const viewIn = (wanted: RecoveryState): RecoveryView | null =>
@@ -380,7 +411,7 @@ export const historyService = builtInService({
        * without retries.
        */
       fetchCloutNews: (sinceNs: bigint) =>
-        run(jobs.cloutOf(me.name, sinceNs), rankPeers(), cloutHooks),
+        run(jobs.interactions([me.name], sinceNs), rankPeers(), cloutHooks),
       /** Returns the progress while the initial history is being fetched, and otherwise null. */
       recoveryProgress: () => viewIn("fetching"),
       /** Returns the result once the initial history has been fetched, and null before that. */
@@ -391,7 +422,6 @@ export const historyService = builtInService({
         bootstrapClient.startCheckingNames();
         scheduleBootstrapQuery(firstBootstrapQueryMs);
         detach(recover(), nara.log);
-        startReportRepair(nara, reachableNames, run);
         nara.every(
           () => background.minDelayMs + Math.floor(background.spreadMs * random.fraction()),
           () => syncInBackground(),
@@ -444,7 +474,12 @@ function createPeerSelection(nara: ServiceContext, { neighboursToCall, neighbour
       .map(({ name }) => name);
   };
 
-  return { onlineNames, reachableNames, rankPeers };
+  const isGoNara = (name: string): boolean => {
+    const known = neighbour(name);
+    return known !== undefined && looksLikeGoNara(nara, known);
+  };
+
+  return { onlineNames, reachableNames, rankPeers, isGoNara };
 }
 
 /**

@@ -39,7 +39,8 @@ export function bootSizesOf(mode: MemoryMode, capacity: number): BootSizes {
   return { ...sizes, wanted: Math.min(sizes.wanted, Math.max(2 * sizes.size, capacity)) };
 }
 
-const kindsFetchedAfterSleep = Object.values(eventKinds)
+/** The kinds of events that determine lives. */
+export const kindsFetchedAfterSleep = Object.values(eventKinds)
   .filter(({ isFetchedAfterSleep }) => isFetchedAfterSleep)
   .map(({ kind }) => kind);
 
@@ -76,73 +77,50 @@ export const jobs = {
     budget: { peers: 5, spares: 10, responses: 100, parallel: 1 },
   }),
 
-  /** Fetches the chaus, observations and checkpoints that this nara missed while offline. */
+  /** Fetches from Go naras the events about lives that this nara missed while offline. */
   missed: ({ wanted, size }: BootSizes, sinceNs: bigint) => ({
     query: { mode: "page", size, kinds: kindsFetchedAfterSleep, sinceNs },
     budget: { peers: 2, spares: 10, responses: 2 * Math.ceil(wanted / size), parallel: 2 },
   }),
-  /**
-   * Fetches the teases missed while offline. It queries more peers, because each tease reaches only
-   * a few naras.
-   */
-  teases: (subjects: readonly string[], sinceNs: bigint) => ({
-    query: { mode: "latest", size: 50 * subjects.length, kinds: interactions, subjects, sinceNs },
-    budget: concurrent(5),
-  }),
 
   /** Fetches recent events for the background sync. */
   recent: () => ({ query: { mode: "recent", size: 100 }, budget: sequential(2) }),
-  /**
-   * Fetches observations, checkpoints and chaus, because zines deliver each of them to only some naras.
-   */
+  /** Fetches from Go naras the latest events about lives, which zines deliver only to some. */
   observations: (sinceNs: bigint) => ({
     query: { mode: "latest", size: 500, kinds: kindsFetchedAfterSleep, sinceNs },
     budget: sequential(2),
   }),
 
-  /** Fetches the events that fill the gaps in lives, or that a witness may have to correct. */
-  reports: (sinceNs: bigint) => ({
-    query: { mode: "latest", size: 300, kinds: kindsFetchedAfterSleep, sinceNs },
-    budget: sequential(1),
-  }),
-
-  /** Fetches the observations from a moment on, which are too old to be among the latest reports. */
-  reportsFrom: (sinceNs: bigint) => ({
-    query: { mode: "page", size: 300, kinds: ["observation"], sinceNs },
-    budget: sequential(1),
-  }),
-
-  /** Checks whether an unresponsive nara has said chau, in case the plaza lost that message. */
-  whetherLeft: (subject: string) => ({
-    query: { mode: "latest", size: 10, kinds: ["hey-there", "chau"], subjects: [subject] },
-    budget: sequential(3),
-  }),
   /**
    * Fetches the hey_theres and chaus of the given naras. These events contain their author's key,
    * and are the only source for the key of a nara that has left.
    */
   greetings: (subjects: readonly string[]) => ({
-    query: { mode: "latest", size: 1000, kinds: ["hey-there", "chau"], subjects },
-    budget: sequential(1),
+    query: {
+      mode: "greetings",
+      // A Go nara may send several of each subject.
+      size: Math.min(10 * subjects.length, 1000),
+      kinds: ["hey-there", "chau"],
+      subjects,
+    },
+    budget: sequential(3),
   }),
 
   /**
-   * Fetches the events that affect one nara's clout. It queries many peers, because each neighbour
-   * emits its own event about a postcard or a chau.
+   * Fetches the events that affect the clout of the given naras, or of all if there are none. It
+   * queries many peers, because each neighbour emits its own event about a postcard or a chau.
    */
-  cloutOf: (subject: string, sinceNs: bigint) => ({
-    query: { mode: "latest", size: 1000, kinds: interactions, subjects: [subject], sinceNs },
-    budget: concurrent(12),
+  interactions: (subjects: readonly string[], sinceNs = 0n) => ({
+    query: { mode: "latest", size: 1000, kinds: interactions, subjects, sinceNs },
+    budget: concurrent(subjects.length > 0 ? 12 : 2),
   }),
-  /** Fetches the events that affect any nara's clout, to compute this nara's rank. */
-  cloutOfAll: () => ({
-    query: { mode: "latest", size: 1000, kinds: interactions },
-    budget: concurrent(2),
+
+  /** Fetches the events that a peer's changes feed has listed. */
+  listed: (ids: readonly string[]) => ({
+    query: { mode: "ids", size: ids.length, ids },
+    budget: sequential(1),
   }),
 } as const satisfies Record<string, (...args: never[]) => PullJob>;
-
-/** This many events take about 200 KB. */
-const maxEventsFromBootstrapPeer = 500;
 
 /**
  * Restricts a job to the first peer, with the others as fallbacks. Bootstrap peers have nearly the
@@ -154,16 +132,6 @@ export const fromOnePeer = ({ query, budget }: PullJob): PullJob => ({
 });
 
 /**
- * Restricts a job to the latest events of one peer, so that the download does not grow with the age
- * of the village.
- */
-export const latestFromOnePeer = ({ query, budget }: PullJob): PullJob =>
-  fromOnePeer({
-    query: { ...query, mode: "latest", size: Math.min(query.size, maxEventsFromBootstrapPeer) },
-    budget,
-  });
-
-/**
  * Runs a job against the given peers, or by default against those with the most complete history.
  */
 type Fetch = (job: PullJob, peers?: readonly string[]) => Promise<PullResult>;
@@ -172,17 +140,4 @@ type Fetch = (job: PullJob, peers?: readonly string[]) => Promise<PullResult>;
 export async function fetchWholeHistory(fetch: Fetch, sizes: BootSizes): Promise<void> {
   const sampled = await fetch(jobs.samples(sizes));
   await fetch(jobs.history(sizes), peersWith(sampled, "partial"));
-}
-
-/**
- * Fetches only the latest events at startup, for display to the user. Used by naras that rely on
- * bootstrap peers.
- *
- * @param online The names of the online neighbours.
- */
-export async function fetchLatestEvents(fetch: Fetch, online: readonly string[]): Promise<void> {
-  // The hey_theres supply the neighbours' addresses, and the social events supply their clout.
-  for (const job of [jobs.greetings(online), jobs.recent(), jobs.cloutOfAll()]) {
-    await fetch(latestFromOnePeer(job));
-  }
 }

@@ -27,16 +27,18 @@ export interface PullJob {
   readonly budget: PullBudget;
 }
 
-export interface PullQuery extends Pick<SyncOptions, "kinds" | "subjects" | "sinceNs"> {
+export interface PullQuery extends Pick<SyncOptions, "kinds" | "subjects" | "sinceNs" | "ids"> {
   /**
    * | mode | the response contains | the peer is queried again |
    * |---|---|---|
    * | latest | the latest matching events since `sinceNs` | never |
    * | recent | the latest matching events, regardless of `sinceNs` | never |
+   * | ids | the events with the given `ids` | never |
+   * | greetings | the latest hey_there and chau of each subject, or from a Go nara as `latest` | never |
    * | page | one page of all matching events, oldest first | while it has more pages |
    * | sample | a random sample that favours important events | while its samples are full and mostly new |
    */
-  readonly mode: "latest" | "recent" | "page" | "sample";
+  readonly mode: "latest" | "recent" | "ids" | "greetings" | "page" | "sample";
   /** The number of events per response. */
   readonly size: number;
 }
@@ -74,6 +76,13 @@ export type PeerOutcome = "complete" | "partial" | "silent" | "failed";
 
 /** The outcome for each queried peer, in the order of the peer list. */
 export type PullResult = ReadonlyMap<string, PeerOutcome>;
+
+/** `pull` for one nara: runs a job once, without retries. */
+export type RunJob = (
+  job: PullJob,
+  peers: readonly string[],
+  hooks?: PullHooks,
+) => Promise<PullResult>;
 
 export const peersWith = (pulled: PullResult, ...outcomes: readonly PeerOutcome[]): string[] =>
   [...pulled].filter(([, outcome]) => outcomes.includes(outcome)).map(([peer]) => peer);
@@ -167,6 +176,9 @@ function toSyncOptions(query: PullQuery, cursorNs: bigint): SyncOptions {
   switch (mode) {
     case "latest":
       return { kinds, subjects, sinceNs, maxEvents: size };
+    case "ids":
+    case "greetings":
+      return { kinds, subjects, mode, ids: query.ids, maxEvents: size };
     case "recent":
       return { kinds, subjects, mode, limit: size };
     case "page":

@@ -8,7 +8,7 @@
 import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
-import { isForgettable, isLongGone, maxLives } from "../../life/lives.ts";
+import { isLongGone, maxLives } from "../../life/lives.ts";
 import { averageRtt } from "../../neighbours/life-record.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { zeroStatus } from "../../neighbours/status.ts";
@@ -136,11 +136,10 @@ export function createNeighbourhood(nara: ServiceContext): Neighbourhood {
       // Wait after an offline interval, because until new messages arrive, every nara appears long
       // absent.
       if (offlineTracker.connectedForMs() < forgetPeriodMs) return;
-      const nowS = secondsOf(clock.nowNs());
       for (const neighbour of neighbours.all()) if (!isOnline(neighbour)) update(neighbour.name);
       const names = lives.names().filter((name) => {
         const isNeeded = retentionRules.some((rule) => rule(name));
-        return !isNeeded && isForgettable(lives.lifeOf(name), nowS);
+        return !isNeeded && lives.hasExpired(name);
       });
       names.forEach(keyring.forget);
       ledger.removeNaras(names);

@@ -148,6 +148,7 @@ export const presenceService = builtInService({
       onNeighbourForgotten: neighbourhood.onForgotten,
       /** Subscribes to the howdys for this nara. The listener receives the name of the sender. */
       onGreeted: greetings.add,
+      onHeyThereSent: announcer.onHeyThereSent,
       onSighting: neighbourhood.onSighting,
       /**
        * Subscribes to the end of offline intervals. The listener receives the start of the

@@ -1,0 +1,121 @@
+/**
+ * Reads one peer's changes feed (sync/changes.ts), and fetches the events that this nara lacks.
+ *
+ * Invariants:
+ * - The cursor passes an event only after it has been received. Each event is thus offered once, and
+ *   what this nara ignores or forgets is not fetched again.
+ * - The exception is an event that was dropped for want of a key. When that key becomes known, the
+ *   cursor returns to it.
+ * - A poll takes bounded time and work, whatever the peer sends.
+ */
+import { isTrustedTier } from "../../base/tiers.ts";
+import type { SyncEvent } from "../../events/sync-event.ts";
+import type { ServiceContext } from "../../runtime/service.ts";
+import {
+  type ChangesRequest,
+  type FeedCursor,
+  initialCursor,
+  isInteraction,
+  maxChanges,
+} from "../../sync/changes.ts";
+import { fetchKeys, findMissingKeys, maxMissingKeys } from "./missing-keys.ts";
+import { jobs, kindsFetchedAfterSleep } from "./policy.ts";
+import { type PullHooks, type RunJob, respondingPeers } from "./pull.ts";
+
+export interface FeedReader {
+  /**
+   * Fetches what is new, and resolves with false if a request failed. Concurrent calls share one
+   * poll.
+   */
+  poll(): Promise<boolean>;
+}
+
+export interface FeedReaderDeps extends Required<Pick<PullHooks, "onIngested">> {
+  readonly nara: ServiceContext;
+  readonly run: RunJob;
+}
+
+/** A poll ends at the first of these limits, and the next poll continues from there. */
+const pollLimits = { durationMs: 30_000, pages: 200, eventsFromUntrusted: maxChanges };
+
+export function createFeedReader(
+  { nara, run, onIngested }: FeedReaderDeps,
+  peer: string,
+): FeedReader {
+  const { clock, keyring, ledger } = nara;
+  let cursor = initialCursor;
+  /** The first page with events that were dropped for want of keys, and the owners of those keys. */
+  let skipped: { readonly cursor: FeedCursor; readonly names: readonly string[] } | undefined;
+  let activePoll: Promise<boolean> | undefined;
+
+  /** Several naras can sign the same observation, and the peer's copy may be better attested. */
+  const isWanted = (id: string): boolean =>
+    ledger.trustOf(id)?.proof !== "proven" ||
+    (ledger.get(id)?.kind === "observation" && !ledger.isTrusted(id));
+
+  /** Fetches events and their keys. Returns false if a request failed. */
+  const fetchListed = async (ids: readonly string[]): Promise<boolean> => {
+    let received: readonly SyncEvent[] = [];
+    let missingKeys: readonly string[] = [];
+    let hasFetchedKeys = false;
+    const pulled = await run(jobs.listed(ids), [peer], {
+      onIngested,
+      async select(events) {
+        received = events;
+        missingKeys = findMissingKeys(keyring, events);
+        hasFetchedKeys = await fetchKeys(run, missingKeys, peer);
+        return events;
+      },
+    });
+    const dropped = received.filter(({ id }) => isWanted(id));
+    if (findMissingKeys(keyring, dropped).length > 0) {
+      // Include the keys that have just been fetched, so that the next poll asks for the rest.
+      const names = [...new Set([...missingKeys, ...(skipped?.names ?? [])])];
+      skipped = { cursor: skipped?.cursor ?? cursor, names: names.slice(0, maxMissingKeys) };
+    }
+    return hasFetchedKeys && respondingPeers(pulled).length > 0;
+  };
+
+  const readPages = async (): Promise<boolean> => {
+    if (skipped?.names.some((name) => keyring.keyOf(name) !== undefined))
+      [cursor, skipped] = [skipped.cursor, undefined];
+    const deadlineMs = clock.monotonicMs() + pollLimits.durationMs;
+    let eventsLeft = isTrustedTier(nara.trust.tierOf(peer))
+      ? pollLimits.pages * maxChanges
+      : pollLimits.eventsFromUntrusted;
+    for (let page = 0; page < pollLimits.pages; page++) {
+      const changes = await nara.mesh.client.fetchChanges(peer, { ...filterOf(nara), cursor });
+      if (!changes.ok) return false;
+      const ids = changes.value.ids?.filter(isWanted) ?? [];
+      if (ids.length > 0 && !(await fetchListed(ids))) return false;
+      cursor = changes.value.cursor;
+      // Any response may be as large as a full page, so a short one counts for a quarter.
+      if (ids.length > 0) eventsLeft -= Math.max(ids.length, maxChanges / 4);
+      if (!changes.value.has_more || eventsLeft <= 0 || clock.monotonicMs() > deadlineMs) break;
+    }
+    return true;
+  };
+
+  return {
+    poll() {
+      activePoll ??= readPages().finally(() => {
+        activePoll = undefined;
+      });
+      return activePoll;
+    },
+  };
+}
+
+/** Returns which events this nara wants to be offered. */
+function filterOf({ me, identity, ledger, trust }: ServiceContext): Omit<ChangesRequest, "cursor"> {
+  const { signsReports, fetchesWholeHistory } = trust.policy();
+  const lifeKinds = kindsFetchedAfterSleep.filter((kind) => kind !== "observation" || signsReports);
+  // A full ledger would evict an even older interaction at once.
+  const [oldest] = ledger.count() < ledger.capacity ? [] : ledger.since(0n, 1, isInteraction);
+  return {
+    kinds: ["social", ...lifeKinds],
+    personality: identity.personality,
+    window: !fetchesWholeHistory && trust.tierOf(me.name) !== "bootstrap",
+    since_time: oldest?.tsNs ?? 0n,
+  };
+}

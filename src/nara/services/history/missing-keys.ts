@@ -1,0 +1,34 @@
+/** Fetches the keys that are needed to verify the events of naras that have left. */
+
+import { embedsKey, mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
+import { isValidPeerName } from "../../identity/names.ts";
+import type { Keyring } from "../../trust/keyring.ts";
+import { jobs } from "./policy.ts";
+import { type RunJob, respondingPeers } from "./pull.ts";
+
+/** The maximum number of keys that are fetched in one request. */
+export const maxMissingKeys = 100;
+
+/** Returns the naras that the events mention, and whose keys are neither known nor included. */
+export function findMissingKeys(
+  keyring: Pick<Keyring, "keyOf">,
+  events: readonly SyncEvent[],
+): readonly string[] {
+  const included = new Set(events.filter(embedsKey).map(({ emitter }) => emitter));
+  return [...new Set(events.flatMap(mentionsOf))]
+    .filter((name) => keyring.keyOf(name) === undefined && !included.has(name))
+    .filter(isValidPeerName)
+    .slice(0, maxMissingKeys);
+}
+
+/** Fetches the greetings of the given naras from a peer. Returns false if the request failed. */
+export async function fetchKeys(
+  run: RunJob,
+  names: readonly string[],
+  peer: string,
+): Promise<boolean> {
+  if (names.length === 0) return true;
+  const select = (events: readonly SyncEvent[]) =>
+    events.filter(({ emitter }) => names.includes(emitter));
+  return respondingPeers(await run(jobs.greetings(names), [peer], { select })).length > 0;
+}

@@ -1,0 +1,92 @@
+/**
+ * The changes feed, `POST /events/changes`: the ids of a ledger's events in their order of arrival,
+ * as in CouchDB's replication. Unlike a query by timestamp, it finds an old event that arrived late.
+ * The reference has no such endpoint (docs/explanation/events.md).
+ *
+ * The requester holds the cursor, so the feed keeps no state. A cursor is valid for one run of the
+ * responder. Without a valid cursor, the feed starts at the first event, or at a page's window.
+ */
+import { bool, int64, list, safeInt, struct, text, type ValueOf } from "../codec/go-types.ts";
+import { isHeartbeat } from "../events/social.ts";
+import { namesIn, type SyncEvent } from "../events/sync-event.ts";
+import type { Ledger } from "../ledger/ledger.ts";
+import { storesEvent } from "../trust/personality-filter.ts";
+
+/** The number of ids in a full response, and the size of a window. The events take about 200 KB. */
+export const maxChanges = 500;
+
+const feedCursor = struct({
+  /** When the responder started, in Unix nanoseconds. */
+  run: int64,
+  /** The sequence number at which to continue. */
+  sequence: safeInt,
+});
+export type FeedCursor = ValueOf<typeof feedCursor>;
+export const initialCursor: FeedCursor = feedCursor.zero();
+
+export const changesRequest = struct({
+  cursor: feedCursor,
+  /** The kinds of events to list. Heartbeats are never listed. */
+  kinds: list(text),
+  /** The events that this personality ignores are not listed. */
+  personality: struct({ agreeableness: safeInt, sociability: safeInt, chill: safeInt }),
+  /** Whether to start with the latest interactions, instead of all events. */
+  window: bool,
+  /** Older interactions are not listed. In Unix nanoseconds. */
+  since_time: int64,
+});
+export type ChangesRequest = ValueOf<typeof changesRequest>;
+
+export const changesResponse = struct({
+  ids: list(text, maxChanges),
+  cursor: feedCursor,
+  has_more: bool,
+});
+export type ChangesResponse = ValueOf<typeof changesResponse>;
+
+export interface ChangesSource {
+  readonly ledger: Pick<Ledger, "arrivalsFrom" | "nextSequence" | "newest" | "mayShare">;
+  /** When this nara started, in Unix nanoseconds. */
+  readonly run: bigint;
+  /**
+   * Returns whether a nara has been absent for so long that its events are due for deletion. They
+   * are not listed, or peers that delete them at different times would pass them around forever.
+   */
+  hasExpired(name: string): boolean;
+}
+
+/** Returns whether an event is a social event other than a heartbeat, such as a tease. */
+export const isInteraction = ({ kind, payload }: SyncEvent): boolean =>
+  kind === "social" && !isHeartbeat(payload);
+
+export function listChanges(
+  request: ChangesRequest,
+  { ledger, run, hasExpired }: ChangesSource,
+): ChangesResponse {
+  const kinds = new Set(request.kinds);
+  const expiries = new Map<string, boolean>();
+  const isExpired = (name: string): boolean => {
+    const result = expiries.get(name) ?? hasExpired(name);
+    expiries.set(name, result);
+    return result;
+  };
+  const isListed = (event: SyncEvent): boolean =>
+    kinds.has(event.kind) &&
+    (event.kind !== "social" || (isInteraction(event) && event.tsNs >= request.since_time)) &&
+    storesEvent(request.personality, event) &&
+    ledger.mayShare(event) &&
+    !namesIn(event).some(isExpired);
+  const end = { cursor: { run, sequence: ledger.nextSequence() }, has_more: false };
+  const isResumed = request.cursor.run === run;
+  if (request.window && !isResumed) {
+    const latest = ledger.newest(maxChanges, (event) => isInteraction(event) && isListed(event));
+    return { ids: latest.map(({ id }) => id), ...end };
+  }
+  const ids: string[] = [];
+  for (const { sequence, event } of ledger.arrivalsFrom(isResumed ? request.cursor.sequence : 0)) {
+    if (!isListed(event)) continue;
+    if (ids.length === maxChanges) return { ids, cursor: { run, sequence }, has_more: true };
+    ids.push(event.id);
+  }
+  return { ids, ...end };
+}
