@@ -73,7 +73,8 @@ test("after erasure of an active nara, neither the store nor the residents retai
   await post.done(erased.tease("bob"));
   await post.done(bob.wave(alice.name));
   await post.done(erased.sendPostcard("Greetings"));
-  expect((await residents[0]!.proposeCheckpoint()).ok).toBe(true);
+  // A checkpoint has only the first votes, so it takes several to be sure of one by alice.
+  for (const resident of residents) expect((await resident.proposeCheckpoint()).ok).toBe(true);
   await clock.pass({ minutes: 2 });
   await embedded.find(alice.name);
   await post.close(bob);

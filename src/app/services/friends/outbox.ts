@@ -54,8 +54,11 @@ type MailRecipient = Pick<NaraCard, "key" | "name">;
 type Outgoing = Pick<Mail, "id" | "atMs" | "sequence" | "content">;
 type FriendRequestResult = ApiResult<"mail.sendFriendRequest"> | "unreachable";
 
-/** A friend that has just appeared may not know this nara's key yet, so the first attempts can fail. */
-const maxPromptAttempts = 3;
+/**
+ * A friend that has just appeared learns this nara's key only from its howdy, which can take three
+ * seconds. The first attempts are spread over a longer time.
+ */
+const promptAttempts = { max: 3, delayMs: 2000 };
 
 interface Attempt {
   readonly friendKey: string;
@@ -213,6 +216,21 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
     return [...receipts, ...due.sort(compareMessages)];
   };
 
+  /** Sends the mail that waits for a friend without a mailbox. */
+  const sendWaiting = (key: string): void => {
+    const isWaiting = ({ friendKey, result }: Attempt): boolean =>
+      friendKey === key && result === "no-mailbox";
+    if (![...attempts.values()].some(isWaiting) && !owedReceipts.get(key)?.size) return;
+    forgetAttempts(isWaiting);
+    void task.run();
+  };
+
+  const noteDirectFailure = (key: string): void => {
+    const failures = (directFailures.get(key) ?? 0) + 1;
+    directFailures.set(key, failures);
+    if (failures < promptAttempts.max) nara.after(promptAttempts.delayMs, () => sendWaiting(key));
+  };
+
   /** Sends all due mail to one friend. Returns false if a request to the server failed. */
   const sendTo = async (friend: Friend, hasServer: boolean): Promise<boolean> => {
     const { card, secret } = friend;
@@ -229,7 +247,7 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
           if (!isResponding || !acceptsDirectMail(card)) continue;
           isResponding = await sendDirectly(card, mail, secret);
           if (isResponding) directFailures.delete(card.key);
-          else directFailures.set(card.key, (directFailures.get(card.key) ?? 0) + 1);
+          else noteDirectFailure(card.key);
           if (isResponding && mail.content.type !== "receipt")
             recordAttempt(card.key, mail.id, "sent-directly");
         }
@@ -302,12 +320,7 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
       const friend = findFriend(userData, key);
       const isReachable = friend !== undefined && acceptsDirectMail(friend.card);
       if (!isReachable) directFailures.delete(key);
-      if (!isReachable || (directFailures.get(key) ?? 0) >= maxPromptAttempts) return;
-      const isWaiting = ({ friendKey, result }: Attempt): boolean =>
-        friendKey === key && result === "no-mailbox";
-      if (![...attempts.values()].some(isWaiting) && !owedReceipts.get(key)?.size) return;
-      forgetAttempts(isWaiting);
-      void task.run();
+      else if (!directFailures.has(key)) sendWaiting(key);
     },
     reconnected: () => forgetAttempts((attempt) => !isFinal(attempt)),
     stop: task.stop,
