@@ -31,7 +31,7 @@ import {
 } from "./slots.ts";
 
 /** An event with its position in the order of arrival. Sequence numbers are never reused. */
-export interface EventArrival {
+export interface SequencedEvent {
   readonly sequence: number;
   readonly event: SyncEvent;
 }
@@ -72,7 +72,7 @@ export interface EventStore {
   sizesByKind(): ReadonlyMap<EventKindName, number>;
   /** Iterates over all slots in order of arrival. */
   all(): Iterable<number>;
-  arrivalsFrom(sequence: number): Iterable<EventArrival>;
+  arrivalsFrom(sequence: number): Iterable<SequencedEvent>;
   nextSequence(): number;
   /**
    * Returns all events in order of arrival. This is a hot path, so it avoids the generator behind

@@ -34,11 +34,11 @@ import {
 } from "../events/sync-event.ts";
 import {
   createEventStore,
-  type EventArrival,
   type EventStore,
   isLarge,
   provenTrust,
   type SamplePool,
+  type SequencedEvent,
 } from "./event-store.ts";
 import {
   alreadyChecked,
@@ -177,7 +177,7 @@ export interface Ledger {
   mayShare(event: SyncEvent): boolean;
   events(): readonly SyncEvent[];
   /** Iterates over the events from a sequence number on. The ledger must not change meanwhile. */
-  arrivalsFrom(sequence: number): Iterable<EventArrival>;
+  arrivalsFrom(sequence: number): Iterable<SequencedEvent>;
   /** Returns the sequence number that the next event will get. */
   nextSequence(): number;
   /** Returns the events that may be forwarded to peers, as a pool to sample from. */

@@ -101,7 +101,7 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
   };
 }
 
-interface FollowOptions {
+interface PeerInterests {
   readonly me: string;
   readonly peers: readonly string[];
   /** In the server's order, which is the same for all naras. */
@@ -110,7 +110,7 @@ interface FollowOptions {
   findInterests(name: string): readonly string[] | undefined;
 }
 
-function selectFollowed({ me, peers, bootstrapPeers, findInterests }: FollowOptions) {
+function selectFollowed({ me, peers, bootstrapPeers, findInterests }: PeerInterests) {
   const uncovered = new Set(findInterests(me));
   const mayHaveUncovered = (name: string): boolean =>
     [...uncovered].some((interest) => findInterests(name)?.includes(interest) ?? true);
