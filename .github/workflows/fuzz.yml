@@ -42,3 +42,13 @@ jobs:
       - run: npm ci
       # A whole day with 50 naras. `npm run test:slow` runs only a small version.
       - run: npm run sim -- --scenario churn --seed 7
+
+  ageing:
+    runs-on: ubuntu-latest
+    container: node:24-bookworm
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - run: npm ci
+      # The seed is fresh. The first line of the output has the options that repeat the run.
+      - run: npm run sim -- --days 10

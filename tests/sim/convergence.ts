@@ -4,27 +4,19 @@
  * lower and an upper bound for each figure from the truth (truth.ts). docs/explanation/testing.md
  * lists the sentence of the threat model from which each tolerance follows.
  */
+
 import { isTrustedTier } from "../../src/nara/base/tiers.ts";
 import { stashService } from "../../src/nara/services/stash/stash.ts";
 import type { SimulatedNara } from "../../src/simulation/simulated-nara.ts";
 import type { Duration } from "../../src/simulation/virtual-clock.ts";
+import type { Rule, RuleLog } from "./rules.ts";
 import type { Interval, Sighting, Truth } from "./truth.ts";
 
-export type ConvergenceRule =
-  | "online"
-  | "start-time"
-  | "restarts"
-  | "uptime"
-  | "stash"
-  | "postcard"
-  | "checkpoint";
-
-export interface ConvergenceDeps {
+export interface ConvergenceDeps extends RuleLog {
   /** The honest naras, whether they are running or not. */
   readonly naras: readonly SimulatedNara[];
   readonly truth: Truth;
   pass(span: Duration): Promise<void>;
-  report(rule: ConvergenceRule, text: string): void;
 }
 
 /** The time that the promise allows. */
@@ -51,8 +43,8 @@ const quorum = { voters: 5, neighbours: 6 };
 /** More checkpoints would only make large simulations slow. */
 const maxProposers = 3;
 
+/** Call it at the end of the calm. It takes a few more virtual minutes. */
 export async function checkConvergence(deps: ConvergenceDeps): Promise<void> {
-  await deps.pass(calm);
   const running = deps.naras.filter((nara) => nara.state() === "up");
   for (const observer of running) {
     for (const subject of deps.naras) checkLife(observer, subject, running, deps);
@@ -61,7 +53,7 @@ export async function checkConvergence(deps: ConvergenceDeps): Promise<void> {
   await checkPostcardAndCheckpoints(running, deps);
 }
 
-const hasMesh = ({ meshIp }: SimulatedNara): boolean => meshIp !== undefined;
+export const hasMesh = ({ meshIp }: SimulatedNara): boolean => meshIp !== undefined;
 
 const trusts = (observer: SimulatedNara, { name }: SimulatedNara): boolean =>
   isTrustedTier(observer.instance().runtime.trust.tierOf(name));
@@ -80,18 +72,20 @@ function checkLife(
   observer: SimulatedNara,
   subject: SimulatedNara,
   running: readonly SimulatedNara[],
-  { truth, report }: ConvergenceDeps,
+  { truth, count, report }: ConvergenceDeps,
 ): void {
   const { lives } = observer.instance().runtime;
   const life = lives.lifeOf(subject.name);
-  const fail = (rule: ConvergenceRule, belief: string, truthText: string): void =>
+  const fail = (rule: Rule, belief: string, truthText: string): void =>
     report(rule, `${observer.name} believes that ${subject.name} ${belief}, but ${truthText}`);
   const isUp = subject.state() === "up";
   const online =
     observer === subject ? life.online : observer.instance().neighbour(subject.name)?.life.online;
+  count("online");
   if (isUp !== (online === "ONLINE"))
     fail("online", `is ${online ?? "unknown"}`, `it is ${subject.state()}`);
   if (!lives.has(subject.name)) return;
+  for (const rule of ["start-time", "restarts", "uptime"] as const) count(rule);
 
   const bounds = weakest(
     witnessGroups(observer, running, truth).map((witnesses) => boundsOf(subject, witnesses, truth)),
@@ -269,17 +263,19 @@ const seconds = (ms: number): string =>
 function checkStash(
   owner: SimulatedNara,
   running: readonly SimulatedNara[],
-  { report }: ConvergenceDeps,
+  { count, report }: ConvergenceDeps,
 ): void {
   const stashOf = (nara: SimulatedNara) => nara.instance().runtime.apiOf(stashService);
   const confidant = running.find((nara) => stashOf(nara).hasNoteOf(owner.name));
-  if (confidant !== undefined && stashOf(owner).note() === undefined)
+  if (confidant === undefined) return;
+  count("stash");
+  if (stashOf(owner).note() === undefined)
     report("stash", `${owner.name} has no note, although ${confidant.name} still has it`);
 }
 
 async function checkPostcardAndCheckpoints(
   running: readonly SimulatedNara[],
-  { truth, pass, report }: ConvergenceDeps,
+  { truth, pass, count, report }: ConvergenceDeps,
 ): Promise<void> {
   const [sender, carrier] = running.filter(hasMesh).reverse();
   const sent = carrier && sender?.instance().sendPostcard("Greetings from the calm");
@@ -301,12 +297,14 @@ async function checkPostcardAndCheckpoints(
     ?.instance()
     .view()
     .postcards.home.some(({ id }) => card?.ok && id === card.value);
+  if (card !== undefined) count("postcard");
   if (card !== undefined && !isHome)
     report(
       "postcard",
       `the postcard of ${sender?.name} ${card.ok ? "is not home" : `was not sent: ${JSON.stringify(card.error)}`}`,
     );
   for (const [index, { name, instance }] of proposers.entries()) {
+    count("checkpoint");
     const proposed = await proposals[index];
     const { outcome, votes = [] } = instance().view().checkpoints.ballot ?? {};
     if (proposed?.ok === false)

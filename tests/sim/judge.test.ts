@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { err } from "../../src/nara/base/result.ts";
+import { isHeartbeat } from "../../src/nara/events/social.ts";
 import type { Life } from "../../src/nara/life/lives.ts";
 import type { Neighbour } from "../../src/nara/neighbours/neighbour.ts";
 import { createWorld, type World } from "./world.ts";
@@ -107,3 +109,24 @@ test.each([
     );
   },
 );
+
+test("a lost tease, stale clout and surplus heartbeats each break their rule", async () => {
+  const world = await twoNaras();
+  const [alice, bob] = [world.naras[0]!.instance(), world.naras[1]!.instance()];
+  const { ledger } = bob.runtime;
+  const { add, events } = ledger;
+  ledger.add = (event, options) =>
+    event.kind === "social" && event.payload.type === "tease"
+      ? err("duplicate")
+      : add(event, options);
+  ledger.events = () => [
+    ...events(),
+    ...ledger.ofKind("social").filter(({ payload }) => isHeartbeat(payload)),
+  ];
+  Object.assign(alice.runtime.projections.clout, { scoreOf: () => 0 });
+  await Promise.all([alice.tease(bob.name, "comeback"), world.pass({ seconds: 5 })]);
+  await world.judge.checkMemory();
+  expect(new Set(world.judge.verdict().findings.map(({ rule }) => rule))).toEqual(
+    new Set(["tease-spread", "clout", "bookkeeping"]),
+  );
+});

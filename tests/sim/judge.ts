@@ -10,7 +10,7 @@
  * | `bound` | a ledger exceeds its capacity |
  * | `error` | a nara logs an error or throws |
  *
- * convergence.ts has the rules that hold once the faults have ended.
+ * convergence.ts and memory.ts have the rules that hold once the faults have ended.
  */
 
 import type { Crypto } from "../../src/nara/base/ports.ts";
@@ -27,21 +27,11 @@ import {
   signatureClaim,
   votesOf,
 } from "../support/reference-verification.ts";
-import { type ConvergenceRule, checkConvergence } from "./convergence.ts";
+import { calm, checkConvergence } from "./convergence.ts";
 import { forgedTrend } from "./mallory.ts";
+import { createMemoryJudge, type MemoryJudge } from "./memory.ts";
+import type { Rule, RuleCounts, RuleLog } from "./rules.ts";
 import type { Truth } from "./truth.ts";
-
-export type Rule =
-  | "false-missing"
-  | "false-restart"
-  | "forgery"
-  | "bound"
-  | "error"
-  | ConvergenceRule
-  /** Promise 6: data whose saving was acknowledged is on all of the user's devices. */
-  | "user-data"
-  /** Promise 7: our naras do not mislead Go naras. */
-  | "go-naras";
 
 export interface Finding {
   readonly rule: Rule;
@@ -49,13 +39,13 @@ export interface Finding {
   readonly text: string;
 }
 
-export interface Judge {
+export interface Judge extends RuleLog, Omit<MemoryJudge, "checkAfterCalm"> {
   /** Checks the current beliefs and bounds of all honest naras. */
   checkBeliefs(): void;
-  /** Lets 30 calm minutes pass, and then checks promise 10. This takes a few more minutes. */
+  /** Lets 30 calm minutes pass, and then checks promise 11. */
+  checkMemory(): Promise<void>;
+  /** Like `checkMemory`, and then checks promise 10. This takes a few more minutes. */
   checkConvergence(): Promise<void>;
-  /** Records a finding of a check that needs knowledge of a particular network. */
-  report(rule: Rule, text: string): void;
   /** Excludes a nara that lies on purpose from all checks. */
   ignoreBeliefsOf(name: string): void;
   /**
@@ -68,6 +58,7 @@ export interface Judge {
   /** Measures how far the current opinions of honest naras agree. */
   agreement(): Agreement;
   verdict(): JudgeVerdict;
+  readonly counts: RuleCounts;
 }
 
 export interface JudgeVerdict {
@@ -151,6 +142,8 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
   let acceptedForgeries = 0;
   let mistakenKeys = 0;
 
+  const counts = new Map<Rule, number>();
+  const count: Judge["count"] = (rule) => void counts.set(rule, (counts.get(rule) ?? 0) + 1);
   const report: Judge["report"] = (rule, text) => {
     if (findings.filter((finding) => finding.rule === rule).length >= maxFindingsPerRule) return;
     findings.push({ rule, text: `at ${Math.round(clock.monotonicMs() / 1000)} s, ${text}` });
@@ -197,6 +190,7 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
     belief.reachSinceMs =
       sinceMs === undefined ? undefined : Math.max(sinceMs, belief.reachSinceMs ?? nowMs);
     const withinReachMs = belief.reachSinceMs === undefined ? 0 : nowMs - belief.reachSinceMs;
+    if (withinReachMs > graceMs) count("false-missing");
     const isMissing = observed.online === "MISSING";
     const isFalse = isMissing && withinReachMs > (belief.isOnline ? graceMs : maxFalseMissingMs);
     if (isFalse && !belief.isCounted) {
@@ -208,6 +202,7 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
     }
     belief.isCounted = isMissing && (belief.isCounted || isFalse);
     belief.isOnline = observed.online === "ONLINE";
+    count("false-restart");
     const actualRestarts = subject.starts - 1;
     if (observed.restarts > Math.max(actualRestarts, belief.restarts)) {
       falseRestarts += observed.restarts - Math.max(actualRestarts, belief.restarts);
@@ -223,6 +218,7 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
   const overfull = new Set<SimulatedNara>();
   const checkLedgerBound = (nara: SimulatedNara): void => {
     const { ledger } = nara.instance().runtime;
+    if (ledger.count() >= ledger.capacity) count("bound");
     if (ledger.count() <= ledger.capacity) overfull.delete(nara);
     else if (!overfull.has(nara)) overfull.add(nara);
     else report("bound", `${nara.name} stores ${ledger.count()} of ${ledger.capacity} events`);
@@ -269,6 +265,7 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
     for (const [index, { claims, needed }] of proofs.entries()) {
       const validCount = claims.filter((_, n) => results[offset + n] === true).length;
       offset += claims.length;
+      count("forgery");
       const event = events[index];
       if (validCount < needed && event !== undefined) {
         countForgery(observer, `${event.kind} ${event.id} of ${event.emitter}`);
@@ -276,7 +273,17 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
     }
   };
 
+  const { checkAfterCalm, ...memory } = createMemoryJudge(truth, { count, report });
+  const checkMemory = async (): Promise<void> => {
+    // A lost or duplicated message is a fault too, and one can end a postcard's journey.
+    network.setQuality({ loss: 0, duplicates: 0 });
+    const calmNs = clock.nowNs();
+    await pass(calm);
+    checkAfterCalm(honestAndUp(), calmNs);
+  };
+
   return {
+    ...memory,
     checkBeliefs() {
       // Read each nara's state only once, because the loop below visits every pair.
       const all = new Map(naras().map((nara) => [nara.name, actualStateOf(nara)]));
@@ -291,11 +298,13 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
         }
       }
     },
-    checkConvergence() {
-      // A lost or duplicated message is a fault too, and one can end a postcard's journey.
-      network.setQuality({ loss: 0, duplicates: 0 });
-      return checkConvergence({ naras: honest(), truth, pass, report });
+    checkMemory,
+    async checkConvergence() {
+      await checkMemory();
+      await checkConvergence({ naras: honest(), truth, pass, count, report });
     },
+    counts,
+    count,
     report,
     ignoreBeliefsOf: (name) => void distrusted.add(name),
     ignoreEventsOf(names) {
@@ -324,9 +333,9 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
           for (const b of opinions.slice(index + 1)) {
             const isAgreed = doAgree(a, b);
             const haveBothMesh = a.hasMeshAddress && b.hasMeshAddress;
-            for (const count of haveBothMesh ? [all, withMesh] : [all]) {
-              count.pairs += 1;
-              if (isAgreed) count.agreed += 1;
+            for (const tally of haveBothMesh ? [all, withMesh] : [all]) {
+              tally.pairs += 1;
+              if (isAgreed) tally.agreed += 1;
             }
           }
         }

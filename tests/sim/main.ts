@@ -1,6 +1,6 @@
 /**
- * The entry point of `npm run sim`, which runs random faults, replays and scenarios. Exits with 0 if
- * they pass, 1 if one fails, and 2 for invalid options.
+ * The entry point of `npm run sim`, which runs random faults, replays, ageing and scenarios. Exits
+ * with 0 if they pass, 1 if one fails, and 2 for invalid options.
  */
 import { helpText, parseOptions, sizeOf } from "./options.ts";
 import { jsonReport, textReport } from "./report.ts";
@@ -17,6 +17,9 @@ else if (parsed.type === "error") {
   // Imported lazily, because these modules need the app, and the scenarios must run without it.
   const { fuzz } = await import("./fuzz/fuzz.ts");
   process.exitCode = (await fuzz(parsed)) ? 0 : 1;
+} else if (parsed.type === "ageing") {
+  const { runAgeing } = await import("./ageing.ts");
+  process.exitCode = (await runAgeing(parsed)).findings.length === 0 ? 0 : 1;
 } else if (parsed.type === "replay" && /^\s*{|\.json$/.test(parsed.source)) {
   const { replaySchedule } = await import("./fuzz/fuzz.ts");
   process.exitCode = await replaySchedule(parsed.source);

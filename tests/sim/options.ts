@@ -34,6 +34,7 @@ export interface SimulationOptions {
 export type ParsedOptions =
   | SimulationOptions
   | ({ readonly type: "fuzz" } & FuzzOptions)
+  | { readonly type: "ageing"; readonly days: number; readonly seed: string }
   | { readonly type: "help" }
   /** `source` is a link from the lab, a schedule as JSON, or the path of a schedule. */
   | { readonly type: "replay"; readonly source: string }
@@ -54,6 +55,11 @@ Random faults:
   --minutes M       stops after this much real time (default without --runs: ${defaultFuzzMinutes})
   --seed N          the seed of the first run; later runs count up from it (default: random)
   --keep-going      lists all failing seeds, instead of shrinking the first
+
+Ageing:
+  --days D          runs three residents with small ledgers and five hourly visitors for this many
+                    virtual days, and prints each day's CPU time per hour
+  --seed SEED       a number or any text (default: random)
 
 Replays:
   --replay SOURCE   a schedule as JSON, a .json file with one, or a link from the lab. Exits with 0
@@ -88,6 +94,7 @@ const optionsByMode = {
     seed: value,
     "keep-going": flag,
   },
+  days: { days: value, seed: value },
   replay: { replay: value },
   scenario: {
     scenario: value,
@@ -101,9 +108,10 @@ const optionsByMode = {
     summary: value,
   },
 };
-const { fuzz, replay, scenario } = optionsByMode;
+const { fuzz, days, replay, scenario } = optionsByMode;
 const readArguments = (args: readonly string[]) =>
-  parseArgs({ args: [...args], options: { ...fuzz, ...replay, ...scenario, help: flag } }).values;
+  parseArgs({ args: [...args], options: { ...fuzz, ...days, ...replay, ...scenario, help: flag } })
+    .values;
 type Values = ReturnType<typeof readArguments>;
 
 /**
@@ -119,7 +127,7 @@ export function parseOptions(
   try {
     const values = readArguments(args);
     if (values.help) return { type: "help" };
-    const mode = values.fuzz ? "fuzz" : values.replay === undefined ? "scenario" : "replay";
+    const mode = (["fuzz", "replay", "days"] as const).find((name) => name in values) ?? "scenario";
     const misplaced = Object.keys(values).find((name) => !(name in optionsByMode[mode]));
     if (misplaced !== undefined) {
       const problem = mode === "scenario" ? "needs --fuzz" : `cannot be combined with --${mode}`;
@@ -127,6 +135,8 @@ export function parseOptions(
     }
     if (values.replay !== undefined) return { type: "replay", source: values.replay };
     const seeded = { seed: randomSeed, ...values };
+    const dayCount = parseNumber("days", values.days, "a number", 0.25, 366);
+    if (dayCount !== undefined) return { type: "ageing", days: dayCount, seed: seeded.seed };
     return mode === "fuzz" ? parseFuzzOptions(seeded) : parseScenarioOptions(seeded, allScenarios);
   } catch (error) {
     return { type: "error", reason: errorMessage(error) };

@@ -170,8 +170,8 @@ export function createWorld(settings: WorldSettings): World {
         truth.recordChange(name, change);
         if (change === "starts") bootstrapped.delete(meshIp);
       },
-      create: (ports, identity) =>
-        create({
+      create(ports, identity) {
+        const instance = create({
           identity,
           memory: { ...memory, maxEvents: settings.maxEvents ?? memory.maxEvents },
           checkpointSchedule: options.checkpointSchedule ?? "daily",
@@ -185,7 +185,10 @@ export function createWorld(settings: WorldSettings): World {
               if (level === "error") judge.report("error", `${name} logged: ${service}: ${text}`);
             },
           },
-        }),
+        });
+        judge.watch(instance);
+        return instance;
+      },
     });
     if (options.isPrivate && meshIp !== undefined)
       simulation.mesh.list({ name, meshIp, publicKey: nara.publicKey });

@@ -50,6 +50,8 @@ const scheduleSchema = v.strictObject({
   seed: integer(0, 2 ** 32 - 1),
   /** The number of the server's residents, which start and stop with it. */
   residents: v.optional(integer(0, 8), 0),
+  /** Whether the naras tease, send postcards and stash notes during the faults. */
+  isSocial: v.optional(v.boolean()),
   naras: v.array(
     v.strictObject({
       name,

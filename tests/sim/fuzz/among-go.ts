@@ -12,7 +12,6 @@ import { fromUtf8 } from "../../../src/nara/codec/utf8.ts";
 import { approves } from "../../support/go-nara/checkpoints.ts";
 import { type GoNara, startGoNara } from "../../support/go-nara/go-nara.ts";
 import type { Tailnet } from "../../support/go-nara/process.ts";
-import { calm } from "../convergence.ts";
 import { createWorld } from "../world.ts";
 import { createServer } from "./server.ts";
 import { cancelAll, linkQuality, type Member, memberOf, type Testbed } from "./testbed.ts";
@@ -42,6 +41,7 @@ export function createAmongGo({ seed, residents, naras, faults }: Schedule): Tes
   const checkEventsForGo = (body: Uint8Array): void => {
     const events: readonly WireEvent[] = JSON.parse(fromUtf8(body)).events ?? [];
     for (const { svc, emitter, observation } of events) {
+      world.judge.count("go-naras");
       if (isGo(emitter)) fail(`one of ours sent Go a ${svc} event by the Go nara ${emitter}`);
       else if (emitter && isGo(observation?.subject))
         fail(`one of ours sent Go a report by ${emitter} on the Go nara ${observation?.subject}`);
@@ -121,7 +121,9 @@ export function createAmongGo({ seed, residents, naras, faults }: Schedule): Tes
     for (const observer of world.naras.filter((nara) => nara.state() === "up")) {
       for (const [name, member] of members) {
         const online = observer.instance().neighbour(name)?.life.online;
-        if (name === observer.name || (online === "ONLINE") === (member.state() === "up")) continue;
+        if (name === observer.name) continue;
+        world.judge.count("online");
+        if ((online === "ONLINE") === (member.state() === "up")) continue;
         const belief = `${observer.name} believes that ${name} is ${online ?? "unknown"}`;
         world.judge.report("online", `${belief}, but it is ${member.state()}`);
       }
@@ -141,7 +143,7 @@ export function createAmongGo({ seed, residents, naras, faults }: Schedule): Tes
           )
         : server.disconnect(name),
     async check() {
-      await world.pass(calm);
+      await world.judge.checkMemory();
       checkWhoIsOnline();
       if (sparesGo) await checkAgreementAmongGo();
       // These proposals show whether our naras vote against them.

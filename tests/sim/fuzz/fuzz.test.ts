@@ -76,6 +76,7 @@ test.each([
   ["--runs 5", "--runs needs --fuzz"],
   ["--fuzz --hours 2", "--hours cannot be combined with --fuzz"],
   ["--fuzz --network moon", '--network must be one of peers, village, go, not "moon"'],
+  ["--days 2 --hours 2", "--hours cannot be combined with --days"],
   ["--fuzz --seed abc", "--seed must be a whole number"],
 ])("the options %s are rejected", (args, reason) => {
   expect(parseOptions(args.split(" "), [], "1")).toEqual({

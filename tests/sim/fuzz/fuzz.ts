@@ -12,6 +12,7 @@ import {
 import { err, errorMessage, type Result } from "../../../src/nara/base/result.ts";
 import type { Finding } from "../judge.ts";
 import type { FuzzOptions } from "../options.ts";
+import { describeCounts, type RuleCounts } from "../rules.ts";
 import { labLinkOf } from "./lab-link.ts";
 import { runSchedule, type ScheduleResult } from "./run-schedule.ts";
 
@@ -31,13 +32,15 @@ export async function fuzz(options: FuzzOptions, print = console.log): Promise<b
   const total = { runs: 0, failures: 0, simulatedS: 0 };
   const progress = (): string =>
     `${total.runs} runs, ${total.failures} failed, ${(total.simulatedS / 3600).toFixed(1)} simulated hours in ${Math.round(elapsedMs() / 1000)} s`;
+  const countsOfRuns: RuleCounts[] = [];
   let printedAtMs = 0;
 
   print(`Fuzzing ${networks.join(", ")} from seed ${options.seed}`);
   while (total.runs < maxRuns && elapsedMs() < maxMs && (keepsGoing || total.failures === 0)) {
     const network = networks[total.runs % networks.length]!;
     const seed = options.seed + total.runs;
-    const { findings, simulatedS } = await runSchedule(generateSchedule(network, seed));
+    const { findings, counts, simulatedS } = await runSchedule(generateSchedule(network, seed));
+    countsOfRuns.push(counts);
     total.runs += 1;
     total.simulatedS += simulatedS;
     const [first] = findings;
@@ -56,6 +59,7 @@ export async function fuzz(options: FuzzOptions, print = console.log): Promise<b
       print(`  ${progress()}`);
     }
   }
+  print(describeCounts(countsOfRuns));
   print(`${total.failures === 0 ? "Passed" : "FAILED"}: ${progress()}`);
   return total.failures === 0;
 }

@@ -13,13 +13,16 @@ import {
 import type { Cancel } from "../../../src/nara/base/ports.ts";
 import { errorMessage } from "../../../src/nara/base/result.ts";
 import type { Finding } from "../judge.ts";
+import type { RuleCounts } from "../rules.ts";
 import { createAmongGo } from "./among-go.ts";
+import { socialise } from "./socialise.ts";
 import { createPeers, type Member, type Process, type Testbed } from "./testbed.ts";
 import { createVillage } from "./village.ts";
 
 export interface ScheduleResult {
   /** Empty if the run has passed. */
   readonly findings: readonly Finding[];
+  readonly counts: RuleCounts;
   /** The virtual duration of the run, in seconds. */
   readonly simulatedS: number;
   readonly traceHash: string;
@@ -34,12 +37,14 @@ export async function runSchedule(
 ): Promise<ScheduleResult> {
   const testbed = testbeds[schedule.network](schedule);
   const { world } = testbed;
+  const random = world.random.fork("socialising");
   const onThrow = (error: unknown) => world.judge.report("error", `thrown: ${errorMessage(error)}`);
   process.on("unhandledRejection", onThrow);
   try {
     scheduleFaults(schedule, testbed);
     for (let atS = 0; atS <= lastChangeS(schedule); atS += 60) {
       testbed.act?.();
+      if (schedule.isSocial) socialise(world, random);
       await world.pass({ seconds: Math.min(60, lastChangeS(schedule) - atS) });
     }
     await testbed.check();
@@ -50,7 +55,12 @@ export async function runSchedule(
     process.off("unhandledRejection", onThrow);
   }
   const { findings } = world.judge.verdict();
-  return { findings, simulatedS: world.clock.monotonicMs() / 1000, traceHash: world.trace.hash() };
+  return {
+    findings,
+    counts: world.judge.counts,
+    simulatedS: world.clock.monotonicMs() / 1000,
+    traceHash: world.trace.hash(),
+  };
 }
 
 function scheduleFaults({ naras, faults }: Schedule, testbed: Testbed): void {

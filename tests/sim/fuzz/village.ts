@@ -92,6 +92,7 @@ export function createVillage({ seed, residents: residentCount, naras }: Schedul
       world.judge.report("user-data", `a device of ${user.page.name} lacks ${what}`);
     for (const { from, to, text } of letters) {
       if (from !== user && to !== user) continue;
+      world.judge.count("user-data");
       const history = await user.app().historyWith((from === user ? to : from).page.publicKey);
       const copies = history.ok ? history.value.filter((entry) => entry.text === text).length : 0;
       if (copies !== 1)

@@ -1,0 +1,208 @@
+/**
+ * Checks promise 11 of docs/explanation/threat-model.md, and what naras derive from their memory.
+ * docs/explanation/testing.md lists what excuses a missing event.
+ *
+ * | rule | broken when |
+ * |---|---|
+ * | `own-tease` | a nara has not stored a tease that it has sent |
+ * | `tease-spread`, `postcard-spread`, `service-spread` | a nara lacks such an event from before the calm, which another one holds |
+ * | `clout` | a score differs from a fresh computation from the ledger |
+ * | `confidants` | a note has fewer confidants than it could have |
+ * | `bookkeeping` | a ledger has too many events of one type for one nara, or for one pair |
+ */
+import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
+import { isReconnect } from "../../src/nara/events/presence.ts";
+import { isHeartbeat, type SocialPayload } from "../../src/nara/events/social.ts";
+import type { SyncEvent, SyncEventOf } from "../../src/nara/events/sync-event.ts";
+import type { Ledger } from "../../src/nara/ledger/ledger.ts";
+import type { Nara } from "../../src/nara/nara.ts";
+import { createClout } from "../../src/nara/projections/clout.ts";
+import type { TeaseDelivery } from "../../src/nara/services/gossip/direct.ts";
+import { stashService } from "../../src/nara/services/stash/stash.ts";
+import { storesSocial } from "../../src/nara/trust/personality-filter.ts";
+import type { SimulatedNara } from "../../src/simulation/simulated-nara.ts";
+import { hasMesh } from "./convergence.ts";
+import type { Rule, RuleLog } from "./rules.ts";
+import type { Truth } from "./truth.ts";
+
+export interface MemoryJudge {
+  /** Records what an instance loses for lack of capacity. Call it before the instance starts. */
+  watch(instance: Nara): void;
+  checkOwnTease(author: Nara, tease: TeaseDelivery): void;
+  /** Checks the bounds on heartbeats, greetings, pings and reports, which hold at all times. */
+  checkBookkeeping(nara: SimulatedNara): void;
+  /** Checks the running naras at the end of a calm that began at `calmNs`, in Unix nanoseconds. */
+  checkAfterCalm(running: readonly SimulatedNara[], calmNs: bigint): void;
+}
+
+/** What a ledger has lost because it was full. */
+interface CapacityLosses {
+  /** The social events that it has evicted or refused. */
+  readonly ids: Set<string>;
+  /** During a poll, all its interactions were at least this new, so it need not fetch older ones. */
+  horizonNs: bigint;
+}
+
+// The documented figures are repeated here, so that a change to the product cannot move them.
+const bounds = { heartbeats: 3, starts: 11, chaus: 10, reconnects: 2, pings: 5, reports: 20 };
+const pageWindowEvents = 500;
+const wantedConfidants = 3;
+
+export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): MemoryJudge {
+  const losses = new WeakMap<Ledger, CapacityLosses>();
+
+  const checkSpread = (naras: readonly SimulatedNara[], calmNs: bigint): void => {
+    const held = new Map<string, { event: SyncEventOf<"social">; rule: Rule; holder: string }>();
+    for (const nara of naras)
+      for (const event of ledgerOf(nara).ofKind("social")) {
+        const rule = spreadRuleOf(event.payload);
+        if (rule && event.tsNs <= calmNs) held.set(event.id, { event, rule, holder: nara.name });
+      }
+    for (const nara of naras) {
+      const ledger = ledgerOf(nara);
+      const windowNs = windowStartNs(nara, naras);
+      const { ids, horizonNs = 0n } = losses.get(ledger) ?? {};
+      for (const [id, { event, rule, holder }] of held) {
+        const { type, reason, actor, target } = event.payload;
+        const atMs = truth.toVirtualMs(secondsOf(event.tsNs));
+        const isExcused =
+          !wants(nara, event.payload) ||
+          ids?.has(id) ||
+          event.tsNs < horizonNs ||
+          (event.tsNs <= windowNs && atMs < (nara.presentSinceMs() ?? 0));
+        if (isExcused || holder === nara.name) continue;
+        count(rule);
+        if (ledger.has(id)) continue;
+        const what = `the ${type} "${reason}" from ${actor} to ${target} of ${Math.round(atMs / 1000)} s`;
+        report(rule, `${nara.name} lacks ${what}, which ${holder} holds`);
+      }
+    }
+  };
+
+  const checkClout = (nara: SimulatedNara, nowS: number): void => {
+    const { clout } = nara.instance().runtime.projections;
+    const fresh = createClout(nara.identity);
+    for (const event of ledgerOf(nara).events()) fresh.add(event);
+    const [believed, computed] = [clout.scores(nowS), fresh.scores(nowS)];
+    for (const name of new Set([...believed.keys(), ...computed.keys()])) {
+      count("clout");
+      const expected = computed.get(name) ?? 0;
+      const wrong = [believed.get(name) ?? 0, clout.scoreOf(name, nowS)].find(
+        (score) => score !== expected,
+      );
+      if (wrong !== undefined)
+        report("clout", `${nara.name} gives ${name} ${wrong}, but its ledger gives ${expected}`);
+    }
+  };
+
+  const checkConfidants = (owner: SimulatedNara, naras: readonly SimulatedNara[]): void => {
+    if (stashOf(owner).note() === undefined) return;
+    const others = naras.filter((nara) => nara !== owner);
+    const wanted = Math.min(wantedConfidants, others.length);
+    const { length } = others.filter((nara) => stashOf(nara).hasNoteOf(owner.name));
+    if (wanted > 0) count("confidants");
+    if (length < wanted)
+      report("confidants", `the note of ${owner.name} has ${length} of ${wanted} confidants`);
+  };
+
+  const checkBookkeeping = (nara: SimulatedNara): void => {
+    const groups = new Map<string, { readonly size: number; readonly bound: number }>();
+    for (const event of ledgerOf(nara).events()) {
+      const [type, scope] = bookkeepingGroupOf(event) ?? [];
+      if (type === undefined) continue;
+      const key = `${type} ${scope}`;
+      groups.set(key, { size: (groups.get(key)?.size ?? 0) + 1, bound: bounds[type] });
+    }
+    for (const [key, { size, bound }] of groups) {
+      if (size >= bound) count("bookkeeping");
+      if (size > bound) report("bookkeeping", `${nara.name} holds ${size} ${key}, not ${bound}`);
+    }
+  };
+
+  return {
+    watch({ runtime: { ledger, mesh } }) {
+      const ids = new Set<string>();
+      const lost = { ids, horizonNs: 0n };
+      losses.set(ledger, lost);
+      ledger.onRemove(({ event, reason }) => {
+        if (reason === "capacity" && event.kind === "social") ids.add(event.id);
+      });
+      const { add } = ledger;
+      ledger.add = (event, options) => {
+        const added = add(event, options);
+        const isRefused = !added.ok && added.error === "ledger_full" && isFull(ledger);
+        if (isRefused && event.kind === "social") ids.add(event.id);
+        return added;
+      };
+      const { fetchChanges } = mesh.client;
+      mesh.client.fetchChanges = (...args) => {
+        const [oldest] = isFull(ledger) ? ledger.since(0n, 1, isInteraction) : [];
+        if (oldest && oldest.tsNs > lost.horizonNs) lost.horizonNs = oldest.tsNs;
+        return fetchChanges(...args);
+      };
+    },
+    checkOwnTease({ name, personality, runtime: { ledger } }, { id, target, reason }) {
+      if (!storesSocial(personality, "tease", reason)) return;
+      count("own-tease");
+      if (!ledger.has(id) && !losses.get(ledger)?.ids.has(id))
+        report("own-tease", `${name} has not stored its tease of ${target}`);
+    },
+    checkBookkeeping,
+    checkAfterCalm(running, calmNs) {
+      const onMesh = running.filter(hasMesh);
+      checkSpread(onMesh, calmNs);
+      for (const nara of onMesh) checkConfidants(nara, onMesh);
+      for (const nara of running) {
+        checkClout(nara, Math.floor((truth.nowMs() - truth.toVirtualMs(0)) / 1000));
+        checkBookkeeping(nara);
+      }
+    },
+  };
+}
+
+const ledgerOf = (nara: SimulatedNara): Ledger => nara.instance().runtime.ledger;
+const stashOf = (nara: SimulatedNara) => nara.instance().runtime.apiOf(stashService);
+const isFull = (ledger: Ledger): boolean => ledger.count() >= ledger.capacity;
+
+function spreadRuleOf({ type, reason }: SocialPayload): Rule | undefined {
+  if (type === "tease") return "tease-spread";
+  if (type === "service") return "service-spread";
+  return reason.startsWith("journey-") ? "postcard-spread" : undefined;
+}
+
+const isInteraction = (event: SyncEvent): event is SyncEventOf<"social"> =>
+  event.kind === "social" && !isHeartbeat(event.payload);
+
+const wants = ({ identity }: SimulatedNara, { type, reason }: SocialPayload): boolean =>
+  storesSocial(identity.personality, type, reason);
+
+/** For a page, returns where the shortest window of its residents begins. Otherwise returns 0. */
+function windowStartNs(nara: SimulatedNara, naras: readonly SimulatedNara[]): bigint {
+  const peers = nara.instance().runtime.mesh.bootstrapPeers();
+  const residents = naras.filter(({ name }) => peers.some((peer) => peer.name === name));
+  if (residents.includes(nara)) return 0n;
+  const isWanted = (event: SyncEvent) => isInteraction(event) && wants(nara, event.payload);
+  const startsNs = residents
+    .map((resident) => ledgerOf(resident).newest(pageWindowEvents, isWanted))
+    .map((window) => window[pageWindowEvents - 1]?.tsNs ?? 0n);
+  return startsNs.sort((a, b) => Number(b - a))[0] ?? 0n;
+}
+
+/** Returns the bound that an event counts against, and whose events share it. */
+function bookkeepingGroupOf(event: SyncEvent): readonly [keyof typeof bounds, string] | undefined {
+  const { kind, payload, emitter, tsNs } = event;
+  switch (kind) {
+    case "social":
+      return isHeartbeat(payload) ? ["heartbeats", `of ${emitter}`] : undefined;
+    case "hey-there":
+      return [isReconnect(tsNs) ? "reconnects" : "starts", `of ${emitter}`];
+    case "chau":
+      return ["chaus", `of ${emitter}`];
+    case "ping":
+      return ["pings", `to ${payload.target}`];
+    case "observation":
+      return ["reports", `(${payload.type}) by ${payload.observer} on ${payload.subject}`];
+    default:
+      return undefined;
+  }
+}
