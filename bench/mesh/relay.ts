@@ -48,7 +48,7 @@ const latencyBudgets = [
 const minThroughputShare = 0.65;
 const maxTunnelKb = 25;
 /** The number of naras over which the requests are spread. */
-const naraCount = 20;
+const naraCount = limits.addresses.capacity;
 
 const routes = ["direct", "socket", "relay"] as const;
 type Route = (typeof routes)[number];

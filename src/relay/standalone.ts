@@ -51,13 +51,18 @@ export function startStandaloneRelay(
     const shared = { ...context, clientIps, rules, names, quotaOf: createNameQuotas(clock) };
 
     // The plaza.
-    const plaza = createPlaza(shared, {
-      label: "the plaza",
-      limits: limits.plaza,
-      audience: "visitors",
-      mayHaveGoNaras: true,
-      uplink,
-    });
+    const holdsAddress = (name: string, address: string): boolean =>
+      relay.connected.holdsAddress(name, address);
+    const plaza = createPlaza(
+      { ...shared, holdsAddress },
+      {
+        label: "the plaza",
+        limits: limits.plaza,
+        audience: "visitors",
+        mayHaveGoNaras: true,
+        uplink,
+      },
+    );
     atStop(plaza.stop);
 
     // The mesh.

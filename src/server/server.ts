@@ -155,6 +155,7 @@ async function startComponents(
   const shared = { ...context, store, bus, blocklist, erasures, names, quotaOf, clientIps, rules };
   const villages = createVillages({
     ...shared,
+    holdsAddress: (name, address): boolean => relay.connected.holdsAddress(name, address),
     leases,
     occupancy,
     websites: embedOn.map((website) => new URL(website).hostname),

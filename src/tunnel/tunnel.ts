@@ -115,6 +115,8 @@ export interface TunnelDeps {
    *   releases its bytes
    */
   readonly charge?: (bytes: number) => boolean;
+  /** Returns the current limits for an idle connection. By default, those of `tunnelLimits`. */
+  readonly idleLimits?: () => Readonly<Record<"pingIntervalMs" | "idleTimeoutMs", number>>;
   /** An error boundary for the work that has no caller: timers, and responses to requests. */
   readonly contain?: (work: () => unknown) => void;
 }
@@ -157,8 +159,11 @@ const memoryOf = ({ head, body }: IncomingMessage): number =>
 const unpinned = (view: Uint8Array): Uint8Array =>
   view.buffer.byteLength - view.length > maxPinnedBytes ? new Uint8Array(view) : view;
 
+/** The close reason for a peer that has fallen silent. */
+export const idleReason = "idle timeout";
+
 export function createTunnel(deps: TunnelDeps): Tunnel {
-  const { clock, socket, contain = (work) => work() } = deps;
+  const { clock, socket, contain = (work) => work(), idleLimits = () => tunnelLimits } = deps;
   const after: Clock["after"] = (delayMs, task) => clock.after(delayMs, () => contain(task));
   const exchanges = new Map<number, Exchange>();
   /** The remaining bytes of each large body that is being sent. */
@@ -167,7 +172,8 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
   let servedCount = 0;
   let unacknowledged = 0;
   let lastFrameAtMs = clock.monotonicMs();
-  let stopHeartbeat = after(tunnelLimits.pingIntervalMs, heartbeat);
+  let idle = idleLimits();
+  let stopHeartbeat = after(idle.pingIntervalMs, heartbeat);
   let isClosed = false;
 
   function send(frame: TunnelFrame): void {
@@ -337,9 +343,12 @@ export function createTunnel(deps: TunnelDeps): Tunnel {
 
   function heartbeat() {
     const idleMs = clock.monotonicMs() - lastFrameAtMs;
-    if (idleMs >= tunnelLimits.idleTimeoutMs) return close("idle timeout");
-    stopHeartbeat = after(tunnelLimits.pingIntervalMs, heartbeat);
-    if (idleMs >= tunnelLimits.pingIntervalMs) send({ type: "ping", id: 0 });
+    if (idleMs >= idle.idleTimeoutMs) return close(idleReason);
+    // Shorter limits apply from here on, so that the peer gets a ping first.
+    idle = idleLimits();
+    const { pingIntervalMs } = idle;
+    stopHeartbeat = after(pingIntervalMs, heartbeat);
+    if (idleMs >= pingIntervalMs) send({ type: "ping", id: 0 });
   }
 
   function dispose(): void {

@@ -1,9 +1,11 @@
 /** Tests naras with private addresses, which they never announce, and look up at their relay. */
+
 import { expect, test } from "vitest";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { isPrivateAddress, meshUrl, privateHost } from "../../src/nara/mesh/wire/protocol.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { isOnline } from "../../src/nara/neighbours/neighbour.ts";
+import { newPostcard } from "../../src/nara/services/postcards/chain.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import { privateAddressOf, publicAddressOf } from "../../src/relay/mesh/addresses.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
@@ -154,3 +156,46 @@ test.each(["a", "b"])(
     expect(errors).toEqual([]);
   },
 );
+
+test("with more naras than addresses, postcards come home after a handover, and from a stale address", async () => {
+  const scene = createScene();
+  const { clock, finish, findUnreachable, mesh } = scene;
+  const relay = createNetworkRelay(scene, "tailnet");
+  relay.start();
+  const olga = scene.join("olga", { meshIp: "100.64.0.1" });
+  const first = relay.join("alice");
+  const ours = ["bob", "carol", "dave", "erin"].map((name) => relay.join(name));
+  const last = relay.join("fay");
+  await clock.pass({ seconds: 30 });
+  await finish(first.stop());
+  await clock.pass({ minutes: 2 });
+  expect(ours.filter(({ runtime }) => runtime.mesh.announcedAddress())).toHaveLength(4);
+  expect(last.runtime.mesh.announcedAddress()).toBeUndefined();
+  for (const nara of [...ours, last])
+    expect(await findUnreachable(nara, [...ours, last])).toEqual([]);
+  for (const nara of [olga, ...ours, last]) {
+    await finish(nara.sendPostcard("hello"), 2);
+    expect.soft(nara.view().postcards.home, nara.name).toHaveLength(1);
+  }
+
+  olga.runtime.mesh.peers.setProven("fay", "fay@100.64.1.1");
+  const before = mesh.traffic.length;
+  await finish(
+    olga.runtime.mesh.client.relayPostcard("fay", newPostcard("olga", "stray", clock.nowNs())),
+  );
+  const hops = mesh.traffic
+    .slice(before)
+    .filter(({ request }) => request.target === "/world/relay");
+  expect(hops.map(({ baseUrl }) => baseUrl).toSorted()).toEqual(
+    ["100.64.0.1", "fay@100.64.1.1"].map(meshUrl),
+  );
+});
+
+test("a nara that has lost its address retracts it again while a Go nara fetches old hey_theres", async () => {
+  const { clock, join, published } = await startHalfWithdrawnCluster("");
+  await clock.pass({ minutes: 7 });
+  const before = published("nara/newspaper/carol").length;
+  join("gopher", { meshIp: "100.64.0.9" });
+  await clock.pass({ seconds: 70 });
+  expect(published("nara/newspaper/carol").length - before).toBeGreaterThanOrEqual(5);
+});

@@ -112,7 +112,7 @@ describe("with public addresses", () => {
 
   test("announced public addresses are reachable", async () => {
     const hosts = words(`1.1.1.1 100.63.255.255 100.128.0.0 172.32.0.1 223.255.255.255 9.9.9.10
-      2606:4700::1111 2600:9999::2 2600:1f18:0:1::1 ::ffff:808:404 64:ff9b::808:404 public.example`);
+      2606:4700::1111 2600:9999::2 2600:1f18:0:1::1 ::ffff:808:404 64:ff9b::808:404 8.8.4.4 public.example`);
     const addresses = [...hosts.map(atMeshPort), "1.1.1.1:80", "1.1.1.1:443"];
     await announce(addresses);
     for (const address of addresses)

@@ -140,18 +140,40 @@ describe.each(setups)("%s", (setup) => {
     },
   );
 
-  test.each([evesKey, { ID: "other" }, { MeshIP: "192.0.2.6" }, { Name: "x" }])(
-    "a howdy arrives without an introduction of lisa with %j",
-    async (changes) => {
-      const [honest, wrong] = [
-        { Name: randomUUID() },
-        { Name: "lisa", ...statusOf("lisa"), ...changes },
-      ];
-      (await network.visit()).publish(...howdy("eve", { Neighbors: [wrong, honest] }));
-      const { text } = await network.bart.waitForMessage(honest.Name);
-      expect(text).toBe(howdy("eve", { Neighbors: [honest] })[1]);
-    },
-  );
+  const MeshIP = "127.0.0.1:9/admin/reboot?x=";
+  test.each<[string, (name: string) => Message]>([
+    ["a hey_there", (name) => [topics.heyThere, heyThereOf(name, "192.0.2.6")]],
+    [
+      "a malformed hey_there",
+      (From) => [
+        topics.heyThere,
+        JSON.stringify({ id: From, hey_there: { From, meship: MeshIP } }),
+      ],
+    ],
+    ["a social event", (name) => [topics.social, heyThereOf(name, MeshIP)]],
+    ["a checkpoint", (name) => [topics.checkpoint, heyThereOf(name, MeshIP)]],
+    ["a newspaper", (name) => newspaper(name, { MeshIP, PublicKey: "" })],
+    ["a newspaper without an address", (name) => newspaper(name, { MeshEnabled: true })],
+    ["a howdy", (name) => howdy(name, { Me: { ...statusOf(name), MeshIP } })],
+  ])("a visitor cannot put itself on the mesh with %s", async (_, state) => {
+    expect(await network.reachesGo(await network.visit(), state(randomUUID()))).toBe(false);
+  });
+
+  test.each([
+    evesKey,
+    { ID: "other" },
+    { MeshIP: "192.0.2.6" },
+    { Name: "x" },
+    { Name: "x", ID: "", MeshIP },
+  ])("a howdy arrives without an introduction of lisa with %j", async (changes) => {
+    const [honest, wrong] = [
+      { Name: randomUUID() },
+      { Name: "lisa", ...statusOf("lisa"), ...changes },
+    ];
+    (await network.visit()).publish(...howdy("eve", { Neighbors: [wrong, honest] }));
+    const { text } = await network.bart.waitForMessage(honest.Name);
+    expect(text).toBe(howdy("eve", { Neighbors: [honest] })[1]);
+  });
 
   test("an honest nara is heard, also when it reconnects before its old connection has closed", async () => {
     const [first, second] = [await network.visit(), await network.visit()];

@@ -199,3 +199,20 @@ test.concurrent("without NATS each server still serves its own naras, and new na
   await newcomer;
   expect((await here.handshake("carol", { keyOwner: "mallory" })).outcome).toMatch(/^1008 /);
 });
+
+test.concurrent("a silent tunnel with a public address has its last will published before an ordinary one would close", async ({
+  onTestFinished,
+}) => {
+  const relay = await startRelay(await publicMesh());
+  onTestFinished(relay.stop);
+  const plaza = await relay.connectToPlaza();
+  onTestFinished(() => plaza.endAsync(true));
+  const published: string[] = [];
+  plaza.on("message", (_, payload) => published.push(String(payload)));
+  await plaza.subscribeAsync(chauTopic);
+  const [phone, chau] = [await relay.openRawTunnel("phone"), chauOf("phone")];
+  const head = { method: "POST", authority: "", target: "/chau", fields: [] };
+  phone.sendFrames({ type: "request", id: 1, head, body: Buffer.from(chau), chunkedBytes: 0 });
+  await until(() => published.length > 0, 39_000);
+  expect(published).toEqual([chau]);
+});

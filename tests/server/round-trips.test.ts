@@ -72,7 +72,7 @@ test("an ACL that changes under an open connection is noticed within a minute", 
   expect(logged).toEqual([expect.stringContaining("do not come back")]);
 });
 
-test("each direction of the mesh is unknown until an outside nara has used it", async () => {
+test("each direction of the mesh is unknown until a Go nara has used it", async () => {
   const lisa = createServer((_request, response) => response.end(pingResponseOf("lisa")));
   onTestFinished(() => void lisa.close());
   const lisasAddress = `127.0.0.1:${await listen(lisa)}`;
@@ -81,16 +81,24 @@ test("each direction of the mesh is unknown until an outside nara has used it", 
   const [alice, bob] = [await join("alice"), await join("bob")];
   const status = () => bob.client.relayStatus?.();
 
-  // Neither our own naras nor a port scanner prove anything.
+  // Neither our own naras, nor those of another relay, nor a port scanner prove anything.
+  const headers = { "x-nara-from": "lisa", "user-agent": "Go-http-client/1.1" };
+  const asGoNara = { target: "/ping", headers: new Map(Object.entries(headers)) };
+  expect(await alice.fetchText(bob.address.replace("127.0.0.1", "[::ffff:7f00:1]"), asGoNara)).toBe(
+    "200 bob",
+  );
+  expect(await alice.fetchText(`lisa@${lisasAddress}`)).toMatch(/^200/);
+  await httpRequest(bob.address, { path: "/ping", headers: { "x-nara-from": "visitor" } });
   expect(await alice.fetchText(bob.address)).toBe("200 bob");
   await httpRequest(bob.address, { path: "/ping" });
   expect(await diagnose()).toMatch(/mesh .*Not known yet.*outbound.*Not known yet.*inbound/);
 
   await alice.send(lisasAddress);
   await expect.poll(status).toEqual({ mesh: "public", outbound: "ok", inbound: "unknown" });
-  await httpRequest(bob.address, { path: "/ping", headers: { "x-nara-from": "lisa" } });
+  await httpRequest(bob.address, { path: "/ping", headers });
   await expect.poll(status).toEqual({ mesh: "public", outbound: "ok", inbound: "ok" });
   expect(await diagnose()).toMatch(/mesh .*Outside naras answer us.*Outside naras call us/);
   expect((await get("/metrics")).text).toContain('{path="inbound",health="ok"} 1');
   expect(server.stderr()).toContain("works in both directions");
+  expect(server.stderr()).not.toContain("--trust-proxy");
 });

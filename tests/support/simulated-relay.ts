@@ -63,7 +63,12 @@ export function createSimulatedRelay(network: Pick<Simulation, "createPorts">, s
     return run;
   };
   const status = () => current().outside.status();
-  const connected = createConnectedNaras({ endpoint, status, onArrival: () => {} });
+  const connected = createConnectedNaras({
+    clock: ports.clock,
+    endpoint,
+    status,
+    onArrival: () => {},
+  });
 
   const sendOutside = async (via: MeshTransport, ...request: Parameters<MeshTransport["send"]>) => {
     if (blocked.has("outbound")) return err({ type: "unreachable" as const, message: "no route" });
@@ -106,7 +111,10 @@ export function createSimulatedRelay(network: Pick<Simulation, "createPorts">, s
       });
 
   /** Connects a nara, whose `tunnel` must be at its private address, and returns its transport. */
-  const connect = (nara: BootstrapPeer, tunnel: MeshTransport): MeshTransport => {
+  const connect = (
+    nara: BootstrapPeer & { readonly isResident?: boolean },
+    tunnel: MeshTransport,
+  ): MeshTransport => {
     const member = { ...nara, village: firstVillage };
     const changes = createListeners<void>();
     let address: string | undefined;

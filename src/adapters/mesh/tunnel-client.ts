@@ -7,7 +7,8 @@
  * contains the mesh address, the nara's village, and the list of bootstrap peers. Those are the
  * server's residents, which the nara trusts.
  *
- * A lost tunnel reconnects with exponential backoff. The nara keeps its address in the meantime.
+ * A lost tunnel reconnects with exponential backoff. The nara keeps its address in the meantime,
+ * but a public one only for as long as the relay reserves it.
  */
 
 import type { ServerApi } from "../../app/base/server-api.ts";
@@ -29,6 +30,7 @@ import type {
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { privateHost } from "../../nara/mesh/wire/protocol.ts";
 import { parseBusyReason, serverBusy } from "../../tunnel/busy-reason.ts";
 import {
   type CancelReason,
@@ -51,6 +53,7 @@ import {
   respondToChallenge,
   type TunnelIdentity,
   type TunnelStatus,
+  tunnelGraceMs,
   tunnelProtocol,
   type VillagePreference,
   type Welcome,
@@ -184,6 +187,12 @@ export function createTunnelClient(
     return ok(toCallResponse(await handler(toMeshRequest(head, body))));
   };
 
+  let cancelExpiry: Cancel | undefined;
+  const expireAddress = (): void => {
+    status &&= { ...status, address: status.address.replace(/@.*/, `@${privateHost}`) };
+    changes.notify();
+  };
+
   const waitForTurn = (retryAfterMs: number): void => {
     [lastError, lastCloseReason] = [serverBusy, "busy"];
     cancelRetry = clock.after(retryAfterMs, connect);
@@ -199,6 +208,7 @@ export function createTunnelClient(
       onOpen: (opened, welcome) => {
         openedAtMs = clock.monotonicMs();
         tunnel = opened;
+        cancelExpiry?.();
         ({ village, bootstrapPeers } = welcome);
         welcomeHints = new Map(welcome.hints?.map((hint) => [hint.name, hint]));
         status = welcome;
@@ -212,6 +222,8 @@ export function createTunnelClient(
         changes.notify();
       },
       onClosed: (reason, code = 0) => {
+        if (tunnel !== undefined && status?.relay.mesh === "public")
+          cancelExpiry = clock.after(tunnelGraceMs, expireAddress);
         tunnel = undefined;
         const retryAfterMs = parseBusyReason(reason);
         if (retryAfterMs !== undefined) return waitForTurn(retryAfterMs);
@@ -283,6 +295,7 @@ export function createTunnelClient(
       cancelRetry?.();
       cancelRetry = undefined;
       closeTunnel("the nara has left");
+      cancelExpiry?.();
     },
   };
 }

@@ -17,6 +17,8 @@ export interface MeshView {
   readonly address: string | undefined;
   /** How the relay is connected to outside naras. Undefined without a connection to it. */
   readonly relay?: RelayStatus | undefined;
+  /** Whether the address is public. A relay has only a few such addresses. */
+  readonly isAnnounced: boolean;
   /**
    * The number of this nara's village on its server. It is 1 until the nara first gets an address.
    */
@@ -81,6 +83,7 @@ export const connectivityService = builtInService({
     const view = (): MeshView => ({
       address: mesh.address(),
       relay: mesh.relayStatus?.(),
+      isAnnounced: mesh.announcedAddress() !== undefined,
       village: mesh.village(),
       error: findError(),
       chosen: transport.chosen(),

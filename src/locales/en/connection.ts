@@ -31,6 +31,8 @@ export const mesh = {
   states: {
     private: "Outside naras, such as Go naras, meet yours only on the plaza.",
     public: "Your nara announces its address to outside naras, such as Go naras.",
+    waiting:
+      "This server has only a few public addresses, and gives them to naras that stay. Until yours gets one, it meets outside naras only on the plaza, and its postcards travel within this server.",
     withdrawn:
       "The connection to outside naras is failing, so your nara has withdrawn its public address. It still reaches the naras of this server.",
   },

@@ -491,7 +491,9 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
       // Send an empty list of hops instead of null, which the reference cannot read
       // (docs/reference/differences.md, Postcards and places).
       const body = encodeGo(postcard, { ...card, hops: card.hops ?? [] });
-      const request = post("/world/relay", body);
+      const isStray = name === card.originator && peers.addressesOf(name).length === 0;
+      const addresses = isStray ? peers.allAddressesOf(name) : peers.addressesOf(name);
+      const request = { ...post("/world/relay", body), addresses };
       const response = await requestJson(name, successBody, request);
       if (!response.ok) return response;
       return response.value.success

@@ -32,6 +32,8 @@ export interface PeerRegistry {
   countMiss(name: string, meshIp: string): void;
   /** Returns the addresses to try, the proven address first. */
   addressesOf(name: string): readonly string[];
+  /** Also returns the public addresses, which a nara with a private address normally avoids. */
+  allAddressesOf(name: string): readonly string[];
   /** Returns whether the peer has a proven address that this nara can use. */
   isProven(name: string): boolean;
   forget(name: string): void;
@@ -99,6 +101,10 @@ export function createPeerRegistry(
     addressesOf(name) {
       const { proven, hinted } = peerOf(name);
       return [proven, hinted].filter(isUsable);
+    },
+    allAddressesOf(name) {
+      const { proven, hinted } = peerOf(name);
+      return [proven, hinted].filter((address) => address !== undefined);
     },
     isProven: (name) => isUsable(peerOf(name).proven),
     forget: (name) => peers.delete(name),

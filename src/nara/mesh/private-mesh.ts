@@ -4,8 +4,8 @@
  * that address instead of its other peers. Private addresses are therefore never announced or passed
  * on, and naras look them up at their relay.
  *
- * A nara whose own address is private sends no requests to outside naras. To them, it is a nara
- * without a mesh.
+ * A nara whose own address is private sends no requests to outside naras, except to return a stray
+ * postcard. To them, it is a nara without a mesh.
  */
 import type { Clock, MeshTransport } from "../base/ports.ts";
 import { TokenBucket } from "../base/token-bucket.ts";

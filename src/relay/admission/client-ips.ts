@@ -371,7 +371,8 @@ export function createClientIps(deps: ClientIpsDeps): ClientIps {
       const peer = peerOf(socket);
       const forwardedFor = headers["x-forwarded-for"];
       if (peer === undefined || !isInRanges(peer, trustedProxies)) {
-        if (forwardedFor !== undefined && peer !== undefined && !isPublic(peer))
+        const isProbe = headers["user-agent"] === doctorUserAgent;
+        if (forwardedFor !== undefined && !isProbe && peer !== undefined && !isPublic(peer))
           warn("web", suggestProxy(peer));
         return clients.get(socket)?.clientIp ?? forAddress(peer);
       }
@@ -390,6 +391,9 @@ const ignore = (): void => {};
  */
 export const peerOf = ({ remoteAddress }: Socket): string | undefined =>
   remoteAddress?.replace(/^::ffff:(?=.*\.)|%.*$/g, "");
+
+/** `nara-tab doctor` forges `X-Forwarded-For` on purpose, and gives its own advice. */
+export const doctorUserAgent = "nara-tab-doctor";
 
 const suggestProxy = (address: string): string =>
   `Requests from ${address} carry X-Forwarded-For. If that is your proxy, start the server with \`--trust-proxy ${address}\`.`;

@@ -112,6 +112,19 @@ export const limits = {
     /** Messages that are queued for delivery, or for the external broker (`--plaza`). Further messages are dropped. */
     queueBytes: 16 * mb,
   },
+  /** Public mesh addresses, per server or cluster. Each diverts some of the pings among Go naras. */
+  addresses: {
+    /** Naras that have a public address at the same time. */
+    capacity: 4,
+    /** Residents among them. */
+    residents: 1,
+    /** Time for which a visitor must have been connected to get an address while they are scarce. */
+    stayMs: 2 * minuteMs,
+    /** Silence after which a tunnel with a public address is closed, and its last will is published. */
+    silenceMs: 20 * secondMs,
+    /** Time after such a silence for which addresses count as scarce. */
+    cautionMs: 10 * minuteMs,
+  },
   /** Outgoing mesh requests to naras on other servers. */
   egress: {
     /** Timeout for the `/ping` that checks whether an address belongs to a nara. Go naras use the same value. */

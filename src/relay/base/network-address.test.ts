@@ -80,9 +80,9 @@ test("unusual notations of IP addresses are normalised", () => {
     expect(parseAuthority(`${host}:7433`)?.text, host).toBe("127.0.0.1:7433");
   }
   expect(parseAuthority("[::FFFF:127.0.0.1]:80")).toEqual({
-    host: "::ffff:7f00:1",
+    host: "127.0.0.1",
     port: 80,
-    text: "[::ffff:7f00:1]:80",
+    text: "127.0.0.1:80",
   });
   expect(parseAuthority("Alice.Example")).toMatchObject({ host: "alice.example", port: 80 });
   for (const text of [

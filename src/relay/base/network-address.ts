@@ -104,7 +104,8 @@ export function parseAuthority(
   const url = new URL(`${scheme}//${text}/`);
   const port = url.port === "" ? (scheme === "https:" ? 443 : 80) : Number(url.port);
   if (port === 0) return undefined;
-  return { host: hostOfUrl(url), port, text: `${url.hostname}:${port}` };
+  const host = normaliseIp(hostOfUrl(url)) ?? url.hostname;
+  return { host, port, text: isIP(host) === 6 ? `[${host}]:${port}` : `${host}:${port}` };
 }
 
 /**

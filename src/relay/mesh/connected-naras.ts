@@ -9,7 +9,7 @@
  * connection to the relay.
  */
 
-import type { Cancel, MeshHint, RelayStatus } from "../../nara/base/ports.ts";
+import type { Cancel, Clock, MeshHint, RelayStatus } from "../../nara/base/ports.ts";
 import { err } from "../../nara/base/result.ts";
 import type { RequestHead } from "../../tunnel/frames.ts";
 import {
@@ -23,6 +23,7 @@ import type { ClientIp } from "../admission/client-ips.ts";
 import { closeCode } from "../admission/connection.ts";
 import type { NaraKey } from "../plaza/last-wills.ts";
 import { labelOfName, privateAddressOf, publicAddressOf, type RelayEndpoint } from "./addresses.ts";
+import { createPublicAddresses, type SharedAddresses, type TunnelEnd } from "./public-addresses.ts";
 
 /** The WebSocket close code and reason with which a tunnel is rejected or closed. */
 export type TunnelError = readonly [code: number, reason: string];
@@ -33,6 +34,7 @@ export interface NaraInVillage extends NaraKey {
 
 export interface ConnectingNara extends NaraInVillage {
   readonly clientIp: ClientIp;
+  readonly isResident?: boolean;
   /**
    * Tells the nara its mesh address.
    *
@@ -40,17 +42,19 @@ export interface ConnectingNara extends NaraInVillage {
    * @returns a function that sends a request to the nara, or undefined if it has already
    *   disconnected
    */
-  welcome(status: TunnelStatus, leave: () => void): SendRequest | undefined;
+  welcome(status: TunnelStatus, leave: (end?: TunnelEnd) => void): SendRequest | undefined;
   /** Tells the nara that its address or the status of the relay has changed. */
   update(status: TunnelStatus): void;
   /** Disconnects the nara with a close code and a reason. */
   dismiss(...error: TunnelError): void;
+  /** If the nara has a last will, publishes it and disconnects the nara. For a shutdown. */
+  readonly signOff?: (() => Promise<void>) | undefined;
 }
 
 /** Its `meshIp` is the private address, which never changes. */
 export interface ConnectedNara
   extends MeshHint,
-    Pick<ConnectingNara, "village" | "clientIp" | "update" | "dismiss"> {
+    Pick<ConnectingNara, "village" | "clientIp" | "update" | "dismiss" | "signOff"> {
   readonly send: SendRequest;
 }
 
@@ -67,10 +71,12 @@ export interface ConnectedNaras {
   add(nara: ConnectingNara): Promise<void>;
   /** Tells every nara the current status of the relay, and the address that follows from it. */
   updateAll(): void;
+  /** Returns whether a nara has been given this public address, by any server of the cluster. */
+  holdsAddress(name: string, address: string): boolean;
 }
 
 /** The hook through which several relays act as one. */
-export interface OtherRelays {
+export interface OtherRelays extends SharedAddresses {
   /** Tells the other relays that a nara is connecting here. */
   announceArrival(nara: NaraInVillage): void;
   onArrival(listener: (nara: NaraInVillage) => void): Cancel;
@@ -91,6 +97,7 @@ export interface OtherRelays {
 }
 
 interface ConnectedNarasDeps {
+  readonly clock: Pick<Clock, "after" | "nowNs">;
   readonly otherRelays?: OtherRelays | undefined;
   readonly endpoint: RelayEndpoint | undefined;
   status(): RelayStatus;
@@ -107,12 +114,21 @@ export function createConnectedNaras(deps: ConnectedNarasDeps): ConnectedNaras {
   /** A mutex per name, which serialises concurrent connections under the same name. */
   const arrivals = new Map<string, Promise<unknown>>();
 
+  const publicAddresses = createPublicAddresses({
+    ...deps,
+    isPublic: () => deps.status().mesh === "public",
+    onChange(name) {
+      const nara = byName.get(name);
+      nara?.update(statusOf(nara));
+    },
+  });
+
   /** Outside naras can only be in the first village, so the other villages are always private. */
   const findPublicAddress = ({ name, village }: NaraInVillage): string | undefined =>
     village === firstVillage ? endpoint && publicAddressOf(labelOfName(name), endpoint) : undefined;
   const statusOf = (nara: NaraInVillage): TunnelStatus => {
     const relay = nara.village === firstVillage ? deps.status() : privateStatus;
-    const announced = relay.mesh === "public" ? findPublicAddress(nara) : undefined;
+    const announced = relay.mesh === "public" ? publicAddresses.addressOf(nara.name) : undefined;
     return { relay, address: announced ?? privateAddressOf(labelOfName(nara.name)) };
   };
 
@@ -124,25 +140,38 @@ export function createConnectedNaras(deps: ConnectedNarasDeps): ConnectedNaras {
   otherRelays?.onArrival(dismissEarlier);
 
   const arrive = async (nara: ConnectingNara): Promise<void> => {
-    const { name, publicKey, village, clientIp, update, dismiss } = nara;
+    const {
+      name,
+      publicKey,
+      village,
+      clientIp,
+      update,
+      dismiss,
+      signOff,
+      isResident = false,
+    } = nara;
     dismissEarlier(nara);
     if (byName.has(name)) return dismiss(...nameTakenError(name));
     otherRelays?.announceArrival(nara);
     const label = labelOfName(name);
     const meshIp = privateAddressOf(label);
-    const addresses = [meshIp, findPublicAddress(nara)].filter((address) => address !== undefined);
+    // Go naras remember former addresses, so the public one leads to the nara even if it is not given.
+    const address = findPublicAddress(nara);
+    const addresses = address === undefined ? [meshIp] : [meshIp, address];
     let hasLeft = false;
     let sendToNara: SendRequest | undefined;
     const send: SendRequest = async (...request) => sendToNara?.(...request) ?? err("unreachable");
     const exposed = otherRelays?.expose({ ...nara, meshIp }, addresses, send);
-    const leave = (): void => {
+    const leave = (end: TunnelEnd = "closed"): void => {
       if (hasLeft) return;
       hasLeft = true;
       byName.delete(name);
       byLabel.delete(label);
       exposed?.cancel();
+      publicAddresses.leave(name, end);
     };
     await exposed?.ready;
+    if (address !== undefined) publicAddresses.join({ name, address, isResident });
     sendToNara = nara.welcome(statusOf(nara), leave);
     if (sendToNara === undefined) return leave();
     const dismissAndLeave: ConnectedNara["dismiss"] = (...error) => {
@@ -157,6 +186,7 @@ export function createConnectedNaras(deps: ConnectedNarasDeps): ConnectedNaras {
       clientIp,
       send: sendToNara,
       update,
+      signOff,
       dismiss: dismissAndLeave,
     };
     byName.set(name, connected);
@@ -177,7 +207,9 @@ export function createConnectedNaras(deps: ConnectedNarasDeps): ConnectedNaras {
         if (arrivals.get(nara.name) === arrived) arrivals.delete(nara.name);
       });
     },
+    holdsAddress: publicAddresses.holdsAddress,
     updateAll() {
+      publicAddresses.review();
       for (const nara of byName.values()) nara.update(statusOf(nara));
     },
   };

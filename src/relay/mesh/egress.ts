@@ -26,7 +26,7 @@ import {
 import type { ClientIp, ClientIps } from "../admission/client-ips.ts";
 import type { RelayContext } from "../base/context.ts";
 import { cacheCapacity, limits } from "../base/limits.ts";
-import { type Authority, isInRanges, tailnetRanges } from "../base/network-address.ts";
+import { type Authority, isInRanges, normaliseIp, tailnetRanges } from "../base/network-address.ts";
 import type { NaraKey } from "../plaza/last-wills.ts";
 import {
   authorizationOf,
@@ -54,7 +54,7 @@ interface EgressDeps extends Pick<RelayContext, "clock" | "metrics"> {
   /** Whether the allowlist also covers the mesh port of all hosts in the tailnet. */
   readonly tailnet: boolean;
   /** Called for each response of a nara. */
-  onResponse(): void;
+  onResponse(address: string): void;
 }
 
 interface PingedNara extends NaraKey {
@@ -123,7 +123,7 @@ export function createEgress(deps: EgressDeps): Egress {
     const [first] = addresses;
     if (first === undefined) return reject("unknown host", "unreachable");
     // A request to our own listener under another name would pass for traffic with outside naras.
-    if (first === deps.endpoint?.host && target.port === deps.endpoint.port)
+    if (target.port === deps.endpoint?.port && normaliseIp(first) === deps.endpoint.host)
       return reject("forbidden address", "forbidden");
     const unlisted = addresses.filter((address) => !isListed(target, address));
     // Reject the host if any of its addresses is denied, because such a mix indicates an attack.
@@ -205,7 +205,7 @@ export function createEgress(deps: EgressDeps): Egress {
             maxResponseBytes: maxBatchBytes,
           });
     if (!response.ok) return reject(response.error, response.error);
-    deps.onResponse();
+    deps.onResponse(target.value.text);
     metrics.add("egress_requests", 1);
     metrics.add("egress_bytes", body.length + response.value.body.length);
     return response;

@@ -50,7 +50,7 @@ const statusOfCancel: Readonly<Record<CancelReason, number>> = {
 /**
  * Creates the HTTP server for the mesh port. The caller must call `listen` on it.
  *
- * @param onCall called for each request that says that it is from a nara
+ * @param onCall called for each request that is from a Go nara
  */
 export const createMeshServer = (deps: IngressDeps, onCall: () => void): Server =>
   createHttpServer({
@@ -61,10 +61,15 @@ export const createMeshServer = (deps: IngressDeps, onCall: () => void): Server 
     handle(exchange) {
       const { headers, url: target = "" } = exchange.request;
       const label = userOfAuthorization(headers.authorization);
-      if (isLabel(label) && ("x-nara-name" in headers || "x-nara-from" in headers)) onCall();
+      if (isLabel(label) && isFromGoNara(exchange.request)) onCall();
       return forwardExchange(deps, exchange, { label, target });
     },
   });
+
+/** Relays send no `User-Agent` (egress.ts), so a visitor of any relay cannot pass for a Go nara. */
+const isFromGoNara = ({ headers }: IncomingMessage): boolean =>
+  ("x-nara-name" in headers || "x-nara-from" in headers) &&
+  (headers["user-agent"] ?? "").startsWith("Go-http-client/");
 
 /** The nara that a request is for, and the request target as that nara sees it. */
 export interface IngressTarget {

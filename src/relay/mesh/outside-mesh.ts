@@ -10,7 +10,7 @@
  *
  * The relay tests the outbound direction with pings of its own, which harm nobody. The inbound
  * direction can only be tested by announcing addresses, which harms Go naras if it fails. Hence the
- * long backoff.
+ * long backoff. Only Go naras count as evidence, because a firewall may treat another relay differently.
  */
 
 import { isDeepStrictEqual } from "node:util";
@@ -25,7 +25,7 @@ import type {
 } from "../../nara/base/ports.ts";
 import { shuffled } from "../../nara/base/random.ts";
 import { backoffMs } from "../../nara/base/retry.ts";
-import { firstVillage } from "../../tunnel/handshake.ts";
+import { isGoAddress } from "../../nara/mesh/wire/protocol.ts";
 import type { RelayContext } from "../base/context.ts";
 import { dayMs, minuteMs, secondMs } from "../base/limits.ts";
 import { isOwnAddress, parseMeshAddress, type RelayEndpoint } from "./addresses.ts";
@@ -37,7 +37,7 @@ export type MeshDirection = (typeof directions)[number];
 
 export interface OutsideMesh {
   status(): Omit<RelayStatus, "broker">;
-  /** Records that an outside nara has responded to us (outbound), or has called us (inbound). */
+  /** Records that a Go nara has responded to us (outbound), or has called us (inbound). */
   recordTraffic(direction: MeshDirection): void;
   /** Calls `listener` when the status has changed. */
   onChange(listener: () => void): Cancel;
@@ -49,7 +49,7 @@ export interface OutsideMeshDeps {
   readonly log: Log;
   /** Undefined if the mesh is private. */
   readonly endpoint: RelayEndpoint | undefined;
-  /** Returns the addresses of a few outside naras that are online. Never rejects. */
+  /** Returns the addresses of a few Go naras that are online. Never rejects. */
   sampleOutsiders(): Promise<readonly string[]>;
   /** Returns whether a connected nara has announced its public address. */
   isAnnounced(): boolean;
@@ -169,8 +169,8 @@ export function explainWithdrawal(failing: MeshDirection, { host, port }: RelayE
         "Then restart the server. Otherwise it retries after an hour, and then less and less often.";
 }
 
-/** The outside naras that one check pings, and the addresses that it examines to find them. */
-const sampleSize = { outsiders: 3, candidates: 32 };
+/** The Go naras that one check pings. */
+const sampleSize = 3;
 
 /** Tells the checks of the outside mesh who is on the plaza. */
 export function surveyPlaza(
@@ -186,16 +186,9 @@ export function surveyPlaza(
   return {
     async sampleOutsiders() {
       // A nara that has responded before comes first, so that Sybil identities cannot crowd it out.
-      const others = announced.online().filter((nara) => !isOwn(nara));
+      const others = announced.online().filter(({ meshIp }) => isGoAddress(meshIp));
       const candidates = [...others.slice(0, 1), ...shuffled(others.slice(1), random)];
-      const outsiders = await Promise.all(
-        candidates
-          .slice(0, sampleSize.candidates)
-          .map(async ({ name, meshIp }) =>
-            (await connected.find(firstVillage, name)) ? [] : meshIp,
-          ),
-      );
-      return outsiders.flat().slice(0, sampleSize.outsiders);
+      return candidates.slice(0, sampleSize).map(({ meshIp }) => meshIp);
     },
     isAnnounced: () =>
       announced.online().some((nara) => connected.byName.has(nara.name) && isOwn(nara)),

@@ -9,7 +9,8 @@
 
 import type { BootstrapPeer, ErasedNaras, RelayStatus } from "../../nara/base/ports.ts";
 import { ok, type Result } from "../../nara/base/result.ts";
-import { storeFailureReason } from "../../tunnel/handshake.ts";
+import { isGoAddress } from "../../nara/mesh/wire/protocol.ts";
+import { firstVillage, storeFailureReason } from "../../tunnel/handshake.ts";
 import type { SendRequest } from "../../tunnel/tunnel.ts";
 import type { Blocklist } from "../admission/blocklist.ts";
 import type { ClientIp, ClientIps } from "../admission/client-ips.ts";
@@ -120,7 +121,7 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
     allowed: settings.allowEgress,
     hint: createEgressHint(deps.log),
     publicAddressFilter: publicAddressFilterOf(clock, settings),
-    onResponse: () => outside.recordTraffic("outbound"),
+    onResponse: (address) => isGoAddress(address) && outside.recordTraffic("outbound"),
   });
   const routes = createRoutes({ ...deps, egress, connected, endpoint });
   const outside = watchOutsideMesh({
@@ -196,6 +197,11 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
       clearInterval(renewal);
       meshServer.close();
       await waitUntil(clock, drainMs, () => routes.inFlight() === 0);
+      // The relay may never return, and Go naras would send their postcards here for minutes.
+      if (announced.online().some(({ meshIp }) => isGoAddress(meshIp))) {
+        const amongGoNaras = tunnelledNaras().filter(({ village }) => village === firstVillage);
+        await Promise.all(amongGoNaras.map(({ signOff }) => signOff?.()));
+      }
       for (const { dismiss } of tunnelledNaras()) dismiss(closeCode.goingAway, goingAwayText);
       await announced.stop();
     },

@@ -17,6 +17,8 @@ import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { queryValue } from "../../nara/mesh/wire/http.ts";
+import { isPrivateAddress } from "../../nara/mesh/wire/protocol.ts";
+import { busyReason } from "../../tunnel/busy-reason.ts";
 import {
   type Challenge,
   type ChallengeResponse,
@@ -38,7 +40,13 @@ import {
   parseApiSequence,
   relayAuthority,
 } from "../../tunnel/relay-requests.ts";
-import { createTunnel, type ExchangeResult, type SendRequest } from "../../tunnel/tunnel.ts";
+import {
+  createTunnel,
+  type ExchangeResult,
+  idleReason,
+  type SendRequest,
+  tunnelLimits,
+} from "../../tunnel/tunnel.ts";
 import type { Blocklist } from "../admission/blocklist.ts";
 import { limitMessages } from "../admission/client-ips.ts";
 import { type Connection, closeCode } from "../admission/connection.ts";
@@ -157,6 +165,7 @@ async function serveNara(
   const routeToOthers = deps.routes.fromNara(nara, clientIp);
   const directory = deps.directoryOf(nara, bootstrapPeers);
   let lastWill: string | undefined;
+  let isPublic = false;
 
   const serveDirectory: SendRequest = async (head) => {
     const [path, query = ""] = head.target.split("?");
@@ -201,9 +210,21 @@ async function serveNara(
       lastWill = undefined;
       connection.close(code, reason);
     },
-    update: (status) => connection.send(encodeTunnelStatus(status)),
+    async signOff() {
+      const chau = lastWill;
+      if (!chau) return;
+      lastWill = undefined;
+      // A last will is dated ahead. Go naras would count a restart if its author returned earlier.
+      connection.close(closeCode.tryLater, busyReason(tunnelGraceMs));
+      await lastWills.publishNow(chau, nara);
+    },
+    update(status) {
+      isPublic = !isPrivateAddress(status.address);
+      connection.send(encodeTunnelStatus(status));
+    },
     welcome(status, leave) {
-      connection.onClose(leave);
+      isPublic = !isPrivateAddress(status.address);
+      connection.onClose((reason) => leave(reason === idleReason ? "silent" : "closed"));
       const hints = bootstrapPeers
         .flatMap((peer) => deps.connected.byName.get(peer.name) ?? [])
         .filter((peer) => peer.village === village);
@@ -212,6 +233,7 @@ async function serveNara(
         connection,
         { ...status, village, bootstrapPeers, hints, sessionKey: api?.sessionKey },
         route,
+        () => isPublic,
       );
       if (send === undefined) return undefined;
       const detachApi = api?.attach(send);
@@ -222,9 +244,11 @@ async function serveNara(
       });
       connection.onClose((reason) => {
         detachApi?.();
+        // Go naras lose their postcards at a silent address until they hear the chau.
+        const graceMs = isPublic && reason === idleReason ? 0 : tunnelGraceMs;
         clientIp.schedule(() =>
           connection.contain(async () => {
-            if (lastWill !== undefined) await lastWills.publishAfter(tunnelGraceMs, lastWill, nara);
+            if (lastWill !== undefined) await lastWills.publishAfter(graceMs, lastWill, nara);
           }),
         );
         if (deps.hooks.isErased?.(nara)) return;
@@ -275,6 +299,11 @@ async function authenticate(
     : undefined;
 }
 
+const publicIdleLimits = {
+  idleTimeoutMs: limits.addresses.silenceMs,
+  pingIntervalMs: limits.addresses.silenceMs / 4,
+};
+
 /**
  * Sends the welcome and starts the tunnel, which passes the nara's requests to `route`.
  *
@@ -285,6 +314,7 @@ function openTunnel(
   connection: Connection,
   welcome: Welcome,
   route: SendRequest,
+  hasPublicAddress: () => boolean,
 ): SendRequest | undefined {
   connection.send(encodeWelcome(welcome));
   if (!connection.isOpen()) return undefined;
@@ -293,6 +323,7 @@ function openTunnel(
   let retainedBytes = 0;
   const tunnel = createTunnel({
     side: "relay",
+    idleLimits: () => (hasPublicAddress() ? publicIdleLimits : tunnelLimits),
     contain: connection.contain,
     clock,
     socket: {

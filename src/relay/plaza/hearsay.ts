@@ -4,7 +4,7 @@
  *
  * | list | removed entries |
  * |---|---|
- * | The neighbours in a howdy | Those with a wrong key, id or address |
+ * | The neighbours in a howdy | Those with a wrong key, id or address, or with an address that the sender may not pass on |
  * | The events in a ledger response | Those of naras on the external broker, which serve their own |
  */
 
@@ -42,13 +42,18 @@ const events = { field: /^events$/iu, entry: struct({ Actor: text }), maxLength:
 /** Returns the payload to forward, or an error if the message exceeds the limits for inspection. */
 export async function filterHearsay(
   guard: Pick<IdentityGuard, "isMisstated" | "isOnBroker">,
+  mayIntroduce: (name: string, address: string) => boolean,
   topic: string,
   payload: Uint8Array,
 ): Promise<Result<Uint8Array>> {
   switch (patternOf(topic)) {
     case topicPatterns.howdy:
-      return removeEntries(payload, neighbours, ({ Name, PublicKey, ID, MeshIP }) =>
-        guard.isMisstated({ name: Name, publicKey: PublicKey, id: ID, meshIp: MeshIP }),
+      return removeEntries(
+        payload,
+        neighbours,
+        ({ Name, PublicKey, ID, MeshIP }) =>
+          (MeshIP !== "" && !mayIntroduce(Name, MeshIP)) ||
+          guard.isMisstated({ name: Name, publicKey: PublicKey, id: ID, meshIp: MeshIP }),
       );
     case topicPatterns.ledgerResponse:
       return removeEntries(payload, events, ({ Actor }) => guard.isOnBroker(Actor));

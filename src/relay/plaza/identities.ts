@@ -43,9 +43,15 @@ export interface PlazaIdentities extends Pick<IdentityGuard, "forget"> {
 export interface PlazaIdentitiesDeps extends RelayContext {
   readonly names: ProvisionalNames;
   readonly quotaOf: QuotaOf;
+  /** Returns whether the relay has given this public address to this nara. */
+  holdsAddress(name: string, address: string): boolean;
 }
 
 const tooComplex: MqttError = { code: "payloadFormatInvalid", reason: "message is too complex" };
+const foreignAddress: MqttError = {
+  code: "notAuthorized",
+  reason: "message states a mesh address that the relay has not given to its sender",
+};
 const unchecked: MqttError = {
   code: "unspecifiedError",
   reason: "its sender cannot be checked, because the store is unavailable",
@@ -86,15 +92,23 @@ export function createPlazaIdentities(
       onClose(() => {
         channel.isOpen = false;
       });
+      // Go naras request any address that they hear. Only they have addresses of their own, and they
+      // join through the MQTT port.
+      const mayState = (name: string, address: string): boolean =>
+        origin === "tcp" ? isAuthorityOnly(address) : deps.holdsAddress(name, address);
+      const mayIntroduce = (name: string, address: string): boolean =>
+        address === guard.addressOf(name) || mayState(name, address);
       const filter: ReturnType<PlazaIdentities["filterFor"]> = async (topic, payload) => {
         const statement = readStatement(topic, payload, clock.nowNs());
         if (!statement.ok) return err(tooComplex);
         if (statement.value === undefined) return ok(payload);
         if (!clientIp.mayRequest(limits.cost.statement))
           return err({ code: "quotaExceeded", reason: limitMessages.requests });
+        const { address } = statement.value;
+        if (address && !mayState(address.name, address.meshIp)) return err(foreignAddress);
         const reason = await guard.validate(statement.value, channel);
         if (reason !== undefined) return err({ code: "notAuthorized", reason });
-        const filtered = await filterHearsay(guard, topic, payload);
+        const filtered = await filterHearsay(guard, mayIntroduce, topic, payload);
         return filtered.ok ? filtered : err(tooComplex);
       };
       return (...message) => filter(...message).catch(onUnavailable(() => err(unchecked)));
@@ -119,6 +133,9 @@ export function createPlazaIdentities(
 
 /** The estimated memory of a message that waits for the store, besides its payload. */
 export const pendingMessageBytes = 4096;
+
+/** Go naras paste an address into a URL, so it must not be able to choose the path. */
+const isAuthorityOnly = (address: string): boolean => /^[\w.:@[\]-]+$/.test(address);
 
 const hashOf = (topic: string, payload: Uint8Array): string =>
   createHash("sha256").update(`${topic}\n`).update(payload).digest("base64");

@@ -34,6 +34,8 @@ export interface IdentityGuard {
   observe(statement: Statement, origin: "server" | "broker"): Promise<void>;
   /** Returns whether an unsigned claim contradicts what a nara has said about itself. */
   isMisstated(claim: StatedIdentity): Promise<boolean>;
+  /** Returns the address in the latest signed message of a nara, if one has been heard. */
+  addressOf(name: string): string | undefined;
   /** Returns whether a nara was last heard on the external broker. */
   isOnBroker(name: string): boolean;
   forget(erased: ErasedNaras): void;
@@ -197,6 +199,7 @@ export function createIdentityGuard(
         bind(speaker.name, owner, statement, { origin, isOpen: true });
     },
     isMisstated: (claim) => isMisstated(claim),
+    addressOf: (name) => bindings.peek(name)?.meshIp,
     isOnBroker,
     forget(erased) {
       for (const [name, { publicKey }] of [...bindings.entries()])

@@ -32,6 +32,8 @@ export interface LastWills {
    * @param owner the identity that the connection has authenticated, if any. It must be the author
    */
   publishAfter(delayMs: number, text: string, owner?: NaraKey): Promise<void>;
+  /** Like `publishAfter` without a delay, but it also works after `flush`. */
+  publishNow(text: string, owner: NaraKey): Promise<void>;
   /** Cancels the pending last will of a nara that has authenticated again. */
   cancel(nara: NaraKey): void;
   /**
@@ -103,11 +105,15 @@ export function createLastWills(deps: LastWillsDeps): LastWills {
     deps.publish(utf8(encodeSyncEvent(event)));
   };
 
-  const schedule = async (delayMs: number, text: string, owner?: NaraKey): Promise<void> => {
+  const verify = async (text: string, owner?: NaraKey): Promise<PresenceEvent | undefined> => {
     const chau = parseChau(text);
-    if (chau === undefined || keyOf(owner ?? chau.author) !== keyOf(chau.author)) return;
-    if (deps.mayPublish && !(await deps.mayPublish(utf8(text)))) return;
-    if (!(await isValidAndNewer(chau)) || pending.size >= limits.server.connections) return;
+    if (chau === undefined || keyOf(owner ?? chau.author) !== keyOf(chau.author)) return undefined;
+    if (deps.mayPublish && !(await deps.mayPublish(utf8(text)))) return undefined;
+    return (await isValidAndNewer(chau)) ? chau : undefined;
+  };
+  const schedule = async (delayMs: number, text: string, owner?: NaraKey): Promise<void> => {
+    const chau = await verify(text, owner);
+    if (chau === undefined || pending.size >= limits.server.connections) return;
     cancel(chau.author);
     pending.set(keyOf(chau.author), {
       chau,
@@ -126,6 +132,10 @@ export function createLastWills(deps: LastWillsDeps): LastWills {
 
   return {
     publishAfter,
+    async publishNow(text: string, owner: NaraKey): Promise<void> {
+      const chau = await verify(text, owner);
+      if (chau !== undefined) publish(chau);
+    },
     cancel,
     async cancelIfSuperseded(text: string, mayVerify: () => boolean): Promise<void> {
       const chau = pending.size === 0 ? undefined : parseChau(text);

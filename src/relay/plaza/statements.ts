@@ -10,6 +10,7 @@ import type { Crypto } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { decodeBase64, decodePublicKey, encodeBase64 } from "../../nara/codec/base64.ts";
 import {
+  bool,
   decodeGo,
   type GoType,
   int64,
@@ -37,7 +38,15 @@ export interface StatedIdentity {
   readonly meshIp?: string;
 }
 
+export interface StatedAddress {
+  readonly name: string;
+  /** Empty if a Status claims to be on the mesh without an address. Go loses postcards there too. */
+  readonly meshIp: string;
+}
+
 export interface Statement {
+  /** Set if Go naras would take a nara to be on the mesh, however invalid the message is otherwise. */
+  readonly address?: StatedAddress | undefined;
   /** The naras in whose name the message speaks. An honest message names one, possibly twice. */
   readonly speakers: readonly StatedIdentity[];
   /**
@@ -113,7 +122,11 @@ const createReader =
 
 /** Each type lists only fields that Go has too, so that Go fails wherever this decoder does. */
 const keyAndId = { PublicKey: text, ID: text };
-const statusType = struct({ ...keyAndId, MeshIP: text });
+const statusType = struct({ ...keyAndId, MeshIP: text, MeshEnabled: bool });
+const heyThereType = struct({ From: text, ...keyAndId, MeshIP: text });
+
+const addressOf = (name: string, stated: { MeshIP: string; MeshEnabled?: boolean }) =>
+  stated.MeshIP !== "" || stated.MeshEnabled ? { name, meshIp: stated.MeshIP } : undefined;
 
 const identityOf = (name: string, { PublicKey, ID }: { PublicKey: string; ID: string }) => ({
   name,
@@ -124,7 +137,7 @@ const identityOf = (name: string, { PublicKey, ID }: { PublicKey: string; ID: st
 function presenceOf(
   kind: StatedPresence["kind"],
   name: string,
-  { PublicKey, ID, MeshIP }: ValueOf<typeof statusType>,
+  { PublicKey, ID, MeshIP }: Omit<ValueOf<typeof statusType>, "MeshEnabled">,
   tsNs?: bigint,
 ): StatedPresence | undefined {
   const key = decodePublicKey(PublicKey);
@@ -141,7 +154,7 @@ const readEvent = createReader(
   struct({
     emitter: text,
     emitter_id: text,
-    hey_there: struct({ From: text, ...keyAndId, MeshIP: text }),
+    hey_there: heyThereType,
     chau: struct({ From: text, ...keyAndId }),
     social: struct({ actor: text, actor_id: text }),
   }),
@@ -152,22 +165,34 @@ const readEvent = createReader(
       identityOf(fields.chau.From, fields.chau),
       { name: fields.social.actor, id: fields.social.actor_id },
     ].filter(({ name }) => name !== "");
+    const address = addressOf(fields.hey_there.From, fields.hey_there);
     const decoded = decodeSyncEvent(json);
-    if (!decoded.ok) return ok({ speakers, signed: invalidSignature });
+    if (!decoded.ok) return ok({ speakers, address, signed: invalidSignature });
     const event = decoded.value;
     const signed = { bytes: signedDigest(event), signature: event.sig };
     if (event.kind === "social" && isHeartbeat(event.payload)) {
       const isRecent = Math.abs(msOf(nowNs - event.tsNs)) < heartbeatTtlMs;
       // Our naras send one unsigned heartbeat when they reconnect (presence/heartbeats.ts).
       if (isRecent)
-        return ok({ speakers, signed: event.sig ? signed : undefined, aliveAtNs: event.tsNs });
+        return ok({
+          speakers,
+          address,
+          signed: event.sig ? signed : undefined,
+          aliveAtNs: event.tsNs,
+        });
     }
     const recent = json.length <= maxPresenceEventBytes && parsePresenceEvent(json, nowNs);
-    if (!recent) return ok({ speakers, signed });
+    if (!recent) return ok({ speakers, address, signed });
     const { kind, tsNs } = recent.event;
     const status = kind === "chau" ? { ...fields.chau, MeshIP: "" } : fields.hey_there;
     const presence = presenceOf(kind, recent.author.name, status, tsNs);
-    return ok({ speakers, signed, presence, aliveAtNs: kind === "chau" ? undefined : tsNs });
+    return ok({
+      speakers,
+      address,
+      signed,
+      presence,
+      aliveAtNs: kind === "chau" ? undefined : tsNs,
+    });
   },
 );
 
@@ -183,6 +208,7 @@ const readHowdy = createReader(
     ok({
       speakers: [{ ...identityOf(From, Me), meshIp: Me.MeshIP }],
       signed: { bytes: utf8(`howdy:${From}:${To}:${Seq}`), signature: Signature },
+      address: addressOf(From, Me),
       presence: presenceOf("howdy", From, Me),
     }),
 );
@@ -196,6 +222,7 @@ const readNewspaper = createReader(
       ok({
         speakers: [identityOf(name, status)],
         signed: { bytes: utf8(Status), signature: Signature },
+        address: addressOf(name, status),
         presence: presenceOf("newspaper", name, status),
       }),
     );
@@ -209,6 +236,13 @@ const readSender = (field: string): StatementReader =>
     ok({ speakers: [{ name: fields[field] ?? "" }] }),
   );
 
+/** A checkpoint is an event, so it has room for the payload of a hey_there. */
+const readCheckpoint = createReader(
+  struct({ emitter: text, hey_there: heyThereType }),
+  ({ emitter, hey_there }) =>
+    ok({ speakers: [{ name: emitter }], address: addressOf(hey_there.From, hey_there) }),
+);
+
 const readers: ReadonlyMap<string | undefined, StatementReader> = new Map([
   [heyThere, readEvent],
   [chau, readEvent],
@@ -220,5 +254,5 @@ const readers: ReadonlyMap<string | undefined, StatementReader> = new Map([
   [topicPatterns.ledgerResponse, readSender("From")],
   [topicPatterns.checkpointProposal, readSender("attester")],
   [topicPatterns.checkpointVote, readSender("attester")],
-  [topicPatterns.checkpoint, readSender("emitter")],
+  [topicPatterns.checkpoint, readCheckpoint],
 ]);

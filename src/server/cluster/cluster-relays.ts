@@ -17,6 +17,7 @@ import { chargeRequest } from "../../relay/mesh/forwarding.ts";
 import { decodeFrame, encodeFrame, type RequestHead, validateHead } from "../../tunnel/frames.ts";
 import { type ExchangeResult, type SendRequest, tunnelLimits } from "../../tunnel/tunnel.ts";
 import type { Bus } from "./bus.ts";
+import { shareAddresses } from "./shared-addresses.ts";
 
 export interface ClusterRelays extends OtherRelays {
   /**
@@ -57,6 +58,7 @@ export function createClusterRelays(deps: ClusterRelaysDeps): ClusterRelays {
   });
 
   return {
+    ...shareAddresses(clock, bus),
     announceArrival: ({ name, publicKey, village }) =>
       bus.publish(arrivalSubject, utf8(`${relayId} ${village} ${publicKey} ${name}`)),
     onArrival: arrivals.add,

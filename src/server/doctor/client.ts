@@ -13,6 +13,7 @@ import { type PeerCertificate, TLSSocket } from "node:tls";
 import { brotliDecompressSync, gunzipSync } from "node:zlib";
 import { webSockets } from "../../adapters/commonjs.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
+import { doctorUserAgent } from "../../relay/admission/client-ips.ts";
 import { directToken } from "../../relay/admission/forwarding-report.ts";
 import { mb } from "../../relay/base/limits.ts";
 import { errorCode } from "../../relay/base/text-file.ts";
@@ -81,7 +82,7 @@ const lookUpLikeBrowser: LookupFunction = (host, ...rest) =>
 
 export function createProbeClient({ origin, headers, ...settings }: ProbeSettings): ProbeClient {
   const socketOptions = { ...settings, lookup: lookUpLikeBrowser };
-  const commonHeaders = { "user-agent": "nara-tab-doctor", ...headers };
+  const commonHeaders = { "user-agent": doctorUserAgent, ...headers };
   return {
     request: (path, { method = "GET", body, until, headers: extra } = {}) =>
       new Promise((resolve) => {

@@ -104,7 +104,8 @@ export function checkMesh({ relay, endpoint }: Pick<Diagnostics, "relay" | "endp
     inbound: `naras call us at ${publicAddressOf("NAME", endpoint)} (inbound)`,
   };
   const requirements = {
-    outbound: "If one with an address is online, see the log, and check again in five minutes.",
+    outbound:
+      "If a Go nara with an address is online, see the log, and check again in five minutes.",
     inbound: "Open the page, and check again in a minute.",
   };
   const findings = directions.map((direction) => {

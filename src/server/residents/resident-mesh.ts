@@ -77,6 +77,7 @@ export function createResidentRelay(deps: ResidentRelayDeps): ResidentRelay {
       let disconnect: Cancel = () => {};
       const arrived = relay.connected.add({
         ...resident,
+        isResident: true,
         clientIp,
         dismiss: (_code, reason) => mesh.setStatus({ unreachableReason: reason }),
         update: mesh.setStatus,

@@ -29,6 +29,7 @@ function createServers() {
   const context = { clock, random: createSystemRandom(), crypto: createNobleCrypto() };
   const start = (name: string, leases = createLeases(context, store)) => {
     const villages = createVillages({
+      holdsAddress: () => false,
       ...createContext(() => {}, clock),
       ...context,
       store,

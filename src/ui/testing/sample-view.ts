@@ -266,6 +266,7 @@ export const sampleView = (count: number, nowMs: number, mine = 5): PageView => 
     plaza: { state: "open", address: "ws://localhost:8080/plaza", sinceMs: nowMs - 255_000 },
     mesh: {
       address: "alice@private-mesh.invalid",
+      isAnnounced: false,
       error: undefined,
       chosen: "auto",
       mode: "hybrid",

@@ -2,6 +2,7 @@
  * Test clients for a server's relay: naras with a tunnel, raw tunnels whose frames the test writes,
  * and plain HTTP and TCP clients.
  */
+
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { type IncomingMessage, type OutgoingHttpHeaders, request } from "node:http";
@@ -22,6 +23,7 @@ import {
   newSyncEvent,
   signSyncEvent,
 } from "../../../src/nara/events/sync-event.ts";
+import { privateHost } from "../../../src/nara/mesh/wire/protocol.ts";
 import {
   decodeFrame,
   encodeFrame,
@@ -126,6 +128,12 @@ export async function startRelay(
   const tunnelUrl = `ws://${address}/tunnel`;
   const stops: (() => void)[] = [];
 
+  /** The mesh port leads to every nara of the first village, even if it may not announce that. */
+  const reachableAt = (given: string, village: number): string =>
+    village === 1 && options.includes("--mesh-port")
+      ? given.replace(privateHost, `127.0.0.1:${options[options.indexOf("--mesh-port") + 1]}`)
+      : given;
+
   /** Opens a WebSocket to `/tunnel`. `closed` resolves with the close code and reason. */
   const connectRaw = (from: string, headers: Readonly<Record<string, string>> = {}) => {
     const socket = new Socket(tunnelUrl, "nara-tunnel", { localAddress: from, headers });
@@ -173,7 +181,14 @@ export async function startRelay(
       session: string;
       guides: { name: string; key: string }[];
     };
-    return { socket, closed, frames, sendFrames, ...welcome };
+    return {
+      socket,
+      closed,
+      frames,
+      sendFrames,
+      ...welcome,
+      address: reachableAt(welcome.address, welcome.village),
+    };
   };
 
   /** Connects a nara with the page's tunnel client. The client stops instead of reconnecting. */
@@ -220,7 +235,13 @@ export async function startRelay(
       if (!response.ok) return `${response.error.type}: ${response.error.message}`;
       return `${response.value.status} ${Buffer.from(response.value.body)}`;
     };
-    return { client, server: client.server, address: client.address() ?? "", send, fetchText };
+    return {
+      client,
+      server: client.server,
+      address: reachableAt(client.address() ?? "", client.village()),
+      send,
+      fetchText,
+    };
   };
 
   /** Returns the sum of all series of the metric `nara_relay_NAME`, regardless of their labels. */
@@ -231,8 +252,11 @@ export async function startRelay(
   };
 
   const connectToPlaza = () => connectAsync(`ws://${address}/mqtt`, { reconnectPeriod: 0 });
+  /** Uses the MQTT port if there is one, because only Go naras may state addresses of their own. */
   const publishHeyThere = async (text: string): Promise<void> => {
-    const plaza = await connectToPlaza();
+    const plaza = await (server.mqttPort
+      ? connectAsync(`mqtt://127.0.0.1:${server.mqttPort}`, { reconnectPeriod: 0 })
+      : connectToPlaza());
     await plaza.publishAsync(heyThereTopic, text, { qos: 1 });
     await plaza.endAsync();
   };

@@ -36,6 +36,9 @@ export const privateHost = "private-mesh.invalid";
 export const isPrivateAddress = (meshIp: string | undefined): boolean =>
   meshIp?.endsWith(`@${privateHost}`) ?? false;
 
+/** A Go nara has a host of its own, whereas ours share their relay's, as `LABEL@HOST`. */
+export const isGoAddress = (meshIp: string): boolean => meshIp !== "" && !meshIp.includes("@");
+
 /**
  * Returns the base URL for a mesh address (`MeshIP`), or "" for an empty address. An address with a
  * colon is read as `host:port`, so a bare IPv6 address yields an invalid URL, as in the reference

@@ -105,6 +105,7 @@ export const postcardsService = builtInService({
 
     /** Returns the candidates for the next hop, in the order in which to try them. */
     const nextCarriers = (card: Postcard): readonly string[] => {
+      if (isStray(card)) return [card.originator];
       const nowS = secondsOf(nara.clock.nowNs());
       const carriers = nara
         .neighbours()
@@ -123,9 +124,17 @@ export const postcardsService = builtInService({
       life.online === "ONLINE" && canReach(nara, name);
 
     /**
-     * A nara with a private address and an outside nara cannot reach each other. If one server of a
-     * cluster has withdrawn its addresses, the naras of the others reach both, and must not hand a
-     * postcard across.
+     * A Go nara may still use an address that this nara has lost. Its postcard would find no way out
+     * of the private mesh, so it goes straight home.
+     */
+    const isStray = ({ originator }: Postcard): boolean =>
+      originator !== me &&
+      mesh.peers.addressesOf(originator).length === 0 &&
+      mesh.peers.allAddressesOf(originator).length > 0;
+
+    /**
+     * A nara with a private address and an outside nara do not call each other. The naras with public
+     * addresses reach both, and must not hand a postcard across.
      */
     const canReturnFrom = (carrier: string, { originator }: Postcard): boolean =>
       nara.mesh.announcedAddress() === undefined || isPrivate(carrier) === isPrivate(originator);

@@ -72,6 +72,11 @@ export interface Announcer extends Pick<NewspaperPublisher, "neighbourArrived" |
   isFirstHeyThereDelayed(): boolean;
   /** Publishes a chau and withdraws the last will, if this nara has announced itself. */
   sayChau(): void;
+  /**
+   * A Go nara that starts fetches old hey_theres, and believes their addresses. This nara retracts
+   * its own if it may ever have had one, which includes runs that it does not remember.
+   */
+  goNaraArrived(): void;
   onHeyThereSent(listener: () => void): Cancel;
   readonly canGossipHeartbeat: Heartbeats["canGossip"];
   readonly sendHeartbeat: Heartbeats["send"];
@@ -290,6 +295,14 @@ export function createAnnouncer(
     isFirstHeyThereDelayed: () =>
       lastHeyThere === undefined && heartbeats.heldUntilMs() !== undefined,
     sayChau,
+    goNaraArrived() {
+      const mayHaveHadAddress =
+        (nara.mesh.relayStatus?.()?.mesh ?? "private") !== "private" ||
+        oldestFirst(nara.ledger.targeting("hey-there", me.name)).some(
+          ({ payload }) => payload.MeshIP,
+        );
+      if (state.status === "announced" && mayHaveHadAddress) newspapers.retractAddress();
+    },
     onHeyThereSent: heyThereListeners.add,
     canGossipHeartbeat: heartbeats.canGossip,
     sendHeartbeat: heartbeats.send,

@@ -7,6 +7,7 @@
  * timestamp and can be replayed, so they are at most weak evidence that their author is online
  * (`recordContact`).
  */
+
 import { BoundedMap } from "../../base/bounded-map.ts";
 import type { DropReason } from "../../base/drops.ts";
 import { detach } from "../../base/listeners.ts";
@@ -17,6 +18,7 @@ import { isHeartbeat, social } from "../../events/social.ts";
 import { oldestFirst, type SyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import { livenessTtlMs } from "../../life/evidence.ts";
 import { isAbsent } from "../../life/fold.ts";
+import { isGoAddress } from "../../mesh/wire/protocol.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
 import {
   hasSentStatus,
@@ -100,6 +102,7 @@ export function handleMessages(
     if (!isLive(event, arrival)) return;
     howdys.reply(from, Number(clock.nowNs() - event.tsNs) / 1_000_000);
     announcer.neighbourArrived();
+    if (isGoAddress(meshIp)) announcer.goNaraArrived();
   };
 
   const onChau = (event: SyncEventOf<"chau">, arrival: EventArrival): void => {

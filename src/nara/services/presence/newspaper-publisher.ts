@@ -20,9 +20,9 @@ export interface NewspaperPublisher {
    * in a newspaper. A zine with the old hey_there restores the address, so the newspaper is repeated
    * until no zine can contain that event.
    *
-   * @param announcedAtMs the monotonic time of the last hey_there with an address
+   * @param announcedAtMs the monotonic time of the last hey_there with an address, if it is recent
    */
-  retractAddress(announcedAtMs: number): void;
+  retractAddress(announcedAtMs?: number): void;
   /**
    * Records that a newcomer has sent a hey_there. It can learn this nara's nickname only from a
    * newspaper.
@@ -70,6 +70,8 @@ export function createNewspaperPublisher(
   let publishedNickname: string | undefined;
   let lastNewspaperMs = 0;
   let hasNewcomer = false;
+  /** Defined while a retraction is being repeated. */
+  let retractUntilMs: number | undefined;
 
   const publish = (): void => {
     lastNewspaperMs = clock.monotonicMs();
@@ -102,15 +104,17 @@ export function createNewspaperPublisher(
       });
     },
     publish,
-    retractAddress(announcedAtMs) {
+    retractAddress(announcedAtMs = -Infinity) {
       const { periodMs, gossipedMs, marginMs } = retraction;
       const untilMs = Math.max(clock.monotonicMs(), announcedAtMs + gossipedMs) + marginMs;
       const repeat = (): void => {
-        if (nara.mesh.announcedAddress() !== undefined) return;
-        publish();
-        if (clock.monotonicMs() < untilMs) nara.after(periodMs, repeat);
+        const isNeeded = nara.mesh.announcedAddress() === undefined;
+        if (isNeeded) publish();
+        if (isNeeded && clock.monotonicMs() < (retractUntilMs ?? 0)) nara.after(periodMs, repeat);
+        else retractUntilMs = undefined;
       };
-      nara.after(firstNewspaperMs, repeat);
+      if (retractUntilMs === undefined) nara.after(firstNewspaperMs, repeat);
+      retractUntilMs = Math.max(retractUntilMs ?? 0, untilMs);
     },
     neighbourArrived(): void {
       hasNewcomer = true;

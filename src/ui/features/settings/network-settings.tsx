@@ -105,16 +105,15 @@ const Mesh = () => {
   const { mesh: texts, common, recovery } = catalogue;
   const { feedback, change } = createSettingChanges();
   const { mesh } = client.view;
+  const state = (): keyof typeof texts.states | undefined =>
+    mesh.relay?.mesh === "public" && !mesh.isAnnounced ? "waiting" : mesh.relay?.mesh;
   const last = (atMs: number | undefined) =>
     atMs !== undefined && <small>{common.timeAgo(now(), atMs)}</small>;
   return (
     <Section title={texts.title} help={texts.introduction}>
       <dl class="facts">
         <Fact name={texts.address}>
-          <Show
-            when={mesh.relay?.mesh === "public"}
-            fallback={mesh.relay ? texts.privateAddress : "–"}
-          >
+          <Show when={state() === "public"} fallback={mesh.relay ? texts.privateAddress : "–"}>
             <code translate="no">{mesh.address}</code>
           </Show>{" "}
           <small>{mesh.error && errorText(catalogue.connectionErrors, mesh.error)}</small>
@@ -130,7 +129,7 @@ const Mesh = () => {
           {last(mesh.zines.lastReceivedAtMs)}
         </Fact>
       </dl>
-      <Show when={mesh.relay}>{(relay) => <p>{texts.states[relay().mesh]}</p>}</Show>
+      <Show when={state()}>{(current) => <p>{texts.states[current()]}</p>}</Show>
       <p>
         {recoveryText(recovery, mesh)}{" "}
         {mesh.missing.map((ability) => texts.missing[ability]).join(" ")}

@@ -1,0 +1,43 @@
+/**
+ * Decides which naras have a public address (docs/explanation/relay.md, Public addresses). A holder
+ * never yields to a newcomer, because Go naras take minutes to forget an address.
+ */
+import { compareUtf8 } from "../../nara/codec/utf8.ts";
+import { limits } from "../base/limits.ts";
+
+export interface AddressClaim {
+  readonly name: string;
+  readonly address: string;
+  readonly isResident: boolean;
+  /** When the nara connected or, for a holder, when it got the address. In Unix milliseconds. */
+  readonly sinceMs: number;
+}
+
+interface AddressDemand {
+  /** Includes those of the cluster's other servers, so there may briefly be too many. */
+  readonly holders: readonly AddressClaim[];
+  readonly waiting: readonly AddressClaim[];
+  /** When the tunnel of a holder last fell silent. */
+  readonly lastSilenceAtMs: number | undefined;
+  readonly nowMs: number;
+}
+
+/** Returns the claims that hold an address from now on. */
+export function chooseHolders(demand: AddressDemand): readonly AddressClaim[] {
+  const { lastSilenceAtMs = -Infinity, nowMs } = demand;
+  const { capacity, residents, stayMs, cautionMs } = limits.addresses;
+  const holders = demand.holders.toSorted(earliestFirst);
+  const waiting = demand.waiting.toSorted(earliestFirst);
+  const vacancies = Math.max(0, residents - holders.filter(isResident).length);
+  const preferred = [...holders, ...waiting.filter(isResident).slice(0, vacancies)];
+  const visitors = waiting.filter((claim) => !isResident(claim));
+  const isScarce =
+    preferred.length + visitors.length > capacity || nowMs - lastSilenceAtMs < cautionMs;
+  const eligible = visitors.filter(({ sinceMs }) => !isScarce || nowMs - sinceMs >= stayMs);
+  return [...preferred, ...eligible].slice(0, capacity);
+}
+
+const isResident = (claim: AddressClaim): boolean => claim.isResident;
+
+const earliestFirst = (a: AddressClaim, b: AddressClaim): number =>
+  a.sinceMs - b.sinceMs || compareUtf8(a.address, b.address);

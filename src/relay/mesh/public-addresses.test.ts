@@ -1,0 +1,36 @@
+import { expect, test } from "vitest";
+import { createVirtualClock } from "../../simulation/virtual-clock.ts";
+import { createPublicAddresses } from "./public-addresses.ts";
+
+/** Each letter is a nara, and capitals are residents. */
+function start(first: string) {
+  const clock = createVirtualClock();
+  const addresses = createPublicAddresses({ clock, isPublic: () => true, onChange() {} });
+  const join = (name: string) => addresses.join({ name, address: name, isResident: name < "a" });
+  [...first].forEach(join);
+  const holdersAfter = async (seconds: number) => {
+    await clock.pass({ seconds });
+    return [..."ABabcdef"].filter(addresses.addressOf).join("");
+  };
+  return { join, leave: addresses.leave, holdersAfter };
+}
+
+test("one resident and the first visitors get an address at once, and keep it", async () => {
+  const { holdersAfter } = start("ABabcd");
+  expect([await holdersAfter(0), await holdersAfter(300)]).toEqual(["Aabc", "Aabc"]);
+});
+
+test("a scarce address survives a reconnect, and passes to a nara that has stayed", async () => {
+  const { join, leave, holdersAfter } = start("abcdf");
+  for (const name of "ab") leave(name, "closed");
+  expect(await holdersAfter(20)).toBe("abcd");
+  for (const name of "ae") join(name);
+  expect([await holdersAfter(20), await holdersAfter(150)]).toEqual(["acd", "acdf"]);
+});
+
+test("a silent nara loses its address at once, and the next visitor has to stay for one", async () => {
+  const { join, leave, holdersAfter } = start("a");
+  leave("a", "silent");
+  join("b");
+  expect([await holdersAfter(0), await holdersAfter(125)]).toEqual(["", "b"]);
+});
