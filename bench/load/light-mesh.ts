@@ -133,7 +133,7 @@ export function startLightMesh(nara: LightNara): void {
     for (const event of list?.ok ? list.value.events : []) village().store(event);
   };
 
-  const run = clock.nowNs();
+  const epoch = clock.nowNs();
   let cursor = initialCursor;
   /** The ledger is shared, so this assumes the worst: that no zine has delivered anything. */
   const pollFeed = async (): Promise<void> => {
@@ -228,7 +228,7 @@ export function startLightMesh(nara: LightNara): void {
       case "/events/changes": {
         const request = decodeGo(changesRequest, fromUtf8(body));
         if (!request.ok) return notFound();
-        const changes = listChanges(request.value, { ledger, run, hasExpired: () => false });
+        const changes = listChanges(request.value, { ledger, epoch, hasExpired: () => false });
         return goJsonResponse(changesResponse, changes);
       }
       case "/dm":

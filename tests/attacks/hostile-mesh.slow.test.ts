@@ -32,7 +32,7 @@ const tease = signSyncEvent(
 const bodies: Readonly<Record<string, string>> = {
   "/events/sync":
     '{"from":"alice","services":["social"],"subjects":null,"mode":"page","cursor":"5"}',
-  "/events/changes": '{"cursor":{"run":5,"sequence":5},"kinds":["social"],"window":true}',
+  "/events/changes": '{"cursor":{"epoch":5,"sequence":5},"kinds":["social"],"window":true}',
   "/gossip/zine": zineText([tease], alice, clock.nowNs()),
   "/dm": encodeSyncEvent(tease),
   "/world/relay": '{"id":"AAAA","message":"hi","originator":"alice","hops":[{"nara":"alice"}]}',

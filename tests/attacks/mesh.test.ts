@@ -134,6 +134,17 @@ test.each([
   await expectBobUnaffected(scene.network, scene.carol);
 });
 
+test("a padded page of a changes feed ends the poll", async () => {
+  let pages = 0;
+  const scene = await createScene(async ({ target }) => {
+    if (target !== "/events/changes") return notFound;
+    pages += 1;
+    return signedByEve(scene.network, JSON.stringify({ has_more: true, x: "x".repeat(30_000) }));
+  });
+  await scene.network.clock.pass({ minutes: 5 });
+  expect(pages).toBeOneOf([1, 2, 3, 4]);
+});
+
 test("a nara that never responds is abandoned after a few timeouts", async () => {
   const { network, carol } = await createScene(() => new Promise(() => {}));
   await network.clock.pass({ minutes: 10 });

@@ -148,7 +148,7 @@ export const checkpoint = storedEvent("checkpoint", {
   target: (p) => p.subject,
   priority: () => 0,
   alwaysSampled: () => true,
-  isFetchedAfterSleep: true,
+  determinesLives: true,
 });
 
 /** Returns the ids of those whose votes in a stored checkpoint are verified, including its subject. */

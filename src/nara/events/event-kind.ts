@@ -126,10 +126,10 @@ export interface EventKind<
    */
   alwaysSampled(payload: Payload): boolean;
   /**
-   * Whether a nara fetches the events of this kind that it missed while its machine was asleep. To
-   * save traffic, this is true only for the kinds that determine online state, restarts and uptime.
+   * Whether the kind determines online state, restarts and uptime. A nara fetches the events of
+   * such kinds that it has missed, besides interactions.
    */
-  readonly isFetchedAfterSleep: boolean;
+  readonly determinesLives: boolean;
 }
 
 type SetByDeclaration = "type" | "kind";

@@ -78,7 +78,7 @@ export const observation = storedEvent("observation", {
     unsignedLimit: p.type === "restart" ? maxRestartsPerPair : maxObservationsPerPair,
   }),
   alwaysSampled: (p) => p.importance === criticalImportance,
-  isFetchedAfterSleep: true,
+  determinesLives: true,
 });
 
 function validate(p: ObservationPayload): string | undefined {

@@ -33,5 +33,5 @@ export const ping = storedEvent("ping", {
   priority: () => 4,
   // Five for each target, across all observers (§5, Ping retention).
   retention: () => ({ class: "replaceable", series: "ping", limit: 5, isShared: true }),
-  isFetchedAfterSleep: false,
+  determinesLives: false,
 });

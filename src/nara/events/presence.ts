@@ -31,7 +31,7 @@ const introductionRules = {
   claimedId: (p: Introduction) => p.ID,
   priority: () => 1 as const,
   alwaysSampled: () => true,
-  isFetchedAfterSleep: true,
+  determinesLives: true,
 };
 
 /** The number of a nara's latest runs whose hey_there and chau the ledger retains. */
@@ -130,5 +130,5 @@ export const seen = storedEvent("seen", {
   target: (p) => p.subject,
   freeTexts: (p) => [p.via],
   priority: () => 3,
-  isFetchedAfterSleep: false,
+  determinesLives: false,
 });

@@ -103,5 +103,5 @@ export const social = storedEvent("social", {
   // Three heartbeats cover the five minutes for which they count as liveness evidence.
   retention: (p) =>
     isHeartbeat(p) ? { class: "replaceable", series: "heartbeat", limit: 3 } : regular,
-  isFetchedAfterSleep: false,
+  determinesLives: false,
 });

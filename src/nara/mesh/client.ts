@@ -33,6 +33,8 @@ import {
   type ChangesResponse,
   changesRequest,
   changesResponse,
+  maxChangesBytes,
+  maxListedBytes,
 } from "../sync/changes.ts";
 import { type Author, type Coroutine, type EventList, runCoroutine } from "../sync/event-list.ts";
 import { syncRequest } from "../sync/sync-request.ts";
@@ -199,8 +201,6 @@ const queryTimeoutMs = 5000;
 const deliveryTimeoutMs = 15_000;
 const queryLimits = { deadlineMs: queryTimeoutMs, maxBodyBytes: maxFrameBytes };
 const deliveryLimits = { deadlineMs: deliveryTimeoutMs, maxBodyBytes: maxFrameBytes };
-/** The limit for a list with the events of one page of the changes feed, or with their keys. */
-const maxShortListBytes = 2 * 1024 * 1024;
 
 /** The limit on requests in flight, each of which holds a connection and a response buffer. */
 const maxOpenRequests = 64;
@@ -428,7 +428,7 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
       withListRequest(async (hostHooks) => {
         const body = encodeGo(syncRequest, toSyncRequest(me.name, query));
         const isShort = query.mode === "ids" || query.mode === "greetings";
-        const maxBodyBytes = isShort ? maxShortListBytes : maxBatchBytes;
+        const maxBodyBytes = isShort ? maxListedBytes : maxBatchBytes;
         const request = { ...post("/events/sync", body), maxBodyBytes, ...hostHooks };
         const read = await requestList(name, request, readSyncResponse);
         if (!read.ok) return read;
@@ -453,11 +453,10 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
       }),
 
     fetchChanges: (name, request) =>
-      requestJson(
-        name,
-        changesResponse,
-        post("/events/changes", encodeGo(changesRequest, request)),
-      ),
+      requestJson(name, changesResponse, {
+        ...post("/events/changes", encodeGo(changesRequest, request)),
+        maxBodyBytes: maxChangesBytes,
+      }),
 
     exchangeZine: (name: string, mine: readonly PrintedEvent[]): PeerResult<Zine> =>
       withListRequest(async (hostHooks) => {

@@ -4,20 +4,33 @@
  * The reference has no such endpoint (docs/explanation/events.md).
  *
  * The requester holds the cursor, so the feed keeps no state. A cursor is valid for one run of the
- * responder. Without a valid cursor, the feed starts at the first event, or at a page's window.
+ * responder. Without a valid cursor, the feed starts at the first event, or with a window of the
+ * latest interactions.
  */
+
 import { bool, int64, list, safeInt, struct, text, type ValueOf } from "../codec/go-types.ts";
+import { utf8Length } from "../codec/utf8.ts";
 import { isHeartbeat } from "../events/social.ts";
-import { namesIn, type SyncEvent } from "../events/sync-event.ts";
+import { encodeSyncEvent, namesIn, type SyncEvent } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import { storesEvent } from "../trust/personality-filter.ts";
 
 /** The number of ids in a full response, and the size of a window. The events take about 200 KB. */
 export const maxChanges = 500;
 
+/** No event but a checkpoint exceeds this size as JSON, even if all its characters are escaped. */
+const slotBytes = 4096;
+/** The limit for a sync response with the events of one page, including its envelope. */
+export const maxListedBytes = (maxChanges + 1) * slotBytes;
+/** The limit for a response of the feed itself. */
+export const maxChangesBytes = maxChanges * 40;
+
+const slotsOf = (event: SyncEvent): number =>
+  event.kind === "checkpoint" ? Math.ceil(utf8Length(encodeSyncEvent(event)) / (slotBytes - 1)) : 1;
+
 const feedCursor = struct({
   /** When the responder started, in Unix nanoseconds. */
-  run: int64,
+  epoch: int64,
   /** The sequence number at which to continue. */
   sequence: safeInt,
 });
@@ -47,7 +60,7 @@ export type ChangesResponse = ValueOf<typeof changesResponse>;
 export interface ChangesSource {
   readonly ledger: Pick<Ledger, "arrivalsFrom" | "nextSequence" | "newest" | "mayShare">;
   /** When this nara started, in Unix nanoseconds. */
-  readonly run: bigint;
+  readonly epoch: bigint;
   /**
    * Returns whether a nara has been absent for so long that its events are due for deletion. They
    * are not listed, or peers that delete them at different times would pass them around forever.
@@ -61,7 +74,7 @@ export const isInteraction = ({ kind, payload }: SyncEvent): boolean =>
 
 export function listChanges(
   request: ChangesRequest,
-  { ledger, run, hasExpired }: ChangesSource,
+  { ledger, epoch, hasExpired }: ChangesSource,
 ): ChangesResponse {
   const kinds = new Set(request.kinds);
   const expiries = new Map<string, boolean>();
@@ -76,16 +89,18 @@ export function listChanges(
     storesEvent(request.personality, event) &&
     ledger.mayShare(event) &&
     !namesIn(event).some(isExpired);
-  const end = { cursor: { run, sequence: ledger.nextSequence() }, has_more: false };
-  const isResumed = request.cursor.run === run;
+  const end = { cursor: { epoch, sequence: ledger.nextSequence() }, has_more: false };
+  const isResumed = request.cursor.epoch === epoch;
   if (request.window && !isResumed) {
     const latest = ledger.newest(maxChanges, (event) => isInteraction(event) && isListed(event));
     return { ids: latest.map(({ id }) => id), ...end };
   }
   const ids: string[] = [];
+  let slots = 0;
   for (const { sequence, event } of ledger.arrivalsFrom(isResumed ? request.cursor.sequence : 0)) {
     if (!isListed(event)) continue;
-    if (ids.length === maxChanges) return { ids, cursor: { run, sequence }, has_more: true };
+    slots += slotsOf(event);
+    if (slots > maxChanges) return { ids, cursor: { epoch, sequence }, has_more: true };
     ids.push(event.id);
   }
   return { ids, ...end };

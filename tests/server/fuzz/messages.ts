@@ -142,7 +142,7 @@ export function meshRequest(m: Mutator, attempt: Attempt): HttpMessage {
       "/events/changes",
       () =>
         JSON.stringify({
-          cursor: { run: 5, sequence: 5 },
+          cursor: { epoch: 5, sequence: 5 },
           kinds: ["social", "hey-there"],
           personality: { agreeableness: 50, sociability: 50, chill: 50 },
           window: m.pick([true, false]),

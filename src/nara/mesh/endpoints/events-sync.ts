@@ -80,7 +80,7 @@ export function eventsSyncEndpoint(deps: EndpointDeps): Endpoint {
 
 /** Creates `/events/changes`, which lists the ids of events in their order of arrival. */
 export function eventsChangesEndpoint({ clock, ledger, lives }: EndpointDeps): Endpoint {
-  const source = { ledger, run: clock.nowNs(), hasExpired: lives.hasExpired };
+  const source = { ledger, epoch: clock.nowNs(), hasExpired: lives.hasExpired };
   return {
     path: "/events/changes",
     isAuthenticated: true,

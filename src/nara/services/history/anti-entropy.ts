@@ -18,7 +18,7 @@ export interface AntiEntropy {
   /** Starts polling periodically. */
   start(): void;
   /** Polls the best few peers now, and resolves with whether any of them responded. */
-  catchUp(): Promise<boolean>;
+  pollNow(): Promise<boolean>;
 }
 
 interface AntiEntropyDeps extends FeedReaderDeps {
@@ -91,7 +91,7 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
 
   return {
     start: () => void nara.after(periodMsFor(followedPeers().length), pollNext),
-    async catchUp() {
+    async pollNow() {
       let hasResponse = false;
       // One at a time, because the peers offer mostly the same events.
       for (const peer of followedPeers().slice(0, peersPerCatchUp))

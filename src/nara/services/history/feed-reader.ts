@@ -16,10 +16,9 @@ import {
   type FeedCursor,
   initialCursor,
   isInteraction,
-  maxChanges,
 } from "../../sync/changes.ts";
 import { fetchKeys, findMissingKeys, maxMissingKeys } from "./missing-keys.ts";
-import { jobs, kindsFetchedAfterSleep } from "./policy.ts";
+import { jobs, kindsAboutLives } from "./policy.ts";
 import { type PullHooks, type RunJob, respondingPeers } from "./pull.ts";
 
 export interface FeedReader {
@@ -35,8 +34,10 @@ export interface FeedReaderDeps extends Required<Pick<PullHooks, "onIngested">> 
   readonly run: RunJob;
 }
 
-/** A poll ends at the first of these limits, and the next poll continues from there. */
-const pollLimits = { durationMs: 30_000, pages: 200, eventsFromUntrusted: maxChanges };
+/** A poll ends after this time or at the end of its budget, and the next continues from there. */
+const maxPollMs = 30_000;
+/** The budget counts pages of ids. Fetching their events can cost as much as many such pages. */
+const pollBudget = { trusted: 200, untrusted: 20, costOfFetch: 10 };
 
 export function createFeedReader(
   { nara, run, onIngested }: FeedReaderDeps,
@@ -79,19 +80,16 @@ export function createFeedReader(
   const readPages = async (): Promise<boolean> => {
     if (skipped?.names.some((name) => keyring.keyOf(name) !== undefined))
       [cursor, skipped] = [skipped.cursor, undefined];
-    const deadlineMs = clock.monotonicMs() + pollLimits.durationMs;
-    let eventsLeft = isTrustedTier(nara.trust.tierOf(peer))
-      ? pollLimits.pages * maxChanges
-      : pollLimits.eventsFromUntrusted;
-    for (let page = 0; page < pollLimits.pages; page++) {
+    const deadlineMs = clock.monotonicMs() + maxPollMs;
+    let budget = isTrustedTier(nara.trust.tierOf(peer)) ? pollBudget.trusted : pollBudget.untrusted;
+    while (budget > 0 && clock.monotonicMs() < deadlineMs) {
       const changes = await nara.mesh.client.fetchChanges(peer, { ...filterOf(nara), cursor });
       if (!changes.ok) return false;
       const ids = changes.value.ids?.filter(isWanted) ?? [];
       if (ids.length > 0 && !(await fetchListed(ids))) return false;
       cursor = changes.value.cursor;
-      // Any response may be as large as a full page, so a short one counts for a quarter.
-      if (ids.length > 0) eventsLeft -= Math.max(ids.length, maxChanges / 4);
-      if (!changes.value.has_more || eventsLeft <= 0 || clock.monotonicMs() > deadlineMs) break;
+      if (!changes.value.has_more) break;
+      budget -= ids.length > 0 ? pollBudget.costOfFetch : 1;
     }
     return true;
   };
@@ -109,7 +107,7 @@ export function createFeedReader(
 /** Returns which events this nara wants to be offered. */
 function filterOf({ me, identity, ledger, trust }: ServiceContext): Omit<ChangesRequest, "cursor"> {
   const { signsReports, fetchesWholeHistory } = trust.policy();
-  const lifeKinds = kindsFetchedAfterSleep.filter((kind) => kind !== "observation" || signsReports);
+  const lifeKinds = kindsAboutLives.filter((kind) => kind !== "observation" || signsReports);
   // A full ledger would evict an even older interaction at once.
   const [oldest] = ledger.count() < ledger.capacity ? [] : ledger.since(0n, 1, isInteraction);
   return {

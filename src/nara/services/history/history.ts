@@ -257,7 +257,7 @@ export const historyService = builtInService({
 
     /** A nara that relies on bootstrap peers needs only the latest events, to show to its user. */
     const recoverLatestEvents = async (): Promise<void> => {
-      await retry(antiEntropy.catchUp, { ...backoffs.feeds, clock: nara });
+      await retry(antiEntropy.pollNow, { ...backoffs.feeds, clock: nara });
       await fetch(fromOnePeer(jobs.recent()), { onIngested: countIngested, select: withKeys });
       // The neighbours' hey_theres supply their addresses.
       nara.after(startupMs.neighbours, () =>
@@ -300,7 +300,7 @@ export const historyService = builtInService({
         ),
         fetch(jobs.interactions([], sinceNs), hooks, goNaras),
         fetch(jobs.missed(sizes(), sinceNs), hooks, goNaras),
-        state === "recovered" && retry(antiEntropy.catchUp, { ...backoffs.feeds, clock: nara }),
+        state === "recovered" && retry(antiEntropy.pollNow, { ...backoffs.feeds, clock: nara }),
       ]);
       if (activeCatchUp === thisCatchUp) activeCatchUp = undefined;
     };
@@ -380,7 +380,7 @@ export const historyService = builtInService({
         await run(jobs.interactions([me.name]), peers, cloutHooks),
       );
       if (needsWholeHistory()) await run(jobs.interactions([]), responders, cloutHooks);
-      else await antiEntropy.catchUp();
+      else await antiEntropy.pollNow();
       return responders.length > 0;
     };
 

@@ -40,8 +40,8 @@ export function bootSizesOf(mode: MemoryMode, capacity: number): BootSizes {
 }
 
 /** The kinds of events that determine lives. */
-export const kindsFetchedAfterSleep = Object.values(eventKinds)
-  .filter(({ isFetchedAfterSleep }) => isFetchedAfterSleep)
+export const kindsAboutLives = Object.values(eventKinds)
+  .filter(({ determinesLives }) => determinesLives)
   .map(({ kind }) => kind);
 
 /** A filter for interactions between naras, such as teases: all social events except heartbeats. */
@@ -79,7 +79,7 @@ export const jobs = {
 
   /** Fetches from Go naras the events about lives that this nara missed while offline. */
   missed: ({ wanted, size }: BootSizes, sinceNs: bigint) => ({
-    query: { mode: "page", size, kinds: kindsFetchedAfterSleep, sinceNs },
+    query: { mode: "page", size, kinds: kindsAboutLives, sinceNs },
     budget: { peers: 2, spares: 10, responses: 2 * Math.ceil(wanted / size), parallel: 2 },
   }),
 
@@ -87,7 +87,7 @@ export const jobs = {
   recent: () => ({ query: { mode: "recent", size: 100 }, budget: sequential(2) }),
   /** Fetches from Go naras the latest events about lives, which zines deliver only to some. */
   observations: (sinceNs: bigint) => ({
-    query: { mode: "latest", size: 500, kinds: kindsFetchedAfterSleep, sinceNs },
+    query: { mode: "latest", size: 500, kinds: kindsAboutLives, sinceNs },
     budget: sequential(2),
   }),
 
