@@ -108,7 +108,7 @@ async function createScene(residents = 2) {
         await clock.pass({ seconds: 54 });
       }
     },
-    expectTrueHistory(): void {
+    expectTrueHistory(minAfterCrashS = afterCrashS.min): void {
       for (const { name, runtime } of sinceS === undefined ? observers : [...observers, alice]) {
         const { startTimeS, restarts, totalUptimeS } = runtime.lives.lifeOf("alice");
         const surplusS = totalUptimeS - uptimeS();
@@ -118,7 +118,7 @@ async function createScene(residents = 2) {
           truth.restarts,
         ]);
         expect(Math.abs(startTimeS - truth.startS), name).toBeLessThan(toleranceS);
-        expect(surplusS, name).toBeGreaterThan(truth.crashes * afterCrashS.min - toleranceS);
+        expect(surplusS, name).toBeGreaterThan(truth.crashes * minAfterCrashS - toleranceS);
         expect(surplusS, name).toBeLessThan(truth.crashes * afterCrashS.max + toleranceS);
       }
     },
@@ -136,7 +136,8 @@ async function expectToWithstand(...attacks: readonly Attack[]): Promise<void> {
   };
   const passAndCheck = async (minutes: number): Promise<void> => {
     await scene.pass(minutes, attack);
-    scene.expectTrueHistory();
+    // After a crash, a report that alice is absent is true, and ends her grace period early.
+    scene.expectTrueHistory(attacks.includes(forgeReports) ? 0 : afterCrashS.min);
   };
   await passAndCheck(11);
   scene.leave();
