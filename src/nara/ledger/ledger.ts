@@ -287,8 +287,8 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
    * is a hash of only some fields. For example, two naras' observations of the same restart have
    * the same id.
    *
-   * If the new copy is better attested, it replaces the stored copy and its vouchers. Otherwise, if
-   * the stored copy is hearsay, the new copy's vouchers are added to it.
+   * If the new copy is better attested and its series admits it, it replaces the stored copy and its
+   * vouchers. Otherwise, if the stored copy is hearsay, the new copy's vouchers are added to it.
    *
    * @param exceedsLargeLimit whether the quota for large events forbids storing the new copy
    */
@@ -305,7 +305,11 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
       storedRank < bestRankOfCopy &&
       rankOfCopy(event, trust) > storedRank
     ) {
-      return insert(event, trust, removeSlot(slot, "exchanged"));
+      const loser = loserInSeries(event, trust, slot);
+      if (loser !== event) {
+        if (loser !== undefined) readById(loser.id, (old) => removeAndNotify([old], "replaced"));
+        return insert(event, trust, removeSlot(slot, "exchanged"));
+      }
     }
     if (storedTrust.proof === "vouched") for (const voucher of trust.vouchers) vouch(slot, voucher);
     return err("duplicate");
@@ -320,14 +324,23 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     };
   };
 
-  /** Returns the event that must give way if a new event's series is full. It may be the new one. */
-  const loserInSeries = (event: SyncEvent, trust: EventTrust): SyncEvent | undefined => {
+  /**
+   * Returns the event that must give way if a new event's series is full. It may be the new one.
+   *
+   * @param copySlot the slot of a stored copy that the new event would replace
+   */
+  const loserInSeries = (
+    event: SyncEvent,
+    trust: EventTrust,
+    copySlot?: number,
+  ): SyncEvent | undefined => {
     const retention = retentionOf(event);
     if (retention.class === "regular" || store.rivalCount(event) < retention.limit)
       return undefined;
-    const rivals = Array.from(store.rivalsOf(event), (slot) =>
-      toContender(store.eventAt(slot), store.trustAt(slot)),
-    );
+    const slots = [...store.rivalsOf(event)].filter((slot) => slot !== copySlot);
+    const takesOverPlace = slots.length < store.rivalCount(event) && !isSigned(event);
+    if (takesOverPlace || slots.length < retention.limit) return undefined;
+    const rivals = slots.map((slot) => toContender(store.eventAt(slot), store.trustAt(slot)));
     return selectLoser(toContender(event, trust), rivals, retention, () =>
       hasCheckpoint(store, targetOf(event)),
     );

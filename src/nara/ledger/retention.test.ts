@@ -74,3 +74,16 @@ test("a report does not displace one of the same age", () => {
   for (const atS of range(1, 20)) addEvent(ledger, changeAt(atS, "ONLINE"));
   expect(addEvent(ledger, changeAt(1, "MISSING"))).toMatchObject({ error: "outdated" });
 });
+
+test.each([
+  ["their unsigned copies", (atS: number) => restartAt(atS, atS)],
+  ["copies by other observers", (atS: number) => restartAt(atS, atS, `observer-${atS}`)],
+  ["other unsigned reports", (atS: number) => restartAt(atS, 100 + atS)],
+])("signed reports stay within their limit when they follow %s", (_, earlierAt) => {
+  const ledger = createLedger({ capacity: 1000 });
+  for (const event of range(1, 90).map(earlierAt))
+    addEvent(ledger, { ...event, emitter: "", sig: "" }, { proof: "vouched", voucher: "carol" });
+  for (const atS of range(1, 90)) addEvent(ledger, restartAt(atS, atS));
+  const signed = ledger.since(0n).filter(({ sig }) => sig !== "");
+  expect(signed.map(({ tsNs }) => secondsOf(tsNs))).toEqual(range(71, 90));
+});

@@ -26,15 +26,18 @@ export interface Contender {
  * Returns the event that a full series loses, which may be the new one. Returns undefined if the
  * series may grow towards its `unsignedLimit` instead.
  *
- * @param rivals In order of arrival.
+ * @param stored The series, in order of arrival.
  * @param hasCheckpoint Returns whether the ledger has a proven checkpoint about the target.
  */
 export function selectLoser(
   added: Contender,
-  rivals: readonly Contender[],
-  { keepsEarliest, isShared, unsignedLimit = 0 }: Replaceable,
+  stored: readonly Contender[],
+  { limit, keepsEarliest, isShared, unsignedLimit = 0 }: Replaceable,
   hasCheckpoint: () => boolean,
 ): SyncEvent | undefined {
+  // Signed events must not inherit the extra room of unsigned ones.
+  const signed = stored.filter(({ event }) => isSigned(event));
+  const rivals = isSigned(added.event) && signed.length >= limit ? signed : stored;
   const worst = Math.min(...rivals.map(({ attestation }) => attestation));
   if (added.attestation < worst) return added.event;
   const weakest = rivals
