@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { createNobleCrypto } from "../adapters/crypto/noble-crypto.ts";
 import { nsOfMs } from "../nara/base/nanoseconds.ts";
+import { heartbeatPayload } from "../nara/events/social.ts";
 import { newSyncEvent } from "../nara/events/sync-event.ts";
 import { addEvent } from "../nara/testing/add-event.ts";
 import { createMockRuntime } from "../nara/testing/mock-runtime.ts";
@@ -63,4 +64,31 @@ test("an invalid declaration names its problem", () => {
     '"initial" must be a function',
   );
   expect(() => projection({ ...valid, filter: { types: ["joke" as never] } })).toThrow("tease");
+});
+
+test("a replaced heartbeat replays only recent events", () => {
+  let calls = 0;
+  const ids = projection({
+    name: "ids",
+    initial: (): string[] => [],
+    apply(list, { id }) {
+      calls++;
+      list.push(id);
+      return list;
+    },
+  });
+  const mock = createMockRuntime({ services: [ids], crypto: createNobleCrypto() });
+  const { clock } = mock;
+  const { ledger } = mock.runtime;
+  const tease = { type: "tease", actor: "ann", target: "bob" };
+  for (let atMs = 1; atMs <= 100; atMs++)
+    addEvent(ledger, newSyncEvent("social", nsOfMs(atMs), tease));
+  for (let ageMs = 500_000; ageMs >= 0; ageMs -= 125_000) {
+    addEvent(
+      ledger,
+      newSyncEvent("social", clock.nowNs() - nsOfMs(ageMs), heartbeatPayload("ann")),
+    );
+    expect(mock.viewOf(ids).ids).toEqual(ledger.since(0n).map(({ id }) => id));
+  }
+  expect(calls).toBeLessThan(120);
 });

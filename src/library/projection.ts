@@ -1,9 +1,11 @@
 /**
  * Custom projections. A projection is a fold over the ledger in the order of time. A new event is
- * applied to the cached state, and a late or forgotten event makes the next read start over. Users
- * therefore need neither an inverse nor a commutative function.
+ * applied to the cached state, and a late or forgotten event makes the next read start over, from a
+ * snapshot if the event is recent. Users therefore need neither an inverse nor a commutative function.
  */
+
 import * as v from "valibot";
+import { nsOfMs } from "../nara/base/nanoseconds.ts";
 import type { SyncEvent } from "../nara/events/sync-event.ts";
 import { builtInService, type Service } from "../nara/runtime/service.ts";
 import {
@@ -33,6 +35,9 @@ export interface ProjectionDeclaration<Name extends string, Type extends EventTy
   /** Returns the state after an event. Events come oldest first, however they have arrived. */
   readonly apply: (state: NoInfer<State>, event: LedgerEvent<NoInfer<Type>>) => NoInfer<State>;
 }
+
+/** A snapshot ends this long ago. A running nara's heartbeats are replaced sooner. */
+const snapshotAgeMs = 600_000;
 
 const declarationSchema = {
   name: v.pipe(v.string("must be a string"), v.nonEmpty("is empty")),
@@ -74,12 +79,15 @@ export function projection<
     name: `projection ${name}`,
     // A full ledger forgets an event for each new one, so every update may be a replay.
     viewIntervalMs: 500,
-    setup({ ledger, viewChanged }) {
+    setup({ clock, ledger, viewChanged }) {
       /** The state, the events that have been added since, and the latest of all events. */
       let cache: { state: State; pending: SyncEvent[]; latest: SyncEvent | undefined } | undefined;
+      /** The state after all events up to and including `untilNs`, and the latest of them. */
+      let snapshot: { state: State; untilNs: bigint; latest: SyncEvent | undefined } | undefined;
 
       ledger.onAdd(({ event }) => {
         if (!matches(event, filter)) return;
+        if (snapshot && event.tsNs <= snapshot.untilNs) snapshot = undefined;
         if (cache?.latest && compareEvents(event, cache.latest) < 0) cache = undefined;
         if (cache !== undefined) {
           cache.pending.push(event);
@@ -89,23 +97,40 @@ export function projection<
       });
       ledger.onRemove(({ event }) => {
         if (!matches(event, filter)) return;
+        if (snapshot && event.tsNs <= snapshot.untilNs) snapshot = undefined;
         cache = undefined;
         viewChanged();
       });
 
+      const applyAll = (start: State, events: readonly SyncEvent[]): State =>
+        events.reduce((before, event) => {
+          const state = apply(before, toLedgerEvent(ledger, event));
+          if (state === undefined) throw new TypeError('"apply" must return the new state');
+          return state;
+        }, start);
+
+      /** Advances the snapshot, and returns a cache in which all later events are pending. */
+      const rewind = () => {
+        const untilNs = clock.nowNs() - nsOfMs(snapshotAgeMs);
+        const start = snapshot && snapshot.untilNs <= untilNs ? snapshot : undefined;
+        snapshot = undefined;
+        const events = start
+          ? ledger
+              .since(start.untilNs, Infinity, (event) => matches(event, filter))
+              .toSorted(compareEvents)
+          : findEvents(ledger, filter);
+        const old = events.filter(({ tsNs }) => tsNs <= untilNs);
+        const state = applyAll(start ? start.state : initial(), old);
+        const latest = old.at(-1) ?? start?.latest;
+        snapshot = { state: structuredClone(state), untilNs, latest };
+        return { state, pending: events.slice(old.length), latest };
+      };
+
       const read = (): State => {
-        const before = cache ?? {
-          state: initial(),
-          pending: findEvents(ledger, filter),
-          latest: undefined,
-        };
+        const before = cache ?? rewind();
         // If `apply` throws, the next read starts over.
         cache = undefined;
-        let { state } = before;
-        for (const event of before.pending) {
-          state = apply(state, toLedgerEvent(ledger, event));
-          if (state === undefined) throw new TypeError('"apply" must return the new state');
-        }
+        const state = applyAll(before.state, before.pending);
         cache = { state, pending: [], latest: before.pending.at(-1) ?? before.latest };
         // Readers get a copy, so that sorting it, for example, cannot corrupt the cache.
         return structuredClone(state);
