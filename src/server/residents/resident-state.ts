@@ -8,13 +8,14 @@
  * - Each village has one stored state, which holds each event once and one summary per nara.
  * - The summaries are never older than the events, so a restored event is not counted twice.
  * - Stored data is never overwritten before it has been restored. A failed read is retried.
- * - Nothing is restored with a time in the future, which a wrong clock may have stored.
+ * - Nothing is restored with a time in the future, and a short run with a slow clock neither loses
+ *   nor backdates stored data (future-state.ts).
  */
 
 import { createHash } from "node:crypto";
 import pLimit from "p-limit";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import type { BootstrapPeer, Cancel, Clock, Log } from "../../nara/base/ports.ts";
+import type { BootstrapPeer, Cancel, Clock, ErasedNaras, Log } from "../../nara/base/ports.ts";
 import type { Result } from "../../nara/base/result.ts";
 import { decodeGo, encodeGo } from "../../nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
@@ -23,6 +24,7 @@ import {
   embedsKey,
   encodeSyncEvent,
   mentionsOf,
+  namesIn,
   type SyncEvent,
 } from "../../nara/events/sync-event.ts";
 import { type LifeSummary, livenessTtlMs } from "../../nara/life/evidence.ts";
@@ -39,6 +41,14 @@ import { firstVillage } from "../../tunnel/handshake.ts";
 import { onStoreError, retryOnStoreError } from "../store/failures.ts";
 import type { Store, Table } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
+import {
+  clampLife,
+  type FutureState,
+  latestMsIn,
+  probationMs,
+  reinstateLife,
+  withStoredTimes,
+} from "./future-state.ts";
 
 type SavedResident = Pick<Nara, "name" | "runtime" | "dumpEvents" | "restoreEvents">;
 
@@ -51,8 +61,9 @@ export interface ResidentStateDeps {
   readonly store: Store;
   /** Defaults to the first village. */
   readonly village?: number;
-  readonly clock: Pick<Clock, "nowNs" | "after" | "yieldToEventLoop">;
+  readonly clock: Pick<Clock, "nowNs" | "monotonicMs" | "after" | "yieldToEventLoop">;
   readonly log: Log;
+  readonly erasures?: Pick<ErasedNaras, "has">;
   /** The names and keys of all residents that will be restored. */
   readonly residents: readonly BootstrapPeer[];
 }
@@ -157,6 +168,45 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
 
   /** The last moment of earlier runs. Whatever this run observes is later. */
   const restoredUntilMs = msOf(clock.nowNs()) - 1;
+  const probationEndMs = clock.monotonicMs() + probationMs;
+  const future: FutureState = { summaries: [], events: [] };
+
+  /** Returns the items that are dated in the future, and warns of them. */
+  const findFuture = <Item>(
+    label: string,
+    items: readonly Item[],
+    timeOf: (item: Item) => number,
+  ) => {
+    const found = items.filter((item) => timeOf(item) > restoredUntilMs);
+    const latestMs = found.reduce((maxMs, item) => Math.max(maxMs, timeOf(item)), 0);
+    const aheadS = Math.round((latestMs - restoredUntilMs) / 1000);
+    if (aheadS > 0)
+      log(
+        "warn",
+        `stored ${label} (${found.length}) are dated up to ${aheadS} s in the future; if the clock is slow, correct it within an hour`,
+      );
+    return found;
+  };
+
+  /** Applies erasures to the state from the future, and ends its probation when that is due. */
+  const reviewFuture = async (residents: readonly SavedResident[], isComplete: boolean) => {
+    const keysByName = new Map((await summaries).map(({ name, publicKey }) => [name, publicKey]));
+    const isErased = (name: string) => deps.erasures?.has(name, keysByName.get(name));
+    future.summaries = future.summaries.filter(({ name }) => !isErased(name));
+    future.events = future.events.filter((event) => !namesIn(event).some(isErased));
+    if (!isComplete || clock.monotonicMs() < probationEndMs) return;
+    // A more recent event would count as evidence of the present.
+    const untilMs = msOf(clock.nowNs()) - livenessTtlMs;
+    for (const resident of residents) {
+      for (const entry of future.summaries)
+        if (latestMsIn(entry.life) < untilMs) reinstateLife(resident.runtime, entry);
+      await restoreInBatches(
+        resident,
+        future.events.filter(({ tsNs }) => msOf(tsNs) < untilMs),
+      );
+    }
+    [future.summaries, future.events] = [[], []];
+  };
 
   const readSummaries = async () => {
     const { items, damaged } = await summaryList.read();
@@ -165,13 +215,13 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     for (const { name, publicKey } of entries)
       if (keys.some((key) => key.name === name && key.publicKey !== publicKey)) rekeyed.add(name);
     const nowMs = msOf(clock.nowNs());
-    return entries
-      .filter(({ name }) => !rekeyed.has(name))
-      .map((entry) => ({
-        ...entry,
-        life: clampLife(afterDowntime(entry.life, nowMs), restoredUntilMs),
-        stoppedByMs: hasStopped(entry, nowMs) ? nowMs : undefined,
-      }));
+    const valid = entries.filter(({ name }) => !rekeyed.has(name));
+    future.summaries = findFuture("summaries", valid, ({ life }) => latestMsIn(life));
+    return valid.map((entry) => ({
+      ...entry,
+      life: clampLife(afterDowntime(entry.life, nowMs), restoredUntilMs),
+      stoppedByMs: hasStopped(entry, nowMs) ? nowMs : undefined,
+    }));
   };
 
   const readEvents = async (): Promise<readonly SyncEvent[]> => {
@@ -180,10 +230,14 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     // Restore the newest events first, because a user who reconnects immediately needs those.
     // Events that carry a public key go before all others.
     const newestFirst = items
-      .filter(({ tsNs }) => msOf(tsNs) <= restoredUntilMs)
       .filter((event) => !mentionsOf(event).some((name) => rekeyed.has(name)))
       .reverse();
-    return [...newestFirst.filter(embedsKey), ...newestFirst.filter((event) => !embedsKey(event))];
+    const ordered = [
+      ...newestFirst.filter(embedsKey),
+      ...newestFirst.filter((event) => !embedsKey(event)),
+    ];
+    future.events = findFuture("events", ordered, ({ tsNs }) => msOf(tsNs));
+    return ordered.filter(({ tsNs }) => msOf(tsNs) <= restoredUntilMs);
   };
 
   /** Yields nothing if the state is abandoned first, which is safe because no write follows. */
@@ -200,8 +254,7 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
 
   const restoreEvents = async (resident: SavedResident): Promise<void> => {
     const all = (await events) ?? [];
-    for (let from = 0; from < all.length; from += eventsPerBatch)
-      await resident.restoreEvents(all.slice(from, from + eventsPerBatch));
+    await restoreInBatches(resident, all);
     notRestored -= 1;
     if (notRestored > 0) return;
     events = undefined;
@@ -220,7 +273,10 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
         if (!byId.has(event.id) && runtime.ledger.mayShare(event)) byId.set(event.id, event);
       await clock.yieldToEventLoop();
     }
+    for (const event of future.events) if (!byId.has(event.id)) byId.set(event.id, event);
+    const futureIds = new Set(future.summaries.map(({ id }) => id));
     const isKnown = (id: string): boolean =>
+      futureIds.has(id) ||
       residents.some(({ runtime }) => runtime.keyring.ownersOfId(id).length > 0);
     return [...byId.values()].map((event) => withKnownVotes(event, isKnown));
   };
@@ -237,12 +293,14 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
       entries.push(...known.filter(({ name }) => name === resident.name || !started.has(name)));
       await clock.yieldToEventLoop();
     }
-    return medianEntries(entries);
+    return withStoredTimes(medianEntries(entries), future.summaries);
   };
 
   const write = async (residents: readonly SavedResident[]): Promise<void> => {
     if (residents.length === 0) return;
     const isComplete = notRestored === 0 && residents.length === keys.length;
+    if (future.summaries.length + future.events.length > 0)
+      await reviewFuture(residents, isComplete);
     const shared = isComplete ? await sharedEvents(residents) : undefined;
     const isWritten =
       (await summaryList.write(await mergedSummaries(residents))) &&
@@ -270,6 +328,11 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
   };
 }
 
+async function restoreInBatches(resident: SavedResident, events: readonly SyncEvent[]) {
+  for (let from = 0; from < events.length; from += eventsPerBatch)
+    await resident.restoreEvents(events.slice(from, from + eventsPerBatch));
+}
+
 /**
  * Resets a nara's online state to unknown if the nara was last seen so long ago that it may have
  * left while the server was down. If that time is far in the future, the downtime is unknown.
@@ -278,23 +341,6 @@ const afterDowntime = (life: LifeSummary, nowMs: number): LifeSummary =>
   life.online === "ONLINE" && Math.abs(nowMs - life.lastSeenMs) > livenessTtlMs
     ? { ...life, online: undefined }
     : life;
-
-/**
- * Moves the times after `latestMs` back, all by the same amount, because a life ignores evidence
- * that is older than its summary. The wrong clock may also be the current one, so earlier times,
- * the restarts and the uptime stay as they are.
- */
-function clampLife(life: LifeSummary, latestMs: number): LifeSummary {
-  const { startMs, lastRestartMs, lastSeenMs } = life;
-  const aheadMs = Math.max(startMs, lastRestartMs, lastSeenMs) - latestMs;
-  const clamp = (atMs: number): number => (atMs > latestMs ? Math.max(0, atMs - aheadMs) : atMs);
-  return {
-    ...life,
-    startMs: clamp(startMs),
-    lastRestartMs: clamp(lastRestartMs),
-    lastSeenMs: clamp(lastSeenMs),
-  };
-}
 
 /**
  * Removes the votes of unknown naras from a checkpoint. Such a vote cannot be verified. It also

@@ -20,6 +20,8 @@ export interface SimulatedServer extends Process {
   /** Survives restarts. */
   readonly store: ReturnType<typeof createMemoryStore>;
   readonly residents: readonly SimulatedNara[];
+  /** What the persistence has warned of, in all runs. */
+  readonly warnings: readonly string[];
   /** Adds a nara in a browser that is connected to this server. */
   addPage(name: string, create?: CreateInstance): SimulatedNara;
   /** Cuts both of a nara's connections to this server, until it is cancelled. */
@@ -43,6 +45,7 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
   const relay = createSimulatedRelay(world, hasOwnPlaza ? "default" : "tailnet");
   const store = createMemoryStore(clock);
   const bootstrapPeers: BootstrapPeer[] = [];
+  const warnings: string[] = [];
   const ours: SimulatedNara[] = [];
   const registeredWills = new Map<string, string | undefined>();
   const disconnections = new Map<string, number>();
@@ -97,6 +100,7 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
   function startRun() {
     const runClock = scopeClock(clock);
     const log = ({ level, text }: { readonly level: string; readonly text: string }): void => {
+      if (level === "warn") warnings.push(text);
       if (level === "error") world.judge.report("error", `the server logged: ${text}`);
     };
     const state = openResidentState({ store, clock: runClock, log, residents });
@@ -127,6 +131,7 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
   return {
     store,
     residents,
+    warnings,
     addPage: (name, create = createNara) => add(name, "page", create),
     disconnect,
     skew(byMs) {
