@@ -395,7 +395,8 @@ async function leaveNoteAmong(count: number) {
 }
 
 test("a returning nara waits for slow confidants instead of creating extra copies", async () => {
-  const { network, openAlice, holders } = await leaveNoteAmong(14);
+  // At most ten neighbours reply to her hey_there, and she can wait only for those that she knows.
+  const { network, openAlice, holders } = await leaveNoteAmong(10);
   const [, ...slow] = holders().flatMap(({ runtime }) => runtime.mesh.address() ?? []);
   slow.forEach(network.mesh.unplug);
   const restarted = openAlice();

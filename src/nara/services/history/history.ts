@@ -90,8 +90,8 @@ const startupMs = {
   howdys: 6000,
   /** The wait for a reachable peer, after which events are requested over the plaza. */
   plazaFallback: 10_000,
-  /** The time in which the bootstrap peers list all neighbours. */
-  neighbours: 15_000,
+  /** The time in which the bootstrap peers list all neighbours, and the ids of voters. */
+  neighbours: 10_000,
 };
 /**
  * The delay before the first query. The bootstrap peers must first learn this nara's key from its
@@ -259,10 +259,9 @@ export const historyService = builtInService({
     const recoverLatestEvents = async (): Promise<void> => {
       await retry(antiEntropy.pollNow, { ...backoffs.feeds, clock: nara });
       await fetch(fromOnePeer(jobs.recent()), { onIngested: countIngested, select: withKeys });
+      await sleep(nara, startupMs.neighbours);
       // The neighbours' hey_theres supply their addresses.
-      nara.after(startupMs.neighbours, () =>
-        run(fromOnePeer(jobs.greetings(onlineNames())), rankPeers()),
-      );
+      await fetch(fromOnePeer(jobs.greetings(onlineNames())), { onIngested: countIngested });
     };
 
     const recover = async (): Promise<void> => {
