@@ -66,3 +66,35 @@ test("a Go nara that recovers only from our naras gets the reports of Go naras, 
   expect(restarted.statsOf("go-2")).toEqual(goNaras[0].statsOf("go-2"));
   expect(restarted.ledger.observationsAbout("go-2").filter(({ sig }) => sig)).toEqual([]);
 });
+
+// A Go nara says chau twice, so its departures are replaced sooner than its arrivals.
+test.each([9, 12])(
+  "our first nara learns the life of a Go nara that has restarted %i times",
+  async (restarts) => {
+    const network = createNetwork({ crypto: createSimulatedCrypto() });
+    const { clock } = network;
+    const tailnet: Tailnet = new Map();
+    const start = (index: number, run = 0) =>
+      startGoNara(network, {
+        name: `go-${index}`,
+        meshIp: `100.64.0.${index}`,
+        seed: `${run}`,
+        tailnet,
+      });
+    start(1);
+    await clock.pass({ minutes: 3 });
+    let go = start(2);
+    await clock.pass({ minutes: 20 });
+    for (let run = 1; run <= restarts; run++) {
+      await Promise.all([go.stop(), clock.pass({ minutes: 2 })]);
+      go = start(2, run);
+      await clock.pass({ minutes: 6 });
+    }
+    const alice = network.join("alice", { meshIp: "100.64.1.1" });
+    await clock.pass({ minutes: 12 });
+
+    const life = alice.runtime.lives.lifeOf("go-2");
+    expect(life.restarts).toBe(restarts);
+    expect(Math.abs(life.totalUptimeS - (20 + 6 * restarts + 12) * 60)).toBeLessThan(90);
+  },
+);

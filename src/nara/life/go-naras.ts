@@ -75,7 +75,7 @@ export const looksLikeGoNara = (
   !status.flair.includes(browserBadge);
 
 /** Any of our naras has sent a heartbeat after this much uptime. */
-const firstHeartbeatWithinMs = 60_000;
+export const firstHeartbeatWithinMs = 60_000;
 
 /**
  * Returns whether a nara is not absent, and has been up for too long to be one of ours.

@@ -48,7 +48,7 @@ import {
   isAbsent,
   type Uncertainty,
 } from "./fold.ts";
-import { isHeartbeatEvent, isRunningGoNara } from "./go-naras.ts";
+import { firstHeartbeatWithinMs, isHeartbeatEvent, isRunningGoNara } from "./go-naras.ts";
 import { isWithin, type OfflineTracker } from "./offline-tracker.ts";
 import {
   earliest,
@@ -59,7 +59,7 @@ import {
   toReports,
   toStatusChange,
 } from "./read-reports.ts";
-import { replacedUntilMs, rewindSummary, withoutReplacedPast } from "./replaced-past.ts";
+import { byTime, mergeReports, replacedUntilMs, rewindSummary } from "./replaced-past.ts";
 
 /**
  * A life in the protocol's units. Times are Unix seconds, and 0 means unknown or never.
@@ -123,7 +123,7 @@ export interface Lives {
   trustedEventsAbout(name: string): readonly SyncEvent[];
   /**
    * Records a verified event. A recent event counts as liveness evidence for its author. An old
-   * hey_there or chau only makes its author known.
+   * hey_there or chau makes its author known, and is at most a report.
    */
   recordEvent(event: SyncEvent): void;
   /**
@@ -201,6 +201,8 @@ interface TrackedLife {
   evidence: readonly Evidence[];
   /** The reports about the time after the summary, oldest first. */
   reports: readonly LifeReport[];
+  /** The latest greetings of a presumed Go nara that came too late to be evidence, oldest first. */
+  goGreetings: readonly LifeReport[];
   /** The latest witnessed stretches whose evidence has been folded into the summary. */
   pastStretches: readonly Stretch[];
   /** The end of the replaced past when the reports were last read, or 0 if there is none. */
@@ -243,8 +245,6 @@ export const retentionMs = 86_400_000;
 const bufferedMs = 1000;
 /** Bounds the evidence of a flapping nara. The excess is folded into the summary early. */
 const maxEvidence = 64;
-/** Bounds the reports about one nara that still count although the ledger has evicted them. */
-const maxEvictedReports = 200;
 
 export function createLives(deps: LivesDeps): Lives {
   const { me, clock, ledger, offlineTracker, timeoutMsFor } = deps;
@@ -283,6 +283,7 @@ export function createLives(deps: LivesDeps): Lives {
       summary: unknownLife,
       evidence: [],
       reports: [],
+      goGreetings: [],
       pastStretches: [],
       replacedUntilMs: 0,
       folded: unknownLife,
@@ -326,6 +327,7 @@ export function createLives(deps: LivesDeps): Lives {
     entry.pastStretches = stretches.slice(-retainedRuns);
     [entry.summary, entry.summaryUncertainty] = [folded.summary, folded.uncertainty];
     entry.evidence = evidence.slice(old.length);
+    entry.goGreetings = entry.goGreetings.filter(({ atMs }) => atMs > entry.summary.lastSeenMs);
     entry.reports = entry.reports.filter(({ atMs }) => atMs > entry.summary.lastSeenMs);
   };
 
@@ -380,7 +382,21 @@ export function createLives(deps: LivesDeps): Lives {
     entry.evidence = withEvidence(entry.evidence, aheadMs > 0 ? { ...item, aheadMs } : item);
     const surplus = entry.evidence.at(-maxEvidence);
     if (surplus !== undefined) compact(name, entry, surplus.atMs + 1);
+    const wasEvident = isEvidentGoNara(entry);
     refold(name, entry);
+    if (!wasEvident && isEvidentGoNara(entry)) dirty.add(name);
+  };
+
+  /** Makes the author of an old greeting known, and notes a Go nara's before the ledger replaces it. */
+  const recordOldGreeting = (event: SyncEvent): void => {
+    const { emitter: name, tsNs } = event;
+    const entry = entryOf(name);
+    if (tracked.get(name) === undefined) refold(name, entry);
+    if (entry.goNaraSinceMs === undefined || msOf(tsNs) <= entry.summary.lastSeenMs) return;
+    if (entry.goGreetings.some(({ id }) => id === event.id)) return;
+    const added = toReports([event], { name, firstSeenMs: 0, believesHeyThere: () => true });
+    entry.goGreetings = [...entry.goGreetings, ...added].sort(byTime).slice(-maxEvidence);
+    dirty.add(name);
   };
 
   /** Records the agreed uptime of a recent checkpoint. An older one is a report. */
@@ -400,6 +416,7 @@ export function createLives(deps: LivesDeps): Lives {
     const entry = tracked.get(name);
     if (entry?.goNaraSinceMs === undefined) return;
     entry.goNaraSinceMs = undefined;
+    entry.goGreetings = [];
     dirty.add(name);
     refold(name, entry);
   };
@@ -449,26 +466,15 @@ export function createLives(deps: LivesDeps): Lives {
     const inLedger = toReports(events, { name, firstSeenMs, isOurs, believesHeyThere });
     const isUsable = ({ id, atMs }: LifeReport): boolean =>
       !seenIds.has(id) && atMs > summary.lastSeenMs && (isStandalone || atMs < firstSeenMs);
-    // What was read before it became part of the replaced past still counts in full.
-    const past = entry.reports.filter(
-      (report) => report.atMs < entry.replacedUntilMs && isUsable(report),
+    const greetings = replacedGreetings(entry, events).filter(
+      ({ type, atMs }) => type === "chau" || believesHeyThere(atMs),
     );
-    const pastIds = new Set(past.map(({ id }) => id));
-    const current = withoutReplacedPast(inLedger, entry.replacedUntilMs).filter(
-      (report) => isUsable(report) && !pastIds.has(report.id),
-    );
-    const ids = new Set(current.map(({ id }) => id));
-    const evicted = entry.reports
-      .filter(({ id, isOwnWord }) => !isOwnWord && !ids.has(id))
-      .slice(-maxEvictedReports);
-    // Anybody can sign any number of events about itself, so few of them are retained.
-    const own = [...past, ...current].filter(({ isOwnWord }) => isOwnWord).sort(byTime);
-    const surplus = new Set(own.slice(0, evidence.length > 0 ? -maxEvidence : -2));
-    const all = [...evicted, ...past.filter(({ isOwnWord }) => isOwnWord), ...current]
-      .filter((report) => !surplus.has(report))
-      .sort(byTime);
-    entry.reports = all.filter((report) => !isRefuted(report, all));
-    for (const { type, atMs } of current)
+    entry.reports = mergeReports(entry.reports, [...inLedger, ...greetings], {
+      untilMs: greetings.length > 0 ? 0 : entry.replacedUntilMs,
+      maxOwnWords: evidence.length > 0 ? maxEvidence : 2,
+      isUsable,
+    });
+    for (const { type, atMs } of entry.reports)
       if (type === "checkpoint")
         entry.lastCheckpointS = Math.max(entry.lastCheckpointS, Math.floor(atMs / 1000));
     readStart(entry, startClaimsIn(name, events), firstSeenMs);
@@ -581,10 +587,7 @@ export function createLives(deps: LivesDeps): Lives {
       if (isRecent(atMs) || (embedsKey(event) && wasMissedAsBootstrapPeer(name, atMs))) {
         const isBoundary = kind === "chau" || (kind === "hey-there" && !isReconnect(tsNs));
         addEvidence(name, { kind: isBoundary ? kind : "event", atMs, id }, isHeartbeatEvent(event));
-      } else if (embedsKey(event) && tracked.get(name) === undefined) {
-        refold(name, entryOf(name));
-        dirty.add(name);
-      }
+      } else if (embedsKey(event)) recordOldGreeting(event);
       if (isHeartbeatEvent(event)) recordAsOurs(name);
     },
     recordContact(name, atMs) {
@@ -690,7 +693,19 @@ export const lifeFrom = ({
   totalUptimeS: Math.floor(uptimeMs / 1000),
 });
 
-const byTime = (a: LifeReport, b: LifeReport): number => a.atMs - b.atMs;
+/** Returns whether a nara has been seen for too long without a heartbeat to be one of ours. */
+const isEvidentGoNara = ({ goNaraSinceMs = Infinity, folded }: TrackedLife): boolean =>
+  folded.lastSeenMs - goNaraSinceMs >= firstHeartbeatWithinMs;
+
+/**
+ * Returns the fetched greetings of a Go nara that the ledger's `events` lack. Go naras serve no
+ * summaries, but replace nothing either, so these greetings complete the past.
+ */
+function replacedGreetings(entry: TrackedLife, events: readonly SyncEvent[]): LifeReport[] {
+  if (!isEvidentGoNara(entry)) return [];
+  const ids = new Set(events.filter(embedsKey).map(({ id }) => id));
+  return entry.goGreetings.filter(({ id }) => !ids.has(id));
+}
 
 /** Uncertainty is neither stored nor sent, but observers may differ by a grace period after a gap. */
 function assumedUncertaintyOf({ startMs, lastSeenMs, uptimeMs }: LifeSummary): Uncertainty {

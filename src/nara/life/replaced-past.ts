@@ -1,15 +1,17 @@
 /**
  * Deals with the part of a life whose greetings and reports the ledgers have replaced with newer
  * ones (ledger/retention.ts). What is left of that time is misleading: if an arrival has outlived the
- * departure that followed it, the absence looks like uptime. Only a summary can account for it.
+ * departure that followed it, the absence looks like uptime. Only a summary can account for it, or
+ * the complete history that Go naras serve.
  *
  * Times are Unix milliseconds.
  */
+
 import { maxRestarts } from "../base/limits.ts";
 import { msOf } from "../base/nanoseconds.ts";
-import { maxObservationsPerPair } from "../events/observation.ts";
-import { isReconnect, retainedRuns } from "../events/presence.ts";
-import { isSigned, type SyncEvent } from "../events/sync-event.ts";
+import type { Replaceable } from "../events/event-kind.ts";
+import { isReconnect } from "../events/presence.ts";
+import { isSigned, retentionOf, type SyncEvent } from "../events/sync-event.ts";
 import {
   type Evidence,
   type LifeReport,
@@ -19,6 +21,7 @@ import {
   unknownLife,
 } from "./evidence.ts";
 import { type FoldContext, foldLife } from "./fold.ts";
+import { isRefuted } from "./read-reports.ts";
 import { type UptimePeriod, uptimePeriods } from "./reports.ts";
 
 /**
@@ -33,19 +36,22 @@ import { type UptimePeriod, uptimePeriods } from "./reports.ts";
  * @param events The nara's own events, and the trusted events about it.
  */
 export function replacedUntilMs(events: readonly SyncEvent[]): number {
-  const startsMs: number[] = [];
-  const changesMs = new Map<string, number[]>();
-  for (const event of events) {
-    const { kind, payload, emitter, tsNs } = event;
-    if (kind === "hey-there" && !isReconnect(tsNs)) startsMs.push(msOf(tsNs));
-    if (kind === "observation" && payload.type === "status-change" && isSigned(event))
-      changesMs.set(emitter, [...(changesMs.get(emitter) ?? []), msOf(tsNs)]);
+  const hasSaidChau = events.some(({ kind }) => kind === "chau");
+  const marksChange = (event: SyncEvent): boolean =>
+    event.kind === "observation"
+      ? event.payload.type === "status-change" && isSigned(event)
+      : event.kind === "hey-there" && !isReconnect(event.tsNs) && hasSaidChau;
+  const bySeries = new Map<string, Replaceable & { readonly timesMs: number[] }>();
+  for (const event of events.filter(marksChange)) {
+    const retention = retentionOf(event);
+    if (retention.class === "regular") continue;
+    const series = bySeries.get(retention.series) ?? { ...retention, timesMs: [] };
+    series.timesMs.push(msOf(event.tsNs));
+    bySeries.set(retention.series, series);
   }
-  const boundsMs = [...changesMs.values()]
-    .filter(({ length }) => length >= maxObservationsPerPair)
-    .map((timesMs) => Math.min(...timesMs));
-  if (startsMs.length > retainedRuns && events.some(({ kind }) => kind === "chau"))
-    boundsMs.push(startsMs.sort((a, b) => a - b)[1] ?? 0);
+  const boundsMs = [...bySeries.values()]
+    .filter(({ timesMs, limit }) => timesMs.length >= limit)
+    .map(({ timesMs, keepsEarliest }) => timesMs.sort((a, b) => a - b)[keepsEarliest ? 1 : 0] ?? 0);
   // Other naras may have dated the same change a little earlier.
   return Math.max(0, ...boundsMs.map((atMs) => atMs - maxSkewMs));
 }
@@ -59,6 +65,44 @@ export const withoutReplacedPast = (
     if (report.atMs >= untilMs || report.type === "checkpoint") return report;
     return report.type === "restart" ? { ...report, online: undefined } : [];
   });
+
+/** Bounds the reports about one nara that still count although the ledger has evicted them. */
+const maxEvictedReports = 200;
+
+export const byTime = (a: LifeReport, b: LifeReport): number => a.atMs - b.atMs;
+
+interface MergeRules {
+  /** The end of the replaced past, or 0 if there is none. */
+  readonly untilMs: number;
+  /** How many of the nara's own greetings count. At least 1. */
+  readonly maxOwnWords: number;
+  isUsable(report: LifeReport): boolean;
+}
+
+/** Merges the known reports with those just read. Returns the ones that count, oldest first. */
+export function mergeReports(
+  known: readonly LifeReport[],
+  read: readonly LifeReport[],
+  { untilMs, maxOwnWords, isUsable }: MergeRules,
+): LifeReport[] {
+  // What was read before it became part of the replaced past still counts in full.
+  const past = known.filter((report) => report.atMs < untilMs && isUsable(report));
+  const pastIds = new Set(past.map(({ id }) => id));
+  const current = withoutReplacedPast(read, untilMs).filter(
+    (report) => isUsable(report) && !pastIds.has(report.id),
+  );
+  const ids = new Set(current.map(({ id }) => id));
+  const evicted = known
+    .filter(({ id, isOwnWord }) => !isOwnWord && !ids.has(id))
+    .slice(-maxEvictedReports);
+  // Anybody can sign any number of events about itself, so few of them are retained.
+  const own = [...past, ...current].filter(({ isOwnWord }) => isOwnWord).sort(byTime);
+  const surplus = new Set(own.slice(0, -maxOwnWords));
+  const all = [...evicted, ...past.filter(({ isOwnWord }) => isOwnWord), ...current]
+    .filter((report) => !surplus.has(report))
+    .sort(byTime);
+  return all.filter((report) => !isRefuted(report, all));
+}
 
 /** Returns the `uptimePeriods` after the replaced past. */
 export function retainedPeriods(
