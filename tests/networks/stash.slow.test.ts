@@ -398,10 +398,10 @@ test("a returning nara waits for slow confidants instead of creating extra copie
   // At most ten neighbours reply to her hey_there, and she can wait only for those that she knows.
   const { network, openAlice, holders } = await leaveNoteAmong(10);
   const [, ...slow] = holders().flatMap(({ runtime }) => runtime.mesh.address() ?? []);
-  slow.forEach(network.mesh.unplug);
+  slow.forEach(network.mesh.cut);
   const restarted = openAlice();
   await network.clock.pass({ seconds: 25 });
-  slow.forEach(network.mesh.plugIn);
+  slow.forEach(network.mesh.restore);
   await network.clock.pass({ minutes: 2 });
   expect(holders()).toHaveLength(3);
   expect(confidantsOf(restarted)).toHaveLength(3);
