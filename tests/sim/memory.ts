@@ -28,6 +28,8 @@ import type { Truth } from "./truth.ts";
 export interface MemoryJudge {
   /** Records what an instance loses for lack of capacity. Call it before the instance starts. */
   watch(instance: Nara): void;
+  /** Returns whether an instance holds a social event, or has lost it only for lack of capacity. */
+  hasReceived(instance: Nara, id: string): boolean;
   checkOwnTease(author: Nara, tease: TeaseDelivery): void;
   /** Checks the bounds on heartbeats, greetings, pings and reports, which hold at all times. */
   checkBookkeeping(nara: SimulatedNara): void;
@@ -50,6 +52,8 @@ const wantedConfidants = 3;
 
 export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): MemoryJudge {
   const losses = new WeakMap<Ledger, CapacityLosses>();
+  const hasReceived: MemoryJudge["hasReceived"] = ({ runtime: { ledger } }, id) =>
+    ledger.has(id) || losses.get(ledger)?.ids.has(id) === true;
 
   const checkSpread = (naras: readonly SimulatedNara[], calmNs: bigint): void => {
     const held = new Map<string, { event: SyncEventOf<"social">; rule: Rule; holder: string }>();
@@ -60,15 +64,17 @@ export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): Mem
       }
     for (const nara of naras) {
       const ledger = ledgerOf(nara);
-      const windowNs = windowStartNs(nara, naras);
-      const { ids, horizonNs = 0n } = losses.get(ledger) ?? {};
+      const peers = nara.instance().runtime.mesh.bootstrapPeers();
+      const residents = naras.filter(({ name }) => peers.some((peer) => peer.name === name));
+      const windowNs = windowStartNs(nara, residents);
+      // In a village, events travel through the residents, so their capacity is a limit too.
+      const lossesOnPath = [nara, ...residents].flatMap((hop) => losses.get(ledgerOf(hop)) ?? []);
       for (const [id, { event, rule, holder }] of held) {
         const { type, reason, actor, target } = event.payload;
         const atMs = truth.toVirtualMs(secondsOf(event.tsNs));
         const isExcused =
           !wants(nara, event.payload) ||
-          ids?.has(id) ||
-          event.tsNs < horizonNs ||
+          lossesOnPath.some(({ ids, horizonNs }) => ids.has(id) || event.tsNs < horizonNs) ||
           (event.tsNs <= windowNs && atMs < (nara.presentSinceMs() ?? 0));
         if (isExcused || holder === nara.name) continue;
         count(rule);
@@ -141,11 +147,12 @@ export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): Mem
         return fetchChanges(...args);
       };
     },
-    checkOwnTease({ name, personality, runtime: { ledger } }, { id, target, reason }) {
-      if (!storesSocial(personality, "tease", reason)) return;
+    hasReceived,
+    checkOwnTease(author, { id, target, reason }) {
+      if (!storesSocial(author.personality, "tease", reason)) return;
       count("own-tease");
-      if (!ledger.has(id) && !losses.get(ledger)?.ids.has(id))
-        report("own-tease", `${name} has not stored its tease of ${target}`);
+      if (!hasReceived(author, id))
+        report("own-tease", `${author.name} has not stored its tease of ${target}`);
     },
     checkBookkeeping,
     checkAfterCalm(running, calmNs) {
@@ -177,9 +184,7 @@ const wants = ({ identity }: SimulatedNara, { type, reason }: SocialPayload): bo
   storesSocial(identity.personality, type, reason);
 
 /** For a page, returns where the shortest window of its residents begins. Otherwise returns 0. */
-function windowStartNs(nara: SimulatedNara, naras: readonly SimulatedNara[]): bigint {
-  const peers = nara.instance().runtime.mesh.bootstrapPeers();
-  const residents = naras.filter(({ name }) => peers.some((peer) => peer.name === name));
+function windowStartNs(nara: SimulatedNara, residents: readonly SimulatedNara[]): bigint {
   if (residents.includes(nara)) return 0n;
   const isWanted = (event: SyncEvent) => isInteraction(event) && wants(nara, event.payload);
   const startsNs = residents

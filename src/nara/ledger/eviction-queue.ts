@@ -26,7 +26,8 @@
  * newcomer, its "owner". The owner is the author or, if the author is trusted, the newcomer that
  * the event mentions. The owner with the most events loses an event first, so a flood displaces
  * only itself. An owner's latest hey_there or chau is evicted last, because it contains the key and
- * shows whether the nara has left.
+ * shows whether the nara has left. A regular visitor causes enough reports to fill its share, so
+ * an owner that has stayed loses a report or a tease, whichever it has more of.
  *
  * The Go implementation never evicts events of the highest importance, and stops at the first such
  * event. This queue evicts them too, but last within their group.
@@ -72,6 +73,15 @@ const newcomersFirst = [...unverifiedGroups, aboutNewcomers, aboutStayed, others
 const stayedFirst = [...unverifiedGroups, aboutStayed, aboutNewcomers, others];
 const othersFirst = [...unverifiedGroups, others, aboutNewcomers, aboutStayed];
 
+const keyPriority = 0;
+const byOthersPriority = 1;
+export const teasePriority = 2;
+
+const rankOf = (group: number, priority: number): number =>
+  (group + 1) * ranksPerGroup - 1 - priority;
+const stayedTeaseRank = rankOf(aboutStayed, teasePriority);
+const stayedReportRank = rankOf(aboutStayed, byOthersPriority);
+
 const groupOfRank = (rank: number): number => Math.floor(rank / ranksPerGroup);
 
 const hasOwners = (index: number): boolean => index === aboutNewcomers || index === aboutStayed;
@@ -89,6 +99,9 @@ export function createEvictionQueue(deps: EvictionDeps) {
   const countsByGroup = sizes.map((_, index) =>
     hasOwners(index) ? createNewcomerCounts() : undefined,
   );
+  /** For each owner that has stayed, its reports minus its teases. Absent if that is 0. */
+  const reportSurpluses = new Map<string | undefined, number>();
+  const reportSurplusOf = (owner: string | undefined): number => reportSurpluses.get(owner) ?? 0;
 
   const sizeOf = (index: number): number => sizes[index] ?? 0;
 
@@ -130,16 +143,21 @@ export function createEvictionQueue(deps: EvictionDeps) {
     // Lower numbers are more important, so this caps hearsay at the importance of a tease.
     const priority = isHearsay ? Math.max(teasePriority, ownPriority) : ownPriority;
     return {
-      rank: ownGroup * ranksPerGroup + ranksPerGroup - 1 - priority,
+      rank: rankOf(ownGroup, priority),
       owner: isOfNewcomer ? newcomer : undefined,
     };
   };
 
   const count = (slot: number, change: 1 | -1): void => {
-    const index = groupOfRank(ranks.at(slot));
+    const rank = ranks.at(slot);
+    const index = groupOfRank(rank);
     sizes[index] = sizeOf(index) + change;
     const owner = owners.get(slot);
     if (owner !== undefined) countsByGroup[index]?.count(owner, change);
+    if (rank !== stayedReportRank && rank !== stayedTeaseRank) return;
+    const surplus = reportSurplusOf(owner) + (rank === stayedReportRank ? change : -change);
+    if (surplus === 0) reportSurpluses.delete(owner);
+    else reportSurpluses.set(owner, surplus);
   };
 
   const add = (slot: number, event: SyncEvent, trust: EventTrust): void => {
@@ -169,6 +187,7 @@ export function createEvictionQueue(deps: EvictionDeps) {
     const index = groupOrder().find((group) => sizes[group] !== 0) ?? others;
     const owner = countsByGroup[index]?.nameWithMost();
     for (let rank = index * ranksPerGroup; groupOfRank(rank) === index; rank++) {
+      if (rank === stayedTeaseRank && reportSurplusOf(owner) > 0) continue;
       const first = orders[rank]?.first(
         owner === undefined ? undefined : (slot) => (owners.get(slot) ?? owner) >= owner,
       );
@@ -203,6 +222,7 @@ export function createEvictionQueue(deps: EvictionDeps) {
       if (slot === undefined) return true;
       const { rank, owner } = classify(event, trust);
       const firstRank = ranks.at(slot);
+      if (rank === stayedTeaseRank && firstRank === stayedReportRank) return false;
       const order = groupOrder();
       const difference =
         order.indexOf(groupOfRank(rank)) - order.indexOf(groupOfRank(firstRank)) ||
@@ -213,10 +233,6 @@ export function createEvictionQueue(deps: EvictionDeps) {
     },
   };
 }
-
-const keyPriority = 0;
-const byOthersPriority = 1;
-export const teasePriority = 2;
 
 /**
  * Returns the priority of an event among those that a newcomer owns. From most to least important:

@@ -151,6 +151,19 @@ test("fresh Sybil identities cannot displace newcomers of the tier stayed", () =
   expect(visit.filter(({ id }) => ledger.has(id))).toEqual(visit);
 });
 
+test("the reports about a regular visitor and its teases do not crowd each other out", () => {
+  const ledger = createLedger({
+    capacity: 10,
+    tierOf: (name) => (name === "bob" ? "stayed" : "trusted"),
+  });
+  const reports = times(20, (tsNs) => signed(change(tsNs)));
+  const teases = times(20, (tsNs) => tease(tsNs + 100n, "bob", "alice"));
+  for (const event of [...reports, ...teases]) addEvent(ledger, event);
+  expect(ledger.events()).toEqual([...reports.slice(-5), ...teases.slice(-5)]);
+  for (const event of times(20, (tsNs) => signed(change(tsNs + 200n)))) addEvent(ledger, event);
+  expect(ledger.ofKind("social")).toEqual(teases.slice(-4));
+});
+
 test("checkpoints about untrusted naras take at most about a quarter of a full ledger", () => {
   const ledger = createLedger({
     capacity: 100,

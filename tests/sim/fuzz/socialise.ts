@@ -4,8 +4,9 @@ import type { TeaseDelivery } from "../../../src/nara/services/gossip/direct.ts"
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import type { World } from "../world.ts";
 
-/** Every personality stores the first, and only some store the others. */
-const reasons = ["comeback", "nice-number", "random"];
+/** Every personality stores a tease with this reason. */
+export const universalReason = "comeback";
+const reasons = [universalReason, "nice-number", "random"];
 /** The chances are for the whole network, so that a large one costs little more than a small one. */
 const chancePerMinute = { tease: 0.6, postcard: 0.1, note: 0.2 };
 
@@ -17,13 +18,14 @@ export async function teaseSomebody(
   world: World,
   nara: SimulatedNara,
   random: Random,
+  reason?: string,
 ): Promise<TeaseDelivery | undefined> {
   const author = nara.instance();
   const target = pick(
     world.naras.filter((other) => other !== nara),
     random,
   );
-  const sent = target && (await author.tease(target.name, pick(reasons, random)));
+  const sent = target && (await author.tease(target.name, reason ?? pick(reasons, random)));
   if (!sent?.ok) return undefined;
   world.judge.checkOwnTease(author, sent.value);
   return sent.value;
