@@ -7,6 +7,7 @@ import type { KeyPair, MeshHandler, MeshRequest, Ports } from "./base/ports.ts";
 import type { CreateEndpoint, MeshNeighbour } from "./mesh/endpoints/endpoint.ts";
 import { createWorkBudget, type WorkBudget } from "./mesh/endpoints/work-budget.ts";
 import { createMeshRouter } from "./mesh/router.ts";
+import { nameHeader } from "./mesh/wire/auth.ts";
 import { isPrivateAddress } from "./mesh/wire/protocol.ts";
 import type { Neighbour } from "./neighbours/neighbour.ts";
 import type { Runtime } from "./runtime/runtime.ts";
@@ -105,7 +106,12 @@ export function createNaraRequests(
   let webApi: WebApi | undefined;
 
   return {
-    handle: (request: MeshRequest) => (webApi?.handle ?? meshRouter)(request),
+    handle(request: MeshRequest) {
+      // The name is not authenticated yet, but a false one can only make this nara skip a heartbeat.
+      const caller = request.headers.get(nameHeader) ?? request.headers.get("x-nara-from");
+      if (caller !== undefined) presence.noteCaller(caller);
+      return (webApi?.handle ?? meshRouter)(request);
+    },
     /** Returns the web API, or undefined while it is disabled. */
     webApi: () => webApi,
     setWebApi(create: WebApiFactory | undefined): void {

@@ -97,9 +97,9 @@ test("a nara whose clock was set back still publishes its heartbeats", async () 
     runtime
       .apiOf(probe)
       .emit(social, heartbeatPayload("ana"), { atNs: clock.nowNs() + nsOfMs(hours * 3_600_000) });
-  const before = published("nara/plaza/social").length;
+  const before = published("nara/plaza/heartbeat").length;
   await clock.pass({ minutes: 3 });
-  expect(published("nara/plaza/social").length).toBeGreaterThan(before);
+  expect(published("nara/plaza/heartbeat").length).toBeGreaterThan(before);
 });
 
 test("a ledger that was persisted full of heartbeats is cleaned on loading", async () => {

@@ -78,8 +78,12 @@ test.for([
 });
 
 test("a nara asks three bootstrap peers for news, and one for a confirmation", async () => {
-  const { clock, join } = await openVillage(2);
+  const { clock, join, residents } = await openVillage(2);
+  join("ben");
   await clock.pass({ minutes: 2 });
+  // No event tells of these restarts, so they are news even after ana has fetched the history.
+  for (const { lives } of residents.map(({ runtime }) => runtime))
+    lives.restore("ben", { ...lives.summaryOf("ben"), restarts: 5 });
   const queries = countRequests(join("ana"), "acquaintances");
   await clock.pass({ seconds: 20 });
   expect(queries()).toBe(3);

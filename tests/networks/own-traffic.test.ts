@@ -40,6 +40,7 @@ test("in two hours, five naras with unusual names publish only messages that the
     "nara/newspaper",
     "nara/peer/…",
     "nara/plaza/chau",
+    "nara/plaza/heartbeat",
     "nara/plaza/hey_there",
     "nara/plaza/howdy",
     "nara/plaza/social",

@@ -6,6 +6,7 @@
 import { assert, expect, test } from "vitest";
 import type { AppNara } from "../../src/app/app-nara.ts";
 import type { StashView } from "../../src/app/view/view.ts";
+import type { MeshTransport } from "../../src/nara/base/ports.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
 import { memoryProfile } from "../../src/nara/identity/host.ts";
 import { refreshTopic, stashRequest } from "../../src/nara/services/stash/messages.ts";
@@ -382,8 +383,15 @@ test("a stale copy that is recovered first does not overwrite the newer ones", a
 /** Creates a scene in which Alice has written a note among `count` neighbours, and has left. */
 async function leaveNoteAmong(count: number) {
   const network = createAppNetwork({ crypto });
+  /** The addresses whose own requests time out. */
+  const stalled = new Set<string | undefined>();
+  const wrapMesh = (mesh: MeshTransport): MeshTransport => ({
+    ...mesh,
+    send: (...request) =>
+      stalled.has(mesh.address()) ? new Promise(() => {}) : mesh.send(...request),
+  });
   const others = Array.from({ length: count }, (_, index) =>
-    network.join(`friend-${index}`, { meshIp: `100.64.1.${index + 1}` }),
+    network.join(`friend-${index}`, { meshIp: `100.64.1.${index + 1}`, wrapMesh }),
   );
   const openAlice = (): AppNara => network.join("alice", { meshIp: addressOf("alice") });
   const holders = () => others.filter((nara) => countStoredBy(nara) > 0);
@@ -391,17 +399,19 @@ async function leaveNoteAmong(count: number) {
   await network.clock.pass({ minutes: 1 });
   await writeNote(network, alice, "water the fern");
   await stopNara(network, alice);
-  return { network, openAlice, holders };
+  return { network, openAlice, holders, stalled };
 }
 
 test("a returning nara waits for slow confidants instead of creating extra copies", async () => {
   // At most ten neighbours reply to her hey_there, and she can wait only for those that she knows.
-  const { network, openAlice, holders } = await leaveNoteAmong(10);
+  const { network, openAlice, holders, stalled } = await leaveNoteAmong(10);
   const [, ...slow] = holders().flatMap(({ runtime }) => runtime.mesh.address() ?? []);
   slow.forEach(network.mesh.cut);
+  for (const address of slow) stalled.add(address);
   const restarted = openAlice();
   await network.clock.pass({ seconds: 25 });
   slow.forEach(network.mesh.restore);
+  stalled.clear();
   await network.clock.pass({ minutes: 2 });
   expect(holders()).toHaveLength(3);
   expect(confidantsOf(restarted)).toHaveLength(3);

@@ -167,7 +167,7 @@ export function createTruth({ clock, plaza }: Pick<Simulation, "clock" | "plaza"
 function kindOf({ topic, payload }: PlazaTraffic): Sighting["kind"] | undefined {
   if (topic === "nara/plaza/hey_there") return "hey-there";
   if (topic === "nara/plaza/chau") return "chau";
-  if (topic !== "nara/plaza/social") return undefined;
+  if (topic !== "nara/plaza/social" && topic !== "nara/plaza/heartbeat") return undefined;
   const text = fromUtf8(payload);
   return text.includes('"reason":"still-here"') && text.includes('"sig":')
     ? "heartbeat"

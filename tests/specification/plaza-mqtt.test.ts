@@ -37,7 +37,7 @@ describe("Conceptual Model", () => {
       "nara/plaza/hey_there": 0,
       "nara/plaza/chau": 0,
       "nara/plaza/howdy": 0,
-      "nara/plaza/social": 0,
+      "nara/plaza/heartbeat": 0,
       "nara/newspaper/ana": 0,
       "nara/plaza/stash_refresh": 0,
     });
@@ -73,7 +73,7 @@ describe("Invariants", () => {
     for (const path of [
       "plaza/hey_there",
       "plaza/howdy",
-      "plaza/social",
+      "plaza/heartbeat",
       "plaza/chau",
       "newspaper/ana",
     ]) {
@@ -249,7 +249,7 @@ describe("Test Oracle", () => {
       await clock.pass({ minutes: 3 });
       void ana.stop();
       await clock.pass({ seconds: 1 });
-      for (const topic of ["nara/plaza/hey_there", "nara/plaza/social", "nara/plaza/chau"]) {
+      for (const topic of ["nara/plaza/hey_there", "nara/plaza/heartbeat", "nara/plaza/chau"]) {
         const events = published(topic, "ana");
         expect(events.length).toBeGreaterThan(0);
         for (const { id, emitter, sig } of events) {

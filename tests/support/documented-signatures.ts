@@ -53,7 +53,7 @@ export function documentedSignatureOf(
       content: `chau:${From}:${PublicKey}`,
     });
   }
-  if (topic === "nara/plaza/social") {
+  if (topic === "nara/plaza/social" || topic === "nara/plaza/heartbeat") {
     const { type, actor = "", target = "", reason = "", witness = "" } = inner(fields, "social");
     return verifyEvent(text, fields, {
       author: str(actor),

@@ -13,6 +13,8 @@ import type { RelaySetup } from "./simulated-relay.ts";
 export interface FlakyNetwork {
   readonly goCount: number;
   readonly seed: string;
+  /** The size of each Go ledger. A small one stands in for months of events. */
+  readonly ledgerCapacity?: number;
 }
 
 type Twins = Awaited<ReturnType<typeof startTwins>>;
@@ -21,13 +23,18 @@ type Twins = Awaited<ReturnType<typeof startTwins>>;
 const outage = { ms: 5000, turns: 14 };
 
 /** Resolves when each Go nara has had the time to ping all others. Our server is not started. */
-export async function startFlakyNetwork({ goCount, seed }: FlakyNetwork, setup: RelaySetup) {
-  const server = createServer({ names: [], hasBootstrapPeers: false, setup, seed });
+export async function startFlakyNetwork({ goCount, ...options }: FlakyNetwork, setup: RelaySetup) {
+  const server = createServer({ names: [], hasBootstrapPeers: false, setup, seed: options.seed });
   const { clock, network } = server;
   const tailnet: Tailnet = new Map();
-  const goNaras = Array.from({ length: goCount }, (_, index) =>
-    startGoNara(network, { name: `go-${index}`, meshIp: `100.64.0.${index + 1}`, seed, tailnet }),
-  );
+  const startGo = (index: number) =>
+    startGoNara(network, {
+      name: `go-${index}`,
+      meshIp: `100.64.0.${index + 1}`,
+      tailnet,
+      ...options,
+    });
+  const goNaras = Array.from({ length: goCount }, (_, index) => startGo(index));
   await clock.pass({ minutes: 1 + goCount / 2 });
   const startOutage = (turn: number): void => {
     for (const [index, go] of goNaras.entries()) go.setReachable(index % outage.turns !== turn);
@@ -42,7 +49,12 @@ export async function startFlakyNetwork({ goCount, seed }: FlakyNetwork, setup: 
       .reduce((sum, record) => sum + record[field], 0);
   return {
     ...server,
+    goNaras,
     goRecordsOf,
+    restartGo(index: number): void {
+      goNaras[index]?.kill();
+      goNaras[index] = startGo(index);
+    },
     /** Lets time pass, and returns the regular pings per minute among the Go naras. */
     async measurePings(minutes: number): Promise<number> {
       const before = sumAmongGo("regularPings");
@@ -54,7 +66,7 @@ export async function startFlakyNetwork({ goCount, seed }: FlakyNetwork, setup: 
   };
 }
 
-async function startTwins(flaky: FlakyNetwork, setup: RelaySetup) {
+export async function startTwins(flaky: FlakyNetwork, setup: RelaySetup) {
   const untouched = await startFlakyNetwork(flaky, setup);
   const visited = await startFlakyNetwork(flaky, setup);
   await visited.start();

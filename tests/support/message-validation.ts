@@ -49,6 +49,7 @@ const eventServices: ReadonlyMap<string, readonly [svc: string, payload: string]
   ["nara/plaza/hey_there", ["hey-there", "hey_there"]],
   ["nara/plaza/chau", ["chau", "chau"]],
   ["nara/plaza/social", ["social", "social"]],
+  ["nara/plaza/heartbeat", ["social", "social"]],
 ]);
 
 function kindErrors(topic: string, message: JsonFields, from: string): string[] {

@@ -37,6 +37,7 @@ export async function startMixedNetwork(brokerKind: BrokerKind, seed = "") {
    * them, which is a bug in the reference (go-outages.slow.test.ts).
    */
   const vanishedGoNaras = new Set<string>();
+  let hasServerCrashed = false;
   const firstStartsS = new Map<string, number>();
   const nowS = (): number => secondsOf(clock.nowNs());
   const ours = (): readonly Nara[] => [...server.residents(), ...pages.values()];
@@ -77,9 +78,9 @@ export async function startMixedNetwork(brokerKind: BrokerKind, seed = "") {
   await clock.pass({ minutes: 11 });
 
   /** Returns a nara's uptime according to each of our naras, by the observer's name. */
-  const uptimesOf = (name: string): Record<string, number> =>
+  const uptimesOf = (name: string, observers = ours()): Record<string, number> =>
     Object.fromEntries(
-      ours().map((nara) => [nara.name, nara.runtime.lives.lifeOf(name).totalUptimeS]),
+      observers.map((nara) => [nara.name, nara.runtime.lives.lifeOf(name).totalUptimeS]),
     );
   const goUptimesOf = (name: string): Record<string, number> =>
     Object.fromEntries(
@@ -88,12 +89,19 @@ export async function startMixedNetwork(brokerKind: BrokerKind, seed = "") {
 
   const findDisagreements = (name: string): string[] => {
     const problems: string[] = [];
-    const groups = goNames.includes(name)
-      ? [uptimesOf(name), goUptimesOf(name)]
-      : [{ ...uptimesOf(name), ...goUptimesOf(name) }];
-    for (const group of groups) {
+    const [all, go] = [uptimesOf(name), goUptimesOf(name)];
+    const isPublic = ({ runtime }: Nara) => runtime.mesh.announcedAddress() !== undefined;
+    const informed = uptimesOf(name, ours().filter(isPublic));
+    const groups = goNames.includes(name) ? [informed, go] : [{ ...informed, ...go }];
+    // Naras without a public address never get the Go naras' reports of when a crash happened.
+    const hasCrashed =
+      vanishedGoNaras.has(name) || (hasServerCrashed && residentNames.includes(name));
+    for (const group of [...groups, all]) {
       const uptimes = Object.values(group);
-      if (Math.max(...uptimes) - Math.min(...uptimes) > toleranceS)
+      if (
+        Math.max(...uptimes) - Math.min(...uptimes) >
+        (group === all && hasCrashed ? 300 : toleranceS)
+      )
         problems.push(`uptime of ${name}: ${JSON.stringify(group)}`);
     }
     const actual = restarts.get(name) ?? 0;
@@ -153,6 +161,7 @@ export async function startMixedNetwork(brokerKind: BrokerKind, seed = "") {
     async crashServer(): Promise<void> {
       await server.write();
       await clock.pass({ seconds: 30 });
+      hasServerCrashed = true;
       await server.crash();
     },
     startServer,

@@ -100,14 +100,18 @@ export function createServer(options: ServerOptions = {}) {
       residents = [];
       runs += 1;
       for (const name of names.slice(0, joining)) {
-        const resident = relay.join(name, {
-          seed: `${name} ${souls}`,
-          device: `${name} ${runs}${seed}`,
-          plaza,
-          bootstrapPeers: hasBootstrapPeers ? keys : [],
-          checkpointSchedule: "early",
-          startsLater: true,
-        });
+        const resident = relay.join(
+          name,
+          {
+            seed: `${name} ${souls}`,
+            device: `${name} ${runs}${seed}`,
+            plaza,
+            bootstrapPeers: hasBootstrapPeers ? keys : [],
+            checkpointSchedule: "early",
+            startsLater: true,
+          },
+          true,
+        );
         await advanceWhile(residentState.restore(resident).then(resident.start), staggerMs);
         residents.push(resident);
       }

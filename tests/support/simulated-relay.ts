@@ -183,13 +183,13 @@ export function createSimulatedRelay(network: Pick<Simulation, "createPorts">, s
 /** Creates a stopped relay whose `join` starts a nara that is connected to it. */
 export function createNetworkRelay(network: Network, setup: RelaySetup) {
   const relay = createSimulatedRelay(network, setup);
-  const join = (name: string, options: JoinOptions = {}): Nara => {
+  const join = (name: string, options: JoinOptions = {}, isResident = false): Nara => {
     const { seed = `${name} of the seed` } = options;
     const publicKey = encodeBase64(network.crypto.keyPair(seedOf(seed)).publicKey);
     return network.join(name, {
       ...options,
       meshIp: privateAddressOf(labelOfName(name)),
-      wrapMesh: (tunnel) => relay.connect({ name, publicKey }, tunnel),
+      wrapMesh: (tunnel) => relay.connect({ name, publicKey, isResident }, tunnel),
     });
   };
   return { ...relay, join };

@@ -37,6 +37,8 @@ export const regular: Retention = { class: "regular" };
 export interface EventTopic<Payload> {
   /** The MQTT topic on which the events are published and received. */
   readonly filter: string;
+  /** A second topic, which only our naras read. An event goes there if its emitter asks for it. */
+  readonly ownTopic?: string;
   readonly qos: PlazaQos;
   /**
    * Rate limit per author, in events per minute. The limit should be generous, because dropped

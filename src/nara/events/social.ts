@@ -85,7 +85,13 @@ export const social = storedEvent("social", {
    * Only heartbeats are published on the plaza automatically (docs/explanation/trust-and-life.md).
    * A tease is published only if it cannot be delivered over the mesh (services/gossip/direct.ts).
    */
-  plaza: { filter: "nara/plaza/social", qos: 0, perMinute: 60, isPublished: isHeartbeat },
+  plaza: {
+    filter: "nara/plaza/social",
+    ownTopic: "nara/plaza/heartbeat",
+    qos: 0,
+    perMinute: 60,
+    isPublished: isHeartbeat,
+  },
   payloadKey: "social",
   payload,
   content: (p) => `${p.type}:${p.actor}:${p.target}:${p.reason}:${p.witness}`,

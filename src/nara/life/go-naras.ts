@@ -16,13 +16,15 @@
  * | `isRunningGoNara` | no heartbeat, although one is overdue | do extra work for Go naras |
  */
 
+import { nsOfS } from "../base/nanoseconds.ts";
 import type { MeshTransport } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { voterTolerance } from "../events/checkpoint.ts";
 import { isHeartbeat } from "../events/social.ts";
-import { isSigned, type SyncEvent, targetOf } from "../events/sync-event.ts";
+import { isSigned, oldestFirst, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 import { browserBadge } from "../identity/flair.ts";
+import type { Ledger } from "../ledger/ledger.ts";
 
 interface HasOnlineState {
   readonly online: OnlineState | undefined;
@@ -114,11 +116,28 @@ export const goPush = { periodMs: 30_000, maxReceivers: 12 } as const;
 // ── What a Go nara is told ────────────────────────────────────────────────────────────────────
 
 /**
+ * Returns the transport mode for this nara's Status. Go naras cannot ping a nara without a public
+ * address. It therefore claims the gossip mode, for which they wait an hour instead of five minutes.
+ */
+export const announcedTransportMode = (
+  mode: string,
+  { hasAddress, hasGoNeighbours }: Readonly<Record<"hasAddress" | "hasGoNeighbours", boolean>>,
+): string => (hasGoNeighbours && !hasAddress ? "gossip" : mode);
+
+/** Undoes `announcedTransportMode`. A nara that really is in gossip mode needs an address. */
+export const actualTransportMode = ({
+  transportMode,
+  meshIp,
+}: Readonly<Record<"transportMode" | "meshIp", string>>): string =>
+  transportMode === "gossip" && meshIp === "" ? "mqtt" : transportMode;
+
+/**
  * Returns whether an event may be sent to a Go nara, in a zine or in a sync response. Events by a
  * Go nara are withheld, because a late copy can count as its restart. So are reports and pings
- * about a Go nara. Checkpoints are safe, because the plaza has delivered them to all Go naras.
+ * about a Go nara, and heartbeats, which would fill its ledger. Checkpoints are safe, because the
+ * plaza has delivered them to all Go naras.
  *
- * Ledger responses on the plaza need no filter, because they hold only social events, and Go
+ * Ledger responses on the plaza need no such filter, because they hold only interactions, and Go
  * does not mark their authors as seen.
  */
 export function maySendToGo(
@@ -126,33 +145,61 @@ export function maySendToGo(
   { mayBeGoNara }: Pick<PeerLookup, "mayBeGoNara">,
 ): boolean {
   if (event.kind === "checkpoint") return true;
-  return !mayBeGoNara(event.emitter) && (event.kind === "social" || !mayBeGoNara(targetOf(event)));
+  if (mayBeGoNara(event.emitter)) return false;
+  return event.kind === "social" ? !isHeartbeat(event.payload) : !mayBeGoNara(targetOf(event));
 }
 
 /**
- * Selects the events for a zine to a Go nara. A Go nara counts a restart if a zine contains any
- * event by a nara that it considers absent (docs/reference/protocol/events-and-ledger.md §4, Batch
- * order). In addition to `maySendToGo`, two kinds of events are therefore omitted:
- * - Pings and observations that are newer than their author's last heartbeat. The author may have
- *   crashed since, and the receiver would then count a false restart.
+ * Returns whether an event may be in a zine for a Go nara. A Go nara counts a restart if a zine
+ * contains any event by a nara that it considers absent
+ * (docs/reference/protocol/events-and-ledger.md §4, Batch order). In addition to `maySendToGo`, two
+ * kinds of events are therefore omitted:
+ * - Pings. They are so frequent that some would still circulate after every crash of their author.
  * - The chau of a nara that is online again. A receiver that missed the later hey_there would mark
  *   that nara as absent.
- *
- * @param events Sorted oldest first.
  */
-export function selectZineEventsForGo(
-  events: readonly SyncEvent[],
-  lives: PeerLookup,
-): readonly SyncEvent[] {
-  const heartbeatsNs = new Map(
-    events.filter(isHeartbeatEvent).map(({ emitter, tsNs }) => [emitter, tsNs]),
-  );
-  return events.filter((event) => {
-    const { kind, emitter, tsNs } = event;
-    if (!maySendToGo(event, lives)) return false;
-    if (kind === "chau") return lives.lifeOf(emitter).online !== "ONLINE";
-    return (kind !== "ping" && kind !== "observation") || tsNs <= (heartbeatsNs.get(emitter) ?? 0n);
-  });
+export const mayGossipToGo = (event: SyncEvent, lives: PeerLookup): boolean =>
+  event.kind !== "ping" &&
+  maySendToGo(event, lives) &&
+  (event.kind !== "chau" || lives.lifeOf(event.emitter).online !== "ONLINE");
+
+/**
+ * Returns the ids of the reports that repeat an earlier one. Several of our naras sign each change,
+ * but a Go nara stores all reports, and needs only one.
+ */
+export function findRepeatedReports(
+  ledger: Pick<Ledger, "targeting" | "mayShare">,
+  subject: string,
+): ReadonlySet<string> {
+  const events = [
+    // Include the Go naras' own reports of an absence, because the next report of ours ends it.
+    ...ledger
+      .targeting("observation", subject)
+      .filter((event) => ledger.mayShare(event) || event.payload.online_state === "MISSING"),
+    ...ledger.targeting("checkpoint", subject),
+  ];
+  const repeated = new Set<string>();
+  let state: string | undefined;
+  let startS: bigint | undefined;
+  // Sort by id first, so that all naras choose the same one of simultaneous reports.
+  const timeline = events
+    .toSorted((a, b) => (a.id < b.id ? -1 : 1))
+    .map((event) => ({
+      event,
+      tsNs: event.kind === "checkpoint" ? nsOfS(event.payload.as_of_time + 1n) - 1n : event.tsNs,
+    }));
+  for (const { event } of oldestFirst(timeline)) {
+    // Go naras stop counting uptime at a checkpoint or such an absence, until the next report.
+    if (event.kind !== "observation" || !ledger.mayShare(event)) state = undefined;
+    else if (event.payload.type === "status-change") {
+      if (event.payload.online_state === state) repeated.add(event.id);
+      state = event.payload.online_state;
+    } else if (event.payload.type === "first-seen") {
+      if (startS !== undefined && event.payload.start_time >= startS) repeated.add(event.id);
+      else startS = event.payload.start_time;
+    }
+  }
+  return repeated;
 }
 
 /**

@@ -395,6 +395,8 @@ export function createRegistry(behaviours: readonly AnyBehaviour[]): Registry {
     const others = ofKind(behaviour.kind);
     for (const other of others) assertVersionsOfOneKind(behaviour, other);
     if (others.length === 0 && behaviour.plaza) addRoute(behaviour, behaviour.plaza.filter);
+    if (behaviour.type === "event" && behaviour.plaza?.ownTopic)
+      addRoute(behaviour, behaviour.plaza.ownTopic);
     kinds.set(behaviour.kind, [...others, behaviour]);
   };
 

@@ -131,9 +131,14 @@ export function createEmitter(deps: EmitterDeps): Emitter {
       : `${to} has not announced support for ${behaviour.kind}`;
   };
 
-  const publish: Emitter["publish"] = ({ kind, plaza }, event) => {
+  const publish = <Kind extends EventKindName>(
+    { kind, plaza }: EventBehaviour<Kind>,
+    event: SyncEventOf<Kind>,
+    { audience }: EmitEventOptions = {},
+  ): void => {
     if (plaza === undefined || isReadOnly()) return;
-    if (connection.publish(plaza.filter, utf8(encodeSyncEvent(event as SyncEvent)), plaza.qos))
+    const topic = (audience === "ours" && plaza.ownTopic) || plaza.filter;
+    if (connection.publish(topic, utf8(encodeSyncEvent(event as SyncEvent)), plaza.qos))
       tracer.record?.({ type: "sent", message: { kind, transport: "plaza", eventId: event.id } });
   };
 
@@ -169,7 +174,7 @@ export function createEmitter(deps: EmitterDeps): Emitter {
       if (ignoredTeases.isWanted(event)) ignoredTeases.add(event);
     }
     if (behaviour.plaza?.isPublished?.(signed.value.payload) !== false) {
-      publish(behaviour, signed.value);
+      publish(behaviour, signed.value, options);
     }
     return signed;
   };

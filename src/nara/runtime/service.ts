@@ -79,6 +79,8 @@ export interface EmitOptions {
 export interface EmitEventOptions {
   /** The event's timestamp, in Unix nanoseconds. Default: now. */
   readonly atNs?: bigint;
+  /** `ours` selects the topic that Go naras do not read, if the kind has one. Default: `all`. */
+  readonly audience?: "all" | "ours";
 }
 
 /**

@@ -247,6 +247,7 @@ const readers: ReadonlyMap<string | undefined, StatementReader> = new Map([
   [heyThere, readEvent],
   [chau, readEvent],
   [topicPatterns.social, readEvent],
+  [topicPatterns.heartbeat, readEvent],
   [howdy, readHowdy],
   [newspaper, readNewspaper],
   [topicPatterns.postcardNotice, readSender("reported_by")],

@@ -9,6 +9,7 @@ export const topicPatterns = {
   howdy: "nara/plaza/howdy",
   chau: "nara/plaza/chau",
   social: "nara/plaza/social",
+  heartbeat: "nara/plaza/heartbeat",
   postcardNotice: "nara/plaza/journey_complete",
   stashRefresh: "nara/plaza/stash_refresh",
   newspaper: "nara/newspaper/+",

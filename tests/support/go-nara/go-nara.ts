@@ -16,7 +16,9 @@ import { createGoProcess, type GoNaraOptions, type GoNetwork } from "./process.t
 export type GoNara = ReturnType<typeof startGoNara>;
 
 export function startGoNara(network: GoNetwork, options: GoNaraOptions) {
-  const go = createGoProcess(network, options);
+  const hasKey = (name: string): boolean =>
+    name === options.name || Boolean(neighbourhood.get(name)?.publicKey);
+  const go = createGoProcess(network, options, hasKey);
   const startedAtS = go.nowS();
   /** Booting ends with the first hey_there or newspaper after two minutes (presence-and-life §3). */
   let isBooting = true;
@@ -43,6 +45,7 @@ export function startGoNara(network: GoNetwork, options: GoNaraOptions) {
     await mesh.recover();
     hasRecovered = true;
     void go.loop(() => 1000, neighbourhood.maintain);
+    void go.loop(() => 300_000, go.ledger.prune);
     void go.loop(intervalMs, plaza.publishNewspaper);
     for (let pass = 0; pass < 6; pass++) go.after(pass * 30_000, neighbourhood.adoptOpinions);
     go.after(5 * 30_000, neighbourhood.backfill);

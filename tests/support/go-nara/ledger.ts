@@ -1,10 +1,11 @@
 /**
  * Models the ledger of a Go nara (the reference implementation), and the statistics derived from it
  * (docs/reference/protocol/events-and-ledger.md §5, §8). The ledger accepts every event, signed or
- * not. It has no capacity limit, because no simulation would reach one.
+ * not. When it is full, it evicts pings first, and so loses its evidence of who is online.
  */
 import { nsPerS } from "../../../src/nara/base/nanoseconds.ts";
 import {
+  mentionsOf,
   newestFirst,
   oldestFirst,
   type SyncEvent,
@@ -21,7 +22,14 @@ const maxObservationsPerPair = 20;
 export const missingAfterS = 300;
 const missingAfterNs = BigInt(missingAfterS) * nsPerS;
 
-export function createGoLedger() {
+/** How long a peer that announces the gossip mode may be silent. */
+const gossipMissingAfterNs = 3600n * nsPerS;
+
+/**
+ * @param capacity The default is that of the memory mode "short".
+ * @param hasKey Returns whether the key of a nara is known.
+ */
+export function createGoLedger(capacity = 20_000, hasKey = (_name: string) => true) {
   /** The events by id, in order of arrival. */
   const stored = new Map<string, SyncEvent>();
   /** The same events by kind and target. */
@@ -73,6 +81,19 @@ export function createGoLedger() {
     evict(other ?? (latestCheckpoint(subject) && sorted[0]));
   };
 
+  /** Evicts events about unknown naras first, then by priority and age, but never a critical one. */
+  const prune = (): void => {
+    if (stored.size <= capacity) return;
+    const ranked = oldestFirst(stored.values()).map((event) => {
+      const isUnknown = event.kind !== "checkpoint" && !mentionsOf(event).every(hasKey);
+      return { event, rank: (isUnknown ? 5 : 0) + priorityOf(event) };
+    });
+    for (const { event } of ranked.sort((a, b) => b.rank - a.rank)) {
+      if (stored.size <= capacity || priorityOf(event) === 0) return;
+      evict(event);
+    }
+  };
+
   /** Adds an event, and returns whether it was stored. */
   const add = (event: SyncEvent): boolean => {
     if (event.kind === "observation") compactPair(event);
@@ -86,6 +107,7 @@ export function createGoLedger() {
     stored.set(event.id, event);
     index.set(keyOf(event), (index.get(keyOf(event)) ?? new Set<SyncEvent>()).add(event));
     project(event);
+    if (event.kind !== "observation") prune();
     return true;
   };
 
@@ -131,6 +153,7 @@ export function createGoLedger() {
 
   return {
     add,
+    prune,
     events,
     observationsAbout,
     latestCheckpoint,
@@ -153,10 +176,11 @@ export function createGoLedger() {
     /**
      * Returns a nara's online state according to the newest event about it, or "" if there is none.
      */
-    statusOf(name: string, nowNs: bigint): string {
+    statusOf(name: string, nowNs: bigint, transportMode = ""): string {
       const latest = evidence.get(name)?.at(-1);
       if (latest?.status !== "ONLINE") return latest?.status ?? "";
-      return nowNs - latest.event.tsNs > missingAfterNs ? "MISSING" : "ONLINE";
+      const limitNs = transportMode === "gossip" ? gossipMissingAfterNs : missingAfterNs;
+      return nowNs - latest.event.tsNs > limitNs ? "MISSING" : "ONLINE";
     },
     /** Returns the values that a Go nara proposes, and against which it checks proposals. */
     statsOf: (name: string, nowNs: bigint) => ({
@@ -184,6 +208,11 @@ export function createGoLedger() {
       };
     },
   };
+}
+
+function priorityOf({ kind, payload }: SyncEvent): number {
+  if (kind === "observation") return payload.type === "status-change" ? 1 : 0;
+  return { ping: 4, seen: 3, social: 2, "hey-there": 1, chau: 1, checkpoint: 0 }[kind];
 }
 
 /** Returns the online states that an event implies, by name. */

@@ -22,6 +22,7 @@ const newNeighbour = (name: string) => ({
   publicKey: "",
   meshIp: "",
   id: "",
+  transportMode: "",
   /**
    * Whether the id is in the index that sending a zine requires. Only a howdy or the first
    * newspaper adds it.
@@ -185,7 +186,7 @@ export function createGoNeighbourhood(go: GoProcess, isBooting: () => boolean) {
     async maintain(): Promise<void> {
       const nowNs = go.nowNs();
       for (const neighbour of isBooting() ? [] : all()) {
-        const status = ledger.statusOf(neighbour.name, nowNs);
+        const status = ledger.statusOf(neighbour.name, nowNs, neighbour.transportMode);
         const isGoingMissing = neighbour.online === "ONLINE" && status === "MISSING";
         if (status === "" || (isGoingMissing && (await verifyOnline(neighbour)))) continue;
         neighbour.online = status as OnlineState;

@@ -34,7 +34,9 @@ import {
 import type { GoNeighbour, GoNeighbourhood } from "./neighbourhood.ts";
 import type { GoProcess } from "./process.ts";
 
-type Contact = Pick<GoNeighbour, "publicKey" | "meshIp" | "id">;
+type Contact = Pick<GoNeighbour, "publicKey" | "meshIp" | "id"> & {
+  readonly transportMode?: string;
+};
 const maxHowdys = 10;
 
 /**
@@ -76,8 +78,10 @@ export function createGoPlaza(
     publishEvent(heyThereTopic, newSyncEvent("hey-there", go.nowNs(), heyTherePayload(me)));
   };
 
-  const storeContact = (name: string, { publicKey, meshIp, id }: Contact, indexes: boolean) => {
+  const storeContact = (name: string, contact: Contact, indexes: boolean) => {
+    const { publicKey, meshIp, id, transportMode } = contact;
     const neighbour = neighbourhood.meet(name);
+    if (transportMode) neighbour.transportMode = transportMode;
     neighbour.isIndexed ||= indexes && id !== "";
     return Object.assign(neighbour, { publicKey, meshIp, id: id || neighbour.id });
   };

@@ -40,6 +40,7 @@ export interface GoNaraOptions {
   readonly meshIp: string;
   /** Seeds the random number generator. The keys are derived from the name alone. */
   readonly seed: string;
+  readonly ledgerCapacity?: number | undefined;
 }
 
 /**
@@ -51,7 +52,8 @@ const canDial = (baseUrl: string): boolean =>
 
 export function createGoProcess(
   network: GoNetwork,
-  { name, meshIp, seed, tailnet }: GoNaraOptions,
+  { name, meshIp, seed, tailnet, ledgerCapacity }: GoNaraOptions,
+  hasKey: (name: string) => boolean,
 ) {
   const { clock, broker } = network;
   const { id, soul } = createIdentity(bindSoul(seedOf(name), name), name);
@@ -95,7 +97,7 @@ export function createGoProcess(
     me,
     random,
     tailnet,
-    ledger: createGoLedger(),
+    ledger: createGoLedger(ledgerCapacity, hasKey),
     nowNs: clock.nowNs,
     nowS: () => secondsOf(clock.nowNs()),
     below,

@@ -2,12 +2,13 @@
  * The mesh endpoints from which peers fetch past events and checkpoints, and their response cache.
  */
 
-import { maxFrameBytes } from "../../base/limits.ts";
+import { memoize } from "../../base/bounded-map.ts";
+import { maxFrameBytes, maxSyncEvents } from "../../base/limits.ts";
 import type { Clock } from "../../base/ports.ts";
 import { bool, decodeGo, encodeGo, int64, list, raw, struct, text } from "../../codec/go-types.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import type { Ledger } from "../../ledger/ledger.ts";
-import { maySendToGo, reportsAmongGoNaras } from "../../life/go-naras.ts";
+import { findRepeatedReports, maySendToGo, reportsAmongGoNaras } from "../../life/go-naras.ts";
 import { changesRequest, changesResponse, listChanges } from "../../sync/changes.ts";
 import {
   eventsForRequest,
@@ -43,7 +44,15 @@ export function eventsSyncEndpoint(deps: EndpointDeps): Endpoint {
   const cache = createResponseCache(clock, ledger);
 
   const eventsForGo = (request: SyncRequest): Iterable<SyncEvent> => {
-    const events = eventsForRequest(request, ledger, (event) => maySendToGo(event, deps.lives));
+    const repeatedAbout = memoize(maxSyncEvents, (name: string) =>
+      findRepeatedReports(ledger, name),
+    );
+    // The background sync needs no reports, because a running Go nara has been sent one of each.
+    const isRedundant = ({ id, kind, payload }: SyncEvent): boolean =>
+      kind === "observation" &&
+      (request.mode === "recent" || repeatedAbout(payload.subject).has(id));
+    const maySend = (event: SyncEvent) => maySendToGo(event, deps.lives) && !isRedundant(event);
+    const events = eventsForRequest(request, ledger, maySend);
     const reports = request.mode === "sample" ? reportsAmongGoNaras(deps.lives) : [];
     return reports.length === 0 ? events : [...events, ...reports];
   };

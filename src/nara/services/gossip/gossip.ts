@@ -22,8 +22,7 @@ import {
   goPush,
   isHeartbeatEvent,
   isInIsolatedVillage,
-  maySendToGo,
-  selectZineEventsForGo,
+  mayGossipToGo,
 } from "../../life/go-naras.ts";
 import type { PeerRequestError } from "../../mesh/client.ts";
 import type { ZineExchange } from "../../mesh/endpoints/endpoint.ts";
@@ -124,12 +123,21 @@ export const gossipService = builtInService({
       },
       author,
     );
-    const reportsForGo = () =>
-      presence.recentReports().filter((event) => maySendToGo(event, nara.lives));
+    /** Without the plaza, only a heartbeat in a zine shows our naras that this nara is one of them. */
+    const isIntroduction = (event: SyncEvent): boolean =>
+      mode() === "gossip" &&
+      presence.own.booting() &&
+      event.emitter === nara.me.name &&
+      isHeartbeatEvent(event);
+    const isForGo = (event: SyncEvent): boolean =>
+      isIntroduction(event) ||
+      (mayGossipToGo(event, nara.lives) &&
+        (event.kind !== "observation" || presence.mayReportToGo(event)));
+    const reportsForGo = () => presence.recentReports().filter(isForGo);
     const contentsForGoAt = createZineContents(
       {
         mayShare: nara.ledger.mayShare,
-        since: (sinceNs) => selectZineEventsForGo(nara.ledger.since(sinceNs), nara.lives),
+        since: (sinceNs) => nara.ledger.since(sinceNs).filter(isForGo),
       },
       { ...author, recentReports: reportsForGo },
     );
@@ -197,22 +205,13 @@ export const gossipService = builtInService({
     /**
      * Sends new reports about our naras directly to Go naras, which need them to vote on our
      * checkpoints. A report is dated at the change that it describes, so Go naras forward it only
-     * briefly or not at all. While the plaza is down, heartbeats are pushed in the same way.
+     * briefly or not at all.
      */
     const pushToGoNaras = (): void => {
       const goNaras = new Set(nara.lives.runningGoNaras());
-      const isPlazaDown = presence.canGossipHeartbeat();
-      if (goNaras.size === 0 || mode() === "mqtt") return;
-      if (presence.hasJustReturned() && !isPlazaDown) return;
-      // An observation is withheld until its author has sent a later heartbeat.
-      if (reportsForGo().some(({ id }) => !pushedIds.has(id))) presence.sendHeartbeat();
+      if (goNaras.size === 0 || mode() === "mqtt" || !maySendZines()) return;
       const contents = contentsForGoAt(nara.clock.nowNs());
-      const ids = contents
-        .filter(({ event }) => event.emitter === nara.me.name)
-        .filter(
-          ({ event }) => event.kind === "observation" || (isPlazaDown && isHeartbeatEvent(event)),
-        )
-        .map(({ event }) => event.id);
+      const ids = contents.flatMap(({ event }) => (event.kind === "observation" ? event.id : []));
       if (ids.every((id) => pushedIds.has(id))) return;
       pushedIds = new Set(ids);
       const receivers = reachableNeighbours(nara, presence).filter(({ name }) => goNaras.has(name));

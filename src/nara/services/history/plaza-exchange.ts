@@ -21,6 +21,7 @@ import {
 } from "../../runtime/behaviour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { notMyOwn, notRetained, rateLimited, toPlaza } from "../../runtime/stages.ts";
+import { isInteraction } from "../../sync/changes.ts";
 import {
   type LegacyRequest,
   type LegacyResponse,
@@ -87,7 +88,11 @@ export function createPlazaExchange(nara: ServiceContext) {
       lastRequestAtMs === undefined || clock.monotonicMs() - lastRequestAtMs > responseTimeoutMs,
   });
   nara.on(request, ({ payload }) => {
-    const text = writeLedgerResponse(payload, provenOnly(ledger).ofKind("social"), me);
+    const text = writeLedgerResponse(
+      payload,
+      provenOnly(ledger).ofKind("social").filter(isInteraction),
+      me,
+    );
     nara.emit(response, { text }, { to: { name: payload.from } });
   });
   nara.on(response, async (message) => {

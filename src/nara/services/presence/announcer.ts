@@ -18,6 +18,7 @@
  * `stopped`. Leaving a state cancels its timeout. Heartbeats, newspapers and the last will continue
  * across states, on timers that the runtime cancels when it stops the service.
  */
+
 import { createListeners } from "../../base/listeners.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
@@ -30,8 +31,10 @@ import {
   reconnectTimeNs,
 } from "../../events/presence.ts";
 import { oldestFirst } from "../../events/sync-event.ts";
-import { goReconnectMs } from "../../life/go-naras.ts";
+import { goReconnectMs, looksLikeGoNara } from "../../life/go-naras.ts";
+import { isGoAddress } from "../../mesh/wire/protocol.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
+import { hasSentStatus } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import {
   createHeartbeats,
@@ -44,7 +47,9 @@ import type { Neighbourhood } from "./neighbourhood.ts";
 import { createNewspaperPublisher, type NewspaperPublisher } from "./newspaper-publisher.ts";
 import type { OwnState } from "./own-state.ts";
 
-export interface Announcer extends Pick<NewspaperPublisher, "neighbourArrived" | "shareNickname"> {
+export interface Announcer extends Pick<NewspaperPublisher, "shareNickname"> {
+  /** Handles the hey_there of a nara, which may know nothing about this nara. */
+  neighbourArrived(name: string, meshIp: string): void;
   /** Joins now in gossip mode. In other modes, the nara joins whenever the plaza connects. */
   start(): void;
   /** Says chau, and ignores all later connections. */
@@ -72,14 +77,9 @@ export interface Announcer extends Pick<NewspaperPublisher, "neighbourArrived" |
   isFirstHeyThereDelayed(): boolean;
   /** Publishes a chau and withdraws the last will, if this nara has announced itself. */
   sayChau(): void;
-  /**
-   * A Go nara that starts fetches old hey_theres, and believes their addresses. This nara retracts
-   * its own if it may ever have had one, which includes runs that it does not remember.
-   */
-  goNaraArrived(): void;
   onHeyThereSent(listener: () => void): Cancel;
   readonly canGossipHeartbeat: Heartbeats["canGossip"];
-  readonly sendHeartbeat: Heartbeats["send"];
+  readonly noteCaller: Heartbeats["noteCaller"];
 }
 
 type AnnouncerState =
@@ -99,6 +99,9 @@ const joinJitterMs = 5000;
 const minHeyThereIntervalMs = 5000;
 /** Debounces changes of the mesh address, because each hey_there triggers up to ten howdys. */
 const addressDebounceMs = 6000;
+
+/** One to two times this delay after its hey_there, a Go nara is listening, and still booting. */
+const goIntroductionMs = 20_000;
 
 /** Returns the state after an event, or `state` itself if it ignores the event. */
 function nextState(state: AnnouncerState, event: AnnouncerEvent): AnnouncerState {
@@ -218,7 +221,7 @@ export function createAnnouncer(
     own.addBuzz(buzzOf.ownHeyThere);
     nara.emit(heyThere, heyTherePayload({ ...me, meshIp: address ?? "" }), { atNs });
     heyThereListeners.notify();
-    heartbeats.schedule(goReconnectMs);
+    heartbeats.heyThereSent();
     lastWill.renew();
   };
 
@@ -240,7 +243,36 @@ export function createAnnouncer(
       // the hey_there as a restart.
       heartbeats.send();
       sendHeyThere();
+      // With an address, this nara no longer claims the gossip mode.
+      if (nara.mesh.announcedAddress() !== undefined && hasGoNeighbours(nara)) newspapers.publish();
     });
+  };
+
+  /**
+   * A Go nara that starts fetches old hey_theres, and believes their addresses. This nara retracts
+   * its own if it may ever have had one, which includes runs that it does not remember.
+   */
+  const retractFormerAddress = (): void => {
+    const mayHaveHadAddress =
+      (nara.mesh.relayStatus?.()?.mesh ?? "private") !== "private" ||
+      nara.ledger.targeting("hey-there", me.name).some(({ payload }) => payload.MeshIP);
+    if (state.status === "announced" && mayHaveHadAddress) newspapers.retractAddress();
+  };
+
+  /** The naras that have said hey_there since the last introduction, and may be Go naras. */
+  const newcomers = new Set<string>();
+
+  /** Gives a booting Go nara a recent event and the transport mode, before it judges this nara. */
+  const introduceToGo = (): void => {
+    const hasGoNara = [...newcomers]
+      .flatMap((name) => neighbourhood.get(name) ?? [])
+      .some((newcomer) => hasSentStatus(newcomer) && looksLikeGoNara(nara, newcomer));
+    newcomers.clear();
+    if (!hasGoNara || state.status !== "announced") return;
+    if (heartbeats.breakSilence() === 0) heartbeats.send();
+    // A busy Go nara skips some newspapers (presence-and-life.md §4).
+    if (nara.mesh.announcedAddress() === undefined)
+      for (const round of [1, 2, 3]) nara.after(round * goIntroductionMs, newspapers.publish);
   };
 
   const sayChau = (): void => {
@@ -295,18 +327,17 @@ export function createAnnouncer(
     isFirstHeyThereDelayed: () =>
       lastHeyThere === undefined && heartbeats.heldUntilMs() !== undefined,
     sayChau,
-    goNaraArrived() {
-      const mayHaveHadAddress =
-        (nara.mesh.relayStatus?.()?.mesh ?? "private") !== "private" ||
-        oldestFirst(nara.ledger.targeting("hey-there", me.name)).some(
-          ({ payload }) => payload.MeshIP,
-        );
-      if (state.status === "announced" && mayHaveHadAddress) newspapers.retractAddress();
-    },
     onHeyThereSent: heyThereListeners.add,
     canGossipHeartbeat: heartbeats.canGossip,
-    sendHeartbeat: heartbeats.send,
-    neighbourArrived: newspapers.neighbourArrived,
+    noteCaller: heartbeats.noteCaller,
+    neighbourArrived(name, meshIp) {
+      newspapers.neighbourArrived();
+      if (isGoAddress(meshIp)) retractFormerAddress();
+      if (!nara.lives.mayBeGoNara(name)) return;
+      if (newcomers.size === 0)
+        nara.after(goIntroductionMs * (1 + random.fraction()), introduceToGo);
+      newcomers.add(name);
+    },
     shareNickname: newspapers.shareNickname,
   };
 }

@@ -1,26 +1,31 @@
 /**
  * Keeps this nara online in the eyes of others (docs/reference/protocol/presence-and-life.md).
  *
- * Go naras, which run the reference implementation, mark a peer as MISSING after 300 s without an
- * event, and count its next message as a restart. They may be unable to ping ours, so this module
- * prevents false restarts in two ways (§5; docs/explanation/trust-and-life.md):
+ * A nara publishes a heartbeat (the social event `still-here`) about every 125 s. Go naras, which
+ * run the reference implementation, store every heartbeat that they hear, so most go to a topic that
+ * they do not read. But they mark a silent peer as MISSING, and count its next message as a restart
+ * (§5; docs/explanation/trust-and-life.md). So they get a heartbeat in these cases:
  *
- * - It publishes a heartbeat (the social event `still-here`) about every 125 s. A heartbeat on the
- *   plaza marks its author as online without counting a restart.
- * - After an interruption, it sends heartbeats first, and holds all other messages until those have
- *   taken effect.
+ * | case | because a Go nara |
+ * |---|---|
+ * | after an interruption, before any other message | marks the author as online without counting a restart |
+ * | a Go nara has joined | may have no recent event of this nara |
+ * | without a public address: every 25 minutes | waits an hour for such a nara (`announcedTransportMode`) |
+ * | with a public address: while no Go nara calls it | pings a peer after 300 s of silence, and may fail |
  */
 import { msOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { heartbeatPayload, social } from "../../events/social.ts";
 import { newSyncEvent } from "../../events/sync-event.ts";
 import { heartbeatPeriodMs, livenessTtlMs } from "../../life/evidence.ts";
-import { goMaintenanceMs } from "../../life/go-naras.ts";
+import { goMaintenanceMs, goReconnectMs, looksLikeGoNara } from "../../life/go-naras.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 
 export interface Heartbeats {
-  /** Sends a heartbeat if possible, and schedules the next one. */
+  /** Sends a heartbeat that Go naras hear too, if possible, and schedules the next one. */
   send(): void;
+  /** Records that a nara has sent this nara a request over the mesh. */
+  noteCaller(name: string): void;
   /**
    * Sends a heartbeat now, and a second heartbeat shortly after in case the first is lost. Other
    * messages are held meanwhile.
@@ -28,10 +33,8 @@ export interface Heartbeats {
    * would count a restart if the heartbeat reached it too early through a zine.
    */
   sendFirst(): void;
-  /**
-   * Records that this nara has just shown itself to be online, and schedules the next heartbeat.
-   */
-  schedule(untilNextMs: number): void;
+  /** Records that this nara has just shown itself to be online, and schedules a heartbeat. */
+  heyThereSent(): void;
   /**
    * Sends heartbeats if this nara has been silent for too long.
    *
@@ -50,8 +53,8 @@ export interface Heartbeats {
   /** Returns whether two heartbeats in a row were missed, so Go naras consider this nara MISSING. */
   haveLapsed(): boolean;
   /**
-   * While the plaza is down but the mesh works, heartbeats in zines keep this nara online for Go
-   * naras.
+   * While the plaza is down but the mesh works, Go naras can still ping this nara, so it does not
+   * count as absent.
    */
   canGossip(): boolean;
 }
@@ -61,6 +64,8 @@ export interface Heartbeats {
  * any other message (presence-and-life.md §5, Every 1 s).
  */
 const maxSilenceMs = livenessTtlMs - 30_000;
+/** The period for Go naras, if this nara has no public address. One heartbeat may be lost. */
+const goPeriodMs = 25 * 60_000;
 /** How long other messages are held after such a heartbeat, until all naras have processed it. */
 export const holdAfterHeartbeatMs = 3000;
 /**
@@ -87,6 +92,15 @@ export function createHeartbeats(nara: ServiceContext, canSend: () => boolean): 
   let lastSentNs: bigint | undefined;
   let missedCount = 0;
   let heldUntilMs: number | undefined;
+  /** When Go naras last heard from this nara, or undefined if they need the next heartbeat. */
+  let heardByGoAtNs: bigint | undefined;
+
+  const isDueForGo = (): boolean => {
+    const periodMs = nara.mesh.announcedAddress() === undefined ? goPeriodMs : heartbeatPeriodMs;
+    return (
+      heardByGoAtNs === undefined || msOf(clock.nowNs() - heardByGoAtNs) >= periodMs - jitterMs
+    );
+  };
 
   const haveLapsed = (): boolean => missedCount >= 2;
   const canGossip = (): boolean =>
@@ -107,28 +121,44 @@ export function createHeartbeats(nara: ServiceContext, canSend: () => boolean): 
     if (canSend() || canGossip()) [lastSentNs, missedCount] = [clock.nowNs(), 0];
     cancelNext = nara.after(untilNextMs, () => {
       missedCount += 1;
-      send();
+      sendTo(isDueForGo() ? "all" : "ours");
     });
   };
 
-  const send = (): void => {
-    if (canSend() || canGossip()) nara.emit(social, heartbeatPayload(me.name));
+  const sendTo = (audience: "all" | "ours"): void => {
+    if (canSend() || canGossip()) nara.emit(social, heartbeatPayload(me.name), { audience });
+    if (canSend() && audience === "all") heardByGoAtNs = clock.nowNs();
     schedule(heartbeatDelayMs(random.fraction()));
   };
+  const send = (): void => sendTo("all");
 
   const sendFirst = (): void => {
     if (canSend() && hasGoNeighbours(nara)) {
       nara.publish(social, newSyncEvent("social", clock.nowNs(), heartbeatPayload(me.name)));
+      heardByGoAtNs = clock.nowNs();
       schedule(goMaintenanceMs);
     } else send();
-    nara.after(holdAfterHeartbeatMs / 2, send);
+    nara.after(holdAfterHeartbeatMs / 2, () => {
+      send();
+      // Some Go naras may reconnect later, and a last will may be dated after this heartbeat.
+      heardByGoAtNs = undefined;
+    });
     hold(0);
   };
 
   return {
     send,
     sendFirst,
-    schedule,
+    noteCaller(name) {
+      const caller = nara.neighbourStore.get(name);
+      if (nara.mesh.announcedAddress() === undefined) return;
+      if (heardByGoAtNs !== undefined && caller !== undefined && looksLikeGoNara(nara, caller))
+        heardByGoAtNs = clock.nowNs();
+    },
+    heyThereSent() {
+      if (lastSentNs === undefined) heardByGoAtNs = clock.nowNs();
+      schedule(goReconnectMs);
+    },
     breakSilence() {
       const silenceMs = msOf(clock.nowNs() - (lastSentNs ?? clock.nowNs()));
       if (silenceMs > maxSilenceMs) sendFirst();

@@ -18,7 +18,7 @@ import { isHeartbeat, social } from "../../events/social.ts";
 import { oldestFirst, type SyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
 import { livenessTtlMs } from "../../life/evidence.ts";
 import { isAbsent } from "../../life/fold.ts";
-import { isGoAddress } from "../../mesh/wire/protocol.ts";
+import { actualTransportMode } from "../../life/go-naras.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
 import {
   hasSentStatus,
@@ -101,8 +101,7 @@ export function handleMessages(
     }));
     if (!isLive(event, arrival)) return;
     howdys.reply(from, Number(clock.nowNs() - event.tsNs) / 1_000_000);
-    announcer.neighbourArrived();
-    if (isGoAddress(meshIp)) announcer.goNaraArrived();
+    announcer.neighbourArrived(from, meshIp);
   };
 
   const onChau = (event: SyncEventOf<"chau">, arrival: EventArrival): void => {
@@ -190,6 +189,7 @@ export function handleMessages(
         withCheckedTrend(status),
       ),
       nickname: status.nickname,
+      transportMode: actualTransportMode(status),
     }));
     // Prefer the address from the hey_there, which a nara sends whenever its address changes. A
     // replayed newspaper could name an old address that now belongs to an attacker.
@@ -231,8 +231,8 @@ function statusAfterHowdy(
   claimed: NaraStatus,
   signedMeshIp: string | undefined,
 ): NaraStatus {
-  // A nara in gossip mode does not use the plaza, so a howdy that claims this mode must be forged.
-  // The mode has a longer timeout, so the forgery would keep a crashed nara online for an hour.
+  // A nara in gossip mode does not use the plaza, so a howdy that claims this mode is forged, or
+  // meant for Go naras. Believing it would keep a crashed nara online for an hour.
   const transportMode = claimed.transportMode === "gossip" ? "" : claimed.transportMode;
   const merged = mergeStatus(known, { ...claimed, transportMode });
   const meshIp = known.meshIp || signedMeshIp;

@@ -4,6 +4,7 @@
  * online state, start time, restarts and uptime. The host is the machine or browser that runs the
  * nara.
  */
+
 import { BoundedMap } from "../../base/bounded-map.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import type { Clock } from "../../base/ports.ts";
@@ -20,6 +21,7 @@ import {
 import { flairOf } from "../../identity/flair.ts";
 import type { HostMetrics } from "../../identity/host.ts";
 import { isQuiet } from "../../identity/preferences.ts";
+import { announcedTransportMode, looksLikeGoNara } from "../../life/go-naras.ts";
 import { type Life, maxLives } from "../../life/lives.ts";
 import {
   buzzOf,
@@ -30,7 +32,7 @@ import {
   raiseBuzz,
   startingBuzz,
 } from "../../neighbours/buzz.ts";
-import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
+import { hasSentStatus, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import {
   type NaraStatus,
   noTrend,
@@ -275,7 +277,14 @@ export function createOwnState(nara: ServiceContext, neighbourhood: Neighbourhoo
       meshEnabled: mesh.announcedAddress() !== undefined,
       meshIp: mesh.announcedAddress() ?? "",
       coordinates: sources.coordinates(),
-      transportMode: settings.transport.mode(),
+      transportMode: announcedTransportMode(settings.transport.mode(), {
+        hasAddress: mesh.announcedAddress() !== undefined,
+        hasGoNeighbours:
+          neighbourhood
+            .all()
+            .some((neighbour) => hasSentStatus(neighbour) && looksLikeGoNara(nara, neighbour)) ||
+          nara.lives.runningGoNaras().length > 0,
+      }),
       nickname: settings.preferences.nickname,
       extensions: nara.extensions(),
       eventStoreTotal: ledger.count(),

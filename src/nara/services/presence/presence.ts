@@ -187,7 +187,8 @@ export const presenceService = builtInService({
       },
       recentReports: reporter.recent,
       canGossipHeartbeat: announcer.canGossipHeartbeat,
-      sendHeartbeat: announcer.sendHeartbeat,
+      noteCaller: announcer.noteCaller,
+      mayReportToGo: reporter.mayReportToGo,
       /**
        * Returns whether this nara was offline until recently, and is still catching up or delaying
        * its outgoing messages.
