@@ -98,3 +98,20 @@ test.each([
     expect(memory()).toEqual(before);
   },
 );
+
+test("the times of a fast clock do not return when the right clock reaches them", async () => {
+  const world = createWorld({ seed: 1, linkQuality, mallory: false });
+  const server = createServer(world, { residentCount: 1, plaza: "own" });
+  const startTimeS = () =>
+    server.residents[0]!.instance().runtime.lives.lifeOf("resident-1").startTimeS;
+  server.skew(1_800_000);
+  server.start();
+  await world.pass({ seconds: runS });
+  await Promise.all([server.leave(), world.pass({ seconds: 5 })]);
+  server.skew(0);
+  server.start();
+  await world.pass({ seconds: runS });
+  const healedS = startTimeS();
+  await world.pass({ minutes: 67 });
+  expect(startTimeS()).toBe(healedS);
+});

@@ -168,7 +168,7 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
 
   /** The last moment of earlier runs. Whatever this run observes is later. */
   const restoredUntilMs = msOf(clock.nowNs()) - 1;
-  const probationEndMs = clock.monotonicMs() + probationMs;
+  const openedAtMs = clock.monotonicMs();
   const future: FutureState = { summaries: [], events: [] };
 
   /** Returns the items that are dated in the future, and warns of them. */
@@ -183,7 +183,7 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     if (aheadS > 0)
       log(
         "warn",
-        `stored ${label} (${found.length}) are dated up to ${aheadS} s in the future; if the clock is slow, correct it within an hour`,
+        `stored ${label} (${found.length}) are dated up to ${aheadS} s in the future; if the clock is slow, correct it within an hour, or they are lost`,
       );
     return found;
   };
@@ -194,7 +194,14 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     const isErased = (name: string) => deps.erasures?.has(name, keysByName.get(name));
     future.summaries = future.summaries.filter(({ name }) => !isErased(name));
     future.events = future.events.filter((event) => !namesIn(event).some(isErased));
-    if (!isComplete || clock.monotonicMs() < probationEndMs) return;
+    const runningMs = clock.monotonicMs() - openedAtMs;
+    const correctedOpeningMs = msOf(clock.nowNs()) - runningMs;
+    // A time that this run has lived through cannot belong to an earlier run: its clock was fast.
+    future.summaries = future.summaries.filter(({ life }) => {
+      const aheadMs = latestMsIn(life) - correctedOpeningMs;
+      return aheadMs <= 0 || aheadMs > runningMs;
+    });
+    if (!isComplete || runningMs < probationMs) return;
     // A more recent event would count as evidence of the present.
     const untilMs = msOf(clock.nowNs()) - livenessTtlMs;
     for (const resident of residents) {
