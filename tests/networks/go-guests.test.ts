@@ -95,3 +95,14 @@ test("our naras notice a crash within minutes, whatever mode it has announced to
   await visited.clock.pass({ minutes: 9 });
   expect(observer.neighbour(crashed.name)?.life.online).toBe("MISSING");
 });
+
+test("a Go nara that keeps restarting does not fill the other Go ledgers with heartbeats", async () => {
+  const visited = await startFlakyNetwork({ goCount: 2, seed: "" }, "default");
+  await visited.start();
+  await openPages(visited, 1);
+  for (let round = 0; round < 8; round++) {
+    visited.restartGo(1);
+    await visited.clock.pass({ minutes: 2 });
+  }
+  expect(visited.goNaras[0]!.ledger.events().filter(isHeartbeatEvent)).toHaveLength(1);
+});

@@ -269,7 +269,7 @@ export function createAnnouncer(
       .some((newcomer) => hasSentStatus(newcomer) && looksLikeGoNara(nara, newcomer));
     newcomers.clear();
     if (!hasGoNara || state.status !== "announced") return;
-    if (heartbeats.breakSilence() === 0) heartbeats.send();
+    if (heartbeats.breakSilence() === 0) heartbeats.greetGoNara();
     // A busy Go nara skips some newspapers (presence-and-life.md §4).
     if (nara.mesh.announcedAddress() === undefined)
       for (const round of [1, 2, 3]) nara.after(round * goIntroductionMs, newspapers.publish);

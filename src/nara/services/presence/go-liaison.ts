@@ -5,15 +5,91 @@
  * The liaison is the nara that has had a public address for longest. It cannot see its own absence,
  * so the runner-up reports on it. The election needs no messages, because all naras rank the same
  * signed hey_theres. A nara that lacks one overlooks a rival, which only causes duplicate reports.
+ * In a village, only residents qualify, and only one has an address, so there is no runner-up.
  */
+import { msOf } from "../../base/nanoseconds.ts";
 import { isTrustedTier } from "../../base/tiers.ts";
-import { newestFirst, oldestFirst } from "../../events/sync-event.ts";
+import {
+  newestFirst,
+  oldestFirst,
+  type SyncEvent,
+  type SyncEventOf,
+} from "../../events/sync-event.ts";
 import { looksLikeGoNara } from "../../life/go-naras.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 
+export interface Liaison {
+  /** Repeats the election. Call this every few seconds. */
+  update(): void;
+  /** Returns whether this nara is the one that tells Go naras about `subject`. */
+  reportsOn(subject: string): boolean;
+  /** Returns whether it is up to this nara to send a report to Go naras. */
+  maySend(report: SyncEventOf<"observation">): boolean;
+}
+
+interface LiaisonHooks {
+  /** Called for each nara on which this nara reports from now on. */
+  onTakeover(subject: string): void;
+  /** Called with a report that belongs in the next zines, however old its date. */
+  resend(report: SyncEvent): void;
+}
+
+/** A liaison that has crashed is replaced within this time. */
+const takeoverMs = 900_000;
+
+export function createLiaison(nara: ServiceContext, { onTakeover, resend }: LiaisonHooks): Liaison {
+  const { me, clock, ledger, lives, mesh, offlineTracker } = nara;
+  /** Empty unless this nara can reach running Go naras. */
+  let elected: readonly string[] = [];
+  const reportsOn = (subject: string): boolean => liaisonFor(elected, subject) === me.name;
+
+  const maySend = ({ emitter, payload }: SyncEventOf<"observation">): boolean => {
+    const { subject, type, online_state: state } = payload;
+    // After an outage of the relay, only this nara knows that it has kept running.
+    if (emitter === me.name && subject === me.name && state === "ONLINE") return true;
+    if (!reportsOn(subject)) return false;
+    // All witnesses sign a restart under the same id, so the ledger has only one of their reports.
+    if (emitter === me.name || type === "restart") return true;
+    // Without a runner-up, the liaison passes on the reports of its own absences.
+    return subject === me.name && type === "status-change" && state !== "ONLINE";
+  };
+
+  /** Catches up on what the previous liaison may have left unsent. */
+  const takeOver = (subject: string): void => {
+    onTakeover(subject);
+    // During an outage of the plaza, there was no liaison at all.
+    const outage = offlineTracker.wasOfflineWithin(takeoverMs)
+      ? offlineTracker.lastInterval()
+      : undefined;
+    const sinceMs = (outage?.fromMs ?? msOf(clock.nowNs())) - takeoverMs;
+    for (const report of ledger.targeting("observation", subject)) {
+      const mayBeUnsent = subject === me.name || msOf(report.tsNs) > sinceMs;
+      if (mayBeUnsent && maySend(report) && ledger.mayShare(report)) resend(report);
+    }
+  };
+
+  ledger.onAdd(({ event }) => {
+    const isAboutMe = event.kind === "observation" && event.payload.subject === me.name;
+    if (isAboutMe && reportsOn(me.name) && maySend(event) && ledger.mayShare(event)) resend(event);
+  });
+
+  return {
+    reportsOn,
+    maySend,
+    update() {
+      const before = elected;
+      const isPublic = nara.plaza.isOpen() && mesh.announcedAddress() !== undefined;
+      elected = isPublic && lives.runningGoNaras().length > 0 ? electLiaisons(nara) : [];
+      if (before.join() === elected.join()) return;
+      for (const name of lives.names())
+        if (reportsOn(name) && liaisonFor(before, name) !== me.name) takeOver(name);
+    },
+  };
+}
+
 /** Returns the names of the liaison and the runner-up, as far as they exist. */
-export function electLiaisons(nara: ServiceContext): readonly string[] {
+function electLiaisons(nara: ServiceContext): readonly string[] {
   const { me, ledger, mesh, trust } = nara;
   const signsReports = (name: string): boolean =>
     mesh.bootstrapPeers().length > 0
@@ -37,5 +113,5 @@ export function electLiaisons(nara: ServiceContext): readonly string[] {
 }
 
 /** Returns which of the elected naras reports on `subject`. */
-export const liaisonFor = (elected: readonly string[], subject: string): string | undefined =>
+const liaisonFor = (elected: readonly string[], subject: string): string | undefined =>
   elected.find((name) => name !== subject) ?? elected[0];

@@ -24,6 +24,8 @@ import type { ServiceContext } from "../../runtime/service.ts";
 export interface Heartbeats {
   /** Sends a heartbeat that Go naras hear too, if possible, and schedules the next one. */
   send(): void;
+  /** Sends a heartbeat for a Go nara that has joined. Throttled, because it may be flapping. */
+  greetGoNara(): void;
   /** Records that a nara has sent this nara a request over the mesh. */
   noteCaller(name: string): void;
   /**
@@ -94,6 +96,7 @@ export function createHeartbeats(nara: ServiceContext, canSend: () => boolean): 
   let heldUntilMs: number | undefined;
   /** When Go naras last heard from this nara, or undefined if they need the next heartbeat. */
   let heardByGoAtNs: bigint | undefined;
+  let greetedGoAtMs: number | undefined;
 
   const isDueForGo = (): boolean => {
     const periodMs = nara.mesh.announcedAddress() === undefined ? goPeriodMs : heartbeatPeriodMs;
@@ -149,6 +152,11 @@ export function createHeartbeats(nara: ServiceContext, canSend: () => boolean): 
   return {
     send,
     sendFirst,
+    greetGoNara() {
+      if (greetedGoAtMs !== undefined && clock.monotonicMs() - greetedGoAtMs < goPeriodMs) return;
+      greetedGoAtMs = clock.monotonicMs();
+      send();
+    },
     noteCaller(name) {
       const caller = nara.neighbourStore.get(name);
       if (nara.mesh.announcedAddress() === undefined) return;

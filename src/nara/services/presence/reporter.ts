@@ -35,7 +35,7 @@ import {
 } from "../../life/reports.ts";
 import type { Neighbour } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import { electLiaisons, liaisonFor } from "./go-liaison.ts";
+import { createLiaison } from "./go-liaison.ts";
 
 /**
  * Limits the work per call of `report`. Each signature takes a millisecond, and one zine can
@@ -91,9 +91,6 @@ function isPresumption(
   );
 }
 
-/** A liaison that has crashed is replaced within this time. */
-const takeoverMs = 900_000;
-
 /** A nara that stays online is checked this often, in case a report says that it is absent. */
 const recheckS = 60;
 
@@ -101,10 +98,8 @@ export function createReporter(nara: ServiceContext) {
   const { me, clock, keyring, ledger, lives, offlineTracker, mesh, trust } = nara;
   /** The naras that need to be checked for missing reports. */
   const unchecked = new Set<string>();
-  let signed: readonly { readonly event: SyncEvent; readonly atNs: bigint }[] = [];
+  let recentReports: readonly { readonly event: SyncEvent; readonly atNs: bigint }[] = [];
   let wasInformed = false;
-  /** Empty unless this nara can reach running Go naras. */
-  let liaisons: readonly string[] = [];
 
   const isBootstrapPeer = (): boolean => trust.tierOf(me.name) === "bootstrap";
   const enqueue = (name: string): void => {
@@ -112,54 +107,14 @@ export function createReporter(nara: ServiceContext) {
   };
   ledger.onAdd(({ event }) => {
     if (event.kind !== "social" && event.kind !== "ping") enqueue(targetOf(event));
-    // A liaison without a runner-up passes on the reports about itself, however old their dates.
-    const isAboutMe = event.kind === "observation" && event.payload.subject === me.name;
-    if (isAboutMe && liaisons.join() === me.name && ledger.mayShare(event)) addRecent(event);
   });
 
   const addRecent = (event: SyncEvent): void => {
-    if (signed.every((recent) => recent.event.id !== event.id))
-      signed = [...signed, { event, atNs: clock.nowNs() }];
+    if (recentReports.every((recent) => recent.event.id !== event.id))
+      recentReports = [...recentReports, { event, atNs: clock.nowNs() }];
   };
 
-  /** Returns whether it is up to this nara to send a report to Go naras. */
-  const mayReportToGo = ({ emitter, payload }: SyncEventOf<"observation">): boolean => {
-    const { subject, type, online_state: state } = payload;
-    // After an outage of the relay, only this nara knows that it has kept running.
-    if (emitter === me.name && subject === me.name && state === "ONLINE") return true;
-    if (liaisonFor(liaisons, subject) !== me.name) return false;
-    // All witnesses sign a restart under the same id, so the ledger has only one of their reports.
-    if (emitter === me.name || type === "restart") return true;
-    // Without a runner-up, the liaison passes on the reports of its own absences.
-    return subject === me.name && type === "status-change" && state !== "ONLINE";
-  };
-
-  /** Repeats the election, and catches up on what the previous liaison may have left unreported. */
-  const updateLiaisons = (): void => {
-    const before = liaisons;
-    const reachesGo =
-      nara.plaza.isOpen() &&
-      mesh.announcedAddress() !== undefined &&
-      lives.runningGoNaras().length > 0;
-    liaisons = reachesGo ? electLiaisons(nara) : [];
-    if (before.join() === liaisons.join()) return;
-    // During an outage of the plaza, there was no liaison at all.
-    const outage = offlineTracker.wasOfflineWithin(takeoverMs)
-      ? offlineTracker.lastInterval()
-      : undefined;
-    const sinceMs = (outage?.fromMs ?? msOf(clock.nowNs())) - takeoverMs;
-    for (const name of lives.names()) {
-      if (liaisonFor(liaisons, name) !== me.name || liaisonFor(before, name) === me.name) continue;
-      enqueue(name);
-      for (const event of ledger.targeting("observation", name))
-        if (
-          name === me.name
-            ? ledger.mayShare(event)
-            : event.emitter === me.name && msOf(event.tsNs) > sinceMs
-        )
-          addRecent(event);
-    }
-  };
+  const liaison = createLiaison(nara, { onTakeover: enqueue, resend: addRecent });
 
   /**
    * Signs at most one missing report about a nara, and returns whether one was missing. Adding the
@@ -225,10 +180,10 @@ export function createReporter(nara: ServiceContext) {
     };
     /** Go naras have only their own reports and the liaison's, whatever else the ledger holds. */
     const asLiaison = (): MissingReport | undefined => {
-      if (isGoNara || liaisonFor(liaisons, subject) !== me.name) return undefined;
+      if (isGoNara || !liaison.reportsOn(subject)) return undefined;
       const known = mayCorrect ? goReports : reports;
       const observations = known.observations.filter(
-        (event) => event.emitter === "" || mayReportToGo(event),
+        (event) => event.emitter === "" || liaison.maySend(event),
       );
       const sent = { ...known, observations };
       return change(sent) ?? (isInformed ? missingStart(life, sent) : undefined);
@@ -263,21 +218,21 @@ export function createReporter(nara: ServiceContext) {
       if (keyOf(before) !== keyOf(after)) enqueue(name);
     },
     /**
-     * Returns the reports signed in the last five minutes. Their timestamps may be much earlier.
+     * Returns the reports signed or resent in the last five minutes, whatever their timestamps.
      */
-    recent: (): readonly SyncEvent[] => signed.map(({ event }) => event),
-    mayReportToGo,
+    recent: (): readonly SyncEvent[] => recentReports.map(({ event }) => event),
+    mayReportToGo: liaison.maySend,
     /**
      * Signs the missing reports about the queued naras, most trusted first. Call this every few
      * seconds.
      */
     report(): void {
-      signed = signed.filter(({ atNs }) => atNs > clock.nowNs() - zineSpanNs);
+      recentReports = recentReports.filter(({ atNs }) => atNs > clock.nowNs() - zineSpanNs);
       const isReporting = mesh.address() !== undefined && trust.policy().signsReports;
       const isInformed = isReporting && offlineTracker.connectedForMs() >= informedAfterMs;
       if (isInformed && !wasInformed) lives.names().forEach(enqueue);
       wasInformed = isInformed;
-      updateLiaisons();
+      liaison.update();
       if (!isReporting) unchecked.clear();
       let left = maxReportsAtOnce;
       for (const name of [...unchecked].sort(trust.mostTrustedFirst)) {
