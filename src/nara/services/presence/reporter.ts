@@ -12,12 +12,7 @@
 import { zineSpanNs } from "../../base/limits.ts";
 import { msOf, nsOfS } from "../../base/nanoseconds.ts";
 import { observation } from "../../events/observation.ts";
-import {
-  newSyncEvent,
-  type SyncEvent,
-  type SyncEventOf,
-  targetOf,
-} from "../../events/sync-event.ts";
+import { newSyncEvent, type SyncEvent, targetOf } from "../../events/sync-event.ts";
 import { missingConfirmation, missingCorrection } from "../../life/corrections.ts";
 import { livenessTtlMs, type Stretch, witnessedStretches } from "../../life/evidence.ts";
 import type { LifeChange } from "../../life/fold.ts";
