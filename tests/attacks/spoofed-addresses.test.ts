@@ -2,15 +2,19 @@
  * Tests spoofed mesh addresses. The address in a howdy is unsigned, and anybody can proxy a signed
  * response, so neither of them proves that an address belongs to a nara.
  */
+
 import { expect, test } from "vitest";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
+import { heyTherePayload } from "../../src/nara/events/presence.ts";
+import { heartbeatPayload } from "../../src/nara/events/social.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { acquaintancesResponse } from "../../src/nara/mesh/endpoints/acquaintances.ts";
 import { maxPeers } from "../../src/nara/mesh/peers.ts";
 import { signRequest } from "../../src/nara/mesh/wire/auth.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
+import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork, seedOf } from "../support/network.ts";
 
@@ -210,4 +214,28 @@ test("a newcomer corrects the address from a replayed newspaper once it has fetc
   expect(peers.addressesOf("bob")).toEqual([mallorysIp]);
   await clock.pass({ minutes: 1 });
   expect(peers.addressesOf("bob")[0]).toBe(bobsIp);
+});
+
+test("a howdy passes on an address from the plaza, but not one that only a zine has stated", async () => {
+  const crypto = createSimulatedCrypto();
+  const { clock, join, published } = createNetwork({ crypto });
+  const alice = join("alice", { meshIp: "100.64.0.1" });
+  const bob = join("bob", { meshIp: bobsIp });
+  await clock.pass({ minutes: 1 });
+  await Promise.all([bob.stopWithoutChau(), clock.pass({ seconds: 1 })]);
+  const mallory = testIdentityNamed("mallory", crypto);
+  const events = [
+    newSyncEvent(
+      "hey-there",
+      clock.nowNs(),
+      heyTherePayload({ ...mallory, meshIp: "127.0.0.1:80/admin/reboot?x=" }),
+    ),
+    newSyncEvent("social", clock.nowNs(), heartbeatPayload("mallory")),
+  ].map((event) => signSyncEvent(event, "mallory", mallory.keyPair));
+  await alice.runtime.ingestion.ingest(events, { path: "zine", from: "bob" });
+  join("newcomer");
+  await clock.pass({ seconds: 15 });
+  const howdy = published("nara/plaza/howdy", "alice").find(({ To }) => To === "newcomer");
+  expect(howdy?.Neighbors).toContainEqual(expect.objectContaining({ Name: "bob", MeshIP: bobsIp }));
+  expect(howdy?.Neighbors).toContainEqual(expect.objectContaining({ Name: "mallory", MeshIP: "" }));
 });

@@ -28,6 +28,8 @@ export interface Neighbour {
   readonly life: Omit<Life, "totalUptimeS">;
   /** Undefined until this nara has measured the round-trip time to the neighbour. */
   readonly roundTrip?: RoundTrip;
+  /** The address in its latest message on the plaza, where the relay checks addresses. */
+  readonly plazaAddress?: string;
   /** Whether the neighbour has responded to a hey_there of this nara. */
   readonly greetedMe: boolean;
 }

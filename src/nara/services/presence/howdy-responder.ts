@@ -120,10 +120,11 @@ export function createHowdyResponder(
       me: { ...own.status(), observations: null },
       signature: "",
     };
-    const introduced = neighbours.map(({ name, status, life }) => ({
+    const introduced = neighbours.map(({ name, status, life, plazaAddress }) => ({
       name,
       publicKey: status.publicKey,
-      meshIp: status.meshIp,
+      // Go naras request any address that they hear, and nobody has checked one from a zine.
+      meshIp: status.meshIp === plazaAddress ? plazaAddress : "",
       id: status.id,
       life: lifeRecordOf(life),
     }));

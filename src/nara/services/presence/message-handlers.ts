@@ -71,11 +71,18 @@ export function handleMessages(
    * Updates a neighbour's Status from one of its own messages. Prefers the pinned id, and discards
    * one that belongs to another nara.
    */
-  const updateStatus = (name: string, statusOf: (known: Neighbour) => NaraStatus): void =>
+  const updateStatus = (
+    name: string,
+    plazaAddress: string | undefined,
+    statusOf: (known: Neighbour) => NaraStatus,
+  ): void =>
     neighbourhood.updateAsSeen(name, (known) => {
       const status = statusOf(known);
       const isForeignId = (keyring.nameOfId(status.id) ?? name) !== name;
-      return { status: { ...status, id: keyring.idOf(name) ?? (isForeignId ? "" : status.id) } };
+      return {
+        status: { ...status, id: keyring.idOf(name) ?? (isForeignId ? "" : status.id) },
+        ...(plazaAddress !== undefined && { plazaAddress }),
+      };
     });
 
   const withCheckedTrend = (status: NaraStatus): NaraStatus => {
@@ -93,7 +100,7 @@ export function handleMessages(
     replayDetector.forget(from);
     own.addBuzz(buzzOf.heyThere);
     // The signature does not cover the id, so it is only used if no id is known.
-    updateStatus(from, ({ status }) => ({
+    updateStatus(from, arrival.source.path === "plaza" ? meshIp : undefined, ({ status }) => ({
       ...status,
       id: status.id || (arrival.claimedId ?? ""),
       meshIp,
@@ -136,7 +143,7 @@ export function handleMessages(
     own.addBuzz(buzzOf.howdy);
     const known = neighbourhood.get(from);
     if (known === undefined || !hasSentStatus(known))
-      updateStatus(from, ({ status }) =>
+      updateStatus(from, payload.me.meshIp, ({ status }) =>
         statusAfterHowdy(
           status,
           withCheckedTrend(payload.me),
@@ -183,7 +190,7 @@ export function handleMessages(
     // A newspaper's signature covers the whole Status, so it replaces whatever a howdy has claimed,
     // and is the only message that may set the nickname. Only the flair is carried over, because
     // a Go nara's first newspaper after a start has none.
-    updateStatus(from, ({ status: { publicKey, flair } }) => ({
+    updateStatus(from, status.meshIp, ({ status: { publicKey, flair } }) => ({
       ...mergeStatus(
         { ...zeroStatus, observations: null, publicKey, flair },
         withCheckedTrend(status),
