@@ -15,7 +15,7 @@ import { createNetworkRelay } from "../support/simulated-relay.ts";
 function createScene() {
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
-  const finish = async <Value>(pending: Promise<Value>, seconds = 1): Promise<Value> =>
+  const finish = async <Value>(pending: Value | Promise<Value>, seconds = 1): Promise<Value> =>
     (await Promise.all([pending, network.clock.pass({ seconds })]))[0];
   /** Returns those of the peers that do not respond to a ping. */
   const findUnreachable = async ({ runtime }: Nara, peers: readonly { name: string }[]) => {
@@ -199,3 +199,41 @@ test("a nara that has lost its address retracts it again while a Go nara fetches
   await clock.pass({ seconds: 70 });
   expect(published("nara/newspaper/carol").length - before).toBeGreaterThanOrEqual(5);
 });
+
+test("the only nara with a public address sends its postcard through the private mesh", async () => {
+  const scene = createScene();
+  const relay = createNetworkRelay(scene, "tailnet");
+  relay.start();
+  const holder = relay.join("alice", {}, true);
+  for (const name of ["bob", "carol"]) relay.join(name, {}, true);
+  await scene.clock.pass({ seconds: 30 });
+  expect(holder.runtime.mesh.announcedAddress()).toBeDefined();
+  await scene.finish(holder.sendPostcard("hello"), 2);
+  expect(holder.view().postcards.home).toHaveLength(1);
+});
+
+test.for([["fern"], ["moss", "fern"]])(
+  "a nara searches for its note until it has an address to reach its confidants: %s",
+  async (texts) => {
+    const scene = createScene();
+    const { clock, finish } = scene;
+    const relay = createNetworkRelay(scene, "tailnet");
+    relay.start();
+    for (const host of [1, 2, 3]) scene.join(`outsider-${host}`, { meshIp: `100.64.0.${host}` });
+    const before = relay.join("alice");
+    await clock.pass({ minutes: 1 });
+    await unwrap(finish(before.writeNote("fern"), 15));
+    await finish(before.stop(), 40);
+    const bob = relay.join("bob");
+    for (const name of ["carol", "dave", "erin"]) relay.join(name);
+    const alice = relay.join("alice");
+    await clock.pass({ minutes: 6 });
+    expect(alice.view().stash).toMatchObject({ exists: false, isSearching: true });
+    if (texts.includes("moss")) await unwrap(finish(alice.writeNote("moss"), 15));
+
+    await finish(bob.stop(), 120);
+    const { note, earlier } = await unwrap(alice.readNote());
+    expect([note, earlier].flatMap((version) => version?.text ?? [])).toEqual(texts);
+    expect(alice.view().stash.isSearching).toBe(false);
+  },
+);

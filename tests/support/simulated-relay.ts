@@ -139,6 +139,7 @@ export function createSimulatedRelay(network: Pick<Simulation, "createPorts">, s
       ...tunnel,
       // Like the real tunnel, the transport keeps its address while the relay is down.
       address: () => address,
+      relayStatus: () => (run && tunnel.unreachableReason() === undefined ? status() : undefined),
       onChange: changes.add,
       async hints(peer) {
         if (address === undefined || tunnel.unreachableReason() !== undefined) return [];

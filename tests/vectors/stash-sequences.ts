@@ -340,6 +340,7 @@ function createNoteWithCandidates(nara: ServiceContext, candidateCount: number):
     mayHaveNote: false,
     confidantClient: willing,
     candidates: () => candidates(candidateCount),
+    needsPublicAddress: () => false,
     broadcastRequest: () => {},
     onChange: () => {},
   });

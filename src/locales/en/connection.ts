@@ -32,7 +32,7 @@ export const mesh = {
     private: "Outside naras, such as Go naras, meet yours only on the plaza.",
     public: "Your nara announces its address to outside naras, such as Go naras.",
     waiting:
-      "This server has only a few public addresses, and gives them to naras that stay. Until yours gets one, it meets outside naras only on the plaza, and its postcards travel within this server.",
+      "Your nara is waiting for one of this server's few public addresses, which may not become free. Meanwhile, it meets outside naras only on the plaza, its postcards stay within this server, and it can't recover a note that outside naras store.",
     withdrawn:
       "The connection to outside naras is failing, so your nara has withdrawn its public address. It still reaches the naras of this server.",
   },

@@ -31,7 +31,7 @@ export const mesh: typeof english.mesh = {
     private: "Los naras externos, como los de Go, solo ven al tuyo en la plaza.",
     public: "Tu nara anuncia su dirección a los naras externos, como los de Go.",
     waiting:
-      "Este servidor tiene pocas direcciones públicas y se las da a los naras que se quedan. Hasta que el tuyo reciba una, solo ve a los naras externos en la plaza y sus postales viajan dentro de este servidor.",
+      "Tu nara espera una de las pocas direcciones públicas de este servidor, y puede que ninguna quede libre. Mientras tanto, solo ve a los naras externos en la plaza, sus postales no salen de este servidor y no puede recuperar una nota guardada por naras externos.",
     withdrawn:
       "La conexión con los naras externos falla, así que tu nara ha retirado su dirección pública. Sigue llegando a los naras de este servidor.",
   },

@@ -36,6 +36,8 @@ export interface PeerRegistry {
   allAddressesOf(name: string): readonly string[];
   /** Returns whether the peer has a proven address that this nara can use. */
   isProven(name: string): boolean;
+  /** Returns whether the peer has only public addresses, while this nara's is private. */
+  isOutOfReach(name: string): boolean;
   forget(name: string): void;
   readonly size: number;
 }
@@ -107,6 +109,10 @@ export function createPeerRegistry(
       return [proven, hinted].filter((address) => address !== undefined);
     },
     isProven: (name) => isUsable(peerOf(name).proven),
+    isOutOfReach(name) {
+      const peer = peers.get(name);
+      return peer !== undefined && ![peer.proven, peer.hinted].some(isUsable);
+    },
     forget: (name) => peers.delete(name),
     get size() {
       return peers.size;

@@ -123,7 +123,7 @@ export const limits = {
     /** Silence after which a tunnel with a public address is closed, and its last will is published. */
     silenceMs: 20 * secondMs,
     /** Time after such a silence for which addresses count as scarce. */
-    cautionMs: 10 * minuteMs,
+    cooldownMs: 10 * minuteMs,
   },
   /** Outgoing mesh requests to naras on other servers. */
   egress: {

@@ -1,6 +1,7 @@
 /**
  * Decides which naras have a public address (docs/explanation/relay.md, Public addresses). A holder
- * never yields to a newcomer, because Go naras take minutes to forget an address.
+ * never yields to a visitor, because Go naras take minutes to forget an address. The newest yields
+ * to a resident if none has an address, because the server needs a liaison.
  */
 import { compareUtf8 } from "../../nara/codec/utf8.ts";
 import { limits } from "../base/limits.ts";
@@ -25,14 +26,14 @@ interface AddressDemand {
 /** Returns the claims that hold an address from now on. */
 export function chooseHolders(demand: AddressDemand): readonly AddressClaim[] {
   const { lastSilenceAtMs = -Infinity, nowMs } = demand;
-  const { capacity, residents, stayMs, cautionMs } = limits.addresses;
+  const { capacity, residents, stayMs, cooldownMs } = limits.addresses;
   const holders = demand.holders.toSorted(earliestFirst);
   const waiting = demand.waiting.toSorted(earliestFirst);
-  const vacancies = Math.max(0, residents - holders.filter(isResident).length);
-  const preferred = [...holders, ...waiting.filter(isResident).slice(0, vacancies)];
+  const liaisons = [...holders, ...waiting].filter(isResident).slice(0, residents);
+  const preferred = [...new Set([...liaisons, ...holders])];
   const visitors = waiting.filter((claim) => !isResident(claim));
   const isScarce =
-    preferred.length + visitors.length > capacity || nowMs - lastSilenceAtMs < cautionMs;
+    preferred.length + visitors.length > capacity || nowMs - lastSilenceAtMs < cooldownMs;
   const eligible = visitors.filter(({ sinceMs }) => !isScarce || nowMs - sinceMs >= stayMs);
   return [...preferred, ...eligible].slice(0, capacity);
 }

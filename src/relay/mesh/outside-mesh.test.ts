@@ -14,7 +14,7 @@ function start(faults: Partial<typeof healthy> = {}, isPrivate = false) {
     clock,
     log: ({ text }) => logged.push(text),
     endpoint: isPrivate ? undefined : { host: "100.64.0.8", port: 7433 },
-    sampleOutsiders: async () => (world.hasOutsider ? ["100.64.0.1"] : []),
+    sampleGoNaras: async () => (world.hasOutsider ? ["100.64.0.1"] : []),
     isAnnounced: (): boolean => isAnnounced(),
     ping: () => void (world.outbound && mesh.recordTraffic("outbound")),
   });

@@ -50,7 +50,7 @@ export interface OutsideMeshDeps {
   /** Undefined if the mesh is private. */
   readonly endpoint: RelayEndpoint | undefined;
   /** Returns the addresses of a few Go naras that are online. Never rejects. */
-  sampleOutsiders(): Promise<readonly string[]>;
+  sampleGoNaras(): Promise<readonly string[]>;
   /** Returns whether a connected nara has announced its public address. */
   isAnnounced(): boolean;
   /** Sends a ping. A response must be reported to `recordTraffic`. */
@@ -123,12 +123,12 @@ export function watchOutsideMesh(deps: OutsideMeshDeps): OutsideMesh {
   };
 
   const check = async (own: RelayEndpoint): Promise<void> => {
-    const outsiders = await deps.sampleOutsiders();
+    const goNaras = await deps.sampleGoNaras();
     const nowMs = clock.monotonicMs();
     const isAnswered = healthOf("outbound") === "ok";
     if (state.mesh === "withdrawn") {
-      if (nowMs >= state.retryAtMs && (isAnswered || outsiders.length === 0)) announce();
-    } else if (outsiders.length > 0) {
+      if (nowMs >= state.retryAtMs && (isAnswered || goNaras.length === 0)) announce();
+    } else if (goNaras.length > 0) {
       silenceMs.outbound += checkPeriodMs;
       // A lost network silences both directions. It counts as outbound, which recovers sooner.
       if (isAnswered && deps.isAnnounced()) silenceMs.inbound += checkPeriodMs;
@@ -139,7 +139,7 @@ export function watchOutsideMesh(deps: OutsideMeshDeps): OutsideMesh {
         logVerdict(explainWithdrawal(failing, own));
       }
     }
-    if (!hasTrafficWithin("outbound", checkPeriodMs / 2)) outsiders.forEach(deps.ping);
+    if (!hasTrafficWithin("outbound", checkPeriodMs / 2)) goNaras.forEach(deps.ping);
     updateStatus();
     clock.after(checkPeriodMs, () => void check(own));
   };
@@ -178,13 +178,13 @@ export function surveyPlaza(
   announced: Announcements,
   connected: ConnectedNaras,
   endpoint: RelayEndpoint | undefined,
-): Pick<OutsideMeshDeps, "sampleOutsiders" | "isAnnounced"> {
+): Pick<OutsideMeshDeps, "sampleGoNaras" | "isAnnounced"> {
   const isOwn = ({ meshIp }: MeshHint): boolean => {
     const address = parseMeshAddress(meshIp);
     return address !== undefined && isOwnAddress(address, endpoint);
   };
   return {
-    async sampleOutsiders() {
+    async sampleGoNaras() {
       // A nara that has responded before comes first, so that Sybil identities cannot crowd it out.
       const others = announced.online().filter(({ meshIp }) => isGoAddress(meshIp));
       const candidates = [...others.slice(0, 1), ...shuffled(others.slice(1), random)];

@@ -34,3 +34,10 @@ test("a silent nara loses its address at once, and the next visitor has to stay 
   join("b");
   expect([await holdersAfter(0), await holdersAfter(125)]).toEqual(["", "b"]);
 });
+
+test("a resident that arrives late takes the address of the newest visitor", async () => {
+  const { join, holdersAfter } = start("bcd");
+  await holdersAfter(1);
+  for (const name of "aAB") join(name);
+  expect([await holdersAfter(0), await holdersAfter(300)]).toEqual(["Abcd", "Abcd"]);
+});

@@ -107,16 +107,17 @@ export const postcardsService = builtInService({
     const nextCarriers = (card: Postcard): readonly string[] => {
       if (isStray(card)) return [card.originator];
       const nowS = secondsOf(nara.clock.nowNs());
-      const carriers = nara
-        .neighbours()
-        .filter((neighbour) => canCarry(neighbour) && canReturnFrom(neighbour.name, card))
-        .map(
-          ({ name, status }): CarrierCandidate => ({
-            name,
-            clout: nara.projections.clout.scoreOf(name, nowS),
-            place: status.coordinates,
-          }),
-        );
+      const reachable = nara.neighbours().filter(canCarry);
+      const sameSide = reachable.filter(({ name }) => canReturnFrom(name, card));
+      // Anybody whom this nara reaches can return its own postcard. Private carriers are the second
+      // choice, because they cannot pass it to outside naras.
+      const carriers = (sameSide.length === 0 && card.originator === me ? reachable : sameSide).map(
+        ({ name, status }): CarrierCandidate => ({
+          name,
+          clout: nara.projections.clout.scoreOf(name, nowS),
+          place: status.coordinates,
+        }),
+      );
       return rankNextCarriers({ name: me, place: coordinates.place() }, card, carriers);
     };
 
@@ -128,9 +129,7 @@ export const postcardsService = builtInService({
      * of the private mesh, so it goes straight home.
      */
     const isStray = ({ originator }: Postcard): boolean =>
-      originator !== me &&
-      mesh.peers.addressesOf(originator).length === 0 &&
-      mesh.peers.allAddressesOf(originator).length > 0;
+      originator !== me && mesh.peers.isOutOfReach(originator);
 
     /**
      * A nara with a private address and an outside nara do not call each other. The naras with public

@@ -64,6 +64,7 @@ function start(names: readonly string[], mayHaveNote: boolean) {
         mayHaveNote,
         confidantClient,
         candidates,
+        needsPublicAddress: () => false,
         broadcastRequest() {},
         onChange() {},
       }),

@@ -53,6 +53,8 @@ interface OwnNoteDeps {
   readonly confidantClient: ConfidantClient;
   /** Returns the neighbours that are online and reachable over the mesh. */
   candidates(): readonly Candidate[];
+  /** Returns whether a neighbour could return the note only if this nara had a public address. */
+  needsPublicAddress(): boolean;
   /** Broadcasts a request for the note on the plaza. */
   broadcastRequest(): void;
   onChange(): void;
@@ -96,6 +98,8 @@ export interface OwnNote {
    * neighbours may have restarted unnoticed.
    */
   connectionChanged(): void;
+  /** Restarts an unfinished search, because a new public address lets more neighbours respond. */
+  addressGained(): void;
   /** Sends the note to neighbours that can fill the free slots, without waiting for responses. */
   stop(): void;
 }
@@ -306,10 +310,13 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
     return { status: "holding", version: copy.value.savedAtMs, atMs };
   };
 
+  const isSearchConclusive = (): boolean =>
+    link === "ready" && hasSearchQuorum(situation()) && !deps.needsPublicAddress();
+
   const search = (retries: number): void => {
     if (phase !== "settled" && !isFullyReplicated(situation())) deps.broadcastRequest();
     cancelSearch = nara.after(backoffMs(searchBackoff, retries), () => {
-      if (phase === "searching" && (link !== "ready" || !hasSearchQuorum(situation()))) {
+      if (phase === "searching" && !isSearchConclusive()) {
         invalidatePaused();
         search(retries + 1);
       } else {
@@ -423,6 +430,16 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
       if (!hasFoundNothing()) for (const peer of peers.values()) invalidate(peer);
       invalidatedAtMs = clock.monotonicMs();
       deps.onChange();
+    },
+
+    addressGained(): void {
+      if (phase !== "searching" || cancelSearch === undefined) return;
+      cancelSearch();
+      cancelSearch = nara.after(knownAfterMs, () => {
+        invalidatePaused();
+        search(0);
+        step();
+      });
     },
 
     stop(): void {

@@ -22,7 +22,7 @@ import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { err, ok } from "../../base/result.ts";
 import { chau, heyThere } from "../../events/presence.ts";
 import { social } from "../../events/social.ts";
-import { reachableNeighbours } from "../../neighbours/neighbour.ts";
+import { isOnline, reachableNeighbours } from "../../neighbours/neighbour.ts";
 import type { StashStats } from "../../neighbours/status.ts";
 import { type Message, namePrefix } from "../../runtime/behaviour.ts";
 import {
@@ -80,6 +80,13 @@ export const stashService = builtInService({
         return { name, id, onlineMinutes: nara.lives.onlineMinutesOf(name) };
       });
 
+    /** A confidant responds with a request of its own, which cannot reach a private address. */
+    const needsPublicAddress = (): boolean =>
+      (nara.mesh.relayStatus?.()?.mesh ?? "private") !== "private" &&
+      nara
+        .neighbours()
+        .some((neighbour) => isOnline(neighbour) && nara.mesh.peers.isOutOfReach(neighbour.name));
+
     const nowS = (): number => secondsOf(clock.nowNs());
     const returns = createNoteReturns(nara, noteStore);
     nara.onErased(noteStore.delete);
@@ -89,6 +96,7 @@ export const stashService = builtInService({
       mayHaveNote: settings.mayHaveNote,
       confidantClient: createConfidantClient(nara),
       candidates,
+      needsPublicAddress,
       broadcastRequest() {
         if (nara.plaza.isOpen()) nara.emit(stashRefresh, { owner_id: me.id, owner: me.name });
       },
@@ -149,10 +157,14 @@ export const stashService = builtInService({
     });
 
     let meshError = nara.mesh.unreachableReason();
+    let address = nara.mesh.announcedAddress();
     const stopListening = nara.mesh.onChange(() => {
       const before = meshError;
       meshError = nara.mesh.unreachableReason();
       if (meshError !== before) own.connectionChanged();
+      const hadAddress = address !== undefined;
+      address = nara.mesh.announcedAddress();
+      if (!hadAddress && address !== undefined) own.addressGained();
     });
 
     const stats = (): StashStats => ({
