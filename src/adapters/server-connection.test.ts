@@ -3,6 +3,7 @@ import { createListeners } from "../nara/base/listeners.ts";
 import { createInMemoryPlaza } from "../simulation/in-memory-plaza.ts";
 import { createSeededRandom } from "../simulation/seeded-random.ts";
 import { createVirtualClock } from "../simulation/virtual-clock.ts";
+import { signedOffReason } from "../tunnel/handshake.ts";
 import type { TunnelCloseReason } from "./mesh/tunnel-client.ts";
 import { plazaAfterWelcome } from "./server-connection.ts";
 
@@ -10,7 +11,7 @@ import { plazaAfterWelcome } from "./server-connection.ts";
  * Connects through a fake tunnel.
  * @param address the tunnel's mesh address, or undefined before the relay's first welcome message
  */
-async function connect(address: string | undefined) {
+async function connect(address: string | undefined, unreachableReason = "no tunnel") {
   const clock = createVirtualClock();
   const changes = createListeners<void>();
   const villages = [createInMemoryPlaza({ clock }).plaza, createInMemoryPlaza({ clock }).plaza];
@@ -22,7 +23,7 @@ async function connect(address: string | undefined) {
     village: () => village,
     onChange: changes.add,
     nameRefusal: () => undefined,
-    unreachableReason: () => "no tunnel",
+    unreachableReason: () => unreachableReason,
     lastCloseReason: () => lastCloseReason,
   };
   const events: string[] = [];
@@ -116,4 +117,8 @@ test("a returning nara waits for a busy server, but rejoins its plaza before it 
   await clock.pass({ seconds: 90 });
   await reconnect();
   expect(noticed).toEqual(["open", "closed", "waiting", "open"]);
+});
+
+test("a nara that has been signed off stays off the plaza, without calling the server busy", async () => {
+  expect((await connect("alice@relay.example", signedOffReason)).noticed).toEqual(["closed"]);
 });

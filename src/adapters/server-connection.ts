@@ -24,7 +24,7 @@ import { backoffMs, waitAtMost } from "../nara/base/retry.ts";
 import { utf8 } from "../nara/codec/utf8.ts";
 import { type Identity, nextNamesOf } from "../nara/identity/identity.ts";
 import { serverBusy } from "../tunnel/busy-reason.ts";
-import { firstVillage } from "../tunnel/handshake.ts";
+import { firstVillage, signedOffReason } from "../tunnel/handshake.ts";
 import { createTunnelClient, type TunnelClient } from "./mesh/tunnel-client.ts";
 import { lastWillTopic, parseCloseReason, withNewClientIds } from "./plaza/mqtt-plaza.ts";
 import { createFailingPlaza, createWebSocketPlaza } from "./plaza/mqtt-web-socket.ts";
@@ -145,7 +145,7 @@ const tunnelIsWaiting: PlazaClosed = { error: parseCloseReason(serverBusy), retr
  *
  * If the relay rejects the nara, the plaza of the first village opens. If the relay is overloaded,
  * the connection closes. It also closes if the name is taken, because the nara would be an impostor.
- * If the relay is busy, the plaza waits as well.
+ * If the relay is busy or has signed the nara off, the plaza waits as well.
  */
 export function plazaAfterWelcome(
   plazaIn: (village: number) => Plaza,
@@ -178,6 +178,8 @@ export function plazaAfterWelcome(
   };
 
   const connect: Plaza["connect"] = (attempt) => {
+    if (mesh.unreachableReason() === signedOffReason)
+      return createFailingPlaza({ error: parseCloseReason(signedOffReason) }).connect(attempt);
     if (mustWait()) return createFailingPlaza(tunnelIsWaiting).connect(attempt);
     let state: "waiting" | "open" | "closed" = "waiting";
     let village = mesh.village();

@@ -28,6 +28,8 @@ export const tunnelProtocol = "nara-tunnel";
 export const displacedReason = "opened again elsewhere";
 /** The close reason when the nara's data has been erased from the server. */
 export const erasedReason = "this nara has been erased";
+/** The close reason when a relay that shuts down publishes the nara's last will. */
+export const signedOffReason = "the server has stopped";
 /** The close reason when the server's store fails during a handshake. */
 export const storeFailureReason = "the server's storage is unavailable";
 /** The protocol version. It covers the frame format in docs/reference/tunnel.md §3. */
@@ -194,6 +196,7 @@ export const relayStatusSchema = v.object({
   broker: v.optional(healthSchema),
   outbound: healthSchema,
   inbound: healthSchema,
+  isSigningOff: v.optional(v.boolean()),
 });
 const statusSchema = v.object({ address: addressSchema, relay: relayStatusSchema });
 const welcomeSchema = v.object({

@@ -1,5 +1,7 @@
 /** Promise 7: the relay gives out few addresses, enforces them, and signs off when it stops. */
+
 import { expect, onTestFinished, test } from "vitest";
+import { createNara } from "../../src/library/node.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { heyThereTopic } from "../../src/nara/events/presence.ts";
 import { isPrivateAddress } from "../../src/nara/mesh/wire/protocol.ts";
@@ -31,7 +33,7 @@ test("the fifth visitor can announce neither an address of its own nor that of a
   expect(gopher.texts()).toEqual([none, given]);
 });
 
-test("among Go naras, a shutdown publishes a last will, and its author stays away until it is due", async () => {
+test("among Go naras, a shutdown publishes the last will of a nara that does not respond", async () => {
   const { relay, gopher } = await start();
   await relay.announce({ lisa: "192.0.2.6" });
   const [alice, chau] = [await relay.openRawTunnel("alice"), chauOf("alice")];
@@ -40,6 +42,20 @@ test("among Go naras, a shutdown publishes a last will, and its author stays awa
   );
   await until(() => alice.frames.some(({ type }) => type === "response"));
   await relay.server.stop();
-  expect(await alice.closed).toContain("retry in 30000 ms");
+  expect(await alice.closed).toContain("the server has stopped");
   await gopher.waitForMessage(chau);
+});
+
+test("a shutdown publishes a last will that is due before its author can start again", async () => {
+  const { relay, gopher } = await start();
+  await relay.announce({ lisa: "192.0.2.6" });
+  const nara = await createNara({ server: relay.server.url });
+  onTestFinished(() => nara.stop());
+  await nara.start();
+  const find = (kind: string) =>
+    gopher.texts().find((text) => text.includes(`"${kind}"`) && text.includes(nara.name));
+  await until(() => find("hey-there"), 10_000);
+  await relay.server.stop();
+  await until(() => find("chau"));
+  expect(JSON.parse(find("chau") ?? "").ts / 1e6).toBeLessThan(Date.now() + 2000);
 });

@@ -51,6 +51,7 @@ import {
   parseTunnelStatus,
   parseWelcome,
   respondToChallenge,
+  signedOffReason,
   type TunnelIdentity,
   type TunnelStatus,
   tunnelGraceMs,
@@ -149,8 +150,8 @@ export interface TunnelClient extends MeshTransport {
    */
   needsUpdate(): boolean;
   /**
-   * Skips the current backoff delay, but not the retry time of a busy server. Call it when the
-   * server is known to be reachable again.
+   * Skips the current backoff delay, but not the retry time of a server that is busy or has signed
+   * the nara off. Call it when the server is known to be reachable again.
    */
   reconnectNow(): void;
   /** Closes the tunnel permanently. */
@@ -236,7 +237,10 @@ export function createTunnelClient(
         if (openedAtMs !== undefined && clock.monotonicMs() - openedAtMs >= backoff.maxMs)
           failures = 0;
         openedAtMs = undefined;
-        cancelRetry = clock.after(backoffMs(backoff, failures++, random), connect);
+        // Go naras count restarts if a nara returns before the date of its published last will.
+        const delayMs =
+          reason === signedOffReason ? tunnelGraceMs : backoffMs(backoff, failures++, random);
+        cancelRetry = clock.after(delayMs, connect);
       },
     });
   };
@@ -285,7 +289,8 @@ export function createTunnelClient(
     lastCloseReason: () => lastCloseReason,
     onChange: changes.add,
     reconnectNow: () => {
-      if (cancelRetry === undefined || lastCloseReason === "busy") return;
+      if (cancelRetry === undefined || lastCloseReason === "busy" || lastError === signedOffReason)
+        return;
       cancelRetry();
       connect();
     },

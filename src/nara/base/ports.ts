@@ -391,6 +391,8 @@ export interface RelayStatus {
   readonly outbound: RoundTripHealth;
   /** Whether outside naras send requests to its naras. */
   readonly inbound: RoundTripHealth;
+  /** Set when the relay shuts down, and is about to publish this nara's last will. @internal */
+  readonly isSigningOff?: boolean | undefined;
 }
 
 /**

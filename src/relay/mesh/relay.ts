@@ -109,7 +109,12 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
   const { clock, metrics, blocklist, clientIps, plaza, names } = deps;
   const { endpoint } = settings;
   const announced = watchAnnouncements(deps, plaza, plaza.lastWills.cancel);
-  const status = (): RelayStatus => ({ ...outside.status(), broker: deps.uplink?.health() });
+  let isSigningOff: true | undefined;
+  const status = (): RelayStatus => ({
+    ...outside.status(),
+    broker: deps.uplink?.health(),
+    isSigningOff,
+  });
   const connected = createConnectedNaras({ ...deps, endpoint, status });
   const tunnelledNaras = () =>
     [...connected.byName.values()].filter(({ clientIp }) => clientIp !== clientIps.residents);
@@ -140,6 +145,14 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
   const directoryOf: Relay["directoryOf"] = (requester, bootstrapPeers) =>
     directoryFor({ ...deps, connected, announced, bootstrapPeers }, requester);
   let isStopping = false;
+  /** Publishes the last wills of the first village, after giving its naras time to redate them. */
+  const signOffVisitors = async (): Promise<void> => {
+    const visitors = () => tunnelledNaras().filter(({ village }) => village === firstVillage);
+    isSigningOff = true;
+    connected.updateAll();
+    await waitUntil(clock, drainMs, () => visitors().length + routes.inFlight() === 0);
+    await Promise.all(visitors().map(({ signOff }) => signOff?.()));
+  };
 
   blocklist.onChange(() => {
     for (const { name, publicKey, dismiss } of tunnelledNaras())
@@ -196,12 +209,9 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
       isStopping = true;
       clearInterval(renewal);
       meshServer.close();
-      await waitUntil(clock, drainMs, () => routes.inFlight() === 0);
       // The relay may never return, and Go naras would send their postcards here for minutes.
-      if (announced.online().some(({ meshIp }) => isGoAddress(meshIp))) {
-        const amongGoNaras = tunnelledNaras().filter(({ village }) => village === firstVillage);
-        await Promise.all(amongGoNaras.map(({ signOff }) => signOff?.()));
-      }
+      if (announced.online().some(({ meshIp }) => isGoAddress(meshIp))) await signOffVisitors();
+      else await waitUntil(clock, drainMs, () => routes.inFlight() === 0);
       for (const { dismiss } of tunnelledNaras()) dismiss(closeCode.goingAway, goingAwayText);
       await announced.stop();
     },

@@ -18,7 +18,6 @@ import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { queryValue } from "../../nara/mesh/wire/http.ts";
 import { isPrivateAddress } from "../../nara/mesh/wire/protocol.ts";
-import { busyReason } from "../../tunnel/busy-reason.ts";
 import {
   type Challenge,
   type ChallengeResponse,
@@ -30,6 +29,7 @@ import {
   nameRefusalReason,
   parseChallengeResponse,
   renamedReason,
+  signedOffReason,
   tunnelGraceMs,
   type Welcome,
 } from "../../tunnel/handshake.ts";
@@ -214,8 +214,7 @@ async function serveNara(
       const chau = lastWill;
       if (!chau) return;
       lastWill = undefined;
-      // A last will is dated ahead. Go naras would count a restart if its author returned earlier.
-      connection.close(closeCode.tryLater, busyReason(tunnelGraceMs));
+      connection.close(closeCode.goingAway, signedOffReason);
       await lastWills.publishNow(chau, nara);
     },
     update(status) {

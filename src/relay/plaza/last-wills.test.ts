@@ -95,3 +95,12 @@ test("a last will that is cancelled during an outage is not published after a re
   await clock.advance(2 * reconnectGraceMs);
   expect(restarted.published).toEqual([]);
 });
+
+test("a last will waits for its date", async () => {
+  const { clock, lastWills, nara } = openServer();
+  await lastWills.publishAfter(0, fromUtf8(nara.chau(clock.nowNs() + 5_000_000_000n)));
+  await clock.advance(4999);
+  expect(lastWills.published).toEqual([]);
+  await clock.advance(1);
+  expect(lastWills.published).toHaveLength(1);
+});

@@ -6,7 +6,7 @@
  * pending wills are still published if the server crashes and restarts.
  */
 
-import { nsOfMs } from "../../nara/base/nanoseconds.ts";
+import { msOf, nsOfMs } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, SignatureClaim } from "../../nara/base/ports.ts";
 import { decodeBase64, decodePublicKey } from "../../nara/codec/base64.ts";
 import { utf8 } from "../../nara/codec/utf8.ts";
@@ -25,8 +25,9 @@ import { limits } from "../base/limits.ts";
 /** The pending last wills of one plaza. */
 export interface LastWills {
   /**
-   * Verifies the last will of a nara that has disconnected, and publishes it after a delay. An
-   * invalid last will is ignored.
+   * Verifies the last will of a nara that has disconnected, and publishes it after a delay, but
+   * not before its date: Go naras count several restarts if a nara starts before its chau's date.
+   * An invalid last will is ignored.
    *
    * @param text the chau event as JSON
    * @param owner the identity that the connection has authenticated, if any. It must be the author
@@ -115,10 +116,11 @@ export function createLastWills(deps: LastWillsDeps): LastWills {
     const chau = await verify(text, owner);
     if (chau === undefined || pending.size >= limits.server.connections) return;
     cancel(chau.author);
+    const dueInMs = Math.min(msOf(chau.event.tsNs - clock.nowNs()), reconnectGraceMs);
     pending.set(keyOf(chau.author), {
       chau,
       text,
-      stopTimer: clock.after(delayMs, () => publish(chau)),
+      stopTimer: clock.after(Math.max(delayMs, dueInMs), () => publish(chau)),
     });
     persist(keyOf(chau.author));
   };

@@ -22,6 +22,11 @@ const lastWillRenewalMs = 15_000;
  * dated at its next renewal (15 s ahead), plus 10 s for clock skew.
  */
 const lastWillAheadNs = 25_000_000_000n;
+/**
+ * The same, when the relay is about to publish it. It only has to outlast the relay's shutdown. Go
+ * naras count several restarts if the nara starts again before that date.
+ */
+const signOffAheadNs = 2_000_000_000n;
 
 export function createLastWill(nara: ServiceContext): LastWill {
   const { setLastWill } = nara.mesh;
@@ -30,8 +35,9 @@ export function createLastWill(nara: ServiceContext): LastWill {
   const renew = (): void => {
     cancelNext();
     cancelNext = nara.after(lastWillRenewalMs, renew);
+    const aheadNs = nara.mesh.relayStatus?.()?.isSigningOff ? signOffAheadNs : lastWillAheadNs;
     const signed = nara.sign(chau, chauPayload(nara.me), {
-      atNs: nara.clock.nowNs() + lastWillAheadNs,
+      atNs: nara.clock.nowNs() + aheadNs,
     });
     if (signed.ok) setLastWill(encodeSyncEvent(signed.value));
   };
