@@ -240,7 +240,15 @@ test("a flood of events from one key does not evict the events about other newco
       nowNs + BigInt(index),
     ),
   );
-  await nara.ingest(flood, zineOf("mallory"));
+  // Hey_theres replace each other, so it takes teases to fill the ledger.
+  const teases = repeat(300, (index) =>
+    mallory.signEvent(
+      "social",
+      { ...teasePayload, actor: "mallory", target: "bob" },
+      nowNs + BigInt(index),
+    ),
+  );
+  await nara.ingest([...flood, ...teases], zineOf("mallory"));
   expect(nara.ledger.count()).toBe(100);
   expect(session.filter(({ id }) => nara.ledger.has(id))).toHaveLength(session.length);
   const late = dave.signEvent("hey-there", { From: "dave", PublicKey: dave.publicKey }, nowNs - 9n);
