@@ -46,7 +46,7 @@ test("a nara without a mesh never goes 300 s without publishing liveness evidenc
   const bob = join("bob");
   await clock.pass({ hours: 2 });
   const evidence = broker.traffic.filter(
-    ({ from, topic }) => from === "alice" && /hey_there|social/.test(topic),
+    ({ from, topic }) => from === "alice" && /hey_there|social|heartbeat/.test(topic),
   );
   const times = evidence.map(({ payload }) =>
     BigInt(/"ts":(\d+)/.exec(fromUtf8(payload))?.[1] ?? 0),

@@ -231,7 +231,9 @@ const impersonate: Attack = ({ clock, crypto, me, publish, send }) => {
 };
 
 const replayEvents: Attack = (scene) => {
-  const copies = ["chau", "hey_there", "social"].flatMap((kind) => publishedByAlice(scene, kind));
+  const copies = ["chau", "hey_there", "social", "heartbeat"].flatMap((kind) =>
+    publishedByAlice(scene, kind),
+  );
   // Remove her events, as a full ledger would, so that the replays are not dropped as duplicates.
   for (const { runtime } of scene.observers) runtime.ledger.removeNaras(["alice"]);
   for (const { topic, payload } of copies) scene.broker.inject(topic, payload);
