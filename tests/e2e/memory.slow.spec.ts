@@ -163,7 +163,8 @@ test("another nara imports exported events, and a second import adds nothing", a
   await expect(neighbours(otherPage)).toHaveCount(2);
   const otherPanel = await openMemorySettings(otherPage);
   for (const expected of [
-    /^3\d\d imported, \d+ already known/,
+    // The teases and greetings may already have arrived through the changes feed.
+    /^[1-3]\d\d imported, \d+ already known/,
     /^0 imported, 3\d\d already known/,
   ]) {
     await otherPanel.getByLabel("Import events").setInputFiles(await download.path());
