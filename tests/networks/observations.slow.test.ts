@@ -80,7 +80,10 @@ test("a nara that thaws publishes two heartbeats, because one may be lost, and t
   const before = broker.traffic.length;
   machine.thaw();
   await clock.pass({ minutes: 1 });
-  const published = broker.traffic.slice(before).filter(({ from }) => from === "tab");
+  // Nobody else reads the echo that a nara sends to itself.
+  const published = broker.traffic
+    .slice(before)
+    .filter(({ from, topic }) => from === "tab" && topic !== "nara/peer/tab");
   expect(published.slice(0, 3).map(({ topic }) => topic)).toEqual([
     "nara/plaza/social",
     "nara/plaza/social",

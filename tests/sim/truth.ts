@@ -157,6 +157,8 @@ export function createTruth({ clock, plaza }: Pick<Simulation, "clock" | "plaza"
     recordDelivered(to, sent) {
       const [observer, sighting] = [records.get(to), sightingIn.get(sent)];
       if (observer?.nara.state() !== "up" || sighting === undefined || to === sent.from) return;
+      // A nara that is shutting down still receives messages, but will not remember them.
+      if (observer.awake.at(-1)?.toMs !== Infinity) return;
       // A heartbeat does not carry the key that is needed to verify it.
       const hasKey = observer.nara.instance().runtime.keyring.keyOf(sent.from) !== undefined;
       if (hasKey || sighting.kind !== "heartbeat") addSighting(observer, sent.from, sighting);
