@@ -202,6 +202,9 @@ async function openDevice(device?: DeviceStore, given?: Identity): Promise<NaraS
 
 const nameLogService = "name";
 
-const printProblems: Log = ({ level, service, text }) => {
-  if (level === "error" || service === nameLogService) console.error(`${service}: ${text}`);
+const printProblems: Log = ({ level, service, text, error }) => {
+  if (level !== "error" && service !== nameLogService) return;
+  // A first argument that is followed by others is a format string, so the text must not be one.
+  if (error === undefined) console.error(`${service}: ${text}`);
+  else console.error("%s: %s\n", service, text, error);
 };

@@ -268,7 +268,9 @@ export function createLibraryNara<Custom extends Service>(
         nara.watch(({ plaza }) => plaza && check()),
       );
       transport.open?.();
-      void nara.start().then((started) => started.ok || reject(new Error(started.error)));
+      void nara.start().then((started) => {
+        if (!started.ok) reject(new Error(started.error, { cause: started.cause }));
+      });
     }).finally(() => {
       for (const cleanUp of cleanups) cleanUp();
     });

@@ -226,7 +226,7 @@ function createEmitter(log: ServiceContext["log"]) {
         (call) => call.status === "rejected",
       );
       for (const { reason } of failures)
-        log.error(`A listener of "${name}" failed: ${errorMessage(reason)}`);
+        log.error(`A listener of "${name}" failed: ${errorMessage(reason)}`, reason);
       return failures.length === 0;
     },
   };

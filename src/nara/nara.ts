@@ -10,7 +10,6 @@
  */
 
 import { type Cancel, createLogger, type Logger, type Ports } from "./base/ports.ts";
-import type { Result } from "./base/result.ts";
 import { encodeBase64 } from "./codec/base64.ts";
 import { withKnownId } from "./events/sync-event.ts";
 import type { MemoryProfile } from "./identity/host.ts";
@@ -25,6 +24,7 @@ import type { NaraStatus } from "./neighbours/status.ts";
 import { createRuntime, type Runtime } from "./runtime/runtime.ts";
 import type { Service } from "./runtime/service.ts";
 import { asMethods, type CommandsOf, joinTables, type ViewsOf } from "./runtime/service-api.ts";
+import type { StartResult } from "./runtime/service-host.ts";
 import { createSettings, type EarlierLife, type SettingsOptions } from "./runtime/settings.ts";
 import { createTimers, type Timers } from "./runtime/timers.ts";
 import type { TraceEntry } from "./runtime/trace.ts";
@@ -81,7 +81,7 @@ export interface NaraCore<View, Delta = ViewDelta<View>> extends EventArchive {
    * is called. Resolves when the services have started, before the connection is open. An error is
    * also logged.
    */
-  start(): Promise<Result<void>>;
+  start(): Promise<StartResult>;
   /** Undefined while the web API is disabled. */
   readonly webApi: WebApi | undefined;
   /** Returns the record of another nara; undefined if that nara is unknown. */
@@ -181,7 +181,7 @@ function assembleNara(options: NaraDeps, timers: Timers, log: Logger): NaraCore<
     async start() {
       stopServing = ports.mesh.serve(requests.handle);
       const started = await runtime.start();
-      if (!started.ok) log.error(started.error);
+      if (!started.ok) log.error(started.error, started.cause);
       return started;
     },
     stop,

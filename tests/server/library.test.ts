@@ -2,7 +2,7 @@
 
 import { once } from "node:events";
 import { createServer } from "node:net";
-import { inspect } from "node:util";
+import { format, inspect } from "node:util";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createMemoryDevice } from "../../src/app/testing/memory-device.ts";
 import {
@@ -63,7 +63,12 @@ test("a letter whose listener fails is logged, and emitted again after a restart
   const { bot, user } = await startFriends({ log });
   bot.on("letter", ({ text }) => (text === "hard" ? Promise.reject(new Error("boom")) : undefined));
   for (const text of ["easy", "hard"]) await unwrap(user.writeLetter(bot.key, text));
-  const failure = { level: "error", service: "events", text: expect.stringContaining("boom") };
+  const failure = {
+    level: "error",
+    service: "events",
+    text: expect.stringContaining("boom"),
+    error: new Error("boom"),
+  };
   await eventually(() => expect(log).toHaveBeenCalledWith(failure));
   await bot.stop();
 
@@ -200,7 +205,10 @@ test("start rejects with the error of a service that fails to start", async () =
     setup: () => ({ start: () => Promise.reject("boom") }),
   });
   const nara = await createNara({ server: server.url, services: [broken], log: () => {} });
-  await expect(nara.start()).rejects.toThrow("broken failed to start: boom");
+  await expect(nara.start()).rejects.toMatchObject({
+    message: "broken failed to start: boom",
+    cause: "boom",
+  });
 });
 
 test.for<[object, string]>([
@@ -230,11 +238,14 @@ test("unknown events and view parts throw, and logging a nara does not reveal it
   expect(inspect(nara) + JSON.stringify(nara)).not.toContain(nara.soul);
 });
 
-test("the rejection of an async watcher is printed instead of crashing the process", async () => {
+test("the rejection of an async watcher is printed with its stack instead of crashing the process", async () => {
   const printError = vi.spyOn(console, "error").mockImplementation(() => {});
   onTestFinished(() => printError.mockRestore());
   const nara = await naraForTest();
-  nara.watch("plaza", () => Promise.reject(new Error("boom")));
+  const error = new Error("boom");
+  nara.watch("plaza", () => Promise.reject(error));
   await nara.start();
-  await eventually(() => expect(printError).toHaveBeenCalledWith(expect.stringContaining("boom")));
+  const printed = () => printError.mock.calls.map((args) => format(...args)).join("\n");
+  await eventually(() => expect(printed()).toContain("nara: A listener failed: boom"));
+  expect(printed()).toMatch(/at .*library\.test\.ts/);
 });

@@ -105,7 +105,7 @@ export interface UserDataDeps {
   /** Base64. */
   readonly publicKey: string;
   readonly clock: Pick<Clock, "nowNs">;
-  warn(text: string): void;
+  warn(text: string, error?: unknown): void;
 }
 
 type Entry = readonly [key: string, value: string | undefined];
@@ -163,7 +163,7 @@ export function createUserData({ device, publicKey, clock, warn }: UserDataDeps)
     try {
       if (entries.length > 0) await device?.write(entries);
     } catch (error) {
-      warn(`failed to write user data: ${errorMessage(error)}`);
+      warn(`failed to write user data: ${errorMessage(error)}`, error);
       return err({ code: "write-failed" });
     }
     cacheLocal(otherEntries);
@@ -222,7 +222,7 @@ export function createUserData({ device, publicKey, clock, warn }: UserDataDeps)
       try {
         await loadFrom(device);
       } catch (error) {
-        warn(`failed to read user data: ${errorMessage(error)}`);
+        warn(`failed to read user data: ${errorMessage(error)}`, error);
         return err({ code: "read-failed" });
       }
       isLoaded = true;

@@ -4,7 +4,7 @@ import type { Cancel } from "./ports.ts";
 import { errorMessage } from "./result.ts";
 
 export interface ErrorLog {
-  error(text: string): void;
+  error(text: string, error?: unknown): void;
 }
 
 export interface Listeners<Value> {
@@ -57,7 +57,8 @@ export function isolated<Args extends readonly unknown[]>(
   log: ErrorLog,
   description = "A listener",
 ): (...args: Args) => void {
-  const logError = (error: unknown) => log.error(`${description} failed: ${errorMessage(error)}`);
+  const logError = (error: unknown) =>
+    log.error(`${description} failed: ${errorMessage(error)}`, error);
   return (...args) => {
     try {
       const result = callback(...args);

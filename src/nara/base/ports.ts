@@ -192,6 +192,8 @@ export interface LogLine {
   /** Name of the service that logged the line. */
   readonly service: string;
   readonly text: string;
+  /** What was thrown, with its stack, if the line reports an exception. */
+  readonly error?: unknown;
 }
 
 /**
@@ -202,15 +204,17 @@ export interface LogLine {
 export type Log = (line: LogLine) => void;
 
 /**
- * Writes log lines, with one method for each level.
+ * Writes log lines, with one method for each level. Pass a caught `error` too, so that its stack is
+ * logged.
  *
  * @category Services
  */
-export type Logger = { readonly [Level in LogLevel]: (text: string) => void };
+export type Logger = { readonly [Level in LogLevel]: (text: string, error?: unknown) => void };
 
 /** Creates a logger that tags each line with the name of a service. */
 export function createLogger(log: Log, service: string): Logger {
-  const at = (level: LogLevel) => (text: string) => log({ level, service, text });
+  const at = (level: LogLevel) => (text: string, error?: unknown) =>
+    log({ level, service, text, ...(error !== undefined && { error }) });
   return { debug: at("debug"), info: at("info"), warn: at("warn"), error: at("error") };
 }
 

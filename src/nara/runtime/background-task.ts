@@ -34,7 +34,7 @@ export function createBackgroundTask(
     if (isStopped) return false;
     cancelTimer?.();
     const succeeded = await task().catch((error: unknown) => {
-      nara.log.error(`a background task failed: ${errorMessage(error)}`);
+      nara.log.error(`a background task failed: ${errorMessage(error)}`, error);
       return false;
     });
     failures = succeeded ? 0 : failures + 1;

@@ -68,7 +68,7 @@ test("an exception fails its own message, and the next one is handled", async ()
     }),
   });
   expect(await Promise.all(["bad", "good"].map((text) => inbox.add(social, text, plaza)))).toEqual([
-    { type: "failed", error: "broken" },
+    { type: "failed", error: "broken", cause: new Error("broken") },
     { type: "accepted" },
   ]);
 });

@@ -21,7 +21,7 @@ import type { AnyBehaviour, Arrival } from "./behaviour.ts";
 export type ReceiveResult = { readonly type: "accepted" } | Rejection;
 export type Rejection =
   | ({ readonly type: "dropped"; readonly event?: SyncEvent } & DropError)
-  | { readonly type: "failed"; readonly error: string };
+  | { readonly type: "failed"; readonly error: string; readonly cause: unknown };
 
 export const dropped = (reason: DropReason, missingId?: string): Rejection => ({
   type: "dropped",
@@ -237,7 +237,11 @@ export function createInbox(deps: InboxOptions) {
   };
 }
 
-const failed = (error: unknown): Rejection => ({ type: "failed", error: errorMessage(error) });
+const failed = (error: unknown): Rejection => ({
+  type: "failed",
+  error: errorMessage(error),
+  cause: error,
+});
 
 /**
  * Returns whether a message is addressed to the given nara. That is true of all mesh messages, of

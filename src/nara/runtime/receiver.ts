@@ -199,7 +199,7 @@ export function createReceiver(deps: ReceiverDeps) {
         ? openEvent(behaviour, text, arrival)
         : openMessage(behaviour, text, arrival),
     onRejected(result, { behaviour: { kind }, arrival }) {
-      if (result.type === "failed") return log.error(`${kind}: ${result.error}`);
+      if (result.type === "failed") return log.error(`${kind}: ${result.error}`, result.cause);
       if (result.reason === "inbox_full") recordLoss();
       if (result.event === undefined) dropMessage(result.reason, arrival, kind);
       else dropEvent(result.reason, result.event, fromPlaza);

@@ -188,7 +188,11 @@ test("when one service cannot start, those before it are stopped, in reverse", a
     services: [named("one", true), named("two", true), named("three", false), named("four", true)],
     crypto,
   });
-  expect(await runtime.start()).toEqual({ ok: false, error: "three failed to start: no coffee" });
+  expect(await runtime.start()).toEqual({
+    ok: false,
+    error: "three failed to start: no coffee",
+    cause: new Error("no coffee"),
+  });
   expect(calls).toEqual(["one starts", "two starts", "three starts", "two stops", "one stops"]);
 });
 
@@ -206,7 +210,12 @@ test("an exception in a handler is logged with the name of its service, and othe
   const mock = createMockRuntime({ services: [clumsy], crypto });
   expect((await mock.deliver(mock.peer("bob"), stashStore, store)).type).toBe("accepted");
   expect(mock.log).toEqual([
-    { level: "error", service: "clumsy", text: "The handler of stash:store failed: butterfingers" },
+    {
+      level: "error",
+      service: "clumsy",
+      text: "The handler of stash:store failed: butterfingers",
+      error: new Error("butterfingers"),
+    },
   ]);
 });
 

@@ -9,7 +9,6 @@
 
 import { createListeners, detach, isolated } from "../base/listeners.ts";
 import { type Cancel, createLogger, type KeyPair, type Ports } from "../base/ports.ts";
-import type { Result } from "../base/result.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { eventKinds } from "../events/sync-event.ts";
 import type { Identity } from "../identity/identity.ts";
@@ -30,7 +29,7 @@ import {
   type ServiceApi,
   scopeCommands,
 } from "./service-api.ts";
-import { createServiceHost, type ViewChange } from "./service-host.ts";
+import { createServiceHost, type StartResult, type ViewChange } from "./service-host.ts";
 import type { NaraSettings } from "./settings.ts";
 import { isExtension } from "./stages.ts";
 
@@ -82,7 +81,7 @@ export interface Runtime extends ExposedNetworkState {
    * Starts the services in order, and then connects to the plaza. If a service fails to start, the
    * services that have already started are stopped.
    */
-  start(): Promise<Result<void>>;
+  start(): Promise<StartResult>;
   /**
    * Stops the services in reverse order, and then disconnects from the plaza. The last service
    * publishes the chau. Its `stop` is called synchronously, so that the chau is published before
@@ -264,7 +263,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
     apis: services.apis,
     apiOf: services.apiOf,
     commands: commands.all,
-    async start(): Promise<Result<void>> {
+    async start(): Promise<StartResult> {
       stopForgetting = networkState.followErasures();
       const result = await services.start();
       hasStarted = result.ok;

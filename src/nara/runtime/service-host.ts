@@ -21,6 +21,9 @@ export interface ViewChange {
   readonly createPatch?: () => object | undefined;
 }
 
+/** If a service has failed to start, `cause` is what it has thrown. */
+export type StartResult = Result<void> & { readonly cause?: unknown };
+
 export interface ServiceHostDeps {
   readonly services: readonly Service[];
   readonly ports: Pick<Ports, "clock" | "log">;
@@ -89,7 +92,7 @@ export function createServiceHost(deps: ServiceHostDeps) {
       try {
         await lifecycle.stop?.();
       } catch (error) {
-        log.error(`Failed to stop the service: ${errorMessage(error)}`);
+        log.error(`Failed to stop the service: ${errorMessage(error)}`, error);
       }
     }
   };
@@ -106,14 +109,15 @@ export function createServiceHost(deps: ServiceHostDeps) {
       return api as Api;
     },
     stop,
-    async start(): Promise<Result<void>> {
+    async start(): Promise<StartResult> {
       for (const entry of entries) {
         try {
           await entry.lifecycle.start?.();
         } catch (error) {
           entry.timers.cancelAll();
           await stop();
-          return err(`${entry.service.name} failed to start: ${errorMessage(error)}`);
+          const text = `${entry.service.name} failed to start: ${errorMessage(error)}`;
+          return { ...err(text), cause: error };
         }
         started.push(entry);
       }

@@ -43,7 +43,7 @@ export function createViewFeed(
     try {
       return read();
     } catch (error) {
-      log.error(`A view of ${service.name} failed: ${errorMessage(error)}`);
+      log.error(`A view of ${service.name} failed: ${errorMessage(error)}`, error);
       return undefined;
     }
   };

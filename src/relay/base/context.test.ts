@@ -36,3 +36,19 @@ test("warnings are deduplicated and rate limited, and the next one reports how m
   warn("limits", "later");
   expect(texts.at(-1)).toBe("later (3 earlier warnings were suppressed)");
 });
+
+test("an exception is logged with its stack, and its message cannot forge a line", () => {
+  const lines: string[] = [];
+  const error = new Error("boom\n✗ server: forged");
+  for (const format of ["text", "json"] as const)
+    createLog(format, false, (line) => lines.push(line))({
+      level: "error",
+      service: "knocks",
+      text: error.message,
+      error,
+    });
+  const [text = "", json = ""] = lines;
+  expect(text).toMatch(/^✗ knocks: boom ✗ server: forged(\n {4}at .*)+$/);
+  expect(text).toContain("context.test.ts");
+  expect(JSON.parse(json).stack).toBe(error.stack);
+});

@@ -44,11 +44,28 @@ export type LogFormat = (typeof logFormats)[number];
 
 const marks: Readonly<Record<LogLevel, string>> = { debug: " ", info: "·", warn: "!", error: "✗" };
 
-const textLine = ({ level, service, text }: LogLine): string =>
-  `${marks[level]} ${service}: ${toSingleLine(text)}`;
+const stackOf = (error: unknown): string | undefined =>
+  error instanceof Error ? error.stack : undefined;
 
-export const jsonLine = ({ level, service, text }: LogLine, extraFields: object = {}): string =>
-  JSON.stringify({ time: new Date().toISOString(), level, service, message: text, ...extraFields });
+/** The frames of a stack follow on indented lines, which cannot be mistaken for log lines. */
+function textLine({ level, service, text, error }: LogLine): string {
+  const frames = stackOf(error)?.match(/(?<=^ {4})at .*/gm) ?? [];
+  const lines = [text, ...frames].map(toSingleLine);
+  return `${marks[level]} ${service}: ${lines.join("\n    ")}`;
+}
+
+export const jsonLine = (
+  { level, service, text, error }: LogLine,
+  extraFields: object = {},
+): string =>
+  JSON.stringify({
+    time: new Date().toISOString(),
+    level,
+    service,
+    message: text,
+    stack: stackOf(error),
+    ...extraFields,
+  });
 
 /**
  * Creates a log that passes formatted lines to `write`.

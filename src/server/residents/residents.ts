@@ -85,7 +85,7 @@ export function startResidents(deps: ResidentsDeps): Residents {
     } catch (error) {
       // A plugin that passed its trial run at startup can still fail for a particular resident.
       const text = `The setup of a service failed: ${errorMessage(error)}`;
-      return log({ level: "error", service: "nara", text });
+      return log({ level: "error", service: "nara", text, error });
     }
     await deps.prepare?.(resident);
     if (isStopping) return;

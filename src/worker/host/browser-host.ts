@@ -204,7 +204,8 @@ function stackOf(error: unknown): string {
   return stack.startsWith(String(error)) ? stack : `${String(error)}\n${stack}`.trim();
 }
 
-function logToConsole({ level, service, text }: Parameters<Log>[0]): void {
+function logToConsole({ level, service, text: summary, error }: Parameters<Log>[0]): void {
+  const text = error instanceof Error ? `${summary}\n${stackOf(error)}` : summary;
   console[level](`${service}: ${text}`);
   // A SharedWorker's console is hard to find, so `npm run dev` prints its errors too.
   if (import.meta.env.DEV && level === "error")

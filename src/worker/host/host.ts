@@ -305,7 +305,7 @@ export function createHost(deps: HostDeps): Host {
       page.port.post({ type: "result", id, result: filtered });
     } catch (error) {
       page.port.post({ type: "result", id, result: err({ code: "unexpected" }) });
-      deps.log({ level: "warn", service: "host", text: `${name}: ${String(error)}` });
+      deps.log({ level: "warn", service: "host", text: `${name}: ${String(error)}`, error });
     }
   };
 
