@@ -18,7 +18,7 @@ import { type LedgerEvent, toLedgerEvent } from "./ledger-events.ts";
 
 /**
  * What this nara believes about one nara. Other naras may believe otherwise. An unknown value is
- * undefined.
+ * undefined. While no event arrives, uptime and clout are updated every ten seconds.
  *
  * @category View
  */
@@ -117,10 +117,18 @@ export const beliefsService = builtInService({
       ];
     };
 
-    presence.onNeighbourChange(nara.viewChanged);
-    presence.onNeighbourForgotten(nara.viewChanged);
-    ledger.onAdd(nara.viewChanged);
-    ledger.onRemove(nara.viewChanged);
+    /** Without this cache, the uptimes would make each reading differ from the previous one. */
+    let cache: readonly NaraBeliefs[] | undefined;
+    const refresh = (): void => {
+      cache = undefined;
+      nara.viewChanged();
+    };
+
+    presence.onOwnChange(refresh);
+    presence.onNeighbourChange(refresh);
+    presence.onNeighbourForgotten(refresh);
+    ledger.onAdd(refresh);
+    ledger.onRemove(refresh);
     return {
       explainClout(name: string): CloutExplanation {
         if (typeof name !== "string") throw new TypeError("The name must be a string.");
@@ -134,8 +142,13 @@ export const beliefsService = builtInService({
           })),
         };
       },
-      start: () => void nara.every(() => refreshIntervalMs, nara.viewChanged),
-      views: { beliefs },
+      start: () => void nara.every(() => refreshIntervalMs, refresh),
+      views: {
+        beliefs() {
+          cache ??= beliefs();
+          return cache;
+        },
+      },
       commands: {
         opinionOf: command({
           takes: [shortText, shortText],

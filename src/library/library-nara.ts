@@ -52,10 +52,11 @@ import {
   type LedgerEvent,
   toLedgerEvent,
 } from "./ledger-events.ts";
-import { type LibraryView, toLibraryView } from "./library-view.ts";
+import type { LibraryView } from "./library-view.ts";
 import { englishJokeOf, eventsService, type NaraEvents, type NaraListener } from "./nara-events.ts";
 import { codeIn, type StartOptions, validate, validateStartOptions } from "./options.ts";
 import { PersistenceError } from "./persistence-error.ts";
+import { createViewSnapshots } from "./view-snapshots.ts";
 
 /**
  * A nara, as returned by {@link createNara}. It has the members of:
@@ -137,14 +138,26 @@ export interface NaraControls<View = LibraryView> {
   once<Name extends keyof NaraEvents>(name: Name, listener: NaraListener<Name>): this;
   /** Removes a listener. */
   off<Name extends keyof NaraEvents>(name: Name, listener: NaraListener<Name>): this;
-  /** Returns a snapshot of the nara's state, as plain data. */
+  /**
+   * Returns a snapshot of the nara's state, as plain data. The snapshot and each of its parts remain
+   * the same object until their content changes, as React's `useSyncExternalStore` requires. All
+   * readers share them, so do not modify them.
+   *
+   * If a projection or a custom view has failed, reading its part throws its error.
+   */
   view(): View;
   /**
    * Calls `listener` whenever one part of `view()` changes, but not for its current value.
    *
+   * @param onError called instead with the error of a projection or a custom view that has failed.
+   *   The error is also logged. If the part recovers, `listener` is called again
    * @returns a function that removes the listener
    */
-  watch<Part extends keyof View>(part: Part, listener: (value: View[Part]) => unknown): Cancel;
+  watch<Part extends keyof View>(
+    part: Part,
+    listener: (value: View[Part]) => unknown,
+    onError?: (error: unknown) => unknown,
+  ): Cancel;
   /**
    * Calls `listener`, at most ten times a second, with what the nara has sent, received, dropped,
    * stored and forgotten. The trace contains public events, but never letters, notes or secrets. It
@@ -191,8 +204,9 @@ const libraryServices = [
   activityFeedService,
   networkActivityService,
   liveViewsService,
-  eventsService,
+  // The beliefs must learn of a change before the program's listeners, which may read them.
   beliefsService,
+  eventsService,
 ] as const;
 type LibraryService = (typeof libraryServices)[number];
 
@@ -232,6 +246,7 @@ export function createLibraryNara<Custom extends Service>(
     services: [appPorts, provide(hpkePort, hpke), ...libraryServices, ...(deps.services ?? [])],
   });
   const { runtime } = nara;
+  const snapshots = createViewSnapshots(nara, log);
   const events = runtime.apiOf(eventsService);
   const userData = runtime.apiOf(userDataService);
   const sync = runtime.apiOf(deviceSyncService);
@@ -350,19 +365,8 @@ export function createLibraryNara<Custom extends Service>(
       events.unsubscribe(name, listener);
       return controls;
     },
-    view: () => toLibraryView(nara.view()),
-    watch(part, listener) {
-      const getter = [...runtime.apis.values()].find(({ views = {} }) => Object.hasOwn(views, part))
-        ?.views?.[part];
-      if (getter === undefined) throw new TypeError(`The view has no part "${part}".`);
-      // Read only this part if it needs no error message, because projections can be expensive.
-      const read = () =>
-        part === "plaza" || part === "mesh"
-          ? controls.view()[part]
-          : (getter() as LibraryView[typeof part]);
-      // Return the listener's result, so that the nara can log the rejection of an async listener.
-      return nara.watch((changes) => changes[part] !== undefined && listener(read()));
-    },
+    view: () => snapshots.view() as LibraryView,
+    watch: snapshots.watch,
     trace: (listener) => watchTrace(nara, ports.clock, isolated(listener, log)),
   };
   // Hide the secret from `console.log(nara)` and `JSON.stringify(nara)`.

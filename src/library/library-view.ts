@@ -60,16 +60,18 @@ export interface LibraryView {
   readonly sync: SyncView;
 }
 
-/** Adds English messages to the failures in a view. */
-export const toLibraryView = ({
-  plaza,
-  mesh,
-  ...parts
-}: Omit<LibraryView, "plaza" | "mesh"> & Pick<NaraView, "plaza" | "mesh">): LibraryView => ({
-  ...parts,
-  plaza:
-    plaza.state === "offline"
-      ? { ...plaza, error: { ...plaza.error, message: errorText(connectionErrors, plaza.error) } }
-      : plaza,
-  mesh: { ...mesh, error: mesh.error && { ...mesh.error, message: mesh.error.detail } },
+/** Adds an English message to the failure in a part of the view. */
+export function toLibraryPart(name: string, value: unknown): unknown {
+  if (name === "plaza") return toLibraryPlaza(value as NaraView["plaza"]);
+  return name === "mesh" ? toLibraryMesh(value as NaraView["mesh"]) : value;
+}
+
+const toLibraryPlaza = (plaza: NaraView["plaza"]): LibraryView["plaza"] =>
+  plaza.state === "offline"
+    ? { ...plaza, error: { ...plaza.error, message: errorText(connectionErrors, plaza.error) } }
+    : plaza;
+
+const toLibraryMesh = (mesh: NaraView["mesh"]): LibraryView["mesh"] => ({
+  ...mesh,
+  error: mesh.error && { ...mesh.error, message: mesh.error.detail },
 });

@@ -49,7 +49,8 @@ const declarationSchema = {
 /**
  * Declares state that derives from the ledger. Pass the result to `createNara` in `services`, and
  * read it with `view` or `watch`. It always equals a replay of the events that the nara remembers.
- * If a function throws, the error is logged, and the view lacks this part.
+ * If a function throws, the error is logged and passed to the `onError` of `watch`, and reading this
+ * part of the view throws it.
  *
  * @example
  * ```js

@@ -104,7 +104,8 @@ export function createReplaceableNara<Custom extends Service>(
     on: (name, listener) => record(() => current.on(name, listener)),
     once: (name, listener) => record(() => current.once(name, listener)),
     off: (name, listener) => record(() => current.off(name, listener)),
-    watch: (part, listener) => recordUntilCancelled(() => current.watch(part, listener)),
+    watch: (part, listener, onError) =>
+      recordUntilCancelled(() => current.watch(part, listener, onError)),
     trace: (listener) => recordUntilCancelled(() => current.trace(listener)),
   };
   // Hide the secret from `console.log(nara)` and `JSON.stringify(nara)`.

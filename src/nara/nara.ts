@@ -109,8 +109,10 @@ export interface NaraCore<View, Delta = ViewDelta<View>> extends EventArchive {
   /**
    * Calls `listener` with a delta for each change of the view. To get the matching snapshot, call
    * `view()` in the same tick. Exceptions in the listener are logged.
+   *
+   * @param onFailure called instead if the changed views of a service cannot be read
    */
-  watch(listener: (delta: Delta) => void): Cancel;
+  watch(listener: (delta: Delta) => void, onFailure?: (service: Service) => void): Cancel;
   /** Sends pending view changes to the listeners immediately, bypassing the throttle. */
   flushView(): void;
   /**

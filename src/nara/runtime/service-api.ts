@@ -20,7 +20,8 @@ import { err, ok, type Result } from "../base/result.ts";
  */
 export interface ServiceApi {
   /**
-   * A getter for each part of the view. Call `nara.viewChanged` when the value of a getter changes.
+   * A getter for each part of the view, which returns plain data that `structuredClone` can copy. Call
+   * `nara.viewChanged` when the value of a getter changes, or its watchers are not told.
    */
   readonly views?: Readonly<Record<string, () => NonNullable<unknown> | null>>;
   /** The commands, declared with `command`. Each becomes a method of the nara. */

@@ -31,6 +31,7 @@ export function createViewFeed(
   log: ErrorLog,
 ) {
   const watchers = createListeners<ViewDelta>(log);
+  const failures = createListeners<Service>(log);
   /** The services with unsent changes, each with the function that cancels its timer. */
   const scheduled = new Map<Service, Cancel>();
   const throttledUntilMs = new Map<Service, number>();
@@ -58,7 +59,9 @@ export function createViewFeed(
     scheduled.delete(service);
     const { viewIntervalMs = defaultViewIntervalMs } = service;
     throttledUntilMs.set(service, clock.monotonicMs() + viewIntervalMs);
-    notify(viewsOf(service));
+    const views = viewsOf(service);
+    if (views === undefined) failures.notify(service);
+    else notify(views);
   };
 
   /**
@@ -81,7 +84,12 @@ export function createViewFeed(
 
   return {
     view: () => joinTables([...runtime.apis.keys()].map((service) => viewsOf(service) ?? {})),
-    watch: watchers.add,
+    watch(listener: (delta: ViewDelta) => void, onFailure?: (service: Service) => void): Cancel {
+      const cancels = [watchers.add(listener), onFailure && failures.add(onFailure)];
+      return () => {
+        for (const cancel of cancels) cancel?.();
+      };
+    },
     flush(): void {
       for (const service of [...scheduled.keys()]) sendNow(service);
     },
