@@ -13,7 +13,7 @@ import { connectionErrors } from "../shared/connection-errors.ts";
  * |---|---|
  * | `unreachable` | No server or broker accepted the connection at this URL |
  * | `timeout` | The server did not complete the handshake in time |
- * | `busy` | The server is busy, and the nara's turn did not come within `timeoutMs`. To try again, create a new nara |
+ * | `busy` | The server is busy, and the nara's turn did not come within `timeoutMs` |
  * | `rejected` | The server or broker rejected the nara, for example because it is full or the password is wrong. The message says why |
  * | `name-taken` | Another nara owns the name. See {@link StartOptions.acceptNewName} |
  * | `incompatible` | The server uses another version of the protocol |

@@ -51,16 +51,19 @@ export async function createNaraOn<Custom extends Service>(
   const crypto = await chooseCrypto(globalThis.crypto.subtle, clock);
   const ports = { clock, crypto, random: createSystemRandom(), log: options.log ?? printProblems };
   const broker = options.plaza === undefined ? undefined : brokerNetwork(platform, options.plaza);
-  const storage = await openStorage(platform, options).catch(throwPersistenceError);
+  const open = (given: Identity | undefined) =>
+    openStorage(platform, options, given).catch(throwPersistenceError);
+  let storage = await open(parseIdentity(options));
   let closing: Promise<void> | undefined;
   const close = async (): Promise<void> => {
     closing ??= storage.close?.();
     await closing;
   };
-  const createAs = (identity: Identity) => {
+  const createAs = (identity: Identity, isReplacement = false) => {
     const network = broker ?? serverNetwork(platform, options, ports, identity);
     const created = createLibraryNara<Custom>({
       identity,
+      isReplacement,
       device: storage.device,
       host: platform.host,
       nickname: options.nickname,
@@ -81,6 +84,23 @@ export async function createNaraOn<Custom extends Service>(
   };
   let current: ReturnType<typeof createAs>;
 
+  const replaceAs = async (identity: Identity): Promise<LibraryNara<Custom>> => {
+    const { userData } = current;
+    current = createAs(identity, true);
+    if (storage.device === undefined) await current.userData.merge([...userData.records.values()]);
+    return current.nara;
+  };
+
+  /** Creates the nara again after a failed start, which has released its folder or database. */
+  const reopen = async (): Promise<LibraryNara<Custom>> => {
+    const { identity } = current;
+    if (storage.close === undefined) return replaceAs(identity);
+    storage = await open(identity);
+    closing = undefined;
+    // Meanwhile, another program may have used the storage and renamed the nara.
+    return replaceAs(storage.identity);
+  };
+
   /** Creates the nara again under its next name, if its name is taken and may be replaced. */
   const next: Replacements<Custom>["next"] = async (error, { acceptNewName }) => {
     if (!(error instanceof ConnectionError) || error.code !== "name-taken") return undefined;
@@ -93,16 +113,15 @@ export async function createNaraOn<Custom extends Service>(
     const renamed = isAllowed ? withNextName(identity, ownedName) : undefined;
     if (renamed === undefined) return undefined;
     await storage.saveIdentity?.(renamed).catch(throwPersistenceError);
-    current = createAs(renamed);
-    if (storage.device === undefined) await current.userData.merge([...userData.records.values()]);
+    const nara = await replaceAs(renamed);
     const text = `The name ${identity.name} is taken, so this nara is now ${renamed.name}.`;
     ports.log({ level: "warn", service: nameLogService, text });
-    return current.nara;
+    return nara;
   };
 
   try {
     current = createAs(storage.identity);
-    return createReplaceableNara(current.nara, { next, close });
+    return createReplaceableNara(current.nara, { next, reopen, close });
   } catch (error) {
     await close();
     throw error;
@@ -180,9 +199,9 @@ function serverNetwork(
 function openStorage(
   { openDataDir, openDatabase }: LibraryPlatform,
   options: NaraOptions<Service>,
+  given: Identity | undefined,
 ): Promise<NaraStorage> {
   const { dataDir, database, device } = options;
-  const given = parseIdentity(options);
   if (dataDir !== undefined) {
     if (openDataDir !== undefined) return openDataDir(dataDir, given);
     throw new TypeError('The option "dataDir" requires Node. In a browser, use "database".');

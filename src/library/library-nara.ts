@@ -94,8 +94,12 @@ export interface NaraControls<View = LibraryView> {
    * A soul runs in one place at a time. If it is started elsewhere, this nara logs an error and
    * stops.
    *
-   * @throws {@link ConnectionError} The nara is then stopped. To retry, create it again.
-   * @throws {@link PersistenceError} if the storage cannot be read, which also stops the nara
+   * After a failure, you can call `start` again. Until then, the nara holds no sockets, timers or
+   * locks, and its commands fail with `stopped`. It keeps its soul, user data, listeners, watchers
+   * and streams, but its services are set up again. Only `stop` is final.
+   *
+   * @throws {@link ConnectionError} if the nara cannot connect
+   * @throws {@link PersistenceError} if the storage cannot be read
    */
   start(options?: StartOptions): Promise<void>;
   /**
@@ -179,6 +183,8 @@ export interface LibraryNaraDeps {
   readonly device?: DeviceStore | undefined;
   readonly services?: readonly Service[] | undefined;
   readonly transport: LibraryTransport;
+  /** Whether the nara inherits the watchers of another, whose values are then outdated. */
+  readonly isReplacement?: boolean;
 }
 
 /** The lifecycle of the network ports. Ports that cannot fail need only `close`. */
@@ -282,6 +288,7 @@ export function createLibraryNara<Custom extends Service>(
         ports.mesh.onChange(check),
         nara.watch(({ plaza }) => plaza && check()),
       );
+      if (deps.isReplacement) snapshots.notifyAll();
       transport.open?.();
       void nara.start().then((started) => {
         if (!started.ok) reject(new Error(started.error, { cause: started.cause }));

@@ -1,6 +1,7 @@
 /**
- * The name of a running nara is fixed, so a nara whose name is taken must be created again. This
- * facade hides that from the program, which keeps one object and its listeners.
+ * A nara starts only once and its name is fixed, so it must be created again after a failed start,
+ * or if its name is taken. This facade hides that from the program, which keeps one object and its
+ * listeners.
  */
 
 import type { Cancel } from "../nara/base/ports.ts";
@@ -10,72 +11,142 @@ import { asyncDispose, type LibraryNara, type NaraControls } from "./library-nar
 import { type StartOptions, validateStartOptions } from "./options.ts";
 
 export interface Replacements<Custom extends Service> {
-  /** Returns the nara to try after a failed start, or undefined to give up. */
-  next(error: unknown, options: StartOptions): Promise<LibraryNara<Custom> | undefined>;
+  /** Returns a nara with another name to try at once after a failed start, or undefined to give up. */
+  next?(error: unknown, options: StartOptions): Promise<LibraryNara<Custom> | undefined>;
+  /** Returns the nara with which the program tries again. It follows a call of `close`. */
+  reopen(): Promise<LibraryNara<Custom>>;
   /** Releases what the naras share. */
-  close(): Promise<void>;
+  close?(): Promise<void>;
 }
+
+type Listener = (event: never) => unknown;
+
+/** `failed` is like `new`, except that the current nara is used up. */
+type Phase = "new" | "failed" | "started" | "stopped";
 
 export function createReplaceableNara<Custom extends Service>(
   first: LibraryNara<Custom>,
   replacements: Replacements<Custom>,
 ): LibraryNara<Custom> {
   let current = first as NaraControls;
-  /** The calls to repeat on a replacement. Undefined once there can be none. */
-  let subscriptions: (() => unknown)[] | undefined = [];
+  let phase: Phase = "new";
   let starting: Promise<void> | undefined;
-  let isStopped = false;
+  /** The active subscriptions, as functions that repeat them on a replacement. */
+  const renewals = new Set<() => void>();
+  const listeners = new Set<{ name: unknown; listener: Listener; remove: Cancel }>();
+  /** Aborts when the current nara is known to be the last one. */
+  const lastNara = new AbortController();
 
-  const startOrReplace = async (options: StartOptions): Promise<void> => {
+  const replaceWith = async (next: LibraryNara<Custom>): Promise<void> => {
+    current = next as NaraControls;
+    Object.assign(facade, { name: next.name });
+    for (const renew of renewals) renew();
+    if (phase === "stopped") await current.stop();
+  };
+
+  const startOrRename = async (options: StartOptions): Promise<void> => {
     try {
       await current.start(options);
-      subscriptions = undefined;
     } catch (error) {
-      const next = isStopped ? undefined : await replacements.next(error, options);
+      const next = phase === "stopped" ? undefined : await replacements.next?.(error, options);
       if (next === undefined) throw error;
-      current = next as NaraControls;
-      Object.assign(facade, { name: next.name });
-      for (const subscribe of subscriptions ?? []) subscribe();
-      if (isStopped) await current.stop();
-      await startOrReplace(options);
+      await replaceWith(next);
+      await startOrRename(options);
+    }
+  };
+
+  const attemptStart = async (options: StartOptions): Promise<void> => {
+    let outcome: Phase = "started";
+    try {
+      if (phase === "failed") await replaceWith(await replacements.reopen());
+      await startOrRename(options);
+      lastNara.abort();
+    } catch (error) {
+      outcome = "failed";
+      await replacements.close?.();
+      throw error;
+    } finally {
+      if (phase !== "stopped") phase = outcome;
+      starting = undefined;
     }
   };
 
   const stop = async (): Promise<void> => {
-    isStopped = true;
+    phase = "stopped";
+    lastNara.abort();
     await current.stop();
     await starting?.catch(() => {});
-    await replacements.close();
+    await replacements.close?.();
   };
 
-  const record = (subscribe: () => unknown): NaraControls => {
-    subscribe();
-    subscriptions?.push(subscribe);
+  /** Subscribes to the current nara and to each replacement, until the result is called. */
+  const keepSubscribed = (subscribe: () => Cancel): Cancel => {
+    let cancel = subscribe();
+    const renew = (): void => {
+      cancel = subscribe();
+    };
+    renewals.add(renew);
+    return () => {
+      renewals.delete(renew);
+      cancel();
+    };
+  };
+
+  const addListener = (name: unknown, listener: Listener, isOnce: boolean): NaraControls => {
+    if (typeof listener !== "function") throw new TypeError("The listener must be a function.");
+    const call: Listener = (event) => {
+      if (isOnce) entry.remove();
+      return listener(event);
+    };
+    const cancel = keepSubscribed(() => {
+      current.on(name as never, call);
+      return () => void current.off(name as never, call);
+    });
+    const entry = { name, listener, remove: () => void (listeners.delete(entry) && cancel()) };
+    listeners.add(entry);
     return facade;
   };
 
-  const recordUntilCancelled = (subscribe: () => Cancel): Cancel => {
-    let cancel: Cancel;
-    record(() => {
-      cancel = subscribe();
-    });
-    return () => void record(() => cancel());
+  const removeListener = (name: unknown, listener: Listener): NaraControls => {
+    // The nara does not know this listener, but it validates the name.
+    current.off(name as never, listener);
+    for (const entry of listeners)
+      if (entry.name === name && entry.listener === listener) entry.remove();
+    return facade;
   };
 
   /** A stream ends with its nara, so the stream of the replacement continues it. */
-  const recordStream = <Item>(
+  const keepStreaming = <Item>(
     open: () => AsyncIterableIterator<Item>,
     signal: AbortSignal | undefined,
   ) => {
     const streams: AsyncIterableIterator<Item>[] = [];
-    record(() => streams.push(open()));
+    const reader = new AbortController();
+    let wakeReader = (): void => {};
+    const cancel = keepSubscribed(() => {
+      const stream = open();
+      streams.push(stream);
+      wakeReader();
+      return () => void stream.return?.();
+    });
+    const noMoreStreams = AbortSignal.any([lastNara.signal, reader.signal, signal ?? []].flat());
+    noMoreStreams.addEventListener("abort", () => wakeReader(), { once: true });
+    const close = (): void => {
+      reader.abort();
+      cancel();
+    };
     async function* readAll() {
-      for (const stream of streams) {
-        yield* stream;
-        if (!signal?.aborted) await starting?.catch(() => {});
+      while (streams.length > 0 || !noMoreStreams.aborted) {
+        const stream = streams.shift();
+        if (stream !== undefined) yield* stream;
+        else
+          await new Promise<void>((resolve) => {
+            wakeReader = resolve;
+          });
       }
+      close();
     }
-    return withCleanup(readAll(), () => record(() => streams.at(-1)?.return?.()));
+    return withCleanup(readAll(), close);
   };
 
   const facade: NaraControls = {
@@ -87,12 +158,9 @@ export function createReplaceableNara<Custom extends Service>(
     },
     async start(options = {}) {
       validateStartOptions(options);
-      if (isStopped || subscriptions === undefined) return current.start(options);
-      starting ??= startOrReplace(options);
-      await starting.catch(async (error: unknown) => {
-        await stop();
-        throw error;
-      });
+      if (phase === "started" || phase === "stopped") return current.start(options);
+      starting ??= attemptStart(options);
+      return starting;
     },
     stop,
     [asyncDispose]: stop,
@@ -100,13 +168,13 @@ export function createReplaceableNara<Custom extends Service>(
     events: (filter) => current.events(filter),
     explainClout: (name) => current.explainClout(name),
     follow: (filter, options) =>
-      recordStream(() => current.follow(filter, options), options?.signal),
-    on: (name, listener) => record(() => current.on(name, listener)),
-    once: (name, listener) => record(() => current.once(name, listener)),
-    off: (name, listener) => record(() => current.off(name, listener)),
+      keepStreaming(() => current.follow(filter, options), options?.signal),
+    on: (name: unknown, listener: Listener) => addListener(name, listener, false),
+    once: (name: unknown, listener: Listener) => addListener(name, listener, true),
+    off: removeListener,
     watch: (part, listener, onError) =>
-      recordUntilCancelled(() => current.watch(part, listener, onError)),
-    trace: (listener) => recordUntilCancelled(() => current.trace(listener)),
+      keepSubscribed(() => current.watch(part, listener, onError)),
+    trace: (listener) => keepSubscribed(() => current.trace(listener)),
   };
   // Hide the secret from `console.log(nara)` and `JSON.stringify(nara)`.
   return Object.defineProperty(facade, "soul", { enumerable: false }) as LibraryNara<Custom>;

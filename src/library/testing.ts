@@ -19,6 +19,7 @@ import { createSimulation } from "../simulation/simulation.ts";
 import type { VirtualClock } from "../simulation/virtual-clock.ts";
 import { createLibraryNara, type LibraryNara } from "./library-nara.ts";
 import { type NaraOptions, parseIdentity, validateNaraOptions } from "./options.ts";
+import { createReplaceableNara } from "./replaceable-nara.ts";
 import { createFaults, type Faults, type TestNara } from "./test-faults.ts";
 import { createTestHost, type TestHost } from "./test-host.ts";
 
@@ -149,13 +150,11 @@ export function createTestNetwork(seed = 1): TestNetwork {
       }),
       createConnection: () => server.createConnection({ name, key: publicKey }),
     });
+    const boot = (isReplacement: boolean) =>
+      createLibraryNara<Custom>({ ...options, ...host.boot(), identity, serverUrl, isReplacement })
+        .nara;
     const createInstance = (): LibraryNara<Custom> => {
-      const { nara } = createLibraryNara<Custom>({
-        ...options,
-        ...host.boot(),
-        identity,
-        serverUrl,
-      });
+      const nara = createReplaceableNara(boot(false), { reopen: async () => boot(true) });
       members.set(nara, { host, createInstance });
       return nara;
     };

@@ -118,6 +118,39 @@ test("start rejects with the socket's error if nothing listens, and releases the
   await naraForTest(options);
 });
 
+test.for(["a folder", "memory"])(
+  "a nara in %s starts after a failure, with its soul, user data and listeners",
+  async (storage) => {
+    const port = await freePort();
+    const dataDir = storage === "a folder" ? newFolder() : undefined;
+    const nara = await naraForTest({ server: `http://127.0.0.1:${port}`, dataDir });
+    const { soul } = nara;
+    const met = new Promise((resolve) => nara.once("neighbour", resolve));
+    await unwrap(nara.setPreferences({ nickname: "Patient" }));
+    for (const _attempt of [1, 2])
+      await expect(nara.start()).rejects.toMatchObject({ code: "unreachable" });
+
+    await serverForTest(`--port ${port} --residents 1`, inProcess);
+    await Promise.all([nara.start(), met]);
+    expect([nara.soul, nara.view().preferences.nickname]).toEqual([soul, "Patient"]);
+    await unwrap(nara.invite());
+  },
+);
+
+test("a second start fails while another nara has the folder, and then takes it back", async () => {
+  const options = { server: `http://127.0.0.1:${await freePort()}`, dataDir: newFolder() };
+  const nara = await naraForTest(options);
+  await expect(nara.start()).rejects.toMatchObject({ code: "unreachable" });
+  const other = await naraForTest(options);
+  await expect(nara.start()).rejects.toMatchObject({ code: "storage-in-use" });
+  await other.stop();
+  await expect(nara.start()).rejects.toMatchObject({ code: "unreachable" });
+
+  const interrupted = expect(nara.start()).rejects.toMatchObject({ code: "stopped" });
+  await Promise.all([interrupted, nara.stop()]);
+  await naraForTest(options);
+});
+
 test("start rejects if the server is silent for too long, or if the nara is stopped", async () => {
   const silent = createServer((socket) => socket.resume()).listen(0, "127.0.0.1");
   onTestFinished(() => void silent.close());
