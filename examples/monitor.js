@@ -5,16 +5,6 @@ import { createNara } from "nara-tab";
 const [url = "http://127.0.0.1:8080"] = process.argv.slice(2);
 const network = url.startsWith("http") ? { server: url } : { plaza: url };
 
-/** Creates naras until one has a personality that ignores no events. */
-async function createAttentiveNara() {
-  for (;;) {
-    const nara = await createNara(network);
-    const { chill, agreeableness, sociability } = nara.view().me.personality;
-    if (chill <= 70 && agreeableness <= 80 && sociability >= 30) return nara;
-    await nara.stop();
-  }
-}
-
 const states = { ONLINE: "is online", OFFLINE: "has stopped", MISSING: "is missing" };
 const timeOf = (/** @type {number} */ ms) => new Date(ms).toTimeString().slice(0, 8);
 
@@ -34,7 +24,7 @@ function report(/** @type {string} */ subject, /** @type {string} */ line) {
   printed.set(subject, line);
 }
 
-const nara = await createAttentiveNara();
+const nara = await createNara({ ...network, attentive: true });
 await nara.start();
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => nara.stop());
 console.log(`This is what ${nara.name} believes. Other naras may disagree.`);

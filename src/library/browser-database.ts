@@ -1,10 +1,9 @@
 /** Implements the option `database`: stores a nara's identity and user data in IndexedDB. */
 import { createIndexedDbStore } from "../adapters/database.ts";
 import type { DeviceStore } from "../app/base/app-ports.ts";
-import type { Identity } from "../nara/identity/identity.ts";
 import type { NaraStorage } from "./create-nara.ts";
 import { PersistenceError } from "./persistence-error.ts";
-import { identitySlotIn, loadIdentity } from "./stored-identity.ts";
+import { type IdentityOptions, identitySlotIn, loadIdentity } from "./stored-identity.ts";
 
 /** Keeps the library away from the website's own databases and locks. */
 const namespace = "nara-tab:";
@@ -14,10 +13,9 @@ const lockTimeoutMs = 1000;
 /**
  * Opens a database, and creates it if necessary.
  *
- * @param given the identity that the database must have. By default, an empty one gets a new one
  * @throws if the database is in use, unreadable or corrupt, or belongs to another nara
  */
-export async function openDatabase(name: string, given?: Identity): Promise<NaraStorage> {
+export async function openDatabase(name: string, options: IdentityOptions): Promise<NaraStorage> {
   const release = await lockDatabase(name);
   let isClosed = false;
   // After a deletion, a write would create a database that has user data but no soul.
@@ -38,7 +36,7 @@ export async function openDatabase(name: string, given?: Identity): Promise<Nara
   };
   try {
     const slot = identitySlotIn(device, `the database "${name}"`);
-    return { ...(await loadIdentity(slot, { given, ownData: device })), device, close };
+    return { ...(await loadIdentity(slot, { ...options, ownData: device })), device, close };
   } catch (error) {
     await close();
     throw error;

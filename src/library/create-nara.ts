@@ -12,14 +12,15 @@ import { inviterIn } from "../app/services/friends/invitation.ts";
 import { type Log, noMesh, type Plaza, type Ports } from "../nara/base/ports.ts";
 import type { Result } from "../nara/base/result.ts";
 import type { HostInfo } from "../nara/identity/host.ts";
-import { type Identity, mintIdentity, withNextName } from "../nara/identity/identity.ts";
+import type { Identity } from "../nara/identity/identity.ts";
 import type { Service } from "../nara/runtime/service.ts";
+import { mintSuitableIdentity, validatePersonality, withNextSuitableName } from "./attentive.ts";
 import { ConnectionError, findConnectionFailure, findPlazaFailure } from "./connection-error.ts";
 import { createLibraryNara, type LibraryNara, type LibraryNaraDeps } from "./library-nara.ts";
 import { codeIn, type NaraOptions, parseIdentity, validateNaraOptions } from "./options.ts";
 import { throwPersistenceError } from "./persistence-error.ts";
 import { createReplaceableNara, type Replacements } from "./replaceable-nara.ts";
-import { identitySlotIn, loadIdentity } from "./stored-identity.ts";
+import { type IdentityOptions, identitySlotIn, loadIdentity } from "./stored-identity.ts";
 
 /** What differs between Node and browsers. */
 export interface LibraryPlatform {
@@ -29,9 +30,9 @@ export interface LibraryPlatform {
   /** Implements the option `plaza`, without connecting. Fails if it does not support the URL. */
   createPlaza(url: string): Result<Plaza>;
   /** Implements the option `database`. Absent if the platform has no IndexedDB. */
-  openDatabase?(name: string, given: Identity | undefined): Promise<NaraStorage>;
+  openDatabase?(name: string, options: IdentityOptions): Promise<NaraStorage>;
   /** Implements the option `dataDir`. Absent if the platform has no file system. */
-  openDataDir?(folder: string, given: Identity | undefined): Promise<NaraStorage>;
+  openDataDir?(folder: string, options: IdentityOptions): Promise<NaraStorage>;
 }
 
 export interface NaraStorage {
@@ -60,6 +61,7 @@ export async function createNaraOn<Custom extends Service>(
     await closing;
   };
   const createAs = (identity: Identity, isReplacement = false) => {
+    validatePersonality(options, identity);
     const network = broker ?? serverNetwork(platform, options, ports, identity);
     const created = createLibraryNara<Custom>({
       identity,
@@ -110,7 +112,7 @@ export async function createNaraOn<Custom extends Service>(
       acceptNewName ??
       (ownedName !== undefined ||
         (options.soul === undefined && (await isProvisional(userData, identity.name))));
-    const renamed = isAllowed ? withNextName(identity, ownedName) : undefined;
+    const renamed = isAllowed ? withNextSuitableName(options, identity, ownedName) : undefined;
     if (renamed === undefined) return undefined;
     await storage.saveIdentity?.(renamed).catch(throwPersistenceError);
     const nara = await replaceAs(renamed);
@@ -202,21 +204,25 @@ function openStorage(
   given: Identity | undefined,
 ): Promise<NaraStorage> {
   const { dataDir, database, device } = options;
+  const mint = () => mintSuitableIdentity(options, createSystemRandom());
   if (dataDir !== undefined) {
-    if (openDataDir !== undefined) return openDataDir(dataDir, given);
+    if (openDataDir !== undefined) return openDataDir(dataDir, { given, mint });
     throw new TypeError('The option "dataDir" requires Node. In a browser, use "database".');
   }
   if (database !== undefined) {
-    if (openDatabase !== undefined) return openDatabase(database, given);
+    if (openDatabase !== undefined) return openDatabase(database, { given, mint });
     throw new TypeError('The option "database" requires a browser. On Node, use "dataDir".');
   }
-  return openDevice(device, given);
+  return openDevice(device, given, mint);
 }
 
-async function openDevice(device?: DeviceStore, given?: Identity): Promise<NaraStorage> {
-  if (given !== undefined || device === undefined)
-    return { identity: given ?? mintIdentity(createSystemRandom().bytes(32)), device };
-  return { ...(await loadIdentity(identitySlotIn(device, "the device"))), device };
+async function openDevice(
+  device: DeviceStore | undefined,
+  given: Identity | undefined,
+  mint: () => Identity,
+): Promise<NaraStorage> {
+  if (given !== undefined || device === undefined) return { identity: given ?? mint(), device };
+  return { ...(await loadIdentity(identitySlotIn(device, "the device"), { mint })), device };
 }
 
 const nameLogService = "name";

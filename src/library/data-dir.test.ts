@@ -119,7 +119,7 @@ test("a folder is rejected while it is in use, and if it belongs to another nara
   );
   await close();
   const other = mintIdentity(new Uint8Array(32));
-  await expect(openDataDir(folder, other)).rejects.toMatchObject(
+  await expect(openDataDir(folder, { given: other })).rejects.toMatchObject(
     failure("storage-mismatch", `belongs to ${identity.name}`),
   );
 });

@@ -15,12 +15,11 @@ import pLimit from "p-limit";
 import * as v from "valibot";
 import type { DeviceStore } from "../app/base/app-ports.ts";
 import { parseJsonAs } from "../nara/base/schemas.ts";
-import type { Identity } from "../nara/identity/identity.ts";
 import { readTextFile } from "../relay/base/text-file.ts";
 import { lockFile, replaceFile } from "../server/base/file-system.ts";
 import type { NaraStorage } from "./create-nara.ts";
 import { PersistenceError } from "./persistence-error.ts";
-import { loadIdentity } from "./stored-identity.ts";
+import { type IdentityOptions, loadIdentity } from "./stored-identity.ts";
 
 /** A line of the log. A null value deletes its key. */
 const batchSchema = v.array(v.tuple([v.string(), v.nullable(v.string())]));
@@ -32,13 +31,12 @@ const minGrowthBeforeCompaction = 1_000_000;
 /**
  * Opens a folder, and creates it if necessary.
  *
- * @param given the identity that the folder must have. By default, an empty folder gets a new one
  * @throws if the folder is in use, unreadable or corrupt, or belongs to another nara. No existing
  *   file is changed then
  */
 export async function openDataDir(
   folder: string,
-  given?: Identity,
+  options: IdentityOptions = {},
 ): Promise<NaraStorage & { readonly device: DeviceStore; close(): Promise<void> }> {
   await mkdir(folder, { recursive: true, mode: ownerOnly.folder });
   const lock = await lockFile(join(folder, "nara"));
@@ -53,7 +51,7 @@ export async function openDataDir(
         read: async () => readIfExists(identityFile),
         write: (json) => replaceFile(identityFile, `${json}\n`, ownerOnly.file),
       },
-      { given, ownData: device },
+      { ...options, ownData: device },
     );
     return { ...stored, device, close: () => close().finally(lock.release) };
   } catch (error) {

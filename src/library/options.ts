@@ -50,6 +50,12 @@ export interface NaraOptions<Custom extends Service = never> {
   /** The name that belongs to `soul`. Required only if the nara has been renamed. */
   readonly name?: string | undefined;
   /**
+   * Whether a new nara gets a soul whose personality ignores no events, as a monitor or a leaderboard
+   * needs. A personality cannot change, so a given or stored soul that ignores some is a `TypeError`.
+   * Default: false.
+   */
+  readonly attentive?: boolean | undefined;
+  /**
    * An invitation link or code, which places a new nara in the inviter's village. To become the
    * inviter's friend, also call `acceptInvitation`.
    */
@@ -104,6 +110,7 @@ const naraSchema = {
   nickname: v.optional(v.string("must be a string")),
   soul: optionalText,
   name: optionalText,
+  attentive: v.optional(v.boolean("must be a boolean")),
   invitation: v.optional(
     v.custom(
       (link) => typeof link === "string" && inviterIn(codeIn(link)) !== undefined,

@@ -19,9 +19,15 @@ interface IdentitySlot {
   write(json: string): Promise<void>;
 }
 
-interface LoadOptions {
-  /** The identity that the slot must have. By default, an empty slot gets a new one. */
+/** Determines the identity of a nara that has storage. */
+export interface IdentityOptions {
+  /** The identity that the storage must have. By default, an empty one gets a new identity. */
   readonly given?: Identity | undefined;
+  /** Creates that new identity. Default: a random one. */
+  readonly mint?: () => Identity;
+}
+
+interface LoadOptions extends IdentityOptions {
   /** A store that no other nara shares. If it has data, an empty slot has lost its identity. */
   readonly ownData?: DeviceStore;
 }
@@ -42,7 +48,7 @@ export const identitySlotIn = (device: DeviceStore, deviceLabel: string): Identi
  */
 export async function loadIdentity(
   { label, read, write }: IdentitySlot,
-  { given, ownData }: LoadOptions = {},
+  { given, mint = () => mintIdentity(createSystemRandom().bytes(32)), ownData }: LoadOptions = {},
 ) {
   const saveIdentity = ({ name, soulText }: Identity): Promise<void> =>
     write(JSON.stringify({ name, soul: soulText }));
@@ -53,7 +59,7 @@ export async function loadIdentity(
         "storage-corrupt",
         `${label} is missing, but its nara's data exists. Restore it from a backup, or pass "soul".`,
       );
-    const identity = given ?? mintIdentity(createSystemRandom().bytes(32));
+    const identity = given ?? mint();
     await saveIdentity(identity);
     return { identity, saveIdentity };
   }

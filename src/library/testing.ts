@@ -11,12 +11,12 @@ import { createNodeCrypto } from "../adapters/crypto/server-crypto.ts";
 import { createMemoryDevice } from "../app/testing/memory-device.ts";
 import type { LogLine } from "../nara/base/ports.ts";
 import { encodeBase64 } from "../nara/codec/base64.ts";
-import { mintIdentity } from "../nara/identity/identity.ts";
 import type { Service } from "../nara/runtime/service.ts";
 import { createMemoryServer } from "../server/testing/memory-server.ts";
 import { createSeededRandom } from "../simulation/seeded-random.ts";
 import { createSimulation } from "../simulation/simulation.ts";
 import type { VirtualClock } from "../simulation/virtual-clock.ts";
+import { mintSuitableIdentity, validatePersonality } from "./attentive.ts";
 import { createLibraryNara, type LibraryNara } from "./library-nara.ts";
 import { type NaraOptions, parseIdentity, validateNaraOptions } from "./options.ts";
 import { createReplaceableNara } from "./replaceable-nara.ts";
@@ -64,7 +64,7 @@ export interface TestNetwork extends Faults {
 /** The options of `createNara` that apply here. By default, `device` is a new store in memory. */
 export type JoinOptions<Custom extends Service = never> = Pick<
   NaraOptions<Custom>,
-  "services" | "nickname" | "soul" | "name" | "device"
+  "services" | "nickname" | "soul" | "name" | "attentive" | "device"
 >;
 
 /** What all instances of a restarted nara share. */
@@ -135,7 +135,8 @@ export function createTestNetwork(seed = 1): TestNetwork {
     // Unlike the name, the node id is unique even if two naras have the same soul.
     const node = `${seed} ${created}`;
     const random = createSeededRandom(node);
-    const identity = parseIdentity(options) ?? mintIdentity(random.bytes(32));
+    const identity = parseIdentity(options) ?? mintSuitableIdentity(options, random);
+    validatePersonality(options, identity);
     const { name } = identity;
     const publicKey = encodeBase64(crypto.keyPair(identity.soul.seed).publicKey);
     // The nara's name serves as its mesh address.

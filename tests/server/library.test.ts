@@ -13,7 +13,9 @@ import {
   type NaraOptions,
   service,
 } from "../../src/library/node.ts";
+import { type Identity, mintIdentity, withNextName } from "../../src/nara/identity/identity.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
+import { isAttentive } from "../../src/nara/trust/personality-filter.ts";
 import { freePort } from "../e2e/support/free-port.ts";
 import { takeName } from "../support/take-name.ts";
 import { eventually, foldersForFile, serverForFile, serverForTest } from "./support/fixtures.ts";
@@ -96,6 +98,51 @@ test("of two naras with the same soul, the later one keeps running, with its mes
 test("a device keeps the identity", async () => {
   const device = createMemoryDevice();
   expect((await naraForTest({ device })).soul).toBe((await naraForTest({ device })).soul);
+});
+
+/** The thresholds of docs/tutorials/library.md. */
+function ignoresNothing(nara: Nara): boolean {
+  const { chill, agreeableness, sociability } = nara.view().me.personality;
+  return chill <= 70 && agreeableness <= 80 && sociability >= 30;
+}
+
+test("an attentive nara ignores nothing with any storage, and its soul alone says so", async () => {
+  for (let round = 0; round < 5; round++) {
+    for (const storage of [{}, { dataDir: newFolder() }, { device: createMemoryDevice() }]) {
+      const nara = await naraForTest({ ...storage, attentive: true });
+      await nara.stop();
+      expect([nara, await naraForTest({ soul: nara.soul })].map(ignoresNothing)).toEqual([
+        true,
+        true,
+      ]);
+    }
+  }
+});
+
+/** Returns the first of a fixed series of identities that satisfies the condition. */
+function findIdentity(condition: (identity: Identity) => boolean, index = 0): Identity {
+  const identity = mintIdentity(new Uint8Array(32).fill(index));
+  return condition(identity) ? identity : findIdentity(condition, index + 1);
+}
+
+test("a stored nara that ignores events cannot become attentive", async () => {
+  const { soulText } = findIdentity(({ personality }) => personality.chill > 70);
+  const dataDir = newFolder();
+  await (await naraForTest({ dataDir, soul: soulText })).stop();
+  await expect(naraForTest({ dataDir, attentive: true })).rejects.toThrow("needs a new soul");
+  await naraForTest({ dataDir });
+});
+
+test("an attentive nara whose name is taken skips the names with which it would ignore events", async () => {
+  const { soulText, name } = findIdentity(
+    (identity) =>
+      isAttentive(identity.personality) && Number(withNextName(identity)?.personality.chill) > 70,
+  );
+  const nara = await naraForTest({ soul: soulText, attentive: true, log: () => {} });
+  await takeName(name, server.url);
+  await nara.start({ acceptNewName: true });
+  expect(nara.name).not.toBe(name);
+  expect(ignoresNothing(nara)).toBe(true);
 });
 
 test("a letter that is written just before stop is sent", async () => {

@@ -23,6 +23,12 @@ export const storesEvent = (personality: Personality, event: SyncEvent): boolean
   (event.kind === "observation" && event.payload.type === "status-change") ||
   passesPersonalityFilter(personality, event);
 
+/** Returns whether a nara with this personality stores every event. */
+export const isAttentive = ({ chill, agreeableness, sociability }: Personality): boolean =>
+  chill <= highestChill.random &&
+  agreeableness <= highestAgreeableness &&
+  sociability >= lowestSociability.journeys;
+
 const averagePersonality: Personality = { chill: 50, agreeableness: 50, sociability: 50 };
 
 /** Returns a trait that alone makes a nara fail the filter `stores`, if there is one. */
