@@ -49,7 +49,9 @@ await build({
     emptyOutDir: false,
     minify: false,
     lib: {
-      entry: ["index", "server", "testing"].map((name) => `dist/types/library/${name}.d.ts`),
+      entry: ["index", "server", "testing", "react"].map(
+        (name) => `dist/types/library/${name}.d.ts`,
+      ),
       formats: ["es"],
     },
     rolldownOptions: {

@@ -3,15 +3,24 @@
  * against the packed package. They share a file, so that the package is built only once.
  */
 import { execFile } from "node:child_process";
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { expect, type Page } from "@playwright/test";
+import { build } from "vite";
 import { startTestBroker, type TestBroker } from "../../src/adapters/plaza/testing/test-broker.ts";
 import type * as library from "../../src/library/index.ts";
 import { createNara } from "../../src/library/node.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
-import { installPackage, runIn } from "./support/installed-package.ts";
+import { findTypeErrors, installPackage, runIn } from "./support/installed-package.ts";
 import { startProgram } from "./support/program.ts";
 import { startServerOf, type TestServer } from "./support/server.ts";
 import { test } from "./support/test.ts";
@@ -134,6 +143,60 @@ test.describe("the examples and the tutorials", () => {
     } finally {
       await user.stop();
     }
+  });
+
+  test("the React recipe type-checks, and follows the beliefs in StrictMode without a warning", async ({
+    page,
+  }) => {
+    const app = join(folder, "react-app");
+    mkdirSync(join(app, "node_modules/@types"), { recursive: true });
+    for (const name of ["react", "react-dom", "@types/react", "@types/react-dom"])
+      symlinkSync(resolve("node_modules", name), join(app, "node_modules", name), "junction");
+    const tutorial = readFileSync("docs/tutorials/library.md", "utf8");
+    const [, recipe = ""] = /^```tsx\n(.*?)^```/ms.exec(tutorial) ?? [];
+    const embed = `
+      import type {} from "nara-tab/react";
+      import type { NaraEmbedElement } from "nara-tab";
+      const wave = (element: NaraEmbedElement | null) => element?.wave();
+      <nara-embed nara="bob" style={{ minHeight: 240 }} ref={wave} onnews={({ detail }) => detail.text}>
+        <a href="/">Meet the naras</a>
+      </nara-embed>;
+      // @ts-expect-error
+      <nara-embed village={1} />;`;
+    writeFileSync(join(app, "app.tsx"), withServerUrl(recipe));
+    writeFileSync(join(app, "embed.tsx"), embed);
+    expect(findTypeErrors(app, "app.tsx embed.tsx")).toBe("");
+
+    // Only React's development build renders twice, and warns about unstable snapshots.
+    await build({
+      root: app,
+      configFile: false,
+      logLevel: "error",
+      define: { "process.env.NODE_ENV": '"development"' },
+      oxc: { jsx: { runtime: "automatic", importSource: "react" } },
+      build: {
+        minify: false,
+        lib: { entry: "app.tsx", formats: ["es"], fileName: "app" },
+        rolldownOptions: { output: { codeSplitting: false, entryFileNames: "app.js" } },
+      },
+    });
+    const warnings: string[] = [];
+    page.on("pageerror", ({ message }) => warnings.push(message));
+    page.on("console", (message) => {
+      if (["error", "warning"].includes(message.type())) warnings.push(message.text());
+    });
+    await page.route("**/app.js", (route) => route.fulfill({ path: join(app, "dist/app.js") }));
+    website.html = '<div id="root"></div><script type="module" src="/app.js"></script>';
+    await page.goto(website.url);
+    const user = await createNara({ server: server.url });
+    try {
+      await user.start();
+      await expect(page.getByRole("list")).toContainText(`${user.name}: ONLINE`);
+    } finally {
+      await user.stop();
+    }
+    await expect(page.getByRole("list")).toContainText(`${user.name}: OFFLINE`);
+    expect(warnings).toEqual([]);
   });
 
   for (const file of ["bot.js", "examples/pen-pal.js"]) {

@@ -1,8 +1,14 @@
-import { readFileSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
 import { expect } from "@playwright/test";
 import { freePort } from "./support/free-port.ts";
-import { archive, installPackage, runIn, version } from "./support/installed-package.ts";
+import {
+  archive,
+  findTypeErrors,
+  installPackage,
+  runIn,
+  version,
+} from "./support/installed-package.ts";
 import { meshIsJoined } from "./support/joined-mesh.ts";
 import { navigateTo, neighbours, visitAfterBirth } from "./support/nara-page.ts";
 import { listenToPlaza } from "./support/plaza-listener.ts";
@@ -58,6 +64,54 @@ test("the package has its version, can be required, and has correct exports and 
   const path = join(folder, archive);
   expect(run(`npx publint run --strict "${path}"`, ".")).toContain("All good");
   expect(() => run(`npx attw --profile esm-only "${path}"`, ".")).not.toThrow();
+});
+
+test("the types have no internal members, compile on their own, and still check a payload", () => {
+  const library = join(folder, "node_modules/nara-tab/dist/library");
+  const declarations = readdirSync(library).filter((name) => name.endsWith(".d.ts"));
+  expect(declarations).toContain("index.d.ts");
+  for (const name of declarations)
+    expect(readFileSync(join(library, name), "utf8").match(/.*@internal/g), name).toBeNull();
+
+  writeFileSync(
+    join(folder, "types.ts"),
+    `import { createNara, meshRequest, safeInt, service, struct, text } from "nara-tab";
+    import "nara-tab/server";
+    import "nara-tab/testing";
+
+    const response = meshRequest("age", struct({ age: safeInt }), { perMinute: 1 });
+    const ask = meshRequest("ask", struct({ name: text }), { perMinute: 1, response });
+    const ages = service({
+      name: "ages",
+      messages: [ask],
+      setup(nara) {
+        nara.on(ask, ({ payload }) => nara.log.info(payload.name));
+        nara.onRequest(ask, ({ payload }) => ({ age: payload.name.length }));
+        // @ts-expect-error
+        nara.emit(ask, { name: 1 });
+        // @ts-expect-error
+        nara.onRequest(ask, () => ({ age: "old" }));
+        // @ts-expect-error
+        ask.envelope;
+        return { views: { oldest: () => 1 } };
+      },
+    });
+    (await createNara({ services: [ages] })).view().oldest satisfies number;`,
+  );
+  expect(findTypeErrors(folder, "types.ts")).toBe("");
+});
+
+test("the links of the README, the changelog, the tutorials and the examples stay in the package", () => {
+  const root = join(folder, "node_modules/nara-tab");
+  const tutorials = readdirSync("docs/tutorials").map((name) => `docs/tutorials/${name}`);
+  const targets = ["README.md", "CHANGELOG.md", "examples/README.md", ...tutorials].flatMap(
+    (file) =>
+      [...readFileSync(join(root, file), "utf8").matchAll(/\]\((?!https?:)([^)#]+)/g)].map(
+        ([, target = ""]) => resolve(root, dirname(file), target),
+      ),
+  );
+  expect(targets).toContain(join(root, "docs/screenshots.webp"));
+  expect(targets.filter((target) => !existsSync(target))).toEqual([]);
 });
 
 test("the package has the notice, and the licences of what it bundles", () => {

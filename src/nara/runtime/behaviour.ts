@@ -153,6 +153,8 @@ export interface PlazaTopic<Payload = unknown> {
  * @category Service messages
  */
 export interface Behaviour<Payload = unknown> {
+  /** Carries the payload's type for the compiler. It never has a value. */
+  readonly "~payload"?: Payload;
   /** @internal */
   readonly type: "message";
   /** The name of this kind of message, such as `knocks:knock`. */

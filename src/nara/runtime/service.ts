@@ -388,9 +388,9 @@ export interface ServiceDeclaration<Api, Needed extends Needs, Context> {
  * @category Services
  */
 export interface Service<Api extends object = object>
-  extends Omit<ServiceDeclaration<Api, Needs, ServiceContext>, "setup"> {
-  /** @internal */
-  setup(nara: ServiceContext, needed: never): Api;
+  extends Omit<ServiceDeclaration<Api, Needs, never>, "setup"> {
+  /** Only a nara calls this. The types of views and commands are inferred from its result. */
+  setup(nara: PublicContext, needed: never): Api;
   /**
    * Whether this service takes the place of others with its name (see `provide`).
    *
@@ -468,7 +468,7 @@ export const service = <Api extends object, Needed extends Needs>(
   declared: ServiceDeclaration<Api, Needed, PublicContext>,
 ): Service<Api> => ({
   ...declared,
-  setup(nara, needed) {
+  setup(nara: ServiceContext, needed) {
     const api = declared.setup(withoutInternals(nara), needed);
     if (typeof api !== "object" || api instanceof Promise)
       throw new TypeError(`the setup of ${declared.name} must return an object, and not be async`);
