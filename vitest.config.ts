@@ -14,7 +14,7 @@ const globalSetup = ["tests/e2e/support/build-if-needed.ts"];
 const networkTests = [
   "{tests/attacks,tests/networks,src/lab/run}/*.test.ts",
   "src/lab/experiments.test.ts",
-  "src/library/{custom-services,nara-events,testing}.test.ts",
+  "src/library/{custom-services,nara-events,stored-events,testing}.test.ts",
   "tests/properties/consistent-life.test.ts",
   "tests/sim/judge.test.ts",
 ];

@@ -139,7 +139,13 @@ export function startLightMesh(nara: LightNara): void {
   const pollFeed = async (): Promise<void> => {
     const hub = mesh.bootstrapPeers()[0]?.name ?? "";
     const personality = { agreeableness: 50, sociability: 50, chill: 50 };
-    const request = { cursor, kinds: ["social"], personality, window: true, since_time: 0n };
+    const request = {
+      ...changesRequest.zero(),
+      cursor,
+      kinds: ["social"],
+      personality,
+      window: true,
+    };
     const body = await sendTo(hub, "/events/changes", encodeGo(changesRequest, request));
     const changes = body && decodeGo(changesResponse, fromUtf8(body));
     if (!changes?.ok) return;

@@ -10,11 +10,11 @@ import type { Aura, OnlineState } from "../nara/identity/appearance.ts";
 import type { Coordinate } from "../nara/identity/barrio.ts";
 import { foldInput } from "../nara/life/lives.ts";
 import { hasSentStatus } from "../nara/neighbours/neighbour.ts";
+import { type LedgerEvent, toLedgerEvent } from "../nara/runtime/event-queries.ts";
 import { builtInService } from "../nara/runtime/service.ts";
 import { command, shortText } from "../nara/runtime/service-api.ts";
 import { coordinatesService } from "../nara/services/coordinates/coordinates.ts";
 import { presenceService } from "../nara/services/presence/presence.ts";
-import { type LedgerEvent, toLedgerEvent } from "./ledger-events.ts";
 
 /**
  * What this nara believes about one nara. Other naras may believe otherwise. An unknown value is

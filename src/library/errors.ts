@@ -22,9 +22,20 @@ export type NaraError = (BuiltInError | { readonly code: "not-offered" }) & {
   readonly message: string;
 };
 
+/**
+ * Why `nara.waitForHistory` has failed: no neighbour has responded in time, the network has no mesh,
+ * or the nara has stopped.
+ *
+ * @category Nara
+ */
+export interface HistoryError {
+  readonly code: "timed-out" | "not-offered" | "stopped";
+  readonly message: string;
+}
+
 /** The failure of a command that can never succeed on the nara's network. */
-export const notOffered = (feature: string): Result<never, NaraError> =>
-  err({ code: "not-offered", message: `This network does not offer ${feature}.` });
+export const notOffered = (feature: string) =>
+  err({ code: "not-offered" as const, message: `This network does not offer ${feature}.` });
 
 /** The page's texts, except those whose remedy makes sense only in the page. */
 const messages: ErrorTexts<BuiltInError> = {

@@ -88,7 +88,7 @@ export {
   text,
   type ValueOf,
 } from "../nara/codec/go-types.ts";
-export type { EventFacts, Participants } from "../nara/events/event-facts.ts";
+export type { EventFacts, EventType, Participants } from "../nara/events/event-facts.ts";
 export type { EventKindName } from "../nara/events/sync-event.ts";
 export type { Aura, Barrio, OnlineState, Personality } from "../nara/identity/appearance.ts";
 export type { Coordinate } from "../nara/identity/barrio.ts";
@@ -102,12 +102,21 @@ export type { Neighbour } from "../nara/neighbours/neighbour.ts";
 export type { NaraStatus } from "../nara/neighbours/status.ts";
 export type {
   Behaviour,
+  EmitError,
   Message,
   RequestBehaviour,
   RequestError,
   RequestResult,
   Self,
 } from "../nara/runtime/behaviour.ts";
+export type {
+  EventFilter,
+  EventQuery,
+  EventReader,
+  FilteredEvent,
+  LedgerEvent,
+} from "../nara/runtime/event-queries.ts";
+export type { FollowOptions, MissedEvents } from "../nara/runtime/follow.ts";
 export {
   type EphemeralOptions,
   ephemeral,
@@ -142,6 +151,12 @@ export {
   shortText,
   type ViewsOf,
 } from "../nara/runtime/service-api.ts";
+export {
+  type ServiceEvent,
+  type ServiceEventKind,
+  type StoredEventOptions,
+  storedEvent,
+} from "../nara/runtime/stored-event.ts";
 export type { EventEntry, TracedOrigin } from "../nara/runtime/trace.ts";
 export type { Delivery, DeliveryRoute, TeaseDelivery } from "../nara/services/gossip/direct.ts";
 export type { PostcardSigner } from "../nara/services/postcards/chain.ts";
@@ -161,9 +176,7 @@ export type { CloutExplanation, NaraBeliefs, Opinion } from "./beliefs.ts";
 export { collection } from "./collection.ts";
 export type { InvitationLink, NaraCommands, SentTease } from "./commands.ts";
 export { ConnectionError, type ConnectionErrorCode } from "./connection-error.ts";
-export type { NaraError } from "./errors.ts";
-export type { FollowOptions, MissedEvents } from "./follow.ts";
-export type { EventFilter, EventType, LedgerEvent } from "./ledger-events.ts";
+export type { HistoryError, NaraError } from "./errors.ts";
 export type { LibraryNara as Nara, NaraControls } from "./library-nara.ts";
 export type { LibraryView as NaraView } from "./library-view.ts";
 export type {
@@ -175,6 +188,6 @@ export type {
   PostcardEvent,
   TeaseEvent,
 } from "./nara-events.ts";
-export type { NaraOptions, StartOptions } from "./options.ts";
+export type { HistoryOptions, NaraOptions, StartOptions } from "./options.ts";
 export { PersistenceError, type PersistenceErrorCode } from "./persistence-error.ts";
 export { type ProjectionDeclaration, projection } from "./projection.ts";

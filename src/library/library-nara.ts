@@ -26,42 +26,60 @@ import type { Failure } from "../nara/base/failure.ts";
 import { isolated } from "../nara/base/listeners.ts";
 import { msOf } from "../nara/base/nanoseconds.ts";
 import { type Cancel, createLogger, type Ports } from "../nara/base/ports.ts";
-import { ok, type Result } from "../nara/base/result.ts";
+import { err, ok, type Result } from "../nara/base/result.ts";
 import { waitAtMost } from "../nara/base/retry.ts";
 import { cleanNickname } from "../nara/codec/written-text.ts";
 import { type HostInfo, unknownHost } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import { defaultPreferences } from "../nara/identity/preferences.ts";
 import { createNara } from "../nara/nara.ts";
+import type { EmitError } from "../nara/runtime/behaviour.ts";
+import type { EventReader } from "../nara/runtime/event-queries.ts";
 import type { Service } from "../nara/runtime/service.ts";
 import { provide } from "../nara/runtime/service.ts";
 import { type CommandsOf, joinTables, type ViewsOf } from "../nara/runtime/service-api.ts";
+import {
+  isServiceEventKind,
+  type ServiceEvent,
+  type ServiceEventKind,
+} from "../nara/runtime/stored-event.ts";
+import { historyService } from "../nara/services/history/history.ts";
 import type { ProtocolService } from "../nara/services/service-list.ts";
 import { listServices } from "../nara/services/service-list.ts";
 import { addressOf } from "../shared/addresses.ts";
 import { beliefsService, type CloutExplanation } from "./beliefs.ts";
 import type { NaraCommands } from "./commands.ts";
 import { ConnectionError, type ConnectionFailure } from "./connection-error.ts";
-import { type BuiltInError, notOffered, withCustomMessage, withMessage } from "./errors.ts";
-import { type FollowOptions, followEvents, type MissedEvents } from "./follow.ts";
 import {
-  type EventFilter,
-  type EventType,
-  filterSchema,
-  findEvents,
-  type LedgerEvent,
-  toLedgerEvent,
-} from "./ledger-events.ts";
+  type BuiltInError,
+  type HistoryError,
+  notOffered,
+  withCustomMessage,
+  withMessage,
+} from "./errors.ts";
 import type { LibraryView } from "./library-view.ts";
-import { englishJokeOf, eventsService, type NaraEvents, type NaraListener } from "./nara-events.ts";
-import { codeIn, type StartOptions, validate, validateStartOptions } from "./options.ts";
+import {
+  englishJokeOf,
+  eventsService,
+  type Listener,
+  type NaraEvents,
+  type NaraListener,
+  type Subject,
+} from "./nara-events.ts";
+import {
+  codeIn,
+  type HistoryOptions,
+  type StartOptions,
+  validateHistoryOptions,
+  validateStartOptions,
+} from "./options.ts";
 import { PersistenceError } from "./persistence-error.ts";
 import { createViewSnapshots } from "./view-snapshots.ts";
 
 /**
  * A nara, as returned by {@link createNara}. It has the members of:
  *
- * - {@link NaraControls}: `start`, `stop`, `events`, `follow`, `view`, `watch`, `on` and more
+ * - {@link NaraControls}: `start`, `stop`, `emit`, `events`, `follow`, `view`, `watch`, `on` and more
  * - {@link NaraCommands}: `invite`, `writeLetter`, `sendPostcard` and the other commands
  * - its custom services: each command is a method, and each view is a part of `view()`
  *
@@ -79,7 +97,7 @@ export type LibraryNara<Custom extends Service = never> = NaraControls<
  *
  * @category Nara
  */
-export interface NaraControls<View = LibraryView> {
+export interface NaraControls<View = LibraryView> extends EventReader {
   /** The nara's unique name, such as `noisy-bear-189`. It can change during `start`. */
   readonly name: string;
   /** The public key in base64, by which friends address this nara. */
@@ -103,45 +121,53 @@ export interface NaraControls<View = LibraryView> {
    */
   start(options?: StartOptions): Promise<void>;
   /**
-   * Sends pending letters for up to two seconds, says chau and disconnects. Afterwards, the nara
+   * Sends pending letters and events for a few seconds, says chau and disconnects. Afterwards, the nara
    * no longer keeps the process alive. Idempotent.
    */
   stop(): Promise<void>;
   /** Calls `stop`, for `await using`. */
   [Symbol.asyncDispose](): Promise<void>;
   /**
-   * Returns the matching events of the ledger, oldest first. The ledger is subjective: it lacks
-   * what this nara has not heard, what its personality ignores, and what it has forgotten.
+   * Resolves when neighbours have supplied their history, which takes a few seconds after `start`. Until
+   * then, `events` and projections know only a part of the past.
    *
-   * @throws `TypeError` if the filter is invalid
+   * @throws `TypeError` if an option is invalid
    */
-  events<Type extends EventType = EventType>(filter?: EventFilter<Type>): LedgerEvent<Type>[];
+  waitForHistory(options?: HistoryOptions): Promise<Result<void, HistoryError>>;
   /**
-   * Yields the matching events that enter the ledger from this call on, until the nara stops. They
-   * come in the order of arrival, and include old ones that neighbours remember. An `id` repeats if
-   * a better verified copy arrives, or if the nara forgets the event and hears it again.
+   * Signs an event of a service's kind, stores it in this nara's ledger, and spreads it in the
+   * background. A service of this nara must list the kind in its `events`.
    *
-   * @example
-   * ```js
-   * for await (const event of nara.follow({ types: ["tease"] }, { signal })) {
-   *   if (event.type === "missed") console.log(`Missed ${event.count} teases`);
-   *   else console.log(`${event.actor} teases ${event.target}`);
-   * }
-   * ```
-   * @throws `TypeError` if the filter or an option is invalid
+   * @throws `TypeError` if `kind` is not a declaration from `storedEvent`
    */
-  follow<Type extends EventType = EventType>(
-    filter?: EventFilter<Type>,
-    options?: FollowOptions,
-  ): AsyncIterableIterator<LedgerEvent<Type> | MissedEvents>;
+  emit<Payload>(
+    kind: ServiceEventKind<Payload>,
+    payload: NoInfer<Payload>,
+  ): Result<ServiceEvent<Payload>, EmitError>;
   /** Returns the clout that this nara gives the nara `name`, and the events behind it. */
   explainClout(name: string): CloutExplanation;
   /** Adds a listener. Add it before `start`, so that it misses no event. */
   on<Name extends keyof NaraEvents>(name: Name, listener: NaraListener<Name>): this;
+  /**
+   * Adds a listener for each event of a service's kind that enters the ledger: new or old, and
+   * including this nara's own.
+   */
+  on<Payload>(
+    kind: ServiceEventKind<Payload>,
+    listener: (event: ServiceEvent<Payload>) => unknown,
+  ): this;
   /** Adds a listener for the next event only. */
   once<Name extends keyof NaraEvents>(name: Name, listener: NaraListener<Name>): this;
+  once<Payload>(
+    kind: ServiceEventKind<Payload>,
+    listener: (event: ServiceEvent<Payload>) => unknown,
+  ): this;
   /** Removes a listener. */
   off<Name extends keyof NaraEvents>(name: Name, listener: NaraListener<Name>): this;
+  off<Payload>(
+    kind: ServiceEventKind<Payload>,
+    listener: (event: ServiceEvent<Payload>) => unknown,
+  ): this;
   /**
    * Returns a snapshot of the nara's state, as plain data. The snapshot and each of its parts remain
    * the same object until their content changes, as React's `useSyncExternalStore` requires. All
@@ -217,8 +243,8 @@ const libraryServices = [
 type LibraryService = (typeof libraryServices)[number];
 
 const defaultTimeoutMs = 30_000;
-/** How long `stop` waits for pending mail to be sent. */
-const flushTimeoutMs = 2000;
+/** How long `stop` waits for pending mail, and for new events, which must first find a peer. */
+const flushTimeoutsMs = { mail: 2000, events: 10_000 };
 const reuseInvitationMs = 86_400_000;
 /** The fallback is the symbol that transpilers use on runtimes without `await using`. */
 export const asyncDispose: typeof Symbol.asyncDispose =
@@ -231,9 +257,12 @@ export function createLibraryNara<Custom extends Service>(
   const { identity, ports, serverUrl, transport } = deps;
   const address = serverUrl ?? ports.plaza.address;
   const log = createLogger(ports.log, "nara");
-  const lifetime = new AbortController();
+  let markClosed = (): void => {};
+  const closed = new Promise<void>((resolve) => {
+    markClosed = resolve;
+  });
   const close = (): Promise<void> => {
-    lifetime.abort();
+    markClosed();
     return transport.close();
   };
   const appPorts = provideAppPorts({
@@ -256,6 +285,7 @@ export function createLibraryNara<Custom extends Service>(
   const events = runtime.apiOf(eventsService);
   const userData = runtime.apiOf(userDataService);
   const sync = runtime.apiOf(deviceSyncService);
+  const history = runtime.apiOf(historyService);
   let starting: Promise<void> | undefined;
   let stopping: Promise<void> | undefined;
   let failStart: ((failure: ConnectionFailure) => void) | undefined;
@@ -328,7 +358,10 @@ export function createLibraryNara<Custom extends Service>(
   const disconnect = async (): Promise<void> => {
     failStart?.(stopped);
     if (runtime.plaza().state === "open")
-      await waitAtMost(ports.clock, flushTimeoutMs, runtime.apiOf(friendsService).flushOutbox());
+      await Promise.all([
+        waitAtMost(ports.clock, flushTimeoutsMs.mail, runtime.apiOf(friendsService).flushOutbox()),
+        waitAtMost(ports.clock, flushTimeoutsMs.events, history.flushServiceEvents()),
+      ]);
     await nara.stop().finally(close);
   };
   const stop = (): Promise<void> => {
@@ -352,23 +385,35 @@ export function createLibraryNara<Custom extends Service>(
     },
     stop,
     [asyncDispose]: stop,
-    events(filter = {}) {
-      validate(filterSchema, filter);
-      const { ledger } = runtime;
-      return findEvents(ledger, filter).map((event) => toLedgerEvent(ledger, event));
+    async waitForHistory(options = {}) {
+      validateHistoryOptions(options);
+      if (serverUrl === undefined) return notOffered("the history");
+      const { timeoutMs = defaultTimeoutMs } = options;
+      const message = `No neighbour has supplied its history within ${timeoutMs} ms.`;
+      let result: Result<void, HistoryError> = err({ code: "timed-out", message });
+      const loaded = history.loaded.then(() => (result = ok(undefined)));
+      await waitAtMost(ports.clock, timeoutMs, Promise.race([loaded, closed]));
+      return result.ok || stopping === undefined
+        ? result
+        : err({ code: "stopped", message: "The nara has stopped." });
     },
-    follow: (filter = {}, options = {}) =>
-      followEvents(runtime.ledger, lifetime.signal, filter, options),
+    emit(kind, payload) {
+      if (!isServiceEventKind(kind))
+        throw new TypeError("emit takes a declaration from storedEvent.");
+      return runtime.emit(kind, payload);
+    },
+    events: runtime.events,
+    follow: runtime.follow,
     explainClout: runtime.apiOf(beliefsService).explainClout,
-    on(name, listener) {
+    on(name: Subject, listener: Listener) {
       events.subscribe(name, { listener, isOnce: false });
       return controls;
     },
-    once(name, listener) {
+    once(name: Subject, listener: Listener) {
       events.subscribe(name, { listener, isOnce: true });
       return controls;
     },
-    off(name, listener) {
+    off(name: Subject, listener: Listener) {
       events.unsubscribe(name, listener);
       return controls;
     },

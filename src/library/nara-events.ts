@@ -36,7 +36,9 @@ import type { JokeSource } from "../nara/events/quips.ts";
 import type { SyncEvent } from "../nara/events/sync-event.ts";
 import { isSupportKnown } from "../nara/neighbours/extensions.ts";
 import { isOnline } from "../nara/neighbours/neighbour.ts";
+import { onServiceEvent } from "../nara/runtime/event-queries.ts";
 import { type ApiOf, builtInService, type ServiceContext } from "../nara/runtime/service.ts";
+import { isServiceEventKind, type ServiceEventKind } from "../nara/runtime/stored-event.ts";
 import { postcardsService } from "../nara/services/postcards/postcards.ts";
 import { presenceService } from "../nara/services/presence/presence.ts";
 import { type NaraError, withMessage } from "./errors.ts";
@@ -135,8 +137,12 @@ export interface TeaseEvent {
  */
 export type NaraListener<Name extends keyof NaraEvents> = (event: NaraEvents[Name]) => unknown;
 
+/** The first argument of `nara.on`. */
+export type Subject = keyof NaraEvents | ServiceEventKind;
+export type Listener = (event: never) => unknown;
+
 interface Subscription {
-  readonly listener: (event: never) => unknown;
+  readonly listener: Listener;
   readonly isOnce: boolean;
 }
 
@@ -157,7 +163,7 @@ export const eventsService = builtInService({
     userData: userDataService,
   },
   setup(nara, { friends, postcards, presence, sync, userData }) {
-    const emitter = createEmitter(nara.log);
+    const emitter = createEmitter(nara);
     const mail = followMail(nara, userData, emitter, friends);
     followFriends(userData, emitter, sync);
     followPostcards(nara, userData, emitter, postcards);
@@ -171,7 +177,7 @@ export const eventsService = builtInService({
     };
     userData.watch(messages, emitUnreadMail);
     return {
-      subscribe(name: keyof NaraEvents, subscription: Subscription): void {
+      subscribe(name: Subject, subscription: Subscription): void {
         emitter.add(name, subscription);
         void emitUnreadMail();
       },
@@ -189,7 +195,8 @@ export const eventsService = builtInService({
  * Creates an event emitter. Unlike Node's `EventEmitter`, it also runs in browsers, and reports
  * whether asynchronous listeners have succeeded.
  */
-function createEmitter(log: ServiceContext["log"]) {
+function createEmitter(nara: ServiceContext) {
+  const { log } = nara;
   const subscriptions: Record<keyof NaraEvents, Set<Subscription>> = {
     letter: new Set(),
     postcard: new Set(),
@@ -197,38 +204,46 @@ function createEmitter(log: ServiceContext["log"]) {
     friend: new Set(),
     neighbour: new Set(),
   };
-  const subscriptionsTo = (name: keyof NaraEvents): Set<Subscription> => {
+  const subscriptionsByKind = new Map<ServiceEventKind, Set<Subscription>>();
+  const subscriptionsTo = (name: Subject): Set<Subscription> => {
+    if (isServiceEventKind(name)) return subscriptionsByKind.get(name) ?? subscribeToKind(name);
     if (Object.hasOwn(subscriptions, name)) return subscriptions[name];
     const known = Object.keys(subscriptions).join(", ");
     throw new TypeError(`Unknown event "${name}". The events are: ${known}.`);
   };
+  /** Calls all listeners, and resolves with whether all of them have succeeded. */
+  const callAll = async (name: string, all: Set<Subscription>, event: unknown) => {
+    const calls = [...all].map(async (subscription) => {
+      if (subscription.isOnce) all.delete(subscription);
+      const returned = await subscription.listener(event as never);
+      if (v.is(failedResult, returned))
+        throw new Error(returned.error.message ?? returned.error.code);
+    });
+    const failures = (await Promise.allSettled(calls)).filter((call) => call.status === "rejected");
+    for (const { reason } of failures)
+      log.error(`A listener of "${name}" failed: ${errorMessage(reason)}`, reason);
+    return failures.length === 0;
+  };
+  const subscribeToKind = (kind: ServiceEventKind): Set<Subscription> => {
+    const all = new Set<Subscription>();
+    onServiceEvent(nara, kind, (event) => void callAll(kind.kind, all, event));
+    subscriptionsByKind.set(kind, all);
+    return all;
+  };
   return {
-    add(name: keyof NaraEvents, subscription: Subscription): void {
+    add(name: Subject, subscription: Subscription): void {
       if (typeof subscription.listener !== "function")
         throw new TypeError("The listener must be a function.");
       subscriptionsTo(name).add(subscription);
     },
-    remove(name: keyof NaraEvents, listener: Subscription["listener"]): void {
+    remove(name: Subject, listener: Listener): void {
       const all = subscriptionsTo(name);
       for (const subscription of all)
         if (subscription.listener === listener) all.delete(subscription);
     },
     hasListeners: (name: keyof NaraEvents): boolean => subscriptions[name].size > 0,
-    /** Calls all listeners, and resolves with whether all of them have succeeded. */
-    async emit<Name extends keyof NaraEvents>(name: Name, event: NaraEvents[Name]) {
-      const calls = [...subscriptions[name]].map(async (subscription) => {
-        if (subscription.isOnce) subscriptions[name].delete(subscription);
-        const returned = await subscription.listener(event as never);
-        if (v.is(failedResult, returned))
-          throw new Error(returned.error.message ?? returned.error.code);
-      });
-      const failures = (await Promise.allSettled(calls)).filter(
-        (call) => call.status === "rejected",
-      );
-      for (const { reason } of failures)
-        log.error(`A listener of "${name}" failed: ${errorMessage(reason)}`, reason);
-      return failures.length === 0;
-    },
+    emit: <Name extends keyof NaraEvents>(name: Name, event: NaraEvents[Name]) =>
+      callAll(name, subscriptions[name], event),
   };
 }
 

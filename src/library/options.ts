@@ -6,6 +6,7 @@ import { inviterIn } from "../app/services/friends/invitation.ts";
 import { errors } from "../locales/en/errors.ts";
 import { errorText } from "../nara/base/failure.ts";
 import type { Log } from "../nara/base/ports.ts";
+import { validate } from "../nara/base/validate.ts";
 import { type Identity, identityOf } from "../nara/identity/identity.ts";
 import { validateCustomTopics } from "../nara/runtime/custom-topics.ts";
 import { isService, type Service } from "../nara/runtime/service.ts";
@@ -87,6 +88,16 @@ export interface StartOptions {
    * Otherwise, `start` rejects with `name-taken`.
    */
   readonly acceptNewName?: boolean | undefined;
+}
+
+/**
+ * The options of `nara.waitForHistory`.
+ *
+ * @category Nara
+ */
+export interface HistoryOptions {
+  /** How long to wait, in milliseconds. Default: 30,000. */
+  readonly timeoutMs?: number | undefined;
 }
 
 /** Extracts the code from an invitation link, even if a messenger has mangled the link. */
@@ -186,23 +197,8 @@ export const validateSharedOptions = (
 ): void => validate({ services: naraSchema.services, log: naraSchema.log }, options);
 
 /** @throws TypeError that names the invalid option */
-export const validateStartOptions = (options: StartOptions): void => validate(startSchema, options);
+export const validateHistoryOptions = (options: HistoryOptions): void =>
+  validate({ timeoutMs: startSchema.timeoutMs }, options);
 
-/** @throws TypeError that names the invalid or unknown option */
-export function validate(
-  schemas: Readonly<Record<string, v.GenericSchema>>,
-  options: unknown,
-): void {
-  if (typeof options !== "object" || options === null)
-    throw new TypeError("The options must be an object.");
-  const given = new Map(Object.entries(options));
-  for (const name of given.keys()) {
-    if (Object.hasOwn(schemas, name)) continue;
-    const known = Object.keys(schemas).join(", ");
-    throw new TypeError(`Unknown option "${name}". The options are: ${known}.`);
-  }
-  for (const [name, schema] of Object.entries(schemas)) {
-    const [issue] = v.safeParse(schema, given.get(name)).issues ?? [];
-    if (issue !== undefined) throw new TypeError(`The option "${name}" ${issue.message}.`);
-  }
-}
+/** @throws TypeError that names the invalid option */
+export const validateStartOptions = (options: StartOptions): void => validate(startSchema, options);

@@ -6,34 +6,43 @@
 
 import * as v from "valibot";
 import { nsOfMs } from "../nara/base/nanoseconds.ts";
+import { validate } from "../nara/base/validate.ts";
+import type { EventType } from "../nara/events/event-facts.ts";
 import type { SyncEvent } from "../nara/events/sync-event.ts";
-import { builtInService, type Service } from "../nara/runtime/service.ts";
 import {
   compareEvents,
   type EventFilter,
-  type EventType,
+  type FilteredEvent,
   filterSchema,
-  findEvents,
-  type LedgerEvent,
-  matches,
-  toLedgerEvent,
-} from "./ledger-events.ts";
-import { validate } from "./options.ts";
+  selectEvents,
+} from "../nara/runtime/event-queries.ts";
+import { builtInService, type Service } from "../nara/runtime/service.ts";
 
 /**
  * The argument of {@link projection}. Its functions must be pure, because events are replayed.
  *
  * @category Events
  */
-export interface ProjectionDeclaration<Name extends string, Type extends EventType, State> {
+export interface ProjectionDeclaration<
+  Name extends string,
+  Type extends EventType,
+  State,
+  Payload = never,
+> {
   /** The name of the part of the view that holds the state. */
   readonly name: Name;
-  /** Default: all events. A narrow filter makes replays shorter and rarer. */
-  readonly filter?: EventFilter<Type> | undefined;
+  /**
+   * Default: all events. A narrow filter makes replays shorter and rarer. With a `kind`, the nara also
+   * stores the events of that kind.
+   */
+  readonly filter?: EventFilter<Type, Payload> | undefined;
   /** Returns a new state for an empty ledger: plain data, or a `Map`, `Set` or `Date`. */
   readonly initial: () => State;
   /** Returns the state after an event. Events come oldest first, however they have arrived. */
-  readonly apply: (state: NoInfer<State>, event: LedgerEvent<NoInfer<Type>>) => NoInfer<State>;
+  readonly apply: (
+    state: NoInfer<State>,
+    event: NoInfer<FilteredEvent<Type, Payload>>,
+  ) => NoInfer<State>;
 }
 
 /** A snapshot ends this long ago. A running nara's heartbeats are replaced sooner. */
@@ -70,8 +79,9 @@ export function projection<
   const Name extends string,
   State extends NonNullable<unknown> | null,
   Type extends EventType = EventType,
+  Payload = never,
 >(
-  declared: ProjectionDeclaration<Name, Type, State>,
+  declared: ProjectionDeclaration<Name, Type, State, Payload>,
 ): Service<Record<"views", Record<Name, () => State>>> {
   validate(declarationSchema, declared);
   const { name, filter = {}, initial, apply } = declared;
@@ -80,14 +90,17 @@ export function projection<
     name: `projection ${name}`,
     // A full ledger forgets an event for each new one, so every update may be a replay.
     viewIntervalMs: 500,
-    setup({ clock, ledger, viewChanged }) {
+    events: filter.kind ? [filter.kind] : [],
+    setup(nara) {
+      const { clock, ledger, viewChanged } = nara;
+      const { matches, find, read: readEvent } = selectEvents(nara, filter);
       /** The state, the events that have been added since, and the latest of all events. */
       let cache: { state: State; pending: SyncEvent[]; latest: SyncEvent | undefined } | undefined;
       /** The state after all events up to and including `untilNs`, and the latest of them. */
       let snapshot: { state: State; untilNs: bigint; latest: SyncEvent | undefined } | undefined;
 
       ledger.onAdd(({ event }) => {
-        if (!matches(event, filter)) return;
+        if (!matches(event)) return;
         if (snapshot && event.tsNs <= snapshot.untilNs) snapshot = undefined;
         if (cache?.latest && compareEvents(event, cache.latest) < 0) cache = undefined;
         if (cache !== undefined) {
@@ -97,7 +110,7 @@ export function projection<
         viewChanged();
       });
       ledger.onRemove(({ event }) => {
-        if (!matches(event, filter)) return;
+        if (!matches(event)) return;
         if (snapshot && event.tsNs <= snapshot.untilNs) snapshot = undefined;
         cache = undefined;
         viewChanged();
@@ -105,7 +118,7 @@ export function projection<
 
       const applyAll = (start: State, events: readonly SyncEvent[]): State =>
         events.reduce((before, event) => {
-          const state = apply(before, toLedgerEvent(ledger, event));
+          const state = apply(before, readEvent(event));
           if (state === undefined) throw new TypeError('"apply" must return the new state');
           return state;
         }, start);
@@ -116,10 +129,8 @@ export function projection<
         const start = snapshot && snapshot.untilNs <= untilNs ? snapshot : undefined;
         snapshot = undefined;
         const events = start
-          ? ledger
-              .since(start.untilNs, Infinity, (event) => matches(event, filter))
-              .toSorted(compareEvents)
-          : findEvents(ledger, filter);
+          ? ledger.since(start.untilNs, Infinity, matches).toSorted(compareEvents)
+          : find();
         const old = events.filter(({ tsNs }) => tsNs <= untilNs);
         const state = applyAll(start ? start.state : initial(), old);
         const latest = old.at(-1) ?? start?.latest;

@@ -5,8 +5,8 @@
  */
 
 import type { Cancel } from "../nara/base/ports.ts";
+import { withCleanup } from "../nara/runtime/follow.ts";
 import type { Service } from "../nara/runtime/service.ts";
-import { withCleanup } from "./follow.ts";
 import { asyncDispose, type LibraryNara, type NaraControls } from "./library-nara.ts";
 import { type StartOptions, validateStartOptions } from "./options.ts";
 
@@ -165,7 +165,9 @@ export function createReplaceableNara<Custom extends Service>(
     stop,
     [asyncDispose]: stop,
     view: () => current.view(),
-    events: (filter) => current.events(filter),
+    events: (query) => current.events(query),
+    emit: (kind, payload) => current.emit(kind, payload),
+    waitForHistory: (options) => current.waitForHistory(options),
     explainClout: (name) => current.explainClout(name),
     follow: (filter, options) =>
       keepStreaming(() => current.follow(filter, options), options?.signal),

@@ -1,8 +1,8 @@
 /** Exposes the simulator's faults in terms of naras, and validates their arguments. */
 import * as v from "valibot";
 import type { Cancel } from "../nara/base/ports.ts";
+import { validate } from "../nara/base/validate.ts";
 import type { Simulation } from "../simulation/simulation.ts";
-import { validate } from "./options.ts";
 import type { TestHost } from "./test-host.ts";
 
 /** A nara that the test network has returned, with any services. */

@@ -10,7 +10,7 @@ import {
 } from "../nara/events/quips.ts";
 
 /** The facts that a sentence can mention. With these values, it yields only its fixed words. */
-export const blankFacts = { actor: "", target: "", observer: "", signers: 0 };
+export const blankFacts = { actor: "", target: "", observer: "", signers: 0, serviceKind: "" };
 
 export type EventSentences = Readonly<
   Record<EventFacts["type"], (facts: typeof blankFacts) => string>

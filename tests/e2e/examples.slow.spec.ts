@@ -70,7 +70,7 @@ test.describe("the examples and the tutorials", () => {
     const [, readmeCode = ""] = /^```js\n(.*?)^```/ms.exec(readFileSync("README.md", "utf8")) ?? [];
     writeFileSync(join(folder, "readme.js"), readmeCode);
     run(`${tsc} --init && ${tsc}`);
-    const plugins = ["knocks.js", "greetings.js", "examples/fortunes/plugin.js"];
+    const plugins = ["poll.js", "knocks.js", "greetings.js", "examples/fortunes/plugin.js"];
     website = await startWebsite();
     server = await startServerOf(
       join(folder, "node_modules/nara-tab/dist"),
@@ -98,7 +98,9 @@ test.describe("the examples and the tutorials", () => {
     expect(await runToEnd("play.js")).toMatch(/^Against .*: (won|lost|drawn)/);
     expect(await runToEnd("server.js")).toContain(" live at http://127.0.0.1:");
     expect(await runToEnd("knocks.test.js")).toMatch(/pass 1$/m);
-    expect(await runToEnd("faults.test.js")).toMatch(/pass 1$/m);
+    expect(await runToEnd("poll.test.js")).toMatch(/pass 1$/m);
+    expect(await runToEnd("vote.js")).toContain("'soup' => 1");
+    expect(await runToEnd("vote.js")).toContain("'soup' => 2");
     expect(await runToEnd("gifts.test.js")).toMatch(/pass 1$/m);
   });
 
@@ -119,7 +121,10 @@ test.describe("the examples and the tutorials", () => {
       await monitorSays("is online");
       await user.stop();
       await monitorSays("has stopped");
-      expect(await runToEnd("events.js")).toContain("verification: 'signed'");
+      const [, resident] = /residents +(\S+)/.exec(server.output()) ?? [];
+      const events = await runToEnd("events.js");
+      expect(events).toContain("verification: 'signed'");
+      expect(events).toContain(`actor: '${resident}'`);
       user = await createNara({ server: server.url, soul: user.soul });
       await user.start();
       await monitorSays("is online, restarted once");
@@ -197,6 +202,51 @@ test.describe("the examples and the tutorials", () => {
     }
     await expect(page.getByRole("list")).toContainText(`${user.name}: OFFLINE`);
     expect(warnings).toEqual([]);
+  });
+
+  test("two readers sign the guestbook, and a third sees both entries after a restart", async ({
+    browser,
+  }) => {
+    const installed = join(folder, "node_modules/nara-tab");
+    const example = join(folder, "examples/guestbook");
+    const startWithPlugin = () =>
+      startServerOf(
+        join(installed, "dist"),
+        ...["--residents", "2", "--village-size", "off", "--origin", website.url],
+        ...["--plugin", join(example, "guestbook.js"), "--data-dir", join(folder, "guestbook")],
+      );
+    const openAt = async ({ url }: TestServer): Promise<Page> => {
+      const page = await browser.newPage();
+      const library = join(installed, "dist/library/browser.js");
+      await page.route("**/browser.js", (route) => route.fulfill({ path: library }));
+      await page.route("**/guestbook.js", (route) =>
+        route.fulfill({ path: join(example, "guestbook.js") }),
+      );
+      website.html = readFileSync(join(example, "index.html"), "utf8").replace(
+        "http://127.0.0.1:8080",
+        url,
+      );
+      await page.goto(website.url);
+      return page;
+    };
+    const sign = async (page: Page, name: string, message: string): Promise<void> => {
+      await page.getByLabel("Name").fill(name);
+      await page.getByLabel("Message").fill(message);
+      await page.getByRole("button", { name: "Sign" }).click();
+    };
+    const both = [/^Hola <b>Beto, /, /^Hello!Ana, /];
+
+    {
+      await using first = await startWithPlugin();
+      const [ana, beto] = [await openAt(first), await openAt(first)];
+      await sign(ana, "Ana", "Helo");
+      await sign(ana, "Ana", "Hello!");
+      await sign(beto, "Beto", "Hola <b>");
+      for (const page of [ana, beto]) await expect(page.getByRole("blockquote")).toHaveText(both);
+      await Promise.all([ana.close(), beto.close()]);
+    }
+    await using second = await startWithPlugin();
+    await expect((await openAt(second)).getByRole("blockquote")).toHaveText(both);
   });
 
   for (const file of ["bot.js", "examples/pen-pal.js"]) {

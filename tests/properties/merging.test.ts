@@ -84,7 +84,7 @@ async function ingestAll(nara: AttackedNara, all: Batches): Promise<void> {
 }
 
 /** Returns all events of the ledger with their proof and vouchers, sorted by id. */
-const storedEvents = ({ ledger }: AttackedNara) =>
+const eventKinds = ({ ledger }: AttackedNara) =>
   ledger
     .events()
     .map((event) => {
@@ -105,7 +105,7 @@ test("batches produce the same ledger in any order, if its capacity suffices", a
         reordered,
         shuffled.map(({ batch }) => batch),
       );
-      expect(storedEvents(reordered)).toEqual(storedEvents(inOrder));
+      expect(eventKinds(reordered)).toEqual(eventKinds(inOrder));
     }),
     { numRuns: 60 },
   );
@@ -116,10 +116,10 @@ test("merging is idempotent", async () => {
     fc.asyncProperty(batches, async (all) => {
       const nara = createAttackedNara();
       await ingestAll(nara, all);
-      const before = storedEvents(nara);
+      const before = eventKinds(nara);
       const version = nara.ledger.version();
       await ingestAll(nara, all);
-      expect(storedEvents(nara)).toEqual(before);
+      expect(eventKinds(nara)).toEqual(before);
       expect(nara.ledger.version()).toBe(version);
     }),
     { numRuns: 60 },

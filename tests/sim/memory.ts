@@ -6,6 +6,7 @@
  * |---|---|
  * | `own-tease` | a nara has not stored a tease that it has sent |
  * | `tease-spread`, `postcard-spread`, `service-spread` | a nara lacks such an event from before the calm, which another one holds |
+ * | `stored-event` | a nara lacks an author's latest event of a kind that it declares, holds a replaced one, or holds one of another kind |
  * | `clout` | a score differs from a fresh computation from the ledger |
  * | `confidants` | a note has fewer confidants than it could have |
  * | `bookkeeping` | a ledger has too many events of one type for one nara, or for one pair |
@@ -13,7 +14,7 @@
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { isReconnect } from "../../src/nara/events/presence.ts";
 import { isHeartbeat, type SocialPayload } from "../../src/nara/events/social.ts";
-import type { SyncEvent, SyncEventOf } from "../../src/nara/events/sync-event.ts";
+import { oldestFirst, type SyncEvent, type SyncEventOf } from "../../src/nara/events/sync-event.ts";
 import type { Ledger } from "../../src/nara/ledger/ledger.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createClout } from "../../src/nara/projections/clout.ts";
@@ -39,7 +40,7 @@ export interface MemoryJudge {
 
 /** What a ledger has lost because it was full. */
 interface CapacityLosses {
-  /** The social events that it has evicted or refused. */
+  /** The social and service events that it has evicted or refused. */
   readonly ids: Set<string>;
   /** During a poll, all its interactions were at least this new, so it need not fetch older ones. */
   horizonNs: bigint;
@@ -47,6 +48,7 @@ interface CapacityLosses {
 
 // The documented figures are repeated here, so that a change to the product cannot move them.
 const bounds = { heartbeats: 3, starts: 11, chaus: 10, reconnects: 2, pings: 5, reports: 20 };
+const serviceShare = 1 / 4;
 const pageWindowEvents = 500;
 const wantedConfidants = 3;
 
@@ -81,6 +83,32 @@ export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): Mem
         if (ledger.has(id)) continue;
         const what = `the ${type} "${reason}" from ${actor} to ${target} of ${Math.round(atMs / 1000)} s`;
         report(rule, `${nara.name} lacks ${what}, which ${holder} holds`);
+      }
+    }
+  };
+
+  const checkStoredEvents = (naras: readonly SimulatedNara[]): void => {
+    const held = naras.flatMap((nara) => ledgerOf(nara).ofKind("service"));
+    const seriesOf = ({ payload }: SyncEventOf<"service">) =>
+      `${payload.author} ${payload.replaces}`;
+    const latest = new Map(oldestFirst(held).map((event) => [seriesOf(event), event]));
+    for (const nara of naras) {
+      const { ledger, serviceKinds, mesh } = nara.instance().runtime;
+      const own = ledger.ofKind("service");
+      if (serviceKinds.labels().length === 0) {
+        if (own.length > 0) report("stored-event", `${nara.name} stores events of an unknown kind`);
+        continue;
+      }
+      if (new Set(own.map(seriesOf)).size < own.length)
+        report("stored-event", `${nara.name} holds an event beside its replacement`);
+      const path = naras.filter(
+        (hop) => hop === nara || mesh.bootstrapPeers().some(({ name }) => name === hop.name),
+      );
+      for (const { id, emitter, payload } of latest.values()) {
+        if (path.some((hop) => losses.get(ledgerOf(hop))?.ids.has(id))) continue;
+        count("stored-event");
+        if (!ledger.has(id))
+          report("stored-event", `${nara.name} lacks ${emitter}'s ${payload.data}`);
       }
     }
   };
@@ -131,13 +159,13 @@ export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): Mem
       const lost = { ids, horizonNs: 0n };
       losses.set(ledger, lost);
       ledger.onRemove(({ event, reason }) => {
-        if (reason === "capacity" && event.kind === "social") ids.add(event.id);
+        if (reason === "capacity" && isJudged(event)) ids.add(event.id);
       });
       const { add } = ledger;
       ledger.add = (event, options) => {
         const added = add(event, options);
-        const isRefused = !added.ok && added.error === "ledger_full" && isFull(ledger);
-        if (isRefused && event.kind === "social") ids.add(event.id);
+        const isRefused = !added.ok && added.error === "ledger_full" && hasNoRoomFor(event, ledger);
+        if (isRefused && isJudged(event)) ids.add(event.id);
         return added;
       };
       const { fetchChanges } = mesh.client;
@@ -158,6 +186,7 @@ export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): Mem
     checkAfterCalm(running, calmNs) {
       const onMesh = running.filter(hasMesh);
       checkSpread(onMesh, calmNs);
+      checkStoredEvents(onMesh);
       for (const nara of onMesh) checkConfidants(nara, onMesh);
       for (const nara of running) {
         checkClout(nara, Math.floor((truth.nowMs() - truth.toVirtualMs(0)) / 1000));
@@ -170,6 +199,12 @@ export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): Mem
 const ledgerOf = (nara: SimulatedNara): Ledger => nara.instance().runtime.ledger;
 const stashOf = (nara: SimulatedNara) => nara.instance().runtime.apiOf(stashService);
 const isFull = (ledger: Ledger): boolean => ledger.count() >= ledger.capacity;
+const isJudged = ({ kind }: SyncEvent): boolean => kind === "social" || kind === "service";
+
+const hasNoRoomFor = ({ kind }: SyncEvent, ledger: Ledger): boolean =>
+  kind === "service"
+    ? ledger.ofKind(kind).length >= Math.floor(ledger.capacity * serviceShare)
+    : isFull(ledger);
 
 function spreadRuleOf({ type, reason }: SocialPayload): Rule | undefined {
   if (type === "tease") return "tease-spread";

@@ -19,6 +19,7 @@ export const rules = [
   "tease-spread",
   "postcard-spread",
   "service-spread",
+  "stored-event",
   "clout",
   "confidants",
   "bookkeeping",

@@ -7,6 +7,7 @@ import type { BootstrapPeer, Crypto, Plaza } from "../../src/nara/base/ports.ts"
 import { type MemoryMode, memoryProfile } from "../../src/nara/identity/host.ts";
 import { residentEndpoints } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara, type Nara, type NaraDeps } from "../../src/nara/nara.ts";
+import type { Service } from "../../src/nara/runtime/service.ts";
 import type { CheckpointSchedule } from "../../src/nara/runtime/settings.ts";
 import { labelOfName, privateAddressOf } from "../../src/relay/mesh/addresses.ts";
 import type { MeshTraffic } from "../../src/simulation/in-memory-mesh.ts";
@@ -31,6 +32,8 @@ export interface WorldSettings {
   readonly mallory?: boolean;
   /** The capacity of every ledger. By default, each nara's memory mode determines it. */
   readonly maxEvents?: number | undefined;
+  /** Returns the custom services of a nara. Default: none. */
+  servicesOf?(name: string): readonly Service[];
   /** Called for each mesh request whose response has arrived. */
   onExchanged?(exchange: MeshTraffic): void;
   /** Called for each message on the plaza. */
@@ -173,6 +176,7 @@ export function createWorld(settings: WorldSettings): World {
       create(ports, identity) {
         const instance = create({
           identity,
+          services: settings.servicesOf?.(name) ?? [],
           memory: { ...memory, maxEvents: settings.maxEvents ?? memory.maxEvents },
           checkpointSchedule: options.checkpointSchedule ?? "daily",
           // Every nara serves the endpoints of a resident, because any may be a bootstrap peer.

@@ -14,8 +14,10 @@ import { createNetwork, type Network } from "../support/network.ts";
 
 export const tsNs = 1_790_000_000_123_456_789n;
 
+type SpecifiedKind = Exclude<EventKindName, "service">;
+
 /** A payload of each event kind with all fields set, and the fields that its signature covers. */
-export const kinds: { readonly [Kind in EventKindName]: PayloadSample<Kind> } = {
+export const kinds: { readonly [Kind in SpecifiedKind]: PayloadSample<Kind> } = {
   social: {
     payload: {
       type: "tease",
@@ -95,8 +97,8 @@ interface PayloadSample<Kind extends EventKindName> {
   readonly signedFields: readonly (keyof Payloads[Kind])[];
 }
 
-export const services = Object.keys(kinds) as readonly EventKindName[];
-export const eventOfKind = (kind: EventKindName): SyncEvent =>
+export const services = Object.keys(kinds) as readonly SpecifiedKind[];
+export const eventOfKind = (kind: SpecifiedKind): SyncEvent =>
   newSyncEvent(kind, tsNs, kinds[kind].payload as Partial<Payloads[EventKindName]>);
 
 /** Returns a different value of the same type. */

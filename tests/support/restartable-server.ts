@@ -5,6 +5,7 @@
 import type { Plaza, PlazaLink } from "../../src/nara/base/ports.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { Nara } from "../../src/nara/nara.ts";
+import type { Service } from "../../src/nara/runtime/service.ts";
 import { labelOfName, privateAddressOf } from "../../src/relay/mesh/addresses.ts";
 import {
   openResidentState,
@@ -18,6 +19,8 @@ import { createNetwork, seedOf } from "./network.ts";
 import { createNetworkRelay, type RelaySetup } from "./simulated-relay.ts";
 
 export const fourNames = ["alice", "bob", "carol", "dave"];
+
+const noServices: readonly Service[] = [];
 
 export interface ServerOptions {
   /** The residents' names. */
@@ -89,7 +92,12 @@ export function createServer(options: ServerOptions = {}) {
     store,
     table: store.table(tables.backup),
     residents: (): readonly Nara[] => residents,
-    async start({ souls = "soul", joining = names.length, staggerMs = 400 } = {}) {
+    async start({
+      souls = "soul",
+      joining = names.length,
+      staggerMs = 400,
+      services = noServices,
+    } = {}) {
       const keys = keysOf(souls);
       const log = ({ text }: { readonly text: string }) => void logged.push(text);
       residentState = openResidentState({ isInCluster, store, clock, log, residents: keys });
@@ -109,6 +117,7 @@ export function createServer(options: ServerOptions = {}) {
             bootstrapPeers: hasBootstrapPeers ? keys : [],
             checkpointSchedule: "early",
             startsLater: true,
+            services,
           },
           true,
         );
@@ -126,11 +135,12 @@ export function createServer(options: ServerOptions = {}) {
       await disconnect();
       await stopResidents();
     },
-    openPage(name: string): Nara {
+    openPage(name: string, services = noServices): Nara {
       addresses.add(addressOf(name));
       if (isUp) mesh.plugIn(addressOf(name));
       return relay.join(name, {
         device: `${name}${seed}`,
+        services,
         plaza,
         bootstrapPeers: hasBootstrapPeers ? keysOf("soul") : [],
       });

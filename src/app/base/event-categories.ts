@@ -12,6 +12,7 @@ export const categoryOfKind: Readonly<Record<EventKindName, EventCategory>> = {
   observation: "observation",
   checkpoint: "checkpoint",
   ping: "ping",
+  service: "social",
 };
 
 /**

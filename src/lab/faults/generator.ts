@@ -121,7 +121,15 @@ export function anySchedule(network: NetworkKind): fc.Arbitrary<Schedule> {
         const affectsAll = draw.affectsAll && (mayHitGo || goNaras.length === 0);
         faults.push(toFault(type, { ...draw, affectsAll }, victims, faults.at(-1)));
       }
-      return { network, seed, residents, isSocial: true, naras: [...goNaras, ...ours], faults };
+      return {
+        network,
+        seed,
+        residents,
+        isSocial: true,
+        hasPoll: true,
+        naras: [...goNaras, ...ours],
+        faults,
+      };
     });
 }
 

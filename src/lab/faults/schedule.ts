@@ -52,6 +52,8 @@ const scheduleSchema = v.strictObject({
   residents: v.optional(integer(0, 8), 0),
   /** Whether the naras tease, send postcards and stash notes during the faults. */
   isSocial: v.optional(v.boolean()),
+  /** Whether some naras run a custom service with stored events. The lab ignores it. */
+  hasPoll: v.optional(v.boolean()),
   naras: v.array(
     v.strictObject({
       name,

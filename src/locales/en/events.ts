@@ -24,4 +24,5 @@ export const events: EventSentences = {
   "postcard-lost": ({ target }) => `A postcard for ${target} got lost`,
   ping: ({ actor, target }) => `${actor} pinged ${target}`,
   seen: ({ actor, target }) => `${actor} came across ${target}`,
+  service: ({ actor, serviceKind }) => `${actor} records ${serviceKind}`,
 };

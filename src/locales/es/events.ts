@@ -21,4 +21,5 @@ export const events: typeof english.events = {
   "postcard-lost": ({ target }) => `Se perdió una postal para ${target}`,
   ping: ({ actor, target }) => `${actor} le hizo ping a ${target}`,
   seen: ({ actor, target }) => `${actor} se cruzó con ${target}`,
+  service: ({ actor, serviceKind }) => `${actor} registra ${serviceKind}`,
 };

@@ -12,8 +12,11 @@ declare class TextDecoder {
   decode(bytes?: Uint8Array | Uint16Array, options?: { readonly stream: boolean }): string;
 }
 
-interface AbortSignal {
+declare class AbortSignal {
+  static any(signals: readonly AbortSignal[]): AbortSignal;
   readonly aborted: boolean;
+  addEventListener(type: "abort", listener: () => void): void;
+  removeEventListener(type: "abort", listener: () => void): void;
 }
 
 declare class AbortController {

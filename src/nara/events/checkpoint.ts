@@ -6,7 +6,7 @@
 import { maxFutureNs, maxRestarts, maxVoters } from "../base/limits.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
 import { float64, int64, list, omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
-import { storedEvent } from "./event-kind.ts";
+import { eventKind } from "./event-kind.ts";
 
 /**
  * The wire format of what one nara has observed about another (docs/reference/protocol/identity.md
@@ -82,7 +82,7 @@ const minSignatures = 5;
 /** Matches a plausible concatenation of a voter id (up to 44 characters) and its signature (88). */
 const shortPrintableAscii = /^[ -~]{0,160}$/;
 
-export const checkpoint = storedEvent("checkpoint", {
+export const checkpoint = eventKind("checkpoint", {
   /**
    * A checkpoint event has no signature of its own; instead, the signature of each voter is
    * verified. If a voter's id is unknown, verification is postponed until the id is known.

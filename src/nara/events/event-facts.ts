@@ -5,6 +5,7 @@
 import { signersOf } from "./checkpoint.ts";
 import { stamps } from "./gestures.ts";
 import type { ObservationPayload } from "./observation.ts";
+import { isServiceKindName } from "./service-event.ts";
 import { isHeartbeat, type SocialPayload, waves } from "./social.ts";
 import type { SyncEvent } from "./sync-event.ts";
 
@@ -62,7 +63,46 @@ export type EventFacts = Participants &
       }
     | { readonly type: "ping"; readonly target: string; readonly rttMs: number }
     | { readonly type: "seen"; readonly target: string; readonly via: string }
+    | {
+        /** An event of a kind that a service has declared. Query that kind to get the payload. */
+        readonly type: "service";
+        /** The name of the declared kind, such as `poll:vote`. */
+        readonly serviceKind: string;
+      }
   );
+
+/**
+ * What an event says, such as `"tease"` or `"restart"`.
+ *
+ * @category Events
+ * @useDeclaredType
+ */
+export type EventType = EventFacts["type"];
+
+/** The keys are all types of events. */
+export const eventTypes: Readonly<Record<EventType, true>> = {
+  arrival: true,
+  goodbye: true,
+  heartbeat: true,
+  online: true,
+  offline: true,
+  missing: true,
+  "first-seen": true,
+  backfill: true,
+  restart: true,
+  checkpoint: true,
+  tease: true,
+  gossip: true,
+  wave: true,
+  stamp: true,
+  "note-kept": true,
+  "postcard-hop": true,
+  "postcard-return": true,
+  "postcard-lost": true,
+  ping: true,
+  seen: true,
+  service: true,
+};
 
 export function factsOf({ kind, payload }: SyncEvent): EventFacts {
   switch (kind) {
@@ -78,6 +118,11 @@ export function factsOf({ kind, payload }: SyncEvent): EventFacts {
       return { type: kind, actor: payload.observer, target: payload.target, rttMs: payload.rtt };
     case "seen":
       return { type: kind, actor: payload.observer, target: payload.subject, via: payload.via };
+    case "service": {
+      // The event may be a rejected one, whose sender has chosen any text.
+      const serviceKind = isServiceKindName(payload.kind) ? payload.kind : "?";
+      return { type: kind, actor: payload.author, serviceKind };
+    }
     case "checkpoint":
       return {
         type: kind,

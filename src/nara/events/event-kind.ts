@@ -88,10 +88,14 @@ export interface EventKind<
    */
   freeTexts(payload: Payload): readonly string[];
   /**
-   * Returns the base64 public key in the payload, with which the event must be signed. Absent for
-   * kinds that embed no key.
+   * Returns the base64 public key that a greeting announces, with which the event must be signed.
+   * Absent for all other kinds.
    */
   embeddedKey?(payload: Payload): string;
+  /** Like `embeddedKey`, for a kind that carries its author's key without being a greeting. */
+  authorKey?(payload: Payload): string;
+  /** A string of the payload that may exceed `maxFieldBytes`, because `validate` limits it. */
+  readonly longField?: string;
   /**
    * Returns the author's id from the field `ID`, or "" if it is empty. The field is unsigned, so
    * any forwarding peer could have changed it.
@@ -138,7 +142,7 @@ type SetByDeclaration = "type" | "kind";
 type Optional = "mentions" | "freeTexts" | "alwaysSampled" | "retention";
 
 /**
- * The options of {@link storedEvent}: an `EventKind` in which members with defaults are optional.
+ * The options of {@link eventKind}: an `EventKind` in which members with defaults are optional.
  */
 type EventKindOptions<Payload, PayloadKey extends string> = Omit<
   EventKind<Payload, string, PayloadKey>,
@@ -150,7 +154,7 @@ type EventKindOptions<Payload, PayloadKey extends string> = Omit<
  * Declares a kind of event. Unlike messages, events are stored in the ledger and forwarded to
  * peers.
  */
-export function storedEvent<Payload, const Name extends string, const PayloadKey extends string>(
+export function eventKind<Payload, const Name extends string, const PayloadKey extends string>(
   kind: Name,
   options: EventKindOptions<NoInfer<Payload>, PayloadKey> & { readonly payload: GoType<Payload> },
 ): EventKind<Payload, Name, PayloadKey> {

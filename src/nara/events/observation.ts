@@ -6,7 +6,7 @@
 import { maxFutureNs, maxRestarts } from "../base/limits.ts";
 import { nsPerS } from "../base/nanoseconds.ts";
 import { bool, int64, omitEmpty, struct, text, uint64, type ValueOf } from "../codec/go-types.ts";
-import { type Priority, storedEvent } from "./event-kind.ts";
+import { eventKind, type Priority } from "./event-kind.ts";
 
 const payload = struct({
   observer: omitEmpty(text),
@@ -46,7 +46,7 @@ export const maxObservationsPerPair = 20;
  */
 const maxRestartsPerPair = 1000;
 
-export const observation = storedEvent("observation", {
+export const observation = eventKind("observation", {
   payloadKey: "observation",
   payload,
   content: (p) =>

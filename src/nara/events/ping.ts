@@ -6,7 +6,7 @@
 import { maxRttMs } from "../base/limits.ts";
 import { goFixed } from "../codec/go-format.ts";
 import { float64, omitEmpty, struct, text } from "../codec/go-types.ts";
-import { storedEvent } from "./event-kind.ts";
+import { eventKind } from "./event-kind.ts";
 
 const payload = struct({
   observer: omitEmpty(text),
@@ -17,7 +17,7 @@ const payload = struct({
   rtt: float64,
 });
 
-export const ping = storedEvent("ping", {
+export const ping = eventKind("ping", {
   payloadKey: "ping",
   payload,
   content: (p) => `${p.observer}:${p.target}:${goFixed(p.rtt, 1)}`,

@@ -3,7 +3,7 @@
  * §2).
  */
 import { omitEmpty, struct, text } from "../codec/go-types.ts";
-import { storedEvent } from "./event-kind.ts";
+import { eventKind } from "./event-kind.ts";
 
 /** The fields of hey_there and chau that identify their author. */
 interface Introduction {
@@ -40,7 +40,7 @@ export const retainedRuns = 10;
 export const heyThereTopic = "nara/plaza/hey_there";
 
 /** Announces that a nara has come online, and publishes its key. */
-export const heyThere = storedEvent("hey-there", {
+export const heyThere = eventKind("hey-there", {
   plaza: { filter: heyThereTopic, qos: 0, perMinute: 20 },
   payloadKey: "hey_there",
   payload: struct({
@@ -89,7 +89,7 @@ export const heyTherePayload = (
 export const chauTopic = "nara/plaza/chau";
 
 /** Announces that a nara is going offline. */
-export const chau = storedEvent("chau", {
+export const chau = eventKind("chau", {
   plaza: { filter: chauTopic, qos: 0, perMinute: 20 },
   payloadKey: "chau",
   payload: struct({ From: text, PublicKey: text, ID: text, Signature: text }),
@@ -107,7 +107,7 @@ export const chauPayload = (me: Introducer) => ({
 });
 
 /** Reports that the observer has had contact with the subject. */
-export const seen = storedEvent("seen", {
+export const seen = eventKind("seen", {
   payloadKey: "seen",
   payload: struct({
     observer: omitEmpty(text),

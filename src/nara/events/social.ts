@@ -4,7 +4,7 @@
  */
 
 import { omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
-import { distinctNames, regular, storedEvent } from "./event-kind.ts";
+import { distinctNames, eventKind, regular } from "./event-kind.ts";
 import type { Stamp } from "./gestures.ts";
 
 const payload = struct({
@@ -80,7 +80,7 @@ export const userTeasePayload = (myName: string, target: string) => ({
   witness: myName,
 });
 
-export const social = storedEvent("social", {
+export const social = eventKind("social", {
   /**
    * Only heartbeats are published on the plaza automatically (docs/explanation/trust-and-life.md).
    * A tease is published only if it cannot be delivered over the mesh (services/gossip/direct.ts).

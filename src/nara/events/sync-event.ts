@@ -5,7 +5,7 @@
  * | on the wire | in `SyncEvent` |
  * |---|---|
  * | `id` `ts` `svc` `emitter` `emitter_id` `sig` | `id` `tsNs` `kind` `emitter` `emitterId` `sig` |
- * | one of seven payload keys, selected by `svc` | `payload`, with the same field names as on the wire |
+ * | one of eight payload keys, selected by `svc` | `payload`, with the same field names as on the wire |
  */
 
 import { sha256 } from "#sha256";
@@ -35,6 +35,7 @@ import type { EventKind, Priority, Retention } from "./event-kind.ts";
 import { observation } from "./observation.ts";
 import { ping } from "./ping.ts";
 import { chau, heyThere, seen } from "./presence.ts";
+import { serviceEvent } from "./service-event.ts";
 import { social } from "./social.ts";
 
 /** All kinds of events, keyed by the name in the wire field `svc` (§1). */
@@ -46,10 +47,11 @@ export const eventKinds = {
   chau,
   seen,
   checkpoint,
+  service: serviceEvent,
 };
 
 /**
- * The protocol's kinds of events.
+ * The protocol's kinds of events, and `service` for those that services declare.
  *
  * @category Events
  * @useDeclaredType
@@ -229,8 +231,14 @@ export const retentionOf = (event: SyncEvent): Retention =>
 export const isAlwaysSampled = (event: SyncEvent): boolean =>
   kindOf(event).alwaysSampled(event.payload);
 
-/** Returns whether the payload contains the author's public key. */
+/** Returns whether the event is a greeting, which announces the author's public key. */
 export const embedsKey = (event: SyncEvent): boolean => kindOf(event).embeddedKey !== undefined;
+
+/** Returns the base64 key with which the event must be signed, if the event contains it. */
+export function carriedKeyOf(event: SyncEvent): string | undefined {
+  const { embeddedKey, authorKey } = kindOf(event);
+  return (embeddedKey ?? authorKey)?.(event.payload);
+}
 
 /** Returns the declaration of the event's kind. */
 export const kindOf = (event: SyncEvent): EventKind<EventPayload> => eventKinds[event.kind];
@@ -334,10 +342,12 @@ export function validateIncomingEvent(event: SyncEvent, nowNs: bigint): DropReas
 }
 
 /** Returns whether any string that the ledger would store exceeds `maxFieldBytes`. */
-function hasLongText({ emitterId, sig, payload }: SyncEvent): boolean {
+function hasLongText({ kind, emitterId, sig, payload }: SyncEvent): boolean {
   // A valid signature is ASCII, so its length equals its size in bytes.
   if (isLong(emitterId) || sig.length > maxFieldBytes) return true;
+  const { longField } = eventKinds[kind];
   for (const field in payload) {
+    if (field === longField) continue;
     const value: unknown = payload[field as keyof typeof payload];
     if (typeof value === "string" ? isLong(value) : Array.isArray(value) && value.some(isLong)) {
       return true;

@@ -20,6 +20,7 @@ import {
 import { type EventTrust, trustAll } from "./event-trust.ts";
 import { createEvictionQueue, type KnownNaras } from "./eviction-queue.ts";
 import { createNameIndex } from "./name-index.ts";
+import { createServiceShare, type ServiceShare } from "./service-share.ts";
 import {
   createColumn,
   createIdIndex,
@@ -54,12 +55,16 @@ export interface EventStore {
    * it sends, but the signature covers only the event ids. An attacker could remove the
    * observation's own signature and replay the list. This nara would then appear to vouch for the
    * observation.
+   *
+   * Service events are withheld too, because they go only to naras that ask for their kind.
    */
   mayShareAt(slot: number): boolean;
   /**
    * Replaces the vouchers of a hearsay event. The new list must include all previous vouchers.
    */
   setVouchers(slot: number, names: readonly string[]): void;
+  /** The service events, which the next two functions ignore. */
+  readonly serviceShare: Omit<ServiceShare, "add" | "remove">;
   nextToEvict(): number | undefined;
   wouldBeEvictedFirst(event: SyncEvent, trust: EventTrust): boolean;
   size(): number;
@@ -129,7 +134,8 @@ export function createEventStore(naras: KnownNaras): EventStore {
 
   const mayShareAt = (slot: number): boolean => {
     const { kind, emitter } = eventAt(slot);
-    return !vouchers.has(slot) && (kind !== "observation" || isTrustedTier(tierOf(emitter)));
+    if (vouchers.has(slot) || kind === "service") return false;
+    return kind !== "observation" || isTrustedTier(tierOf(emitter));
   };
 
   const setVouchers = (slot: number, names: readonly string[]): void => {
@@ -157,6 +163,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
   const names = createNameIndex();
   const timeline = createSlotOrder(isBefore);
   const queue = createEvictionQueue({ isBefore, eventAt, trustAt, ...naras });
+  const serviceShare = createServiceShare();
 
   return {
     find: ids.find,
@@ -173,13 +180,15 @@ export function createEventStore(naras: KnownNaras): EventStore {
       kindOrder.append(listOf(event.kind), slot);
       names.add(slot, event);
       timeline.add(slot);
-      queue.add(slot, event, trust);
+      if (event.kind === "service") serviceShare.add(event);
+      else queue.add(slot, event, trust);
       if (priorityOf(event) === 0) criticalCount++;
       if (isLarge(event)) largeCount++;
     },
     remove(slot) {
       const event = eventAt(slot);
-      queue.remove(slot);
+      if (event.kind === "service") serviceShare.remove(event);
+      else queue.remove(slot);
       timeline.remove(slot);
       names.remove(slot, event);
       kindOrder.remove(listOf(event.kind), slot);
@@ -201,6 +210,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
     trustAt,
     mayShareAt,
     setVouchers,
+    serviceShare,
     nextToEvict: queue.nextToEvict,
     wouldBeEvictedFirst: queue.wouldBeEvictedFirst,
     size: () => allSlots.size,
@@ -343,14 +353,15 @@ const maxUsualBytes = 400;
 
 /**
  * Returns whether an event's strings take unusually much memory. The ledger limits such events from
- * untrusted naras. Checkpoints never count as large, because they have a separate limit
- * (untrusted-limits.ts).
+ * untrusted naras. Checkpoints and service events never count as large, because they have limits of
+ * their own (untrusted-limits.ts and service-share.ts).
  */
 export const isLarge = (event: SyncEvent): boolean =>
   // Check a cheap upper bound first, so that most events need no scan of their characters.
   2 * sumOfTexts(event, lengthOf) > maxUsualBytes &&
   sumOfTexts(event, bytesOf) > maxUsualBytes &&
-  event.kind !== "checkpoint";
+  event.kind !== "checkpoint" &&
+  event.kind !== "service";
 
 function sumOfTexts(
   { emitter, emitterId, payload }: SyncEvent,

@@ -14,6 +14,7 @@
  * | `event-trust.ts` | who attests to an event |
  * | `retention.ts` | how bookkeeping replaces itself |
  * | `eviction-queue.ts` | what a full ledger evicts |
+ * | `service-share.ts` | the part that holds the events of services |
  * | `untrusted-limits.ts` | quotas for untrusted naras |
  * | `queries.ts` | queries for proven events and checkpoints |
  */
@@ -23,9 +24,9 @@ import type { Cancel, Clock } from "../base/ports.ts";
 import { err, ok, type Result } from "../base/result.ts";
 import { isTrustedTier } from "../base/tiers.ts";
 import {
+  carriedKeyOf,
   type EventKindName,
   isSigned,
-  kindOf,
   mentionsOf,
   retentionOf,
   type SyncEvent,
@@ -50,6 +51,7 @@ import {
 } from "./event-trust.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
 import { attestations, type Contender, selectLoser } from "./retention.ts";
+import { maxServiceEvents } from "./service-share.ts";
 import { createCheckpointLimit, createNameLimit, maxLargeEvents } from "./untrusted-limits.ts";
 
 export type AddOptions =
@@ -73,7 +75,7 @@ export interface AddedEvent extends EventTrust {
  * |---|---|
  * | capacity | the ledger was full, or its capacity was reduced |
  * | removed | a nara that it mentions was removed, or a new key was pinned for its signer or voucher |
- * | replaced | a newer or better-attested event took the place of this heartbeat, greeting, ping, observation or unproven checkpoint |
+ * | replaced | a newer or better-attested event took the place of this heartbeat, greeting, ping, observation, service event or unproven checkpoint |
  *
  * @category Trace
  */
@@ -151,17 +153,21 @@ export interface Ledger {
   /**
    * Removes all events that mention or are signed by any of these naras, and returns the number
    * removed. Makes a single pass over the ledger, regardless of the number of names.
+   *
+   * @param isSpared selects events that stay nevertheless
    */
-  removeNaras(names: readonly string[]): number;
+  removeNaras(names: readonly string[], isSpared?: EventPredicate): number;
   /**
    * Call this when a key is pinned for a name, so that the new key does not inherit the events of
    * a previous key. Removes:
    * - All observations that the named nara signed or vouched for. An observation stays if another
    *   nara also vouches for it.
-   * - All other events that the named nara signed, but only if one of its hey_there or chau
-   *   events contains a different key.
+   * - All other events that the named nara signed, but only if one of its events contains a
+   *   different key.
    */
   purgeOnNewKey(name: string, publicKey: string): void;
+  /** Returns the service events that the named nara has signed, oldest first. */
+  serviceEventsBy(name: string): readonly SyncEventOf<"service">[];
   has(id: string): boolean;
   get(id: string): SyncEvent | undefined;
   /** Returns how the authorship of a stored event is established. */
@@ -173,7 +179,7 @@ export interface Ledger {
   reportersOf(id: string): readonly string[];
   /** Returns whether the event is in the ledger and has a trusted signer or voucher. */
   isTrusted(id: string): boolean;
-  /** Returns whether a stored event may be forwarded to peers. */
+  /** Returns whether a stored event may be forwarded to any peer. A service event may not. */
   mayShare(event: SyncEvent): boolean;
   events(): readonly SyncEvent[];
   /** Iterates over the events from a sequence number on. The ledger must not change meanwhile. */
@@ -382,8 +388,16 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
       removed = readById(oldCheckpoint.id, (oldSlot) => removeSlot(oldSlot, "capacity"));
     } else if (loser !== undefined) {
       removed = readById(loser.id, (oldSlot) => removeSlot(oldSlot, "replaced"));
+    } else if (
+      event.kind === "service" &&
+      store.serviceShare.size() >= maxServiceEvents(capacity)
+    ) {
+      const evicted = store.serviceShare.selectLoser(event) ?? event;
+      if (evicted === event) return err("ledger_full");
+      removed = readById(evicted.id, (oldSlot) => removeSlot(oldSlot, "capacity"));
     } else if (store.size() >= capacity) {
-      const evicted = store.wouldBeEvictedFirst(event, trust) ? undefined : store.nextToEvict();
+      const isWeakest = event.kind !== "service" && store.wouldBeEvictedFirst(event, trust);
+      const evicted = isWeakest ? undefined : store.nextToEvict();
       if (evicted === undefined) return err("ledger_full");
       removed = removeSlot(evicted, "capacity");
     }
@@ -392,13 +406,13 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
 
   const trim = (): boolean => {
     removeAndNotify(slotsToTrim(store, capacity), "capacity");
-    return store.size() <= Math.max(0, capacity);
+    return nextToTrim(store, capacity) === undefined;
   };
 
   const purgeOnNewKey = (name: string, publicKey: string): void => {
     const slots = [...store.byActor(name)];
     const hadOtherKey = eventsAt(slots).some(
-      (event) => (kindOf(event).embeddedKey?.(event.payload) ?? publicKey) !== publicKey,
+      (event) => (carriedKeyOf(event) ?? publicKey) !== publicKey,
     );
     const outdated = slots.filter((slot) => {
       const { kind, emitter } = store.eventAt(slot);
@@ -436,8 +450,12 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     trim,
     add,
     isOutdated: (event) => loserInSeries(event, provenTrust) === event,
-    removeNaras: (names) => removeAndNotify(slotsNaming(store, names), "removed"),
+    removeNaras(names, isSpared = () => false) {
+      const slots = slotsNaming(store, names).filter((slot) => !isSpared(store.eventAt(slot)));
+      return removeAndNotify(slots, "removed");
+    },
     purgeOnNewKey,
+    serviceEventsBy: store.serviceShare.by,
 
     has: (id) => store.find(id) !== undefined,
     get: (id) => readById(id, store.eventAt),
@@ -517,11 +535,18 @@ const supersededHearsay = (store: EventStore, { payload }: SyncEventOf<"checkpoi
  * before it requests the next.
  */
 function* slotsToTrim(store: EventStore, capacity: number): Iterable<number> {
-  for (let left = maxTrimmedEvents; left > 0 && store.size() > capacity; left--) {
-    const slot = store.nextToEvict();
+  for (let left = maxTrimmedEvents; left > 0; left--) {
+    const slot = nextToTrim(store, capacity);
     if (slot === undefined) return;
     yield slot;
   }
+}
+
+function nextToTrim(store: EventStore, capacity: number): number | undefined {
+  const { serviceShare } = store;
+  const loser = serviceShare.size() > maxServiceEvents(capacity) && serviceShare.selectLoser();
+  if (loser) return store.find(loser.id);
+  return store.size() > capacity ? store.nextToEvict() : undefined;
 }
 
 /** Returns the slots of all events that mention or are signed by any of these naras. */

@@ -92,7 +92,8 @@ export function createNameLimit(
     const counts = new Map<string, number>();
     return [...store.about(name)]
       .map((slot) => ({ slot, event: store.eventAt(slot), trust: store.trustAt(slot) }))
-      .filter(({ event, trust }) => event.kind !== "checkpoint" && !isTrusted(event, trust, tierOf))
+      .filter(({ event: { kind } }) => kind !== "checkpoint" && kind !== "service")
+      .filter(({ event, trust }) => !isTrusted(event, trust, tierOf))
       .sort((a, b) => compareTimes(b.event.tsNs, a.event.tsNs))
       .map(({ slot, event, trust }) => {
         const [reporter = ""] = reportersOf(event, trust);

@@ -189,6 +189,38 @@ export interface RequestBehaviour<Payload = unknown, Reply = unknown> extends Be
 }
 
 /**
+ * Why `nara.emit` has failed.
+ *
+ * | code | meaning |
+ * |---|---|
+ * | `undeclared` | No service of this nara lists the declaration |
+ * | `read-only`, `stopped` | The nara is in read-only mode, or has stopped |
+ * | `invalid-payload`, `too-large` | The payload does not match its codec, or exceeds 2 KB |
+ * | `no-mesh` | An event needs the mesh, but the network has none, or the nara is disconnected |
+ * | `rate-limited` | The nara has emitted too many events in the last minute |
+ * | `not-stored` | The ledger has rejected the event, for example because the clock was set back |
+ * | `unsupported` | The recipient of a message does not run the service |
+ * | `not-sent` | A message lacks its recipient |
+ *
+ * @category Services
+ */
+export interface EmitError {
+  readonly code:
+    | "undeclared"
+    | "read-only"
+    | "stopped"
+    | "invalid-payload"
+    | "too-large"
+    | "no-mesh"
+    | "rate-limited"
+    | "not-stored"
+    | "unsupported"
+    | "not-sent";
+  /** A technical explanation in English. */
+  readonly message: string;
+}
+
+/**
  * Why a request has no response.
  *
  * @category Service messages

@@ -3,10 +3,13 @@
  * requests.
  */
 
+import { maxFutureNs } from "../base/limits.ts";
 import type { Cancel, Clock, KeyPair, Logger } from "../base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../base/result.ts";
 import { retry } from "../base/retry.ts";
+import { perMinute, TokenBucket } from "../base/token-bucket.ts";
 import { utf8 } from "../codec/utf8.ts";
+import { maxDataBytes, serviceEvent, sizeOfData } from "../events/service-event.ts";
 import {
   type EventKindName,
   encodeSyncEvent,
@@ -27,6 +30,7 @@ import {
   type Behaviour,
   behaviourKey,
   type Draft,
+  type EmitError,
   type EmitStageDeps,
   type EventBehaviour,
   frozen,
@@ -42,18 +46,25 @@ import type { NetworkState } from "./network-state.ts";
 import { type PlazaConnection, peerTopic } from "./plaza-connection.ts";
 import type { EmitEventOptions, EmitOptions, Recipient, ServiceContext } from "./service.ts";
 import { isExtension } from "./stages.ts";
+import {
+  describeUndeclared,
+  encodePayload,
+  type ServiceEvent,
+  type ServiceEventKind,
+  toServiceEvent,
+} from "./stored-event.ts";
 
 export interface EmitterDeps {
   readonly me: Self;
   readonly keyPair: KeyPair;
-  readonly clock: Pick<Clock, "nowNs" | "after">;
+  readonly clock: Pick<Clock, "nowNs" | "monotonicMs" | "after">;
   /** Determines which of the nara's own events are stored in its ledger. */
   readonly personality: Personality;
   readonly networkState: NetworkState;
   readonly registry: Registry;
   readonly requests: PendingRequests;
   readonly connection: Pick<PlazaConnection, "publish">;
-  readonly mesh: Pick<Mesh, "peers" | "client" | "unreachableReason">;
+  readonly mesh: Pick<Mesh, "peers" | "client" | "address" | "unreachableReason">;
   readonly log: Logger;
   readonly dispatch: EmitStageDeps["dispatch"];
   /** Returns whether the nara is in read-only mode, in which it sends nothing but responses. */
@@ -73,7 +84,12 @@ export type Emitter = Pick<ServiceContext, "emit" | "sign" | "publish" | "reques
  */
 const sendBackoff = { firstMs: 2500, maxRetries: 4 };
 
+/** The number of service events that a nara may emit in a minute, of all kinds together. */
+export const serviceEventsPerMinute = 30;
+
 const own = { path: "own" } as const;
+
+const fail = (code: EmitError["code"], message: string) => err<EmitError>({ code, message });
 
 export function createEmitter(deps: EmitterDeps): Emitter {
   const { me, keyPair, clock, registry, requests, connection, mesh, log, isReadOnly } = deps;
@@ -110,17 +126,15 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     },
   };
 
-  const validateEmit = (behaviour: AnyBehaviour, isResponse: boolean): string | undefined => {
-    if (!registry.has(behaviour)) return `no service declares ${behaviour.kind}`;
+  const validateEmit = (behaviour: AnyBehaviour, isResponse: boolean) => {
+    if (!registry.has(behaviour))
+      return fail("undeclared", `no service declares ${behaviour.kind}`);
     if (isResponse || isLocal(behaviour)) return undefined;
-    return isReadOnly() ? "this nara is in read-only mode" : undefined;
+    return isReadOnly() ? fail("read-only", "this nara is in read-only mode") : undefined;
   };
 
   /** Rejects an extension for a neighbour that has neither requested it nor supports it. */
-  const validateRecipient = (
-    behaviour: Behaviour,
-    { to, inReplyTo }: Draft,
-  ): string | undefined => {
+  const validateRecipient = (behaviour: Behaviour, { to, inReplyTo }: Draft) => {
     const { networkState } = deps;
     if (to === undefined || inReplyTo !== undefined || !isExtension(behaviour)) return undefined;
     if (networkState.neighbourStore.get(to) === undefined) return undefined;
@@ -128,7 +142,7 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     // Without a mesh route, the message can take only the peer topic, which no Go nara reads.
     return support === "supported" || (support === "unknown" && !hasMeshRoute(to))
       ? undefined
-      : `${to} has not announced support for ${behaviour.kind}`;
+      : fail("unsupported", `${to} has not announced support for ${behaviour.kind}`);
   };
 
   const publish = <Kind extends EventKindName>(
@@ -144,8 +158,9 @@ export function createEmitter(deps: EmitterDeps): Emitter {
 
   const sign: Emitter["sign"] = (behaviour, payload, { atNs = clock.nowNs() } = {}) => {
     const draft = newSyncEvent(behaviour.kind, atNs, payload) as SyncEvent;
-    const error = validateEmit(behaviour, false) ?? validateEvent(draft);
-    if (error !== undefined) return err(error);
+    const [rejection, problem] = [validateEmit(behaviour, false), validateEvent(draft)];
+    if (rejection !== undefined) return rejection;
+    if (problem !== undefined) return fail("invalid-payload", problem);
     return ok(signSyncEvent(draft, me.name, keyPair) as SyncEventOf<typeof behaviour.kind>);
   };
 
@@ -153,8 +168,9 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     behaviour: EventBehaviour<Kind>,
     payload: Partial<Payloads[Kind]>,
     options: EmitEventOptions,
-  ): Result<SyncEventOf<Kind>> => {
-    if (deps.isStopping() && behaviour.kind !== "chau") return err("this nara is stopping");
+  ): Result<SyncEventOf<Kind>, EmitError> => {
+    if (deps.isStopping() && behaviour.kind !== "chau")
+      return fail("stopped", "this nara has stopped");
     const signed = sign(behaviour, payload, options);
     if (!signed.ok) return signed;
     const event = signed.value as SyncEvent;
@@ -166,8 +182,10 @@ export function createEmitter(deps: EmitterDeps): Emitter {
         deps.networkState.eventListeners.notify(event);
       } else {
         dropEvent(added.error, event, own);
-        // What this nara has no room to remember must still reach the others.
-        if (added.error === "duplicate") return added;
+        // What this nara has no room to remember must still reach the others. A service event
+        // cannot, because it spreads only from the ledger.
+        if (added.error === "duplicate" || event.kind === "service")
+          return fail("not-stored", `the ledger has rejected the event (${added.error})`);
       }
     } else {
       tracer.record?.({ type: "dropped", reason: "filtered", event, origin: own, isProven: true });
@@ -177,6 +195,43 @@ export function createEmitter(deps: EmitterDeps): Emitter {
       publish(behaviour, signed.value, options);
     }
     return signed;
+  };
+
+  const serviceEventBudget = new TokenBucket(perMinute(serviceEventsPerMinute), clock);
+
+  /** Returns the time, but later than this nara's latest service event, so that their order holds. */
+  const nextServiceEventNs = (): bigint => {
+    const nowNs = clock.nowNs();
+    const latestNs = ledger.serviceEventsBy(me.name).at(-1)?.tsNs ?? 0n;
+    return latestNs >= nowNs && latestNs < nowNs + maxFutureNs ? latestNs + 1n : nowNs;
+  };
+
+  const emitServiceEvent = (
+    declared: ServiceEventKind,
+    payload: unknown,
+  ): Result<ServiceEvent, EmitError> => {
+    const { kind, version } = declared;
+    if (!deps.networkState.serviceKinds.has(declared))
+      return fail("undeclared", describeUndeclared(declared));
+    const fields = encodePayload(declared, payload);
+    if (!fields.ok)
+      return fail("invalid-payload", `the payload of ${kind} is invalid: ${fields.error}`);
+    const bytes = sizeOfData(fields.value.data);
+    if (bytes > maxDataBytes)
+      return fail(
+        "too-large",
+        `the payload of ${kind} has ${bytes} bytes, and the limit is ${maxDataBytes}`,
+      );
+    if (mesh.address() === undefined && !deps.isStopping())
+      return fail("no-mesh", `${kind} needs the mesh, to which this nara is not connected`);
+    if (!serviceEventBudget.take())
+      return fail("rate-limited", `a nara may emit ${serviceEventsPerMinute} events a minute`);
+    const emitted = emitEvent(
+      serviceEvent,
+      { kind, version, author: me.name, public_key: me.publicKey, ...fields.value },
+      { atNs: nextServiceEventNs() },
+    );
+    return emitted.ok ? ok(toServiceEvent(declared, emitted.value)) : emitted;
   };
 
   /**
@@ -211,10 +266,10 @@ export function createEmitter(deps: EmitterDeps): Emitter {
   const emitMessage = <Payload>(
     behaviour: Behaviour<Payload>,
     draft: Draft<Payload>,
-  ): Result<Message<Payload>> => {
-    const emitError =
+  ): Result<Message<Payload>, EmitError> => {
+    const rejection =
       validateEmit(behaviour, draft.inReplyTo !== undefined) ?? validateRecipient(behaviour, draft);
-    if (emitError !== undefined) return err(emitError);
+    if (rejection !== undefined) return rejection;
     const id = behaviour.envelope.id(draft);
     let message: Message = frozen({ ...draft, id, contentKey: undefined, signature: "" });
     try {
@@ -222,22 +277,22 @@ export function createEmitter(deps: EmitterDeps): Emitter {
         message = frozen(stage.run({ message, behaviour, tools }));
     } catch (error) {
       log.warn(`Failed to send ${behaviour.kind}: ${errorMessage(error)}`);
-      return err(errorMessage(error));
+      return fail("not-sent", errorMessage(error));
     }
     // The cast is safe, because stages only add fields to a message and never change its payload.
     return ok(message as Message<Payload>);
   };
 
   const emit = (
-    behaviour: AnyBehaviour,
+    behaviour: AnyBehaviour | ServiceEventKind,
     payload: unknown,
     options: EmitOptions & EmitEventOptions = {},
-  ) =>
-    behaviour.type === "event"
-      ? // The cast is safe, because the overloads of `emit` pair each behaviour with its payload
-        // type.
-        emitEvent(behaviour, payload as never, options)
-      : emitMessage(behaviour, draftOf(behaviour, payload, options));
+  ) => {
+    if (behaviour.type === "service-event") return emitServiceEvent(behaviour, payload);
+    // The cast is safe, because the overloads of `emit` pair each behaviour with its payload type.
+    if (behaviour.type === "event") return emitEvent(behaviour, payload as never, options);
+    return emitMessage(behaviour, draftOf(behaviour, payload, options));
+  };
 
   return {
     emit: emit as Emitter["emit"],
@@ -250,7 +305,7 @@ export function createEmitter(deps: EmitterDeps): Emitter {
       // synchronously.
       const pendingResponse = requests.expect(id, behaviour.response, timeoutMs);
       const sent = emitMessage(behaviour, draft);
-      if (!sent.ok) requests.cancel(id, { code: "not-sent", message: sent.error });
+      if (!sent.ok) requests.cancel(id, { code: "not-sent", message: sent.error.message });
       // The cast is safe, because only a response of the declared version resolves the request.
       return pendingResponse as Promise<RequestResult<never>>;
     },

@@ -9,8 +9,8 @@
  * | `ephemeral` | broadcast on the plaza, and not stored |
  * | `local` | passed to the services of the same nara |
  *
- * Messages that are stored in the ledger are events, which are declared with `storedEvent`
- * (events/event-kind.ts).
+ * The fourth pattern, `storedEvent`, declares events, which are stored in the ledger
+ * (stored-event.ts).
  */
 
 import { base58 } from "@scure/base";
@@ -219,19 +219,23 @@ export const local = <Payload>(
     receive: [],
   });
 
-/** Validates the arguments that all factories share, which may come from plain JavaScript. */
 function versionedEnvelope<Payload>(
   kind: string,
   payload: GoType<Payload>,
   { version = 1, limits }: Pick<MeshRequestOptions, "version" | "limits">,
 ): Pick<Behaviour<Payload>, "version" | "envelope"> {
+  validateDeclaration(kind, payload, version);
+  return { version, envelope: runtimeMessage(payload, version, limits) };
+}
+
+/** Validates the arguments that all factories share, which may come from plain JavaScript. */
+export function validateDeclaration(kind: string, payload: unknown, version: number): void {
   if (typeof kind !== "string" || kind === "")
     throw new TypeError("the kind of a message must be a non-empty string");
   if (typeof Object(payload).print !== "function")
     throw new TypeError(`the payload of ${kind} must be a codec, such as struct({ name: text })`);
   if (!Number.isSafeInteger(version) || version < 1)
     throw new TypeError(`the version of ${kind} must be a positive integer`);
-  return { version, envelope: runtimeMessage(payload, version, limits) };
 }
 
 const idLength = 16;

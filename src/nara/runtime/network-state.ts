@@ -25,6 +25,7 @@ import { createKeyring, type Keyring } from "../trust/keyring.ts";
 import { createTrust, type Trust } from "../trust/trust.ts";
 import type { Self } from "./behaviour.ts";
 import type { NaraSettings } from "./settings.ts";
+import { createServiceKinds, type ServiceKinds } from "./stored-event.ts";
 import { createTrace, type Trace, type TracedOrigin } from "./trace.ts";
 
 export interface NetworkStateDeps {
@@ -60,6 +61,7 @@ export interface NetworkState {
   readonly peers: PeerRegistry;
   readonly neighbourStore: NeighbourStore;
   readonly ledger: Ledger;
+  readonly serviceKinds: ServiceKinds;
   readonly offlineTracker: OfflineTracker;
   readonly lives: Lives;
   readonly trust: Trust;
@@ -94,8 +96,10 @@ export function createNetworkState(
   // Late-bound to break a cycle: `trust` derives tiers from `keyring` and `lives`, which in turn
   // use tiers to decide what to evict.
   const tierOf: TierOf = (name) => trust.tierOf(name);
-  const keyring = createKeyring(me, clock.monotonicMs, { tierOf, erasures, log });
-  const ledger = createLedger({
+  // Service events outlive their author's pin.
+  const formerKeyOf = (name: string) => ledger.serviceEventsBy(name)[0]?.payload.public_key;
+  const keyring = createKeyring(me, clock.monotonicMs, { tierOf, erasures, formerKeyOf, log });
+  const ledger: Ledger = createLedger({
     capacity: settings.memory.maxEvents,
     isKnown: (name) => keyring.keyOf(name) !== undefined,
     tierOf,
@@ -159,7 +163,9 @@ export function createNetworkState(
 
   const forgetErased = (): void => {
     const known = new Set([...keyring.names(), ...ledger.events().flatMap(namesIn)]);
-    const names = [...known].filter((name) => erasures?.has(name, keyring.keyOf(name)));
+    const names = [...known].filter((name) =>
+      erasures?.has(name, keyring.keyOf(name) ?? formerKeyOf(name)),
+    );
     ledger.removeNaras(names);
     for (const name of names) {
       keyring.forget(name);
@@ -173,6 +179,7 @@ export function createNetworkState(
     peers,
     neighbourStore,
     ledger,
+    serviceKinds: createServiceKinds(),
     offlineTracker,
     lives,
     trust,

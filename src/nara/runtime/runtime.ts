@@ -18,11 +18,12 @@ import { findSupport } from "../neighbours/extensions.ts";
 import type { Ingestion } from "../trust/ingestion.ts";
 import { createRegistry, type Self } from "./behaviour.ts";
 import { createEmitter, createPendingRequests } from "./emitter.ts";
+import { createEventReader, type EventReader } from "./event-queries.ts";
 import type { ReceiveResult } from "./inbox.ts";
 import { createNetworkState, type NetworkState } from "./network-state.ts";
 import { createPlazaConnection, type PlazaView, peerTopic } from "./plaza-connection.ts";
 import { createReceiver } from "./receiver.ts";
-import type { Service } from "./service.ts";
+import type { Service, ServiceContext } from "./service.ts";
 import {
   type CheckedCommand,
   checkedCommands,
@@ -52,6 +53,7 @@ type ExposedNetworkState = Pick<
   | "lives"
   | "offlineTracker"
   | "ledger"
+  | "serviceKinds"
   | "projections"
   | "ignoredTeases"
   | "drops"
@@ -60,7 +62,7 @@ type ExposedNetworkState = Pick<
 >;
 
 /** The services of one nara, their connections, and what the nara knows about the network. */
-export interface Runtime extends ExposedNetworkState {
+export interface Runtime extends ExposedNetworkState, EventReader, Pick<ServiceContext, "emit"> {
   readonly me: Self;
   /** Sends requests to single peers. */
   readonly mesh: Mesh;
@@ -134,6 +136,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
   const contacts = createListeners<string>(log);
   const viewChanges = createListeners<ViewChange>(log);
   const extensions = new Set<string>();
+  const lifetime = new AbortController();
   let hasStarted = false;
   let hasStopped = false;
   let isPlazaEnabled = true;
@@ -187,10 +190,12 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
     lives: networkState.lives,
     offlineTracker: networkState.offlineTracker,
     ledger: networkState.ledger,
+    serviceKinds: networkState.serviceKinds,
     projections: networkState.projections,
     ignoredTeases: networkState.ignoredTeases,
     drops,
     mesh,
+    ...createEventReader(networkState, lifetime.signal),
   };
 
   const services = createServiceHost({
@@ -245,7 +250,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
       onErased: networkState.onErased,
       onEvent: networkState.eventListeners.add,
       clockSkewMs: clockSkew.medianMs,
-      extensions: () => [...extensions],
+      extensions: () => [...extensions, ...networkState.serviceKinds.labels()],
     },
   });
 
@@ -256,6 +261,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
 
   return {
     ...state,
+    emit: emitter.emit,
     tracer,
     dropEvent: networkState.dropEvent,
     ingestion,
@@ -278,6 +284,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
       await services.stop();
       commands.cancelAll();
       requests.cancelAll();
+      lifetime.abort();
       await connection.stop();
     },
     plaza: connection.state,

@@ -7,9 +7,11 @@ import { isolated } from "../base/listeners.ts";
 import { createLogger, type Logger, type Ports } from "../base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../base/result.ts";
 import { type AnyBehaviour, isBehaviour, type Message } from "./behaviour.ts";
+import { onServiceEvent } from "./event-queries.ts";
 import type { HandlerArguments } from "./receiver.ts";
 import type { Service, ServiceContext, ServiceLifecycle } from "./service.ts";
 import { joinTables, type ServiceApi } from "./service-api.ts";
+import { isServiceEventKind, type ServiceEventKind } from "./stored-event.ts";
 import { createTimers, type Timers } from "./timers.ts";
 
 /**
@@ -60,7 +62,16 @@ export function createServiceHost(deps: ServiceHostDeps) {
     const existing = apis.get(service);
     if (existing !== undefined) return existing;
     const needed = Object.entries(service.needs ?? {}).map(([key, need]) => [key, setUp(need)]);
+    for (const kind of service.events ?? []) {
+      if (!isServiceEventKind(kind))
+        throw new TypeError(`the events of ${service.name} must be declared with storedEvent`);
+      deps.shared.serviceKinds.add(kind);
+    }
     for (const behaviour of service.messages ?? []) {
+      if (isServiceEventKind(behaviour))
+        throw new TypeError(
+          `${service.name} must list stored events in "events", not in "messages"`,
+        );
       if (!isBehaviour(behaviour))
         throw new TypeError(`the messages of ${service.name} must be declarations, not names`);
       deps.shared.register(behaviour);
@@ -132,11 +143,16 @@ function createContext(
   log: Logger,
   { after, every }: Timers,
 ): ServiceContext {
-  const on = (behaviour: AnyBehaviour, handler: (...args: never) => unknown): void => {
+  const on = (
+    behaviour: AnyBehaviour | ServiceEventKind,
+    handler: (...args: never) => unknown,
+  ): void => {
     // The cast is safe, because a handler receives only the events or messages of its own
     // behaviour.
-    const untyped = handler as (...args: HandlerArguments) => unknown;
-    addHandler(behaviour, isolated(untyped, log, `The handler of ${behaviour.kind}`));
+    const untyped = handler as (...args: readonly unknown[]) => unknown;
+    const guarded = isolated(untyped, log, `The handler of ${behaviour.kind}`);
+    if (behaviour.type === "service-event") onServiceEvent(shared, behaviour, guarded);
+    else addHandler(behaviour, guarded);
   };
   return {
     ...shared,

@@ -32,6 +32,7 @@ import type { Ingestion } from "../trust/ingestion.ts";
 import {
   type AnyBehaviour,
   type Behaviour,
+  type EmitError,
   type EventBehaviour,
   isBehaviour,
   isLocal,
@@ -40,10 +41,12 @@ import {
   type RequestResult,
   type Self,
 } from "./behaviour.ts";
+import type { EventReader } from "./event-queries.ts";
 import type { NetworkState } from "./network-state.ts";
 import type { PlazaConnection } from "./plaza-connection.ts";
 import type { ServiceApi } from "./service-api.ts";
 import type { NaraSettings } from "./settings.ts";
+import { isServiceEventKind, type ServiceEvent, type ServiceEventKind } from "./stored-event.ts";
 
 /**
  * The recipient of a message. A message on a plaza topic needs no id.
@@ -137,7 +140,7 @@ export interface EventArrival {
  *
  * @category Services
  */
-export interface PublicContext {
+export interface PublicContext extends EventReader {
   /** This nara's public identity. */
   readonly me: Self;
   /** This nara's character traits, which derive from its soul. */
@@ -165,6 +168,15 @@ export interface PublicContext {
     behaviour: EventBehaviour<Kind>,
     handler: EventHandler<Kind>,
   ): void;
+  /**
+   * Registers a handler for each event of a service's kind that enters the ledger, including this
+   * nara's own. Old events arrive late and in any order, and again after a restart, so derive state
+   * from `events` or a projection instead of counting calls.
+   */
+  on<Payload>(
+    kind: ServiceEventKind<Payload>,
+    handler: (event: ServiceEvent<Payload>) => void | Promise<void>,
+  ): void;
   /** Registers a handler for a kind of message. It receives only the declaration's version. */
   on<Payload>(behaviour: Behaviour<Payload>, handler: Handler<Payload>): void;
   /**
@@ -178,7 +190,15 @@ export interface PublicContext {
     behaviour: EventBehaviour<Kind>,
     payload: Partial<Payloads[Kind]>,
     options?: EmitEventOptions,
-  ): Result<SyncEventOf<Kind>>;
+  ): Result<SyncEventOf<Kind>, EmitError>;
+  /**
+   * Signs an event of a service's kind, stores it in this nara's ledger, and spreads it in the
+   * background.
+   */
+  emit<Payload>(
+    kind: ServiceEventKind<Payload>,
+    payload: NoInfer<Payload>,
+  ): Result<ServiceEvent<Payload>, EmitError>;
   /**
    * Signs and sends a message, without waiting for a response. A local message goes to this nara's
    * own handlers instead.
@@ -187,7 +207,7 @@ export interface PublicContext {
     behaviour: Behaviour<Payload>,
     payload: Payload,
     options?: EmitOptions,
-  ): Result<Message<Payload>>;
+  ): Result<Message<Payload>, EmitError>;
   /**
    * Returns the `Addressee` for a neighbour, and makes sure that the neighbour learns this nara's
    * key. Call it before sending a direct message. Returns undefined if `name` is this nara's own
@@ -237,6 +257,7 @@ export interface PublicContext {
 type SharedNetworkState = Pick<
   NetworkState,
   | "ledger"
+  | "serviceKinds"
   | "projections"
   | "keyring"
   | "trust"
@@ -281,7 +302,7 @@ export interface ServiceContext extends PublicContext, SharedNetworkState {
     behaviour: EventBehaviour<Kind>,
     payload: Partial<Payloads[Kind]>,
     options?: EmitEventOptions,
-  ): Result<SyncEventOf<Kind>>;
+  ): Result<SyncEventOf<Kind>, EmitError>;
   /**
    * Publishes an event that is already signed. The event is lost if the nara is not connected to
    * the plaza.
@@ -308,7 +329,10 @@ export interface ServiceContext extends PublicContext, SharedNetworkState {
    * if nothing has changed.
    */
   patchView(createPatch: () => object | undefined): void;
-  /** Returns the kinds of extensions that this nara's services handle (neighbours/extensions.ts). */
+  /**
+   * Returns the kinds of extensions that this nara's services handle (neighbours/extensions.ts), and
+   * the labels of their events.
+   */
   extensions(): readonly string[];
   /** Returns how far the local clock is ahead of the neighbours' clocks; null if unknown. */
   clockSkewMs(): number | null;
@@ -359,9 +383,11 @@ export interface ServiceDeclaration<Api, Needed extends Needs, Context> {
   readonly needs?: Needed;
   /**
    * The kinds of messages that the service sends or receives, in every version that it supports.
-   * There is no need to list responses, events, or the local messages of other services.
+   * There is no need to list responses, or the local messages of other services.
    */
   readonly messages?: readonly Behaviour[];
+  /** The kinds of events that the nara stores for this service, as declared with `storedEvent`. */
+  readonly events?: readonly ServiceEventKind[];
   /**
    * The throttle interval for view updates. Default: 50 ms. With 0, each update is sent
    * synchronously.
@@ -479,7 +505,7 @@ export const service = <Api extends object, Needed extends Needs>(
 /** Removes the internals from a context. Types alone would not hide them from plain JavaScript. */
 function withoutInternals(nara: ServiceContext): PublicContext {
   const { me, clock, random, log, neighbours, isQuiet, seal, open } = nara;
-  const { personality, contact, supportOf, after, every, viewChanged } = nara;
+  const { personality, contact, supportOf, after, every, viewChanged, events, follow } = nara;
   const { on, emit, request, onRequest } = customMessaging(nara);
   return {
     me,
@@ -493,6 +519,8 @@ function withoutInternals(nara: ServiceContext): PublicContext {
     open,
     on,
     emit,
+    events,
+    follow,
     contact,
     request,
     onRequest,
@@ -507,24 +535,27 @@ function withoutInternals(nara: ServiceContext): PublicContext {
   };
 }
 
+type Declaration = Behaviour | ServiceEventKind;
 type Messaging = Pick<PublicContext, "on" | "emit" | "request" | "onRequest">;
 
 /** Wraps the messaging functions with the checks that the compiler makes for built-in services. */
 function customMessaging(nara: ServiceContext): Messaging {
-  const check = (method: keyof Messaging, behaviour: Behaviour, second: unknown): void => {
-    if (!isBehaviour(behaviour))
+  const check = (method: keyof Messaging, behaviour: Declaration, second: unknown): void => {
+    if (!isBehaviour(behaviour) && !isServiceEventKind(behaviour))
       throw new TypeError(
-        `nara.${method} takes a declaration from meshRequest, ephemeral or local`,
+        `nara.${method} takes a declaration from storedEvent, meshRequest, ephemeral or local`,
       );
-    if ((method === "request" || method === "onRequest") && behaviour.response === undefined)
+    const isRequest = behaviour.type === "message" && behaviour.response !== undefined;
+    if ((method === "request" || method === "onRequest") && !isRequest)
       throw new TypeError(`nara.${method} takes a request, but ${behaviour.kind} has no response`);
     if ((method === "on" || method === "onRequest") && typeof second !== "function")
       throw new TypeError(`the handler of ${behaviour.kind} must be a function`);
   };
   const checked = <Method extends keyof Messaging>(method: Method) =>
-    ((behaviour: Behaviour, ...rest: unknown[]) => {
+    ((behaviour: Declaration, ...rest: unknown[]) => {
       check(method, behaviour, rest[0]);
-      if (method === "emit" && !isLocal(behaviour)) nara.customEmits.notify();
+      if (method === "emit" && behaviour.type === "message" && !isLocal(behaviour))
+        nara.customEmits.notify();
       return Reflect.apply(nara[method], nara, [behaviour, ...rest]);
     }) as Messaging[Method];
   return {

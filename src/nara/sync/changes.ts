@@ -8,8 +8,18 @@
  * latest interactions.
  */
 
-import { bool, int64, list, safeInt, struct, text, type ValueOf } from "../codec/go-types.ts";
+import {
+  bool,
+  int64,
+  list,
+  omitEmpty,
+  safeInt,
+  struct,
+  text,
+  type ValueOf,
+} from "../codec/go-types.ts";
 import { utf8Length } from "../codec/utf8.ts";
+import { labelOf } from "../events/service-event.ts";
 import { isHeartbeat } from "../events/social.ts";
 import { encodeSyncEvent, namesIn, type SyncEvent } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger.ts";
@@ -47,6 +57,8 @@ export const changesRequest = struct({
   window: bool,
   /** Older interactions are not listed. In Unix nanoseconds. */
   since_time: int64,
+  /** The labels of the service events to list. No other field limits these. */
+  service_kinds: omitEmpty(list(text)),
 });
 export type ChangesRequest = ValueOf<typeof changesRequest>;
 
@@ -77,6 +89,7 @@ export function listChanges(
   { ledger, epoch, hasExpired }: ChangesSource,
 ): ChangesResponse {
   const kinds = new Set(request.kinds);
+  const labels = new Set(request.service_kinds);
   const expiries = new Map<string, boolean>();
   const isExpired = (name: string): boolean => {
     const result = expiries.get(name) ?? hasExpired(name);
@@ -84,6 +97,8 @@ export function listChanges(
     return result;
   };
   const isListed = (event: SyncEvent): boolean =>
+    event.kind === "service" ? labels.has(labelOf(event.payload)) : isListedBuiltIn(event);
+  const isListedBuiltIn = (event: SyncEvent): boolean =>
     kinds.has(event.kind) &&
     (event.kind !== "social" || (isInteraction(event) && event.tsNs >= request.since_time)) &&
     storesEvent(request.personality, event) &&

@@ -143,7 +143,10 @@ export function eventsForRequest(
     case "page":
       return ledger.since(parseCursor(request.cursor), maxBatchEvents, isIncluded);
     case "ids":
-      return [...new Set(request.ids)].flatMap((id) => ledger.get(id) ?? []).filter(isIncluded);
+      // The requester has learnt the id of a service event by naming its kind to the changes feed.
+      return [...new Set(request.ids)]
+        .flatMap((id) => ledger.get(id) ?? [])
+        .filter((event) => (event.kind === "service" ? request.unfiltered : isIncluded(event)));
     case "greetings":
       return [...new Set(request.subjects)]
         .flatMap((name) => [ledger.targeting("hey-there", name), ledger.targeting("chau", name)])

@@ -92,7 +92,7 @@ const maxZineUnits = 512 * 1024;
  * Creates the selection of events for a zine.
  *
  * A zine contains the events of the last five minutes that this nara has signed or has received
- * directly from their authors.
+ * directly from their authors. It never contains a service event.
  *
  * When a Go nara receives a zine, it marks the author of every event as online, unless the zine
  * contains that author's chau (docs/reference/protocol/events-and-ledger.md §4, Batch order). So a
@@ -110,7 +110,7 @@ export function createZineContents(
   let printed = new Map<SyncEvent, string>();
   const isOwn = ({ emitter }: SyncEvent): boolean => emitter === me;
   const isIncluded = (event: SyncEvent): boolean => {
-    if (isOwn(event)) return true;
+    if (isOwn(event)) return event.kind !== "service";
     if (isSecondHand(event.id) || !ledger.mayShare(event)) return false;
     // A checkpoint has no author, so it cannot make any nara appear online.
     if (event.emitter === "") return true;

@@ -18,6 +18,7 @@ import type { TierOf } from "../base/tiers.ts";
 import { decodeBase64Into, decodePublicKey } from "../codec/base64.ts";
 import { isIdOfDigest } from "../codec/hash-id.ts";
 import {
+  carriedKeyOf,
   isSigned,
   kindOf,
   type SyncEvent,
@@ -157,8 +158,8 @@ export function createEventVerifier(deps: EventVerifierDeps): EventVerifier {
     slice: BufferSlice,
   ): PreparedEvent => {
     const { id, kind, emitter, sig, payload } = event;
-    const { embeddedKey, claimedId } = kindOf(event);
-    const key = embeddedKey?.(payload) ?? keyring.keyOf(emitter);
+    const { claimedId } = kindOf(event);
+    const key = carriedKeyOf(event) ?? keyring.keyOf(emitter);
     if (key === undefined) {
       // No lookup is needed for an event from the plaza, because its author also publishes its key
       // there.

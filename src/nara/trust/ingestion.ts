@@ -2,7 +2,8 @@
  * Ingestion: the only path by which events from other naras reach the ledger, whatever their
  * transport. Each event passes these steps in order:
  *
- * 1. The personality filter, which drops events that this nara is not interested in.
+ * 1. The personality filter, which drops events that this nara is not interested in. A service's
+ *    event is dropped unless this nara runs that service.
  * 2. The verifier (event-verifier.ts). An event is "proven" if its author has signed it, and a
  *    checkpoint if enough trusted voters have. An unsigned event is "vouched" if a peer has signed
  *    the list that contains it.
@@ -21,7 +22,9 @@ import { maxBatchEvents, zineSpanNs } from "../base/limits.ts";
 import { secondsOf } from "../base/nanoseconds.ts";
 import { type Clock, type ErasedNaras, noSharing, type Sharing } from "../base/ports.ts";
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
+import type { ServicePayload } from "../events/service-event.ts";
 import {
+  carriedKeyOf,
   type EventKindName,
   embedsKey,
   kindOf,
@@ -53,6 +56,8 @@ export interface IngestionDeps {
    * user still sees them. If omitted, these teases are discarded.
    */
   readonly ignoredTeases?: IgnoredTeases;
+  /** Says why a service's event is unwanted. If omitted, all of them are. */
+  readonly serviceKinds?: { dropReason(payload: ServicePayload): DropReason | undefined };
   readonly tierOf: TierOf;
   /** Used to yield to the event loop during a long list. If omitted, ingestion does not yield. */
   readonly clock?: Pick<Clock, "nowNs" | "yieldToEventLoop">;
@@ -185,6 +190,8 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
       return "duplicate";
     if (ignoredTeases?.get(event.id) !== undefined) return "duplicate";
     if (repeatsCheckpoint({ event })) return "repeated_checkpoint";
+    if (event.kind === "service")
+      return deps.serviceKinds ? deps.serviceKinds.dropReason(event.payload) : "no_handler";
     const isWanted = storesEvent(personality, event) || ignoredTeases?.isWanted(event) === true;
     return isWanted ? undefined : "filtered";
   };
@@ -211,7 +218,8 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
       }
       return undefined;
     }
-    if (!embedsKey(event)) return keyring.confirm(emitter, signedWith) ? undefined : "key_conflict";
+    if (carriedKeyOf(event) === undefined)
+      return keyring.confirm(emitter, signedWith) ? undefined : "key_conflict";
     // The signature does not cover the id, so pin only the key, and record the id as a claim.
     const pinResult = keyring.pin(emitter, undefined, signedWith);
     if (pinResult !== "pinned" && pinResult !== "known") return pinResult;
@@ -347,7 +355,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
       // so they need no author's key.
       const lacksKey =
         event.kind !== "checkpoint" &&
-        !embedsKey(event) &&
+        carriedKeyOf(event) === undefined &&
         keyring.keyOf(event.emitter) === undefined;
       const pending = lacksKey ? undefined : verifier.verify([event], source);
       return async (): Promise<DropError | undefined> => {

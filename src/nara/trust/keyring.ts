@@ -153,6 +153,11 @@ interface KeyringOptions {
   readonly tierOf?: TierOf;
   /** The naras that the server's operator has erased. Their keys are never pinned. */
   readonly erasures?: Pick<ErasedNaras, "has"> | undefined;
+  /**
+   * Returns the key of a nara whose pin may have been forgotten, while data that it has signed is still
+   * held. Only the server can give the name to another key.
+   */
+  readonly formerKeyOf?: (name: string) => string | undefined;
   /** Receives the exceptions of listeners. */
   readonly log?: ErrorLog;
 }
@@ -166,7 +171,7 @@ interface KeyringOptions {
 export function createKeyring(
   self: { readonly name: string; readonly id: string; readonly publicKey: string },
   nowMs: () => number,
-  { tierOf = () => "new", erasures, log }: KeyringOptions = {},
+  { tierOf = () => "new", erasures, formerKeyOf, log }: KeyringOptions = {},
 ): Keyring {
   const nameOfId = new Map<string, string>();
   const conflictListeners = createListeners<KeyConflict>(log);
@@ -218,6 +223,7 @@ export function createKeyring(
     const current = byName.get(name);
     const isSameKey = current?.publicKey === publicKey;
     if (current?.isNameProven === true && !isSameKey) return "key_conflict";
+    if (!isSameKey && (formerKeyOf?.(name) ?? publicKey) !== publicKey) return "key_conflict";
     const owner = id === undefined ? undefined : ownerOf(id);
     if (owner !== undefined && owner !== current && owner.publicKey === publicKey) {
       const isNamed = nameIsSigned || current?.isNameProven === true;

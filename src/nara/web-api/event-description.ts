@@ -67,6 +67,8 @@ export function describeEvent(event: SyncEvent) {
       return line("🏓", `${actor} pinged ${target}`, `${goFixed(facts.rttMs, 1)} ms`);
     case "seen":
       return line("👀", `${actor} came across ${target}`, `via ${facts.via}`);
+    case "service":
+      return line("📝", `${actor} records ${facts.serviceKind}`);
   }
 }
 

@@ -6,7 +6,7 @@
 import * as v from "valibot";
 import { decodeGo } from "../../nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { decodeSyncEvent, kindOf, namesIn } from "../../nara/events/sync-event.ts";
+import { carriedKeyOf, decodeSyncEvent, namesIn } from "../../nara/events/sync-event.ts";
 import { founderOf } from "../../nara/identity/appearance.ts";
 import { acquaintanceType } from "../../nara/trust/acquaintances.ts";
 import { erasedMarker } from "../../shared/server-contract.ts";
@@ -188,7 +188,7 @@ function redactBackup(value: Uint8Array, naras: NaraSet): Uint8Array {
     const decoded = decodeSyncEvent(line);
     if (!decoded.ok) return false;
     const event = decoded.value;
-    const key = kindOf(event).embeddedKey?.(event.payload);
+    const key = carriedKeyOf(event);
     return namesIn(event).some(naras.hasName) || (key !== undefined && naras.hasKey(key));
   };
   const lines = fromUtf8(value).split("\n");

@@ -10,6 +10,7 @@
  * - Stored data is never overwritten before it has been restored. A failed read is retried.
  * - Nothing is restored with a time in the future, and a short run with a slow clock neither loses
  *   nor backdates stored data (future-state.ts).
+ * - A run without a plugin does not lose that plugin's events.
  */
 
 import { createHash } from "node:crypto";
@@ -19,7 +20,9 @@ import type { BootstrapPeer, Cancel, Clock, ErasedNaras, Log } from "../../nara/
 import type { Result } from "../../nara/base/result.ts";
 import { decodeGo, encodeGo } from "../../nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
+import { labelOf } from "../../nara/events/service-event.ts";
 import {
+  carriedKeyOf,
   decodeSyncEvent,
   embedsKey,
   encodeSyncEvent,
@@ -259,28 +262,51 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
   let notRestored = keys.length;
   const writeMutex = pLimit(1);
 
+  /** The stored service events of the kinds that no resident declares. */
+  let undeclared: readonly SyncEvent[] = [];
+
+  const setAsideUndeclared = (all: readonly SyncEvent[], { runtime }: SavedResident): void => {
+    const declared = runtime.serviceKinds.labels();
+    const found = all
+      .filter((event) => event.kind === "service")
+      .filter(({ payload }) => !declared.includes(labelOf(payload)));
+    const labels = [...new Set(found.map(({ payload }) => labelOf(payload)))].join(", ");
+    if (found.length > 0)
+      log(
+        "warn",
+        `no plugin declares ${labels}, so these events (${found.length}) stay stored, but are not served`,
+      );
+    undeclared = found;
+  };
+
   const restoreEvents = async (resident: SavedResident): Promise<void> => {
     const all = (await events) ?? [];
     await restoreInBatches(resident, all);
     notRestored -= 1;
     if (notRestored > 0) return;
     events = undefined;
+    setAsideUndeclared(all, resident);
     log("info", `restored ${(await summaries).length} summaries and ${all.length} events`);
   };
 
   /**
    * Returns the events to persist, without duplicates. The residents trust every restored event, so
-   * this omits events that they would not share with peers, such as unsigned events and
+   * this omits events that they would share with no peer, such as unsigned events and
    * observations by untrusted naras.
    */
   const sharedEvents = async (residents: readonly SavedResident[]): Promise<SyncEvent[]> => {
     const byId = new Map<string, SyncEvent>();
     for (const { dumpEvents, runtime } of residents) {
       for (const event of dumpEvents())
-        if (!byId.has(event.id) && runtime.ledger.mayShare(event)) byId.set(event.id, event);
+        if (!byId.has(event.id) && (event.kind === "service" || runtime.ledger.mayShare(event)))
+          byId.set(event.id, event);
       await clock.yieldToEventLoop();
     }
-    for (const event of future.events) if (!byId.has(event.id)) byId.set(event.id, event);
+    undeclared = undeclared.filter(
+      (event) => !deps.erasures?.has(event.emitter, carriedKeyOf(event)),
+    );
+    for (const event of [...future.events, ...undeclared])
+      if (!byId.has(event.id)) byId.set(event.id, event);
     const futureIds = new Set(future.summaries.map(({ id }) => id));
     const isKnown = (id: string): boolean =>
       futureIds.has(id) ||

@@ -300,6 +300,7 @@ function filterActivities<Item extends (EventFacts | ServiceFacts) & Pick<Activi
     if (namesOf(item).some((name) => isHidden(name, strangers))) return [];
     if (!item.isHearsay && !strangers.isStrangerName(item.actor)) return item;
     if ("reason" in item) return { ...item, reason: item.type === "tease" ? "random" : "" };
+    if (item.type === "service" && item.isHearsay) return { ...item, serviceKind: "?" };
     return item.type === "seen" ? { ...item, via: "" } : item;
   });
 }

@@ -13,6 +13,7 @@ import { approves } from "../../support/go-nara/checkpoints.ts";
 import { type GoNara, startGoNara } from "../../support/go-nara/go-nara.ts";
 import type { Tailnet } from "../../support/go-nara/process.ts";
 import { createWorld } from "../world.ts";
+import { pollServicesIn } from "./poll.ts";
 import { createServer } from "./server.ts";
 import { cancelAll, linkQuality, type Member, memberOf, type Testbed } from "./testbed.ts";
 
@@ -27,7 +28,8 @@ interface WireVote {
   readonly approved: boolean;
 }
 
-export function createAmongGo({ seed, residents, naras, faults }: Schedule): Testbed {
+export function createAmongGo(schedule: Schedule): Testbed {
+  const { seed, residents, naras, faults } = schedule;
   const goAddresses = new Map(
     naras
       .filter(({ kind }) => kind === "go")
@@ -50,6 +52,7 @@ export function createAmongGo({ seed, residents, naras, faults }: Schedule): Tes
 
   // The model verifies no signatures, so there is no attacker.
   const world = createWorld({
+    servicesOf: pollServicesIn(schedule),
     seed,
     linkQuality,
     mallory: false,

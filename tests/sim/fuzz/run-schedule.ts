@@ -15,6 +15,7 @@ import { errorMessage } from "../../../src/nara/base/result.ts";
 import type { Finding } from "../judge.ts";
 import type { RuleCounts } from "../rules.ts";
 import { createAmongGo } from "./among-go.ts";
+import { castVote } from "./poll.ts";
 import { socialise } from "./socialise.ts";
 import { createPeers, type Member, type Process, type Testbed } from "./testbed.ts";
 import { createVillage } from "./village.ts";
@@ -28,6 +29,9 @@ export interface ScheduleResult {
   readonly traceHash: string;
 }
 
+/** For each nara. */
+const votesPerMinute = 0.2;
+
 const testbeds = { peers: createPeers, village: createVillage, go: createAmongGo };
 
 /** @param inspect called at the end of the run, to look into the naras */
@@ -38,6 +42,7 @@ export async function runSchedule(
   const testbed = testbeds[schedule.network](schedule);
   const { world } = testbed;
   const random = world.random.fork("socialising");
+  const votes = world.random.fork("voting");
   const onThrow = (error: unknown) => world.judge.report("error", `thrown: ${errorMessage(error)}`);
   process.on("unhandledRejection", onThrow);
   try {
@@ -45,6 +50,9 @@ export async function runSchedule(
     for (let atS = 0; atS <= lastChangeS(schedule); atS += 60) {
       testbed.act?.();
       if (schedule.isSocial) socialise(world, random);
+      for (const nara of schedule.hasPoll ? world.naras : [])
+        if (nara.state() === "up" && votes.fraction() < votesPerMinute)
+          castVote(nara.instance(), votes);
       await world.pass({ seconds: Math.min(60, lastChangeS(schedule) - atS) });
     }
     await testbed.check();

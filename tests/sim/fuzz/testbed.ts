@@ -5,6 +5,7 @@ import type { Cancel } from "../../../src/nara/base/ports.ts";
 import { memoryProfile } from "../../../src/nara/identity/host.ts";
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import { createWorld, type World } from "../world.ts";
+import { pollServicesIn } from "./poll.ts";
 
 /** A process that faults can end: a nara or a server. It is down at first. */
 export interface Process {
@@ -63,8 +64,9 @@ export const cancelAll =
   };
 
 /** Naras without residents or bootstrap peers, on a plain broker: the specification's network. */
-export function createPeers({ seed, naras }: Schedule): Testbed {
-  const world = createWorld({ seed, linkQuality });
+export function createPeers(schedule: Schedule): Testbed {
+  const { seed, naras } = schedule;
+  const world = createWorld({ seed, linkQuality, servicesOf: pollServicesIn(schedule) });
   for (const { name, kind } of naras)
     world.addNara(name, { hasMeshAddress: kind !== "no-mesh", memory: "medium" });
   const haveWritten = new Set<SimulatedNara>();

@@ -14,6 +14,7 @@ import {
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import { realCrypto } from "../../support/network.ts";
 import { createWorld } from "../world.ts";
+import { pollServicesIn } from "./poll.ts";
 import { createServer } from "./server.ts";
 import { cancelAll, linkQuality, memberOf, type Testbed } from "./testbed.ts";
 
@@ -32,9 +33,11 @@ interface Letter {
   readonly text: string;
 }
 
-export function createVillage({ seed, residents: residentCount, naras }: Schedule): Testbed {
+export function createVillage(schedule: Schedule): Testbed {
+  const { seed, residents: residentCount, naras } = schedule;
+  const servicesOf = pollServicesIn(schedule);
   // Mail is encrypted to the naras' keys, so they must be real.
-  const world = createWorld({ seed, linkQuality, crypto: realCrypto });
+  const world = createWorld({ seed, linkQuality, crypto: realCrypto, servicesOf });
   const server = createServer(world, { residentCount, plaza: "own" });
   const api = createMemoryServer(world.clock, { store: server.store, latencyMs: 40 });
   const random = world.random.fork("letters");

@@ -211,6 +211,7 @@ export function createGoLedger(capacity = 20_000, hasKey = (_name: string) => tr
 }
 
 function priorityOf({ kind, payload }: SyncEvent): number {
+  if (kind === "service") throw new Error("a Go nara was sent the event of a service");
   if (kind === "observation") return payload.type === "status-change" ? 1 : 0;
   return { ping: 4, seen: 3, social: 2, "hey-there": 1, chau: 1, checkpoint: 0 }[kind];
 }

@@ -16,8 +16,8 @@ export function memoryTierOf(
   isHearsay: boolean,
   isKnown: (name: string) => boolean,
 ): MemoryTier {
-  const isProvenCheckpoint = event.kind === "checkpoint" && !isHearsay;
-  if (!isProvenCheckpoint && !mentionsOf(event).every(isKnown)) return "stranger";
+  const needsNoKey = event.kind === "service" || (event.kind === "checkpoint" && !isHearsay);
+  if (!needsNoKey && !mentionsOf(event).every(isKnown)) return "stranger";
   const priority = priorityOf(event);
   // Hearsay is never more important than a tease.
   return isHearsay && priority < teasePriority ? "social" : tiersByPriority[priority];

@@ -74,7 +74,7 @@ export const directService = builtInService({
       }
       const emitted = nara.emit(social, payload);
       if (!emitted.ok)
-        return err({ code: emitted.error === "duplicate" ? "duplicate" : "not-sent" });
+        return err({ code: emitted.error.code === "not-stored" ? "duplicate" : "not-sent" });
       const { id } = emitted.value;
       const sent = isReachable ? await nara.mesh.client.sendEvent(name, emitted.value) : undefined;
       if (sent?.ok) return ok({ id, route: "direct", isStored: sent.value });

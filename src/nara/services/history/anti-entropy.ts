@@ -11,6 +11,7 @@
 import { clamp } from "../../base/clamp.ts";
 import { isTrustedTier } from "../../base/tiers.ts";
 import { hasSentStatus } from "../../neighbours/neighbour.ts";
+import type { ServiceContext } from "../../runtime/service.ts";
 import { interestsOf } from "../../trust/personality-filter.ts";
 import { createFeedReader, type FeedReader, type FeedReaderDeps } from "./feed-reader.ts";
 
@@ -21,9 +22,11 @@ export interface AntiEntropy {
   pollNow(): Promise<boolean>;
 }
 
-interface AntiEntropyDeps extends FeedReaderDeps {
+export interface AntiEntropyDeps extends FeedReaderDeps, Pick<PeerInterests, "findInterests"> {
   /** Returns the reachable naras of this implementation, those with the best history first. */
   peers(): readonly string[];
+  /** Lowers the longest time between two polls. */
+  readonly maxPeriodMs?: number;
 }
 
 /** The time in which all peers are polled. An event may need two hops, and has 30 minutes. */
@@ -40,20 +43,12 @@ const periodsMs = {
 const peersPerCatchUp = 3;
 
 export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
-  const { nara } = deps;
+  const { nara, findInterests, maxPeriodMs = Number.POSITIVE_INFINITY } = deps;
   const { me, trust } = nara;
   /** The round-robin queue. A peer keeps its place and its cursor while it is unreachable. */
   const readers = new Map<string, FeedReader>();
   nara.keyring.onKeyForgotten((name) => readers.delete(name));
   let turn = 0;
-
-  const findInterests = (name: string): readonly string[] | undefined => {
-    if (name === me.name) return interestsOf(nara.identity.personality);
-    const neighbour = nara.neighbourStore.get(name);
-    return neighbour && hasSentStatus(neighbour)
-      ? interestsOf(neighbour.status.personality)
-      : undefined;
-  };
 
   const followedPeers = (): readonly string[] =>
     selectFollowed({
@@ -74,7 +69,7 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
   const periodMsFor = (peerCount: number): number => {
     const role = trust.tierOf(me.name) === "bootstrap" ? "bootstrapPeer" : "bootstrapped";
     const { min, max } = periodsMs[trust.policy().reconstructsLives ? "equalPeer" : role];
-    return clamp(Math.floor(cycleMs / peerCount), min, max);
+    return clamp(Math.floor(cycleMs / peerCount), min, Math.min(max, maxPeriodMs));
   };
 
   const pollNext = async (): Promise<void> => {
@@ -106,7 +101,7 @@ interface PeerInterests {
   readonly peers: readonly string[];
   /** In the server's order, which is the same for all naras. */
   readonly bootstrapPeers: readonly string[];
-  /** Returns undefined until a nara's personality is known. */
+  /** Returns labels for the classes of events that a nara stores, or undefined until they are known. */
   findInterests(name: string): readonly string[] | undefined;
 }
 
@@ -122,4 +117,16 @@ function selectFollowed({ me, peers, bootstrapPeers, findInterests }: PeerIntere
     for (const interest of findInterests(name) ?? []) uncovered.delete(interest);
   }
   return [...new Set([...hubs, ...peers.filter(mayHaveUncovered)])];
+}
+
+/** Returns the classes of built-in events that a nara stores, or undefined until its Status is known. */
+export function findBuiltInInterests(
+  nara: ServiceContext,
+  name: string,
+): readonly string[] | undefined {
+  if (name === nara.me.name) return interestsOf(nara.identity.personality);
+  const neighbour = nara.neighbourStore.get(name);
+  return neighbour && hasSentStatus(neighbour)
+    ? interestsOf(neighbour.status.personality)
+    : undefined;
 }

@@ -32,6 +32,8 @@ export interface FeedReader {
 export interface FeedReaderDeps extends Required<Pick<PullHooks, "onIngested">> {
   readonly nara: ServiceContext;
   readonly run: RunJob;
+  /** Returns which events this nara wants to be offered. */
+  filter(): Omit<ChangesRequest, "cursor">;
 }
 
 /** A poll ends after this time or at the end of its budget, and the next continues from there. */
@@ -40,7 +42,7 @@ const maxPollMs = 30_000;
 const pollBudget = { trusted: 200, untrusted: 20, costOfFetch: 10 };
 
 export function createFeedReader(
-  { nara, run, onIngested }: FeedReaderDeps,
+  { nara, run, filter, onIngested }: FeedReaderDeps,
   peer: string,
 ): FeedReader {
   const { clock, keyring, ledger } = nara;
@@ -83,7 +85,7 @@ export function createFeedReader(
     const deadlineMs = clock.monotonicMs() + maxPollMs;
     let budget = isTrustedTier(nara.trust.tierOf(peer)) ? pollBudget.trusted : pollBudget.untrusted;
     while (budget > 0 && clock.monotonicMs() < deadlineMs) {
-      const changes = await nara.mesh.client.fetchChanges(peer, { ...filterOf(nara), cursor });
+      const changes = await nara.mesh.client.fetchChanges(peer, { ...filter(), cursor });
       if (!changes.ok) return false;
       const ids = changes.value.ids?.filter(isWanted) ?? [];
       if (ids.length > 0 && !(await fetchListed(ids))) return false;
@@ -104,8 +106,13 @@ export function createFeedReader(
   };
 }
 
-/** Returns which events this nara wants to be offered. */
-function filterOf({ me, identity, ledger, trust }: ServiceContext): Omit<ChangesRequest, "cursor"> {
+/** Returns the filter for the events of the built-in kinds. */
+export function builtInFilterOf({
+  me,
+  identity,
+  ledger,
+  trust,
+}: ServiceContext): Omit<ChangesRequest, "cursor"> {
   const { signsReports, fetchesWholeHistory } = trust.policy();
   const lifeKinds = kindsAboutLives.filter((kind) => kind !== "observation" || signsReports);
   // A full ledger would evict an even older interaction at once.
@@ -115,5 +122,6 @@ function filterOf({ me, identity, ledger, trust }: ServiceContext): Omit<Changes
     personality: identity.personality,
     window: !fetchesWholeHistory && trust.tierOf(me.name) !== "bootstrap",
     since_time: oldest?.tsNs ?? 0n,
+    service_kinds: null,
   };
 }

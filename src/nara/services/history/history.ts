@@ -9,6 +9,7 @@
  * | the end of an offline interval | the missed events |
  * | about every 30 minutes | recent events, if the policy and the memory mode call for it |
  * | every few minutes | whatever one of our naras has and this nara lacks (anti-entropy.ts) |
+ * | the first hey_there, and then every minute | the events of this nara's services (service-events.ts) |
  * | a timer with exponential backoff | the keys and lives that the bootstrap peers know (bootstrap-client.ts) |
  * | a silent nara does not respond to a ping | its chau |
  * | meeting a nara whose early greetings or reports were replaced | its summary, from equal peers (peer-summaries.ts) |
@@ -30,9 +31,11 @@ import { looksLikeGoNara } from "../../life/go-naras.ts";
 import { canReach, isOnline } from "../../neighbours/neighbour.ts";
 import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { countUnprovedCheckpoints } from "../../trust/checkpoint-proof.ts";
+import type { IngestionResult } from "../../trust/ingestion.ts";
 import { type Presence, presenceService } from "../presence/presence.ts";
-import { createAntiEntropy } from "./anti-entropy.ts";
+import { createAntiEntropy, findBuiltInInterests } from "./anti-entropy.ts";
 import { createBootstrapClient } from "./bootstrap-client.ts";
+import { builtInFilterOf } from "./feed-reader.ts";
 import { fetchKeys, findMissingKeys } from "./missing-keys.ts";
 import { startFetchingSummaries } from "./peer-summaries.ts";
 import { createPlazaExchange } from "./plaza-exchange.ts";
@@ -46,6 +49,7 @@ import {
   type RunJob,
   respondingPeers,
 } from "./pull.ts";
+import { createServiceEventSync } from "./service-events.ts";
 
 /** The progress of the recovery at startup, for the page. */
 export interface RecoveryView {
@@ -183,14 +187,20 @@ export const historyService = builtInService({
       progress.notify();
     };
 
-    const antiEntropy = createAntiEntropy({
+    const feedDeps = {
       nara,
       run,
       peers: () => (isStopped ? [] : rankPeers().filter((name) => !isGoNara(name))),
-      onIngested(result, peer) {
+      onIngested(result: IngestionResult, peer: string) {
         if (state !== "recovered") countIngested(result, peer);
       },
+    };
+    const antiEntropy = createAntiEntropy({
+      ...feedDeps,
+      filter: () => builtInFilterOf(nara),
+      findInterests: (name) => findBuiltInInterests(nara, name),
     });
+    const serviceEvents = createServiceEventSync(feedDeps);
 
     const heyThereSent = new Promise<void>((resolve) => presence.onHeyThereSent(resolve));
 
@@ -243,7 +253,8 @@ export const historyService = builtInService({
       return goNaras.length === 0 || respondingPeers(await run(job, peers)).length > 0;
     };
 
-    const recoverWholeHistory = async (): Promise<void> => {
+    /** Resolves with whether a peer has responded. */
+    const recoverWholeHistory = async (): Promise<boolean> => {
       const hooks = { onIngested: countIngested, isEnough: () => eventCount >= sizes().wanted };
       // The first peer supplies the latest interactions, while the others introduce themselves.
       const latest = run(jobs.interactions([]), rankPeers().slice(0, 1), {
@@ -253,21 +264,45 @@ export const historyService = builtInService({
       await Promise.all([latest, sleep(nara, startupMs.howdys)]);
       detach(retry(fetchGoReports, { ...backoffs.goReports, clock: nara }), nara.log);
       await fetchWholeHistory((job, peers) => fetch(job, hooks, peers), sizes());
+      return sources.size > 0;
     };
 
-    /** A nara that relies on bootstrap peers needs only the latest events, to show to its user. */
-    const recoverLatestEvents = async (): Promise<void> => {
-      await retry(antiEntropy.pollNow, { ...backoffs.feeds, clock: nara });
+    /**
+     * A nara that relies on bootstrap peers needs only the latest events, to show to its user.
+     * Resolves with whether a peer has supplied its window.
+     */
+    const recoverLatestEvents = async (): Promise<boolean> => {
+      const hasWindow = await retry(antiEntropy.pollNow, { ...backoffs.feeds, clock: nara });
       await fetch(fromOnePeer(jobs.recent()), { onIngested: countIngested, select: withKeys });
-      await sleep(nara, startupMs.neighbours);
-      // The neighbours' hey_theres supply their addresses.
-      await fetch(fromOnePeer(jobs.greetings(onlineNames())), { onIngested: countIngested });
+      await fetchGreetings(reachableNames());
+      return hasWindow;
     };
+
+    /** The neighbours' hey_theres supply their addresses. */
+    const fetchGreetings = async (names: readonly string[]): Promise<void> => {
+      if (names.length > 0)
+        await fetch(fromOnePeer(jobs.greetings(names)), { onIngested: countIngested });
+    };
+
+    let markLoaded = (): void => {};
+    const loaded = new Promise<void>((resolve) => {
+      markLoaded = resolve;
+    });
 
     const recover = async (): Promise<void> => {
       await searchForPeers();
       enter("fetching");
-      await (needsWholeHistory() ? recoverWholeHistory() : recoverLatestEvents());
+      const hasServiceEvents = serviceEvents.recover(startupMs.howdys);
+      const [isWhole, metFirst] = [needsWholeHistory(), reachableNames()];
+      const hasHistory = await (isWhole ? recoverWholeHistory() : recoverLatestEvents());
+      detach(
+        hasServiceEvents.then(() => hasHistory && markLoaded()),
+        nara.log,
+      );
+      if (!isWhole) {
+        await sleep(nara, startupMs.neighbours);
+        await fetchGreetings(onlineNames().filter((name) => !metFirst.includes(name)));
+      }
       antiEntropy.start();
       await retry(fetchCheckpoints, { ...backoffs.checkpoints, clock: nara });
     };
@@ -300,6 +335,7 @@ export const historyService = builtInService({
         fetch(jobs.interactions([], sinceNs), hooks, goNaras),
         fetch(jobs.missed(sizes(), sinceNs), hooks, goNaras),
         state === "recovered" && retry(antiEntropy.pollNow, { ...backoffs.feeds, clock: nara }),
+        state === "recovered" && retry(serviceEvents.pollNow, { ...backoffs.feeds, clock: nara }),
       ]);
       if (activeCatchUp === thisCatchUp) activeCatchUp = undefined;
     };
@@ -398,6 +434,9 @@ export const historyService = builtInService({
     return {
       rankPeers,
       isChecked: bootstrapClient.isChecked,
+      /** Resolves when peers have supplied the initial history, apart from checkpoints. */
+      loaded,
+      flushServiceEvents: serviceEvents.flush,
       /** Fetches the events that this nara has missed since `sinceNs` (Unix nanoseconds). */
       catchUp: (sinceNs: bigint) => detach(catchUp(sinceNs), nara.log),
       /**

@@ -1,6 +1,6 @@
 /** Fetches the keys that are needed to verify the events of naras that have left. */
 
-import { embedsKey, mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
+import { carriedKeyOf, mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import type { Keyring } from "../../trust/keyring.ts";
 import { jobs } from "./policy.ts";
@@ -14,7 +14,7 @@ export function findMissingKeys(
   keyring: Pick<Keyring, "keyOf">,
   events: readonly SyncEvent[],
 ): readonly string[] {
-  const included = new Set(events.filter(embedsKey).map(({ emitter }) => emitter));
+  const included = new Set(events.filter(carriedKeyOf).map(({ emitter }) => emitter));
   return [...new Set(events.flatMap(mentionsOf))]
     .filter((name) => keyring.keyOf(name) === undefined && !included.has(name))
     .filter(isValidPeerName)

@@ -47,7 +47,7 @@ export interface Neighbourhood {
   noteRoundTrip(name: string, lastMs: number): void;
   /** Exempts the naras that match `rule` from `forgetLongAbsent`. */
   retain(rule: (name: string) => boolean): void;
-  /** Deletes the keys and events of naras whose retention period has expired. */
+  /** Deletes the keys and events of naras whose retention period has expired, but no service event. */
   forgetLongAbsent(): void;
   onChange(listener: (change: NeighbourChange) => void): Cancel;
   /**
@@ -142,7 +142,7 @@ export function createNeighbourhood(nara: ServiceContext): Neighbourhood {
         return !isNeeded && lives.hasExpired(name);
       });
       names.forEach(keyring.forget);
-      ledger.removeNaras(names);
+      ledger.removeNaras(names, ({ kind }) => kind === "service");
     },
     onChange: changes.add,
     onSighting: sightings.add,

@@ -1,15 +1,7 @@
 /** Streams the events that enter a ledger to a reader that may be slower than the network. */
 import * as v from "valibot";
-import type { Ledger } from "../nara/ledger/ledger.ts";
-import {
-  type EventFilter,
-  type EventType,
-  filterSchema,
-  type LedgerEvent,
-  matches,
-  toLedgerEvent,
-} from "./ledger-events.ts";
-import { validate } from "./options.ts";
+import type { Cancel } from "../base/ports.ts";
+import { validate } from "../base/validate.ts";
 
 /**
  * The options of `nara.follow`.
@@ -38,11 +30,13 @@ export interface MissedEvents {
   readonly untilMs: number;
 }
 
+export const positiveInteger = v.optional(
+  v.custom((count) => Number.isInteger(count) && Number(count) > 0, "must be a positive integer"),
+);
+
 const optionsSchema = {
   signal: v.optional(v.instance(AbortSignal, "must be an AbortSignal")),
-  bufferSize: v.optional(
-    v.custom((size) => Number.isInteger(size) && Number(size) > 0, "must be a positive integer"),
-  ),
+  bufferSize: positiveInteger,
 } satisfies Record<keyof FollowOptions, v.GenericSchema>;
 
 /**
@@ -50,24 +44,21 @@ const optionsSchema = {
  *
  * @param stopped aborts when the nara has stopped. The reader still gets the buffered events
  */
-export function followEvents<Type extends EventType>(
-  ledger: Ledger,
+export function followEvents<Event extends { readonly atMs: number }>(
+  subscribe: (listener: (event: Event) => void) => Cancel,
   stopped: AbortSignal,
-  filter: EventFilter<Type>,
   options: FollowOptions,
-): AsyncIterableIterator<LedgerEvent<Type> | MissedEvents> {
-  validate(filterSchema, filter);
+): AsyncIterableIterator<Event | MissedEvents> {
   validate(optionsSchema, options);
   const { signal, bufferSize = 1000 } = options;
   const reader = new AbortController();
   const ended = AbortSignal.any([stopped, reader.signal, signal ?? []].flat());
-  const buffer: LedgerEvent<Type>[] = [];
+  const buffer: Event[] = [];
   let missed: MissedEvents | undefined;
   let wakeReader = (): void => {};
 
-  const unsubscribe = ledger.onAdd(({ event }) => {
-    if (!matches(event, filter)) return;
-    buffer.push(toLedgerEvent(ledger, event));
+  const unsubscribe = subscribe((event) => {
+    buffer.push(event);
     const dropped = buffer.length > bufferSize && buffer.shift();
     if (dropped) missed = addMissed(missed, dropped.atMs);
     wakeReader();

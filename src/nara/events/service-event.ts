@@ -1,0 +1,60 @@
+/**
+ * The service event: one kind that carries the events of all custom services, so that the ledger and
+ * the codecs stay closed. Services declare their own kinds with `storedEvent`
+ * (runtime/stored-event.ts). The reference has no such kind, and is never sent one.
+ *
+ * The author's key travels with the event, so that it can be verified after the author has left.
+ */
+import { goString } from "../codec/go-format.ts";
+import { omitEmpty, safeInt, struct, text, type ValueOf } from "../codec/go-types.ts";
+import { utf8Length } from "../codec/utf8.ts";
+import { eventKind, regular } from "./event-kind.ts";
+
+const payload = struct({
+  /** The name that the service has declared, such as `poll:vote`. */
+  kind: text,
+  version: safeInt,
+  author: text,
+  /** The author's Ed25519 public key, in base64. */
+  public_key: text,
+  /** A hash of the key under which the author's newer event replaces this one, if there is one. */
+  replaces: omitEmpty(text),
+  /** The service's own payload, as JSON. */
+  data: text,
+});
+
+export type ServicePayload = ValueOf<typeof payload>;
+
+/** The maximum of {@link sizeOfData}. An event then fits a slot of the changes feed. */
+export const maxDataBytes = 2048;
+
+/** Returns the size in bytes that a service's payload takes on the wire, where it is escaped. */
+export const sizeOfData = (data: string): number => utf8Length(goString(data));
+
+export const isServiceKindName = (name: string): boolean => /^[\w.:-]{1,64}$/.test(name);
+
+/** Returns the text by which naras name a version of a declared kind to each other. */
+export const labelOf = ({ kind, version }: Pick<ServicePayload, "kind" | "version">): string =>
+  `${kind}@${version}`;
+
+export const serviceEvent = eventKind("service", {
+  payloadKey: "service",
+  payload,
+  content: payload.print,
+  validate(p) {
+    if (!isServiceKindName(p.kind)) return "kind is not a valid name";
+    if (p.author === "") return "author must not be empty";
+    return sizeOfData(p.data) > maxDataBytes ? `data exceeds ${maxDataBytes} bytes` : undefined;
+  },
+  longField: "data",
+  actor: (p) => p.author,
+  target: (p) => p.author,
+  authorKey: (p) => p.public_key,
+  priority: () => 2,
+  // All versions share a series, so that an upgraded nara replaces its earlier event.
+  retention: (p) =>
+    p.replaces === ""
+      ? regular
+      : { class: "replaceable", series: `service ${p.kind} ${p.replaces}`, limit: 1 },
+  determinesLives: false,
+});

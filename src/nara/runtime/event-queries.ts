@@ -1,0 +1,223 @@
+/** Reads the ledger for services and for the library's users: filters, queries and subscriptions. */
+import * as v from "valibot";
+import { msOf } from "../base/nanoseconds.ts";
+import { validate } from "../base/validate.ts";
+import { type EventFacts, type EventType, eventTypes, factsOf } from "../events/event-facts.ts";
+import { type EventKindName, eventKinds, type SyncEvent } from "../events/sync-event.ts";
+import type { Ledger } from "../ledger/ledger.ts";
+import { type FollowOptions, followEvents, type MissedEvents, positiveInteger } from "./follow.ts";
+import {
+  describeUndeclared,
+  isServiceEventKind,
+  type ServiceEvent,
+  type ServiceEventKind,
+  type ServiceKinds,
+  toServiceEvent,
+} from "./stored-event.ts";
+
+/**
+ * An event in a nara's ledger. Its `type` determines its further fields: see {@link EventFacts}.
+ *
+ * @category Events
+ */
+export type LedgerEvent<Type extends EventType = EventType> = EventFacts & {
+  readonly type: Type;
+  /** A hash of the content, which is the same at every nara. */
+  readonly id: string;
+  /** The protocol's kind. Teases, waves and postcards are all `social`. */
+  readonly kind: EventKindName;
+  /** When it happened by its author's clock, in Unix milliseconds. */
+  readonly atMs: number;
+  /**
+   * - `signed`: its author's signature is valid. The author is the `observer`, or else the `actor`.
+   * - `voted`: it is a checkpoint, and enough trusted naras have signed it.
+   * - `hearsay`: only the peer that relayed it vouches for it. Go naras do not sign observations.
+   */
+  readonly verification: "signed" | "voted" | "hearsay";
+};
+
+/**
+ * Selects the events that meet all given conditions.
+ *
+ * @category Events
+ */
+export interface EventFilter<Type extends EventType = EventType, Payload = never> {
+  /** A declaration from `storedEvent`. The results are then of the type {@link ServiceEvent}. */
+  readonly kind?: ServiceEventKind<Payload> | undefined;
+  /** Also narrows the TypeScript type of the results. */
+  readonly types?: readonly Type[] | undefined;
+  readonly kinds?: readonly EventKindName[] | undefined;
+  /** The name of the event's author, actor, target or observer. */
+  readonly nara?: string | undefined;
+  /** The earliest `atMs`, inclusive. */
+  readonly sinceMs?: number | undefined;
+  /** The latest `atMs`, inclusive. */
+  readonly untilMs?: number | undefined;
+}
+
+/**
+ * The argument of `nara.events`.
+ *
+ * @category Events
+ */
+export interface EventQuery<Type extends EventType = EventType, Payload = never>
+  extends EventFilter<Type, Payload> {
+  /** Returns only this many events, the latest. Default: all. */
+  readonly limit?: number | undefined;
+}
+
+/**
+ * What a filter yields: a {@link ServiceEvent} if it has a `kind`, and otherwise a {@link LedgerEvent}.
+ *
+ * @category Events
+ */
+export type FilteredEvent<Type extends EventType, Payload> = [Payload] extends [never]
+  ? LedgerEvent<Type>
+  : ServiceEvent<Payload>;
+
+/**
+ * Reads a nara's ledger. The ledger is subjective: it lacks what this nara has not heard, what its
+ * personality ignores, and what it has forgotten.
+ *
+ * @category Events
+ */
+export interface EventReader {
+  /**
+   * Returns the matching events of the ledger, oldest first.
+   *
+   * @throws `TypeError` if the query is invalid, or no service lists its `kind`
+   */
+  events<Type extends EventType = EventType, Payload = never>(
+    query?: EventQuery<Type, Payload>,
+  ): FilteredEvent<Type, Payload>[];
+  /**
+   * Yields the matching events that enter the ledger from this call on, until the nara stops. They
+   * come in the order of arrival, and include old ones that neighbours remember. An `id` repeats if
+   * a better verified copy arrives, or if the nara forgets the event and hears it again.
+   *
+   * @example
+   * ```js
+   * for await (const event of nara.follow({ types: ["tease"] }, { signal })) {
+   *   if (event.type === "missed") console.log(`Missed ${event.count} teases`);
+   *   else console.log(`${event.actor} teases ${event.target}`);
+   * }
+   * ```
+   * @throws `TypeError` if the filter or an option is invalid, or no service lists the `kind`
+   */
+  follow<Type extends EventType = EventType, Payload = never>(
+    filter?: EventFilter<Type, Payload>,
+    options?: FollowOptions,
+  ): AsyncIterableIterator<FilteredEvent<Type, Payload> | MissedEvents>;
+}
+
+/** A filter, applied to one ledger. */
+export interface EventSelection<Selected> {
+  matches(event: SyncEvent): boolean;
+  /** Returns the matching events, oldest first. */
+  find(): SyncEvent[];
+  /** Describes a matching event that is in the ledger. */
+  read(event: SyncEvent): Selected;
+}
+
+interface ReaderState {
+  readonly ledger: Ledger;
+  readonly serviceKinds: Pick<ServiceKinds, "has">;
+}
+
+function listOf(choices: readonly string[]) {
+  const message = `must be an array of: ${choices.join(", ")}`;
+  return v.optional(v.array(v.picklist(choices, message), message));
+}
+const time = v.optional(v.number("must be a time in Unix milliseconds"));
+
+export const filterSchema = {
+  kind: v.optional(v.custom(isServiceEventKind, "must be a declaration from storedEvent")),
+  types: listOf(Object.keys(eventTypes)),
+  kinds: listOf(Object.keys(eventKinds)),
+  nara: v.optional(v.string("must be a name")),
+  sinceMs: time,
+  untilMs: time,
+} satisfies Record<keyof EventFilter, v.GenericSchema>;
+
+/** @param stopped aborts when the nara has stopped */
+export const createEventReader = (state: ReaderState, stopped: AbortSignal): EventReader => ({
+  events(query = {}) {
+    validate({ ...filterSchema, limit: positiveInteger }, query);
+    const { find, read } = selectEvents(state, query);
+    return find()
+      .slice(-(query.limit ?? Number.POSITIVE_INFINITY))
+      .map(read);
+  },
+  follow(filter = {}, options = {}) {
+    validate(filterSchema, filter);
+    const subscribe = subscriberTo(state.ledger, selectEvents(state, filter));
+    return followEvents(subscribe, stopped, options);
+  },
+});
+
+/**
+ * Calls `listener` with each event of a service's kind that enters the ledger.
+ *
+ * @throws TypeError if no service lists the kind
+ */
+export const onServiceEvent = <Payload>(
+  state: ReaderState,
+  kind: ServiceEventKind<Payload>,
+  listener: (event: FilteredEvent<EventType, Payload>) => void,
+) => subscriberTo(state.ledger, selectEvents(state, { kind }))(listener);
+
+const subscriberTo =
+  <Selected>(ledger: Ledger, { matches, read }: EventSelection<Selected>) =>
+  (listener: (event: Selected) => void) =>
+    ledger.onAdd(({ event }) => matches(event) && listener(read(event)));
+
+/** @throws TypeError if no service lists the filter's `kind`, because nothing could ever match */
+export function selectEvents<Type extends EventType, Payload>(
+  { ledger, serviceKinds }: ReaderState,
+  filter: EventFilter<Type, Payload>,
+): EventSelection<FilteredEvent<Type, Payload>> {
+  const { kind } = filter;
+  if (kind !== undefined && !serviceKinds.has(kind)) throw new TypeError(describeUndeclared(kind));
+  const matches = (event: SyncEvent): boolean => matchesFilter(event, filter);
+  return {
+    matches,
+    find: () =>
+      (kind ? ledger.ofKind("service") : ledger.events()).filter(matches).sort(compareEvents),
+    // The cast is safe, because `Payload` is `never` exactly if the filter has no `kind`.
+    read: (event) =>
+      (kind && event.kind === "service"
+        ? toServiceEvent(kind, event)
+        : toLedgerEvent(ledger, event)) as FilteredEvent<Type, Payload>,
+  };
+}
+
+function matchesFilter(event: SyncEvent, filter: EventFilter<EventType, unknown>): boolean {
+  const { kind, types, kinds, nara, sinceMs = -Infinity, untilMs = Infinity } = filter;
+  if (kind !== undefined && !isOfKind(event, kind)) return false;
+  const [{ type, actor, target, observer }, atMs] = [factsOf(event), msOf(event.tsNs)];
+  return (
+    (types?.includes(type) ?? true) &&
+    (kinds?.includes(event.kind) ?? true) &&
+    (nara === undefined || [actor, target, observer].includes(nara)) &&
+    atMs >= sinceMs &&
+    atMs <= untilMs
+  );
+}
+
+const isOfKind = ({ kind, payload }: SyncEvent, declared: ServiceEventKind): boolean =>
+  kind === "service" && payload.kind === declared.kind && payload.version === declared.version;
+
+/** Orders events by time. Ids break ties, so that the order of arrival does not matter. */
+export const compareEvents = (a: SyncEvent, b: SyncEvent): number =>
+  Number(a.tsNs - b.tsNs) || (a.id < b.id ? -1 : 1);
+
+/** Describes an event that is in the ledger, and has passed a filter for `Type`. */
+export function toLedgerEvent<Type extends EventType>(
+  ledger: Ledger,
+  event: SyncEvent,
+): LedgerEvent<Type> {
+  const { id, kind, tsNs } = event;
+  const proof = kind === "checkpoint" ? "voted" : "signed";
+  const verification = ledger.trustOf(id)?.proof === "proven" ? proof : "hearsay";
+  return { ...factsOf(event), id, kind, atMs: msOf(tsNs), verification } as LedgerEvent<Type>;
+}
