@@ -144,7 +144,7 @@ test("no zine, broadcast or sync mode of the specification carries an entry", as
   const { id } = await sign(ana, "Hello");
   const other = join("cleo", { meshIp: "100.64.0.9" });
   await clock.pass({ minutes: 40 });
-  for (const mode of ["sample", "page", "recent", "legacy"] as const) {
+  for (const mode of ["sample", "page", "recent", undefined] as const) {
     const fetching = other.runtime.mesh.client.fetchEvents("ana", { mode, kinds: ["service"] });
     await clock.pass({ seconds: 1 });
     expect((await unwrap(fetching)).ids).toEqual([]);

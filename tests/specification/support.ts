@@ -99,7 +99,7 @@ interface PayloadSample<Kind extends EventKindName> {
 
 export const services = Object.keys(kinds) as readonly SpecifiedKind[];
 export const eventOfKind = (kind: SpecifiedKind): SyncEvent =>
-  newSyncEvent(kind, tsNs, kinds[kind].payload as Partial<Payloads[EventKindName]>);
+  newSyncEvent(kind, tsNs, kinds[kind].payload as Partial<Payloads[SpecifiedKind]>);
 
 /** Returns a different value of the same type. */
 export const changeValue = (value: unknown): unknown => {

@@ -148,7 +148,7 @@ export const faultNames = Object.keys(faults) as Fault[];
 export async function faultAndRepair(flaky: FlakyNetwork, fault: Fault) {
   const { afterMinutes, blocks } = faults[fault];
   const twins = await startTwins(flaky, "tailnet");
-  const ours = ["erin", "frank"].map(twins.openPage);
+  const ours = ["erin", "frank"].map((name) => twins.openPage(name));
   await twins.pass(afterMinutes);
   for (const direction of blocks) twins.relay.blocked.add(direction);
   await twins.pass(10);

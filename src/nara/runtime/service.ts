@@ -492,15 +492,21 @@ export const provide = <Api extends object>(
  */
 export const service = <Api extends object, Needed extends Needs>(
   declared: ServiceDeclaration<Api, Needed, PublicContext>,
-): Service<Api> => ({
+): Service<Api & AbsentOffers<Api>> => ({
   ...declared,
   setup(nara: ServiceContext, needed) {
     const api = declared.setup(withoutInternals(nara), needed);
     if (typeof api !== "object" || api instanceof Promise)
       throw new TypeError(`the setup of ${declared.name} must return an object, and not be async`);
-    return api;
+    return api as Api & AbsentOffers<Api>;
   },
 });
+
+/**
+ * States what an API lacks. A service without views and commands would otherwise be a supertype of the
+ * others, and TypeScript would drop their types from an array that contains it.
+ */
+type AbsentOffers<Api> = { readonly [Offer in Exclude<keyof ServiceApi, keyof Api>]?: never };
 
 /** Removes the internals from a context. Types alone would not hide them from plain JavaScript. */
 function withoutInternals(nara: ServiceContext): PublicContext {

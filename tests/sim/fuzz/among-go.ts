@@ -44,7 +44,8 @@ export function createAmongGo(schedule: Schedule): Testbed {
     const events: readonly WireEvent[] = JSON.parse(fromUtf8(body)).events ?? [];
     for (const { svc, emitter, observation } of events) {
       world.judge.count("go-naras");
-      if (isGo(emitter)) fail(`one of ours sent Go a ${svc} event by the Go nara ${emitter}`);
+      if (svc === "service") fail(`one of ours sent Go a service event by ${emitter}`);
+      else if (isGo(emitter)) fail(`one of ours sent Go a ${svc} event by the Go nara ${emitter}`);
       else if (emitter && isGo(observation?.subject))
         fail(`one of ours sent Go a report by ${emitter} on the Go nara ${observation?.subject}`);
     }
