@@ -167,7 +167,11 @@ export function createReplaceableNara<Custom extends Service>(
     view: () => current.view(),
     events: (query) => current.events(query),
     emit: (kind, payload) => current.emit(kind, payload),
-    waitForHistory: (options) => current.waitForHistory(options),
+    async waitForHistory(options) {
+      // A start in progress may still replace the nara.
+      await starting?.catch(() => {});
+      return current.waitForHistory(options);
+    },
     explainClout: (name) => current.explainClout(name),
     follow: (filter, options) =>
       keepStreaming(() => current.follow(filter, options), options?.signal),

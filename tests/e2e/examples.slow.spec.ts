@@ -14,7 +14,7 @@ import {
 } from "node:fs";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
-import { expect, type Page } from "@playwright/test";
+import { type Browser, expect, type Page } from "@playwright/test";
 import { build } from "vite";
 import { startTestBroker, type TestBroker } from "../../src/adapters/plaza/testing/test-broker.ts";
 import type * as library from "../../src/library/index.ts";
@@ -215,8 +215,8 @@ test.describe("the examples and the tutorials", () => {
         ...["--residents", "2", "--village-size", "off", "--origin", website.url],
         ...["--plugin", join(example, "guestbook.js"), "--data-dir", join(folder, "guestbook")],
       );
-    const openAt = async ({ url }: TestServer): Promise<Page> => {
-      const page = await browser.newPage();
+    const openAt = async ({ url }: TestServer, opener: Pick<Browser, "newPage"> = browser) => {
+      const page = await opener.newPage();
       const library = join(installed, "dist/library/browser.js");
       await page.route("**/browser.js", (route) => route.fulfill({ path: library }));
       await page.route("**/guestbook.js", (route) =>
@@ -246,7 +246,9 @@ test.describe("the examples and the tutorials", () => {
       await Promise.all([ana.close(), beto.close()]);
     }
     await using second = await startWithPlugin();
-    await expect((await openAt(second)).getByRole("blockquote")).toHaveText(both);
+    const context = await browser.newContext();
+    for (const _tab of ["first", "second"])
+      await expect((await openAt(second, context)).getByRole("blockquote")).toHaveText(both);
   });
 
   for (const file of ["bot.js", "examples/pen-pal.js"]) {

@@ -1,6 +1,7 @@
 /** Tests the events of custom services in a village, and against an attacker (promises 1, 8 and 11). */
 import { expect, test } from "vitest";
 import { createListeners } from "../../src/nara/base/listeners.ts";
+import type { MeshTransport } from "../../src/nara/base/ports.ts";
 import { struct, text } from "../../src/nara/codec/go-types.ts";
 import { hashId } from "../../src/nara/codec/hash-id.ts";
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
@@ -10,10 +11,14 @@ import { newSyncEvent, type SyncEvent, signSyncEvent } from "../../src/nara/even
 import type { Nara } from "../../src/nara/nara.ts";
 import { service } from "../../src/nara/runtime/service.ts";
 import { storedEvent } from "../../src/nara/runtime/stored-event.ts";
+import { historyService } from "../../src/nara/services/history/history.ts";
 import { maxChanges } from "../../src/nara/sync/changes.ts";
 import { testIdentityNamed } from "../../src/nara/testing/mesh-nara.ts";
 import { unwrap } from "../../src/nara/testing/unwrap.ts";
 import type { EventOrigin } from "../../src/nara/trust/event-verifier.ts";
+import { claimNeighbourNames } from "../../src/server/residents/neighbour-names.ts";
+import { createMemoryStore } from "../../src/server/store/memory-store.ts";
+import { createStoredNames } from "../../src/server/store/stored-names.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { createNetwork, type JoinOptions } from "../support/network.ts";
 import { createServer } from "../support/restartable-server.ts";
@@ -213,6 +218,103 @@ test("nobody takes the name of an author whose key is forgotten, unless the serv
   expect(messagesAt(ana)).toEqual(["by erin"]);
   ana.runtime.keyring.pinFromServer(impostor);
   expect(messagesAt(ana)).toEqual([]);
+});
+
+/** Starts Ana on a server that knows the given owners of names, beside a peer that holds `held`. */
+async function startWithOwners(owners: Map<string, string>, held: (nowNs: bigint) => SyncEvent[]) {
+  const network = createNetwork({ crypto, meshLatencyMs: 10 });
+  const { clock, join } = network;
+  const holder = join("holder", { meshIp: "100.64.0.1", services });
+  await Promise.all([holder.restoreEvents(held(clock.nowNs())), clock.pass({ minutes: 1 })]);
+  const findOwners = async (names: readonly string[]) =>
+    [...owners].flatMap(([name, publicKey]) =>
+      names.includes(name) ? { name, publicKey, meshIp: "" } : [],
+    );
+  const wrapMesh = (mesh: MeshTransport) => ({ ...mesh, findOwners });
+  return { ...network, holder, ana: join("ana", { meshIp: "100.64.0.2", services, wrapMesh }) };
+}
+
+test("no handler sees an entry in a name that only the server knows to be another's", async () => {
+  const owners = new Map([["erin", testIdentityNamed("erin", crypto).publicKey]]);
+  const { ana, clock } = await startWithOwners(owners, (nowNs) => [
+    craft("erin", "mallory", nowNs),
+    craft("fred", "fred", nowNs),
+  ]);
+  const authors: string[] = [];
+  ana.runtime.ledger.onAdd(({ event }) => event.kind === "service" && authors.push(event.emitter));
+  await clock.pass({ minutes: 2 });
+  expect(authors).toEqual(["fred"]);
+});
+
+test.each(["pinned", "forgotten"])(
+  "an entry whose key is %s does not lock out the name's next owner",
+  async (state) => {
+    const owners = new Map<string, string>();
+    const { ana, join, clock } = await startWithOwners(owners, (nowNs) => [
+      craft("nina", "mallory", nowNs),
+    ]);
+    await clock.pass({ minutes: 2 });
+    expect(messagesAt(ana)).toEqual(["by mallory"]);
+    if (state === "forgotten") ana.runtime.keyring.forget("nina");
+    owners.set("nina", join("nina", { meshIp: "100.64.0.3" }).runtime.me.publicKey);
+    await clock.pass({ minutes: 3 });
+    expect([ana.neighbour("nina")?.life.online, messagesAt(ana)]).toEqual(["ONLINE", []]);
+  },
+);
+
+test("the history is not loaded while a peer has more entries than one poll can fetch", async () => {
+  const server = createServer({ names: ["rita"] });
+  await server.start();
+  const holder = server.openPage("erin", services);
+  const entries = Array.from({ length: 5 * maxChanges }, (_, index) =>
+    craft(
+      "guest",
+      "guest",
+      server.clock.nowNs() - BigInt(index),
+      {
+        data: entry.encode({ page: `${index}`, message: "" }),
+        replaces: hashId(`${index}`),
+      },
+      server.crypto,
+    ),
+  );
+  await Promise.all([holder.restoreEvents(entries), server.clock.pass({ minutes: 1 })]);
+  const reader = server.openPage("fred", services);
+  const counted = reader.runtime.apiOf(historyService).loaded.then(() => messagesAt(reader).length);
+  await server.clock.pass({ minutes: 2 });
+  expect(await counted).toBe(entries.length);
+});
+
+test("the server keeps an author's name reserved, but reserves none because of an event", async () => {
+  const network = createNetwork({ crypto });
+  const { clock } = network;
+  const resident = network.join("rita", { services });
+  const names = createStoredNames({ store: createMemoryStore(clock), clock });
+  const erin = testIdentityNamed("erin", crypto);
+  for (const owner of [erin, testIdentityNamed("gina", crypto)]) await names.claim(owner, "server");
+  const entries = ["erin", "fred"].map((name) => craft(name, name, clock.nowNs()));
+  await Promise.all([resident.restoreEvents(entries), clock.pass({ seconds: 1 })]);
+  for (const name of ["erin", "fred"]) resident.runtime.keyring.forget(name);
+  claimNeighbourNames({ clock, names, broker: "built-in" }).add(resident);
+  for (let round = 0; round < 2; round++) {
+    await clock.sleep({ hours: 5 * 24 });
+    await clock.pass({ minutes: 61 });
+  }
+  const owners = await Promise.all(["erin", "fred", "gina"].map(names.ownerOf));
+  expect(owners).toEqual([erin.publicKey, undefined, undefined]);
+});
+
+test("the history counts as loaded once a peer responds, however late that is", async () => {
+  const { join, clock, mesh } = await startPeers();
+  for (const address of ["100.64.0.1", "100.64.0.2"]) mesh.unplug(address);
+  let isLoaded = false;
+  const { runtime } = join("cleo", { meshIp: "100.64.0.9" });
+  void runtime.apiOf(historyService).loaded.then(() => (isLoaded = true));
+  await clock.pass({ minutes: 4 });
+  expect(isLoaded).toBe(false);
+  for (const address of ["100.64.0.1", "100.64.0.2"]) mesh.plugIn(address);
+  await clock.pass({ minutes: 5 });
+  expect(isLoaded).toBe(true);
 });
 
 test("an erasure deletes an entry, even if only the key of a forgotten author is named", async () => {

@@ -166,8 +166,10 @@ export interface Ledger {
    *   different key.
    */
   purgeOnNewKey(name: string, publicKey: string): void;
-  /** Returns the service events that the named nara has signed, oldest first. */
-  serviceEventsBy(name: string): readonly SyncEventOf<"service">[];
+  /** Returns the service events that a base64 key has signed, oldest first. */
+  serviceEventsBy(publicKey: string): readonly SyncEventOf<"service">[];
+  /** Returns the key that has signed the service events in this name, if there are any. */
+  authorKeyOf(name: string): string | undefined;
   has(id: string): boolean;
   get(id: string): SyncEvent | undefined;
   /** Returns how the authorship of a stored event is established. */
@@ -456,6 +458,7 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     },
     purgeOnNewKey,
     serviceEventsBy: store.serviceShare.by,
+    authorKeyOf: store.serviceShare.keyOf,
 
     has: (id) => store.find(id) !== undefined,
     get: (id) => readById(id, store.eventAt),

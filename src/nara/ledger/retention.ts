@@ -64,6 +64,12 @@ function ofBusiestActors(added: SyncEvent, stored: readonly SyncEvent[]): readon
   return all.filter((event) => ofSameActor(event).length === most);
 }
 
-/** Returns the oldest of at least one event, or the first of them in a tie. */
+/**
+ * Returns the oldest of at least one event, or the first of them in a tie. Ids break a tie between
+ * service events, or an author could leave each ledger with a different one.
+ */
 const oldestOf = (events: readonly SyncEvent[]): SyncEvent =>
-  events.reduce((oldest, event) => (oldest.tsNs <= event.tsNs ? oldest : event));
+  events.reduce((oldest, event) => {
+    if (oldest.tsNs !== event.tsNs) return oldest.tsNs < event.tsNs ? oldest : event;
+    return event.kind === "service" && event.id < oldest.id ? event : oldest;
+  });

@@ -5,7 +5,14 @@ import { addEvent } from "../testing/add-event.ts";
 import { createLedger, type Ledger } from "./ledger.ts";
 
 const entry = (author: string, time: number, replaces = ""): SyncEvent =>
-  newSyncEvent("service", BigInt(time), { kind: "a:b", version: 1, author, replaces, data: "{}" });
+  newSyncEvent("service", BigInt(time), {
+    kind: "a:b",
+    version: 1,
+    author,
+    public_key: author,
+    replaces,
+    data: "{}",
+  });
 const tease = (time: number): SyncEvent =>
   newSyncEvent("social", BigInt(time), { type: "tease", actor: "ann", target: "bob" });
 
@@ -61,6 +68,24 @@ test("ledgers retain the same events in any order of arrival", () => {
       expect(entriesIn(ledgerWith(20, [...events.toReversed(), ...events]))).toEqual(expected);
     }),
   );
+});
+
+test("one key gains no room by signing under many names", () => {
+  const aliases = times(100).map((time) =>
+    newSyncEvent("service", BigInt(100 + time), {
+      kind: "a:b",
+      author: `alias-${time}`,
+      public_key: "one",
+    }),
+  );
+  expect(entriesIn(ledgerWith(16, [entry("ann", 1), ...aliases]))).toContain("ann 1");
+});
+
+test("of two simultaneous events with one key, all ledgers retain the same", () => {
+  const events = ["yes", "no"].map((data) =>
+    newSyncEvent("service", 1n, { kind: "a:b", author: "ann", replaces: "key", data }),
+  );
+  expect(ledgerWith(100, events).events()).toEqual(ledgerWith(100, events.toReversed()).events());
 });
 
 test("a replaced event does not return, and only its author can replace it", () => {

@@ -2,9 +2,9 @@
  * The part of a ledger that holds service events (events/service-event.ts). Other events never evict
  * them, and beyond their share they evict only each other.
  *
- * The author with the most events loses its oldest. Among authors with equally many, the oldest event
- * loses. Ledgers of equal capacity thus retain the same events in any order of arrival, and an evicted
- * event would lose again, so it stays out without a tombstone.
+ * The author with the most events, counted by key, loses its oldest. Among authors with equally many,
+ * the oldest event loses. Ledgers of equal capacity thus retain the same events in any order of arrival,
+ * and an evicted event would lose again, so it stays out without a tombstone.
  */
 import type { SyncEventOf } from "../events/sync-event.ts";
 
@@ -18,40 +18,50 @@ export interface ServiceShare {
   add(event: Held): void;
   remove(event: Held): void;
   size(): number;
-  /** Returns an author's events, oldest first. */
-  by(author: string): readonly Held[];
+  /** Returns the events that a key has signed, oldest first. */
+  by(publicKey: string): readonly Held[];
+  /** Returns the key that has signed the events in a name. Ingestion admits only one. */
+  keyOf(name: string): string | undefined;
   /** Returns the event to evict next, which may be the new event `added`. */
   selectLoser(added?: Held): Held | undefined;
 }
 
 export function createServiceShare(): ServiceShare {
-  const byAuthor = new Map<string, readonly Held[]>();
+  const byKey = new Map<string, readonly Held[]>();
+  const names = new Map<string, { readonly publicKey: string; readonly count: number }>();
   let size = 0;
 
-  const by = (author: string): readonly Held[] => byAuthor.get(author) ?? [];
+  const by = (publicKey: string): readonly Held[] => byKey.get(publicKey) ?? [];
+
+  /** Sets the events of the key that has signed an event, which was added or removed. */
+  const update = ({ payload }: Held, events: readonly Held[]): void => {
+    const { author, public_key: publicKey } = payload;
+    const change = events.length - by(publicKey).length;
+    const count = (names.get(author)?.count ?? 0) + change;
+    if (count === 0) names.delete(author);
+    else names.set(author, { publicKey, count });
+    if (events.length === 0) byKey.delete(publicKey);
+    else byKey.set(publicKey, events);
+    size += change;
+  };
 
   const withEvent = (event: Held): readonly Held[] => {
-    const events = by(event.payload.author);
+    const events = by(event.payload.public_key);
     return events.toSpliced(events.findLastIndex((held) => isOlder(held, event)) + 1, 0, event);
   };
 
   return {
-    add(event) {
-      byAuthor.set(event.payload.author, withEvent(event));
-      size += 1;
-    },
+    add: (event) => update(event, withEvent(event)),
     remove(event) {
-      const { author } = event.payload;
-      const remaining = by(author).filter((held) => held !== event);
-      if (remaining.length === 0) byAuthor.delete(author);
-      else byAuthor.set(author, remaining);
-      size -= 1;
+      const remaining = by(event.payload.public_key).filter((held) => held !== event);
+      update(event, remaining);
     },
+    keyOf: (name) => names.get(name)?.publicKey,
     size: () => size,
     by,
     selectLoser(added) {
       let most = added === undefined ? [] : withEvent(added);
-      for (const events of byAuthor.values()) if (losesBefore(events, most)) most = events;
+      for (const events of byKey.values()) if (losesBefore(events, most)) most = events;
       return most[0];
     },
   };

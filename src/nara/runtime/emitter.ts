@@ -202,7 +202,7 @@ export function createEmitter(deps: EmitterDeps): Emitter {
   /** Returns the time, but later than this nara's latest service event, so that their order holds. */
   const nextServiceEventNs = (): bigint => {
     const nowNs = clock.nowNs();
-    const latestNs = ledger.serviceEventsBy(me.name).at(-1)?.tsNs ?? 0n;
+    const latestNs = ledger.serviceEventsBy(me.publicKey).at(-1)?.tsNs ?? 0n;
     return latestNs >= nowNs && latestNs < nowNs + maxFutureNs ? latestNs + 1n : nowNs;
   };
 
@@ -276,7 +276,7 @@ export function createEmitter(deps: EmitterDeps): Emitter {
       for (const stage of behaviour.emit)
         message = frozen(stage.run({ message, behaviour, tools }));
     } catch (error) {
-      log.warn(`Failed to send ${behaviour.kind}: ${errorMessage(error)}`);
+      log.warn(`Failed to send ${behaviour.kind}: ${errorMessage(error)}`, error);
       return fail("not-sent", errorMessage(error));
     }
     // The cast is safe, because stages only add fields to a message and never change its payload.

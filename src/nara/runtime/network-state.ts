@@ -97,7 +97,7 @@ export function createNetworkState(
   // use tiers to decide what to evict.
   const tierOf: TierOf = (name) => trust.tierOf(name);
   // Service events outlive their author's pin.
-  const formerKeyOf = (name: string) => ledger.serviceEventsBy(name)[0]?.payload.public_key;
+  const formerKeyOf = (name: string) => ledger.authorKeyOf(name);
   const keyring = createKeyring(me, clock.monotonicMs, { tierOf, erasures, formerKeyOf, log });
   const ledger: Ledger = createLedger({
     capacity: settings.memory.maxEvents,

@@ -273,9 +273,9 @@ export function createKeyring(
 
   const noteConflict = (name: string): void => {
     const pin = byName.get(name);
-    if (pin === undefined) return;
-    pin.conflicts += 1;
-    conflictListeners.notify({ name, times: pin.conflicts });
+    if (pin !== undefined) pin.conflicts += 1;
+    if (pin !== undefined || formerKeyOf?.(name) !== undefined)
+      conflictListeners.notify({ name, times: pin?.conflicts ?? 1 });
   };
 
   return {

@@ -20,6 +20,10 @@ export interface AntiEntropy {
   start(): void;
   /** Polls the best few peers now, and resolves with whether any of them responded. */
   pollNow(): Promise<boolean>;
+  /** Returns whether one of those peers had more events than its last poll could fetch. */
+  isBehind(): boolean;
+  /** Resolves when the first poll has succeeded. */
+  readonly firstSuccess: Promise<void>;
 }
 
 export interface AntiEntropyDeps extends FeedReaderDeps, Pick<PeerInterests, "findInterests"> {
@@ -58,12 +62,25 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
       findInterests,
     });
 
+  const bestPeers = (): readonly string[] => followedPeers().slice(0, peersPerCatchUp);
+
   /** Puts a peer at the end of the queue. */
   const enqueue = (peer: string): FeedReader => {
     const reader = readers.get(peer) ?? createFeedReader(deps, peer);
     readers.delete(peer);
     readers.set(peer, reader);
     return reader;
+  };
+
+  let markSuccess = (): void => {};
+  const firstSuccess = new Promise<void>((resolve) => {
+    markSuccess = resolve;
+  });
+
+  const poll = async (peer: string): Promise<boolean> => {
+    const hasSucceeded = await enqueue(peer).poll();
+    if (hasSucceeded) markSuccess();
+    return hasSucceeded;
   };
 
   const periodMsFor = (peerCount: number): number => {
@@ -81,16 +98,17 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
     // Sybil identities can lengthen the cycle, so trusted peers then get every other turn.
     const isReserved = followed.size * periodMs > cycleMs && turn++ % 2 === 0;
     const next = queue.find((peer) => !isReserved || isTrustedTier(trust.tierOf(peer))) ?? queue[0];
-    if (next !== undefined) await enqueue(next).poll();
+    if (next !== undefined) await poll(next);
   };
 
   return {
+    firstSuccess,
+    isBehind: () => bestPeers().some((peer) => readers.get(peer)?.isBehind()),
     start: () => void nara.after(periodMsFor(followedPeers().length), pollNext),
     async pollNow() {
       let hasResponse = false;
       // One at a time, because the peers offer mostly the same events.
-      for (const peer of followedPeers().slice(0, peersPerCatchUp))
-        if (await enqueue(peer).poll()) hasResponse = true;
+      for (const peer of bestPeers()) if (await poll(peer)) hasResponse = true;
       return hasResponse;
     },
   };

@@ -17,6 +17,7 @@ import { acquaintancesResponse } from "../../mesh/endpoints/acquaintances.ts";
 import { createItemGuard } from "../../runtime/item-guard.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { type Acquaintance, medianEntries, pinAcquaintance } from "../../trust/acquaintances.ts";
+import { namesPerRequest } from "./missing-keys.ts";
 
 /**
  * The number of bootstrap peers to query if the first one does not confirm what this nara believes.
@@ -171,10 +172,6 @@ function confirms(reported: LifeSummary, believed: LifeSummary, nowMs: number): 
   );
 }
 
-/**
- * The maximum number of names that the relay resolves per request (docs/reference/tunnel.md §5).
- */
-const namesPerRequest = 16;
 /** The `batch` delay collects the names from one burst of howdys into a single request. */
 const checkDelayMs = { batch: 500, afterFailure: 5000 };
 
@@ -228,11 +225,13 @@ function checkNewNames(
   };
 
   keyring.onKeyForgotten((name) => unchecked.delete(name));
-  keyring.onKeyPinned(({ name }) => {
-    if (isListed(name)) return;
+  const check = (name: string): void => {
     unchecked.add(name);
     if (!isChecking) nara.after(checkDelayMs.batch, () => checkBatch());
     isChecking = true;
-  });
+  };
+  keyring.onKeyPinned(({ name }) => isListed(name) || check(name));
+  // A service event binds its author's name indefinitely, but the server may since have reassigned it.
+  keyring.onConflict(({ name }) => nara.ledger.authorKeyOf(name) && check(name));
   return unchecked;
 }

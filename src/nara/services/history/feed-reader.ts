@@ -17,7 +17,7 @@ import {
   initialCursor,
   isInteraction,
 } from "../../sync/changes.ts";
-import { fetchKeys, findMissingKeys, maxMissingKeys } from "./missing-keys.ts";
+import { fetchKeys, findMissingKeys, maxMissingKeys, pinAuthors } from "./missing-keys.ts";
 import { jobs, kindsAboutLives } from "./policy.ts";
 import { type PullHooks, type RunJob, respondingPeers } from "./pull.ts";
 
@@ -27,6 +27,8 @@ export interface FeedReader {
    * poll.
    */
   poll(): Promise<boolean>;
+  /** Returns whether the peer had more events when the last poll ended. */
+  isBehind(): boolean;
 }
 
 export interface FeedReaderDeps extends Required<Pick<PullHooks, "onIngested">> {
@@ -49,6 +51,7 @@ export function createFeedReader(
   let cursor = initialCursor;
   /** The first page with events that were dropped for want of keys, and the owners of those keys. */
   let skipped: { readonly cursor: FeedCursor; readonly names: readonly string[] } | undefined;
+  let hasMore = false;
   let activePoll: Promise<boolean> | undefined;
 
   /** Several naras can sign the same observation, and the peer's copy may be better attested. */
@@ -64,6 +67,7 @@ export function createFeedReader(
     const pulled = await run(jobs.listed(ids), [peer], {
       onIngested,
       async select(events) {
+        if (!(await pinAuthors(nara, events, peer))) return [];
         received = events;
         missingKeys = findMissingKeys(keyring, events);
         hasFetchedKeys = await fetchKeys(run, missingKeys, peer);
@@ -90,13 +94,15 @@ export function createFeedReader(
       const ids = changes.value.ids?.filter(isWanted) ?? [];
       if (ids.length > 0 && !(await fetchListed(ids))) return false;
       cursor = changes.value.cursor;
-      if (!changes.value.has_more) break;
+      hasMore = changes.value.has_more;
+      if (!hasMore) break;
       budget -= ids.length > 0 ? pollBudget.costOfFetch : 1;
     }
     return true;
   };
 
   return {
+    isBehind: () => hasMore,
     poll() {
       activePoll ??= readPages().finally(() => {
         activePoll = undefined;

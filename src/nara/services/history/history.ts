@@ -292,13 +292,11 @@ export const historyService = builtInService({
     const recover = async (): Promise<void> => {
       await searchForPeers();
       enter("fetching");
-      const hasServiceEvents = serviceEvents.recover(startupMs.howdys);
+      const serviceEventsLoaded = serviceEvents.recover(startupMs.howdys);
       const [isWhole, metFirst] = [needsWholeHistory(), reachableNames()];
       const hasHistory = await (isWhole ? recoverWholeHistory() : recoverLatestEvents());
-      detach(
-        hasServiceEvents.then(() => hasHistory && markLoaded()),
-        nara.log,
-      );
+      const builtInLoaded = hasHistory ? undefined : antiEntropy.firstSuccess;
+      detach(Promise.all([serviceEventsLoaded, builtInLoaded]).then(markLoaded), nara.log);
       if (!isWhole) {
         await sleep(nara, startupMs.neighbours);
         await fetchGreetings(onlineNames().filter((name) => !metFirst.includes(name)));

@@ -141,7 +141,10 @@ export async function pull(
     const maxEvents = query.size + (query.mode === "page" ? maxSyncEvents : 0);
     if (ids.length > maxEvents) return { outcome: "failed" };
     for (const [reason, count] of drops) nara.drops.count(reason, count);
-    const chosen = (await hooks.select?.(events, peer)) ?? events;
+    // Only a changes feed offers service events, and its reader checks their authors.
+    const requested =
+      query.mode === "ids" ? events : events.filter(({ kind }) => kind !== "service");
+    const chosen = (await hooks.select?.(requested, peer)) ?? requested;
     const result = await ingestMutex(() =>
       nara.ingestion.ingest(chosen, { path: "sync", from: peer }),
     );

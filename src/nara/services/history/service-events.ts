@@ -1,8 +1,9 @@
 /**
- * Spreads the events that services declare (runtime/stored-event.ts). They go only to naras that name
- * their kind, and never in a zine or in the specification's sync modes.
+ * Spreads the events that services declare (runtime/stored-event.ts). They never go to a Go nara, in a
+ * zine, or in the specification's sync modes. Any other peer counts as interested until its Status lists
+ * the kinds that it stores.
  *
- * - The author sends a new event directly to a few such naras, bootstrap peers first.
+ * - The author sends a new event directly to a few interested peers, bootstrap peers first.
  * - Anti-entropy reaches all others. It runs separately from that of the built-in kinds, because few
  *   peers may share a kind, and because a page needs all of these events and not only a window.
  */
@@ -22,7 +23,7 @@ export interface ServiceEventSync {
    * @param howdysMs the time within which the peers that share a kind introduce themselves
    */
   recover(howdysMs: number): Promise<void>;
-  /** Fetches what is new, and resolves with whether that has succeeded. */
+  /** Fetches what is new, and resolves with whether all of it has arrived. */
   pollNow(): Promise<boolean>;
   /** Resolves when each new event has reached a peer, or the attempts have ended. */
   flush(): Promise<unknown>;
@@ -61,7 +62,8 @@ export function createServiceEventSync(
     filter: () => ({ ...changesRequest.zero(), service_kinds: serviceKinds.labels() }),
     maxPeriodMs,
   });
-  const pollNow = async (): Promise<boolean> => peers().length === 0 || antiEntropy.pollNow();
+  const pollNow = async (): Promise<boolean> =>
+    peers().length === 0 || ((await antiEntropy.pollNow()) && !antiEntropy.isBehind());
 
   /** Resolves with true as soon as one peer has stored the event. */
   const send = (event: SyncEventOf<"service">): Promise<boolean> =>

@@ -101,6 +101,13 @@ async function openLog(history: readonly SyncEvent[] = []) {
 }
 
 describe("the feed", () => {
+  test("shows the event of a service that the page knows nothing about", async () => {
+    const vote = newSyncEvent("service", nsOfMs(1), { kind: "poll:vote", author: "ann" });
+    expect((await openLog([vote])).lines()).toEqual([
+      expect.stringMatching(/^ann records poll:vote/),
+    ]);
+  });
+
   test("merges the trace into the history by time, and removes what is forgotten", async () => {
     const log = await openLog([social(1, "eve"), social(3)]);
     log.store(social(4));
