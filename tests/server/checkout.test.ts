@@ -82,6 +82,11 @@ test("if a check fails, npm test still runs the tests, and then fails", () => {
   expect(status).toBe(1);
 });
 
+test("Biome has an exact version, because its rules change and pnpm ignores package-lock.json", () => {
+  const { devDependencies } = JSON.parse(readFileSync("package.json", "utf8"));
+  expect(devDependencies["@biomejs/biome"]).toMatch(/^\d+\.\d+\.\d+$/);
+});
+
 test("npm and pnpm have a policy for each install script", () => {
   const readJson = (path: string) => JSON.parse(readFileSync(path, "utf8"));
   const names = Object.entries<object>(readJson("package-lock.json").packages)
