@@ -268,6 +268,19 @@ export function withEvidence(evidence: readonly Evidence[], item: LivenessEviden
 }
 
 /**
+ * Drops the contacts just before a start. A nara responds on the mesh some seconds before its
+ * hey_there, so they may belong to the new run, and would make the old one seem to have lasted.
+ */
+export function withoutEarlyContacts(evidence: readonly Evidence[]): Evidence[] {
+  const startsMs = evidence.filter(isStart).map(({ atMs }) => atMs);
+  return evidence.filter(
+    ({ kind, atMs }) =>
+      kind !== "contact" ||
+      !startsMs.some((startMs) => atMs < startMs && startMs - atMs <= maxSkewMs),
+  );
+}
+
+/**
  * Reduces each witnessed stretch before `beforeMs` to its ends. No evidence from before that time
  * may be inserted afterwards.
  */

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { nsOfMs } from "../base/nanoseconds.ts";
+import { heartbeatPayload } from "../events/social.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { alreadyChecked } from "../ledger/event-trust.ts";
 import { changeAt, checkpointAt } from "../testing/reports-about-bob.ts";
@@ -146,4 +147,16 @@ test("the uptime that a witness has reported for a partition survives compaction
     expect(bobIn(lives).totalUptimeS).toBe(3599);
   }
   expect(lives.inputOf("bob").evidence).toEqual([]);
+});
+
+test("a ping response just before a hey_there does not join two runs", () => {
+  const { lives, passUntil } = createWatchedLives(startMs);
+  lives.recordEvent(byBob("hey-there", 0));
+  const heartbeat = newSyncEvent("social", nsOfMs(startMs), heartbeatPayload("bob"));
+  lives.recordEvent({ ...heartbeat, emitter: "bob" });
+  passUntil(startMs + 299_000);
+  lives.recordContact("bob", startMs + 299_000);
+  passUntil(startMs + 303_000);
+  lives.recordEvent(byBob("hey-there", 303));
+  expect(bobIn(lives).restarts).toBe(1);
 });

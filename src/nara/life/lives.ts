@@ -37,6 +37,7 @@ import {
   type Stretch,
   unknownLife,
   withEvidence,
+  withoutEarlyContacts,
   withoutRoutineBefore,
   witnessedStretches,
 } from "./evidence.ts";
@@ -380,6 +381,8 @@ export function createLives(deps: LivesDeps): Lives {
     const item = { ...dated, atMs, timeoutMs: timeoutMsFor(name) };
     const aheadMs = datedMs - (kind === "chau" ? atMs : nowMs());
     entry.evidence = withEvidence(entry.evidence, aheadMs > 0 ? { ...item, aheadMs } : item);
+    // A Go nara's hey_there may be a mere reconnect.
+    if (entry.goNaraSinceMs === undefined) entry.evidence = withoutEarlyContacts(entry.evidence);
     const surplus = entry.evidence.at(-maxEvidence);
     if (surplus !== undefined) compact(name, entry, surplus.atMs + 1);
     const wasEvident = isEvidentGoNara(entry);
