@@ -49,10 +49,15 @@ test("an observation of one nara reaches all five through zines", async () => {
   await network.clock.pass({ minutes: 4 });
   network.join("newcomer");
   await network.clock.pass({ minutes: 10 });
-  const sightings = naras.map((nara) =>
-    nara.runtime.ledger.targeting("observation", "newcomer").map(({ payload }) => payload.type),
+  // Without zines, each nara would hold only the sighting that it has signed itself.
+  const signers = naras.map(({ runtime }) =>
+    runtime.ledger
+      .targeting("observation", "newcomer")
+      .filter(({ payload }) => payload.type === "first-seen")
+      .map(({ emitter }) => emitter),
   );
-  expect(sightings).toEqual(naras.map(() => expect.arrayContaining(["first-seen"])));
+  const sharedSigners = signers.flat().filter((name) => signers.every((of) => of.includes(name)));
+  expect(sharedSigners).not.toEqual([]);
   expect(network.published("nara/plaza/observation")).toEqual([]);
   expect(network.errors).toEqual([]);
 });
