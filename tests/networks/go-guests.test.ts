@@ -1,11 +1,15 @@
 /** Tests what a crowd of visitors and a long stay cost Go naras (promise 7). */
 
 import { expect, test } from "vitest";
+import { utf8 } from "../../src/nara/codec/utf8.ts";
+import { chauPayload, chauTopic } from "../../src/nara/events/presence.ts";
 import { heartbeatPayload } from "../../src/nara/events/social.ts";
-import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { isHeartbeatEvent } from "../../src/nara/life/go-naras.ts";
 import type { Nara } from "../../src/nara/nara.ts";
+import { labelOfName, privateAddressOf } from "../../src/relay/mesh/addresses.ts";
 import { startFlakyNetwork, startTwins } from "../support/flaky-twins.ts";
+import { seedOf } from "../support/network.ts";
 
 type Visited = Awaited<ReturnType<typeof startFlakyNetwork>>;
 
@@ -23,6 +27,12 @@ function expectOnline({ goRecordsOf, goNaras }: Visited, pages: readonly Nara[])
     expect
       .soft(goRecordsOf(name), name)
       .toMatchObject(goNaras.map(() => ({ online: "ONLINE", restarts: 0 })));
+}
+
+function publishLastWill({ broker, clock, crypto }: Visited, { name, runtime }: Nara): void {
+  const keyPair = crypto.keyPair(seedOf(`${name} of the seed`));
+  const event = newSyncEvent("chau", clock.nowNs(), chauPayload(runtime.me));
+  broker.inject(chauTopic, utf8(encodeSyncEvent(signSyncEvent(event, name, keyPair))));
 }
 
 test("a crowd leaves Go naras their pings, and about one report of each arrival", async () => {
@@ -105,4 +115,40 @@ test("a Go nara that keeps restarting does not fill the other Go ledgers with he
     await visited.clock.pass({ minutes: 2 });
   }
   expect(visited.goNaras[0]!.ledger.events().filter(isHeartbeatEvent)).toHaveLength(1);
+});
+
+test("a new address waits for the heartbeats that refute a last will", async () => {
+  const visited = await startFlakyNetwork({ goCount: 2, seed: "" }, "tailnet");
+  const { clock } = visited;
+  await visited.start();
+  const pages = await openPages(visited, 5);
+  const heir = pages[4]!;
+  await clock.pass({ minutes: 3 });
+  // The hey_there with the address is due 6 s after the change.
+  const stopWatching = heir.runtime.mesh.onChange(() => {
+    stopWatching();
+    clock.after(5900, () => publishLastWill(visited, heir));
+  });
+  await visited.closePage(pages[0]!);
+  await clock.pass({ minutes: 1 });
+  expect(visited.goRecordsOf(heir.name)[0]?.meshIp).toContain("@");
+  expectOnline(visited, [heir]);
+});
+
+test("after a restart of the relay, a nara sends Go naras no zine until it is back on the plaza", async () => {
+  const visited = await startFlakyNetwork({ goCount: 2, seed: "" }, "tailnet");
+  const { clock, network, relay } = visited;
+  await visited.start();
+  const [page] = (await openPages(visited, 1)) as [Nara];
+  await clock.pass({ seconds: 70 });
+  await visited.stop();
+  publishLastWill(visited, page);
+  await clock.pass({ seconds: 30 });
+  relay.start();
+  network.mesh.plugIn(privateAddressOf(labelOfName(page.name)));
+  await clock.pass({ minutes: 3 });
+  relay.stop();
+  await visited.start();
+  await clock.pass({ minutes: 2 });
+  expectOnline(visited, [page]);
 });

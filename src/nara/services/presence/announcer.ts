@@ -237,8 +237,14 @@ export function createAnnouncer(
     // The server stores the last will per connection, so a new connection needs a new one.
     lastWill.renew();
     if (!hasNewAddress()) return;
-    cancelAddressChange = nara.after(addressDebounceMs, () => {
+    sendNewAddressAfter(addressDebounceMs);
+  };
+
+  const sendNewAddressAfter = (delayMs: number): void => {
+    cancelAddressChange = nara.after(delayMs, () => {
       if (!nara.plaza.isOpen() || !canSend() || !hasNewAddress()) return;
+      const holdMs = heartbeats.breakSilence();
+      if (holdMs > 0) return sendNewAddressAfter(holdMs);
       // Send a heartbeat first. A Go nara that considers this nara MISSING would otherwise count
       // the hey_there as a restart.
       heartbeats.send();

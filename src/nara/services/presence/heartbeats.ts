@@ -56,7 +56,8 @@ export interface Heartbeats {
   haveLapsed(): boolean;
   /**
    * While the plaza is down but the mesh works, Go naras can still ping this nara, so it does not
-   * count as absent.
+   * count as absent. That ends with an outage of the mesh, because the relay may then have published
+   * the last will.
    */
   canGossip(): boolean;
 }
@@ -97,6 +98,11 @@ export function createHeartbeats(nara: ServiceContext, canSend: () => boolean): 
   /** When Go naras last heard from this nara, or undefined if they need the next heartbeat. */
   let heardByGoAtNs: bigint | undefined;
   let greetedGoAtMs: number | undefined;
+  /** Whether the mesh has been down since the last heartbeat or hey_there on the plaza. */
+  let hasLostMesh = false;
+  nara.mesh.onChange(() => {
+    hasLostMesh ||= nara.mesh.unreachableReason() !== undefined;
+  });
 
   const isDueForGo = (): boolean => {
     const periodMs = nara.mesh.announcedAddress() === undefined ? goPeriodMs : heartbeatPeriodMs;
@@ -109,6 +115,7 @@ export function createHeartbeats(nara: ServiceContext, canSend: () => boolean): 
   const canGossip = (): boolean =>
     !nara.plaza.isOpen() &&
     nara.mesh.unreachableReason() === undefined &&
+    !hasLostMesh &&
     !haveLapsed() &&
     hasGoNeighbours(nara);
 
@@ -119,6 +126,7 @@ export function createHeartbeats(nara: ServiceContext, canSend: () => boolean): 
 
   const schedule = (untilNextMs: number): void => {
     cancelNext?.();
+    if (canSend()) hasLostMesh = nara.mesh.unreachableReason() !== undefined;
     // Record nothing if the message could not be sent. A heartbeat is sent again when the plaza
     // reconnects.
     if (canSend() || canGossip()) [lastSentNs, missedCount] = [clock.nowNs(), 0];
