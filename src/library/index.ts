@@ -111,10 +111,10 @@ export type {
 } from "../nara/runtime/behaviour.ts";
 export type {
   EventFilter,
-  EventQuery,
   EventReader,
   FilteredEvent,
   LedgerEvent,
+  LedgerQuery,
 } from "../nara/runtime/event-queries.ts";
 export type { FollowOptions, MissedEvents } from "../nara/runtime/follow.ts";
 export {

@@ -128,7 +128,7 @@ export interface NaraControls<View = LibraryView> extends EventReader {
   /** Calls `stop`, for `await using`. */
   [Symbol.asyncDispose](): Promise<void>;
   /**
-   * Resolves when neighbours have supplied their history, which takes a few seconds after `start`. Until
+   * Resolves when neighbours have supplied their history, which takes up to about ten seconds after `start`. Until
    * then, `events` and projections know only a part of the past.
    *
    * @throws `TypeError` if an option is invalid
@@ -144,6 +144,14 @@ export interface NaraControls<View = LibraryView> extends EventReader {
     kind: ServiceEventKind<Payload>,
     payload: NoInfer<Payload>,
   ): Result<ServiceEvent<Payload>, EmitError>;
+  /**
+   * Resolves when another nara has stored an event that `emit` has just returned. Fails if none has
+   * confirmed that within half a minute, or before the event was replaced or the nara stopped. Peers
+   * may still fetch the event later, while this nara runs.
+   */
+  waitForDelivery(
+    event: ServiceEvent,
+  ): Promise<Result<void, { readonly code: "not-delivered"; readonly message: string }>>;
   /** Returns the clout that this nara gives the nara `name`, and the events behind it. */
   explainClout(name: string): CloutExplanation;
   /** Adds a listener. Add it before `start`, so that it misses no event. */
@@ -401,6 +409,12 @@ export function createLibraryNara<Custom extends Service>(
       if (!isServiceEventKind(kind))
         throw new TypeError("emit takes a declaration from storedEvent.");
       return runtime.emit(kind, payload);
+    },
+    async waitForDelivery({ id }) {
+      if (typeof id !== "string") throw new TypeError("Expected the event that emit has returned.");
+      return (await Promise.race([history.deliveryOf(id), closed]))
+        ? ok(undefined)
+        : err({ code: "not-delivered", message: "No other nara has stored the event yet." });
     },
     events: runtime.events,
     follow: runtime.follow,

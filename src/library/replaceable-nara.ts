@@ -8,6 +8,7 @@ import type { Cancel } from "../nara/base/ports.ts";
 import { withCleanup } from "../nara/runtime/follow.ts";
 import type { Service } from "../nara/runtime/service.ts";
 import { asyncDispose, type LibraryNara, type NaraControls } from "./library-nara.ts";
+import type { Listener } from "./nara-events.ts";
 import { type StartOptions, validateStartOptions } from "./options.ts";
 
 export interface Replacements<Custom extends Service> {
@@ -18,8 +19,6 @@ export interface Replacements<Custom extends Service> {
   /** Releases what the naras share. */
   close?(): Promise<void>;
 }
-
-type Listener = (event: never) => unknown;
 
 /** `failed` is like `new`, except that the current nara is used up. */
 type Phase = "new" | "failed" | "started" | "stopped";
@@ -166,6 +165,7 @@ export function createReplaceableNara<Custom extends Service>(
     [asyncDispose]: stop,
     view: () => current.view(),
     events: (query) => current.events(query),
+    waitForDelivery: (event) => current.waitForDelivery(event),
     emit: (kind, payload) => current.emit(kind, payload),
     async waitForHistory(options) {
       // A start in progress may still replace the nara.

@@ -77,6 +77,16 @@ test("a program that starts, emits and stops leaves its event behind", async () 
   expect(votesAt(bob)).toEqual({ [script.name]: "soup" });
 });
 
+test("a nara learns whether another has stored its event", async () => {
+  const { network, ann, bob } = await meet();
+  const deliver = async () =>
+    network.run(ann.waitForDelivery(await unwrap(ann.emit(kudos, { to: "bob" }))));
+  expect(await deliver()).toEqual({ ok: true, value: undefined });
+  network.crash(bob);
+  await network.join();
+  expect(await deliver()).toMatchObject({ error: { code: "not-delivered" } });
+});
+
 test("a nara that does not run the service, or that version, stores none of its events", async () => {
   const { network, ann } = await meet();
   const voteV2 = storedEvent("poll:vote", struct({ rank: safeInt }), { version: 2 });

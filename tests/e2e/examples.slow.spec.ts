@@ -233,6 +233,7 @@ test.describe("the examples and the tutorials", () => {
       await page.getByLabel("Name").fill(name);
       await page.getByLabel("Message").fill(message);
       await page.getByRole("button", { name: "Sign" }).click();
+      await expect(page.getByRole("status")).toContainText("Thank you");
     };
     const both = [/^Hola <b>Beto, /, /^Hello!Ana, /];
 

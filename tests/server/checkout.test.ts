@@ -87,6 +87,11 @@ test("Biome has an exact version, because its rules change and pnpm ignores pack
   expect(devDependencies["@biomejs/biome"]).toMatch(/^\d+\.\d+\.\d+$/);
 });
 
+test("mqtt has an exact version, because a newer one may call a method that our stream lacks", () => {
+  const { dependencies } = JSON.parse(readFileSync("package.json", "utf8"));
+  expect(dependencies.mqtt).toMatch(/^\d+\.\d+\.\d+$/);
+});
+
 test("npm and pnpm have a policy for each install script", () => {
   const readJson = (path: string) => JSON.parse(readFileSync(path, "utf8"));
   const names = Object.entries<object>(readJson("package-lock.json").packages)

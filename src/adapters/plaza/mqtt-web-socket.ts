@@ -168,8 +168,8 @@ export function createWebSocketStream(
   socket.addEventListener("close", () => close());
 
   /**
-   * Implements only the stream methods that mqtt.js 5 calls. Errors reach mqtt.js as a `close`
-   * event.
+   * Implements only the stream methods that mqtt.js calls, which is why package.json pins its
+   * version. Errors reach mqtt.js as a `close` event.
    */
   const stream = {
     pipe: (to: Writable) => {

@@ -60,7 +60,7 @@ export interface EventFilter<Type extends EventType = EventType, Payload = never
  *
  * @category Events
  */
-export interface EventQuery<Type extends EventType = EventType, Payload = never>
+export interface LedgerQuery<Type extends EventType = EventType, Payload = never>
   extends EventFilter<Type, Payload> {
   /** Returns only this many events, the latest. Default: all. */
   readonly limit?: number | undefined;
@@ -88,7 +88,7 @@ export interface EventReader {
    * @throws `TypeError` if the query is invalid, or no service lists its `kind`
    */
   events<Type extends EventType = EventType, Payload = never>(
-    query?: EventQuery<Type, Payload>,
+    query?: LedgerQuery<Type, Payload>,
   ): FilteredEvent<Type, Payload>[];
   /**
    * Yields the matching events that enter the ledger from this call on, until the nara stops. They
@@ -111,7 +111,7 @@ export interface EventReader {
 }
 
 /** A filter, applied to one ledger. */
-export interface EventSelection<Selected> {
+export interface FilteredLedger<Selected> {
   matches(event: SyncEvent): boolean;
   /** Returns the matching events, oldest first. */
   find(): SyncEvent[];
@@ -167,7 +167,7 @@ export const onServiceEvent = <Payload>(
 ) => subscriberTo(state.ledger, selectEvents(state, { kind }))(listener);
 
 const subscriberTo =
-  <Selected>(ledger: Ledger, { matches, read }: EventSelection<Selected>) =>
+  <Selected>(ledger: Ledger, { matches, read }: FilteredLedger<Selected>) =>
   (listener: (event: Selected) => void) =>
     ledger.onAdd(({ event }) => matches(event) && listener(read(event)));
 
@@ -175,7 +175,7 @@ const subscriberTo =
 export function selectEvents<Type extends EventType, Payload>(
   { ledger, serviceKinds }: ReaderState,
   filter: EventFilter<Type, Payload>,
-): EventSelection<FilteredEvent<Type, Payload>> {
+): FilteredLedger<FilteredEvent<Type, Payload>> {
   const { kind } = filter;
   if (kind !== undefined && !serviceKinds.has(kind)) throw new TypeError(describeUndeclared(kind));
   const matches = (event: SyncEvent): boolean => matchesFilter(event, filter);

@@ -230,7 +230,10 @@ test("emitting a direct message without a recipient fails with the reason", () =
     },
   });
   createMockRuntime({ services: [lost], crypto });
-  expect(result).toMatchObject({ ok: false, error: expect.stringContaining("toId is empty") });
+  expect(result).toMatchObject({
+    ok: false,
+    error: { code: "not-sent", message: expect.stringContaining("toId is empty") },
+  });
 });
 
 test("signatures on the wire are base64 of 64 bytes", () => {

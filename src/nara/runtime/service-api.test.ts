@@ -122,7 +122,7 @@ test("the context of a service has no internals, also at run time", () => {
   const curious = service({ name: "curious", setup: (nara) => ({ nara }) });
   const { nara } = createIdleNara([curious]).runtime.apiOf(curious);
   expect(Object.keys(nara).sort().join(" ")).toBe(
-    "after clock contact drop emit every isQuiet log me neighbours on onRequest open personality random request seal supportOf viewChanged",
+    "after clock contact drop emit events every follow isQuiet log me neighbours on onRequest open personality random request seal supportOf viewChanged",
   );
   expect(Object.keys(nara.clock)).toEqual(["nowNs", "monotonicMs"]);
 });

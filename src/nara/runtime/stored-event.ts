@@ -126,13 +126,13 @@ export function storedEvent<Payload>(
 export const isServiceEventKind = (value: unknown): value is ServiceEventKind =>
   Object(value).type === "service-event";
 
-type PayloadFields = Pick<ServicePayload, "data" | "replaces">;
+type EncodedPayload = Pick<ServicePayload, "data" | "replaces">;
 
 /** Returns the fields for a payload, or why it is invalid. */
 export function encodePayload<Payload>(
   declared: ServiceEventKind<Payload>,
   payload: Payload,
-): Result<PayloadFields> {
+): Result<EncodedPayload> {
   try {
     return readFields(declared, declared.encode(payload));
   } catch (error) {
@@ -149,7 +149,7 @@ function assertSameTypes(decoded: unknown, given: unknown, path: string): void {
     assertSameTypes(value, Object(given)[field], `${path}.${field}`);
 }
 
-function readFields(declared: ServiceEventKind, data: string): Result<PayloadFields> {
+function readFields(declared: ServiceEventKind, data: string): Result<EncodedPayload> {
   try {
     const decoded = declared.decode(data);
     if (decoded === undefined) return err("it does not match the codec");

@@ -96,7 +96,7 @@ test("removing unsigned fields does not change the id", () => {
         const covered =
           (eventKinds[kind].withoutUnsignedFields as (p: unknown, s: bigint) => unknown) ??
           undefined;
-        const signedFields = covered?.(event.payload, nowNs);
+        const signedFields = covered?.(event.payload, nowNs) ?? event.payload;
         expect(eventId({ ...event, payload: signedFields } as SyncEvent)).toBe(event.id);
       },
     ),

@@ -434,6 +434,7 @@ export const historyService = builtInService({
       isChecked: bootstrapClient.isChecked,
       /** Resolves when peers have supplied the initial history, apart from checkpoints. */
       loaded,
+      deliveryOf: serviceEvents.deliveryOf,
       flushServiceEvents: serviceEvents.flush,
       /** Fetches the events that this nara has missed since `sinceNs` (Unix nanoseconds). */
       catchUp: (sinceNs: bigint) => detach(catchUp(sinceNs), nara.log),

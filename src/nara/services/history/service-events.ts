@@ -7,6 +7,7 @@
  * - Anti-entropy reaches all others. It runs separately from that of the built-in kinds, because few
  *   peers may share a kind, and because a page needs all of these events and not only a window.
  */
+import { BoundedMap } from "../../base/bounded-map.ts";
 import { detach } from "../../base/listeners.ts";
 import { retry, sleep } from "../../base/retry.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
@@ -25,6 +26,8 @@ export interface ServiceEventSync {
   recover(howdysMs: number): Promise<void>;
   /** Fetches what is new, and resolves with whether all of it has arrived. */
   pollNow(): Promise<boolean>;
+  /** Resolves with whether a peer has confirmed that it stores a recent event of this nara. */
+  deliveryOf(id: string): Promise<boolean>;
   /** Resolves when each new event has reached a peer, or the attempts have ended. */
   flush(): Promise<unknown>;
 }
@@ -35,6 +38,8 @@ const sendBackoff = { firstMs: 250, maxMs: 4000, maxRetries: 10 };
 const recoveryBackoff = { firstMs: 2000, maxMs: 60_000 };
 /** The longest time between two polls, and thus about the longest delay within a village. */
 const maxPeriodMs = 60_000;
+/** The number of this nara's latest events whose delivery is remembered. */
+const maxDeliveries = 1000;
 /** The number of authors whose rate is tracked. */
 const maxAuthors = 5000;
 
@@ -43,7 +48,7 @@ export function createServiceEventSync(
 ): ServiceEventSync {
   const { nara } = deps;
   const { me, ingestion, serviceKinds } = nara;
-  const deliveries = new Set<Promise<unknown>>();
+  const deliveries = new BoundedMap<string, Promise<boolean>>(maxDeliveries);
 
   /** Returns undefined until the nara's Status is known. */
   const findLabels = (name: string): readonly string[] | undefined =>
@@ -76,16 +81,24 @@ export function createServiceEventSync(
       void Promise.allSettled(requests).then(() => resolve(false));
     });
 
+  /** Retries until a peer has stored the event, or a newer one has replaced it. */
+  const deliver = async (event: SyncEventOf<"service">): Promise<boolean> => {
+    let isStored = false;
+    const attempt = async (): Promise<boolean> => {
+      if (!nara.ledger.has(event.id)) return true;
+      isStored = await send(event);
+      return isStored;
+    };
+    await retry(attempt, { ...sendBackoff, clock: nara });
+    return isStored;
+  };
+
   nara.onEvent((event) => {
     const isNew = event.emitter === me.name && ingestion.arrivalOf(event.id) === undefined;
     if (event.kind !== "service" || !isNew) return;
-    const attempt = async () => !nara.ledger.has(event.id) || send(event);
-    const delivery = retry(attempt, { ...sendBackoff, clock: nara });
-    deliveries.add(delivery);
-    detach(
-      delivery.finally(() => deliveries.delete(delivery)),
-      nara.log,
-    );
+    const delivery = deliver(event);
+    deliveries.set(event.id, delivery);
+    detach(delivery, nara.log);
   });
 
   const isWithinRate = createRateLimit(nara.clock, maxAuthors);
@@ -104,6 +117,7 @@ export function createServiceEventSync(
       await retry(pollNow, { ...recoveryBackoff, clock: nara });
     },
     pollNow,
-    flush: () => Promise.all(deliveries),
+    deliveryOf: async (id) => deliveries.get(id) ?? false,
+    flush: () => Promise.all(deliveries.values()),
   };
 }
