@@ -166,12 +166,14 @@ export interface NaraControls<View = LibraryView> extends EventReader {
   ): this;
   /** Adds a listener for the next event only. */
   once<Name extends keyof NaraEvents>(name: Name, listener: NaraListener<Name>): this;
+  /** Adds a listener for the next event of a service's kind only. */
   once<Payload>(
     kind: ServiceEventKind<Payload>,
     listener: (event: ServiceEvent<Payload>) => unknown,
   ): this;
   /** Removes a listener. */
   off<Name extends keyof NaraEvents>(name: Name, listener: NaraListener<Name>): this;
+  /** Removes a listener for a service's kind. */
   off<Payload>(
     kind: ServiceEventKind<Payload>,
     listener: (event: ServiceEvent<Payload>) => unknown,
