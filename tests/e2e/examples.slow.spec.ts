@@ -154,9 +154,10 @@ test.describe("the examples and the tutorials", () => {
     page,
   }) => {
     const app = join(folder, "react-app");
-    mkdirSync(join(app, "node_modules/@types"), { recursive: true });
+    for (const path of [app, join(folder, "node_modules/@types")])
+      mkdirSync(path, { recursive: true });
     for (const name of ["react", "react-dom", "@types/react", "@types/react-dom"])
-      symlinkSync(resolve("node_modules", name), join(app, "node_modules", name), "junction");
+      symlinkSync(resolve("node_modules", name), join(folder, "node_modules", name), "junction");
     const tutorial = readFileSync("docs/tutorials/library.md", "utf8");
     const [, recipe = ""] = /^```tsx\n(.*?)^```/ms.exec(tutorial) ?? [];
     const embed = `
