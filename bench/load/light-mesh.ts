@@ -15,13 +15,19 @@
  * | tease | about every ten minutes | one neighbour |
  */
 
+import { BoundedMap } from "../../src/nara/base/bounded-map.ts";
 import { maxBatchBytes, zineSpanNs } from "../../src/nara/base/limits.ts";
 import type { Cancel, MeshHandler, MeshResponse } from "../../src/nara/base/ports.ts";
 import { pick, shuffled } from "../../src/nara/base/random.ts";
 import { decodeGo, encodeGo } from "../../src/nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { isHeartbeat } from "../../src/nara/events/social.ts";
-import { encodeSyncEvent, newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
+import {
+  decodeSyncEvent,
+  encodeSyncEvent,
+  newSyncEvent,
+  type SyncEvent,
+} from "../../src/nara/events/sync-event.ts";
 import { isInIsolatedVillage } from "../../src/nara/life/go-naras.ts";
 import { pingResponse } from "../../src/nara/mesh/endpoints/peer-info.ts";
 import { nameHeader, signRequest, signResponse } from "../../src/nara/mesh/wire/auth.ts";
@@ -55,7 +61,8 @@ import {
   respondToSync,
 } from "../../src/nara/sync/sync-request.ts";
 import { readSyncResponse } from "../../src/nara/sync/sync-response.ts";
-import { writeZine } from "../../src/nara/sync/zine.ts";
+import { readZine, writeZine } from "../../src/nara/sync/zine.ts";
+import { storesEvent } from "../../src/nara/trust/personality-filter.ts";
 import {
   chattinessOf,
   type LightNara,
@@ -65,14 +72,16 @@ import {
 } from "./light-nara.ts";
 
 const requestLimits = { deadlineMs: 15_000, maxBodyBytes: maxBatchBytes };
+/** Enough for the events that arrive in the span of a zine, or between two polls of a feed. */
+const maxReceived = 2000;
 
 export function startLightMesh(nara: LightNara): void {
   const { me, clock, random, mesh, village } = nara;
   /**
-   * The naras with which this client has exchanged zines. Their events count as received directly
-   * from the author, so this client's zines include them.
+   * The ids of the events that this client has received over the mesh. The ledger is shared, so it
+   * also holds events that this client must neither pass on nor count as known.
    */
-  const zinePartners = new Set<string>();
+  const received = new BoundedMap<string, "first-hand" | "second-hand">(maxReceived);
   /** The private addresses of the neighbours, by name. Undefined while the look-up is pending. */
   const addresses = new Map<string, string | undefined>();
   const newsBeforeS = (Date.now() - sameTimeWithinMs) / 1000;
@@ -81,6 +90,20 @@ export function startLightMesh(nara: LightNara): void {
 
   const bootstrapNames = () => shuffled(mesh.bootstrapPeers(), random).map(({ name }) => name);
   const neighbourNames = () => shuffled(othersOf(nara), random).map(({ name }) => name);
+
+  const has = ({ id, emitter }: SyncEvent): boolean =>
+    emitter === me.name || village().isFromPlaza(id) || received.has(id);
+  const receive = (events: readonly SyncEvent[], from: string): void => {
+    for (const event of events) {
+      if (has(event) || !storesEvent(me.personality, event)) continue;
+      received.set(event.id, event.emitter === from ? "first-hand" : "second-hand");
+      village().store(event);
+    }
+  };
+  const receiveZine = async (body: Uint8Array | undefined): Promise<void> => {
+    const zine = body && (await runCoroutine(readZine(fromUtf8(body)), clock));
+    if (zine?.ok) receive(zine.value.events, zine.value.from);
+  };
 
   /**
    * Sends a mesh request to a neighbour. Returns the response body, or undefined if the request
@@ -123,34 +146,36 @@ export function startLightMesh(nara: LightNara): void {
     });
   };
 
-  /** Runs a job. The events go into the village's shared ledger. */
+  /** Runs a job against one peer. */
   const fetchEvents = async (peer: string, { query }: PullJob): Promise<void> => {
     const { mode, size, kinds: services, subjects, ids } = query;
     const sizes = { page_size: size, limit: size, max_events: size };
     const request = { from: me.name, mode, services, subjects, ids, unfiltered: true, ...sizes };
     const body = await sendTo(peer, "/events/sync", JSON.stringify(request));
     const list = body && (await runCoroutine(readSyncResponse(fromUtf8(body)), clock));
-    for (const event of list?.ok ? list.value.events : []) village().store(event);
+    if (list?.ok) receive(list.value.events, peer);
   };
 
   const epoch = clock.nowNs();
   let cursor = initialCursor;
-  /** The ledger is shared, so this assumes the worst: that no zine has delivered anything. */
   const pollFeed = async (): Promise<void> => {
     const hub = mesh.bootstrapPeers()[0]?.name ?? "";
-    const personality = { agreeableness: 50, sociability: 50, chill: 50 };
     const request = {
       ...changesRequest.zero(),
       cursor,
       kinds: ["social"],
-      personality,
+      personality: me.personality,
       window: true,
     };
     const body = await sendTo(hub, "/events/changes", encodeGo(changesRequest, request));
     const changes = body && decodeGo(changesResponse, fromUtf8(body));
     if (!changes?.ok) return;
     cursor = changes.value.cursor;
-    if (changes.value.ids?.length) await fetchEvents(hub, jobs.listed(changes.value.ids));
+    const ids = (changes.value.ids ?? []).filter((id) => {
+      const event = village().ledger.get(id);
+      return event === undefined || !has(event);
+    });
+    if (ids.length > 0) await fetchEvents(hub, jobs.listed(ids));
   };
 
   /** Fetches recent events and checkpoints from a bootstrap peer, as a nara does at startup. */
@@ -187,9 +212,9 @@ export function startLightMesh(nara: LightNara): void {
     const needsAll =
       !isInIsolatedVillage(mesh) &&
       !ledger.targeting("social", receiver).some((event) => isHeartbeat(event.payload));
-    const isPassedOn = ({ id, emitter, kind, payload }: SyncEvent): boolean =>
+    const isPassedOn = ({ id, kind, payload }: SyncEvent): boolean =>
       (needsAll || (kind === "social" && !isHeartbeat(payload))) &&
-      (isFromPlaza(id) || zinePartners.has(emitter));
+      (isFromPlaza(id) || received.get(id) === "first-hand");
     const contents = ledger
       .since(clock.nowNs() - zineSpanNs)
       .filter((event) => event.emitter === me.name || isPassedOn(event))
@@ -199,10 +224,8 @@ export function startLightMesh(nara: LightNara): void {
   const sendZines = (): void => {
     const count = receiverCount(true, random.fraction());
     const trusted = bootstrapNames().slice(0, trustedReceiverCount(count, random.fraction()));
-    for (const name of [...new Set([...trusted, ...neighbourNames()])].slice(0, count)) {
-      zinePartners.add(name);
-      void sendTo(name, "/gossip/zine", zineFor(name));
-    }
+    for (const name of [...new Set([...trusted, ...neighbourNames()])].slice(0, count))
+      void sendTo(name, "/gossip/zine", zineFor(name)).then(receiveZine);
   };
 
   const scheduleZines = (chattiness: number): void => {
@@ -212,18 +235,20 @@ export function startLightMesh(nara: LightNara): void {
     });
   };
 
-  const respondTo = ({ target, headers, body }: Parameters<MeshHandler>[0]): MeshResponse => {
+  const respondTo = async ({
+    target,
+    headers,
+    body,
+  }: Parameters<MeshHandler>[0]): Promise<MeshResponse> => {
     const { ledger, printEvent } = village();
     switch (target) {
       case "/ping": {
         const endpoint = { mesh_ip: "", public_key: me.publicKey };
         return goJsonResponse(pingResponse, { from: me.name, ...endpoint, t: clock.nowNs() });
       }
-      case "/gossip/zine": {
-        const sender = headers.get(nameHeader) ?? "";
-        zinePartners.add(sender);
-        return rawJsonResponse(zineFor(sender));
-      }
+      case "/gossip/zine":
+        await receiveZine(body);
+        return rawJsonResponse(zineFor(headers.get(nameHeader) ?? ""));
       case "/events/sync": {
         const request = readSyncRequest(fromUtf8(body));
         if (!request.ok) return notFound();
@@ -234,10 +259,18 @@ export function startLightMesh(nara: LightNara): void {
       case "/events/changes": {
         const request = decodeGo(changesRequest, fromUtf8(body));
         if (!request.ok) return notFound();
-        const changes = listChanges(request.value, { ledger, epoch, hasExpired: () => false });
+        const changes = listChanges(request.value, {
+          ledger: { ...ledger, mayShare: has },
+          epoch,
+          hasExpired: () => false,
+        });
         return goJsonResponse(changesResponse, changes);
       }
-      case "/dm":
+      case "/dm": {
+        const event = decodeSyncEvent(fromUtf8(body));
+        if (event.ok) receive([event.value], event.value.emitter);
+        return successResponse(me.name, true);
+      }
       case "/mesh/message":
         return successResponse(me.name, true);
       default:
@@ -246,7 +279,7 @@ export function startLightMesh(nara: LightNara): void {
   };
 
   mesh.serve(async (request) => {
-    const response = respondTo(request);
+    const response = await respondTo(request);
     if (!request.headers.has(nameHeader)) return response;
     const proof = signResponse(me, clock.nowNs(), response.body);
     return { ...response, headers: new Map([...response.headers, ...proof]) };
