@@ -47,7 +47,9 @@ import { chattinessOf, type LightNara, othersOf, signedBy } from "./light-nara.t
 import type { LightGreeting, LightListener, LightNeighbour } from "./light-village.ts";
 import type { VisitorSockets } from "./visitor-socket.ts";
 
-const eventFilters = Object.values(eventKinds).flatMap(({ plaza }) => plaza?.filter ?? []);
+const eventFilters = Object.values(eventKinds)
+  .flatMap(({ plaza }) => [plaza?.filter, plaza?.ownTopic])
+  .filter((filter) => filter !== undefined);
 
 export function startLightPresence(nara: LightNara, sockets: VisitorSockets): PlazaConnection {
   const { me, clock, random, mesh, village } = nara;
