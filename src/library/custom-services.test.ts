@@ -115,7 +115,10 @@ test("mistakes that only plain JavaScript allows have clear errors", async () =>
   expect(() => nara.on(shout, 2 as never)).toThrow("must be a function");
   expect(() => nara.onRequest(response as never, () => "")).toThrow("has no response");
   expect(() => nara.drop({} as never, "boring" as never)).toThrow("not a reason");
-  expect(nara.emit(response, "")).toEqual({ ok: false, error: "no service declares reply" });
+  expect(nara.emit(response, "")).toEqual({
+    ok: false,
+    error: { code: "undeclared", message: "no service declares reply" },
+  });
 });
 
 test.for([
