@@ -1,14 +1,11 @@
 /** Adds English messages to the failures that the library returns. */
+
 import type { ServiceCommands } from "../app/services/service-list.ts";
 import { errors } from "../locales/en/errors.ts";
-import {
-  type ErrorsOf,
-  type ErrorTexts,
-  errorText,
-  type Failure,
-  withDetail,
-} from "../nara/base/failure.ts";
+import { describeFailure, type FailureTexts } from "../locales/event-wording.ts";
+import { type ErrorsOf, type Failure, withDetail } from "../nara/base/failure.ts";
 import { err, type Result } from "../nara/base/result.ts";
+import { realName } from "../shared/display-name.ts";
 
 export type BuiltInError = ErrorsOf<ServiceCommands>;
 
@@ -38,7 +35,7 @@ export const notOffered = (feature: string) =>
   err({ code: "not-offered" as const, message: `This network does not offer ${feature}.` });
 
 /** The page's texts, except those whose remedy makes sense only in the page. */
-const messages: ErrorTexts<BuiltInError> = {
+const messages: FailureTexts<BuiltInError> = {
   ...errors,
   "read-only": "The nara is in read-only mode. Call setPreferences({ readOnly: false }).",
   stopped: "The nara has stopped.",
@@ -58,7 +55,10 @@ export const withMessage = <Value>(
     ? result
     : err({
         ...result.error,
-        message: withDetail(errorText(messages, result.error), result.error),
+        message: withDetail(
+          String(describeFailure(messages, result.error, realName)),
+          result.error,
+        ),
       });
 
 /** The failures with which the runtime rejects any command. */
@@ -70,6 +70,6 @@ export function withCustomMessage(result: Result<unknown, Failure & { message?: 
   const { error } = result;
   if (typeof error.code !== "string") throw new TypeError("A command must fail with a `code`.");
   const code = runtimeCodes.find((known) => known === error.code);
-  const text = code ? errorText<BuiltInError>(messages, { code }) : error.code;
+  const text = code ? String(messages[code]) : error.code;
   return err({ ...error, message: error.message ?? withDetail(text, error) });
 }

@@ -1,5 +1,7 @@
 import { expect, test } from "vitest";
+import { realName } from "../shared/display-name.ts";
 import { common as commonTexts } from "./en/common.ts";
+import { describeTrend } from "./event-wording.ts";
 
 const { character, duration, timeAgo } = commonTexts;
 
@@ -22,8 +24,10 @@ test("a personality is described in three words, even at the ends of the scale",
 });
 
 test("the founder of a trend is not described as copying it", () => {
-  expect(commonTexts.trend("bob-style", "ann")).toBe("copying bob's style");
-  expect(commonTexts.trend("bob-style", "bob")).toBe("started a trend");
+  const trendOf = (name: string) =>
+    String(describeTrend(commonTexts, { name, trend: "bob-style" }, realName));
+  expect(trendOf("ann")).toBe("copying bob's style");
+  expect(trendOf("bob")).toBe("started a trend");
 });
 
 test("times are shown in their largest unit", () => {

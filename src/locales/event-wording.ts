@@ -1,24 +1,65 @@
-/** Puts the facts of an event into the words of a language. */
+/** Puts events, jokes and failures into the words of a language. */
 
+import type { Failure } from "../nara/base/failure.ts";
 import type { EventFacts } from "../nara/events/event-facts.ts";
-import {
-  hasQuips,
-  type JokeSource,
-  jokeIndexOf,
-  type Quips,
-  withTarget,
-} from "../nara/events/quips.ts";
+import { hasQuips, type JokeSource, jokeIndexOf, type Quips } from "../nara/events/quips.ts";
+import { founderOf, trendNameOf } from "../nara/identity/appearance.ts";
+import { realName, type ShowName, type ShownName } from "../shared/display-name.ts";
+import { type Phrase, plain, type ShownText, withName } from "./phrase.ts";
+
+const nobody = realName("");
 
 /** The facts that a sentence can mention. With these values, it yields only its fixed words. */
-export const blankFacts = { actor: "", target: "", observer: "", signers: 0, serviceKind: "" };
+export const blankFacts = {
+  actor: nobody,
+  target: nobody,
+  observer: nobody,
+  signers: 0,
+  serviceKind: "",
+};
 
 export type EventSentences = Readonly<
-  Record<EventFacts["type"], (facts: typeof blankFacts) => string>
+  Record<EventFacts["type"], (facts: typeof blankFacts) => Phrase>
 >;
 
-/** Returns the sentence for an event. It contains the real names of the naras. */
-export const describeEvent = (sentences: EventSentences, facts: EventFacts): string =>
-  sentences[facts.type]({ ...blankFacts, ...facts });
+/** Returns the sentence for an event. */
+export const describeEvent = (
+  sentences: EventSentences,
+  facts: EventFacts,
+  shownName: ShowName,
+): Phrase =>
+  sentences[facts.type]({
+    ...blankFacts,
+    ...facts,
+    actor: shownName(facts.actor),
+    target: shownName(facts.target ?? ""),
+    observer: shownName(facts.observer ?? ""),
+  });
+
+/** A text for each code. A failure with a `name` also gets its display name, as `nara`. */
+export type FailureTexts<Errors extends Failure> = {
+  readonly [Each in Errors as Each["code"]]:
+    | string
+    | ((error: Each extends { name: string } ? Each & { nara: ShownName } : Each) => ShownText);
+};
+
+/** Like `errorText`, for failures that may be about a nara. */
+export function describeFailure<Errors extends Failure>(
+  texts: NoInfer<FailureTexts<Errors>>,
+  error: Errors,
+  shownName: ShowName,
+): ShownText {
+  const text: unknown = Reflect.get(texts, error.code);
+  if (typeof text !== "function") return String(text);
+  return text("name" in error ? { ...error, nara: shownName(String(error.name)) } : error);
+}
+
+/** Describes the trend that a nara follows, such as `bob-style`. */
+export const describeTrend = (
+  common: { trend(founder: ShownName | undefined): ShownText },
+  { name, trend }: { readonly name: string; readonly trend: string },
+  shownName: ShowName,
+): ShownText => common.trend(trend === trendNameOf(name) ? undefined : shownName(founderOf(trend)));
 
 export interface Jokes {
   readonly quips: Quips;
@@ -29,17 +70,26 @@ export interface Jokes {
 }
 
 /** Returns all jokes by the keys of `jokeKeyOf`. */
-export const jokesByKey = ({ quips, plain, about = {} }: Jokes): ReadonlyMap<string, string> =>
+export const jokesByKey = ({
+  quips,
+  plain: random,
+  about = {},
+}: Jokes): ReadonlyMap<string, string> =>
   new Map([
     ...Object.entries(about),
-    ...Object.entries({ ...quips, random: plain }).flatMap(([reason, jokes]) =>
+    ...Object.entries({ ...quips, random }).flatMap(([reason, jokes]) =>
       jokes.map((joke, index) => [`${reason} ${index}`, joke] as const),
     ),
   ]);
 
 /** Returns the joke of a tease, or its bare reason if there is no joke for it. */
-export function jokeOf({ quips, plain, about = {} }: Jokes, tease: JokeSource): string {
+export function jokeOf(
+  { quips, plain: withoutTopic, about = {} }: Jokes,
+  tease: JokeSource,
+  shownName: ShowName,
+): Phrase {
   const { reason, target } = tease;
-  if (!hasQuips(reason)) return (Object.hasOwn(about, reason) && about[reason]) || reason;
-  return withTarget((reason === "random" ? plain : quips[reason])[jokeIndexOf(tease)], target);
+  if (!hasQuips(reason)) return plain((Object.hasOwn(about, reason) && about[reason]) || reason);
+  const jokes = reason === "random" ? withoutTopic : quips[reason];
+  return withName(jokes[jokeIndexOf(tease)] ?? "", shownName(target));
 }

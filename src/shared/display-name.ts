@@ -14,6 +14,17 @@
 import { type CharacterId, characterName, characters } from "../app/base/characters.ts";
 import { rightToLeft } from "../nara/codec/written-text.ts";
 
+declare const isShown: unique symbol;
+
+/** A display name. Texts require this type, so that none of them is given a real name by mistake. */
+export type ShownName = string & { readonly [isShown]: true };
+
+/** Returns the display name for a real name. */
+export type ShowName = (name: string) => ShownName;
+
+/** Shows a name as it is: for programs, and where the real name is the point. */
+export const realName: ShowName = (name) => name as ShownName;
+
 /** Everything about a nara that affects its display name. */
 export interface NamedNara {
   readonly name: string;
@@ -34,9 +45,14 @@ type NameIndex = ReadonlyMap<string, readonly NamedNara[]>;
  *   `nobody` is for the user's own nara, and for a label that has the real name beside it.
  *   `everybody` is for a stranger where the other naras are unknown
  */
-export function displayName(
+export const displayName = (nara: NamedNara, distinctFrom: Others): ShownName =>
+  chooseName(nara, distinctFrom) as ShownName;
+
+type Others = NameIndex | "nobody" | "everybody";
+
+function chooseName(
   { name, nickname, character, publicKey }: NamedNara,
-  distinctFrom: NameIndex | "nobody" | "everybody",
+  distinctFrom: Others,
 ): string {
   if (character !== undefined) return characterName(character);
   const othersCalled = (word: string): readonly NamedNara[] =>
@@ -58,7 +74,7 @@ export function displayName(
 }
 
 /** Returns the display name for other websites, which never show a nickname. */
-export const publicName = ({ name, character, publicKey }: NamedNara): string =>
+export const publicName = ({ name, character, publicKey }: NamedNara): ShownName =>
   displayName(
     { name, character, publicKey },
     indexNames(characters.map((played) => ({ name: "", character: played }))),

@@ -1,9 +1,10 @@
 /** Texts that many views share, and the texts of the app shell. */
 
 import type { Personality } from "../../app/view/view.ts";
-import { founderOf, trendNameOf } from "../../nara/identity/appearance.ts";
 import type { ViewName } from "../../shared/addresses.ts";
+import type { ShownName } from "../../shared/display-name.ts";
 import { dateFormats, fifthOf, largestUnit, roundedAgeMs, withThinSpaces } from "../formats.ts";
+import { listOf, type Phrase, phrase, type ShownText } from "../phrase.ts";
 
 const smallNumbers = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
@@ -38,10 +39,11 @@ export const common = {
     return `${place}${isTeen ? "th" : (["th", "st", "nd", "rd"][place % 10] ?? "th")}`;
   },
   /** Formats a list of names: "alice", "alice and bob", "alice, bob and 3 more". */
-  listNames: (names: readonly string[]): string =>
-    names.length <= 2
-      ? names.join(" and ")
-      : `${names[0]}, ${names[1]} and ${names.length - 2} more`,
+  listNames: (names: readonly ShownName[]): Phrase =>
+    listOf(
+      "en-GB",
+      names.length <= 2 ? names : [...names.slice(0, 2), phrase`${names.length - 2} more`],
+    ),
   /** Describes a personality with one word for each of its three traits. */
   character: ({ agreeableness, sociability, chill }: Personality): readonly string[] => [
     fifthOf(agreeableness, ["contrary", "stubborn", "fair-minded", "easy-going", "sweet-tempered"]),
@@ -49,12 +51,9 @@ export const common = {
     fifthOf(chill, ["excitable", "restless", "steady", "calm", "unbothered"]),
   ],
   buzz: { quiet: "quiet", humming: "humming", buzzing: "buzzing", allAbuzz: "all abuzz" },
-  /**
-   * Describes the trend that a nara follows. The trend `bob-style` reads "copying bob's style", or
-   * "started a trend" if the wearer is bob.
-   */
-  trend: (trend: string, wearer: string): string =>
-    trend === trendNameOf(wearer) ? "started a trend" : `copying ${founderOf(trend)}'s style`,
+  /** Describes the trend that a nara follows. `founder` is undefined if the nara started it. */
+  trend: (founder: ShownName | undefined): ShownText =>
+    founder === undefined ? "started a trend" : phrase`copying ${founder}'s style`,
   online: {
     ONLINE: "awake",
     OFFLINE: "asleep",
@@ -70,7 +69,7 @@ export const dates = dateFormats("en-GB", "en");
 /** The title of each view, as shown in the browser tab and in link previews. */
 export const titles = {
   /** Replaces `views.report` on a site that takes no reports. */
-  block: (name: string) => `Block ${name}`,
+  block: (name: ShownName) => `Block ${name}`,
   views: {
     home: () => "nara",
     neighbours: () => "Neighbours",
@@ -94,7 +93,7 @@ export const titles = {
     settings: () => "Settings",
     network: () => "Network",
     about: () => "What is this?",
-  } satisfies Readonly<Record<ViewName, (subject: string) => string>>,
+  } satisfies Readonly<Record<ViewName, (subject: ShownName) => string>>,
 };
 
 /** The texts of the first paint: the loading screen, the navigation, and the user's nara. */
@@ -105,7 +104,7 @@ export const sharing = {
   share: "Share",
   linkCopied: "Link copied",
   embed: "Embed",
-  preview: (name: string) => `Preview of ${name}`,
+  preview: (name: ShownName) => `Preview of ${name}`,
   copyLine: "Paste this into your website:",
   sleepsWhileClosed: "Visitors see it asleep while its page is closed.",
   villageLink: "Meet the naras",

@@ -1,4 +1,5 @@
 /** Texts for linking devices, signing in and out, and account recovery. */
+import type { ShownName } from "../../shared/display-name.ts";
 
 export const linkErrors = {
   noConnection: "Can't reach the server. Check your connection and try again.",
@@ -81,9 +82,9 @@ export const devices = {
     caution:
       "Only continue if this link, code or file is your own. If someone sent it to you, they could read everything you write, even if the name looks right.",
     same: "You're already using this nara here.",
-    replaces: (name: string) =>
+    replaces: (name: ShownName) =>
       `This is a different nara from ${name}, the one you use here. It will replace ${name}, which you can bring back in Settings with its friends and letters.`,
-    accept: (name: string) => `Continue as ${name}`,
+    accept: (name: ShownName) => `Continue as ${name}`,
     cancel: "Cancel",
   },
   /**
@@ -96,11 +97,11 @@ export const devices = {
       "Your nara didn't arrive. Go back to the website and choose “Keep this nara” again.",
     caution:
       "Only continue if you chose “Keep this nara” on a website that you trust. Someone who fakes this link could read everything you write. The name stays the same, so that site can still recognise it.",
-    accept: (name: string) => `Keep ${name}`,
+    accept: (name: ShownName) => `Keep ${name}`,
   },
   signedIn: {
-    as: (name: string) => `You're signed in as ${name}.`,
-    adopted: (name: string) => `${name} has moved in, and is now your nara.`,
+    as: (name: ShownName) => `You're signed in as ${name}.`,
+    adopted: (name: ShownName) => `${name} has moved in, and is now your nara.`,
     restored: "Your backup has been restored.",
     data: {
       here: "Everything from your online backup is here.",
@@ -155,23 +156,23 @@ export const devices = {
   },
   erase: {
     title: "Delete my nara",
-    everywhere: (name: string) =>
+    everywhere: (name: ShownName) =>
       `This deletes ${name} from the server and this device, along with your friends list, letters, album and note. It will stop working on your other devices too.`,
-    onlyHere: (name: string) =>
+    onlyHere: (name: ShownName) =>
       `This deletes ${name} from this device, along with your friends list, letters, album and note. This site stores no copy, so other devices and backup files aren't affected.`,
-    untilRestart: (name: string) =>
+    untilRestart: (name: ShownName) =>
       `This deletes ${name} from the server and this device, along with your friends list, letters, album and note. This site keeps no lasting records, so another device or a backup file may bring it back later.`,
-    unknownScope: (name: string) =>
+    unknownScope: (name: ShownName) =>
       `This deletes ${name} from the server and this device, along with your friends list, letters, album and note. It may be permanent, even if you have a backup, but this site hasn't confirmed that.`,
     final: "This can't be undone, not even with a backup, a passkey or a recovery link.",
     others: "Friends keep the letters they've already received.",
     confirm: "I understand that my nara will be gone for good",
     confirmHere: "I understand that this may be the only copy of my nara",
-    button: (name: string) => `Delete ${name}`,
+    button: (name: ShownName) => `Delete ${name}`,
     deleting: "Deleting…",
   },
   erased: {
-    title: (name: string) => `${name} has been deleted`,
+    title: (name: ShownName) => `${name} has been deleted`,
     explanation:
       "This nara was deleted on another device or by whoever runs this site. It can't be used here again, even from a backup.",
     stillHere:
@@ -192,15 +193,15 @@ export const devices = {
   },
   otherDevice: {
     title: "Your nara is open on another device",
-    explanation: (name: string) => `${name} can only be awake on one device at a time.`,
+    explanation: (name: ShownName) => `${name} can only be awake on one device at a time.`,
     linkedTitle: "Device added",
-    linked: (name: string) =>
+    linked: (name: ShownName) =>
       `${name} is now signed in on your other device too. It's awake on one device at a time: the one you opened last.`,
     syncOff: "Sync is off, so each letter reaches only one device.",
     useHere: "Use here",
   },
   otherTab: {
-    title: (name: string) => `${name} is open in another tab`,
+    title: (name: ShownName) => `${name} is open in another tab`,
     explanation: "Close the other tab to continue here.",
   },
   errors: linkErrors,

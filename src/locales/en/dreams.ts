@@ -5,7 +5,9 @@
  * Captions are in the nara's voice: lower case, short and deadpan. Each language has its own jokes
  * rather than translations.
  */
+
 import type { Occasion, Place } from "../../app/services/dreams/places.ts";
+import type { ShownName } from "../../shared/display-name.ts";
 
 /**
  * The texts for one place, the setting of a dream's picture. Companions are other naras that appear
@@ -19,7 +21,7 @@ export interface PlaceTexts {
    */
   readonly alone: readonly [string, string];
   /** Captions that name the first companion. They must not assume the companion's gender. */
-  readonly together: readonly [(name: string) => string, (name: string) => string];
+  readonly together: readonly [(name: ShownName) => string, (name: ShownName) => string];
 }
 
 export const places: Readonly<Record<Place, PlaceTexts>> = {
@@ -254,9 +256,9 @@ export const labels = {
     hour < 12 ? "Good morning" : hour < 18 ? "Good afternoon" : "Good evening",
   wakeUp: "Wake up",
   afterNap: "Saved in your album. There'll be a new dream tomorrow.",
-  sendTo: (name: string) => `Send to ${name}`,
+  sendTo: (name: ShownName) => `Send to ${name}`,
   otherFriends: "Other friends",
-  sent: (name: string) => `On its way to ${name}.`,
+  sent: (name: ShownName) => `On its way to ${name}.`,
   share: "Share",
   sleepy: "Your nara looks sleepy. When it sleeps, it dreams.",
   napping: "Shh…",

@@ -1,5 +1,8 @@
 /** Texts for embeds, which show naras on other websites. */
 
+import type { ShownName } from "../../shared/display-name.ts";
+import { phrase } from "../phrase.ts";
+
 /**
  * Texts of the loader script. Keep them few, because `/embed.js` bundles them in every language.
  */
@@ -13,7 +16,7 @@ export const frame = {
   noConnection: "No connection.",
   asleep: "asleep",
   visit: "Visit",
-  touch: (name: string) => `Pat ${name}`,
+  touch: (name: ShownName) => `Pat ${name}`,
   unnamedTarget: "my friend",
   /** What a sleeping nara says when a visitor pats it, by temperament. */
   stirring: {
@@ -42,7 +45,7 @@ export const village = {
   starting: "Looking for other readers…",
   guestsHere: (count: number) => (count === 1 ? "1 reader here" : `${count} readers here`),
   you: "You",
-  yourNaraNamed: (name: string) => `${name}, your nara`,
+  yourNaraNamed: (name: ShownName) => phrase`${name}, your nara`,
   nobodyMet: "Seeing who's around…",
   /** Summaries for two or more naras, guests or residents, that do the same thing at once. */
   crowds: {
@@ -51,10 +54,10 @@ export const village = {
     leave: (count: number) => `${count} naras wave goodbye`,
   },
   chooseNara: "Pick a nara to wave, tease or play",
-  residentChosen: (name: string) => `${name} lives here. Wave, tease or play`,
-  guestChosen: (name: string) => `${name} is reading too. Wave, tease or play`,
-  waitingFor: (name: string) => `Waiting for ${name}…`,
-  othersHidden: (name: string) => `Others are hidden. You're ${name}`,
+  residentChosen: (name: ShownName) => phrase`${name} lives here. Wave, tease or play`,
+  guestChosen: (name: ShownName) => phrase`${name} is reading too. Wave, tease or play`,
+  waitingFor: (name: ShownName) => phrase`Waiting for ${name}…`,
+  othersHidden: (name: ShownName) => phrase`Others are hidden. You're ${name}`,
   showOthers: "Show others",
   hideOthers: "Hide others",
   sayHello: "Say hello",
@@ -71,8 +74,10 @@ export const village = {
   keepExplanation: "Keep yours, and it gets a page of its own, with new neighbours.",
   keep: "Keep this nara",
   bringOwn: "Bring my own nara",
-  continueInWindow: (name: string) => `Continue in the new window. ${name} will wait here.`,
-  guestMoved: (name: string) => `${name} has moved to its own page, so you have a new nara here.`,
+  continueInWindow: (name: ShownName) =>
+    phrase`Continue in the new window. ${name} will wait here.`,
+  guestMoved: (name: ShownName) =>
+    phrase`${name} has moved to its own page, so you have a new nara here.`,
   meetGuests: <Part>(website: Part) => ["Meet the readers of ", website, "?"],
   meetExplanation: <Part>(name: Part) => [
     name,

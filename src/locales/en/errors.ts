@@ -1,7 +1,12 @@
 /** The texts of expected failures, by code (nara/base/failure.ts). */
+
+import type { ShownName } from "../../shared/display-name.ts";
+import { phrase } from "../phrase.ts";
+
 export { connectionErrors } from "../../shared/connection-errors.ts";
 
-type Named = { readonly name: string };
+/** `nara` is the display name for the failure's `name` (`describeFailure`). */
+type Named = { readonly nara: ShownName };
 
 export const errors = {
   // The protocol.
@@ -9,11 +14,12 @@ export const errors = {
   "not-connected": "Your nara is offline. Try again in a minute.",
   duplicate: "You've just said that. Try again later.",
   "not-sent": "Couldn't send that. Try again later.",
-  unreachable: ({ name }: Named) => `Can't reach ${name}. Try again in a minute.`,
-  "not-met": ({ name }: Named) => `You haven't met ${name} yet. Try again when they're awake.`,
+  unreachable: ({ nara }: Named) => phrase`Can't reach ${nara}. Try again in a minute.`,
+  "not-met": ({ nara }: Named) =>
+    phrase`You haven't met ${nara} yet. Try again when they're awake.`,
   "self-tease": "You can't tease yourself. Pick a neighbour.",
-  "tease-cooldown": ({ name, remainingMin }: { name: string; remainingMin: number }) =>
-    `You've just teased ${name}. Try again in ${remainingMin} min.`,
+  "tease-cooldown": ({ nara, remainingMin }: { nara: ShownName; remainingMin: number }) =>
+    phrase`You've just teased ${nara}. Try again in ${remainingMin} min.`,
   "too-many-teases": "Too many teases. Try again in a minute.",
   "too-many-waves": "Too many waves. Try again in a minute.",
   "note-not-replicated":
@@ -53,16 +59,18 @@ export const errors = {
     `That isn't a soul: it has ${length} characters, and a soul has about 55.`,
   "soul-character": ({ character }: { character: string }) =>
     `That isn't a soul: souls never contain “${character}”. Check for typos.`,
-  "invalid-name": ({ name }: Named) =>
+  "invalid-name": ({ name }: { name: string }) =>
     `“${name}” isn't a valid name. Use 1 to 63 lowercase letters, numbers and hyphens, starting with a letter or number.`,
-  "generic-name": ({ name }: Named) => `“${name}” is too common a name. Choose another one.`,
+  "generic-name": ({ name }: { name: string }) =>
+    `“${name}” is too common a name. Choose another one.`,
 
   // Rock-paper-scissors.
-  "not-a-player": ({ name }: Named) => `${name} doesn't play games.`,
-  "still-playing": ({ name }: Named) => `Finish your game with ${name} first.`,
+  "not-a-player": ({ nara }: Named) => phrase`${nara} doesn't play games.`,
+  "still-playing": ({ nara }: Named) => phrase`Finish your game with ${nara} first.`,
   "too-many-games": "Too many games. Try again in a minute.",
-  "silent-player": ({ name }: Named) => `${name} isn't answering. Try another neighbour.`,
-  "unwilling-player": ({ name }: Named) => `${name} doesn't feel like playing. Try again later.`,
+  "silent-player": ({ nara }: Named) => phrase`${nara} isn't answering. Try another neighbour.`,
+  "unwilling-player": ({ nara }: Named) =>
+    phrase`${nara} doesn't feel like playing. Try again later.`,
 
   // Friends, invitations, letters and abuse reports.
   "not-a-friend": "You're not friends yet. Send an invitation first.",
@@ -78,21 +86,21 @@ export const errors = {
   "report-quota": "The server can't take any more reports today. Try again tomorrow.",
   "report-unsupported": "This site doesn't take reports.",
   "report-invalid": "This item can no longer be reported.",
-  "erased-recipient": ({ name }: Named) => `${name} has been deleted.`,
-  "too-many-friend-requests": ({ name }: Named) =>
-    `${name} has too many friend requests waiting. Try again later, or send an invitation link.`,
+  "erased-recipient": ({ nara }: Named) => phrase`${nara} has been deleted.`,
+  "too-many-friend-requests": ({ nara }: Named) =>
+    phrase`${nara} has too many friend requests waiting. Try again later, or send an invitation link.`,
   "unknown-invitation":
     "This invitation has expired or was withdrawn, or the link is incomplete. Ask your friend for a new one.",
   "friend-requests-off":
     "Friend requests are turned off on this server. Share an invitation link instead.",
-  "not-a-user": ({ name }: Named) => `${name} can't take friend requests.`,
+  "not-a-user": ({ nara }: Named) => phrase`${nara} can't take friend requests.`,
   "damaged-invitation":
     "This invitation is incomplete. Ask your friend to send the whole link again.",
   "own-invitation": "This is your own invitation. Send it to a friend.",
-  "false-invitation": ({ name }: Named) =>
-    `This invitation isn't from the ${name} who lives here. Ask for a new one.`,
-  "unknown-inviter": ({ name }: Named) =>
-    `There's no ${name} here. Ask your friend to open their nara, then try again.`,
+  "false-invitation": ({ nara }: Named) =>
+    phrase`This invitation isn't from the ${nara} who lives here. Ask for a new one.`,
+  "unknown-inviter": ({ nara }: Named) =>
+    phrase`There's no ${nara} here. Ask your friend to open their nara, then try again.`,
   "expired-invitation": "This invitation has expired. Ask your friend for a new one.",
   "withdrawn-invitation": "This invitation was withdrawn. Ask your friend for a new one.",
   "empty-letter": "Your letter is empty. Write something first.",
@@ -118,15 +126,17 @@ export const errors = {
   unexpected: "Something went wrong. Try again, or check the browser console for details.",
   starting: "Your nara is still waking up. Try again in a moment.",
   "no-nara": "You don't have a nara yet. Create one or restore a backup.",
-  "use-other-tab": ({ name }: Named) =>
-    `${name} is open in another tab. Switch to that tab or close it.`,
-  "close-other-tab": ({ name }: Named) => `${name} is open in another tab. Close that tab first.`,
-  "on-other-device": ({ name }: Named) =>
-    `${name} is open on another device. Choose “Use here” first.`,
+  "use-other-tab": ({ nara }: Named) =>
+    phrase`${nara} is open in another tab. Switch to that tab or close it.`,
+  "close-other-tab": ({ nara }: Named) =>
+    phrase`${nara} is open in another tab. Close that tab first.`,
+  "on-other-device": ({ nara }: Named) =>
+    phrase`${nara} is open on another device. Choose “Use here” first.`,
   "stored-meanwhile": "Another tab has just saved a nara, so nothing was changed here.",
 
-  "name-taken": ({ name }: Named) => `A neighbour is already called ${name}. Choose another name.`,
-  "hidden-name": ({ name }: Named) =>
+  "name-taken": ({ name }: { name: string }) =>
+    `A neighbour is already called ${name}. Choose another name.`,
+  "hidden-name": ({ name }: { name: string }) =>
     `Websites only show naras with generated names, so no one would see ${name}.`,
   "already-removed":
     "That nara has already been deleted. If you have a backup, restore it instead.",

@@ -1,6 +1,8 @@
 /** Texts for the Home page: a nara's birth, the diary, notices, and the install prompt. */
 
 import type { GameResult } from "../../app/base/hands.ts";
+import type { ShownName } from "../../shared/display-name.ts";
+import { type Phrase, phrase, plain } from "../phrase.ts";
 import { common, dates } from "./common.ts";
 
 /** Names and explains the two colours of the user's nara. */
@@ -64,42 +66,44 @@ export const diary = {
    * readers announce.
    */
   missed: <Part>(hidden: (words: string) => Part) => ["new", hidden(", while you were away")],
-  start: (name: string) => ({ text: `${name} wakes up`, detail: "and sees who's about" }),
+  start: (name: ShownName) => ({ text: phrase`${name} wakes up`, detail: "and sees who's about" }),
   presence: {
     howdy: {
-      one: (name: string) => `${name} says howdy`,
+      one: (name: ShownName) => phrase`${name} says howdy`,
       many: (count: number) => `${neighbours(count)} say howdy`,
       detail: "and waves",
     },
     arrival: {
-      one: (name: string) => `${name} drops in`,
+      one: (name: ShownName) => phrase`${name} drops in`,
       many: (count: number) => `${neighbours(count)} drop in`,
       detail: "pull up a chair",
     },
     goodbye: {
-      one: (name: string) => `${name} goes to sleep`,
+      one: (name: ShownName) => phrase`${name} goes to sleep`,
       many: (count: number) => `${neighbours(count)} go to sleep`,
       detail: "sleep tight",
     },
   },
   byYou: {
-    tease: (name: string) => `you tease ${name}`,
-    wave: (name: string) => `you wave at ${name}`,
-    stamp: (name: string) => `you answer ${name}'s postcard`,
+    tease: (name: ShownName) => phrase`you tease ${name}`,
+    wave: (name: ShownName) => phrase`you wave at ${name}`,
+    stamp: (name: ShownName) => phrase`you answer ${name}'s postcard`,
   },
   /** Interactions that another nara started. `target` is null if the target is the user's nara. */
   byOther: {
-    tease: (name: string, target: string | null) => `${name} teases ${target ?? "you"}`,
-    wave: (name: string, target: string | null) => `${name} waves at ${target ?? "you"}`,
-    stamp: (name: string, target: string | null) =>
-      `${name} answers ${target === null ? "your" : `${target}'s`} postcard`,
+    tease: (name: ShownName, target: ShownName | null) =>
+      phrase`${name} teases ${target ?? plain("you")}`,
+    wave: (name: ShownName, target: ShownName | null) =>
+      phrase`${name} waves at ${target ?? plain("you")}`,
+    stamp: (name: ShownName, target: ShownName | null) =>
+      phrase`${name} answers ${target === null ? plain("your") : phrase`${target}'s`} postcard`,
   },
-  quoted: (words: string) => `“${words}”`,
+  quoted: (words: Phrase) => phrase`“${words}”`,
   /** Marks a tease that another user's nara sent autonomously. */
-  ownIdea: (joke: string) => `unprompted: ${joke}`,
+  ownIdea: (joke: Phrase) => phrase`unprompted: ${joke}`,
   postcardHome: "your postcard is back",
-  postcardPassedOn: (name: string) => `a postcard passed on by ${name}`,
-  postcardFrom: (name: string) => `a postcard from ${name}`,
+  postcardPassedOn: (name: ShownName) => phrase`a postcard passed on by ${name}`,
+  postcardFrom: (name: ShownName) => phrase`a postcard from ${name}`,
   noteRecovered: { text: "your note is back", detail: "a neighbour looked after it" },
   trend: {
     start: "someone has to go first",
@@ -108,7 +112,7 @@ export const diary = {
   },
   game: ({ mine, theirs, outcome }: GameResult) =>
     `${mine} against ${theirs ?? "nothing"}: ${outcomes[outcome]}`,
-  gameWith: (name: string) => `a game with ${name}`,
+  gameWith: (name: ShownName) => phrase`a game with ${name}`,
 };
 
 const { duration } = common;

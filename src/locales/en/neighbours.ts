@@ -3,6 +3,8 @@
 import type { CharacterId } from "../../app/base/characters.ts";
 import type { Hand } from "../../app/base/hands.ts";
 import type { CloutOpinion, Personality, Score } from "../../app/view/view.ts";
+import type { ShownName } from "../../shared/display-name.ts";
+import { type Phrase, phrase, plain, type ShownText } from "../phrase.ts";
 import { common } from "./common.ts";
 
 const { ordinal } = common;
@@ -55,8 +57,14 @@ export const profile = {
     const [first, second, third] = common.character(personality);
     return `It's ${first}, ${second} and ${third}.`;
   },
-  wave: <Part>(name: string, hidden: (words: string) => Part) => ["Wave", hidden(` at ${name}`)],
-  tease: <Part>(name: string, hidden: (words: string) => Part) => ["Tease", hidden(` ${name}`)],
+  wave: <Part>(name: ShownName, hidden: (words: Phrase) => Part) => [
+    "Wave",
+    hidden(phrase` at ${name}`),
+  ],
+  tease: <Part>(name: ShownName, hidden: (words: Phrase) => Part) => [
+    "Tease",
+    hidden(phrase` ${name}`),
+  ],
   teaseAgainIn: (minutes: number) => `again in ${minutes} min`,
   play: "Play",
   livedHere: (ms: number) => `has lived here for ${common.age(ms)}`,
@@ -106,14 +114,14 @@ export const life = {
 
 /** Confirmations of a tease or a wave. The wording reflects how the message was delivered. */
 export const interactionResults = {
-  whispered: (words: string, name: string) => `“${words}”, you whisper to ${name}.`,
-  notRemembered: (words: string, name: string) =>
-    `“${words}”, you whisper to ${name}. In one ear and out the other.`,
-  called: (words: string, name: string) => `“${words}”, you call out to ${name}.`,
-  passedOn: (words: string, name: string) =>
-    `“${words}”. The neighbours will pass it on to ${name}.`,
-  waved: (name: string) => `You wave at ${name}.`,
-  waveOnItsWay: (name: string) => `You wave. ${name} will see it soon.`,
+  whispered: (words: Phrase, name: ShownName) => phrase`“${words}”, you whisper to ${name}.`,
+  notRemembered: (words: Phrase, name: ShownName) =>
+    phrase`“${words}”, you whisper to ${name}. In one ear and out the other.`,
+  called: (words: Phrase, name: ShownName) => phrase`“${words}”, you call out to ${name}.`,
+  passedOn: (words: Phrase, name: ShownName) =>
+    phrase`“${words}”. The neighbours will pass it on to ${name}.`,
+  waved: (name: ShownName) => phrase`You wave at ${name}.`,
+  waveOnItsWay: (name: ShownName) => phrase`You wave. ${name} will see it soon.`,
 };
 
 /** The verb for each winning hand, as in "rock blunts scissors". */
@@ -125,14 +133,14 @@ export const games = {
   choose: "Your move",
   play: "Play",
   playAgain: "Play again",
-  waitingFor: (name: string) => `Waiting for ${name}…`,
+  waitingFor: (name: ShownName) => phrase`Waiting for ${name}…`,
   hands: { rock: "Rock", paper: "Paper", scissors: "Scissors" },
-  won: (name: string, mine: Hand, theirs: Hand) =>
-    `Your ${mine} ${beats[mine]} ${name}'s ${theirs}.`,
-  lost: (name: string, mine: Hand, theirs: Hand) =>
-    `${name}'s ${theirs} ${beats[theirs]} your ${mine}.`,
+  won: (name: ShownName, mine: Hand, theirs: Hand) =>
+    phrase`Your ${plain(mine)} ${plain(beats[mine])} ${name}'s ${plain(theirs)}.`,
+  lost: (name: ShownName, mine: Hand, theirs: Hand) =>
+    phrase`${name}'s ${plain(theirs)} ${plain(beats[theirs])} your ${plain(mine)}.`,
   drawn: (both: Hand) => `You both chose ${both}.`,
-  forfeited: (name: string) => `${name} never showed its hand, so you win.`,
+  forfeited: (name: ShownName) => phrase`${name} never showed its hand, so you win.`,
   /**
    * A neighbour's reaction, which is shown after the result of a game. The key is the user's
    * result.
@@ -144,15 +152,15 @@ export const games = {
   },
   score: ({ won, lost, drawn }: Score) => `This visit: ${won} won, ${lost} lost, ${drawn} drawn.`,
   turns: {
-    "my turn": (name: string) => `${name} has made a move. Your turn.`,
-    "their turn": (name: string) => `${name}'s turn.`,
+    "my turn": (name: ShownName) => phrase`${name} has made a move. Your turn.`,
+    "their turn": (name: ShownName) => phrase`${name}'s turn.`,
   },
   turnNotes: { "my turn": "your turn", "their turn": "their turn" },
-  resultLater: (name: string) => `You'll see who won when ${name}'s back.`,
-  lastGame: (result: string) => `Last game: ${result}`,
-  standing: (name: string, { won, lost }: Score) => {
+  resultLater: (name: ShownName) => phrase`You'll see who won when ${name}'s back.`,
+  lastGame: (result: ShownText) => phrase`Last game: ${plain(result)}`,
+  standing: (name: ShownName, { won, lost }: Score) => {
     if (won === lost) return `It's ${won}–${lost}.`;
-    return won > lost ? `You lead ${won}–${lost}.` : `${name} leads ${lost}–${won}.`;
+    return won > lost ? `You lead ${won}–${lost}.` : phrase`${name} leads ${lost}–${won}.`;
   },
 };
 
@@ -198,7 +206,7 @@ export const clout = {
   nobodyHasClout: "No one has any clout yet. Try teasing someone!",
   you: "(you)",
   compare: "Compare with other opinions",
-  visit: (name: string) => `Visit ${name}`,
+  visit: (name: ShownName) => phrase`Visit ${name}`,
   seeOpinions: "See who thinks what of you",
   givesYou: <Part>(name: Part, points: Part, isGuess: boolean) => [
     name,
@@ -206,8 +214,8 @@ export const clout = {
     points,
   ],
   /** `subject` is undefined for a nara's opinion of itself. */
-  verdict: (giver: string, verdict: string, subject: string | undefined, isGuess: boolean) =>
-    `${giver} ${isGuess ? "probably " : ""}${verdict} ${subject ?? "itself"}`,
+  verdict: (giver: ShownName, verdict: string, subject: ShownName | undefined, isGuess: boolean) =>
+    phrase`${giver} ${plain(isGuess ? "probably " : "")}${plain(verdict)} ${subject ?? plain("itself")}`,
   verdicts: {
     poor: "thinks poorly of",
     neutral: "feels neutral about",
@@ -223,8 +231,8 @@ export const clout = {
     if (cause === "ignored") return `because it ignores ${cloutTopics[ignores]}`;
     return `${isInferred && !cause.startsWith("unseen") && cause !== "nothing" ? "probably " : ""}${cloutCauses[cause]}`;
   },
-  ignores: (giver: string, topic: keyof typeof cloutTopics) =>
-    `${giver} ignores ${cloutTopics[topic]}.`,
+  ignores: (giver: ShownName, topic: keyof typeof cloutTopics) =>
+    phrase`${giver} ignores ${plain(cloutTopics[topic])}.`,
   topics: {
     postcard: (count: number) => (count === 1 ? "1 postcard" : `${count} postcards`),
     "lost-postcard": (count: number) =>
@@ -240,16 +248,17 @@ export const clout = {
   notes: {
     postcard: () => "each stop earns a little, and getting home earns more",
     "lost-postcard": () => "the sender gets the blame",
-    tease: (giver: string) => `a tease earns clout if ${giver} likes it, and loses some otherwise`,
-    "guessed-tease": (giver: string) => `if ${giver} laughed as often as usual`,
+    tease: (giver: ShownName) =>
+      phrase`a tease earns clout if ${giver} likes it, and loses some otherwise`,
+    "guessed-tease": (giver: ShownName) => phrase`if ${giver} laughed as often as usual`,
     "kept-note": () => "keeping a neighbour's note safe",
     news: () => "gossip, and being seen to come or go",
-    unseen: (giver: string) => `${giver} may remember different events`,
+    unseen: (giver: ShownName) => phrase`${giver} may remember different events`,
   },
   objections: {
-    chill: (giver: string) => `${giver} is too chill to care`,
-    sociability: (giver: string) => `${giver} is too shy to care`,
-    agreeableness: (giver: string) => `${giver} is too agreeable to join in`,
+    chill: (giver: ShownName) => phrase`${giver} is too chill to care`,
+    sociability: (giver: ShownName) => phrase`${giver} is too shy to care`,
+    agreeableness: (giver: ShownName) => phrase`${giver} is too agreeable to join in`,
   },
 };
 
@@ -265,7 +274,7 @@ export const inviting = {
   makeNew: "Create an invitation",
   qrCode: "Invitation QR code",
   send: "Share link",
-  message: (name: string) => `${name} wants to be your friend on nara.`,
+  message: (name: ShownName) => `${name} wants to be your friend on nara.`,
   link: "Invitation link",
   validUntil: (time: string) => `Anyone with this link can accept until ${time}.`,
   accepted: (count: number) =>
@@ -299,10 +308,11 @@ export const friendship = {
   isInvited: "Your friend, though they haven't heard yet that you accepted.",
   sendRequest: "Ask to be friends",
   requestSent: "Request sent.",
-  requestSentWhileAway: (name: string) => `Request sent. It'll be waiting when ${name}'s back.`,
+  requestSentWhileAway: (name: ShownName) =>
+    phrase`Request sent. It'll be waiting when ${name}'s back.`,
   withdrawRequest: "Cancel request",
   pat: "Pat",
-  patted: (name: string) => `${name} will find out that someone stopped by.`,
+  patted: (name: ShownName) => phrase`${name} will find out that someone stopped by.`,
   writeLetter: "Write a letter",
   unread: (count: number) => `${count} unread`,
   isAsleep: "They're asleep right now.",
@@ -314,18 +324,20 @@ export const friendship = {
   },
   score: ({ won, lost, drawn }: Score) => `Games: ${won} won, ${lost} lost, ${drawn} drawn.`,
   mailErrors: {
-    serverFull: (name: string) =>
+    serverFull: (name: ShownName) =>
       `The server is full, so mail from ${name} may not reach you yet. Your nara will keep trying.`,
-    none: (name: string) => `On this site, mail only reaches ${name} while you're both online.`,
-    busy: (name: string) => `The server is busy. Your mail to ${name} will be sent automatically.`,
-    unreachable: (name: string) =>
+    none: (name: ShownName) => `On this site, mail only reaches ${name} while you're both online.`,
+    busy: (name: ShownName) =>
+      `The server is busy. Your mail to ${name} will be sent automatically.`,
+    unreachable: (name: ShownName) =>
       `Can't reach the server. Your mail to ${name} will be sent when you're back online.`,
-    "no-mailbox": (name: string) =>
+    "no-mailbox": (name: ShownName) =>
       `This site can't hold mail for ${name}, so yours will only arrive while you're both online.`,
-    full: (name: string) => `${name}'s mailbox is full. Your mail will be sent when there's room.`,
-    erased: (name: string) =>
+    full: (name: ShownName) =>
+      `${name}'s mailbox is full. Your mail will be sent when there's room.`,
+    erased: (name: ShownName) =>
       `${name} has been deleted and can't receive mail any more. You can still read your letters.`,
-    rejected: (name: string) =>
+    rejected: (name: ShownName) =>
       `${name} isn't accepting your mail. They may have blocked you, or removed you as a friend.`,
   },
   relations: { blocked: "Blocked", deleted: "Deleted" },
@@ -334,7 +346,7 @@ export const friendship = {
   blocked: "Blocked naras",
   isBlocked: "Blocked. You won't get their letters, postcards or friend requests.",
   remove: "Remove friend",
-  removeWarning: (name: string) =>
+  removeWarning: (name: ShownName) =>
     `This deletes all your letters with ${name} on all your devices, and ${name} won't be able to write to you. It can't be undone.`,
   confirmRemove: "Remove and delete letters",
   removed: "You're no longer friends.",

@@ -2,6 +2,7 @@
  * Texts for push notifications and their settings. The service worker bundles this file in every
  * language.
  */
+import type { ShownName } from "../../shared/display-name.ts";
 
 export const notifications = {
   offer: "Want to know when a friend writes?",
@@ -21,9 +22,9 @@ export const notifications = {
   notAllowed: "Notifications weren't allowed, so they're still off.",
   failed: "Couldn't turn on notifications. Try again in a minute.",
   titles: {
-    letter: (friend: string) => `A letter from ${friend}`,
-    move: (friend: string) => `${friend} made a move`,
-    accepted: (friend: string) => `${friend} accepted your invitation`,
+    letter: (friend: ShownName) => `A letter from ${friend}`,
+    move: (friend: ShownName) => `${friend} made a move`,
+    accepted: (friend: ShownName) => `${friend} accepted your invitation`,
   },
   bodies: {
     letter: "Tap to open it.",

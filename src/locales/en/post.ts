@@ -1,6 +1,8 @@
 /** Texts for postcards, the album, letters, and diary entries about friends and visitors. */
 
 import type { MailState } from "../../app/view/view.ts";
+import type { ShownName } from "../../shared/display-name.ts";
+import { phrase, plain } from "../phrase.ts";
 import { common, dates } from "./common.ts";
 
 /** Sending, tracking and reading postcards. */
@@ -27,9 +29,10 @@ export const postcards = {
   sendAgain: "Send again",
   discard: "Delete",
   perhapsLost: (since: string) => `Gone for ${since}. It may be lost, but it could still turn up.`,
-  seenBy: (since: string, names: readonly string[]) =>
-    `Sent ${since} ago, spotted by ${common.listNames(names)}.`,
-  takenBy: (since: string, name: string) => `Sent ${since} ago, picked up by ${name}.`,
+  seenBy: (since: string, names: readonly ShownName[]) =>
+    phrase`Sent ${plain(since)} ago, spotted by ${common.listNames(names)}.`,
+  takenBy: (since: string, name: ShownName) =>
+    phrase`Sent ${plain(since)} ago, picked up by ${name}.`,
   underWay: (since: string) => `Sent ${since} ago.`,
   returnedTitle: "Back home",
   watchJourney: "Watch your latest postcard's journey",
@@ -80,16 +83,17 @@ export const album = {
   showMore: "Show more",
   showJourney: "See its journey",
   share: "Share",
-  postcardFrom: (name: string) => `Postcard from ${name}`,
+  postcardFrom: (name: ShownName) => phrase`Postcard from ${name}`,
   postcardTitle: (journey: string) => `Postcard, ${journey}`,
-  stampFor: (name: string) => `Stamp for ${name}`,
-  stampFrom: (name: string) => `Stamp from ${name}`,
-  quoteOf: (writer: string, message: string) => `${writer} wrote: “${message}”`,
+  stampFor: (name: ShownName) => phrase`Stamp for ${name}`,
+  stampFrom: (name: ShownName) => phrase`Stamp from ${name}`,
+  quoteOf: (writer: ShownName, message: string) => `${writer} wrote: “${message}”`,
   stampGiven: (stamp: string) => `You replied with ${stamp}`,
-  stampReceived: (name: string, stamp: string) => `${name} replied to your postcard with ${stamp}`,
-  gameTitle: (name: string) => `Game with ${name}`,
+  stampReceived: (name: ShownName, stamp: string) =>
+    `${name} replied to your postcard with ${stamp}`,
+  gameTitle: (name: ShownName) => phrase`Game with ${name}`,
   /** Returns the alt text for the picture of an album item. */
-  description: (text: string, names: readonly string[]) =>
+  description: (text: string, names: readonly ShownName[]) =>
     `${text} Postmarked by ${common.listNames(names)}.`,
   certificateTitle: (signers: number) => `Certificate, signed by ${common.count(signers)} naras`,
   certificateText: (awakeMs: number) => `The neighbours agree: awake for ${common.age(awakeMs)}.`,
@@ -111,8 +115,8 @@ export const letters = {
   writeFirst: "Write the first letter",
   unopened: (count: number) => (count === 1 ? "A sealed letter" : `${count} sealed letters`),
   unread: (count: number) => (count === 1 ? "1 unread letter" : `${count} unread letters`),
-  from: (name: string, count: number) =>
-    `${count === 1 ? "A letter" : `${count} letters`} from ${name}`,
+  from: (name: ShownName, count: number) =>
+    phrase`${plain(count === 1 ? "A letter" : `${count} letters`)} from ${name}`,
   sealed: "sealed, only you can read it",
   open: "Open",
   conversation: "Conversation",
@@ -123,14 +127,14 @@ export const letters = {
       `asleep since ${[dates.time(atMs), "yesterday"][daysAgo] ?? pastDay(atMs, daysAgo)}`,
     elsewhere: "in another village",
   },
-  notAFriend: (name: string) => `You can write to ${name} once you're friends.`,
-  noLetters: (name: string) => `Say hello! Only you and ${name} can read these letters.`,
+  notAFriend: (name: ShownName) => `You can write to ${name} once you're friends.`,
+  noLetters: (name: ShownName) => `Say hello! Only you and ${name} can read these letters.`,
   showEarlier: "Show earlier letters",
   day: (atMs: number, daysAgo: number) => ["Today", "Yesterday"][daysAgo] ?? pastDay(atMs, daysAgo),
   you: "You",
   tapToOpen: (count: number) => (count === 1 ? "Tap to open" : `Tap to open ${count} letters`),
   field: "Your letter",
-  placeholder: (name: string) => `Dear ${name},`,
+  placeholder: (name: ShownName) => `Dear ${name},`,
   remaining: (count: number) => (count === 1 ? "1 character left" : `${count} characters left`),
   send: "Send",
   sendLetter: "Send letter",
@@ -144,17 +148,17 @@ export const letters = {
     full: (name) => `Not sent yet: ${name}'s mailbox is full. Your nara will keep trying.`,
     rejected: (name) => `Not delivered: ${name} isn't accepting your letters.`,
     erased: (name) => `Not delivered: ${name} has been deleted.`,
-  } as Readonly<Record<DeliveryState, (name: string) => string>>,
+  } as Readonly<Record<DeliveryState, (name: ShownName) => string>>,
 };
 
 /** Diary entries about friends, and about pats from visitors. */
 export const friendNews = {
-  accepted: (name: string) => ({ text: `${name} said yes`, detail: "you're friends now" }),
-  letter: (name: string) => `${name} wrote to you`,
+  accepted: (name: ShownName) => ({ text: phrase`${name} said yes`, detail: "you're friends now" }),
+  letter: (name: ShownName) => phrase`${name} wrote to you`,
   sealed: "still sealed",
   read: "read it again, or reply",
   wave: "thinking of you",
-  myTurn: (name: string) => ({ text: `${name} made a move`, detail: "your turn" }),
+  myTurn: (name: ShownName) => ({ text: phrase`${name} made a move`, detail: "your turn" }),
   pats: (count: number) => ({
     text:
       count === 1

@@ -3,18 +3,21 @@
  * captions and speech bubbles.
  */
 
+import type { ShownName } from "../../shared/display-name.ts";
 import type { Jokes } from "../event-wording.ts";
+import { type Phrase, phrase, plain, type ShownText } from "../phrase.ts";
 import { common } from "./common.ts";
 import { quips } from "./quips.ts";
 
 /** The name of a nara, or null for the user's own nara, which the texts call "you". */
-export type Who = string | null;
+export type Who = ShownName | null;
 
 const { age, countInWords } = common;
-const named = (who: Who): string => who ?? "you";
-const says = (who: Who, verb: string): string => (who === null ? `you ${verb}` : `${who} ${verb}s`);
-const owned = (who: Who): string => (who === null ? "your" : `${who}'s`);
-const player = (isUser: boolean): string => (isUser ? "you" : "your nara");
+const named = (who: Who): ShownName | Phrase => who ?? plain("you");
+const says = (who: Who, verb: string): Phrase =>
+  who === null ? plain(`you ${verb}`) : phrase`${who} ${plain(verb)}s`;
+const owned = (who: Who): Phrase => (who === null ? plain("your") : phrase`${who}'s`);
+const player = (isUser: boolean): Phrase => plain(isUser ? "you" : "your nara");
 const neighbours = (count: number): string => `${countInWords(count)} neighbours`;
 
 /** The captions, buttons and speech bubbles of scenes. */
@@ -49,56 +52,60 @@ export const scene = {
   /** This text must fit into one line on a phone. */
   trendExplanation: "That hat is a trend. Naras copy each other.",
   hill: "On the hill",
-  onHill: (name: string) => `${name}, on the hill`,
+  onHill: (name: ShownName) => `${name}, on the hill`,
   /** The caption of each scene. A caption has at most ten words, and is in the present tense. */
   sentences: {
-    howdy: (actor: Who) => `${says(actor, "say")} howdy`,
-    arrival: (actor: Who) => `${says(actor, "drop")} in`,
-    goodbye: (actor: Who) => `${says(actor, "head")} off to bed`,
-    restart: (actor: Who) => `${says(actor, "wake")} up from a nap`,
-    missing: (actor: Who) => `no one's heard from ${named(actor)} in a while`,
-    tease: (actor: Who, target: Who) => `${says(actor, "tease")} ${named(target)}`,
+    howdy: (actor: Who) => phrase`${says(actor, "say")} howdy`,
+    arrival: (actor: Who) => phrase`${says(actor, "drop")} in`,
+    goodbye: (actor: Who) => phrase`${says(actor, "head")} off to bed`,
+    restart: (actor: Who) => phrase`${says(actor, "wake")} up from a nap`,
+    missing: (actor: Who) => phrase`no one's heard from ${named(actor)} in a while`,
+    tease: (actor: Who, target: Who) => phrase`${says(actor, "tease")} ${named(target)}`,
     /** Describes a tease that another user's nara sent autonomously. */
-    ownIdea: (actor: string, target: Who) => `${actor} teases ${named(target)}, unprompted`,
-    wave: (actor: Who, target: Who) => `${says(actor, "wave")} at ${named(target)}`,
-    stamp: (actor: Who, target: Who) => `${says(actor, "answer")} ${owned(target)} postcard`,
+    ownIdea: (actor: ShownName, target: Who) =>
+      phrase`${actor} teases ${named(target)}, unprompted`,
+    wave: (actor: Who, target: Who) => phrase`${says(actor, "wave")} at ${named(target)}`,
+    stamp: (actor: Who, target: Who) => phrase`${says(actor, "answer")} ${owned(target)} postcard`,
     postcardHop: (actor: Who, target: Who) =>
-      `${says(actor, "stamp")} ${target === null ? "your postcard" : `a postcard for ${target}`}`,
-    postcardEnd: (target: Who) =>
-      target === null ? "your postcard flies home" : `a postcard flies to ${target}`,
+      phrase`${says(actor, "stamp")} ${target === null ? plain("your postcard") : phrase`a postcard for ${target}`}`,
+    postcardEnd: (target: Who): ShownText =>
+      target === null ? "your postcard flies home" : phrase`a postcard flies to ${target}`,
     postcardTravels: "your postcard is doing the rounds…",
     postcardHome: (stamps: number) =>
       `your postcard is back, with ${countInWords(stamps)} ${stamps === 1 ? "stamp" : "stamps"}`,
-    postcardCarried: (writer: string) => `you pass on ${writer}'s postcard`,
-    postcardPassedOn: (carrier: string) => `a postcard arrives, passed on by ${carrier}`,
-    postcardNamesMe: (writer: string) => `${writer}'s postcard mentions you`,
-    "note-kept": (actor: Who, target: Who) => `${says(actor, "keep")} ${owned(target)} note safe`,
+    postcardCarried: (writer: ShownName) => phrase`you pass on ${writer}'s postcard`,
+    postcardPassedOn: (carrier: ShownName) => phrase`a postcard arrives, passed on by ${carrier}`,
+    postcardNamesMe: (writer: ShownName) => phrase`${writer}'s postcard mentions you`,
+    "note-kept": (actor: Who, target: Who) =>
+      phrase`${says(actor, "keep")} ${owned(target)} note safe`,
     checkpoint: (actor: Who, uptimeMs: number) =>
-      `it's official: ${actor ?? "your nara"} has been awake for ${age(uptimeMs)}`,
+      phrase`it's official: ${actor ?? plain("your nara")} has been awake for ${plain(age(uptimeMs))}`,
     /**
      * Captions of a game. `isUser` is true if the user chose the hand, and false if the nara played
      * autonomously.
      */
     game: {
-      begins: (other: string, isUser: boolean) =>
-        `${player(isUser)} and ${other} play rock-paper-scissors…`,
-      won: (other: string, isUser: boolean) =>
-        `${isUser ? "you beat" : "your nara beats"} ${other} at rock-paper-scissors`,
-      lost: (other: string, isUser: boolean) =>
-        `${other} beats ${player(isUser)} at rock-paper-scissors`,
-      drawn: (other: string, isUser: boolean) =>
-        `${player(isUser)} and ${other} draw at rock-paper-scissors`,
+      begins: (other: ShownName, isUser: boolean) =>
+        phrase`${player(isUser)} and ${other} play rock-paper-scissors…`,
+      won: (other: ShownName, isUser: boolean) =>
+        phrase`${plain(isUser ? "you beat" : "your nara beats")} ${other} at rock-paper-scissors`,
+      lost: (other: ShownName, isUser: boolean) =>
+        phrase`${other} beats ${player(isUser)} at rock-paper-scissors`,
+      drawn: (other: ShownName, isUser: boolean) =>
+        phrase`${player(isUser)} and ${other} draw at rock-paper-scissors`,
     },
-    joinsTrend: (actor: string) => `${actor} tries a new look`,
-    leavesTrend: (actor: string) => `${actor} is over that trend`,
+    joinsTrend: (actor: ShownName) => phrase`${actor} tries a new look`,
+    leavesTrend: (actor: ShownName) => phrase`${actor} is over that trend`,
     /** `founder` is undefined if the user's nara started the trend. */
     ownTrend: {
       start: () => "you start a style of your own",
-      join: (founder?: string) => `you copy ${founder ? `${founder}'s` : "your own"} style`,
-      leave: (founder?: string) => `you give up ${founder ? `${founder}'s` : "your own"} style`,
+      join: (founder?: ShownName) =>
+        phrase`you copy ${founder ? phrase`${founder}'s` : plain("your own")} style`,
+      leave: (founder?: ShownName) =>
+        phrase`you give up ${founder ? phrase`${founder}'s` : plain("your own")} style`,
     },
-    letter: (actor: Who) => `${named(actor)} sends you a letter`,
-    zine: (actor: Who) => `${named(actor)} brings you some gossip`,
+    letter: (actor: Who) => phrase`${named(actor)} sends you a letter`,
+    zine: (actor: Who) => phrase`${named(actor)} brings you some gossip`,
   },
   /** Captions for two or more neighbours that do the same thing at once. */
   crowds: {
@@ -233,9 +240,9 @@ export const scene = {
       lively: ["chau! chau!", "race you to bed!"],
     },
     /** Shown below the message of a postcard that the user's nara forwards. */
-    writtenBy: (writer: string) => `from ${writer}`,
-    passedOnBy: (carrier: string) => `passed on by ${carrier}`,
-    rumour: (actor: string, target: string) => `${actor} teases ${target}`,
+    writtenBy: (writer: ShownName) => `from ${writer}`,
+    passedOnBy: (carrier: ShownName) => `passed on by ${carrier}`,
+    rumour: (actor: ShownName, target: ShownName) => phrase`${actor} teases ${target}`,
     foldedPostcard: "Message hidden",
     gotLetter: ["a letter! for me!", "ooh, a letter", "a letter! a real one!"],
     waking: ["…what day is it?", "i was resting my eyes", "five more minutes"],
@@ -327,7 +334,7 @@ export const jokes: Jokes = {
 export const touch = {
   /** Builds a sentence from one of the reactions below. */
   withoutName: (reaction: string) => `it ${reaction}`,
-  withName: (name: string, reaction: string) => `${name} ${reaction}`,
+  withName: (name: ShownName, reaction: string) => phrase`${name} ${plain(reaction)}`,
   /** Reactions to a pat, keyed by personality trait. */
   pat: {
     calm: ["hums, very low.", "leans into your hand.", "doesn't even blink."],

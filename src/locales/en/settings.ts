@@ -1,4 +1,5 @@
 /** Texts for the Me page, the notebook, the help page and the settings. */
+import type { ShownName } from "../../shared/display-name.ts";
 
 /** The Me page, which shows the user's nara and links to the other pages. */
 export const me = {
@@ -182,9 +183,9 @@ export const name = {
   replacedNaras: "Replaced naras",
   aboutReplaced:
     "A nara you replace stays on this device until you remove it. You can bring it back with its friends and letters, but without its memories. If it's open on another device, it'll close there.",
-  bringBack: (name: string) => `Bring back ${name}`,
+  bringBack: (name: ShownName) => `Bring back ${name}`,
   remove: "Remove",
-  removeWarning: (name: string) =>
+  removeWarning: (name: ShownName) =>
     `This may be the only copy of ${name} and its friends, letters, note and album. Removing it can't be undone.`,
   friendCount: (count: number) => `${count} ${count === 1 ? "friend" : "friends"}`,
   replacedWhen: (ago: string) => `replaced ${ago}`,
@@ -205,7 +206,7 @@ export const backup = {
     "Your friends, letters, note and album couldn't be read, so this backup doesn't include them.",
   friendsStay:
     "Your friends, letters, note and album stay with your current nara. Back it up to keep them.",
-  savePresent: (name: string) => `Save a backup of ${name}`,
+  savePresent: (name: ShownName) => `Save a backup of ${name}`,
 };
 
 /** The screen that is shown when the stored nara cannot be read. */

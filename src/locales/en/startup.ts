@@ -1,4 +1,5 @@
 /** The texts that the page may need before the rest of the catalogue has loaded. */
+import type { ShownName } from "../../shared/display-name.ts";
 
 export const firstScreen = {
   starting: "Your nara is waking up…",
@@ -10,7 +11,7 @@ export const firstScreen = {
   pages: { home: "Home", neighbours: "Neighbours", post: "Post", network: "Network", me: "Me" },
   labLink: "Watch a whole network in the lab",
   yourNara: "Your nara",
-  pat: (name: string) => `Pat ${name}`,
+  pat: (name: ShownName) => `Pat ${name}`,
 };
 
 /** The fallback that an error boundary shows in place of a failed component. */

@@ -1,6 +1,6 @@
-import { founderOf, trendNameOf } from "../../nara/identity/appearance.ts";
 import type * as english from "../en/common.ts";
 import { dateFormats, fifthOf, largestUnit, roundedAgeMs, withThinSpaces } from "../formats.ts";
+import { listOf, phrase } from "../phrase.ts";
 
 const smallNumbers = [
   "cero",
@@ -37,8 +37,9 @@ export const common: typeof english.common = {
   count: withThinSpaces,
   ordinal: (place) => `${place}.º`,
   listNames: (names) =>
-    new Intl.ListFormat("es").format(
-      names.length <= 2 ? names : [...names.slice(0, 2), `${names.length - 2} más`],
+    listOf(
+      "es",
+      names.length <= 2 ? names : [...names.slice(0, 2), phrase`${names.length - 2} más`],
     ),
   character: ({ agreeableness, sociability, chill }) => [
     fifthOf(agreeableness, ["respondón", "terco", "razonable", "de buen trato", "un encanto"]),
@@ -52,10 +53,8 @@ export const common: typeof english.common = {
     fifthOf(chill, ["un torbellino", "inquieto", "sereno", "tranquilo", "imperturbable"]),
   ],
   buzz: { quiet: "en calma", humming: "animado", buzzing: "muy animado", allAbuzz: "alborotado" },
-  trend: (trend, wearer) =>
-    trend === trendNameOf(wearer)
-      ? "ha lanzado una moda"
-      : `copia el estilo de ${founderOf(trend)}`,
+  trend: (founder) =>
+    founder === undefined ? "ha lanzado una moda" : phrase`copia el estilo de ${founder}`,
   online: {
     ONLINE: "despierto",
     OFFLINE: "dormido",

@@ -1,4 +1,5 @@
 import type * as english from "../en/embed.ts";
+import { phrase } from "../phrase.ts";
 
 export const embed: typeof english.embed = {
   villageTitle: "Quienes leen esta web, en versión nara",
@@ -38,7 +39,7 @@ export const village: typeof english.village = {
   starting: "Buscando a otros lectores…",
   guestsHere: (count) => (count === 1 ? "1 lector por aquí" : `${count} lectores por aquí`),
   you: "Tú",
-  yourNaraNamed: (name) => `${name}, tu nara`,
+  yourNaraNamed: (name) => phrase`${name}, tu nara`,
   nobodyMet: "A ver quién anda por aquí…",
   crowds: {
     greet: (count) => `${count} naras se acercan a saludar`,
@@ -46,10 +47,10 @@ export const village: typeof english.village = {
     leave: (count) => `${count} naras se despiden`,
   },
   chooseNara: "Elige un nara para saludar, bromear o jugar",
-  residentChosen: (name) => `${name} vive aquí. Saluda, bromea o juega`,
-  guestChosen: (name) => `${name} también está leyendo. Saluda, bromea o juega`,
-  waitingFor: (name) => `Esperando a ${name}…`,
-  othersHidden: (name) => `Los demás están ocultos. Tú eres ${name}`,
+  residentChosen: (name) => phrase`${name} vive aquí. Saluda, bromea o juega`,
+  guestChosen: (name) => phrase`${name} también está leyendo. Saluda, bromea o juega`,
+  waitingFor: (name) => phrase`Esperando a ${name}…`,
+  othersHidden: (name) => phrase`Los demás están ocultos. Tú eres ${name}`,
   showOthers: "Ver a los demás",
   hideOthers: "Ocultar a los demás",
   sayHello: "Di hola",
@@ -66,9 +67,9 @@ export const village: typeof english.village = {
   keepExplanation: "Si te lo quedas, tendrá su propia página y vecinos nuevos.",
   keep: "Quedarme este nara",
   bringOwn: "Traer mi nara",
-  continueInWindow: (name) => `Continúa en la ventana nueva. ${name} te espera aquí.`,
+  continueInWindow: (name) => phrase`Continúa en la ventana nueva. ${name} te espera aquí.`,
   guestMoved: (name) =>
-    `${name} se ha mudado a su propia página, así que aquí tienes un nara nuevo.`,
+    phrase`${name} se ha mudado a su propia página, así que aquí tienes un nara nuevo.`,
   meetGuests: (website) => ["¿Quieres conocer a los lectores de ", website, "?"],
   meetExplanation: (name) => [
     name,

@@ -1,15 +1,16 @@
 import type * as english from "../en/errors.ts";
+import { phrase } from "../phrase.ts";
 
 export const errors: typeof english.errors = {
   "read-only": "Tu nara está en modo de solo lectura. Desactívalo en Yo › Ajustes › Red y memoria.",
   "not-connected": "Tu nara no tiene conexión. Inténtalo en un minuto.",
   duplicate: "Acabas de decir eso. Inténtalo más tarde.",
   "not-sent": "No se pudo enviar. Inténtalo más tarde.",
-  unreachable: ({ name }) => `No se puede contactar con ${name}. Inténtalo en un minuto.`,
-  "not-met": ({ name }) => `Aún no conoces a ${name}. Inténtalo cuando se despierte.`,
+  unreachable: ({ nara }) => phrase`No se puede contactar con ${nara}. Inténtalo en un minuto.`,
+  "not-met": ({ nara }) => phrase`Aún no conoces a ${nara}. Inténtalo cuando se despierte.`,
   "self-tease": "No puedes hacerte una broma a ti. Elige a un vecino.",
-  "tease-cooldown": ({ name, remainingMin }) =>
-    `Acabas de hacerle una broma a ${name}. Inténtalo en ${remainingMin} min.`,
+  "tease-cooldown": ({ nara, remainingMin }) =>
+    phrase`Acabas de hacerle una broma a ${nara}. Inténtalo en ${remainingMin} min.`,
   "too-many-teases": "Demasiadas bromas. Inténtalo en un minuto.",
   "too-many-waves": "Demasiados saludos. Inténtalo en un minuto.",
   "note-not-replicated":
@@ -49,11 +50,11 @@ export const errors: typeof english.errors = {
     `«${name}» no es un nombre válido. Usa de 1 a 63 minúsculas (a–z), números y guiones, sin empezar por guion.`,
   "generic-name": ({ name }) => `«${name}» es un nombre demasiado común. Elige otro.`,
 
-  "not-a-player": ({ name }) => `${name} no sabe jugar.`,
-  "still-playing": ({ name }) => `Termina primero tu partida con ${name}.`,
+  "not-a-player": ({ nara }) => phrase`${nara} no sabe jugar.`,
+  "still-playing": ({ nara }) => phrase`Termina primero tu partida con ${nara}.`,
   "too-many-games": "Demasiadas partidas. Inténtalo en un minuto.",
-  "silent-player": ({ name }) => `${name} no responde. Prueba con otro vecino.`,
-  "unwilling-player": ({ name }) => `${name} no tiene ganas de jugar. Inténtalo más tarde.`,
+  "silent-player": ({ nara }) => phrase`${nara} no responde. Prueba con otro vecino.`,
+  "unwilling-player": ({ nara }) => phrase`${nara} no tiene ganas de jugar. Inténtalo más tarde.`,
 
   "not-a-friend": "Aún no es tu amigo. Envíale antes una invitación.",
   "too-many-friends": ({ max }) =>
@@ -67,21 +68,21 @@ export const errors: typeof english.errors = {
   "report-quota": "El servidor no admite más denuncias por hoy. Inténtalo mañana.",
   "report-unsupported": "Este sitio no admite denuncias.",
   "report-invalid": "Ya no se puede denunciar este contenido.",
-  "erased-recipient": ({ name }) => `Se ha eliminado a ${name}.`,
-  "too-many-friend-requests": ({ name }) =>
-    `${name} tiene demasiadas solicitudes pendientes. Inténtalo más tarde o envíale una invitación.`,
+  "erased-recipient": ({ nara }) => phrase`Se ha eliminado a ${nara}.`,
+  "too-many-friend-requests": ({ nara }) =>
+    phrase`${nara} tiene demasiadas solicitudes pendientes. Inténtalo más tarde o envíale una invitación.`,
   "unknown-invitation":
     "Esta invitación ha caducado o se ha retirado, o el enlace está incompleto. Pide una nueva.",
   "friend-requests-off":
     "Las solicitudes de amistad están desactivadas en este servidor. Comparte un enlace de invitación.",
-  "not-a-user": ({ name }) => `${name} no recibe solicitudes de amistad.`,
+  "not-a-user": ({ nara }) => phrase`${nara} no recibe solicitudes de amistad.`,
   "damaged-invitation":
     "Esta invitación está incompleta. Pide que te envíen otra vez el enlace entero.",
   "own-invitation": "Esta invitación es tuya. Envíasela a un amigo.",
-  "false-invitation": ({ name }) =>
-    `Esta invitación no es del ${name} que vive aquí. Pide una nueva.`,
-  "unknown-inviter": ({ name }) =>
-    `Aquí no hay nadie que se llame ${name}. Pídele que abra su nara e inténtalo de nuevo.`,
+  "false-invitation": ({ nara }) =>
+    phrase`Esta invitación no es del ${nara} que vive aquí. Pide una nueva.`,
+  "unknown-inviter": ({ nara }) =>
+    phrase`Aquí no hay nadie que se llame ${nara}. Pídele que abra su nara e inténtalo de nuevo.`,
   "expired-invitation": "Esta invitación ha caducado. Pide una nueva.",
   "withdrawn-invitation": "Esta invitación se ha retirado. Pide una nueva.",
   "empty-letter": "La carta está en blanco. Escribe algo primero.",
@@ -106,10 +107,11 @@ export const errors: typeof english.errors = {
   unexpected: "Algo ha fallado. Vuelve a intentarlo o consulta la consola del navegador.",
   starting: "Tu nara aún se está despertando. Espera un momento.",
   "no-nara": "Aún no tienes un nara. Crea uno o restaura una copia.",
-  "use-other-tab": ({ name }) => `${name} está abierto en otra pestaña. Ve a ella o ciérrala.`,
-  "close-other-tab": ({ name }) => `${name} está abierto en otra pestaña. Ciérrala primero.`,
-  "on-other-device": ({ name }) =>
-    `${name} está abierto en otro dispositivo. Elige antes «Usar aquí».`,
+  "use-other-tab": ({ nara }) =>
+    phrase`${nara} está abierto en otra pestaña. Ve a ella o ciérrala.`,
+  "close-other-tab": ({ nara }) => phrase`${nara} está abierto en otra pestaña. Ciérrala primero.`,
+  "on-other-device": ({ nara }) =>
+    phrase`${nara} está abierto en otro dispositivo. Elige antes «Usar aquí».`,
   "stored-meanwhile": "Otra pestaña acaba de guardar un nara, así que aquí no ha cambiado nada.",
 
   "name-taken": ({ name }) => `Ya hay un vecino que se llama ${name}. Elige otro nombre.`,

@@ -1,4 +1,5 @@
 import type * as english from "../en/home.ts";
+import { phrase, plain } from "../phrase.ts";
 import { common, dates } from "./common.ts";
 
 export const aura: typeof english.aura = {
@@ -57,41 +58,44 @@ export const diary: typeof english.diary = {
   earlierDay: (ms) => dates.dateWithWeekday(ms).replace(/^./, (first) => first.toUpperCase()),
   now: "ahora",
   missed: (hidden) => ["nuevo", hidden(", mientras no estabas")],
-  start: (name) => ({ text: `${name} despierta`, detail: "y mira quién anda por aquí" }),
+  start: (name) => ({ text: phrase`${name} despierta`, detail: "y mira quién anda por aquí" }),
   presence: {
     howdy: {
-      one: (name) => `${name} dice hola`,
+      one: (name) => phrase`${name} dice hola`,
       many: (count) => `${neighbours(count)} dicen hola`,
       detail: "y saluda",
     },
     arrival: {
-      one: (name) => `${name} llega de visita`,
+      one: (name) => phrase`${name} llega de visita`,
       many: (count) => `llegan ${neighbours(count)}`,
       detail: "que traigan otra silla",
     },
     goodbye: {
-      one: (name) => `${name} se va a dormir`,
+      one: (name) => phrase`${name} se va a dormir`,
       many: (count) => `${neighbours(count)} se van a dormir`,
       detail: "dulces sueños",
     },
   },
   byYou: {
-    tease: (name) => `le haces una broma a ${name}`,
-    wave: (name) => `saludas a ${name}`,
-    stamp: (name) => `respondes a la postal de ${name}`,
+    tease: (name) => phrase`le haces una broma a ${name}`,
+    wave: (name) => phrase`saludas a ${name}`,
+    stamp: (name) => phrase`respondes a la postal de ${name}`,
   },
   byOther: {
     tease: (name, target) =>
-      target === null ? `${name} te hace una broma` : `${name} le hace una broma a ${target}`,
-    wave: (name, target) => (target === null ? `${name} te saluda` : `${name} saluda a ${target}`),
+      target === null
+        ? phrase`${name} te hace una broma`
+        : phrase`${name} le hace una broma a ${target}`,
+    wave: (name, target) =>
+      target === null ? phrase`${name} te saluda` : phrase`${name} saluda a ${target}`,
     stamp: (name, target) =>
-      `${name} responde a ${target === null ? "tu postal" : `la postal de ${target}`}`,
+      phrase`${name} responde a ${target === null ? plain("tu postal") : phrase`la postal de ${target}`}`,
   },
-  quoted: (words) => `«${words}»`,
-  ownIdea: (joke) => `por su cuenta: ${joke}`,
+  quoted: (words) => phrase`«${words}»`,
+  ownIdea: (joke) => phrase`por su cuenta: ${joke}`,
   postcardHome: "volvió tu postal",
-  postcardPassedOn: (name) => `una postal reenviada por ${name}`,
-  postcardFrom: (name) => `una postal de ${name}`,
+  postcardPassedOn: (name) => phrase`una postal reenviada por ${name}`,
+  postcardFrom: (name) => phrase`una postal de ${name}`,
   noteRecovered: { text: "has recuperado tu nota", detail: "te la guardaba un vecino" },
   trend: {
     start: "alguien tenía que empezar",
@@ -100,7 +104,7 @@ export const diary: typeof english.diary = {
   },
   game: ({ mine, theirs, outcome }) =>
     `${hands[mine]} contra ${theirs ? hands[theirs] : "nada"}: ${outcomes[outcome]}`,
-  gameWith: (name) => `una partida con ${name}`,
+  gameWith: (name) => phrase`una partida con ${name}`,
 };
 
 const { duration } = common;

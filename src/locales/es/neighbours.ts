@@ -1,4 +1,5 @@
 import type * as english from "../en/neighbours.ts";
+import { phrase, plain } from "../phrase.ts";
 import { common } from "./common.ts";
 
 export const neighbours: typeof english.neighbours = {
@@ -43,8 +44,8 @@ export const profile: typeof english.profile = {
   ],
   character: (personality) =>
     `Es ${new Intl.ListFormat("es").format(common.character(personality))}.`,
-  wave: (name, hidden) => ["Saludar", hidden(` a ${name}`)],
-  tease: (name, hidden) => ["Hacer una broma", hidden(` a ${name}`)],
+  wave: (name, hidden) => ["Saludar", hidden(phrase` a ${name}`)],
+  tease: (name, hidden) => ["Hacer una broma", hidden(phrase` a ${name}`)],
   teaseAgainIn: (minutes) => `otra en ${minutes} min`,
   play: "Jugar",
   livedHere: (ms) => `vive aquí desde hace ${common.age(ms)}`,
@@ -85,13 +86,13 @@ export const life: typeof english.life = {
 };
 
 export const interactionResults: typeof english.interactionResults = {
-  whispered: (words, name) => `«${words}», le susurras a ${name}.`,
+  whispered: (words, name) => phrase`«${words}», le susurras a ${name}.`,
   notRemembered: (words, name) =>
-    `«${words}», le susurras a ${name}. Por un oído le entra y por el otro le sale.`,
-  called: (words, name) => `«${words}», le gritas a ${name}.`,
-  passedOn: (words, name) => `«${words}». Los vecinos se lo contarán a ${name}.`,
-  waved: (name) => `Saludas a ${name}.`,
-  waveOnItsWay: (name) => `Saludas. ${name} lo verá pronto.`,
+    phrase`«${words}», le susurras a ${name}. Por un oído le entra y por el otro le sale.`,
+  called: (words, name) => phrase`«${words}», le gritas a ${name}.`,
+  passedOn: (words, name) => phrase`«${words}». Los vecinos se lo contarán a ${name}.`,
+  waved: (name) => phrase`Saludas a ${name}.`,
+  waveOnItsWay: (name) => phrase`Saludas. ${name} lo verá pronto.`,
 };
 
 const hand = { rock: "piedra", paper: "papel", scissors: "tijera" };
@@ -103,13 +104,14 @@ export const games: typeof english.games = {
   choose: "Tu jugada",
   play: "Jugar",
   playAgain: "Jugar otra vez",
-  waitingFor: (name) => `Esperando a ${name}…`,
+  waitingFor: (name) => phrase`Esperando a ${name}…`,
   hands: { rock: "Piedra", paper: "Papel", scissors: "Tijera" },
   won: (name, mine, theirs) =>
-    `Tu ${hand[mine]} ${beats[mine]} ${theHand[theirs].toLowerCase()} de ${name}.`,
-  lost: (name, mine, theirs) => `${theHand[theirs]} de ${name} ${beats[theirs]} tu ${hand[mine]}.`,
+    phrase`Tu ${plain(hand[mine])} ${plain(beats[mine])} ${plain(theHand[theirs].toLowerCase())} de ${name}.`,
+  lost: (name, mine, theirs) =>
+    phrase`${plain(theHand[theirs])} de ${name} ${plain(beats[theirs])} tu ${plain(hand[mine])}.`,
   drawn: (both) => `Empate: ${hand[both]} contra ${hand[both]}.`,
-  forfeited: (name) => `${name} no enseñó su jugada, así que ganas tú.`,
+  forfeited: (name) => phrase`${name} no enseñó su jugada, así que ganas tú.`,
   reactions: {
     won: "Quiere la revancha.",
     lost: "Está orgullosísimo. Déjalo disfrutar.",
@@ -118,15 +120,15 @@ export const games: typeof english.games = {
   score: ({ won, lost, drawn }) =>
     `En esta visita: ganaste ${won}, perdiste ${lost} y empataste ${drawn}.`,
   turns: {
-    "my turn": (name) => `${name} ya eligió. Te toca.`,
-    "their turn": (name) => `Le toca a ${name}.`,
+    "my turn": (name) => phrase`${name} ya eligió. Te toca.`,
+    "their turn": (name) => phrase`Le toca a ${name}.`,
   },
   turnNotes: { "my turn": "te toca", "their turn": "le toca" },
-  resultLater: (name) => `Sabrás quién ganó cuando vuelva ${name}.`,
-  lastGame: (result) => `Última partida: ${result}`,
+  resultLater: (name) => phrase`Sabrás quién ganó cuando vuelva ${name}.`,
+  lastGame: (result) => phrase`Última partida: ${plain(result)}`,
   standing: (name, { won, lost }) => {
     if (won === lost) return `Empate, ${won}–${lost}.`;
-    return won > lost ? `Vas ganando ${won}–${lost}.` : `${name} va ganando ${lost}–${won}.`;
+    return won > lost ? `Vas ganando ${won}–${lost}.` : phrase`${name} va ganando ${lost}–${won}.`;
   },
 };
 
@@ -171,11 +173,11 @@ export const clout: typeof english.clout = {
   nobodyHasClout: "Nadie tiene fama todavía. ¡Prueba a hacer una broma!",
   you: "(tú)",
   compare: "Comparar con otras opiniones",
-  visit: (name) => `Visitar a ${name}`,
+  visit: (name) => phrase`Visitar a ${name}`,
   seeOpinions: "Mira qué piensan de ti",
   givesYou: (name, points, isGuess) => [name, isGuess ? " quizá te dé " : " te da ", points],
   verdict: (giver, verdict, subject, isGuess) =>
-    `${giver} ${isGuess ? "probablemente " : ""}${verdict} ${subject ?? "sí mismo"}`,
+    phrase`${giver} ${plain(isGuess ? "probablemente " : "")}${plain(verdict)} ${subject ?? plain("sí mismo")}`,
   verdicts: {
     poor: "piensa mal de",
     neutral: "no piensa ni bien ni mal de",
@@ -187,7 +189,7 @@ export const clout: typeof english.clout = {
     if (cause === "ignored") return `porque ignora ${cloutTopics[ignores]}`;
     return `${isInferred && !cause.startsWith("unseen") && cause !== "nothing" ? "al parecer " : ""}${cloutCauses[cause]}`;
   },
-  ignores: (giver, topic) => `${giver} ignora ${cloutTopics[topic]}.`,
+  ignores: (giver, topic) => phrase`${giver} ignora ${plain(cloutTopics[topic])}.`,
   topics: {
     postcard: (count) => (count === 1 ? "1 postal" : `${count} postales`),
     "lost-postcard": (count) =>
@@ -201,16 +203,16 @@ export const clout: typeof english.clout = {
   notes: {
     postcard: () => "cada parada suma un poco, y volver a casa suma más",
     "lost-postcard": () => "la culpa recae en el remitente",
-    tease: (giver) => `una broma da fama si a ${giver} le gusta; si no, quita un poco`,
-    "guessed-tease": (giver) => `si ${giver} se rio tanto como suele`,
+    tease: (giver) => phrase`una broma da fama si a ${giver} le gusta; si no, quita un poco`,
+    "guessed-tease": (giver) => phrase`si ${giver} se rio tanto como suele`,
     "kept-note": () => "guardar la nota de un vecino",
     news: () => "chismes, y que lo vean llegar o irse",
-    unseen: (giver) => `${giver} quizá recuerde otros eventos`,
+    unseen: (giver) => phrase`${giver} quizá recuerde otros eventos`,
   },
   objections: {
-    chill: (giver) => `a ${giver} le da igual: tiene mucha calma`,
-    sociability: (giver) => `a ${giver} le da igual: es poco sociable`,
-    agreeableness: (giver) => `${giver} es demasiado amable para eso`,
+    chill: (giver) => phrase`a ${giver} le da igual: tiene mucha calma`,
+    sociability: (giver) => phrase`a ${giver} le da igual: es poco sociable`,
+    agreeableness: (giver) => phrase`${giver} es demasiado amable para eso`,
   },
 };
 
@@ -258,10 +260,10 @@ export const friendship: typeof english.friendship = {
   isInvited: "Tu amigo, aunque todavía no sabe que aceptaste.",
   sendRequest: "Enviar solicitud de amistad",
   requestSent: "Solicitud enviada.",
-  requestSentWhileAway: (name) => `Solicitud enviada. ${name} la verá cuando vuelva.`,
+  requestSentWhileAway: (name) => phrase`Solicitud enviada. ${name} la verá cuando vuelva.`,
   withdrawRequest: "Cancelar solicitud",
   pat: "Acariciar",
-  patted: (name) => `${name} se enterará de que alguien pasó a saludar.`,
+  patted: (name) => phrase`${name} se enterará de que alguien pasó a saludar.`,
   writeLetter: "Escribir una carta",
   unread: (count) => `${count} sin leer`,
   isAsleep: "Ahora está durmiendo.",

@@ -1,4 +1,5 @@
 import type * as english from "../en/post.ts";
+import { phrase, plain } from "../phrase.ts";
 import { common, dates } from "./common.ts";
 
 export const postcards: typeof english.postcards = {
@@ -23,8 +24,9 @@ export const postcards: typeof english.postcards = {
   discard: "Borrar",
   perhapsLost: (since) =>
     `Lleva ${since} fuera. Puede que se haya perdido, pero aún podría aparecer.`,
-  seenBy: (since, names) => `Enviada hace ${since}. Ha pasado por ${common.listNames(names)}.`,
-  takenBy: (since, name) => `Enviada hace ${since}. La recogió ${name}.`,
+  seenBy: (since, names) =>
+    phrase`Enviada hace ${plain(since)}. Ha pasado por ${common.listNames(names)}.`,
+  takenBy: (since, name) => phrase`Enviada hace ${plain(since)}. La recogió ${name}.`,
   underWay: (since) => `Enviada hace ${since}.`,
   returnedTitle: "De vuelta en casa",
   watchJourney: "Mira el viaje de tu última postal",
@@ -66,14 +68,14 @@ export const album: typeof english.album = {
   showMore: "Ver más",
   showJourney: "Ver su viaje",
   share: "Compartir",
-  postcardFrom: (name) => `Postal de ${name}`,
+  postcardFrom: (name) => phrase`Postal de ${name}`,
   postcardTitle: (journey) => `Postal, ${journey}`,
-  stampFor: (name) => `Sello para ${name}`,
-  stampFrom: (name) => `Sello de ${name}`,
+  stampFor: (name) => phrase`Sello para ${name}`,
+  stampFrom: (name) => phrase`Sello de ${name}`,
   quoteOf: (writer, message) => `${writer} escribió: «${message}»`,
   stampGiven: (stamp) => `Respondiste con ${stamp}`,
   stampReceived: (name, stamp) => `${name} respondió a tu postal con ${stamp}`,
-  gameTitle: (name) => `Partida con ${name}`,
+  gameTitle: (name) => phrase`Partida con ${name}`,
   description: (text, names) => `${text} Con matasellos de ${common.listNames(names)}.`,
   certificateTitle: (signers) =>
     `Diploma, firmado por ${signers === 1 ? "1 nara" : `${signers} naras`}`,
@@ -92,7 +94,7 @@ export const letters: typeof english.letters = {
   writeFirst: "Escribe la primera carta",
   unopened: (count) => (count === 1 ? "Una carta sin abrir" : `${count} cartas sin abrir`),
   unread: (count) => (count === 1 ? "1 carta sin leer" : `${count} cartas sin leer`),
-  from: (name, count) => `${count === 1 ? "Una carta" : `${count} cartas`} de ${name}`,
+  from: (name, count) => phrase`${plain(count === 1 ? "Una carta" : `${count} cartas`)} de ${name}`,
   sealed: "cerrada, solo tú puedes leerla",
   open: "Abrir",
   conversation: "Conversación",
@@ -132,12 +134,12 @@ export const letters: typeof english.letters = {
 };
 
 export const friendNews: typeof english.friendNews = {
-  accepted: (name) => ({ text: `${name} dijo que sí`, detail: "ya es tu amigo" }),
-  letter: (name) => `${name} te escribió`,
+  accepted: (name) => ({ text: phrase`${name} dijo que sí`, detail: "ya es tu amigo" }),
+  letter: (name) => phrase`${name} te escribió`,
   sealed: "aún sin abrir",
   read: "vuelve a leerla o responde",
   wave: "se acuerda de ti",
-  myTurn: (name) => ({ text: `${name} ya jugó`, detail: "te toca" }),
+  myTurn: (name) => ({ text: phrase`${name} ya jugó`, detail: "te toca" }),
   pats: (count) => ({
     text: count === 1 ? "Una visita te acarició" : `${count} visitas te acariciaron`,
     detail: "al pasar por aquí",

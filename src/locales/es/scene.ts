@@ -1,4 +1,5 @@
 import type * as english from "../en/scene.ts";
+import { type Phrase, phrase, plain } from "../phrase.ts";
 import { common } from "./common.ts";
 import { quips } from "./quips.ts";
 
@@ -7,14 +8,14 @@ const { age, countInWords } = common;
  * Builds a subject and its verb: "fox saluda" for another nara, or "saludas" for the user's own
  * nara.
  */
-const says = (who: english.Who, verb: string): string =>
-  who === null ? `${verb}s` : `${who} ${verb}`;
-const postcardOf = (who: english.Who): string =>
-  who === null ? "tu postal" : `la postal de ${who}`;
-const tease = (actor: english.Who, target: english.Who): string =>
+const says = (who: english.Who, verb: string): Phrase =>
+  who === null ? plain(`${verb}s`) : phrase`${who} ${plain(verb)}`;
+const postcardOf = (who: english.Who): Phrase =>
+  who === null ? plain("tu postal") : phrase`la postal de ${who}`;
+const tease = (actor: english.Who, target: english.Who): Phrase =>
   target === null
-    ? `${says(actor, "te hace")} una broma`
-    : `${says(actor, "le hace")} una broma a ${target}`;
+    ? phrase`${says(actor, "te hace")} una broma`
+    : phrase`${says(actor, "le hace")} una broma a ${target}`;
 const neighbours = (count: number): string => `${countInWords(count)} vecinos`;
 
 export const scene: typeof english.scene = {
@@ -42,47 +43,54 @@ export const scene: typeof english.scene = {
   hill: "En la colina",
   onHill: (name) => `${name}, en la colina`,
   sentences: {
-    howdy: (actor) => `${says(actor, "dice")} hola`,
-    arrival: (actor) => `${says(actor, "llega")} de visita`,
-    goodbye: (actor) => (actor === null ? "te vas a dormir" : `${actor} se va a dormir`),
-    restart: (actor) => `${says(actor, "despierta")} de la siesta`,
-    missing: (actor) => `hace rato que nadie sabe de ${actor ?? "ti"}`,
+    howdy: (actor) => phrase`${says(actor, "dice")} hola`,
+    arrival: (actor) => phrase`${says(actor, "llega")} de visita`,
+    goodbye: (actor) =>
+      actor === null ? plain("te vas a dormir") : phrase`${actor} se va a dormir`,
+    restart: (actor) => phrase`${says(actor, "despierta")} de la siesta`,
+    missing: (actor) => phrase`hace rato que nadie sabe de ${actor ?? plain("ti")}`,
     tease,
-    ownIdea: (actor, target) => `${tease(actor, target)}, por su cuenta`,
+    ownIdea: (actor, target) => phrase`${tease(actor, target)}, por su cuenta`,
     wave: (actor, target) =>
-      target === null ? says(actor, "te saluda") : `${says(actor, "saluda")} a ${target}`,
-    stamp: (actor, target) => `${says(actor, "responde")} a ${postcardOf(target)}`,
+      target === null ? says(actor, "te saluda") : phrase`${says(actor, "saluda")} a ${target}`,
+    stamp: (actor, target) => phrase`${says(actor, "responde")} a ${postcardOf(target)}`,
     postcardHop: (actor, target) =>
-      `${says(actor, "sella")} ${target === null ? "tu postal" : `una postal para ${target}`}`,
+      phrase`${says(actor, "sella")} ${target === null ? plain("tu postal") : phrase`una postal para ${target}`}`,
     postcardEnd: (target) =>
-      target === null ? "tu postal vuela a casa" : `una postal vuela hacia ${target}`,
+      target === null ? "tu postal vuela a casa" : phrase`una postal vuela hacia ${target}`,
     postcardTravels: "tu postal va de mano en mano…",
     postcardHome: (stamps) =>
       `tu postal ha vuelto, con ${stamps === 1 ? "un sello" : `${countInWords(stamps)} sellos`}`,
-    postcardCarried: (writer) => `llevas ${postcardOf(writer)}`,
-    postcardPassedOn: (carrier) => `llega una postal reenviada por ${carrier}`,
-    postcardNamesMe: (writer) => `${postcardOf(writer)} te menciona`,
+    postcardCarried: (writer) => phrase`llevas ${postcardOf(writer)}`,
+    postcardPassedOn: (carrier) => phrase`llega una postal reenviada por ${carrier}`,
+    postcardNamesMe: (writer) => phrase`${postcardOf(writer)} te menciona`,
     "note-kept": (actor, target) =>
-      `${says(actor, "guarda")} bien ${target === null ? "tu nota" : `la nota de ${target}`}`,
+      phrase`${says(actor, "guarda")} bien ${target === null ? plain("tu nota") : phrase`la nota de ${target}`}`,
     checkpoint: (actor, uptimeMs) =>
-      `es oficial: ${actor ?? "tu nara"} lleva despierto ${age(uptimeMs)}`,
+      phrase`es oficial: ${actor ?? plain("tu nara")} lleva despierto ${plain(age(uptimeMs))}`,
     game: {
       begins: (other, isUser) =>
-        `${isUser ? "juegas" : "tu nara juega"} a piedra, papel o tijera con ${other}…`,
-      won: (other, isUser) => `${isUser ? "le ganas" : "tu nara le gana"} la partida a ${other}`,
+        phrase`${plain(isUser ? "juegas" : "tu nara juega")} a piedra, papel o tijera con ${other}…`,
+      won: (other, isUser) =>
+        phrase`${plain(isUser ? "le ganas" : "tu nara le gana")} la partida a ${other}`,
       lost: (other, isUser) =>
-        isUser ? `${other} te gana la partida` : `${other} le gana la partida a tu nara`,
-      drawn: (other, isUser) => `${isUser ? "empatas" : "tu nara empata"} con ${other}`,
+        isUser
+          ? phrase`${other} te gana la partida`
+          : phrase`${other} le gana la partida a tu nara`,
+      drawn: (other, isUser) =>
+        phrase`${plain(isUser ? "empatas" : "tu nara empata")} con ${other}`,
     },
-    joinsTrend: (actor) => `${actor} estrena estilo`,
-    leavesTrend: (actor) => `${actor} se ha cansado de esa moda`,
+    joinsTrend: (actor) => phrase`${actor} estrena estilo`,
+    leavesTrend: (actor) => phrase`${actor} se ha cansado de esa moda`,
     ownTrend: {
       start: () => "estrenas un estilo propio",
-      join: (founder) => `copias ${founder ? `el estilo de ${founder}` : "tu propio estilo"}`,
-      leave: (founder) => `dejas ${founder ? `el estilo de ${founder}` : "tu propio estilo"}`,
+      join: (founder) =>
+        phrase`copias ${founder ? phrase`el estilo de ${founder}` : plain("tu propio estilo")}`,
+      leave: (founder) =>
+        phrase`dejas ${founder ? phrase`el estilo de ${founder}` : plain("tu propio estilo")}`,
     },
-    letter: (actor) => `${says(actor, "te envía")} una carta`,
-    zine: (actor) => `${says(actor, "te trae")} un chisme`,
+    letter: (actor) => phrase`${says(actor, "te envía")} una carta`,
+    zine: (actor) => phrase`${says(actor, "te trae")} un chisme`,
   },
   crowds: {
     greet: () => "los vecinos vienen a verte",
@@ -218,7 +226,7 @@ export const scene: typeof english.scene = {
     },
     writtenBy: (writer) => `de ${writer}`,
     passedOnBy: (carrier) => `reenviada por ${carrier}`,
-    rumour: (actor, target) => `${actor} le hace una broma a ${target}`,
+    rumour: (actor, target) => phrase`${actor} le hace una broma a ${target}`,
     foldedPostcard: "Mensaje oculto",
     gotLetter: ["¡una carta! ¡para mí!", "uy, una carta", "¡una carta de verdad!"],
     waking: ["…¿qué día es hoy?", "solo descansaba la vista", "cinco minutitos más"],
@@ -303,7 +311,7 @@ export const jokes: typeof english.jokes = {
 
 export const touch: typeof english.touch = {
   withoutName: (reaction) => reaction,
-  withName: (name, reaction) => `${name} ${reaction}`,
+  withName: (name, reaction) => phrase`${name} ${plain(reaction)}`,
   pat: {
     calm: ["tararea, muy bajito.", "se acurruca en tu mano.", "ni siquiera parpadea."],
     restless: ["da un salto y se ilumina.", "hace una pirueta.", "burbujea como un refresco."],

@@ -3,9 +3,11 @@
  *
  * A view is a screen of the app with its own URL, such as a nara's profile.
  */
+
 import { titles as titlesTexts } from "../../locales/en/common.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { addressOf, type View, viewAt } from "../../shared/addresses.ts";
+import type { ShownName } from "../../shared/display-name.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
 import { cardPixels, defaultPicture } from "./cards.ts";
 
@@ -30,16 +32,16 @@ export const viewInPreview = ({ name, subject }: View): View => ({
  *
  * @param page the text of `index.html`
  * @param origin the server's public origin, because the tags need absolute URLs
- * @param shownName the display name of the view's subject
+ * @param shownName the display name of the view's subject, or "nara" if it has none
  */
 export function withLinkPreview(
   page: string,
   view: View,
   origin: string,
-  shownName: string,
+  shownName: ShownName,
 ): string {
   const { name, subject } = viewInPreview(view);
-  const title = titlesTexts.views[name](subject === undefined ? "nara" : shownName);
+  const title = titlesTexts.views[name](shownName);
   const path = addressOf(name, subject);
   const address = origin + path;
   const isNara = name === "nara" && subject !== undefined;

@@ -15,7 +15,7 @@ import {
   toStaticFile,
 } from "../../relay/web/static-pages.ts";
 import type { View } from "../../shared/addresses.ts";
-import { type NamedNara, publicName } from "../../shared/display-name.ts";
+import { type NamedNara, publicName, realName, type ShownName } from "../../shared/display-name.ts";
 import { ignoreStoreError } from "../store/failures.ts";
 import { handleOembed, viewInPreview, withLinkPreview } from "./link-preview.ts";
 
@@ -43,7 +43,7 @@ export function createServerPages(
   const headers = iframeHeaders(built, embedOn, publicUrl);
   const originOf = (request: HonoRequest): string => publicUrl ?? requestedOrigin(request);
 
-  const findShownName = async (name: string): Promise<string> => {
+  const findShownName = async (name: string): Promise<ShownName> => {
     const nara = await new Promise<NamedNara | undefined>((resolve, reject) => {
       const cancel = clock.after(lookUpTimeoutMs, () => resolve(undefined));
       findNara(name).catch(ignoreStoreError).then(resolve, reject).finally(cancel);
@@ -55,7 +55,7 @@ export function createServerPages(
   const views = new LRUCache<string, StaticFile>({ max: 200 });
   const pageOf = async (view: View, origin: string): Promise<StaticFile> => {
     const { name, subject } = viewInPreview(view);
-    const shownName = subject === undefined ? "" : await findShownName(subject);
+    const shownName = subject === undefined ? realName("nara") : await findShownName(subject);
     const key = JSON.stringify([name, subject, shownName, origin]);
     const page =
       views.get(key) ??

@@ -6,6 +6,8 @@
 import type { GameResult, Hand } from "../../app/base/hands.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import { jokeOf } from "../../locales/event-wording.ts";
+import { type Phrase, phrase, plain } from "../../locales/phrase.ts";
+import type { ShowName, ShownName } from "../../shared/display-name.ts";
 import { type CommandResults, compareHands } from "../../worker/protocol.ts";
 
 export const teaseResult = (
@@ -13,34 +15,36 @@ export const teaseResult = (
   jokes: Catalogue["jokes"],
   tease: CommandResults["tease"],
   name: string,
-): string => {
+  shownName: ShowName,
+): Phrase => {
   const direct = tease.isStored ? texts.whispered : texts.notRemembered;
-  const joke = jokeOf(jokes, tease);
-  return { direct, plaza: texts.called, zine: texts.passedOn }[tease.route](joke, name);
+  const joke = jokeOf(jokes, tease, shownName);
+  return { direct, plaza: texts.called, zine: texts.passedOn }[tease.route](joke, shownName(name));
 };
 
 export const waveResult = (
   texts: Catalogue["interactionResults"],
   { route }: CommandResults["wave"],
-  name: string,
-): string => (route === "direct" ? texts.waved(name) : texts.waveOnItsWay(name));
+  name: ShownName,
+): Phrase => (route === "direct" ? texts.waved(name) : texts.waveOnItsWay(name));
 
 /** Describes the result of a game against a neighbour's nara, followed by that nara's reaction. */
 export function gameResult(
   texts: Catalogue["games"],
   { name, mine, theirs, outcome }: GameResult,
-): string {
-  if (theirs === undefined || outcome === "forfeited") return texts.forfeited(name);
-  return `${describeHands(texts, name, mine, theirs)} ${texts.reactions[outcome]}`;
+  shownName: ShowName,
+): Phrase {
+  if (theirs === undefined || outcome === "forfeited") return texts.forfeited(shownName(name));
+  return phrase`${describeHands(texts, shownName(name), mine, theirs)} ${plain(texts.reactions[outcome])}`;
 }
 
 /** Describes which hand beats which, for example "Your paper wraps Ben's rock." */
 export function describeHands(
   texts: Catalogue["games"],
-  name: string,
+  name: ShownName,
   mine: Hand,
   theirs: Hand,
-): string {
+): Phrase {
   const outcome = compareHands(mine, theirs);
-  return outcome === "drawn" ? texts.drawn(mine) : texts[outcome](name, mine, theirs);
+  return outcome === "drawn" ? plain(texts.drawn(mine)) : texts[outcome](name, mine, theirs);
 }

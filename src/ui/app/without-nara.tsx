@@ -13,6 +13,7 @@ import {
   Switch,
 } from "solid-js";
 import { errorText } from "../../nara/base/failure.ts";
+import type { ShownName } from "../../shared/display-name.ts";
 import type { HostState } from "../../worker/protocol.ts";
 import { Fold } from "../components/controls.tsx";
 import { createFeedback, Feedback } from "../components/feedback.tsx";
@@ -102,7 +103,7 @@ const OnOtherDevice = (props: { readonly name: string; readonly isSyncOff: boole
   } = usePage();
   const { otherDevice: texts, signOut } = useTexts("devices");
   const feedback = createFeedback();
-  const name = (): string => names.shownName(props.name);
+  const name = (): ShownName => names.shownName(props.name);
   const [isLinked] = createResource([...sentCodes], revokeCodes);
   sentCodes.clear();
   setLastSignIn(undefined);

@@ -4,17 +4,18 @@
  */
 
 import { createEffect, createSignal, Show } from "solid-js";
+import type { ShownText } from "../../locales/phrase.ts";
 import type { CommandInputs, CommandName, CommandResults } from "../../worker/protocol.ts";
 import { explainError } from "../connection/connection-status.ts";
 import type { NaraClient, ShownResult } from "../connection/nara-client.ts";
 import { usePage } from "../context/page-context.ts";
-import { NamesIn } from "./nara-name.tsx";
+import { Prose } from "./nara-name.tsx";
 
 /** The reactive state that {@link Feedback} renders. */
 export interface CommandFeedback {
   busy(): boolean;
   /** The progress, result or error to show, or "" for none. */
-  text(): string;
+  text(): ShownText;
   hasFailed(): boolean;
   /**
    * Sets `busy` and shows `busyText` until the promise resolves. Then shows the error, if any,
@@ -39,16 +40,16 @@ export interface CommandFeedback {
    */
   send<Output>(
     execute: () => Promise<ShownResult<Output>>,
-    textOf: (result: Output) => string,
+    textOf: (result: Output) => ShownText,
   ): Promise<Output | undefined>;
   /** Sends a command to the nara through `send`. */
   sendCommand<Name extends CommandName>(
     name: Name,
     input: CommandInputs[Name],
-    textOf: (result: CommandResults[Name]) => string,
+    textOf: (result: CommandResults[Name]) => ShownText,
   ): Promise<CommandResults[Name] | undefined>;
   /** Shows a text that is not an error. */
-  show(shown: string): void;
+  show(shown: ShownText): void;
 }
 
 export const createFeedback = (): CommandFeedback => {
@@ -59,10 +60,10 @@ export const createFeedback = (): CommandFeedback => {
 /** @param explain returns the text to show for an error */
 export const createFeedbackFor = (
   client: Pick<NaraClient, "request">,
-  explain = (failed: ShownResult<unknown> & { ok: false }): string => failed.error,
+  explain = (failed: ShownResult<unknown> & { ok: false }): ShownText => failed.error,
 ): CommandFeedback => {
   const [busy, setBusy] = createSignal(false);
-  const [text, setText] = createSignal("");
+  const [text, setText] = createSignal<ShownText>("");
   const [hasFailed, setFailed] = createSignal(false);
   const waitFor = async <Output,>(pending: Promise<ShownResult<Output>>, busyText = "") => {
     setBusy(true);
@@ -74,13 +75,13 @@ export const createFeedbackFor = (
     setFailed(!result.ok);
     return result;
   };
-  const show = (shown: string): void => {
+  const show = (shown: ShownText): void => {
     setFailed(false);
     setText(shown);
   };
   async function send<Output>(
     execute: () => Promise<ShownResult<Output>>,
-    textOf: (result: Output) => string,
+    textOf: (result: Output) => ShownText,
   ) {
     if (busy()) return undefined;
     const result = await waitFor(execute());
@@ -102,20 +103,14 @@ export const createFeedbackFor = (
     sendCommand: <Name extends CommandName>(
       name: Name,
       input: CommandInputs[Name],
-      textOf: (result: CommandResults[Name]) => string,
+      textOf: (result: CommandResults[Name]) => ShownText,
     ) => send(() => client.request(name, input), textOf),
     show,
   };
 };
 
-/**
- * Shows the feedback text in a live region, with display names in place of real names.
- * @param props.about a nara that the text may mention. Needed to recognise a custom name
- */
-export const Feedback = (props: {
-  readonly feedback: CommandFeedback;
-  readonly about?: string;
-}) => {
+/** Shows the feedback text in a live region. */
+export const Feedback = (props: { readonly feedback: CommandFeedback }) => {
   let line!: HTMLParagraphElement;
   createEffect(() => {
     if (props.feedback.text() !== "") line.scrollIntoView({ block: "nearest" });
@@ -123,7 +118,7 @@ export const Feedback = (props: {
   return (
     <p class="feedback" classList={{ error: props.feedback.hasFailed() }} role="status" ref={line}>
       <Show when={props.feedback.text()}>
-        <NamesIn text={props.feedback.text()} among={[props.about]} />
+        <Prose boldNames text={props.feedback.text()} />
       </Show>
     </p>
   );

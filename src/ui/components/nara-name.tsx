@@ -3,13 +3,13 @@
  * the naras of other users are styled differently from residents.
  */
 
-import { createMemo, Index, Show } from "solid-js";
-import { namesOf } from "../../app/activity/activity.ts";
+import { createMemo, Show } from "solid-js";
 import type { NaraCard } from "../../app/view/view.ts";
 import { describeEvent } from "../../locales/event-wording.ts";
+import { plain, type ShownText } from "../../locales/phrase.ts";
 import type { EventFacts } from "../../nara/events/event-facts.ts";
 import { hasNamesake, useFriendName } from "../contacts/friend-names.ts";
-import { useDisplay, useTexts } from "../context/display-context.ts";
+import { useDisplay } from "../context/display-context.ts";
 import { usePage } from "../context/page-context.ts";
 
 /**
@@ -41,53 +41,22 @@ export const NaraName = (props: { readonly name: string; readonly withRealName?:
   );
 };
 
-/**
- * Renders a sentence with each nara's name replaced by its display name in bold. Use it only for
- * text that the app generates, never for text that a user wrote.
- *
- * @param props.among see `NaraNames.showNamesIn`
- */
-export const NamesIn = (props: {
-  readonly text: string;
-  readonly among?: readonly (string | undefined)[];
-}) => {
-  const { showNamesIn } = useDisplay().names;
-  const parts = createMemo(() => showNamesIn(props.text, props.among), [], {
+/** Renders a text, and excludes the names in it from the browser's translation. */
+export const Prose = (props: { readonly text: ShownText; readonly boldNames?: boolean }) => {
+  const parts = createMemo(() => plain(props.text).parts, [], {
     // Keep the DOM nodes, so that a screen reader does not repeat an unchanged sentence.
     equals: (a, b) => a.join("\n") === b.join("\n"),
   });
-  return (
-    <bdi>
-      {parts().map((part, at) =>
-        at % 2 === 1 ? (
-          <b class="nara-name" translate="no">
-            {part}
-          </b>
-        ) : (
-          part
-        ),
-      )}
-    </bdi>
-  );
-};
-
-/**
- * Renders a sentence unchanged and unstyled, but marks the names in it with `translate="no"`, so
- * that the browser does not translate them.
- */
-export const PlainNamesIn = (props: { readonly text: string }) => {
-  const { splitAtNames } = useDisplay().names;
-  // `Index` reuses the DOM nodes, so a screen reader does not repeat the sentence when the set of
-  // known names changes.
-  return (
-    <Index each={splitAtNames(props.text)}>
-      {(part, at) => (
-        <Show when={at % 2 === 1} fallback={part()}>
-          <span translate="no">{part()}</span>
-        </Show>
-      )}
-    </Index>
-  );
+  const mark = (name: string) =>
+    props.boldNames ? (
+      <b class="nara-name" translate="no">
+        {name}
+      </b>
+    ) : (
+      <span translate="no">{name}</span>
+    );
+  const nodes = () => parts().map((part, at) => (at % 2 === 1 ? mark(part) : part));
+  return <>{props.boldNames ? <bdi>{nodes()}</bdi> : nodes()}</>;
 };
 
 /**
@@ -114,14 +83,14 @@ export const FriendOrNaraName = (
 };
 
 /** Renders text that is visually hidden and read only by screen readers. */
-export const hiddenWords = (words: string) => (
+export const hiddenWords = (words: ShownText) => (
   <span class="hidden">
-    <PlainNamesIn text={words} />
+    <Prose text={words} />
   </span>
 );
 
 /** Says what an event means, with the display names of its naras. */
 export const EventSentence = (props: { readonly facts: EventFacts }) => {
-  const sentences = useTexts("events");
-  return <NamesIn text={describeEvent(sentences, props.facts)} among={namesOf(props.facts)} />;
+  const { catalogue, names } = useDisplay();
+  return <Prose boldNames text={describeEvent(catalogue.events, props.facts, names.shownName)} />;
 };

@@ -4,8 +4,9 @@ import { createMemo, Index } from "solid-js";
 import { roundTerms, tenthsOf } from "../../app/base/rounding.ts";
 import type { CloutReason, OpinionExplanation } from "../../app/view/view.ts";
 import { withSign } from "../../locales/formats.ts";
+import { type Phrase, phrase, plain, type ShownText } from "../../locales/phrase.ts";
 import { useDisplay, useTexts } from "../context/display-context.ts";
-import { PlainNamesIn } from "./nara-name.tsx";
+import { Prose } from "./nara-name.tsx";
 import "./opinion-reasons.css";
 
 interface OpinionReasonsProps {
@@ -28,19 +29,19 @@ export const OpinionReasons = (props: OpinionReasonsProps) => {
   const { shownName } = useDisplay().names;
   const giver = () => shownName(props.giver);
   const isGuess = () => props.opinion.basis === "estimated";
-  const verdict = (): string =>
+  const verdict = (): Phrase =>
     texts.verdict(
       giver(),
       texts.verdicts[verdictOf(props.points)],
       props.giver === props.subject ? undefined : shownName(props.subject),
       isGuess(),
     );
-  const explanation = (): string => {
+  const explanation = (): ShownText => {
     const { cause, reasons, basis } = props.opinion;
     const ignores = reasons.find(({ objection }) => objection)?.topic;
     const sentence = `, ${texts.because({ cause, ignores }, basis === "reported")}.`;
     return ignores && cause !== "ignored"
-      ? `${sentence} ${texts.ignores(giver(), ignores)}`
+      ? phrase`${plain(sentence)} ${texts.ignores(giver(), ignores)}`
       : sentence;
   };
   const tenths = createMemo(() => {
@@ -53,7 +54,7 @@ export const OpinionReasons = (props: OpinionReasonsProps) => {
     const largest = sizes.indexOf(Math.max(0, ...sizes));
     return roundTerms(terms.map((term, index) => 10 * (index === largest ? term + lag : term)));
   });
-  const noteOn = ({ topic, objection }: CloutReason): string =>
+  const noteOn = ({ topic, objection }: CloutReason): ShownText =>
     objection
       ? texts.objections[objection](giver())
       : texts.notes[topic === "tease" && isGuess() ? "guessed-tease" : topic](giver());
@@ -61,9 +62,9 @@ export const OpinionReasons = (props: OpinionReasonsProps) => {
     <>
       <p class="opinion-sentence">
         <strong>
-          <PlainNamesIn text={verdict()} />
+          <Prose text={verdict()} />
         </strong>
-        <PlainNamesIn text={explanation()} />
+        <Prose text={explanation()} />
       </p>
       <ul class="opinion-reasons">
         <Index each={props.opinion.reasons}>
@@ -75,7 +76,7 @@ export const OpinionReasons = (props: OpinionReasonsProps) => {
                 <span>
                   <b>{texts.topics[reason().topic](reason().count)}</b>{" "}
                   <small>
-                    <PlainNamesIn text={noteOn(reason())} />
+                    <Prose text={noteOn(reason())} />
                   </small>
                 </span>
                 <i style={{ "--share": share() }} />

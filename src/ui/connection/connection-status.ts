@@ -6,6 +6,7 @@
 import type { FriendView, NeighbourView, OnlineState, PlazaView } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
+import type { ShownText } from "../../locales/phrase.ts";
 import { errorText } from "../../nara/base/failure.ts";
 import { connectionErrors } from "../../shared/connection-errors.ts";
 import type { GuestView } from "../../worker/protocol.ts";
@@ -92,7 +93,7 @@ export function explainError(
   texts: Catalogue,
   { error, code }: ShownResult<unknown> & { ok: false },
   client: NaraClient,
-): string {
+): ShownText {
   const blamesConnection =
     code === "not-connected" || code === "erase-offline" || code === "report-unavailable";
   if (!blamesConnection || client.host().status !== "running") return error;

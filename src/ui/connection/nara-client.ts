@@ -6,6 +6,7 @@
  * nara), into a Solid store, and sends commands. The host sends one snapshot and then numbered
  * deltas. After a sequence gap, the client sends another hello to get a new snapshot.
  */
+
 import { type Accessor, batch, createComputed, createSignal, untrack } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import type { SyncState } from "../../app/services/user-data/device-sync.ts";
@@ -13,11 +14,14 @@ import type { TraceBatch } from "../../app/view/trace-view.ts";
 import type { CarriedPostcard } from "../../app/view/view.ts";
 import type { NaraView, ViewPartName } from "../../app/view/view-parts.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
-import { errorText, type Failure, withDetail } from "../../nara/base/failure.ts";
+import { describeFailure } from "../../locales/event-wording.ts";
+import type { ShownText } from "../../locales/phrase.ts";
+import { type Failure, withDetail } from "../../nara/base/failure.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import type { Result } from "../../nara/base/result.ts";
 import type { Capabilities, Capability } from "../../shared/capabilities.ts";
+import type { ShowName } from "../../shared/display-name.ts";
 import type { HostError } from "../../worker/page/connect.ts";
 import {
   type CommandErrors,
@@ -113,18 +117,21 @@ export interface NaraClient<View = PageView> {
 }
 
 /** A result whose error is a text for the user. If the host reported it, `code` identifies it. */
-export type ShownResult<Value> = Result<Value> & { readonly code?: CommandErrors["code"] };
+export type ShownResult<Value> = Result<Value, ShownText> & {
+  readonly code?: CommandErrors["code"];
+};
 
 /** Translates the failure of a command. Its technical detail goes only to the console. */
 export function translateResult(
   errors: Catalogue["errors"],
   result: Result<unknown, Failure>,
+  shownName: ShowName,
 ): ShownResult<unknown> {
   if (result.ok) return result;
   const error = result.error as CommandErrors;
   // If this does not compile, a command has a code that locales/en/errors.ts lacks.
-  const text = errorText(errors, error);
-  if (result.error.detail) console.warn(withDetail(text, error));
+  const text = describeFailure(errors, error, shownName);
+  if (result.error.detail) console.warn(withDetail(String(text), error));
   return { ok: false, error: text, code: error.code };
 }
 
@@ -132,10 +139,14 @@ type HostStatus =
   | Exclude<HostState, { status: "running" }>
   | Omit<Extract<HostState, { status: "running" }>, "view" | "settings" | "storage">;
 
-/** @param neighboursIn returns the neighbours to show, whenever they or the friends change */
+/**
+ * @param shownName names the naras in error messages
+ * @param neighboursIn returns the neighbours to show, whenever they or the friends change
+ */
 export const createNaraClient = (
   connection: NaraConnection,
   { client: texts, errors }: Pick<Catalogue, "client" | "errors">,
+  shownName: ShowName,
   neighboursIn = (view: HostedView): NaraView["neighbours"] => view.neighbours,
 ): NaraClient => {
   const [host, setHost] = createSignal<HostStatus>({ status: "starting" });
@@ -147,7 +158,7 @@ export const createNaraClient = (
   const [writtenCards, setWrittenCards] = createSignal<ReturnType<typeof locateCards>>([]);
   const notRunningYet = (): Error => new Error("no nara has run here yet");
   const [hostError, setHostError] = createSignal<string | undefined>();
-  const pendingCommands = new Map<number, (result: Result<unknown>) => void>();
+  const pendingCommands = new Map<number, (result: ShownResult<unknown>) => void>();
   const traceListeners = createListeners<TraceBatch>();
   let replica: HostReplica = emptyReplica;
   let shownNeighbours: NaraView["neighbours"] = [];
@@ -218,7 +229,7 @@ export const createNaraClient = (
     // The welcome may come from a new host, which does not know the subscription.
     if (message.type === "welcome" && traceListeners.size > 0) sendTraceSubscription();
     if (message.type === "result") {
-      pendingCommands.get(message.id)?.(translateResult(errors, message.result));
+      pendingCommands.get(message.id)?.(translateResult(errors, message.result, shownName));
       pendingCommands.delete(message.id);
       return;
     }
@@ -276,14 +287,14 @@ export const createNaraClient = (
     request<Name extends CommandName>(name: Name, input: CommandInputs[Name]) {
       lastId += 1;
       const id = lastId;
-      return new Promise<Result<CommandResults[Name]>>((resolve) => {
+      return new Promise<ShownResult<CommandResults[Name]>>((resolve) => {
         const timer = setTimeout(() => {
           pendingCommands.delete(id);
           resolve({ ok: false, error: texts.noResponse });
         }, commandTimeoutMs(name));
         pendingCommands.set(id, (result) => {
           clearTimeout(timer);
-          resolve(result as Result<CommandResults[Name]>);
+          resolve(result as ShownResult<CommandResults[Name]>);
         });
         connection.post({ type: "command", id, name, input });
       });

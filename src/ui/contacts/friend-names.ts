@@ -5,10 +5,12 @@
  * another nara can then take it. Events, postcards and old links contain only a name, which
  * resolves to the neighbour that currently holds the name (neighbour-list.ts).
  */
+
 import { type Accessor, createMemo } from "solid-js";
 import type { BlockedView } from "../../app/services/friends/friends-view.ts";
 import type { FriendView, NaraCard } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
+import { realName, type ShownName } from "../../shared/display-name.ts";
 import { usePage } from "../context/page-context.ts";
 import type { NaraNames } from "../naras/names.ts";
 
@@ -51,10 +53,12 @@ export const findBlocked = ({ friends }: Pick<NaraView, "friends">, key: string 
  * Returns the label of a blocked nara: the nickname that was stored with the block, and its name.
  * The nara's current nickname is never shown (neighbour-list.ts).
  */
-export function blockedName(names: NaraNames, { name, card }: BlockedView): string {
+export function blockedName(names: NaraNames, { name, card }: BlockedView): ShownName {
   const shown = names.withoutNicknames().shownName(name);
-  return card?.nickname ? `${names.bareName(card)} (${shown})` : shown;
+  return card?.nickname ? qualified(names.bareName(card), shown) : shown;
 }
+
+const qualified = (nickname: ShownName, name: ShownName) => `${nickname} (${name})` as ShownName;
 
 /** A route parameter, with the name and, for a friend, the key that it stands for. */
 interface ResolvedSubject {
@@ -92,14 +96,14 @@ export function useSubject(subject: Accessor<string>) {
  * Returns a function that formats a friend's display name. Friends who share a name are
  * distinguished by a prefix of their keys.
  */
-export function useFriendName(): (friend: NaraCard) => string {
+export function useFriendName(): (friend: NaraCard) => ShownName {
   const { client, names } = usePage();
   return (friend) => {
     const blocked = findBlocked(client.view, friend.key);
     if (!hasNamesake(client.view, friend))
       return blocked ? blockedName(names, blocked) : names.shownName(friend.name);
-    const tagged = `${friend.name} #${subjectOf(friend).slice(0, 4)}`;
-    return friend.nickname ? `${names.bareName(friend)} (${tagged})` : tagged;
+    const tagged = realName(`${friend.name} #${subjectOf(friend).slice(0, 4)}`);
+    return friend.nickname ? qualified(names.bareName(friend), tagged) : tagged;
   };
 }
 

@@ -8,9 +8,9 @@
 
 import { type Accessor, createEffect, createMemo, createSignal, on } from "solid-js";
 import type { PushDevice } from "../../app/base/server-api.ts";
-import type { Result } from "../../nara/base/result.ts";
 import { viewAt } from "../../shared/addresses.ts";
 import { listen } from "../base/scoped.ts";
+import type { ShownResult } from "../connection/nara-client.ts";
 import { type PageContext, usePage } from "../context/page-context.ts";
 import { useViews } from "../navigation/navigation.tsx";
 
@@ -38,7 +38,7 @@ export function useNotifications() {
      * Requests permission and subscribes. Must be called during a user gesture, or the browser
      * shows no permission prompt.
      */
-    async turnOn(): Promise<Result<void>> {
+    async turnOn(): Promise<ShownResult<void>> {
       setPermission(await Notification.requestPermission());
       if (permission() !== "granted") return { ok: false, error: texts.notAllowed };
       const device = await subscribeDevice(page);
@@ -46,7 +46,7 @@ export function useNotifications() {
       flags.set("notifications-offered", true);
       return client.request("subscribePush", [device]);
     },
-    async turnOff(): Promise<Result<void>> {
+    async turnOff(): Promise<ShownResult<void>> {
       const result = await client.request("unsubscribePush", []);
       if (result.ok) void unsubscribeBrowser();
       return result;

@@ -59,7 +59,7 @@ export const createQueryWith = <Name extends CommandName>(
      */
     value: () => response.value,
     /** The user-facing error message of the latest request, or undefined if it succeeded. */
-    error: createMemo(() => failure()?.error),
+    error: createMemo(() => failure()?.error.toString()),
     errorCode: () => failure()?.code,
   };
 };

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { plain } from "../../locales/phrase.ts";
 import { wordsOf } from "./frame-actions.ts";
 
 test("the last action of an embedded nara is described in each language", () => {
@@ -9,13 +10,13 @@ test("the last action of an embedded nara is described in each language", () => 
     quipIndex: 3,
     atMs: 0,
   } as const;
-  expect(wordsOf(tease, "en", "my friend").join("")).toBe("the snail beat you. it was asleep");
-  expect(wordsOf(tease, "es", "my friend").join("")).toBe("el caracol te ganó. iba dormido");
+  expect(wordsOf(tease, "en", "my friend").toString()).toBe("the snail beat you. it was asleep");
+  expect(wordsOf(tease, "es", "my friend").toString()).toBe("el caracol te ganó. iba dormido");
   expect(
-    wordsOf({ ...tease, reason: "comeback", target: "" }, "en", "my friend").join(""),
+    wordsOf({ ...tease, reason: "comeback", target: "" }, "en", "my friend").toString(),
   ).toContain("my friend");
-  expect(wordsOf({ action: "hey-there", atMs: 0 }, "en", "my friend").join("")).toBe("hey there");
-  expect(wordsOf({ action: "chau", atMs: 0 }, "es", "my friend").join("")).toBe("chau");
+  expect(wordsOf({ action: "hey-there", atMs: 0 }, "en", "my friend").toString()).toBe("hey there");
+  expect(wordsOf({ action: "chau", atMs: 0 }, "es", "my friend").toString()).toBe("chau");
 });
 
 test("an embed's speech bubble calls a resident by its character's name", () => {
@@ -26,6 +27,6 @@ test("an embed's speech bubble calls a resident by its character's name", () => 
     quipIndex: 3,
     atMs: 0,
   } as const;
-  expect(wordsOf(tease, "en", "")[1]).toBe("Nara Star");
-  expect(wordsOf({ ...tease, targetCharacter: "lumi" }, "en", "")[1]).toBe("Lumi");
+  expect(plain(wordsOf(tease, "en", "")).parts[1]).toBe("Nara Star");
+  expect(plain(wordsOf({ ...tease, targetCharacter: "lumi" }, "en", "")).parts[1]).toBe("Lumi");
 });

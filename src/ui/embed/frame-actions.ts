@@ -9,6 +9,7 @@ import type { LastAction } from "../../app/view/view.ts";
 import * as english from "../../locales/en/quips.ts";
 import * as spanish from "../../locales/es/quips.ts";
 import type { Language } from "../../locales/languages.ts";
+import { type ShownText, withName } from "../../locales/phrase.ts";
 import { withTarget } from "../../nara/events/quips.ts";
 import type { Temper } from "../../shared/creature/face.ts";
 import { publicName } from "../../shared/display-name.ts";
@@ -58,15 +59,15 @@ export const playAction = (
 const textsIn: Readonly<Record<Language, typeof english>> = { en: english, es: spanish };
 
 /**
- * Returns the text of the speech bubble for an action, in parts with the names at odd indices.
+ * Returns the text of the speech bubble for an action.
  * @param unnamedTarget replaces the name of a teased nara if the server withholds that name
  */
-export function wordsOf(last: LastAction, language: Language, unnamedTarget: string): string[] {
+export function wordsOf(last: LastAction, language: Language, unnamedTarget: string): ShownText {
   const texts = textsIn[language];
-  if (last.action === "wave") return ["👋"];
-  if (last.action !== "tease") return [texts.said[last.action]];
+  if (last.action === "wave") return "👋";
+  if (last.action !== "tease") return texts.said[last.action];
   const quip = texts.quips[last.reason][last.quipIndex] ?? "";
   const target = publicName({ name: last.target, character: last.targetCharacter });
-  if (target === "") return [withTarget(quip, unnamedTarget)];
-  return quip.split(/(\{\})/).map((part) => withTarget(part, target));
+  if (target === "") return withTarget(quip, unnamedTarget);
+  return withName(quip, target);
 }

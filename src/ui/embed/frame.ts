@@ -13,12 +13,13 @@ import { frame as frameEn } from "../../locales/en/embed.ts";
 import { common as commonEs } from "../../locales/es/common.ts";
 import { frame as frameEs } from "../../locales/es/embed.ts";
 import { buzzLevel } from "../../locales/formats.ts";
+import type { ShownText } from "../../locales/phrase.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { addressOf, decodeSubject } from "../../shared/addresses.ts";
 import { unknownAppearance } from "../../shared/creature/drawing.ts";
 import { temperOf } from "../../shared/creature/face.ts";
 import { scenerySvg } from "../../shared/creature/scenery.ts";
-import { publicName } from "../../shared/display-name.ts";
+import { publicName, type ShownName } from "../../shared/display-name.ts";
 import { defaultAura } from "../../shared/tokens.ts";
 import creatureStyles from "../components/creature.css?inline";
 import { outdatedAfterMs } from "../features/scene/scene-queue.ts";
@@ -62,7 +63,7 @@ const styles = new CSSStyleSheet();
 styles.replaceSync(creatureStyles + thingStyles);
 document.adoptedStyleSheets = [styles];
 
-function showName(shown: string): void {
+function showName(shown: ShownName): void {
   document.title = shown;
   button.ariaLabel = texts.touch(shown);
   find("h1").textContent = shown;
@@ -78,7 +79,7 @@ function createPlayer() {
   let isConnected = true;
   let shownActionAtMs: number | undefined;
   let isPlaying = false;
-  let words: readonly string[] = [""];
+  let words: ShownText = "";
   /** Defined while the speech bubble shows a reaction to the visitor instead of `words`. */
   let reactionTimer: number | undefined;
   let touches = 0;
@@ -105,7 +106,7 @@ function createPlayer() {
     shownActionAtMs = last?.atMs;
     // A nara that has just gone offline is shown asleep only after its goodbye animation.
     const isAsleep = isOnline === false && !isNew;
-    words = last === null || isAsleep ? [""] : wordsOf(last, language, texts.unnamedTarget);
+    words = last === null || isAsleep ? "" : wordsOf(last, language, texts.unnamedTarget);
     const mood = latest === null ? texts.notMet : isOnline ? moods[buzzLevel(buzz)] : texts.asleep;
     applyAura(document.documentElement.style, aura);
     main.className = isAsleep ? "asleep" : "";
@@ -116,7 +117,7 @@ function createPlayer() {
     find("#scenery").innerHTML = scenerySvg(aura, "auto");
     find("#mood").textContent = isConnected ? mood : texts.noConnection;
     find("#visit").textContent = latest === null ? "" : texts.visit;
-    postedNews = words.join("") || mood;
+    postedNews = String(words) || mood;
     postToHostPage(postedNews, minHeight);
     if (isNew) play(last.action);
   }
@@ -131,7 +132,6 @@ function createPlayer() {
       isReducedMotion,
       creatures,
       body: () => body,
-      showNamesIn: (text) => [text],
     });
     playAction(stage, body, action, temperOf(latest.personality));
     setTimeout(() => {

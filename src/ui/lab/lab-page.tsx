@@ -13,8 +13,9 @@ import {
 import type { LabFrame } from "../../lab/contract/player-api.ts";
 import { cast, castNamed } from "../../lab/contract/script.ts";
 import { type Catalogue, languages } from "../../locales/catalogue.ts";
+import { describeFailure } from "../../locales/event-wording.ts";
 import type { Language } from "../../locales/languages.ts";
-import { errorText } from "../../nara/base/failure.ts";
+
 import { licenceFile } from "../../shared/licence-file.ts";
 import { listen } from "../base/scoped.ts";
 import { Boundary } from "../components/boundary.tsx";
@@ -65,7 +66,7 @@ export const LabPage = (props: { readonly catalogue: Catalogue; readonly texts: 
               <p id="notice">
                 {texts.notices[type]}{" "}
                 {failure &&
-                  `${capitalise(failure.nara)}: ${errorText(props.catalogue.errors, failure.error)}`}
+                  `${names.shownName(failure.nara)}: ${describeFailure(props.catalogue.errors, failure.error, names.shownName)}`}
               </p>
               {type === "workerFailed" ? (
                 <button type="button" onClick={() => location.reload()}>
@@ -161,9 +162,11 @@ const select = (input: HTMLInputElement): void =>
 
 const capitalise = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1);
 
+const names = namesOf(cast.map((name) => ({ name, nickname: capitalise(name), kind: "program" })));
+
 const createDisplay = (catalogue: Catalogue, frame: LabFrame): DisplayContext => ({
   catalogue,
-  names: namesOf(cast.map((name) => ({ name, nickname: capitalise(name), kind: "program" }))),
+  names,
   creatures: createCreatures(window),
   appearanceOf: (name) => frame.naras.find((nara) => nara.name === name)?.appearance,
   now: () => frame.epochMs + frame.nowMs,

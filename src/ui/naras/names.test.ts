@@ -125,39 +125,14 @@ test.each([
   expect(village.namesMatching(text)).toEqual(found);
 });
 
-test("a sentence calls each nara by its display name", () => {
-  expect(village.showNamesIn("noisy-bear-189 teases nara-star-123.", [])).toEqual([
-    "",
-    "José",
-    " teases ",
-    "Lumi",
-    ".",
-  ]);
-  expect(village.showNamesIn("salty-donut-996's style", []).join("")).toBe("Salty Donut's style");
-  expect(village.showNamesIn("hello, moon", ["moon"]).join("")).toBe("hello, Lumi (moon)");
-});
-
-test.each([
-  "the moon is up",
-  "https://nara.example/nara/nara-star-123",
-  "Sent to Ben (noisy-bear-189).",
-  "nara-star-123.soul.txt",
-])("no name is replaced in %j", (text) => {
-  expect(village.showNamesIn(text, [])).toEqual([text]);
-});
-
 test("the lookup for websites knows characters, but no nicknames", () => {
   const { shownName } = village.withoutNicknames();
   expect(["nara-star-123", "noisy-bear-189"].map(shownName)).toEqual(["Lumi", "Noisy Bear"]);
 });
 
 test("a name with a trailing dot is not shown as the nara without it", () => {
-  const { showNamesIn } = namesOf([{ name: "calm-owl-001", nickname: "Ben", kind: "person" }]);
-  const show = (text: string, among?: string[]) => showNamesIn(text, among).join("");
-  expect(show("Hello, calm-owl-001. Welcome!")).toBe("Hello, Ben. Welcome!");
-  expect(show("calm-owl-001... again", ["calm-owl-001"])).toBe("Ben... again");
-  expect(show("calm-owl-001. teases you")).not.toContain("Ben");
-  expect(show("From calm-owl-001.", ["calm-owl-001."])).not.toContain("Ben");
+  const { shownName } = namesOf([{ name: "calm-owl-001", nickname: "Ben", kind: "person" }]);
+  expect(["calm-owl-001", "calm-owl-001."].map(shownName)).toEqual(["Ben", "calm-owl-001."]);
 });
 
 test.each(["Lum\u0456", "Lumi\u3164", "\u041e\u0501\u0430", "Lum1"])(

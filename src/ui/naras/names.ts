@@ -7,7 +7,13 @@ import { createMemo } from "solid-js";
 import type { NeighbourView } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
 import { hasWords } from "../../nara/codec/written-text.ts";
-import { allNamesOf, displayName, indexNames, type NamedNara } from "../../shared/display-name.ts";
+import {
+  allNamesOf,
+  displayName,
+  indexNames,
+  type NamedNara,
+  type ShownName,
+} from "../../shared/display-name.ts";
 
 /**
  * Who operates a nara. A nara's flair is the string of emoji that it publishes about itself.
@@ -28,20 +34,12 @@ export interface NaraNames {
    * Returns the display name, such as "Lumi", "Salty Donut" or "Ben (noisy-bear-189)".
    * @param nara a real name, or a stored description of a nara
    */
-  shownName(nara: string | NamedNara): string;
+  shownName(nara: string | NamedNara): ShownName;
   /**
    * Returns the display name without the additions that prevent impersonation. Always show the real
    * name beside it.
    */
-  bareName(nara: string | NamedNara): string;
-  /**
-   * Replaces the real names in a sentence that the app has generated. Returns the parts of the
-   * sentence, with the display names at odd indices.
-   *
-   * @param among the custom names to replace, by default all known ones. Pass them if possible,
-   *   because a nara can be named like an ordinary word. Generated names are always replaced
-   */
-  showNamesIn(text: string, among?: readonly (string | undefined)[]): string[];
+  bareName(nara: string | NamedNara): ShownName;
   /** Returns the lookup for whatever other websites show, which ignores all nicknames. */
   withoutNicknames(): NaraNames;
   kindOf(name: string): NaraKind;
@@ -54,8 +52,6 @@ export interface NaraNames {
    * numbered, nickname or character. Ignores case, accents and word order. Blank text matches all.
    */
   namesMatching(text: string): readonly string[];
-  /** Splits a sentence so that the parts at odd indices are names or nicknames. */
-  splitAtNames(text: string): string[];
   /** Moves the naras of users before all others. The sort is stable. */
   peopleFirst<Item extends string | { readonly name: string }>(items: readonly Item[]): Item[];
 }
@@ -107,34 +103,16 @@ export function namesOf(naras: readonly KnownNara[]): NaraNames {
   );
   const resolve = (nara: string | NamedNara): NamedNara =>
     typeof nara === "string" ? (byName.get(nara) ?? { name: nara }) : nara;
-  const shownName = (nara: string | NamedNara): string =>
+  const shownName = (nara: string | NamedNara): ShownName =>
     (typeof nara === "string" && shownByName.get(nara)) || displayName(resolve(nara), index);
   const kindOf = (name: string): NaraKind => byName.get(name)?.kind ?? "unknown";
   const rank = (item: string | { readonly name: string }): number =>
     ["me", "person"].includes(kindOf(typeof item === "string" ? item : item.name)) ? 0 : 1;
-  let anyName: RegExp | undefined;
+
   let forWebsites: NaraNames | undefined;
   return {
     shownName,
     bareName: (nara) => displayName(resolve(nara), "nobody"),
-    showNamesIn(text, among) {
-      const parts: string[] = [];
-      let end = 0;
-      const isName = (word: string): boolean =>
-        generatedName.test(word) || (among?.includes(word) ?? byName.has(word));
-      for (const { 0: token, index: start } of text.matchAll(possibleName)) {
-        // A name may end with a dot, and is then another nara's than the same name without it.
-        const bare = token.replace(/\.+$/, "");
-        const isPunctuation =
-          !isName(token) &&
-          (among?.includes(bare) || sentenceEnd.test(text.slice(start + token.length)));
-        const word = isPunctuation ? bare : token;
-        if (!isName(word)) continue;
-        parts.push(text.slice(end, start), shownName(word));
-        end = start + word.length;
-      }
-      return [...parts, text.slice(end)];
-    },
     withoutNicknames() {
       forWebsites ??= namesOf(naras.map((nara) => ({ ...nara, nickname: undefined })));
       return forWebsites;
@@ -146,10 +124,6 @@ export function namesOf(naras: readonly KnownNara[]): NaraNames {
       naras
         .filter((nara) => matchesSearch(nara, text, shownName(nara.name)))
         .map(({ name }) => name),
-    splitAtNames(text) {
-      anyName ??= matchAnyName([...shownByName.values(), ...naras.flatMap(allNamesOf)]);
-      return text.split(anyName);
-    },
     peopleFirst: (items) => items.toSorted((a, b) => rank(a) - rank(b)),
   };
 }
@@ -165,13 +139,11 @@ export function createNames(list: () => readonly KnownNara[]): NaraNames {
 const delegateTo = (current: () => NaraNames): NaraNames => ({
   shownName: (nara) => current().shownName(nara),
   bareName: (nara) => current().bareName(nara),
-  showNamesIn: (text, among) => current().showNamesIn(text, among),
   withoutNicknames: () => delegateTo(() => current().withoutNicknames()),
   kindOf: (name) => current().kindOf(name),
   isPerson: (name) => current().isPerson(name),
   isKnown: (name) => current().isKnown(name),
   namesMatching: (text) => current().namesMatching(text),
-  splitAtNames: (text) => current().splitAtNames(text),
   peopleFirst: (items) => current().peopleFirst(items),
 });
 
@@ -208,28 +180,6 @@ export const listKnownNaras = (
 /** Returns whether each word of `text` occurs in one of a nara's names, or in `shown`. */
 export const matchesSearch = (nara: NamedNara, text: string, shown: string): boolean =>
   hasWords([shown, ...allNamesOf(nara)].join(" "), text);
-
-const generatedNamePattern = "[a-z]+-[a-z]+-\\d{3}";
-const generatedName = new RegExp(`^${generatedNamePattern}$`);
-
-/**
- * Matches a word that could be a real name (`isValidPeerName`). Skips a word after "/" or "(",
- * because the real name must remain in a URL and in "Ben (noisy-bear-189)".
- */
-const possibleName = /(?<![\p{L}\p{Nd}._/(-])[\p{L}\p{Nd}._-]+/gu;
-/** Matches the text after a full stop, which does not continue in lower case. */
-const sentenceEnd = /^(?![ '’]\p{Ll})/u;
-
-/** Returns a pattern that captures any of these names, and any generated name. */
-function matchAnyName(names: readonly string[]): RegExp {
-  const choices = [...new Set(names)]
-    .filter((name) => name !== "")
-    .map((name) => name.replace(/[$()*+./?[\\\]^{|}]/g, "\\$&"));
-  return new RegExp(
-    `(?<![\\p{L}\\d-])(${[generatedNamePattern, ...choices].join("|")})(?![\\p{L}\\d-])`,
-    "u",
-  );
-}
 
 /**
  * Abbreviates a long key or id to its first and last characters, which suffice for a visual

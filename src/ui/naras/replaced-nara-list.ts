@@ -1,6 +1,7 @@
 /** Fetches the naras that the user has replaced on this device, for example by signing in. */
 
 import { createResource } from "solid-js";
+import type { ShownName } from "../../shared/display-name.ts";
 import type { ReplacedNara } from "../../worker/protocol.ts";
 import type { NaraClient } from "../connection/nara-client.ts";
 import type { NaraNames } from "./names.ts";
@@ -21,12 +22,12 @@ export function fetchReplacedNaras(client: NaraClient): ReplacedNaraList {
     },
     error() {
       const result = response.latest;
-      return result?.ok ? undefined : result?.error;
+      return result?.ok ? undefined : result?.error.toString();
     },
     refresh: () => void refetch(),
   };
 }
 
 /** Returns the display name of a replaced nara. */
-export const replacedName = (names: NaraNames, { name, summary }: ReplacedNara): string =>
+export const replacedName = (names: NaraNames, { name, summary }: ReplacedNara): ShownName =>
   names.shownName({ name, nickname: summary.ok ? summary.value.nickname : undefined });

@@ -7,9 +7,10 @@ import * as spanish from "../../locales/es/resident-lines.ts";
 import * as spanishScene from "../../locales/es/scene.ts";
 import { type Jokes, jokeOf } from "../../locales/event-wording.ts";
 import { withTarget } from "../../nara/events/quips.ts";
+import { realName } from "../../shared/display-name.ts";
 import { createRecentLines, findNewsId, translatePostcard } from "./spoken-lines.ts";
 
-const shownName = (name: string): string => (name === "salty-donut-996" ? "Ana $&" : name);
+const shownName = (name: unknown) => realName(name === "salty-donut-996" ? "Ana $&" : String(name));
 
 test.each(characters)("each postcard of %s is translated, and uses the shown name", (character) => {
   for (const occasion of ["welcome", "welcomeBack", "news"] as const) {
@@ -52,8 +53,10 @@ test("a translated quip names the teased nara if and only if the English one doe
 });
 
 test("the topic of a tease is resolved to a joke, and all other reasons are left unchanged", () => {
-  expect(jokeOf(jokeTexts, { ...tease, reason: "soup" })).toBe(jokeTexts.about.soup);
-  expect(jokeOf(jokeTexts, { ...tease, reason: "toString" })).toBe("toString");
+  expect(String(jokeOf(jokeTexts, { ...tease, reason: "soup" }, realName))).toBe(
+    jokeTexts.about.soup,
+  );
+  expect(String(jokeOf(jokeTexts, { ...tease, reason: "toString" }, realName))).toBe("toString");
 });
 
 test("the ids of plain teases cover all plain jokes, in each language", () => {
@@ -61,7 +64,9 @@ test("the ids of plain teases cover all plain jokes, in each language", () => {
     at.toString(16).padStart(8, "0").padEnd(32, "f"),
   );
   for (const jokes of [jokeTexts, spanishJokes]) {
-    const resolved = ids.map((id) => jokeOf(jokes, { ...tease, id, reason: "random" }));
+    const resolved = ids.map((id) =>
+      String(jokeOf(jokes, { ...tease, id, reason: "random" }, realName)),
+    );
     expect(new Set(resolved)).toEqual(new Set(jokes.plain));
   }
 });

@@ -3,11 +3,13 @@
  * its four captions and four sets of sample creatures. `?seed=7` selects other creatures, and
  * `?language=es` selects the Spanish captions.
  */
+
 import { For } from "solid-js";
 import { render } from "solid-js/web";
 import { type Place, placeNames } from "../../app/services/dreams/places.ts";
 import * as english from "../../locales/en/dreams.ts";
 import * as spanish from "../../locales/es/dreams.ts";
+import { realName } from "../../shared/display-name.ts";
 import { drawDream } from "../features/dreams/pictures/draw-dream.ts";
 import { sampleAppearance } from "./sample-view.ts";
 
@@ -20,8 +22,8 @@ function dreamsOf(place: Place) {
   const variants = [
     { caption: alone[0], companionCount: 0 },
     { caption: alone[1], companionCount: 2 },
-    { caption: together[0]("Ben"), companionCount: 1 },
-    { caption: together[1]("Pim"), companionCount: 2 },
+    { caption: together[0](realName("Ben")), companionCount: 1 },
+    { caption: together[1](realName("Pim")), companionCount: 2 },
   ];
   return variants.map(({ caption, companionCount }, index) => {
     const first = seed + 3 * (variants.length * placeNames.indexOf(place) + index);

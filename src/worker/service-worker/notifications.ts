@@ -13,7 +13,7 @@ import { notifications as es } from "../../locales/es/notifications.ts";
 import { firstLanguageIn } from "../../locales/language-tags.ts";
 import type { Language } from "../../locales/languages.ts";
 import { addressOf } from "../../shared/addresses.ts";
-import { displayName, indexNames } from "../../shared/display-name.ts";
+import { displayName, indexNames, type ShownName } from "../../shared/display-name.ts";
 import type { PushPayload } from "../../shared/server-contract.ts";
 import { mainWorkerName } from "../base/worker-names.ts";
 
@@ -104,7 +104,7 @@ async function readFriends(database: Database, publicKey: string) {
  * Returns the sender's display name. Only friends are shown by nickname or short name, because a
  * stranger could choose either to impersonate a friend.
  */
-function nameOf({ key, name }: PushPayload["from"], friends: readonly NaraCard[]): string {
+function nameOf({ key, name }: PushPayload["from"], friends: readonly NaraCard[]): ShownName {
   const friend = friends.find((card) => card.key === key);
   return friend ? displayName(friend, indexNames(friends)) : displayName({ name }, "everybody");
 }

@@ -1,4 +1,6 @@
 /** Texts for the lab's header, map and controls. */
+import type { ShownName } from "../../../shared/display-name.ts";
+
 export const page = {
   title: "nara lab",
   tagline: "Real naras, all in this tab. Their network, clock and signatures are simulated.",
@@ -26,9 +28,9 @@ export const page = {
     plazaOff:
       "Without the plaza, naras can't tell who has left. They declare nobody missing, and share only their own events.",
     arrows: "An arrow shows who told whom.",
-    beliefsAbout: (nara: string) => `Each bubble is that nara's own belief about ${nara}.`,
-    sees: (nara: string) => `sees ${nara}`,
-    misses: (nara: string) => `misses ${nara}`,
+    beliefsAbout: (nara: ShownName) => `Each bubble is that nara's own belief about ${nara}.`,
+    sees: (nara: ShownName) => `sees ${nara}`,
+    misses: (nara: ShownName) => `misses ${nara}`,
     counts: (restarts: number) => `${restarts} ${restarts === 1 ? "restart" : "restarts"}`,
     forgets: (tier: string) => `forgets ${tier}`,
     full: "essentials only",

@@ -1,13 +1,16 @@
 /** Texts for the lab's log, its panels, and the view of a single nara. */
 
-type OnNara = { readonly nara: string };
-type OnPair = OnNara & { readonly target: string };
+import type { ShownName } from "../../../shared/display-name.ts";
+import { phrase, plain } from "../../phrase.ts";
+
+type OnNara = { readonly nara: ShownName };
+type OnPair = OnNara & { readonly target: ShownName };
 
 const actions = {
   add: () => "You add a nara",
-  stop: ({ nara }: OnNara) => `${nara} stops`,
-  crash: ({ nara }: OnNara) => `${nara} crashes`,
-  restart: ({ nara }: OnNara) => `${nara} restarts`,
+  stop: ({ nara }: OnNara) => phrase`${nara} stops`,
+  crash: ({ nara }: OnNara) => phrase`${nara} crashes`,
+  restart: ({ nara }: OnNara) => phrase`${nara} restarts`,
   partition: () => "The network splits",
   chaos: () => "You unleash chaos",
   heal: () => "The partition heals",
@@ -15,13 +18,13 @@ const actions = {
   loss: ({ percent }: { percent: number }) => `Message loss is now ${percent}%`,
   latency: ({ ms }: { ms: number }) => `Messages now take ${(ms / 1000).toFixed(2)} s`,
   resize: ({ nara, maxEvents }: OnNara & { maxEvents: number }) =>
-    `You limit ${nara} to ${maxEvents} events`,
-  tease: ({ nara, target }: OnPair) => `You ask ${nara} to tease ${target}`,
-  postcard: ({ nara }: OnNara) => `You ask ${nara} to send a postcard`,
-  note: ({ nara }: OnNara) => `You give ${nara} a note`,
-  checkpoint: ({ nara }: OnNara) => `You ask ${nara} to propose a checkpoint`,
-  forge: ({ nara, target }: OnPair) => `You make ${nara} impersonate ${target}`,
-  lie: ({ nara, target }: OnPair) => `You make ${nara} lie about ${target}`,
+    phrase`You limit ${nara} to ${maxEvents} events`,
+  tease: ({ nara, target }: OnPair) => phrase`You ask ${nara} to tease ${target}`,
+  postcard: ({ nara }: OnNara) => phrase`You ask ${nara} to send a postcard`,
+  note: ({ nara }: OnNara) => phrase`You give ${nara} a note`,
+  checkpoint: ({ nara }: OnNara) => phrase`You ask ${nara} to propose a checkpoint`,
+  forge: ({ nara, target }: OnPair) => phrase`You make ${nara} impersonate ${target}`,
+  lie: ({ nara, target }: OnPair) => phrase`You make ${nara} lie about ${target}`,
   nextStep: () => "You continue the experiment",
 };
 
@@ -32,16 +35,18 @@ export const panels = {
     showLatest: "Show latest",
     actions,
     by: { user: "", chaos: "chaos" },
-    failure: (nara: string) => `${nara} couldn't do that`,
-    unreachable: (nara: string, peer: string) => `${nara} can't reach ${peer}`,
+    failure: (nara: ShownName) => phrase`${nara} couldn't do that`,
+    unreachable: (nara: ShownName, peer: ShownName) => phrase`${nara} can't reach ${peer}`,
   },
   /** What a nara does with the followed event. */
   fates: {
-    created: (nara: string) => `${nara} creates it`,
-    stored: (nara: string, from?: string) => `${nara} hears it${from ? ` from ${from}` : ""}`,
-    ignored: (nara: string) => `${nara} ignores it`,
-    rejected: (nara: string, from?: string) => `${nara} rejects ${from ? `${from}'s copy` : "it"}`,
-    forgotten: (nara: string) => `${nara} forgets it`,
+    created: (nara: ShownName) => phrase`${nara} creates it`,
+    stored: (nara: ShownName, from?: ShownName) =>
+      phrase`${nara} hears it${from ? phrase` from ${from}` : plain("")}`,
+    ignored: (nara: ShownName) => phrase`${nara} ignores it`,
+    rejected: (nara: ShownName, from?: ShownName) =>
+      phrase`${nara} rejects ${from ? phrase`${from}'s copy` : plain("it")}`,
+    forgotten: (nara: ShownName) => phrase`${nara} forgets it`,
     causes: {
       evicted: "evicted from memory",
       replaced: "replaced by a newer one",
@@ -59,14 +64,14 @@ export const panels = {
   },
   details: "Details",
   memory: {
-    title: (nara: string) => `${nara}'s memory`,
+    title: (nara: ShownName) => `${nara}'s memory`,
     summary: (held: number, max: number) =>
       `${held} of ${max} events. A full ledger forgets from the top of this list down.`,
     held: "holds",
     forgotten: "forgot",
   },
   stash: {
-    title: (nara: string) => `${nara}'s stash`,
+    title: (nara: ShownName) => `${nara}'s stash`,
     summary: "A stash is a backup that other naras keep, but can't read.",
     copy: "encrypted copy",
     lost: "no note",
@@ -86,15 +91,15 @@ export const panels = {
     question: "Question",
     questions: { online: "Status", restarts: "Restarts", uptimeS: "Uptime", clout: "Clout" },
     titles: {
-      online: (nara: string) => `Is ${nara} online?`,
-      restarts: (nara: string) => `${nara}'s restarts`,
-      uptimeS: (nara: string) => `${nara}'s uptime`,
-      clout: (nara: string) => `${nara}'s clout`,
+      online: (nara: ShownName) => `Is ${nara} online?`,
+      restarts: (nara: ShownName) => `${nara}'s restarts`,
+      uptimeS: (nara: ShownName) => `${nara}'s uptime`,
+      clout: (nara: ShownName) => `${nara}'s clout`,
     },
     states: {
-      running: (nara: string, time: string) => `In truth, ${nara} has been running for ${time}.`,
-      stopped: (nara: string, time: string) => `In truth, ${nara} stopped ${time} ago.`,
-      crashed: (nara: string, time: string) => `In truth, ${nara} crashed ${time} ago.`,
+      running: (nara: ShownName, time: string) => `In truth, ${nara} has been running for ${time}.`,
+      stopped: (nara: ShownName, time: string) => `In truth, ${nara} stopped ${time} ago.`,
+      crashed: (nara: ShownName, time: string) => `In truth, ${nara} crashed ${time} ago.`,
     },
     restarts: (count: number) => `The true count is ${count}.`,
     uptime: (time: string) => `The true total is ${time} (± 1 min).`,
@@ -110,9 +115,9 @@ export const panels = {
   inspector: {
     back: "Back to the lab",
     states: {
-      running: (nara: string) => `What ${nara} knows`,
-      stopped: (nara: string) => `What ${nara} knew before it stopped`,
-      crashed: (nara: string) => `What ${nara} knew before it crashed`,
+      running: (nara: ShownName) => `What ${nara} knows`,
+      stopped: (nara: ShownName) => `What ${nara} knew before it stopped`,
+      crashed: (nara: ShownName) => `What ${nara} knew before it crashed`,
     },
     untraceable: "The lab has no record of its route. Try a newer event.",
     follow: "Follow this event",

@@ -1,8 +1,10 @@
 /** Texts for the event log. */
 
 import type { Personality } from "../../../app/view/view.ts";
+import type { ShownName } from "../../../shared/display-name.ts";
 import type { EventSentences } from "../../event-wording.ts";
 import { withThinSpaces } from "../../formats.ts";
+import { listOf, type Phrase, phrase, plain, type ShownText } from "../../phrase.ts";
 import { common } from "../common.ts";
 import { counted, events } from "./phrases.ts";
 
@@ -28,21 +30,21 @@ function ordinal(count: number): string {
 
 /** Replace the sentences of `events` where those do not name the observer, or explain a term. */
 const reports: Partial<EventSentences> = {
-  goodbye: ({ actor }) => `${actor} says chau (goodbye)`,
-  online: ({ observer, actor }) => `${observer} saw ${actor} come online`,
-  offline: ({ observer, actor }) => `${observer} saw ${actor} go offline`,
-  missing: ({ observer, actor }) => `${observer} lost sight of ${actor}`,
-  restart: ({ observer, actor }) => `${observer} saw ${actor} restart`,
-  "first-seen": ({ observer, actor }) => `${observer} first saw ${actor}`,
-  backfill: ({ observer, actor }) => `${observer} remembers ${actor}`,
-  "postcard-return": ({ actor, target }) => `${actor} saw a postcard come home to ${target}`,
-  "postcard-lost": ({ actor, target }) => `${actor} lost track of a postcard for ${target}`,
+  goodbye: ({ actor }) => phrase`${actor} says chau (goodbye)`,
+  online: ({ observer, actor }) => phrase`${observer} saw ${actor} come online`,
+  offline: ({ observer, actor }) => phrase`${observer} saw ${actor} go offline`,
+  missing: ({ observer, actor }) => phrase`${observer} lost sight of ${actor}`,
+  restart: ({ observer, actor }) => phrase`${observer} saw ${actor} restart`,
+  "first-seen": ({ observer, actor }) => phrase`${observer} first saw ${actor}`,
+  backfill: ({ observer, actor }) => phrase`${observer} remembers ${actor}`,
+  "postcard-return": ({ actor, target }) => phrase`${actor} saw a postcard come home to ${target}`,
+  "postcard-lost": ({ actor, target }) => phrase`${actor} lost track of a postcard for ${target}`,
 };
 
 export const log = {
   title: "Events",
-  principle: (name: string, count: number) =>
-    `${name} computes its beliefs from ${count === 1 ? "1 event" : `${withThinSpaces(count)} events`}. Open one to see its effect.`,
+  principle: (name: ShownName, count: number) =>
+    phrase`${name} computes its beliefs from ${plain(count === 1 ? "1 event" : `${withThinSpaces(count)} events`)}. Open one to see its effect.`,
   modes: { live: "live", held: "on hold", paused: "paused", offline: "offline" },
   pause: "Pause",
   resume: "Resume",
@@ -55,8 +57,8 @@ export const log = {
   empty: "No events yet.",
   nothingFound: "No events found.",
   found: (count: number, hasMore: boolean) => `${withThinSpaces(count)}${hasMore ? "+" : ""} found`,
-  notFound: (name: string) =>
-    `${name} doesn't remember this event. It'll show up here if a neighbour mentions it.`,
+  notFound: (name: ShownName) =>
+    phrase`${name} doesn't remember this event. It'll show up here if a neighbour mentions it.`,
   dismiss: "Dismiss",
 
   reports,
@@ -78,16 +80,16 @@ export const log = {
   /** `distance` is a latency class from 0 (nearest) to 4 (farthest). */
   ping: (ms: string, distance: number) => `${ms} ms, ${distances[distance]}`,
   seen: (via: string) => channels.get(via) ?? `via ${via}`,
-  travelling: (author: string) => `A postcard for ${author} was passed on`,
+  travelling: (author: ShownName) => phrase`A postcard for ${author} was passed on`,
   eventCount: events,
   unknownRoute: "unknown, because only the postcard itself records it",
-  hearsay: (sentence: string) => `Hearsay: ${sentence}`,
-  unchecked: (sentence: string) => `${sentence} (unchecked)`,
-  claim: (sentence: string) => `Claim: ${sentence}`,
-  message: (kind: string, sender: string | undefined) =>
-    `${kind === "unknown" ? "Message" : `“${kind}” message`} from ${sender ?? "an unverified sender"}`,
-  sentMessage: (kind: string, recipient: string | undefined) =>
-    `“${kind}” message to ${recipient ?? "everybody"}`,
+  hearsay: (sentence: Phrase) => phrase`Hearsay: ${sentence}`,
+  unchecked: (sentence: Phrase) => phrase`${sentence} (unchecked)`,
+  claim: (sentence: Phrase) => phrase`Claim: ${sentence}`,
+  message: (kind: string, sender: ShownName | undefined) =>
+    phrase`${plain(kind === "unknown" ? "Message" : `“${kind}” message`)} from ${sender ?? plain("an unverified sender")}`,
+  sentMessage: (kind: string, recipient: ShownName | undefined) =>
+    phrase`“${plain(kind)}” message to ${recipient ?? plain("everybody")}`,
   messages: "messages",
   noMessages: "Nothing found. Messages aren't stored, so only those from now on show up here.",
   heartbeats: "heartbeats",
@@ -106,8 +108,8 @@ export const log = {
     plaza: () => "plaza",
     direct: () => "direct",
     "ledger-response": () => "ledger response",
-    zine: (from: string) => `zine from ${from}`,
-    sync: (from: string) => `sync from ${from}`,
+    zine: (from: ShownName) => phrase`zine from ${from}`,
+    sync: (from: ShownName) => phrase`sync from ${from}`,
     import: () => "from saved memories",
   },
   /** How a further copy arrived. */
@@ -115,16 +117,16 @@ export const log = {
     plaza: () => "on the plaza",
     direct: () => "in a direct message",
     "ledger-response": () => "in a ledger response",
-    zine: (from: string) => `in ${from}'s zine`,
-    sync: (from: string) => `in a sync from ${from}`,
+    zine: (from: ShownName) => phrase`in ${from}'s zine`,
+    sync: (from: ShownName) => phrase`in a sync from ${from}`,
     import: () => "in saved memories",
   },
-  thenAgain: (first: string, later: readonly string[]) =>
-    `${first}, then again ${new Intl.ListFormat("en-GB").format(later)}`,
+  thenAgain: (first: ShownText, later: readonly Phrase[]) =>
+    phrase`${plain(first)}, then again ${listOf("en-GB", later)}`,
   unknownPath: "no longer known",
   transports: { plaza: "plaza", mesh: "mesh" },
 
-  quote: (joke: string) => `“${joke}”`,
+  quote: (joke: Phrase) => phrase`“${joke}”`,
   facts: {
     signature: "Signature",
     route: "Route",
@@ -133,21 +135,22 @@ export const log = {
     date: "Dated",
   },
   signatures: {
-    valid: (author: string) => `valid, by ${author}`,
+    valid: (author: ShownName) => phrase`valid, by ${author}`,
     voted: "valid, by several naras",
-    vouched: (vouchers: readonly string[]) => `none; relayed by ${common.listNames(vouchers)}`,
+    vouched: (vouchers: readonly ShownName[]) =>
+      phrase`none; relayed by ${common.listNames(vouchers)}`,
     unchecked: "not checked, because the event was ignored first",
     unproven: "not verified, so anyone could have written this",
   },
   effects: {
-    clout: (name: string, points: string, me: string) =>
-      `${name}'s clout ${points}, in ${me}'s opinion`,
+    clout: (name: ShownName, points: string, me: ShownName) =>
+      phrase`${name}'s clout ${plain(points)}, in ${me}'s opinion`,
     beliefs: {
-      online: (name: string) => `${name}'s status`,
-      "start-time": (name: string) => `${name}'s first start`,
-      restarts: (name: string) => `${name}'s restarts`,
-      "last-restart": (name: string) => `${name}'s last restart`,
-      uptime: (name: string) => `${name}'s uptime`,
+      online: (name: ShownName) => phrase`${name}'s status`,
+      "start-time": (name: ShownName) => phrase`${name}'s first start`,
+      restarts: (name: ShownName) => phrase`${name}'s restarts`,
+      "last-restart": (name: ShownName) => phrase`${name}'s last restart`,
+      uptime: (name: ShownName) => phrase`${name}'s uptime`,
     },
     inSummary: "already counted",
     online: "online",
@@ -156,10 +159,10 @@ export const log = {
     none: "no change to clout, status or uptime",
     forgotten: "this event has since been forgotten",
     dropped: (reason: string) => `not stored: ${reason}`,
-    filtered: (me: string, trait: keyof Personality, value: number) =>
-      `none: with ${trait} at ${value} out of 100, ${me} doesn't store events like this`,
+    filtered: (me: ShownName, trait: keyof Personality, value: number) =>
+      phrase`none: with ${plain(trait)} at ${value} out of 100, ${me} doesn't store events like this`,
   },
   halfLife: (duration: string) => `to half its weight after ${duration}`,
-  select: (name: string) => `Select ${name}`,
+  select: (name: ShownName) => phrase`Select ${name}`,
   source: "Raw event",
 };

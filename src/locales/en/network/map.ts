@@ -1,5 +1,7 @@
 /** Texts for the map, its table and its actions. */
+
 import type { ZineCounts } from "../../../app/view/view.ts";
+import type { ShownName } from "../../../shared/display-name.ts";
 import { common } from "../common.ts";
 import { checkpointDefinition, checkpointStats, counted, statuses } from "./phrases.ts";
 
@@ -57,8 +59,8 @@ export const map = {
   },
   withEvents: (message: string, count: number) => `${message} · ${counted(count, "event")}`,
   remarks: {
-    tease: (name: string) => `teases ${name}`,
-    wave: (name: string) => `waves at ${name}`,
+    tease: (name: ShownName) => `teases ${name}`,
+    wave: (name: ShownName) => `waves at ${name}`,
   },
   table: {
     title: "Table of neighbours",

@@ -1,9 +1,12 @@
 /** Texts for the frame of the Network page, and words that its panels share. */
 
+import type { ShownName } from "../../../shared/display-name.ts";
+import { phrase } from "../../phrase.ts";
+
 export const page = {
   title: <Part>(name: Part) => ["The network, as ", name, " sees it"],
   openLab: "Open the lab",
-  filter: (name: string) => `Only about ${name}`,
+  filter: (name: ShownName) => phrase`Only about ${name}`,
   showAll: "Show all naras",
   panels: "Panels",
   tabs: { log: "Events", opinions: "Opinions", memory: "Memory" },

@@ -1,4 +1,5 @@
 import type * as english from "../../en/lab/panels.ts";
+import { phrase, plain } from "../../phrase.ts";
 
 export const panels: typeof english.panels = {
   journal: {
@@ -7,34 +8,35 @@ export const panels: typeof english.panels = {
     showLatest: "Ver lo último",
     actions: {
       add: () => "Añades un nara",
-      stop: ({ nara }) => `${nara} se detiene`,
-      crash: ({ nara }) => `${nara} se cae`,
-      restart: ({ nara }) => `${nara} se reinicia`,
+      stop: ({ nara }) => phrase`${nara} se detiene`,
+      crash: ({ nara }) => phrase`${nara} se cae`,
+      restart: ({ nara }) => phrase`${nara} se reinicia`,
       partition: () => "La red se divide",
       chaos: () => "Desatas el caos",
       heal: () => "La red vuelve a unirse",
       plaza: ({ isOn }) => `${isOn ? "Se enciende" : "Se apaga"} la plaza`,
       loss: ({ percent }) => `La pérdida de mensajes pasa al ${percent} %`,
       latency: ({ ms }) => `Los mensajes tardan ahora ${(ms / 1000).toFixed(2)} s`,
-      resize: ({ nara, maxEvents }) => `Limitas a ${nara} a ${maxEvents} eventos`,
-      tease: ({ nara, target }) => `Pides a ${nara} una broma para ${target}`,
-      postcard: ({ nara }) => `Pides a ${nara} que envíe una postal`,
-      note: ({ nara }) => `Le das una nota a ${nara}`,
-      checkpoint: ({ nara }) => `Pides a ${nara} que proponga un checkpoint`,
-      forge: ({ nara, target }) => `Haces que ${nara} suplante a ${target}`,
-      lie: ({ nara, target }) => `Haces que ${nara} mienta sobre ${target}`,
+      resize: ({ nara, maxEvents }) => phrase`Limitas a ${nara} a ${maxEvents} eventos`,
+      tease: ({ nara, target }) => phrase`Pides a ${nara} una broma para ${target}`,
+      postcard: ({ nara }) => phrase`Pides a ${nara} que envíe una postal`,
+      note: ({ nara }) => phrase`Le das una nota a ${nara}`,
+      checkpoint: ({ nara }) => phrase`Pides a ${nara} que proponga un checkpoint`,
+      forge: ({ nara, target }) => phrase`Haces que ${nara} suplante a ${target}`,
+      lie: ({ nara, target }) => phrase`Haces que ${nara} mienta sobre ${target}`,
       nextStep: () => "Continúas el experimento",
     },
     by: { user: "", chaos: "caos" },
-    failure: (nara) => `${nara} no pudo hacerlo`,
-    unreachable: (nara, peer) => `${nara} no llega a ${peer}`,
+    failure: (nara) => phrase`${nara} no pudo hacerlo`,
+    unreachable: (nara, peer) => phrase`${nara} no llega a ${peer}`,
   },
   fates: {
-    created: (nara) => `${nara} lo crea`,
-    stored: (nara, from) => `${nara} se entera${from ? ` por ${from}` : ""}`,
-    ignored: (nara) => `${nara} lo ignora`,
-    rejected: (nara, from) => `${nara} ${from ? `rechaza la copia de ${from}` : "lo rechaza"}`,
-    forgotten: (nara) => `${nara} lo olvida`,
+    created: (nara) => phrase`${nara} lo crea`,
+    stored: (nara, from) => phrase`${nara} se entera${from ? phrase` por ${from}` : plain("")}`,
+    ignored: (nara) => phrase`${nara} lo ignora`,
+    rejected: (nara, from) =>
+      phrase`${nara} ${from ? phrase`rechaza la copia de ${from}` : plain("lo rechaza")}`,
+    forgotten: (nara) => phrase`${nara} lo olvida`,
     causes: {
       evicted: "descartado de la memoria",
       replaced: "sustituido por otro más reciente",

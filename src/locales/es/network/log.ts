@@ -1,5 +1,6 @@
 import type * as english from "../../en/network/log.ts";
 import { withThinSpaces } from "../../formats.ts";
+import { listOf, phrase, plain } from "../../phrase.ts";
 import { common } from "../common.ts";
 import { counted, events } from "./phrases.ts";
 
@@ -23,7 +24,7 @@ const traitNames = { chill: "calma", agreeableness: "amabilidad", sociability: "
 export const log: typeof english.log = {
   title: "Eventos",
   principle: (name, count) =>
-    `${name} calcula lo que cree a partir de ${count === 1 ? "1 evento" : `${withThinSpaces(count)} eventos`}. Abre uno para ver su efecto.`,
+    phrase`${name} calcula lo que cree a partir de ${plain(count === 1 ? "1 evento" : `${withThinSpaces(count)} eventos`)}. Abre uno para ver su efecto.`,
   modes: { live: "en vivo", held: "en espera", paused: "en pausa", offline: "sin conexión" },
   pause: "Pausar",
   resume: "Reanudar",
@@ -38,20 +39,21 @@ export const log: typeof english.log = {
   found: (count, hasMore) =>
     count === 1 ? "1 resultado" : `${withThinSpaces(count)} resultados${hasMore ? " o más" : ""}`,
   notFound: (name) =>
-    `${name} no recuerda este evento. Aparecerá aquí si algún vecino se lo cuenta.`,
+    phrase`${name} no recuerda este evento. Aparecerá aquí si algún vecino se lo cuenta.`,
   dismiss: "Cerrar",
 
   reports: {
-    goodbye: ({ actor }) => `${actor} dice chau y se va`,
-    online: ({ observer, actor }) => `${observer} vio conectarse a ${actor}`,
-    offline: ({ observer, actor }) => `${observer} vio desconectarse a ${actor}`,
-    missing: ({ observer, actor }) => `${observer} perdió de vista a ${actor}`,
-    restart: ({ observer, actor }) => `${observer} vio reiniciarse a ${actor}`,
-    "first-seen": ({ observer, actor }) => `${observer} conoció a ${actor}`,
-    backfill: ({ observer, actor }) => `${observer} recuerda a ${actor}`,
-    "postcard-return": ({ actor, target }) => `${actor} vio llegar una postal a casa de ${target}`,
+    goodbye: ({ actor }) => phrase`${actor} dice chau y se va`,
+    online: ({ observer, actor }) => phrase`${observer} vio conectarse a ${actor}`,
+    offline: ({ observer, actor }) => phrase`${observer} vio desconectarse a ${actor}`,
+    missing: ({ observer, actor }) => phrase`${observer} perdió de vista a ${actor}`,
+    restart: ({ observer, actor }) => phrase`${observer} vio reiniciarse a ${actor}`,
+    "first-seen": ({ observer, actor }) => phrase`${observer} conoció a ${actor}`,
+    backfill: ({ observer, actor }) => phrase`${observer} recuerda a ${actor}`,
+    "postcard-return": ({ actor, target }) =>
+      phrase`${actor} vio llegar una postal a casa de ${target}`,
     "postcard-lost": ({ actor, target }) =>
-      `${actor} perdió el rastro de una postal para ${target}`,
+      phrase`${actor} perdió el rastro de una postal para ${target}`,
   },
   remarks: {
     arrival: "una silla más",
@@ -68,15 +70,16 @@ export const log: typeof english.log = {
     `${counted(restarts, "reinicio")}, ${hours || "menos de 1"} h despierto`,
   ping: (ms, distance) => `${ms} ms, ${distances[distance]}`,
   seen: (via) => channels.get(via) ?? `vía ${via}`,
-  travelling: (author) => `Una postal para ${author} pasó de mano en mano`,
+  travelling: (author) => phrase`Una postal para ${author} pasó de mano en mano`,
   eventCount: events,
   unknownRoute: "desconocida, porque solo consta en la propia postal",
-  hearsay: (sentence) => `Rumor: ${sentence}`,
-  unchecked: (sentence) => `${sentence} (sin comprobar)`,
-  claim: (sentence) => `Supuestamente, ${sentence}`,
+  hearsay: (sentence) => phrase`Rumor: ${sentence}`,
+  unchecked: (sentence) => phrase`${sentence} (sin comprobar)`,
+  claim: (sentence) => phrase`Supuestamente, ${sentence}`,
   message: (kind, sender) =>
-    `Mensaje${kind === "unknown" ? "" : ` «${kind}»`} de ${sender ?? "un remitente sin verificar"}`,
-  sentMessage: (kind, recipient) => `Mensaje «${kind}» para ${recipient ?? "todos"}`,
+    phrase`Mensaje${plain(kind === "unknown" ? "" : ` «${kind}»`)} de ${sender ?? plain("un remitente sin verificar")}`,
+  sentMessage: (kind, recipient) =>
+    phrase`Mensaje «${plain(kind)}» para ${recipient ?? plain("todos")}`,
   messages: "mensajes",
   noMessages: "Sin resultados. Los mensajes no se guardan: solo verás los que pasen desde ahora.",
   heartbeats: "latidos",
@@ -97,39 +100,39 @@ export const log: typeof english.log = {
     plaza: () => "plaza",
     direct: () => "directo",
     "ledger-response": () => "registro de un vecino",
-    zine: (from) => `fanzine de ${from}`,
-    sync: (from) => `sincronizado de ${from}`,
+    zine: (from) => phrase`fanzine de ${from}`,
+    sync: (from) => phrase`sincronizado de ${from}`,
     import: () => "de recuerdos guardados",
   },
   laterPaths: {
     plaza: () => "en la plaza",
     direct: () => "en un mensaje directo",
     "ledger-response": () => "en el registro de un vecino",
-    zine: (from) => `en el fanzine de ${from}`,
-    sync: (from) => `al sincronizar con ${from}`,
+    zine: (from) => phrase`en el fanzine de ${from}`,
+    sync: (from) => phrase`al sincronizar con ${from}`,
     import: () => "en recuerdos guardados",
   },
-  thenAgain: (first, later) => `${first}, y de nuevo ${new Intl.ListFormat("es").format(later)}`,
+  thenAgain: (first, later) => phrase`${plain(first)}, y de nuevo ${listOf("es", later)}`,
   unknownPath: "ya no se sabe",
   transports: { plaza: "plaza", mesh: "malla" },
 
-  quote: (joke) => `«${joke}»`,
+  quote: (joke) => phrase`«${joke}»`,
   facts: { signature: "Firma", route: "Ruta", effect: "Efecto", fades: "Se atenúa", date: "Fecha" },
   signatures: {
-    valid: (author) => `válida, de ${author}`,
+    valid: (author) => phrase`válida, de ${author}`,
     voted: "válida, de varios naras",
-    vouched: (vouchers) => `ninguna; recibido a través de ${common.listNames(vouchers)}`,
+    vouched: (vouchers) => phrase`ninguna; recibido a través de ${common.listNames(vouchers)}`,
     unchecked: "sin comprobar, porque el evento se ignoró antes",
     unproven: "sin verificar, así que cualquiera pudo escribirlo",
   },
   effects: {
-    clout: (name, points, me) => `${points} de fama para ${name}, en opinión de ${me}`,
+    clout: (name, points, me) => phrase`${plain(points)} de fama para ${name}, en opinión de ${me}`,
     beliefs: {
-      online: (name) => `estado de ${name}`,
-      "start-time": (name) => `primer inicio de ${name}`,
-      restarts: (name) => `reinicios de ${name}`,
-      "last-restart": (name) => `último reinicio de ${name}`,
-      uptime: (name) => `tiempo en línea de ${name}`,
+      online: (name) => phrase`estado de ${name}`,
+      "start-time": (name) => phrase`primer inicio de ${name}`,
+      restarts: (name) => phrase`reinicios de ${name}`,
+      "last-restart": (name) => phrase`último reinicio de ${name}`,
+      uptime: (name) => phrase`tiempo en línea de ${name}`,
     },
     inSummary: "ya se tuvo en cuenta",
     online: "en línea",
@@ -139,9 +142,9 @@ export const log: typeof english.log = {
     forgotten: "este evento ya se olvidó",
     dropped: (reason) => `no se guardó: ${reason}`,
     filtered: (me, trait, value) =>
-      `ninguno: con ${value} sobre 100 de ${traitNames[trait]}, ${me} no guarda eventos como este`,
+      phrase`ninguno: con ${value} sobre 100 de ${plain(traitNames[trait])}, ${me} no guarda eventos como este`,
   },
   halfLife: (duration) => `a la mitad tras ${duration}`,
-  select: (name) => `Seleccionar a ${name}`,
+  select: (name) => phrase`Seleccionar a ${name}`,
   source: "Evento sin procesar",
 };

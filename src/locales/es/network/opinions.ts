@@ -1,11 +1,12 @@
 import type * as english from "../../en/network/opinions.ts";
+import { phrase, plain } from "../../phrase.ts";
 
 export const opinions: typeof english.opinions = {
   title: "Quién piensa qué de quién",
   introduction: "Cada fila es la fama que da un nara. Elige una celda para ver por qué.",
   alone: "Cada nara calcula por su cuenta la fama de todos. Aún no hay nadie con quien comparar.",
   disagreement: (subject, [high, fan], [low, critic]) =>
-    `La fama de ${subject} es ${high} para ${fan}, pero ${low} para ${critic}. Elige una celda para ver por qué.`,
+    phrase`La fama de ${subject} es ${plain(high)} para ${fan}, pero ${plain(low)} para ${critic}. Elige una celda para ver por qué.`,
   grid: "La fama que el nara de cada fila da al nara de cada columna",
   you: "Tú",
   corner: "Según",
@@ -14,25 +15,27 @@ export const opinions: typeof english.opinions = {
   noValue: "Se desconoce",
   marks: { estimated: "aprox.", silent: "calla", away: "fuera", unknown: "sin datos" },
   bases: {
-    own: (giver) => `La cifra es exacta: ${giver} suma los eventos que recuerda.`,
+    own: (giver) => phrase`La cifra es exacta: ${giver} suma los eventos que recuerda.`,
     reported: (giver) =>
-      `${giver} nos dijo la cifra, pero no el porqué. No podemos saber qué recuerda ni qué bromas le gustaron.`,
+      phrase`${giver} nos dijo la cifra, pero no el porqué. No podemos saber qué recuerda ni qué bromas le gustaron.`,
     estimated: (giver) =>
-      `Es una estimación según el carácter de ${giver}. No podemos saber qué recuerda ni qué bromas le gustaron.`,
-    truncated: (giver) => `No podemos saberlo: ${giver} solo nos contó algunas de sus opiniones.`,
-    silent: (giver) => `No podemos saberlo: ${giver} no ha respondido.`,
-    away: (giver) => `No podemos saberlo: ${giver} no está en línea.`,
-    unknown: (giver) => `No podemos ni estimarlo: no conocemos el carácter de ${giver}.`,
+      phrase`Es una estimación según el carácter de ${giver}. No podemos saber qué recuerda ni qué bromas le gustaron.`,
+    truncated: (giver) =>
+      phrase`No podemos saberlo: ${giver} solo nos contó algunas de sus opiniones.`,
+    silent: (giver) => phrase`No podemos saberlo: ${giver} no ha respondido.`,
+    away: (giver) => phrase`No podemos saberlo: ${giver} no está en línea.`,
+    unknown: (giver) => phrase`No podemos ni estimarlo: no conocemos el carácter de ${giver}.`,
   },
   blindSpot: (me) =>
-    `${me} es poco sociable y no lleva la cuenta de las postales, así que aquí faltan.`,
+    phrase`${me} es poco sociable y no lleva la cuenta de las postales, así que aquí faltan.`,
   contrast: (giver, subject, points, because) =>
-    `En cambio, ${giver} ${giver === subject ? `se da ${points}` : `le da ${points} a ${subject}`}, ${because}.`,
-  pair: (giver, subject) => `Qué piensa ${giver} de ${giver === subject ? "sí mismo" : subject}`,
+    phrase`En cambio, ${giver} ${giver === subject ? plain(`se da ${points}`) : phrase`le da ${plain(points)} a ${subject}`}, ${plain(because)}.`,
+  pair: (giver, subject) =>
+    phrase`Qué piensa ${giver} de ${giver === subject ? plain("sí mismo") : subject}`,
   arithmetic: "Ver las cuentas",
   columns: ["Evento", "Base", "Carácter", "Edad", "Fama"],
   hearsay: "Un evento sin autor comprobado",
-  witness: (name) => `según ${name}`,
+  witness: (name) => phrase`según ${name}`,
   liked: "le gustó",
   disliked: "no le gustó",
   averaged: "reacción media",

@@ -1,9 +1,10 @@
 import type * as english from "../../en/network/page.ts";
+import { phrase } from "../../phrase.ts";
 
 export const page: typeof english.page = {
   title: (name) => ["La red, según ", name],
   openLab: "Abrir el laboratorio",
-  filter: (name) => `Solo sobre ${name}`,
+  filter: (name) => phrase`Solo sobre ${name}`,
   showAll: "Ver todos los naras",
   panels: "Paneles",
   tabs: { log: "Eventos", opinions: "Opiniones", memory: "Memoria" },

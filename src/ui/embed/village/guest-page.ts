@@ -12,7 +12,9 @@ export interface GuestPage extends ScenePage, Pick<PageContext, "flags" | "appea
 
 /** Must be called under a Solid owner. */
 export function createGuestPage(host: NaraConnection, catalogue: VillageCatalogue): GuestPage {
-  const client: GuestPage["client"] = createNaraClient(host, catalogue);
+  const client: GuestPage["client"] = createNaraClient(host, catalogue, (name) =>
+    names.shownName(name),
+  );
   const deviceNow = createClock(window);
   /** Omits the nicknames, which a village never shows. */
   const listNaras = (): readonly KnownNara[] => [
@@ -23,10 +25,11 @@ export function createGuestPage(host: NaraConnection, catalogue: VillageCatalogu
       kind: kindOfNeighbour(nara),
     })),
   ];
+  const names = createNames(() => (client.host().status === "running" ? listNaras() : []));
   return {
     client,
     catalogue,
-    names: createNames(() => (client.host().status === "running" ? listNaras() : [])),
+    names,
     creatures: createCreatures(window),
     appearanceOf: (name) =>
       [client.view.me, ...client.view.neighbours].find((nara) => nara.name === name),

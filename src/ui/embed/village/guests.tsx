@@ -7,13 +7,15 @@
 
 import { createEffect, createMemo, createSignal, type JSX, on, Show } from "solid-js";
 import type { NeighbourView } from "../../../app/view/view.ts";
+import { phrase, plain, type ShownText } from "../../../locales/phrase.ts";
+import type { ShowName } from "../../../shared/display-name.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
 import { gameResult, teaseResult } from "../../activity/action-results.ts";
 import { listen, runAfter } from "../../base/scoped.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
 import type { CommandFeedback } from "../../components/feedback.tsx";
-import { PlainNamesIn } from "../../components/nara-name.tsx";
+import { Prose } from "../../components/nara-name.tsx";
 import { listConnectionWarnings } from "../../connection/connection-status.ts";
 import { createScenePlayer, type ScenePage } from "../../features/scene/scene-player.ts";
 import { isAddressedTo, type News } from "../../features/scene/scenes.ts";
@@ -50,6 +52,7 @@ export const Guests = (props: GuestsProps) => {
   const { page, feedback, isBlocked = () => false } = props;
   const { client, catalogue, creatures, now } = page;
   const names = page.names.withoutNicknames();
+  const { shownName } = names;
   const { village: texts, scene, touch, games } = catalogue;
   const { me } = client.view;
   const neighbours = createMemo(() => shown.neighboursIn(client.view));
@@ -61,7 +64,7 @@ export const Guests = (props: GuestsProps) => {
   let things!: HTMLDivElement;
   const partOf = (name: string, part: string): HTMLElement | undefined =>
     area.querySelector<HTMLElement>(`[data-nara="${CSS.escape(name)}"] ${part}`) ?? undefined;
-  const sentence = (): string => shown.sentenceIn(texts, scene, played(), me.name);
+  const sentence = (): ShownText => shown.sentenceIn(texts, scene, played(), me.name, shownName);
 
   /**
    * Called when a scene starts. While a nara is selected, the status line does not describe scenes.
@@ -120,7 +123,10 @@ export const Guests = (props: GuestsProps) => {
     if (name !== me.name) {
       feedback.show("");
       setChosenName(name === chosenName() ? undefined : name);
-    } else feedback.show(touch.withName(name, touchReaction(touch, me.personality, "pat", pats++)));
+    } else
+      feedback.show(
+        touch.withName(shownName(name), touchReaction(touch, me.personality, "pat", pats++)),
+      );
   };
   /**
    * Waves at the first online nara. It does not select that nara, because the buttons would change
@@ -130,32 +136,31 @@ export const Guests = (props: GuestsProps) => {
     const name = drawn().find(({ online }) => online === "ONLINE")?.name;
     if (name === undefined || (await actions.wave(name)) === undefined) return;
     if (!chosenHere())
-      feedback.show(`${catalogue.interactionResults.waved(name)} ${texts.chooseNara}.`);
+      feedback.show(
+        phrase`${catalogue.interactionResults.waved(shownName(name))} ${plain(texts.chooseNara)}.`,
+      );
   };
-  const actions = createActions(page, feedback);
+  const actions = createActions(page, feedback, shownName);
   const canPlay = (name: string): boolean =>
     neighbours().some((nara) => nara.name === name && nara.supports.games !== "unsupported");
 
   /** Returns the status text for the user's last action or selection, if there is one. */
-  const actionText = (): string | undefined => {
+  const actionText = (): ShownText | undefined => {
     const name = chosenHere();
-    if (name !== undefined && feedback.busy()) return texts.waitingFor(name);
+    if (name !== undefined && feedback.busy()) return texts.waitingFor(shownName(name));
     const game = played().map(shown.gameIn)[0];
     // While a game is being animated, describe that game, even if `feedback` holds the result of
     // another game.
     if (game !== undefined && player()?.isActing(game.name) && !feedback.hasFailed())
-      return game.name === name ? gameResult(games, game) : sentence();
+      return game.name === name ? gameResult(games, game, shownName) : sentence();
     if (feedback.text() !== "") return feedback.text();
     if (name !== undefined)
-      return shown.isGuest(name) ? texts.guestChosen(name) : texts.residentChosen(name);
-    return showsOthers() ? undefined : texts.othersHidden(me.name);
+      return texts[shown.isGuest(name) ? "guestChosen" : "residentChosen"](shownName(name));
+    return showsOthers() ? undefined : texts.othersHidden(shownName(me.name));
   };
   createEffect(() => {
     if (feedback.text() !== "") runAfter(feedbackMs, () => feedback.show(""));
   });
-
-  const withShownNames = (text: string): string =>
-    names.showNamesIn(text, text.match(/[a-z]+-[a-z]+/g)?.filter(shown.isShownName) ?? []).join("");
 
   const Nara = (naraProps: { readonly appearance: NeighbourView | typeof me }) => {
     const name = (): string => naraProps.appearance.name;
@@ -185,11 +190,13 @@ export const Guests = (props: GuestsProps) => {
               translate={isMe ? "yes" : "no"}
               classList={{ person: shown.isGuest(name()) }}
             >
-              {isMe ? `${texts.you}${props.isWaving ? " 👋" : ""}` : names.shownName(name())}
+              {isMe ? `${texts.you}${props.isWaving ? " 👋" : ""}` : shownName(name())}
             </span>
           </span>
           <span class="hidden">
-            <PlainNamesIn text={withShownNames(isMe ? texts.yourNaraNamed(name()) : name())} />
+            <Prose
+              text={isMe ? texts.yourNaraNamed(shownName(name())) : phrase`${shownName(name())}`}
+            />
           </span>
         </button>
       </li>
@@ -229,17 +236,16 @@ export const Guests = (props: GuestsProps) => {
         <div class="things" aria-hidden="true" ref={things} />
       </div>
       <p class="news" role="status">
-        <PlainNamesIn
+        <Prose
           text={
             listConnectionWarnings(catalogue.notices, client)[0] ??
-            withShownNames(
-              shown.newsIn(
-                texts,
-                scene,
-                client.view,
-                { played: played(), actionText: actionText() },
-                now(),
-              ),
+            shown.newsIn(
+              texts,
+              scene,
+              client.view,
+              { played: played(), actionText: actionText() },
+              now(),
+              shownName,
             )
           }
         />
@@ -282,7 +288,7 @@ export const Guests = (props: GuestsProps) => {
 };
 
 /** Returns the actions that the user's nara can perform on another nara. */
-function createActions(page: ScenePage, feedback: CommandFeedback) {
+function createActions(page: ScenePage, feedback: CommandFeedback, shownName: ShowName) {
   const { scene, interactionResults, jokes, games } = page.catalogue;
   return {
     wave: (name: string) =>
@@ -290,13 +296,13 @@ function createActions(page: ScenePage, feedback: CommandFeedback) {
         "wave",
         [name],
         // All naras of a village share one plaza, so a wave is always delivered immediately.
-        () => scene.sentences.wave(null, name),
+        () => scene.sentences.wave(null, shownName(name)),
       ),
     tease: (name: string) =>
       feedback.sendCommand("tease", [name], (sent) =>
-        teaseResult(interactionResults, jokes, sent, name),
+        teaseResult(interactionResults, jokes, sent, name, shownName),
       ),
     play: (name: string, hand: (typeof hands)[number]) =>
-      feedback.sendCommand("play", [name, hand], (result) => gameResult(games, result)),
+      feedback.sendCommand("play", [name, hand], (result) => gameResult(games, result, shownName)),
   };
 }

@@ -153,7 +153,7 @@ function createGuestAdoption(page: GuestPage, feedback: CommandFeedback, isRunni
     stopFollowing();
     if (!(await feedback.request("startAnew", [])).ok) return;
     flags.set("guest-kept", false);
-    feedback.show(texts.guestMoved(name));
+    feedback.show(texts.guestMoved(page.names.shownName(name)));
   };
   const stopFollowing = (): void => stopNews?.();
   const follow = (): void => {
@@ -176,7 +176,7 @@ function createGuestAdoption(page: GuestPage, feedback: CommandFeedback, isRunni
       flags.set("guest-kept", true);
       const sending = sendSoul(page, code);
       if (!(await feedback.waitFor(sending)).ok) return;
-      feedback.show(texts.continueInWindow(client.view.me.name));
+      feedback.show(texts.continueInWindow(page.names.shownName(client.view.me.name)));
       follow();
     },
   };

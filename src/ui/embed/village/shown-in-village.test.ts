@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { village as villageTexts } from "../../../locales/en/embed.ts";
 import { scene as sceneTexts } from "../../../locales/en/scene.ts";
+import { realName } from "../../../shared/display-name.ts";
 import type { News } from "../../features/scene/scenes.ts";
 import { playedNews, quietView, sampleNames } from "../../testing/sample-news.ts";
 import { sampleNeighbour, sampleView } from "../../testing/sample-view.ts";
@@ -66,7 +67,9 @@ test("visitors are sorted before residents", () => {
 
 test("after a minute, a hint replaces the description of the last scene", () => {
   const textAfter = (ms: number, neighbours = [fox]): string =>
-    newsIn(villageTexts, sceneTexts, { ...view, neighbours }, afterHowdy, nowMs + ms);
+    String(
+      newsIn(villageTexts, sceneTexts, { ...view, neighbours }, afterHowdy, nowMs + ms, realName),
+    );
   expect(textAfter(50_000)).toBe("calm-fox-042 says howdy");
   expect(textAfter(60_000)).toBe("Pick a nara to wave, tease or play");
   expect(textAfter(60_000, [])).toBe("Seeing who's around…");
@@ -74,7 +77,9 @@ test("after a minute, a hint replaces the description of the last scene", () => 
 
 test("a village does not call its naras neighbours", () => {
   const crowd = { ...afterHowdy, played: [howdy, { ...howdy, actor: "calm-owl" }] };
-  expect(newsIn(villageTexts, sceneTexts, view, crowd, nowMs)).toBe("2 naras come over to say hi");
+  expect(String(newsIn(villageTexts, sceneTexts, view, crowd, nowMs, realName))).toBe(
+    "2 naras come over to say hi",
+  );
 });
 
 test("the visitor count includes the user's own nara and excludes residents", () => {

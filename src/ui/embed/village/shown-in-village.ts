@@ -8,7 +8,9 @@ import type { GameResult } from "../../../app/base/hands.ts";
 import type { NeighbourView } from "../../../app/view/view.ts";
 import type { NaraView } from "../../../app/view/view-parts.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
+import type { ShownText } from "../../../locales/phrase.ts";
 import { isGeneratedName, isVillageResidentName } from "../../../nara/identity/names.ts";
+import type { ShowName } from "../../../shared/display-name.ts";
 import { outdatedAfterMs } from "../../features/scene/scene-queue.ts";
 import { type News, narasIn, sentenceOf } from "../../features/scene/scenes.ts";
 
@@ -73,16 +75,17 @@ export const sentenceIn = (
   scene: Catalogue["scene"],
   played: readonly News[],
   myName: string,
-): string => {
+  shownName: ShowName,
+): ShownText => {
   const crowds = { ...scene.crowds, ...texts.crowds };
-  return sentenceOf({ ...scene, crowds }, played, myName) ?? "";
+  return sentenceOf({ ...scene, crowds }, played, myName, shownName) ?? "";
 };
 
 interface VillageStatusInput {
   /** The activities of the last animation. */
   readonly played: readonly News[];
   /** The text that results from the user's last action, if any. */
-  readonly actionText?: string | undefined;
+  readonly actionText?: ShownText | undefined;
 }
 
 /**
@@ -98,9 +101,10 @@ export const newsIn = (
   { me, neighbours }: Pick<NaraView, "me" | "neighbours">,
   { played, actionText }: VillageStatusInput,
   nowMs: number,
-): string => {
+  shownName: ShowName,
+): ShownText => {
   if (actionText !== undefined) return actionText;
   if (played.some(({ atMs }) => nowMs - atMs < outdatedAfterMs))
-    return sentenceIn(texts, scene, played, me.name);
+    return sentenceIn(texts, scene, played, me.name, shownName);
   return neighboursIn({ neighbours }).length === 0 ? texts.nobodyMet : texts.chooseNara;
 };

@@ -12,12 +12,11 @@
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { VillageCatalogue } from "../../../locales/village-catalogue.ts";
-import type { Result } from "../../../nara/base/result.ts";
 import { erasedMarker } from "../../../shared/server-contract.ts";
 import { fetchText, probeServer, type TextResponse } from "../../../worker/base/own-server.ts";
 import { waitForPendingUpdate } from "../../../worker/page/app-updates.ts";
 import type { CommandResults } from "../../../worker/protocol.ts";
-import type { NaraClient } from "../../connection/nara-client.ts";
+import type { NaraClient, ShownResult } from "../../connection/nara-client.ts";
 
 /**
  * Returns the URL fragment, and removes it from the address bar and the tab's history. Waits first
@@ -99,7 +98,7 @@ const pollIntervalMs = 1500;
  * Wraps the soul with the link code, and uploads it to the server for the device that knows the
  * code.
  */
-export async function sendSoul(page: Page, code: string): Promise<Result<void>> {
+export async function sendSoul(page: Page, code: string): Promise<ShownResult<void>> {
   const wrapped = await page.client.request("wrapSoul", [code]);
   if (!wrapped.ok) return wrapped;
   const response = await fetchText(`rendezvous/${idOf(code)}`, "PUT", wrapped.value);
@@ -114,7 +113,7 @@ export async function receiveSoul(
   page: Page,
   code: string,
   signal: AbortSignal,
-): Promise<Result<UnwrappedNara> | undefined> {
+): Promise<ShownResult<UnwrappedNara> | undefined> {
   while (!signal.aborted) {
     const response = await fetchText(`rendezvous/${idOf(code)}`);
     if (response?.status !== 204) return unwrap(page, code, response);
@@ -136,7 +135,7 @@ export async function revokeCodes(codes: readonly string[]): Promise<boolean> {
  * Downloads and unwraps the soul that belongs to a recovery key, which comes from a passkey or a
  * recovery link.
  */
-export const recoverSoul = async (page: Page, key: string): Promise<Result<UnwrappedNara>> =>
+export const recoverSoul = async (page: Page, key: string): Promise<ShownResult<UnwrappedNara>> =>
   unwrap(page, key, await fetchText(`recovery/souls/${idOf(key)}`));
 
 /** Extracts the key from a recovery link. Returns undefined if the text contains none. */
@@ -150,7 +149,7 @@ const unwrap = (page: Page, key: string, response: TextResponse | undefined) =>
     ? page.client.request("unwrapSoul", [key, response.text])
     : errorOf(page, response);
 
-function errorOf({ catalogue }: Page, response: TextResponse | undefined): Result<never> {
+function errorOf({ catalogue }: Page, response: TextResponse | undefined): ShownResult<never> {
   const { errors } = catalogue.devices;
   const byStatus: Record<number, string> = {
     409: errors.codeUsed,

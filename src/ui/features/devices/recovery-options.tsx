@@ -8,7 +8,6 @@
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { createEffect, createResource, createSignal, onMount, Show } from "solid-js";
 import type { Catalogue } from "../../../locales/catalogue.ts";
-import type { Result } from "../../../nara/base/result.ts";
 import { runAfter } from "../../base/scoped.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
@@ -16,6 +15,7 @@ import {
   canSync,
   countPasskeysHere,
   type NaraClient,
+  type ShownResult,
   syncStateOf,
 } from "../../connection/nara-client.ts";
 import { fetchOperatorInfo, findMainOrigin } from "../../connection/operator-info.ts";
@@ -29,7 +29,10 @@ import { newLinkCode, sendSoul } from "./link-code.ts";
  * Returns the sign-in URL for a link code or a recovery key. On a secondary domain, the URL leads
  * to the main domain, because the operator may give up the secondary one.
  */
-async function createSignInLink(secret: string, texts: DeviceErrorTexts): Promise<Result<string>> {
+async function createSignInLink(
+  secret: string,
+  texts: DeviceErrorTexts,
+): Promise<ShownResult<string>> {
   const operator = await fetchOperatorInfo();
   if (operator === undefined) return { ok: false, error: texts.noConnection };
   const { origin, pathname, hash } = new URL(linkWithSecret("signIn", secret));
@@ -40,7 +43,10 @@ async function createSignInLink(secret: string, texts: DeviceErrorTexts): Promis
  * Syncs after a recovery key was added. The key is usable only after sync has uploaded a copy of
  * the soul encrypted with that key.
  */
-async function syncRecoveryKey(client: NaraClient, added: Result<string>): Promise<Result<string>> {
+async function syncRecoveryKey(
+  client: NaraClient,
+  added: ShownResult<string>,
+): Promise<ShownResult<string>> {
   const synced = added.ok ? await client.request("syncNow", []) : added;
   return synced.ok ? added : synced;
 }
@@ -49,7 +55,7 @@ async function syncRecoveryKey(client: NaraClient, added: Result<string>): Promi
 export async function createRecoveryLink(
   client: NaraClient,
   texts: DeviceErrorTexts,
-): Promise<Result<string>> {
+): Promise<ShownResult<string>> {
   const key = await syncRecoveryKey(client, await client.request("addLinkKey", []));
   return key.ok ? createSignInLink(key.value, texts) : key;
 }
@@ -65,7 +71,7 @@ export const RecoveryOptions = () => {
   const [hasPasskeySupport] = createResource(canUsePasskeys);
   const [link, setLink] = createSignal<string>();
 
-  const addPasskey = async (): Promise<Result<string>> => {
+  const addPasskey = async (): Promise<ShownResult<string>> => {
     const key = await createPasskey(names.shownName(client.view.me.name), errors);
     return key.ok
       ? syncRecoveryKey(client, await client.request("addPasskey", [key.value, location.hostname]))
@@ -142,7 +148,7 @@ export async function canUsePasskeys(): Promise<boolean> {
 }
 
 /** Creates a passkey, and returns its recovery key. Must be called during a user gesture. */
-async function createPasskey(name: string, texts: DeviceErrorTexts): Promise<Result<string>> {
+async function createPasskey(name: string, texts: DeviceErrorTexts): Promise<ShownResult<string>> {
   const credential = (await navigator.credentials
     .create({
       publicKey: {
@@ -170,7 +176,7 @@ async function createPasskey(name: string, texts: DeviceErrorTexts): Promise<Res
 export async function readPasskey(
   texts: DeviceErrorTexts,
   allowCredentials: PublicKeyCredentialDescriptor[] = [],
-): Promise<Result<string>> {
+): Promise<ShownResult<string>> {
   const credential = await navigator.credentials
     .get({
       publicKey: {
@@ -184,7 +190,10 @@ export async function readPasskey(
   return keyOf(credential as PublicKeyCredential | null, texts);
 }
 
-function keyOf(credential: PublicKeyCredential | null, texts: DeviceErrorTexts): Result<string> {
+function keyOf(
+  credential: PublicKeyCredential | null,
+  texts: DeviceErrorTexts,
+): ShownResult<string> {
   if (credential === null) return { ok: false, error: texts.passkeyCancelled };
   const output = credential.getClientExtensionResults().prf?.results?.first;
   if (output === undefined) return { ok: false, error: texts.passkeyUnsupported };

@@ -7,16 +7,18 @@
 import { createSignal, For, type JSX, Show } from "solid-js";
 import type { GameResult, Hand } from "../../../app/base/hands.ts";
 import type { FriendView } from "../../../app/view/view.ts";
+import { type Phrase, phrase, plain, type ShownText } from "../../../locales/phrase.ts";
 import type { Mood } from "../../../shared/creature/face.ts";
+import type { ShownName } from "../../../shared/display-name.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
 import { describeHands, gameResult } from "../../activity/action-results.ts";
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { MailErrorNotice, markNonLettersRead } from "../../components/friend-mail.tsx";
 import { Dialog } from "../../components/layout.tsx";
-import { FriendOrNaraName, NamesIn, NaraName } from "../../components/nara-name.tsx";
+import { FriendOrNaraName, NaraName, Prose } from "../../components/nara-name.tsx";
 import { isFriendAwake } from "../../connection/connection-status.ts";
-import { useSubject } from "../../contacts/friend-names.ts";
+import { useFriendName, useSubject } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import "./game.css";
@@ -38,8 +40,9 @@ export const Game = (props: { readonly subject: string }) => {
 };
 
 const WithNeighbour = (props: { readonly name: string }) => {
-  const { client } = usePage();
+  const { client, names } = usePage();
   const texts = useTexts("games");
+  const shownName = (): ShownName => names.shownName(props.name);
   const [mine, setMine] = createSignal<Hand | undefined>();
   const [played, setPlayed] = createSignal<GameResult | undefined>();
   const feedback = createFeedback();
@@ -52,7 +55,7 @@ const WithNeighbour = (props: { readonly name: string }) => {
     const result = await feedback.request("play", [props.name, hand]);
     if (result.ok) {
       setPlayed(result.value);
-      feedback.show(gameResult(texts, result.value));
+      feedback.show(gameResult(texts, result.value, names.shownName));
     } else setMine(undefined);
   };
 
@@ -61,7 +64,7 @@ const WithNeighbour = (props: { readonly name: string }) => {
       when={opponent()?.supports.games !== "unsupported"}
       fallback={
         <p>
-          <NamesIn text={errors["not-a-player"](props)} among={[props.name]} />
+          <Prose boldNames text={errors["not-a-player"]({ nara: shownName() })} />
         </p>
       }
     >
@@ -71,13 +74,9 @@ const WithNeighbour = (props: { readonly name: string }) => {
         hidden={feedback.busy() ? "…" : "?"}
         result={played()}
       />
-      <Feedback feedback={feedback} about={props.name} />
+      <Feedback feedback={feedback} />
       <Hands isWaiting={feedback.busy()} onChoose={play}>
-        {feedback.busy() ? (
-          <NamesIn text={texts.waitingFor(props.name)} among={[props.name]} />
-        ) : (
-          texts.choose
-        )}
+        {feedback.busy() ? <Prose boldNames text={texts.waitingFor(shownName())} /> : texts.choose}
       </Hands>
       <Show when={client.view.games.won + client.view.games.lost + client.view.games.drawn > 0}>
         <p class="help game-score">{texts.score(client.view.games)}</p>
@@ -91,7 +90,8 @@ const WithFriend = (props: { readonly friend: FriendView }) => {
   const texts = useTexts("games");
   const feedback = createFeedback();
   markNonLettersRead(() => props.friend);
-  const name = (): string => props.friend.name;
+  const friendName = useFriendName();
+  const name = (): ShownName => friendName(props.friend);
   const state = () => props.friend.game?.state;
   const mine = (): Hand | undefined => {
     const { game } = props.friend;
@@ -99,22 +99,22 @@ const WithFriend = (props: { readonly friend: FriendView }) => {
   };
   const result = (): GameResult | undefined => {
     const { game } = props.friend;
-    return game?.state === "over" ? { ...game, name: name() } : undefined;
+    return game?.state === "over" ? { ...game, name: props.friend.name } : undefined;
   };
-  const lastResultText = (): string | undefined => {
+  const lastResultText = (): Phrase | undefined => {
     const { lastResult, score } = props.friend;
     if (lastResult === null) return undefined;
     const { mine, theirs } = lastResult;
-    return `${describeHands(texts, name(), mine, theirs)} ${texts.standing(name(), score)}`;
+    return phrase`${describeHands(texts, name(), mine, theirs)} ${plain(texts.standing(name(), score))}`;
   };
-  const stateText = (): string => {
+  const stateText = (): ShownText => {
     const is = state();
     if (is === undefined || is === "over") return lastResultText() ?? "";
     const turn = texts.turns[is](name());
     const isAsleep = is === "their turn" && !isFriendAwake(client.view, props.friend);
-    return isAsleep ? `${turn} ${texts.resultLater(name())}` : turn;
+    return isAsleep ? phrase`${turn} ${texts.resultLater(name())}` : turn;
   };
-  const legend = (): string => {
+  const legend = (): ShownText => {
     if (state() === "their turn") return texts.waitingFor(name());
     return state() === "over" ? texts.playAgain : texts.choose;
   };
@@ -123,16 +123,16 @@ const WithFriend = (props: { readonly friend: FriendView }) => {
   return (
     <>
       <Table
-        name={name()}
+        name={props.friend.name}
         mine={mine()}
         hidden={state() === "my turn" ? "✉️" : "?"}
         result={result()}
       />
       <p class="feedback" role="status">
-        <NamesIn text={feedback.text() || stateText()} among={[name()]} />
+        <Prose boldNames text={feedback.text() || stateText()} />
       </p>
       <Hands isWaiting={feedback.busy() || state() === "their turn"} onChoose={play}>
-        <NamesIn text={legend()} among={[name()]} />
+        <Prose boldNames text={legend()} />
       </Hands>
       <MailErrorNotice friend={props.friend} />
       {/*
@@ -142,7 +142,7 @@ const WithFriend = (props: { readonly friend: FriendView }) => {
       <Show when={state() !== "over" && lastResultText()}>
         {(text) => (
           <p class="help">
-            <NamesIn text={texts.lastGame(text())} among={[name()]} />
+            <Prose boldNames text={texts.lastGame(text())} />
           </p>
         )}
       </Show>

@@ -2,7 +2,8 @@ import { expect, test } from "vitest";
 import type { Activity } from "../../../app/activity/activity.ts";
 import { fromReturnedCard } from "../../../app/activity/journeys.ts";
 import { loadCatalogue } from "../../../locales/catalogue.ts";
-import type { NaraKind } from "../../naras/names.ts";
+import { realName } from "../../../shared/display-name.ts";
+import { type NaraKind, namesOf } from "../../naras/names.ts";
 import { samplePostcard } from "../../testing/sample-postcard.ts";
 import { sampleView } from "../../testing/sample-view.ts";
 import { activitiesFromAlbum, createGameItem, createPostcardItem } from "../post/album-items.ts";
@@ -27,12 +28,12 @@ const tease = (minutesAgo: number, actor: string, target: string, isOwnIdea = fa
   isMine: [actor, target].includes("mochi"),
 });
 
-const stories = (activities: readonly Activity[]) =>
+const stories = (activities: readonly Activity[], shownName = realName) =>
   sortByImportance(
     buildStories(activities, {
       catalogue,
       myName: "mochi",
-      myShownName: "Ana",
+      shownName,
       startedAtMs: 0,
       kindOf: (name) => kinds[name] ?? "resident",
     }),
@@ -47,7 +48,14 @@ const storyTexts = (...args: Parameters<typeof stories>) =>
     .map(({ text, detail, message }) => `${text} / ${message ?? detail}`);
 
 test("a new nara has a story about its start", () => {
-  expect(stories([])).toMatchObject([{ text: "mochi wakes up" }]);
+  expect(stories([]).map(({ text }) => String(text))).toEqual(["mochi wakes up"]);
+});
+
+test("a nara that is named like a word is renamed only where it is meant", () => {
+  const { shownName } = namesOf([{ name: "postcard", nickname: "Ben", kind: "person" }]);
+  const card = samplePostcard("postcard", "a postcard");
+  const carried: Activity = { ...base(1, "postcard"), type: "postcard-carried", card };
+  expect(storyTexts([carried], shownName)).toEqual(["a postcard from Ben / a postcard"]);
 });
 
 test("a recovered note links to the notebook", () => {
@@ -142,7 +150,7 @@ test("merges a friend's letters into one row, and marks unopened letters and pen
     mail,
   });
   const rows = stories([letter(3), letter(2), { ...base(1, "ben"), type: "my-turn", mail }]);
-  expect(rows.slice(0, -1)).toMatchObject([
+  expect(rows.slice(0, -1).map((row) => ({ ...row, text: String(row.text) }))).toMatchObject([
     { text: "ben made a move", link: { view: "game", subject: "key" }, isWaiting: true },
     { text: "ben wrote to you", link: { view: "letters", subject: "key" }, isWaiting: true },
   ]);
@@ -158,7 +166,9 @@ test("sums the pats of one day", () => {
 test("treats a resident's postcard as about the user if it contains the user's nickname", () => {
   const isAboutMe = (message: string) => {
     const card = samplePostcard("owl", message);
-    return stories([{ ...base(0, "owl"), type: "postcard-carried", card }])[0]?.isAboutMe;
+    return stories([{ ...base(0, "owl"), type: "postcard-carried", card }], (name) =>
+      realName(name === "mochi" ? "Ana" : name),
+    )[0]?.isAboutMe;
   };
   expect([isAboutMe("welcome, Ana!"), isAboutMe("welcome, Ben!")]).toEqual([true, false]);
 });

@@ -7,8 +7,10 @@
 import { type Activity, type ActivityOf, namesOf } from "../../../app/activity/activity.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import { jokeOf } from "../../../locales/event-wording.ts";
+import type { Phrase, ShownText } from "../../../locales/phrase.ts";
 import { jokeKeyOf } from "../../../nara/events/quips.ts";
 import type { ViewName } from "../../../shared/addresses.ts";
+import type { ShowName } from "../../../shared/display-name.ts";
 import { subjectOf } from "../../contacts/friend-names.ts";
 import { dayOf } from "../../context/time.ts";
 import { isNotableOwnIdea, type NaraKind } from "../../naras/names.ts";
@@ -20,12 +22,10 @@ export interface Story {
   readonly atMs: number;
   /** The names of the naras involved. The row shows the face of the first. */
   readonly naras: readonly string[];
-  /**
-   * The first line. It contains the naras' real names, which the row replaces with display names.
-   */
-  readonly text: string;
+  /** The first line. */
+  readonly text: ShownText;
   /** The second line. */
-  readonly detail: string;
+  readonly detail: ShownText;
   /**
    * Text that a user may have written, such as the message of a postcard. It is shown instead of
    * `detail`.
@@ -50,8 +50,7 @@ export interface Story {
 export interface StoryContext {
   readonly catalogue: Catalogue;
   readonly myName: string;
-  /** The display name of the user's nara, which residents use in their postcards. */
-  readonly myShownName: string;
+  readonly shownName: ShowName;
   readonly startedAtMs: number;
   kindOf(name: string): NaraKind;
 }
@@ -66,7 +65,7 @@ export function buildStories(
 ): readonly Story[] {
   const { catalogue, myName, startedAtMs, kindOf } = context;
   const start: Story = {
-    ...catalogue.diary.start(myName),
+    ...catalogue.diary.start(context.shownName(myName)),
     id: "start",
     atMs: startedAtMs,
     naras: [myName],
@@ -136,19 +135,20 @@ function describeActivity(
   quoted: ReadonlySet<Activity>,
   context: StoryContext,
 ): StoryWording | undefined {
-  const { catalogue, myName, kindOf } = context;
+  const { catalogue, myName, kindOf, shownName } = context;
   const { diary: texts, friendNews } = catalogue;
   const { actor, mail } = activity;
+  const name = shownName(actor);
   const day = dayOf(activity.atMs);
   const subject = mail ? subjectOf({ key: mail.friendKey }) : actor;
   const describeAction = (
     type: "tease" | "wave" | "stamp",
     target: string,
     isOwnIdea = false,
-  ): string =>
+  ): Phrase =>
     actor === myName && !isOwnIdea
-      ? texts.byYou[type](target)
-      : texts.byOther[type](actor, target === myName ? null : target);
+      ? texts.byYou[type](shownName(target))
+      : texts.byOther[type](name, target === myName ? null : shownName(target));
 
   switch (activity.type) {
     case "howdy":
@@ -157,7 +157,7 @@ function describeActivity(
       return describePresence(activity.type, activity, all, context);
     case "tease": {
       const isOwnIdea = isNotableOwnIdea(activity, kindOf);
-      const joke = texts.quoted(jokeOf(catalogue.jokes, activity));
+      const joke = texts.quoted(jokeOf(catalogue.jokes, activity, shownName));
       const text = describeAction("tease", activity.target, isOwnIdea);
       // Without its joke, a tease is worth a row only if a person has sent it.
       if (!quoted.has(activity)) return activity.isOwnIdea ? undefined : { text };
@@ -183,21 +183,22 @@ function describeActivity(
       const { message, from } = activity.card;
       // Keep one story per sender, because the story's link opens only that sender's latest
       // postcard.
-      const mentionsMe = [myName, context.myShownName].some((name) => message.includes(name));
+      const mentionsMe = [myName, shownName(myName)].some((mine) => message.includes(mine));
       const isAboutMe = mentionsMe || kindOf(actor) === "person";
-      const text = (from.role === "author" ? texts.postcardFrom : texts.postcardPassedOn)(actor);
+      const text = (from.role === "author" ? texts.postcardFrom : texts.postcardPassedOn)(name);
       return { id: `postcard ${actor}`, text, message, link: replyLink(actor), isAboutMe };
     }
     case "game": {
       if (!activity.isPlayedByUser) return undefined;
       const detail = texts.game(activity.game);
       const id = mail ? activity.id : `game ${actor} ${day}`;
-      return { id, text: texts.gameWith(actor), detail, link: { view: "game", subject } };
+      return { id, text: texts.gameWith(name), detail, link: { view: "game", subject } };
     }
     case "my-turn":
-      return { ...friendNews.myTurn(actor), link: { view: "game", subject }, isWaiting: true };
+      return { ...friendNews.myTurn(name), link: { view: "game", subject }, isWaiting: true };
     case "trend": {
-      const text = catalogue.scene.sentences.ownTrend[activity.step](activity.founder);
+      const founder = activity.founder ? shownName(activity.founder) : undefined;
+      const text = catalogue.scene.sentences.ownTrend[activity.step](founder);
       return { text, detail: texts.trend[activity.step], isAboutMe: false };
     }
     case "note-recovered":
@@ -205,14 +206,14 @@ function describeActivity(
     case "letter":
       return {
         id: letterStoryId(mail?.friendKey ?? actor),
-        text: friendNews.letter(actor),
+        text: friendNews.letter(name),
         detail: activity.isSealed ? friendNews.sealed : friendNews.read,
         link: { view: "letters", subject },
         isUnread: false,
         isWaiting: activity.isSealed,
       };
     case "new-friend":
-      return { id: `accept ${subject}`, ...friendNews.accepted(actor) };
+      return { id: `accept ${subject}`, ...friendNews.accepted(name) };
     case "pats": {
       const ofDay = onSameDay(activity, all);
       const count = ofDay.reduce((sum, pats) => sum + pats.count, 0);
@@ -232,19 +233,26 @@ function describePresence(
   type: keyof Catalogue["diary"]["presence"],
   activity: Activity,
   all: readonly Activity[],
-  { catalogue: { diary, common }, kindOf }: StoryContext,
+  { catalogue: { diary, common }, kindOf, shownName }: StoryContext,
 ): StoryWording {
   const { actor } = activity;
   const day = dayOf(activity.atMs);
   const { one, many, detail } = diary.presence[type];
-  const single = { text: one(actor), detail, isAboutMe: false };
+  const single = { text: one(shownName(actor)), detail, isAboutMe: false };
   if (kindOf(actor) === "person") return { ...single, id: `presence ${actor} ${day}` };
   const id = `${type} ${day}`;
   const actors = onSameDay(activity, all).map((sameDay) => sameDay.actor);
   const naras = [...new Set(actors.reverse())].filter((name) => kindOf(name) !== "person");
   if (naras.length === 1) return { ...single, id };
   const link = { view: "neighbours" } as const;
-  return { ...single, id, naras, text: many(naras.length), detail: common.listNames(naras), link };
+  return {
+    ...single,
+    id,
+    naras,
+    text: many(naras.length),
+    detail: common.listNames(naras.map(shownName)),
+    link,
+  };
 }
 
 /**

@@ -6,7 +6,7 @@ import { minAbsenceMs } from "../../../worker/protocol.ts";
 import { withoutPassersBy } from "../../activity/passers-by.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
-import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
+import { Prose } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
 import { createPageVisibility } from "../../connection/page-visibility.ts";
 import { findFriend } from "../../contacts/friend-names.ts";
@@ -110,7 +110,7 @@ export const useStories = (): Accessor<readonly DiaryStory[]> => {
       {
         catalogue,
         myName,
-        myShownName: names.shownName(myName),
+        shownName: names.shownName,
         startedAtMs,
         kindOf: names.kindOf,
       },
@@ -175,22 +175,17 @@ const Row = (props: { readonly story: DiaryStory }) => {
   const field = <Name extends "text" | "detail" | "atMs">(name: Name) =>
     createMemo(() => props.story[name]);
   const [text, detail, atMs] = [field("text"), field("detail"), field("atMs")];
-  const naras = createMemo(() => props.story.naras, [], {
-    equals: (a, b) => a.join() === b.join(),
-  });
   const ageMs = () => roundedAgeMs(now(), atMs());
   return (
     <div class="story">
-      <Face name={naras()[0]} size={44} />
+      <Face name={props.story.naras[0]} size={44} />
       <p>
         <span class="story-text">
-          <NamesIn text={text()} among={naras()} />
+          <Prose boldNames text={text()} />
         </span>{" "}
         <i>
-          <Show when={props.story.message} fallback={<NamesIn text={detail()} among={naras()} />}>
-            <q dir="auto">
-              <PlainNamesIn text={props.story.message ?? ""} />
-            </q>
+          <Show when={props.story.message} fallback={<Prose boldNames text={detail()} />}>
+            <q dir="auto">{props.story.message}</q>
           </Show>
         </i>
       </p>

@@ -5,6 +5,7 @@
 
 import { type Accessor, createEffect, createSignal, For, Show } from "solid-js";
 import type { Mood } from "../../../shared/creature/face.ts";
+import type { ShownName } from "../../../shared/display-name.ts";
 import { listen, runAfter } from "../../base/scoped.ts";
 import { Deferred } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
@@ -24,7 +25,7 @@ export const Hero = (props: {
   const [mood, setMood] = createSignal<Mood>("awake");
   let hero!: HTMLElement;
   const isBeingBorn = (): boolean => props.birth.step() !== "home";
-  const shownName = (): string => names.shownName(me.name);
+  const shownName = (): ShownName => names.shownName(me.name);
 
   return (
     <section class="hero" aria-label={texts.yourNara} ref={hero}>

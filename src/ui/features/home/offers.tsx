@@ -19,6 +19,7 @@ import {
 } from "solid-js";
 import { runAfter } from "../../base/scoped.ts";
 import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
+import { Prose } from "../../components/nara-name.tsx";
 import { canSync, countPasskeysHere } from "../../connection/nara-client.ts";
 import { useNotifications } from "../../contacts/notifications.ts";
 import { useTexts } from "../../context/display-context.ts";
@@ -46,7 +47,9 @@ export const NotificationOffer = () => {
             <span role="alert">{texts.obstacles.denied}</span>
           </Match>
           <Match when={obstacle() === undefined}>
-            <span aria-live="polite">{feedback.text() || texts.offer}</span>{" "}
+            <span aria-live="polite">
+              <Prose text={feedback.text() || texts.offer} />
+            </span>{" "}
             <button
               type="button"
               class="link"

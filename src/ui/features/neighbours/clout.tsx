@@ -11,7 +11,7 @@ import { Rows } from "../../components/boundary.tsx";
 import { Bar } from "../../components/controls.tsx";
 import { Face } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
-import { NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
+import { NaraName, Prose } from "../../components/nara-name.tsx";
 import { OpinionReasons } from "../../components/opinion-reasons.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
@@ -89,7 +89,7 @@ const Step = (props: { readonly step: CloutPlace; readonly highest: number }) =>
         <Show when={!isMine()}>
           <Link view="nara" subject={props.step.name}>
             <span>
-              <PlainNamesIn text={texts.visit(shownName(props.step.name))} />
+              <Prose text={texts.visit(shownName(props.step.name))} />
             </span>
           </Link>
         </Show>

@@ -3,6 +3,8 @@
 import { createSignal, Show } from "solid-js";
 import type { FriendView, NeighbourView } from "../../../app/view/view.ts";
 import { jokeOf } from "../../../locales/event-wording.ts";
+import { phrase, plain } from "../../../locales/phrase.ts";
+import type { ShownName } from "../../../shared/display-name.ts";
 import { fetchText } from "../../../worker/base/own-server.ts";
 import { teaseResult, waveResult } from "../../activity/action-results.ts";
 import { Confirmation } from "../../components/controls.tsx";
@@ -38,7 +40,7 @@ export const NeighbourActions = (props: NeighbourActionsProps) => {
   const wave = async (): Promise<void> => {
     const { name } = props;
     const sent = await feedback.sendCommand("wave", [name], (result) =>
-      waveResult(results, result, name),
+      waveResult(results, result, names.shownName(name)),
     );
     if (sent?.isStored) props.onReceived();
   };
@@ -48,7 +50,7 @@ export const NeighbourActions = (props: NeighbourActionsProps) => {
     if (mustWait()) return;
     const { name } = props;
     const sent = await feedback.sendCommand("tease", [name], (result) =>
-      teaseResult(results, jokes, result, name),
+      teaseResult(results, jokes, result, name, names.shownName),
     );
     if (sent?.isStored) props.onReceived();
   };
@@ -75,7 +77,7 @@ export const NeighbourActions = (props: NeighbourActionsProps) => {
           </Link>
         </Show>
       </Show>
-      <Feedback feedback={feedback} about={props.name} />
+      <Feedback feedback={feedback} />
     </div>
   );
 };
@@ -99,15 +101,16 @@ export const FriendActions = (props: FriendActionsProps) => {
   const jokes = useTexts("jokes");
   const { turnNotes } = useTexts("games");
   const feedback = createFeedback();
-  const shownName = (): string => friendName(props.friend);
+  const shownName = (): ShownName => friendName(props.friend);
   markNonLettersRead(() => props.friend);
 
   const greet = async (type: "wave" | "tease"): Promise<void> => {
     const { key, name } = props.friend;
     const sent = await feedback.sendCommand("greetFriend", [key, type], ({ id }) => {
-      const joke = jokeOf(jokes, { id, actor: "", target: name, reason: "random" });
-      const done = type === "wave" ? results.waved(name) : results.whispered(joke, name);
-      return props.isAwake ? done : `${done} ${texts.isAsleep}`;
+      const joke = jokeOf(jokes, { id, actor: "", target: name, reason: "random" }, shownName);
+      const done =
+        type === "wave" ? results.waved(shownName()) : results.whispered(joke, shownName());
+      return props.isAwake ? done : phrase`${done} ${plain(texts.isAsleep)}`;
     });
     if (sent !== undefined) props.onGreeted();
   };
@@ -134,7 +137,7 @@ export const FriendActions = (props: FriendActionsProps) => {
         <Link view="game" subject={subjectOf(props.friend)} class="button">
           {profile.play} <small>{gameNote()}</small>
         </Link>
-        <Feedback feedback={feedback} about={props.friend.name} />
+        <Feedback feedback={feedback} />
       </div>
       <MailErrorNotice friend={props.friend} />
     </>
@@ -145,7 +148,7 @@ export const BlockAndRemove = (props: {
   readonly nara: Pick<NeighbourView, "name" | "publicKey">;
   readonly friend: FriendView | undefined;
 }) => {
-  const { client } = usePage();
+  const { client, names } = usePage();
   const friendName = useFriendName();
   const texts = useTexts("friendship");
   const feedback = createFeedback();
@@ -188,7 +191,9 @@ export const BlockAndRemove = (props: {
       </Show>
       <Show when={isConfirming()}>
         <Confirmation
-          warning={texts.removeWarning(props.friend ? friendName(props.friend) : props.nara.name)}
+          warning={texts.removeWarning(
+            props.friend ? friendName(props.friend) : names.shownName(props.nara.name),
+          )}
           action={texts.confirmRemove}
           block="end"
           onConfirm={remove}
@@ -217,7 +222,7 @@ interface StrangerActionsProps {
  * village.
  */
 export const StrangerActions = (props: StrangerActionsProps) => {
-  const { client } = usePage();
+  const { client, names } = usePage();
   const { friends } = client.view;
   const texts = useTexts("friendship");
   const errors = useTexts("errors");
@@ -236,7 +241,9 @@ export const StrangerActions = (props: StrangerActionsProps) => {
     const code = ownRequest()?.code;
     if (code !== undefined) return feedback.sendCommand("dismissInvitation", [code], () => "");
     return feedback.sendCommand("sendFriendRequest", [props.nara.name], () =>
-      props.isHere ? texts.requestSent : texts.requestSentWhileAway(props.nara.name),
+      props.isHere
+        ? texts.requestSent
+        : texts.requestSentWhileAway(names.shownName(props.nara.name)),
     );
   };
 
@@ -252,7 +259,7 @@ export const StrangerActions = (props: StrangerActionsProps) => {
   };
   const pat = () => {
     props.onPat();
-    return feedback.send(sendPat, () => texts.patted(props.nara.name));
+    return feedback.send(sendPat, () => texts.patted(names.shownName(props.nara.name)));
   };
 
   return (
@@ -267,7 +274,7 @@ export const StrangerActions = (props: StrangerActionsProps) => {
           {ownRequest() ? texts.withdrawRequest : texts.sendRequest}
         </button>
       </Show>
-      <Feedback feedback={feedback} about={props.nara.name} />
+      <Feedback feedback={feedback} />
     </div>
   );
 };

@@ -4,10 +4,12 @@
  */
 
 import { Match, Show, Switch } from "solid-js";
+import { describeTrend } from "../../../locales/event-wording.ts";
 import { buzzLevel } from "../../../locales/formats.ts";
+import { phrase, plain, type ShownText } from "../../../locales/phrase.ts";
 import { Creature } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
-import { FriendOrNaraName, NamesIn } from "../../components/nara-name.tsx";
+import { FriendOrNaraName, Prose } from "../../components/nara-name.tsx";
 import { EmbedOffer, ShareNara } from "../../components/share.tsx";
 import { isServerBusy, shownOnline } from "../../connection/connection-status.ts";
 import { blockedName } from "../../contacts/friend-names.ts";
@@ -112,10 +114,11 @@ const Portrait = (props: { readonly subject: ProfileSubject }) => {
    * Describes the nara's buzz and the fashion trend that it follows, for example "all abuzz, copies
    * bob's style".
    */
-  const mood = (): string => {
+  const mood = (): ShownText => {
     const { buzz = 0, trend = "" } = neighbour() ?? {};
     const word = common.buzz[buzzLevel(buzz)];
-    return trend === "" ? word : `${word}, ${common.trend(trend, name())}`;
+    if (trend === "") return word;
+    return phrase`${plain(word)}, ${plain(describeTrend(common, { name: name(), trend }, names.shownName))}`;
   };
   const whereabouts = (): string => {
     if (isServerBusy(view)) return busy;
@@ -150,7 +153,7 @@ const Portrait = (props: { readonly subject: ProfileSubject }) => {
                 <OnlineStatus online={shownOnline(nara(), view)} publicKey={nara().publicKey} />
                 <Show when={isAwake() && !lacksAppearance() && !livesElsewhere()}>
                   {" · "}
-                  <NamesIn text={mood()} />
+                  <Prose boldNames text={mood()} />
                 </Show>
               </p>
               <p class="help">

@@ -17,7 +17,7 @@ import {
 } from "solid-js";
 import { createMediaQuery } from "../../base/scoped.ts";
 import { Boundary } from "../../components/boundary.tsx";
-import { PlainNamesIn } from "../../components/nara-name.tsx";
+import { Prose } from "../../components/nara-name.tsx";
 import { useDisplay } from "../../context/display-context.ts";
 import { useNetworkTexts } from "./base/network-texts.ts";
 import { hasDetails, type NetworkSelection } from "./base/source.ts";
@@ -88,7 +88,7 @@ export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
       {(name) => (
         <p class="network-filter">
           <span>
-            <PlainNamesIn text={texts.filter(names.shownName(name()))} />
+            <Prose text={texts.filter(names.shownName(name()))} />
           </span>
           <button
             type="button"

@@ -2,7 +2,7 @@
 import { createMemo, type JSX, Match, type ParentProps, Switch } from "solid-js";
 import { Boundary } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
-import { PlainNamesIn } from "../../components/nara-name.tsx";
+import { Prose } from "../../components/nara-name.tsx";
 import { Sheet } from "../../components/sheet.tsx";
 import { useDisplay } from "../../context/display-context.ts";
 import { useNetworkTexts } from "./base/network-texts.ts";
@@ -40,9 +40,7 @@ export const Details = (props: SelectionDetailsProps) => {
       <Match when={opinion()} keyed>
         {(pair) => (
           <Frame
-            title={
-              <PlainNamesIn text={texts.pair(shownName(pair.giver), shownName(pair.subject))} />
-            }
+            title={<Prose text={texts.pair(shownName(pair.giver), shownName(pair.subject))} />}
           >
             <OpinionDetails source={props.source} pair={pair} onOpenEvent={props.onShowLog} />
           </Frame>

@@ -303,7 +303,7 @@ export const collectAlbumItems = (): Accessor<string | undefined> => {
   createEffect(
     on([createMemo(fingerprint), client.storage], async () => {
       const saved = await save();
-      setError(saved.ok ? undefined : saved.error);
+      setError(saved.ok ? undefined : String(saved.error));
     }),
   );
   return error;

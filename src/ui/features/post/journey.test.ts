@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { common, common as commonTexts } from "../../../locales/en/common.ts";
 import { postcards as postcardTexts } from "../../../locales/en/post.ts";
+import { realName } from "../../../shared/display-name.ts";
 import {
   firstCharacter,
   journeySummary,
@@ -20,16 +21,23 @@ const underWay = {
 };
 
 test("the status of a postcard in transit states only what is known", () => {
-  expect(travelStatus(postcardTexts, underWay, "42 s")).toBe("Sent 42 s ago.");
-  expect(travelStatus(postcardTexts, { ...underWay, takenBy: "bob" }, "42 s")).toBe(
-    "Sent 42 s ago, picked up by bob.",
-  );
+  expect(String(travelStatus(postcardTexts, underWay, "42 s", realName))).toBe("Sent 42 s ago.");
   expect(
-    travelStatus(postcardTexts, { ...underWay, takenBy: "bob", seenBy: ["bob", "carol"] }, "42 s"),
+    String(travelStatus(postcardTexts, { ...underWay, takenBy: "bob" }, "42 s", realName)),
+  ).toBe("Sent 42 s ago, picked up by bob.");
+  expect(
+    String(
+      travelStatus(
+        postcardTexts,
+        { ...underWay, takenBy: "bob", seenBy: ["bob", "carol"] },
+        "42 s",
+        realName,
+      ),
+    ),
   ).toBe("Sent 42 s ago, spotted by bob and carol.");
-  expect(travelStatus(postcardTexts, { ...underWay, isLost: true }, "10 min")).toBe(
-    "Gone for 10 min. It may be lost, but it could still turn up.",
-  );
+  expect(
+    String(travelStatus(postcardTexts, { ...underWay, isLost: true }, "10 min", realName)),
+  ).toBe("Gone for 10 min. It may be lost, but it could still turn up.");
 });
 
 test("the summary of a journey has its hops, and its duration if it is known", () => {
@@ -60,9 +68,9 @@ test("shows the duration of each hop, unless it is under a second or the timesta
 });
 
 test("a long list of names is shortened", () => {
-  expect(common.listNames(["a"])).toBe("a");
-  expect(common.listNames(["a", "b"])).toBe("a and b");
-  expect(common.listNames(["a", "b", "c", "d"])).toBe("a, b and 2 more");
+  expect(String(common.listNames(["a"].map(realName)))).toBe("a");
+  expect(String(common.listNames(["a", "b"].map(realName)))).toBe("a and b");
+  expect(String(common.listNames(["a", "b", "c", "d"].map(realName)))).toBe("a, b and 2 more");
 });
 
 test("a stamp is one character, and a long name is shortened for its postmark", () => {

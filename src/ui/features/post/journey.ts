@@ -7,7 +7,9 @@
 import type { Activity, ActivityOf } from "../../../app/activity/activity.ts";
 import type { CompletedPostcard, PendingPostcard, PostcardHop } from "../../../app/view/view.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
+import type { ShownText } from "../../../locales/phrase.ts";
 import { charactersOf, cleanText } from "../../../nara/codec/written-text.ts";
+import type { ShowName } from "../../../shared/display-name.ts";
 
 /**
  * Returns the status text of one of the user's postcards that has not returned yet.
@@ -18,10 +20,11 @@ export const travelStatus = (
   texts: Catalogue["postcards"],
   { takenBy, seenBy, isLost }: PendingPostcard,
   since: string,
-): string => {
+  shownName: ShowName,
+): ShownText => {
   if (isLost) return texts.perhapsLost(since);
-  if (seenBy.length > 0) return texts.seenBy(since, seenBy);
-  return takenBy === undefined ? texts.underWay(since) : texts.takenBy(since, takenBy);
+  if (seenBy.length > 0) return texts.seenBy(since, seenBy.map(shownName));
+  return takenBy === undefined ? texts.underWay(since) : texts.takenBy(since, shownName(takenBy));
 };
 
 /**

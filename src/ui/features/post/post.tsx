@@ -11,7 +11,7 @@ import { Rows } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog, Page, PageSection } from "../../components/layout.tsx";
-import { NamesIn, PlainNamesIn } from "../../components/nara-name.tsx";
+import { Prose } from "../../components/nara-name.tsx";
 import {
   isBlockedName,
   relationTo,
@@ -223,14 +223,19 @@ const OutboxEntry = (props: { readonly postcard: QueuedPostcard }) => {
 };
 
 const UnderWay = (props: { readonly card: PendingPostcard }) => {
-  const { now } = usePage();
+  const { names, now } = usePage();
   const texts = useTexts("postcards");
   const { duration } = useTexts("common");
   return (
     <Traveller message={props.card.message}>
-      <NamesIn
-        text={travelStatus(texts, props.card, duration(now() - props.card.sentAtMs))}
-        among={[props.card.takenBy, ...props.card.seenBy]}
+      <Prose
+        boldNames
+        text={travelStatus(
+          texts,
+          props.card,
+          duration(now() - props.card.sentAtMs),
+          names.shownName,
+        )}
       />
     </Traveller>
   );
@@ -242,7 +247,7 @@ const Traveller = (
   <li class="traveller">
     <div>
       <p class="traveller-message" dir="auto">
-        <PlainNamesIn text={props.message} />
+        {props.message}
       </p>
       <p class="help">{props.children}</p>
       {props.buttons}

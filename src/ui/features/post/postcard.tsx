@@ -16,7 +16,7 @@ import { tokensFromAura } from "../../../shared/tokens.ts";
 import { postcardLimit, stamps } from "../../../worker/protocol.ts";
 import { Creature, Face } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
-import { NaraName, PlainNamesIn } from "../../components/nara-name.tsx";
+import { NaraName } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
@@ -66,7 +66,7 @@ export const ReturnedPostcard = (props: ReturnedPostcardProps) => {
     <li class="card-home">
       <article class="postcard" aria-labelledby={`${props.id}-message`}>
         <p class="card-message" id={`${props.id}-message`} dir="auto">
-          <PlainNamesIn text={props.card.message} />
+          {props.card.message}
         </p>
         <span class="card-stamp">
           <Creature appearance={props.sender ?? client.view.me} />
@@ -234,7 +234,7 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
           {isFolded() ? (
             <span class="folded">{texts.folded}</span>
           ) : (
-            <PlainNamesIn text={props.card.foldedMessage ?? props.card.message} />
+            (props.card.foldedMessage ?? props.card.message)
           )}
         </p>
         <p class="help">{(hasAuthor() ? texts.from : texts.passedOnBy)(sender, ago())}</p>

@@ -9,6 +9,7 @@ import type { ActivityOf } from "../../../app/activity/activity.ts";
 import type { Personality } from "../../../app/view/view.ts";
 import { type Jokes, jokeOf } from "../../../locales/event-wording.ts";
 import { type Mood, type Temper, temperOf } from "../../../shared/creature/face.ts";
+import type { ShowName } from "../../../shared/display-name.ts";
 import { handIcons } from "../../../worker/protocol.ts";
 import type { RecentLines } from "../../naras/spoken-lines.ts";
 import {
@@ -34,7 +35,7 @@ export interface PlayContext {
   readonly spoken: Spoken;
   readonly recentLines: RecentLines;
   readonly jokes: Jokes;
-  shownName(name: string): string;
+  readonly shownName: ShowName;
   personalityOf(name: string): Personality | undefined;
 }
 
@@ -149,7 +150,7 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
 
   tease(stage, [tease], players) {
     const { actor, target } = tease;
-    const joke = jokeOf(players.jokes, tease);
+    const joke = jokeOf(players.jokes, tease, players.shownName);
     const [teaser, teased] = [stage.body(actor), stage.body(target)];
     if (teaser === undefined || teased === undefined) return;
     const isMine = players.me === target;
@@ -167,7 +168,7 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
     stage.feel(teased, "startled", { atMs: hitMs - 300, durationMs: 1200 });
     // The teased nara replies only after the joke has disappeared, because a phone has no space for
     // two bubbles.
-    const replyAtMs = joke === "" ? hitMs + 1300 : jokeTiming.atMs + jokeTiming.durationMs;
+    const replyAtMs = String(joke) === "" ? hitMs + 1300 : jokeTiming.atMs + jokeTiming.durationMs;
     stage.feel(teased, moodAfter("teased", temper), { atMs: hitMs + 800, durationMs: 4000 });
     react(stage, players, target, "teased", { atMs: replyAtMs, durationMs: 2200 });
   },
@@ -276,11 +277,11 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
     }
   },
 
-  zine(stage, [{ actor, rumour }], { me, spoken }) {
+  zine(stage, [{ actor, rumour }], { me, spoken, shownName }) {
     const [bringer, mine] = [stage.body(actor), stage.body(me)];
     if (bringer === undefined || mine === undefined) return;
     const spot = approach(stage, bringer, mine, 0.4, { atMs: entranceMs, durationMs: 4600 });
-    const words = spoken.rumour(rumour.actor, rumour.target);
+    const words = spoken.rumour(shownName(rumour.actor), shownName(rumour.target));
     stage.say(bringer, words, { atMs: entranceMs + 600, durationMs: 3900 }, spot);
     const [from, to] = [stage.centreOf(bringer), stage.centreOf(mine)];
     const given = { x: from.x + (to.x - from.x) * 0.5, y: from.y + (to.y - from.y) * 0.5 };

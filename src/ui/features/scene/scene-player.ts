@@ -7,7 +7,7 @@
  */
 
 import { createEffect, createMemo, createSignal, onCleanup } from "solid-js";
-import { type Activity, namesOf } from "../../../app/activity/activity.ts";
+import type { Activity } from "../../../app/activity/activity.ts";
 import type { NeighbourView } from "../../../app/view/view.ts";
 import type { VillageCatalogue } from "../../../locales/village-catalogue.ts";
 import type { GuestView } from "../../../worker/protocol.ts";
@@ -50,7 +50,7 @@ export interface ScenePlayerOptions {
   /** Returns when the user came back to the page after a long absence, if they did. */
   returnedAtMs?(): number | undefined;
   /** Returns the options of the stage. Called before each scene. */
-  stage(): Omit<StageOptions, "creatures" | "isReducedMotion" | "showNamesIn">;
+  stage(): Omit<StageOptions, "creatures" | "isReducedMotion">;
   readonly names: NaraNames;
   /** Returns the number of slots, which is how many neighbours fit on the stage. */
   slotCount(): number;
@@ -162,7 +162,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     stage = undefined;
     setActing([]);
   };
-  const openStage = (durationMs: number, crowd: readonly News[] = []): Stage => {
+  const openStage = (durationMs: number): Stage => {
     end();
     timer = window.setTimeout(() => {
       end();
@@ -172,7 +172,6 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
       ...options.stage(),
       creatures,
       isReducedMotion: reducedMotion,
-      showNamesIn: (text) => names.showNamesIn(text, spokenOf(crowd)),
     });
     return stage;
   };
@@ -190,7 +189,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     // the size of the stage.
     options.onScene(crowd);
     const personalityOf = (name: string) => (name === me ? view.me : neighbour(name))?.personality;
-    const opened = openStage(durationMs, near);
+    const opened = openStage(durationMs);
     setActing(naras);
     play(opened, near, {
       me,
@@ -356,7 +355,3 @@ export function latestNews(activities: readonly Activity[]): readonly News[] {
     mine.filter(({ type, atMs }) => type === latest.type && latest.atMs - atMs < sameCrowdMs),
   );
 }
-
-/** Returns the naras that a scene's speech bubbles may name. */
-const spokenOf = (crowd: readonly News[]): readonly string[] =>
-  crowd.filter(({ type }) => type === "tease" || type === "zine").flatMap(namesOf);

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { scene as english } from "../../../locales/en/scene.ts";
 import { scene as spanish } from "../../../locales/es/scene.ts";
+import { realName } from "../../../shared/display-name.ts";
 import { playedNews, quietView, sampleNames } from "../../testing/sample-news.ts";
 import { samplePostcard } from "../../testing/sample-postcard.ts";
 import {
@@ -18,7 +19,7 @@ const view = quietView(1e12);
 const me = view.me.name;
 const base = { id: "", atMs: 0, isMine: true, actor: "fox" };
 const sentences = (news: News, isOpening = false) =>
-  [english, spanish].map((texts) => sentenceOf(texts, [news], me, isOpening));
+  [english, spanish].map((texts) => sentenceOf(texts, [news], me, realName, isOpening)?.toString());
 
 test("every scene has a sample", () => {
   const sampled = sampleNames.map((name) => playedNews(name, view).news.type);
@@ -43,7 +44,12 @@ test("the sentence reveals that the postcard is back only after the scene has sh
 test("a postcard mentions the user's nara only if it contains the name as a whole word", () => {
   const sentence = (message: string) => {
     const card = samplePostcard("fox", message);
-    return sentenceOf(english, [{ ...base, type: "postcard-carried", card }], "ann");
+    return sentenceOf(
+      english,
+      [{ ...base, type: "postcard-carried", card }],
+      "ann",
+      realName,
+    )?.toString();
   };
   expect(sentence("welcome back, ann!")).toBe("fox's postcard mentions you");
   expect(sentence("we are planning")).toBe("you pass on fox's postcard");

@@ -7,6 +7,8 @@
 import type { Activity, ActivityOf } from "../../../app/activity/activity.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Who } from "../../../locales/en/scene.ts";
+import type { ShownText } from "../../../locales/phrase.ts";
+import type { ShowName } from "../../../shared/display-name.ts";
 
 type SceneTexts = Catalogue["scene"];
 /** The lines that naras say in speech bubbles. */
@@ -95,19 +97,19 @@ export function sentenceOf(
   { sentences, crowds }: SceneTexts,
   crowd: readonly News[],
   myName: string,
+  shownName: ShowName,
   isOpening = false,
-): string | undefined {
+): ShownText | undefined {
   const [news] = crowd;
   if (news === undefined) return undefined;
   const crowdSentence = sceneOf(news).crowd;
   if (crowd.length > 1 && crowdSentence !== undefined) return crowds[crowdSentence](crowd.length);
-  const who = (name: string): Who => (name === myName ? null : name);
+  const who = (name: string): Who => (name === myName ? null : shownName(name));
+  const actorName = shownName(news.actor);
   const [actor, target] = [who(news.actor), who(news.target ?? myName)];
   switch (news.type) {
     case "tease":
-      return news.isOwnIdea
-        ? sentences.ownIdea(news.actor, target)
-        : sentences.tease(actor, target);
+      return news.isOwnIdea ? sentences.ownIdea(actorName, target) : sentences.tease(actor, target);
     case "postcard": {
       const [carrier, ...others] = news.carriers;
       if (news.state === "home" || carrier === undefined) return sentences.postcardEnd(actor);
@@ -117,20 +119,21 @@ export function sentenceOf(
     case "postcard-home":
       return isOpening ? sentences.postcardTravels : sentences.postcardHome(news.card.hops.length);
     case "postcard-carried":
-      if (news.card.from.role === "forwarder") return sentences.postcardPassedOn(news.actor);
+      if (news.card.from.role === "forwarder") return sentences.postcardPassedOn(actorName);
       // A postcard has no recipient, but its text may mention the user's nara.
       return news.card.message.split(/[^\w-]+/).includes(myName)
-        ? sentences.postcardNamesMe(news.actor)
-        : sentences.postcardCarried(news.actor);
+        ? sentences.postcardNamesMe(actorName)
+        : sentences.postcardCarried(actorName);
     case "checkpoint":
       return sentences.checkpoint(actor, news.uptimeS * 1000);
     case "game": {
       const step = isOpening || news.game.outcome === "forfeited" ? "begins" : news.game.outcome;
-      return sentences.game[step](news.actor, news.isPlayedByUser);
+      return sentences.game[step](actorName, news.isPlayedByUser);
     }
     case "trend":
-      if (news.isMine) return sentences.ownTrend[news.step](news.founder);
-      return sentences[news.step === "leave" ? "leavesTrend" : "joinsTrend"](news.actor);
+      if (news.isMine)
+        return sentences.ownTrend[news.step](news.founder ? shownName(news.founder) : undefined);
+      return sentences[news.step === "leave" ? "leavesTrend" : "joinsTrend"](actorName);
     default:
       return sentences[news.type](actor, target);
   }

@@ -8,11 +8,12 @@
  */
 
 import { createEffect, createMemo, createSignal, on, Show } from "solid-js";
-import { namesOf } from "../../../app/activity/activity.ts";
+import type { ShownText } from "../../../locales/phrase.ts";
+
 import { runAfter } from "../../base/scoped.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { LabLink } from "../../components/lab-link.tsx";
-import { NamesIn } from "../../components/nara-name.tsx";
+import { Prose } from "../../components/nara-name.tsx";
 import { subjectOf } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
@@ -80,11 +81,12 @@ export const Sentence = (props: SentenceProps) => {
     shown().map((news) =>
       news.type === "tease" ? { ...news, isOwnIdea: isNotableOwnIdea(news, names.kindOf) } : news,
     );
-  const naras = (): readonly string[] => shown().flatMap(namesOf);
-  const text = (): string =>
+
+  const text = (): ShownText =>
     isOffline()
       ? texts.offline
-      : (sentenceOf(texts, described(), client.view.me.name, isOpening()) ?? texts.noNews);
+      : (sentenceOf(texts, described(), client.view.me.name, names.shownName, isOpening()) ??
+        texts.noNews);
   const isOld = (): boolean => !isOffline() && now() - (news()?.atMs ?? now()) > freshMs;
   const link = () => {
     const latest = news();
@@ -129,10 +131,10 @@ export const Sentence = (props: SentenceProps) => {
   return (
     <div class="latest">
       <span role="status" aria-live={isRepeated() && !isOffline() ? "off" : "polite"}>
-        <Show when={link()} fallback={<NamesIn text={text()} among={naras()} />}>
+        <Show when={link()} fallback={<Prose boldNames text={text()} />}>
           {(to) => (
             <Link {...to()} class="link">
-              <NamesIn text={text()} among={naras()} />
+              <Prose boldNames text={text()} />
             </Link>
           )}
         </Show>
@@ -193,7 +195,7 @@ const ReplyButton = (props: ReplyButtonProps) => {
           <small>{texts.nextTease(minutesLeft())}</small>
         </Show>
       </button>
-      <Feedback feedback={feedback} about={name} />
+      <Feedback feedback={feedback} />
     </>
   );
 };

@@ -8,6 +8,7 @@
  * its midpoint, which yields one still picture.
  */
 
+import { plain, type ShownText } from "../../../locales/phrase.ts";
 import type { Mood } from "../../../shared/creature/face.ts";
 import type { Creatures } from "../../naras/creatures.ts";
 
@@ -73,7 +74,7 @@ export interface Stage {
    *
    * @param position the speaker's position at that time.
    */
-  say(speaker: HTMLElement, words: string | undefined, timing: Timing, position?: Point): void;
+  say(speaker: HTMLElement, words: ShownText | undefined, timing: Timing, position?: Point): void;
   /** Shows a postcard at a readable size, rising from the body of the nara that reads it. */
   openPostcard(reader: HTMLElement, postcard: OpenPostcard, timing: Timing): void;
   /**
@@ -99,8 +100,6 @@ export interface StageOptions {
   body(name: string): HTMLElement | undefined;
   /** The body of the user's nara, which speech bubbles must not cover. */
   readonly neverCovered?: HTMLElement | undefined;
-  /** Replaces the real names in a text, like `NaraNames.showNamesIn`. */
-  showNamesIn(text: string): readonly string[];
 }
 
 /**
@@ -124,7 +123,6 @@ export const createStage = ({
   isReducedMotion,
   body,
   neverCovered,
-  showNamesIn,
 }: StageOptions): Stage => {
   const scaled = (pixels: number): number => pixels * Math.min(1, area.clientHeight / fullHeight);
   const animations: Animation[] = [];
@@ -169,12 +167,15 @@ export const createStage = ({
     return { x, y };
   };
 
-  const createThing = (kind: ThingKind | "words" | "open-postcard", text?: string): HTMLElement => {
+  const createThing = (
+    kind: ThingKind | "words" | "open-postcard",
+    text?: ShownText,
+  ): HTMLElement => {
     const thing = document.createElement("span");
     thing.className = "thing";
     thing.dataset.kind = kind;
     thing.dir = "auto";
-    if (text !== undefined) writeWords(thing, showNamesIn(text));
+    if (text !== undefined) writeWords(thing, text);
     things.append(thing);
     return thing;
   };
@@ -240,12 +241,12 @@ export const createStage = ({
     },
     say(
       speaker: HTMLElement,
-      words: string | undefined,
+      words: ShownText | undefined,
       timing: Timing,
       position = centreOf(speaker),
     ) {
       const { x, y } = position;
-      if (!words) return;
+      if (words === undefined || String(words) === "") return;
       for (const listener of area.querySelectorAll(".creature")) {
         if (!speaker.contains(listener)) look(listener, { x, y }, timing.atMs);
       }
@@ -373,10 +374,11 @@ export function placeBubble(
 export const bottomOf = ({ top, height, tail }: Bubble): number => top + height + tail;
 
 /**
- * Sets the text of an element that Solid does not render. The parts at odd indices are names, which
- * are excluded from the browser's translation.
+ * Sets the text of an element that Solid does not render. Its names are excluded from
+ * the browser's translation.
  */
-export function writeWords(element: HTMLElement, parts: readonly string[]): void {
+export function writeWords(element: HTMLElement, text: ShownText): void {
+  const { parts } = plain(text);
   element.textContent = parts.length === 1 ? parts.join("") : "";
   if (parts.length === 1) return;
   // Wrap all parts in one span, because the element may be a grid, in which each part would get its

@@ -59,7 +59,7 @@ export const ConfirmNara = ({ nara, source, onDone, onCancel }: ConfirmNaraProps
     const address = currentAddress();
     const previousName = client.host().status === "running" ? client.view.me.name : undefined;
     const result = await feedback.request("importSoul", [{ soul, name, userData }]);
-    const error = result.ok ? undefined : result.error;
+    const error = result.ok ? undefined : String(result.error);
     // The nara may be running although its backup could not be merged.
     if (client.host().status === "running" && client.view.me.id === nara.id)
       setLastSignIn({ naraId: nara.id, nickname, source, error });
@@ -82,7 +82,7 @@ export const ConfirmNara = ({ nara, source, onDone, onCancel }: ConfirmNaraProps
       <p role="status">
         {nara.same ? texts.same : prompt.caution} {nara.bondValid || backup.brokenBond}
       </p>
-      <Show when={replaces && names.shownName(replaces)}>
+      <Show when={replaces ? names.shownName(replaces) : undefined}>
         {(currentName) => (
           <p class="notice">
             {texts.replaces(currentName())}{" "}

@@ -5,7 +5,6 @@
  */
 
 import { createResource, createSignal, type JSX, onCleanup, onMount, Show } from "solid-js";
-import type { Result } from "../../../nara/base/result.ts";
 import { listen } from "../../base/scoped.ts";
 import { isIosApp } from "../../browser/installer.ts";
 import { Fold, TextField } from "../../components/controls.tsx";
@@ -16,6 +15,7 @@ import {
   Feedback,
 } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
+import type { ShownResult } from "../../connection/nara-client.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { useViews } from "../../navigation/navigation.tsx";
@@ -57,12 +57,12 @@ export const SignIn = (props: SignInProps) => {
 
   const search = async (
     status: CommandFeedback,
-    result: Promise<Result<UnwrappedNara>>,
+    result: Promise<ShownResult<UnwrappedNara>>,
   ): Promise<void> => {
     const nara = await status.waitFor(result, texts.looking);
     if (nara.ok) setFound(nara.value);
   };
-  const findByPasskey = async (): Promise<Result<UnwrappedNara>> => {
+  const findByPasskey = async (): Promise<ShownResult<UnwrappedNara>> => {
     const key = await readPasskey(errors);
     return key.ok ? recoverSoul(page, key.value) : key;
   };
@@ -70,7 +70,7 @@ export const SignIn = (props: SignInProps) => {
    * Fetches the nara that a secret unlocks.
    * @param secret a recovery key or a link code, possibly as the fragment of a link
    */
-  const findBySecret = async (secret: string): Promise<Result<UnwrappedNara>> => {
+  const findBySecret = async (secret: string): Promise<ShownResult<UnwrappedNara>> => {
     const [key, code] = [parseRecoveryKey(secret), parseLinkCode(secret)];
     if (key !== undefined) return recoverSoul(page, key);
     if (code === undefined) return { ok: false, error: errors.badLink };

@@ -2,11 +2,12 @@
  * The controls for signing out, which removes the nara from this device, and for deleting the nara
  * everywhere.
  */
+
 import { createResource, createSignal, Show } from "solid-js";
-import type { Result } from "../../../nara/base/result.ts";
+import type { ShownName } from "../../../shared/display-name.ts";
 import { Toggle } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
-import { canSync, countPasskeysHere } from "../../connection/nara-client.ts";
+import { canSync, countPasskeysHere, type ShownResult } from "../../connection/nara-client.ts";
 import { fetchOperatorInfo } from "../../connection/operator-info.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
@@ -52,7 +53,7 @@ export const SignOut = () => {
       return created.ok ? created.value : undefined;
     },
   );
-  const signOut = async (): Promise<Result<void>> => {
+  const signOut = async (): Promise<ShownResult<void>> => {
     // Sync again, because data may have changed since the last sync. If this fails, do not sign
     // out: the dialog now warns about unsynced data, and the user must confirm again.
     if (isSynced() && !(await refetch())) return { ok: true, value: undefined };
@@ -105,7 +106,7 @@ export const DeleteNara = () => {
   const { erase: texts } = useTexts("devices");
   const feedback = createFeedback();
   const [isConfirmed, setConfirmed] = createSignal(false);
-  const name = (): string => names.shownName(client.view.me.name);
+  const name = (): ShownName => names.shownName(client.view.me.name);
   const scope = () => {
     if (client.offers("erasure")) return "everywhere";
     if (!client.lacks("erasure")) return "unknownScope";

@@ -49,6 +49,7 @@ export const Inspector = () => {
       translateResult(
         display.catalogue.errors,
         await player.query(name, command, input),
+        display.names.shownName,
       )) as NetworkSource["request"],
     onTrace: (listener) =>
       onFrame(({ inspected }) => inspected?.key === key && inspected.trace.forEach(listener)),

@@ -2,7 +2,7 @@
 
 import { createMemo, Index, Show } from "solid-js";
 import { countHolders } from "../../../lab/contract/comparisons.ts";
-import { NamesIn } from "../../components/nara-name.tsx";
+import { Prose } from "../../components/nara-name.tsx";
 import { Panel } from "../../features/network/base/panel.tsx";
 import { useLab } from "../base/lab-context.ts";
 import { leadingGuide } from "../base/topic.ts";
@@ -37,7 +37,7 @@ export const SpreadPanel = () => {
         <Show when={frame.spread} fallback={texts.nothingYet}>
           {(spread) => (
             <>
-              <NamesIn text={describeEvent(spread().event)} /> · {tallies().join(", ")}
+              <Prose boldNames text={describeEvent(spread().event)} /> · {tallies().join(", ")}
             </>
           )}
         </Show>

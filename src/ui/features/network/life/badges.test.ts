@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
 import { common } from "../../../../locales/en/common.ts";
 import { life } from "../../../../locales/en/network/life.ts";
+import { realName } from "../../../../shared/display-name.ts";
 import { legendOf, shownFlair } from "./badges.ts";
 
 const meaningsIn = (flair: string, trend = "", trendEmoji = "") =>
-  legendOf(life.flair, common, { name: "ann", flair, trend, trendEmoji }).map(
+  legendOf(life.flair, common, { name: "ann", flair, trend, trendEmoji }, realName).map(
     ({ mark, meaning }) => `${mark} ${meaning}`,
   );
 
@@ -32,12 +33,17 @@ test("an empty flair has no explanations, and a very long one has a limited numb
   expect(meaningsIn("")).toEqual([]);
   expect(meaningsIn("<b>x</b>")[0]).toMatch(/^</);
   expect(
-    legendOf(life.flair, common, {
-      name: "ann",
-      flair: "🍕🍔🍦".repeat(500),
-      trend: "",
-      trendEmoji: "",
-    }).map(({ mark }) => mark),
+    legendOf(
+      life.flair,
+      common,
+      {
+        name: "ann",
+        flair: "🍕🍔🍦".repeat(500),
+        trend: "",
+        trendEmoji: "",
+      },
+      realName,
+    ).map(({ mark }) => mark),
   ).toEqual(["🍕", "🍔🍦"]);
 });
 

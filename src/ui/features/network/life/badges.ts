@@ -2,12 +2,15 @@
 
 import type { OnlineState } from "../../../../app/view/view.ts";
 import type { Catalogue } from "../../../../locales/catalogue.ts";
+import { describeTrend } from "../../../../locales/event-wording.ts";
+import type { ShownText } from "../../../../locales/phrase.ts";
 import { charactersOf } from "../../../../nara/codec/written-text.ts";
+import type { ShowName } from "../../../../shared/display-name.ts";
 import type { NetworkTexts } from "../base/network-texts.ts";
 
 export interface FlairMark {
   readonly mark: string;
-  readonly meaning: string;
+  readonly meaning: ShownText;
 }
 
 /**
@@ -30,6 +33,7 @@ export function legendOf(
     readonly trend: string;
     readonly trendEmoji: string;
   },
+  shownName: ShowName,
 ): readonly FlairMark[] {
   const meanings = new Map(Object.entries(texts.marks));
   const marks = firstMarks(nara.flair, maxMarks);
@@ -41,11 +45,12 @@ export function legendOf(
     .filter((line) => likings.indexOf(line) < 1)
     .map((line) => (line === likings[0] ? allLikings : line));
 
-  function meaningOf(mark: string, index: number): string {
+  function meaningOf(mark: string, index: number): ShownText {
     const known = meanings.get(mark);
     if (known !== undefined) return known;
     if (index === 0) return texts.gemstone;
-    if (nara.trend !== "" && mark === nara.trendEmoji) return common.trend(nara.trend, nara.name);
+    if (nara.trend !== "" && mark === nara.trendEmoji)
+      return describeTrend(common, nara, shownName);
     return texts.liking;
   }
 }

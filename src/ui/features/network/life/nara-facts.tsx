@@ -1,12 +1,12 @@
 /** Lists the figures of a nara's life, and what the nara publishes about itself. */
 import { For, type ParentProps, Show } from "solid-js";
 import type { MeView, NeighbourView } from "../../../../app/view/view.ts";
-import { founderOf } from "../../../../nara/identity/appearance.ts";
+
 import type { LifeSummary } from "../../../../nara/life/evidence.ts";
 import { Bar, Fold } from "../../../components/controls.tsx";
-import { NamesIn } from "../../../components/nara-name.tsx";
+import { Prose } from "../../../components/nara-name.tsx";
 import type { ShownOnline } from "../../../connection/connection-status.ts";
-import { useTexts } from "../../../context/display-context.ts";
+import { useDisplay, useTexts } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { legendOf, shownFlair } from "./badges.ts";
 
@@ -44,8 +44,10 @@ export const LifeFigures = (props: FiguresProps) => {
 export const NaraFacts = (props: { readonly nara: MeView | NeighbourView }) => {
   const { facts: texts, flair } = useNetworkTexts("life");
   const common = useTexts("common");
+  const { shownName } = useDisplay().names;
   const traits = () => ({ ...props.nara.personality, chattiness: props.nara.chattiness });
-  const badges = () => legendOf(flair, common, { ...props.nara, flair: shownFlair(props.nara) });
+  const badges = () =>
+    legendOf(flair, common, { ...props.nara, flair: shownFlair(props.nara) }, shownName);
   return (
     <>
       {/* The personality arrives together with the flair, so without a flair both are unknown. */}
@@ -71,7 +73,7 @@ export const NaraFacts = (props: { readonly nara: MeView | NeighbourView }) => {
             <For each={badges()}>
               {({ mark, meaning }) => (
                 <li>
-                  {mark} <NamesIn text={meaning} among={[founderOf(props.nara.trend)]} />
+                  {mark} <Prose boldNames text={meaning} />
                 </li>
               )}
             </For>

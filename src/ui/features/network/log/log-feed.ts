@@ -11,8 +11,8 @@ import type { LogFilter } from "../../../../app/services/recall/event-filter.ts"
 import type { TraceBatch } from "../../../../app/view/trace-view.ts";
 import type { EventQuery, RecalledPage } from "../../../../app/view/view.ts";
 import { BoundedMap } from "../../../../nara/base/bounded-map.ts";
-import type { Result } from "../../../../nara/base/result.ts";
 import type { TracedMessage, TracedOrigin } from "../../../../nara/runtime/trace.ts";
+import type { ShownResult } from "../../../connection/nara-client.ts";
 import { type LogItem, type TracedDrop, toDroppedItem, toStoredItem } from "./log-items.ts";
 
 export interface LogState {
@@ -31,7 +31,7 @@ export interface LogState {
 }
 
 export interface LogFeedDeps {
-  fetchPage(query: EventQuery): Promise<Result<RecalledPage>>;
+  fetchPage(query: EventQuery): Promise<ShownResult<RecalledPage>>;
   matches(item: LogItem, filter: LogFilter): boolean;
   /** Returns whether the list must hold still. */
   isHeld(): boolean;
@@ -127,7 +127,7 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
     activeRead = thisRead;
     cooldownTicks = 0;
     let page: RecalledPage = { entries: [], cursor: start };
-    let result: Result<RecalledPage>;
+    let result: ShownResult<RecalledPage>;
     do {
       result = await fetchPage({ ...filter, cursor: page.cursor, limit: pageSize });
       if (activeRead !== thisRead) return undefined;
@@ -135,7 +135,7 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
       if (!result.ok) break;
       page = { ...result.value, entries: [...page.entries, ...result.value.entries] };
     } while (page.cursor !== undefined && page.entries.length < pageSize);
-    publish({ error: result.ok ? undefined : result.error });
+    publish({ error: result.ok ? undefined : String(result.error) });
     activeRead = undefined;
     isStale ||= !result.ok;
     return result.ok ? page : undefined;

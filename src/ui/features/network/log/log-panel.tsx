@@ -5,7 +5,7 @@ import { listSeenCards } from "../../../../app/activity/journeys.ts";
 import type { LogFilter } from "../../../../app/services/recall/event-filter.ts";
 import { categoryOfKind } from "../../../../worker/protocol.ts";
 import { listen, runEvery } from "../../../base/scoped.ts";
-import { PlainNamesIn } from "../../../components/nara-name.tsx";
+import { Prose } from "../../../components/nara-name.tsx";
 import { isCutOff } from "../../../connection/connection-status.ts";
 import { useDisplay } from "../../../context/display-context.ts";
 import { createQueryWith } from "../../../context/query.ts";
@@ -208,7 +208,7 @@ export const LogPanel = (props: PanelProps) => {
       }
     >
       <Principle name="derived">
-        <PlainNamesIn
+        <Prose
           text={texts.principle(names.shownName(source.view.me.name), source.view.memory.held)}
         />
       </Principle>
@@ -216,7 +216,7 @@ export const LogPanel = (props: PanelProps) => {
       <QueryError error={log().error ?? explanation()?.error()} />
       <Show when={pinnedKey() && !pinned() && explanation()?.value() === null}>
         <p class="notice">
-          <PlainNamesIn text={texts.notFound(names.shownName(source.view.me.name))} />{" "}
+          <Prose text={texts.notFound(names.shownName(source.view.me.name))} />{" "}
           <button type="button" class="link" onClick={() => props.onSelect({ event: undefined })}>
             {texts.dismiss}
           </button>

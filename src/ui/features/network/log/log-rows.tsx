@@ -4,10 +4,11 @@ import { For, type ParentProps, Show } from "solid-js";
 import { type Activity, namesOf } from "../../../../app/activity/activity.ts";
 import type { Journey } from "../../../../app/activity/journeys.ts";
 import type { EventView } from "../../../../app/view/view.ts";
+import { joined, plain, type ShownText } from "../../../../locales/phrase.ts";
 import type { TracedOrigin } from "../../../../nara/runtime/trace.ts";
 import { categoryOfKind } from "../../../../worker/protocol.ts";
 import { Face } from "../../../components/creature.tsx";
-import { NamesIn, PlainNamesIn } from "../../../components/nara-name.tsx";
+import { Prose } from "../../../components/nara-name.tsx";
 import { Time } from "../../../components/time.tsx";
 import { useDisplay } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
@@ -43,11 +44,11 @@ interface GroupProps extends DisclosureProps {
 /** The row of several items, which follow it as rows of their own while it is open. */
 export const GroupRow = (props: GroupProps) => {
   const { texts, names } = props.wording;
-  const describeStops = ({ summary: { actor }, route }: Journey): string => {
+  const describeStops = ({ summary: { actor }, route }: Journey): ShownText => {
     if (route === undefined) return texts.unknownRoute;
     // A carrier knows the route only up to itself.
-    const rest = route.at(-1) === actor ? [] : ["…"];
-    return [...[actor, ...route].map(names.shownName), ...rest].join(" → ");
+    const rest = route.at(-1) === actor ? [] : [plain("…")];
+    return joined([...[actor, ...route].map(names.shownName), ...rest], " → ");
   };
   return (
     <div class="log-row">
@@ -69,10 +70,7 @@ export const GroupRow = (props: GroupProps) => {
                 </>
               }
             >
-              <NamesIn
-                text={describeJourney(journey(), props.wording)}
-                among={[journey().summary.actor]}
-              />
+              <Prose boldNames text={describeJourney(journey(), props.wording)} />
             </LogLine>
           )}
         </Show>
@@ -130,9 +128,9 @@ export const ItemRow = (
         picture={
           <Face name={props.item.event ? faceOf(props.item.event) : senderOf(props)} size={28} />
         }
-        note={<PlainNamesIn text={describeOutcome(props.item, props.wording)} />}
+        note={<Prose text={describeOutcome(props.item, props.wording)} />}
       >
-        <NamesIn text={describeItem(props.item, props.wording)} among={narasOf(props.item)} />
+        <Prose boldNames text={describeItem(props.item, props.wording)} />
       </LogLine>
     </button>
     <Show when={props.isOpen}>{props.children}</Show>
@@ -149,7 +147,7 @@ interface DetailsProps extends ItemProps {
 export const ItemDetails = (props: DetailsProps) => {
   const { catalogue, names } = useDisplay();
   const texts = useNetworkTexts("log");
-  const effects = (): readonly string[] => {
+  const effects = (): readonly ShownText[] => {
     const { item, explanation, wording } = props;
     if ("reason" in item) return [explainDrop(item, wording)];
     if (explanation === undefined) return ["…"];
@@ -157,7 +155,7 @@ export const ItemDetails = (props: DetailsProps) => {
     if (explanation.effects.length === 0) return [texts.effects.none];
     return explanation.effects.map((effect) => describeEffect(effect, wording));
   };
-  const route = ({ item, copies, wording }: DetailsProps): string =>
+  const route = ({ item, copies, wording }: DetailsProps): ShownText =>
     item.event === undefined
       ? texts.transports[item.message.transport]
       : describeRoute(item.event.arrival, copies, wording);
@@ -169,7 +167,7 @@ export const ItemDetails = (props: DetailsProps) => {
       <Show when={remark(props)}>
         {(text) => (
           <p class="log-remark">
-            <NamesIn text={text()} among={narasOf(props.item)} />
+            <Prose boldNames text={text()} />
           </p>
         )}
       </Show>
@@ -211,7 +209,7 @@ export const ItemDetails = (props: DetailsProps) => {
         <For each={narasOf(props.item).filter(names.isKnown)}>
           {(name) => (
             <button type="button" class="link" onClick={() => props.onSelectNara(name)}>
-              <PlainNamesIn text={texts.select(names.shownName(name))} />
+              <Prose text={texts.select(names.shownName(name))} />
             </button>
           )}
         </For>
@@ -230,13 +228,13 @@ export const ItemDetails = (props: DetailsProps) => {
   );
 };
 
-const Fact = (props: { readonly name: string; readonly values: readonly string[] }) => (
+const Fact = (props: { readonly name: string; readonly values: readonly ShownText[] }) => (
   <>
     <dt>{props.name}</dt>
     <For each={props.values}>
       {(value) => (
         <dd>
-          <PlainNamesIn text={value} />
+          <Prose text={value} />
         </dd>
       )}
     </For>

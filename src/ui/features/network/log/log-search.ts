@@ -6,6 +6,7 @@ import {
   type SearchTerm,
 } from "../../../../app/services/recall/event-filter.ts";
 import { blankFacts, jokesByKey } from "../../../../locales/event-wording.ts";
+import { plain } from "../../../../locales/phrase.ts";
 import { hasWords } from "../../../../nara/codec/written-text.ts";
 import type { LogItem } from "./log-items.ts";
 import { messagesKind } from "./log-items.ts";
@@ -22,18 +23,19 @@ export function parseSearch(
   { texts, catalogue, names }: SearchDeps,
 ): readonly SearchTerm[] {
   const sentences = [...Object.entries(catalogue.events), ...Object.entries(texts.reports)];
-  const labels = Object.entries({ ...texts.paths, hearsay: texts.hearsay });
+  const labels = Object.entries(texts.paths);
   const keyedTexts = [
     ...jokesByKey(catalogue.jokes),
     ...Object.entries(texts.remarks),
     ["heartbeat", texts.heartbeats] as const,
     ...sentences.map(([type, sentence]) => [type, sentence(blankFacts)] as const),
-    ...labels.map(([key, label]) => [key, label("")] as const),
+    ...labels.map(([key, label]) => [key, label(blankFacts.actor)] as const),
+    ["hearsay", texts.hearsay(plain(""))] as const,
   ];
   return (text.match(/[^\s'’"“”«»():,]+/g) ?? []).map((word) => ({
     word,
     names: names.namesMatching(word),
-    keys: keyedTexts.filter(([, shown]) => hasWords(shown, word)).map(([key]) => key),
+    keys: keyedTexts.filter(([, shown]) => hasWords(String(shown), word)).map(([key]) => key),
   }));
 }
 

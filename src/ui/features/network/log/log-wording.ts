@@ -6,8 +6,10 @@ import type { EventView, Personality } from "../../../../app/view/view.ts";
 import type { Catalogue } from "../../../../locales/catalogue.ts";
 import { describeEvent, jokeOf } from "../../../../locales/event-wording.ts";
 import { withSign } from "../../../../locales/formats.ts";
+import { type Phrase, phrase, plain, type ShownText } from "../../../../locales/phrase.ts";
 import type { EventFacts } from "../../../../nara/events/event-facts.ts";
 import type { TracedOrigin } from "../../../../nara/runtime/trace.ts";
+import type { ShownName } from "../../../../shared/display-name.ts";
 import type { NaraNames } from "../../../naras/names.ts";
 import { isNotableOwnIdea } from "../../../naras/names.ts";
 import type { NetworkTexts } from "../base/network-texts.ts";
@@ -21,12 +23,15 @@ export interface LogWording {
   readonly me: { readonly name: string; readonly personality: Personality };
 }
 
-/** Returns the sentence of a row. It contains real names, which `NamesIn` replaces. */
-export function describeItem(item: LogItem, wording: LogWording): string {
-  const { texts } = wording;
+/** Returns the sentence of a row.  */
+export function describeItem(item: LogItem, wording: LogWording): Phrase {
+  const { texts, names } = wording;
   if (item.event === undefined) {
     const { kind, peer } = item.message;
-    return (item.outcome === "sent" ? texts.sentMessage : texts.message)(kind, peer);
+    return (item.outcome === "sent" ? texts.sentMessage : texts.message)(
+      kind,
+      peer === undefined ? undefined : names.shownName(peer),
+    );
   }
   const sentence = describeReport(item.event, wording);
   const doubts = { stored: texts.hearsay, ignored: texts.unchecked, rejected: texts.claim };
@@ -36,17 +41,24 @@ export function describeItem(item: LogItem, wording: LogWording): string {
 /** Describes an event, and names its observer unless a nara reports on itself. */
 export const describeReport = (
   facts: EventFacts,
-  { texts, catalogue: { events } }: Pick<LogWording, "texts" | "catalogue">,
-): string =>
-  describeEvent(namesOf(facts).length > 1 ? { ...events, ...texts.reports } : events, facts);
+  { texts, catalogue: { events }, names }: Pick<LogWording, "texts" | "catalogue" | "names">,
+): Phrase =>
+  describeEvent(
+    namesOf(facts).length > 1 ? { ...events, ...texts.reports } : events,
+    facts,
+    names.shownName,
+  );
 
-export function describeJourney({ summary }: Journey, { texts, catalogue }: LogWording): string {
+export function describeJourney(
+  { summary }: Journey,
+  { texts, catalogue, names }: LogWording,
+): Phrase {
   const { actor, state, isHearsay } = summary;
   const type = state === "home" ? "postcard-return" : "postcard-lost";
   const sentence =
     state === "travelling"
-      ? texts.travelling(actor)
-      : describeEvent(catalogue.events, { type, actor, target: actor });
+      ? texts.travelling(names.shownName(actor))
+      : describeEvent(catalogue.events, { type, actor, target: actor }, names.shownName);
   return isHearsay ? texts.hearsay(sentence) : sentence;
 }
 
@@ -57,15 +69,15 @@ const distanceLimitsMs = [10, 50, 150, 300];
 export function remarkOn(
   event: LoggedEvent,
   { texts, catalogue, names }: LogWording,
-): string | undefined {
+): ShownText | undefined {
   switch (event.type) {
     case "tease": {
-      const joke = texts.quote(jokeOf(catalogue.jokes, event));
+      const joke = texts.quote(jokeOf(catalogue.jokes, event, names.shownName));
       const isOwnIdea = !event.isHearsay && isNotableOwnIdea(event, names.kindOf);
       return isOwnIdea ? catalogue.diary.ownIdea(joke) : joke;
     }
     case "gossip":
-      return jokeOf(catalogue.jokes, event);
+      return jokeOf(catalogue.jokes, event, names.shownName);
     case "stamp":
       return event.stamp;
     case "restart":
@@ -84,7 +96,7 @@ export function remarkOn(
 }
 
 /** Returns the note at the end of a row: how the item arrived, or why it was dropped. */
-export function describeOutcome(item: LogItem, wording: LogWording): string {
+export function describeOutcome(item: LogItem, wording: LogWording): ShownText {
   const { texts, names } = wording;
   if ("reason" in item)
     return texts[item.outcome](describeReason(item.reason, item.event?.objection, wording));
@@ -104,7 +116,7 @@ export const describeReason = (
 export function explainDrop(
   item: DroppedItem,
   { texts, catalogue, names, me }: LogWording,
-): string {
+): ShownText {
   const trait = item.event?.objection;
   return trait
     ? texts.effects.filtered(names.shownName(me.name), trait, me.personality[trait])
@@ -116,23 +128,23 @@ export function describeRoute(
   arrival: TracedOrigin | undefined,
   copies: readonly TracedOrigin[],
   { texts, names }: LogWording,
-): string {
+): ShownText {
   const first = arrival ? texts.paths[arrival.path](senderOf(arrival, names)) : texts.unknownPath;
   const later = copies.flatMap((copy) =>
-    copy.path === "own" ? [] : texts.laterPaths[copy.path](senderOf(copy, names)),
+    copy.path === "own" ? [] : plain(texts.laterPaths[copy.path](senderOf(copy, names))),
   );
   return later.length === 0 ? first : texts.thenAgain(first, later);
 }
 
-const senderOf = (origin: TracedOrigin, names: LogWording["names"]): string =>
-  "from" in origin ? names.shownName(origin.from) : "";
+const senderOf = (origin: TracedOrigin, names: LogWording["names"]): ShownName =>
+  names.shownName("from" in origin ? origin.from : "");
 
 /** Describes what proves an event's authorship. `vouchers` relayed an unsigned event. */
 export function describeSignature(
   { isHearsay, kind, actor, observer: author = actor }: LoggedEvent,
   vouchers: readonly string[],
   { texts: { signatures }, names }: LogWording,
-): string {
+): ShownText {
   if (!isHearsay)
     return kind === "checkpoint" ? signatures.voted : signatures.valid(names.shownName(author));
   return vouchers.length === 0
@@ -144,7 +156,7 @@ export function describeSignature(
 export function describeEffect(
   { about, belief, value }: EventView["effects"][number],
   { texts: { effects }, catalogue: { common, dates }, names, me }: LogWording,
-): string {
+): ShownText {
   const name = names.shownName(about);
   if (belief === "clout")
     return effects.clout(name, withSign(value ?? 0), names.shownName(me.name));
@@ -155,5 +167,5 @@ export function describeEffect(
     if (value === 0) return effects.unknown;
     return belief === "uptime" ? common.duration(value * 1000) : dates.dateAndTime(value * 1000);
   };
-  return `${effects.beliefs[belief](name)}: ${describeValue()}`;
+  return phrase`${effects.beliefs[belief](name)}: ${plain(describeValue())}`;
 }

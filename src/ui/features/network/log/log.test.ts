@@ -14,6 +14,7 @@ import { newSyncEvent, type SyncEvent } from "../../../../nara/events/sync-event
 import { createLedger } from "../../../../nara/ledger/ledger.ts";
 import { addEvent } from "../../../../nara/testing/add-event.ts";
 import { findObjectingTrait } from "../../../../nara/trust/personality-filter.ts";
+import { realName } from "../../../../shared/display-name.ts";
 import { sampleEvent } from "../../../testing/sample-event.ts";
 import { createLogFeed, emptyLog, maxLiveEvents } from "./log-feed.ts";
 import { groupItems, messagesKind } from "./log-items.ts";
@@ -32,7 +33,7 @@ const wording: LogWording = {
   texts,
   catalogue: await loadCatalogue("en"),
   names: {
-    shownName: (name) => (name === "ann" ? "Lumi" : String(name)),
+    shownName: (name) => realName(name === "ann" ? "Lumi" : String(name)),
     kindOf: () => "resident",
     namesMatching: (text) => (hasWords("Lumi", text) ? ["ann"] : []),
   },
@@ -104,7 +105,7 @@ describe("the feed", () => {
   test("shows the event of a service that the page knows nothing about", async () => {
     const vote = newSyncEvent("service", nsOfMs(1), { kind: "poll:vote", author: "ann" });
     expect((await openLog([vote])).lines()).toEqual([
-      expect.stringMatching(/^ann records poll:vote/),
+      expect.stringMatching(/^Lumi records poll:vote/),
     ]);
   });
 
@@ -183,7 +184,7 @@ describe("the rows", () => {
     await log.settle();
     expect(log.times()).toEqual([1]);
     const copies = log.state.copies.get(social(1).id)!;
-    expect(describeRoute({ path: "plaza" }, copies, wording)).toBe(
+    expect(String(describeRoute({ path: "plaza" }, copies, wording))).toBe(
       "plaza, then again in pim's zine",
     );
   });
@@ -193,13 +194,12 @@ describe("the rows", () => {
     log.drop(social(1), "invalid_signature");
     await log.settle();
     expect(log.lines()).toEqual([
-      "Claim: ann teases bob | rejected: invalid signature",
-      "ann teases bob | zine from pim",
+      "Claim: Lumi teases bob | rejected: invalid signature",
+      "Lumi teases bob | zine from pim",
     ]);
-    expect(log.state.items.map(({ event }) => describeSignature(event!, [], wording))).toEqual([
-      "not verified, so anyone could have written this",
-      "valid, by Lumi",
-    ]);
+    expect(
+      log.state.items.map(({ event }) => String(describeSignature(event!, [], wording))),
+    ).toEqual(["not verified, so anyone could have written this", "valid, by Lumi"]);
   });
 
   test.each([
@@ -253,7 +253,10 @@ describe("the rows", () => {
   test("remarks show the distance of a ping, and the ordinal of a restart", () => {
     const ping = { ...sampleEvent(0, "ann", 0), target: "bob", arrival: undefined };
     const distances = [9.9, 10, 50, 150, 300].map(
-      (rttMs) => remarkOn({ ...ping, type: "ping", rttMs }, wording)?.split(", ")[1],
+      (rttMs) =>
+        remarkOn({ ...ping, type: "ping", rttMs }, wording)
+          ?.toString()
+          .split(", ")[1],
     );
     expect(new Set(distances).size).toBe(5);
     for (const ordinal of ["2nd", "3rd", "4th", "11th", "12th", "113th", "121st"])
@@ -281,7 +284,7 @@ describe("the rows", () => {
     ["uptime", 0, "Lumi's uptime: unknown"],
     ["start-time", undefined, "Lumi's first start: already counted"],
   ] as const)("an effect on %s is described", (belief, value, text) => {
-    expect(describeEffect({ about: "ann", belief, value }, wording)).toBe(text);
+    expect(String(describeEffect({ about: "ann", belief, value }, wording))).toBe(text);
   });
 });
 
@@ -306,12 +309,18 @@ describe("a search", () => {
   test("finds jokes, and the reasons of drops", async () => {
     const log = await openLog(events);
     await log.search(
-      jokeOf(wording.catalogue.jokes, {
-        id: social(1).id,
-        actor: "ann",
-        target: "bob",
-        reason: "random",
-      }),
+      String(
+        jokeOf(
+          wording.catalogue.jokes,
+          {
+            id: social(1).id,
+            actor: "ann",
+            target: "bob",
+            reason: "random",
+          },
+          realName,
+        ),
+      ),
     );
     expect(log.times()).toEqual([1]);
     log.drop(social(3), "invalid_signature");

@@ -110,7 +110,7 @@ export function createActions(source: NetworkSource, deps: SignalDeps): MapActio
       setAttempt(
         result.ok
           ? { action, state: "watching" }
-          : { action, state: "failed", error: result.error },
+          : { action, state: "failed", error: String(result.error) },
       );
     },
     close: () => setAttempt(undefined),

@@ -2,9 +2,10 @@ import { expect, test } from "vitest";
 import type { BallotView } from "../../../../app/view/view.ts";
 import { errors } from "../../../../locales/en/errors.ts";
 import { map as texts } from "../../../../locales/en/network/map.ts";
+import { realName } from "../../../../shared/display-name.ts";
 import { ballotOverlay, type Overlay, postcardOverlay, stashOverlay } from "./overlays.ts";
 
-const deps = { me: "me", texts, shownName: (name: string) => name };
+const deps = { me: "me", texts, shownName: realName };
 const arrowsOf = ({ links }: Overlay) => links.map(({ from, to }) => `${from}>${to}`);
 
 const stats = { restarts: 7, uptimeS: 60, firstSeenAtMs: 1000 };

@@ -1,6 +1,8 @@
 /** Turns the trace into the map's signals. A message without a proven sender is not drawn. */
+
 import type { TraceBatch, TracedEvent } from "../../../../app/view/trace-view.ts";
 import type { TracedMessage } from "../../../../nara/runtime/trace.ts";
+import type { ShowName } from "../../../../shared/display-name.ts";
 import type { NetworkTexts } from "../base/network-texts.ts";
 import type { SkySignal, SkyTone } from "./sky/model.ts";
 
@@ -11,7 +13,7 @@ export interface SignalDeps {
   /** The name of the nara whose trace it is. */
   readonly me: string;
   readonly texts: MapTexts;
-  shownName(name: string): string;
+  readonly shownName: ShowName;
 }
 
 /** By the first word of a message's kind. Other kinds are grey and routine, like pings. */

@@ -1,11 +1,13 @@
 /** Explains one cell of the grid. The arithmetic is shown only on request. */
+
 import { Show } from "solid-js";
 import type { CloutOpinion } from "../../../../app/view/view.ts";
 import { formatPoints } from "../../../../locales/formats.ts";
+import type { Phrase } from "../../../../locales/phrase.ts";
 import { storesPostcards } from "../../../../worker/protocol.ts";
 import { Fold } from "../../../components/controls.tsx";
 import { Face } from "../../../components/creature.tsx";
-import { PlainNamesIn } from "../../../components/nara-name.tsx";
+import { Prose } from "../../../components/nara-name.tsx";
 import { OpinionReasons } from "../../../components/opinion-reasons.tsx";
 import { useDisplay, useTexts } from "../../../context/display-context.ts";
 import { createQueryWith } from "../../../context/query.ts";
@@ -36,7 +38,7 @@ export const OpinionDetails = (props: OpinionDetailsProps) => {
     refetchOn: () => cell.value()?.rows.map(({ basis, points }) => [basis, points[0]?.toFixed(1)]),
   });
   const points = () => query.value()?.points;
-  const describeContrast = (other: CloutOpinion): string =>
+  const describeContrast = (other: CloutOpinion): Phrase =>
     texts.contrast(
       shownName(other.name),
       shownName(subject),
@@ -60,7 +62,7 @@ export const OpinionDetails = (props: OpinionDetailsProps) => {
               when={points() !== undefined}
               fallback={
                 <p class="opinion-sentence">
-                  <PlainNamesIn
+                  <Prose
                     text={texts.bases[
                       opinion().basis === "reported" ? "truncated" : opinion().basis
                     ](shownName(giver))}
@@ -70,15 +72,15 @@ export const OpinionDetails = (props: OpinionDetailsProps) => {
             >
               <OpinionReasons {...props.pair} opinion={opinion()} points={points() ?? 0} />
               <p class="soft">
-                <PlainNamesIn text={texts.bases[opinion().basis](shownName(giver))} />{" "}
+                <Prose text={texts.bases[opinion().basis](shownName(giver))} />{" "}
                 <Show when={!storesPostcards(me.personality)}>
-                  <PlainNamesIn text={texts.blindSpot(shownName(me.name))} />
+                  <Prose text={texts.blindSpot(shownName(me.name))} />
                 </Show>
               </p>
               <Show when={opinion().contrast}>
                 {(other) => (
                   <p class="opinion-contrast">
-                    <PlainNamesIn text={describeContrast(other())} />
+                    <Prose text={describeContrast(other())} />
                   </p>
                 )}
               </Show>

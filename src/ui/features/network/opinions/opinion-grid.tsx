@@ -54,7 +54,7 @@ export const OpinionGrid = (props: OpinionGridProps) => {
       <button
         type="button"
         tabindex={cell.row === tabStop().row && cell.column === tabStop().column ? 0 : -1}
-        title={texts.pair(shownName(cell.giver), shownName(cell.subject))}
+        title={String(texts.pair(shownName(cell.giver), shownName(cell.subject)))}
         aria-label={cell.points === undefined ? texts.noValue : undefined}
         aria-expanded={
           cell.giver === props.explained.giver && cell.subject === props.explained.subject
@@ -103,7 +103,7 @@ export const OpinionGrid = (props: OpinionGridProps) => {
               <tr data-giver={giver.name} data-basis={giver.basis}>
                 <th
                   scope="row"
-                  title={texts.bases[giver.basis](shownName(giver.name))}
+                  title={String(texts.bases[giver.basis](shownName(giver.name)))}
                   classList={{ selected: giver.name === props.selected }}
                 >
                   <div>

@@ -2,7 +2,8 @@
 
 import { createMemo, For, Show } from "solid-js";
 import type { OpinionExplanation } from "../../../../app/view/view.ts";
-import { EventSentence, PlainNamesIn } from "../../../components/nara-name.tsx";
+import { joined, type Phrase, plain } from "../../../../locales/phrase.ts";
+import { EventSentence, Prose } from "../../../components/nara-name.tsx";
 import { useDisplay, useTexts } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { breakDown, formatDecimal, personalityFactor, type WeighedEvent } from "./breakdown.ts";
@@ -24,16 +25,17 @@ export const OpinionSum = (props: OpinionSumProps) => {
     if (!isExact()) return texts.averaged;
     return points > 0 ? texts.liked : texts.disliked;
   };
-  const detailsOf = (event: WeighedEvent): string =>
-    [
-      event.facts &&
-        event.facts.type !== "tease" &&
-        texts.witness(names.shownName(event.facts.observer ?? event.facts.actor)),
-      common.timeAgo(now(), event.atMs),
-      remarkOn(event),
-    ]
-      .filter(Boolean)
-      .join(" · ");
+  const detailsOf = (event: WeighedEvent): Phrase =>
+    joined(
+      [
+        event.facts &&
+          event.facts.type !== "tease" &&
+          texts.witness(names.shownName(event.facts.observer ?? event.facts.actor)),
+        common.timeAgo(now(), event.atMs),
+        remarkOn(event),
+      ].flatMap((detail) => (detail ? plain(detail) : [])),
+      " · ",
+    );
   return (
     <>
       <table class="opinion-sum">
@@ -50,7 +52,7 @@ export const OpinionSum = (props: OpinionSumProps) => {
                   <button type="button" class="link" onClick={() => props.onSelectEvent(event.id)}>
                     {event.facts ? <EventSentence facts={event.facts} /> : texts.hearsay}
                     <small>
-                      <PlainNamesIn text={detailsOf(event)} />
+                      <Prose text={detailsOf(event)} />
                     </small>
                   </button>
                 </th>

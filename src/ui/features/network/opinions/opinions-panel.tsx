@@ -1,6 +1,8 @@
 /** The panel "Who thinks what of whom": the grid of clout. */
+
 import { createMemo, createSignal, Show } from "solid-js";
-import { PlainNamesIn } from "../../../components/nara-name.tsx";
+import type { ShownText } from "../../../../locales/phrase.ts";
+import { Prose } from "../../../components/nara-name.tsx";
 import { useDisplay } from "../../../context/display-context.ts";
 import { createQueryWith } from "../../../context/query.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
@@ -29,7 +31,7 @@ export const OpinionsPanel = (props: PanelProps) => {
     { pollIntervalMs, key: "name" },
   );
 
-  const sentence = (): string => {
+  const sentence = (): ShownText => {
     const shown = table.value();
     const found = shown && findDisagreement(shown, selected());
     if (!found) return view.neighbours.length === 0 ? texts.alone : texts.introduction;
@@ -53,7 +55,7 @@ export const OpinionsPanel = (props: PanelProps) => {
     >
       <QueryError error={table.error()} />
       <Principle name="subjective">
-        <PlainNamesIn text={sentence()} />
+        <Prose text={sentence()} />
       </Principle>
       <Show when={table.value()}>
         {(shown) => (

@@ -18,7 +18,7 @@ import { isPlace, places } from "../../../../app/services/dreams/places.ts";
 import { shareImage } from "../../../browser/downloads.ts";
 import { Rows } from "../../../components/boundary.tsx";
 import { Dialog } from "../../../components/layout.tsx";
-import { PlainNamesIn } from "../../../components/nara-name.tsx";
+import { Prose } from "../../../components/nara-name.tsx";
 import { useTexts, withCharacter } from "../../../context/display-context.ts";
 import { usePage } from "../../../context/page-context.ts";
 import { createQuery } from "../../../context/query.ts";
@@ -114,7 +114,7 @@ const ItemSlot = (props: { readonly item: AlbumItem }) => {
     <Slot
       title={
         <span>
-          <PlainNamesIn text={words().title} />
+          <Prose text={words().title} />
         </span>
       }
       thumbnail={
@@ -123,7 +123,7 @@ const ItemSlot = (props: { readonly item: AlbumItem }) => {
             <span aria-hidden="true">{props.item.marks.slice(0, 2).map(({ stamp }) => stamp)}</span>
           </Show>
           <span dir="auto">
-            <PlainNamesIn text={isCard ? words().text : words().title} />
+            <Prose text={isCard ? words().text : words().title} />
           </span>
         </span>
       }

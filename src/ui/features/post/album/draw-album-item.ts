@@ -4,8 +4,10 @@
  */
 
 import type { Catalogue } from "../../../../locales/catalogue.ts";
+import type { ShownText } from "../../../../locales/phrase.ts";
 import { charactersOf, rightToLeft } from "../../../../nara/codec/written-text.ts";
 import { creatureSvg } from "../../../../shared/creature/drawing.ts";
+import type { ShowName } from "../../../../shared/display-name.ts";
 import { type TokenName, type Tokens, tokensFromAura } from "../../../../shared/tokens.ts";
 import { gameResult } from "../../../activity/action-results.ts";
 import { wrapLines } from "../../../browser/downloads.ts";
@@ -220,10 +222,10 @@ const drawMark = (
 
 export interface CardTexts {
   /** The title of the item in the album, such as "Postcard, 4 stops in 12 s". */
-  readonly title: string;
+  readonly title: ShownText;
   readonly text: string;
   readonly day: string;
-  shownName(name: string): string;
+  readonly shownName: ShowName;
 }
 
 /** Returns the localised texts of an album item, using the naras' display names. */
@@ -234,7 +236,7 @@ export const describeAlbumItem = (
 ): CardTexts => {
   const texts = catalogue.album;
   const { atMs, text, nara, marks, figures } = item;
-  const words = (title: string, text: string): CardTexts => ({
+  const words = (title: ShownText, text: string): CardTexts => ({
     title,
     text,
     day: catalogue.dates.shortDate(atMs),
@@ -246,8 +248,8 @@ export const describeAlbumItem = (
   if (card) return words(texts.postcardTitle(journeySummary(catalogue.postcards, card)), text);
   const game = playedGameOf(item);
   if (game) {
-    const name = shownName(game.name);
-    return words(texts.gameTitle(name), gameResult(catalogue.games, { ...game, name }));
+    const result = gameResult(catalogue.games, game, shownName);
+    return words(texts.gameTitle(shownName(game.name)), String(result));
   }
   const stampReply = stampExchangeOf(item);
   if (stampReply) {

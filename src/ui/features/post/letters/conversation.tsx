@@ -13,6 +13,7 @@ import { upgradeLetterDraft } from "../../../browser/upgrade.ts";
 import { Creature } from "../../../components/creature.tsx";
 import { createFeedback } from "../../../components/feedback.tsx";
 import { Dialog } from "../../../components/layout.tsx";
+import { Prose } from "../../../components/nara-name.tsx";
 import { isCutOff, isFriendAwake } from "../../../connection/connection-status.ts";
 import {
   relationTo,
@@ -184,7 +185,7 @@ const Composer = (props: ComposerProps) => {
   return (
     <form class="composer" onSubmit={send} novalidate>
       <p id="letter-error" class="help error" aria-live="polite">
-        {excess() > 0 ? tooLong(excess()) : feedback.text()}
+        <Prose text={excess() > 0 ? tooLong(excess()) : feedback.text()} />
       </p>
       <Show when={excess() === 0 && remaining() < counterThreshold}>
         <p class="help">{texts.remaining(remaining())}</p>

@@ -11,9 +11,11 @@ import type {
   FriendView,
   GameEntry,
 } from "../../../../app/view/view.ts";
+import { type Phrase, phrase, plain } from "../../../../locales/phrase.ts";
 import { describeHands } from "../../../activity/action-results.ts";
 import { Rows } from "../../../components/boundary.tsx";
 import { Creature } from "../../../components/creature.tsx";
+import { Prose } from "../../../components/nara-name.tsx";
 import { isFriendAwake } from "../../../connection/connection-status.ts";
 import { subjectOf, useFriendName } from "../../../contacts/friend-names.ts";
 import { useTexts } from "../../../context/display-context.ts";
@@ -162,18 +164,18 @@ const Letter = (props: LetterProps) => {
 const GameLine = (props: { readonly entry: GameEntry; readonly friend: FriendView }) => {
   const texts = useTexts("games");
   const friendName = useFriendName();
-  const text = (): string => {
+  const text = (): Phrase => {
     const { game, score } = props.entry;
     const name = friendName(props.friend);
     return game.state === "over"
-      ? `${describeHands(texts, name, game.mine, game.theirs)} ${texts.standing(name, score)}`
+      ? phrase`${describeHands(texts, name, game.mine, game.theirs)} ${plain(texts.standing(name, score))}`
       : texts.turns[game.state](name);
   };
   const isPlayable = (): boolean =>
     props.entry.game.id === props.friend.game?.id && props.entry.game.state !== "their turn";
   return (
     <p class="quiet-line">
-      {text()}{" "}
+      <Prose text={text()} />{" "}
       <Show when={isPlayable()}>
         <Link view="game" subject={subjectOf(props.friend)}>
           {props.entry.game.state === "over" ? texts.playAgain : texts.play}
@@ -282,7 +284,9 @@ export const Envelope = (props: EnvelopeProps) => {
       <span class="letter-seal">
         <Creature appearance={props.friend} />
       </span>
-      <span class="hidden">{texts.from(friendName(props.friend), props.count)}. </span>
+      <span class="hidden">
+        <Prose text={texts.from(friendName(props.friend), props.count)} />.{" "}
+      </span>
       <i>{texts.tapToOpen(props.count)}</i>
     </button>
   );

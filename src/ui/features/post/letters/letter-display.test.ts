@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { letters } from "../../../../locales/en/post.ts";
+import { realName } from "../../../../shared/display-name.ts";
 import { describeDelivery, findLinks } from "./letter-display.ts";
 
 test.each([
@@ -15,7 +16,7 @@ test.each([
   (state, mailboxState, text) => {
     expect(
       describeDelivery(letters, state, {
-        friendName: "Ana",
+        friendName: realName("Ana"),
         isFriendAwake: false,
         mailbox: mailboxState,
       }),

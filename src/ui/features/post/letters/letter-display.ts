@@ -2,9 +2,10 @@
 
 import type { MailboxState, MailState } from "../../../../app/view/view.ts";
 import type { Catalogue } from "../../../../locales/catalogue.ts";
+import type { ShownName } from "../../../../shared/display-name.ts";
 
 interface DeliveryContext {
-  readonly friendName: string;
+  readonly friendName: ShownName;
   readonly isFriendAwake: boolean;
   readonly mailbox: MailboxState;
 }

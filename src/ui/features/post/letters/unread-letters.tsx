@@ -1,8 +1,8 @@
 /** Indicators for unread letters: a count, a badge on the app icon, and a card on the Home page. */
 import { createEffect, onCleanup, Show } from "solid-js";
 import type { FriendsView, FriendView } from "../../../../app/view/view.ts";
-import { NamesIn } from "../../../components/nara-name.tsx";
-import { hasNamesake, subjectOf, useFriendName } from "../../../contacts/friend-names.ts";
+import { Prose } from "../../../components/nara-name.tsx";
+import { subjectOf, useFriendName } from "../../../contacts/friend-names.ts";
 import { useTexts } from "../../../context/display-context.ts";
 import { usePage } from "../../../context/page-context.ts";
 import { Link } from "../../../navigation/navigation.tsx";
@@ -55,15 +55,7 @@ export const LetterCard = () => {
         <Link view="letters" subject={subjectOf(friend())} class="airmail letter-card">
           <p>
             <b>
-              <Show
-                when={!hasNamesake(view, friend())}
-                fallback={texts.from(friendName(friend()), friend().unreadLetters)}
-              >
-                <NamesIn
-                  text={texts.from(friend().name, friend().unreadLetters)}
-                  among={[friend().name]}
-                />
-              </Show>
+              <Prose text={texts.from(friendName(friend()), friend().unreadLetters)} boldNames />
             </b>{" "}
             <i>{texts.sealed}</i>
           </p>{" "}
