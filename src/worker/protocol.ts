@@ -13,6 +13,7 @@ export {
 } from "../app/base/event-categories.ts";
 export { compareHands, handIcons, hands } from "../app/base/hands.ts";
 export type { QueuedPostcard } from "../app/device/postcard-outbox.ts";
+export { findIgnoringTrait, listBlindSpots } from "../app/services/own-clout/blind-spots.ts";
 export { viewPartOf, withDelta } from "../app/view/view-parts.ts";
 export { isSuspicious } from "../nara/base/drops.ts";
 export {
@@ -27,7 +28,6 @@ export { stamps } from "../nara/events/gestures.ts";
 export { founderOf, trendNameOf } from "../nara/identity/appearance.ts";
 export { maxMemoryEvents, minPageMemoryEvents } from "../nara/identity/host.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";
-export { storesPostcards, storesSocial } from "../nara/trust/personality-filter.ts";
 export { buildId } from "../shared/build-id.ts";
 export type {
   CommandErrors,

@@ -39,7 +39,7 @@ test("clout survives closing the page, and the clout sheet shows the rank", asyn
     await storeSoul(page, server.url, soul);
     const name = await visitAfterBirth(page, server.url);
     const card = page.getByRole("link", { name: /^Clout/ });
-    await expect(card).toHaveText("Clout 0 so far");
+    await expect(card).toContainText("0 so far, says your nara");
     await meshIsJoined(server.url, plaza.messages, name);
     await openView(page, "/post?text=hello");
     await page.getByRole("button", { name: "Send" }).click();

@@ -130,7 +130,7 @@ test("the page can explain how a tease arrived, even if its nara's personality i
   await clock.advance(30_000);
   void residents[0]?.tease(visitor.name, "soup");
   await clock.advance(1000);
-  const tease = visitor.runtime.ignoredTeases.all().at(-1);
+  const tease = visitor.runtime.ignoredEvents.all().at(-1);
   expect((await unwrap(visitor.explainEvent(tease?.id ?? "")))?.arrival).toMatchObject({
     path: "direct",
   });

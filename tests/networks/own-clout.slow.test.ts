@@ -62,6 +62,17 @@ test("a new nara shows 0 immediately, and all reports about its postcard are app
   expect(network.errors).toEqual([]);
 });
 
+test("the grid and its explanation show the same own clout as the view, while it decays", async () => {
+  const { network, ana } = await afterPostcard();
+  for (let round = 0; round < 2; round++) {
+    await network.clock.pass({ minutes: 3 });
+    const { points } = ana.view().clout!;
+    const { rows } = await unwrap(ana.compareOpinions(["ana"], ["ana"]));
+    expect(rows[0]?.points).toEqual([points]);
+    expect(await unwrap(ana.explainOpinion("ana", "ana"))).toMatchObject({ eventPoints: points });
+  }
+});
+
 test("after a reload, the cached value is shown until it is recomputed", async () => {
   const { network, ana: before, last } = await afterPostcard();
   await close(network, before);
@@ -101,6 +112,9 @@ test("the cached value is marked as stale while no peer is reachable, and clout 
   const { ana, shown } = openPage(network, last);
   await network.clock.pass({ minutes: 5 });
   expect(shown).toEqual([{ ...last, isCurrent: false }]);
+  expect((await unwrap(ana.compareOpinions(["ana"], ["ana"]))).rows).toEqual([
+    { name: "ana", basis: "catching-up", points: [undefined] },
+  ]);
   network.join("hana", { meshIp: "100.64.0.50" });
   await network.clock.pass({ seconds: 20 });
   expect(ana.view().clout).toMatchObject({

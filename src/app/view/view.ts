@@ -49,6 +49,7 @@ export type {
   NaraCard,
 } from "../services/friends/friends-view.ts";
 export type { MemoryView } from "../services/memory/memory.ts";
+export type { BlindSpot } from "../services/own-clout/blind-spots.ts";
 export type { CloutPlace } from "../services/own-clout/clout-ladder.ts";
 export type { CloutReason } from "../services/own-clout/clout-reasons.ts";
 export type {

@@ -121,6 +121,7 @@ export const drops = {
     not_for_me: "addressed to another nara",
     rate_limited: "rate limit exceeded",
     filtered: "filtered out by personality",
+    unsigned_history: "unsigned history, which needs the mesh",
     inbox_full: "inbox full",
     ledger_full: "ledger full of higher-priority events",
     outdated: "superseded by newer or better-verified events",

@@ -2,7 +2,7 @@
 
 import type { CharacterId } from "../../app/base/characters.ts";
 import type { Hand } from "../../app/base/hands.ts";
-import type { CloutOpinion, Personality, Score } from "../../app/view/view.ts";
+import type { BlindSpot, CloutOpinion, Personality, Score } from "../../app/view/view.ts";
 import type { ShownName } from "../../shared/display-name.ts";
 import { type Phrase, phrase, plain, type ShownText } from "../phrase.ts";
 import { common } from "./common.ts";
@@ -182,28 +182,62 @@ const cloutCauses = {
   news: "thanks to village news",
   "bad-news": "because of absences",
   unseen: "for reasons we can't see",
-  "unseen-postcard": "perhaps for postcards, which your nara is too shy to remember",
-  "unseen-tease": "perhaps for teases, which your nara is too chill to remember",
   balanced: "as good and bad cancel out",
   nothing: "because nothing stands out yet",
 };
 
+const traits = { chill: "too chill", sociability: "too shy", agreeableness: "too agreeable" };
+
+/** Formats the topics of a blind spot: "postcards or everyday teases". */
+const listTopics = ({ trait, topics }: BlindSpot): string => {
+  const tease = trait === "agreeableness" ? "teases about trends" : "everyday teases";
+  const words = topics.map((topic) => ({ ...cloutTopics, tease })[topic]);
+  return new Intl.ListFormat("en-GB", { type: "disjunction" }).format(words);
+};
+
+const forgetful = (spot: BlindSpot): Phrase =>
+  plain(`${traits[spot.trait]} to remember ${listTopics(spot)}`);
+
 /** The clout ranking, and the explanation of an opinion. */
 export const clout = {
   title: "Clout",
-  place: (place: number, naras: number) => `${ordinal(place)} of ${naras}`,
-  noneYet: "so far",
-  rank: (place: number, naras: number) => `You're ${ordinal(place)} of ${naras}.`,
+  /** Follows the title. */
+  meaning: "is reputation.",
+  subjective: "Each nara has its own opinion.",
+  /** Says whose opinion the figure is. `place` is 0 without clout. */
+  ownOpinion: (place: number, naras: number) =>
+    `${place > 0 ? `${ordinal(place)} of ${naras}` : "so far"}, says your nara`,
+  notKnown: "not known",
+  lastCount: (points: string) => `${points} when last counted`,
+  /** What the user can do to earn clout. */
+  actions: {
+    postcard: () => "Send a postcard",
+    tease: (name: ShownName) => phrase`Tease ${name}`,
+    invite: () => "Invite a friend",
+  },
+  /** Whose opinion the action will change. */
+  actionNotes: {
+    postcard: "Each stop on its way earns clout.",
+    tease: "A joke that lands earns clout.",
+    invite: "Clout needs someone who enjoys a tease.",
+    others: (trait: BlindSpot["trait"]) =>
+      `Others will count it, but yours is ${traits[trait]}.`,
+  },
+  rank: (place: number, naras: number) =>
+    `You're ${ordinal(place)} of ${naras} in your nara's own eyes.`,
   unranked: "You're not on the ladder yet.",
   explanation:
     "Good teases and postcards earn clout. Everyone's clout fades over a few days, awake or asleep.",
   explanationWithoutMesh:
     "Good teases earn clout. Everyone's clout fades over a few days, awake or asleep.",
   ownTaste: "Every nara has its own taste. This is how yours sees things.",
-  ignoresPostcards: "It's too reserved to count postcards.",
-  ignoresTeases: "Most teases leave it cold.",
+  /** Without a name, the sentence is about a nara that has just been mentioned. */
+  blindSpot: (name: ShownName | undefined, spot: BlindSpot) =>
+    phrase`${name ?? plain("It")} is ${forgetful(spot)}.`,
+  missing: (me: ShownName, spot: BlindSpot) =>
+    phrase`${me} is ${forgetful(spot)}, so some may be missing here.`,
   catchingUp: "Catching up with the neighbours…",
-  nobodyHasClout: "No one has any clout yet. Try teasing someone!",
+  nobodyHasClout: "In your nara's eyes, no one has any clout yet.",
   you: "(you)",
   compare: "Compare with other opinions",
   visit: (name: ShownName) => phrase`Visit ${name}`,
@@ -223,16 +257,21 @@ export const clout = {
     good: "thinks well of",
     high: "thinks highly of",
   },
-  /** Follows a verdict or a figure, as in "6.7 thanks to postcards". */
+  /** Follows a verdict or a figure, as in "6.7 thanks to postcards". Without `me`, it says "your nara". */
   because(
-    { cause, ignores = "news" }: Pick<CloutOpinion, "cause"> & Partial<CloutOpinion>,
+    {
+      cause,
+      ignores = "news",
+      blindSpot,
+    }: Pick<CloutOpinion, "cause"> & Partial<Pick<CloutOpinion, "ignores" | "blindSpot">>,
     isInferred: boolean,
-  ) {
+    me?: ShownName,
+  ): ShownText {
     if (cause === "ignored") return `because it ignores ${cloutTopics[ignores]}`;
-    return `${isInferred && !cause.startsWith("unseen") && cause !== "nothing" ? "probably " : ""}${cloutCauses[cause]}`;
+    if (cause === "unseen" && blindSpot)
+      return phrase`perhaps because of ${plain(listTopics(blindSpot))}, which ${me ?? plain("your nara")} is ${plain(traits[blindSpot.trait])} to remember`;
+    return `${isInferred && cause !== "unseen" && cause !== "nothing" ? "probably " : ""}${cloutCauses[cause]}`;
   },
-  ignores: (giver: ShownName, topic: keyof typeof cloutTopics) =>
-    phrase`${giver} ignores ${plain(cloutTopics[topic])}.`,
   topics: {
     postcard: (count: number) => (count === 1 ? "1 postcard" : `${count} postcards`),
     "lost-postcard": (count: number) =>

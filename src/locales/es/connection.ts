@@ -116,6 +116,7 @@ export const drops: typeof english.drops = {
     not_for_me: "dirigido a otro nara",
     rate_limited: "límite de frecuencia superado",
     filtered: "filtrado por la personalidad",
+    unsigned_history: "historial sin firmar, que necesita la malla",
     inbox_full: "cola de entrada llena",
     ledger_full: "registro lleno de eventos más prioritarios",
     outdated: "superado por eventos más recientes o mejor verificados",

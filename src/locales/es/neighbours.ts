@@ -1,3 +1,4 @@
+import type { BlindSpot } from "../../app/view/view.ts";
 import type * as english from "../en/neighbours.ts";
 import { phrase, plain } from "../phrase.ts";
 import { common } from "./common.ts";
@@ -150,27 +151,53 @@ const cloutCauses = {
   news: "por las novedades",
   "bad-news": "por las ausencias",
   unseen: "por motivos que no vemos",
-  "unseen-postcard": "quizá por postales, que tu nara no recuerda por timidez",
-  "unseen-tease": "quizá por bromas, que tu nara no recuerda porque le dan igual",
   balanced: "porque lo bueno y lo malo se anulan",
   nothing: "porque aún no hay nada que destacar",
 };
 
+const traits = {
+  chill: "por su mucha calma",
+  sociability: "por timidez",
+  agreeableness: "por amabilidad",
+};
+
+const listTopics = ({ trait, topics }: BlindSpot): string[] => {
+  const tease = trait === "agreeableness" ? "las bromas sobre modas" : "las bromas corrientes";
+  return topics.map((topic) => ({ ...cloutTopics, tease })[topic]);
+};
+
+const forgets = (spot: BlindSpot): string =>
+  `recuerda ${listTopics(spot).join(" ni ")}, ${traits[spot.trait]}`;
+
 export const clout: typeof english.clout = {
   title: "Fama",
-  place: (place, naras) => `${place}.º de ${naras}`,
-  noneYet: "por ahora",
-  rank: (place, naras) => `Vas en el puesto ${place} de ${naras}.`,
+  meaning: "es reputación.",
+  subjective: "Cada nara tiene su opinión.",
+  ownOpinion: (place, naras) => `${place > 0 ? `${place}.º de ${naras}, ` : ""}según tu nara`,
+  notKnown: "no se sabe",
+  lastCount: (points) => `${points} en el último recuento`,
+  actions: {
+    postcard: () => "Envía una postal",
+    tease: (name) => phrase`Bromea con ${name}`,
+    invite: () => "Invita a un amigo",
+  },
+  actionNotes: {
+    postcard: "Cada parada del viaje da fama.",
+    tease: "Una broma con gracia da fama.",
+    invite: "Hace falta alguien que aprecie tus bromas.",
+    others: (trait) => `Solo cuenta para otros: el tuyo la olvida ${traits[trait]}.`,
+  },
+  rank: (place, naras) => `Vas en el puesto ${place} de ${naras}, según tu propio nara.`,
   unranked: "Aún no estás en la clasificación.",
   explanation:
     "Las buenas bromas y las postales dan fama. La de todos se va apagando con los días, duerman o no.",
   explanationWithoutMesh:
     "Las buenas bromas dan fama. La de todos se va apagando con los días, duerman o no.",
   ownTaste: "Cada nara tiene sus gustos. Así lo ve el tuyo.",
-  ignoresPostcards: "Es demasiado reservado para contar las postales.",
-  ignoresTeases: "Casi ninguna broma le hace gracia.",
+  blindSpot: (name, spot) => phrase`${name ? phrase`${name} no` : plain("No")} ${plain(forgets(spot))}.`,
+  missing: (me, spot) => phrase`${me} no ${plain(forgets(spot))}, así que aquí puede faltar algo.`,
   catchingUp: "Poniéndose al día con los vecinos…",
-  nobodyHasClout: "Nadie tiene fama todavía. ¡Prueba a hacer una broma!",
+  nobodyHasClout: "Para tu nara, nadie tiene fama todavía.",
   you: "(tú)",
   compare: "Comparar con otras opiniones",
   visit: (name) => phrase`Visitar a ${name}`,
@@ -185,11 +212,12 @@ export const clout: typeof english.clout = {
     good: "piensa bien de",
     high: "piensa muy bien de",
   },
-  because({ cause, ignores = "news" }, isInferred) {
+  because({ cause, ignores = "news", blindSpot }, isInferred, me) {
     if (cause === "ignored") return `porque ignora ${cloutTopics[ignores]}`;
-    return `${isInferred && !cause.startsWith("unseen") && cause !== "nothing" ? "al parecer " : ""}${cloutCauses[cause]}`;
+    if (cause === "unseen" && blindSpot)
+      return phrase`quizá por ${plain(listTopics(blindSpot).join(" o "))}, que ${me ?? plain("tu nara")} no recuerda ${plain(traits[blindSpot.trait])}`;
+    return `${isInferred && cause !== "unseen" && cause !== "nothing" ? "al parecer " : ""}${cloutCauses[cause]}`;
   },
-  ignores: (giver, topic) => phrase`${giver} ignora ${plain(cloutTopics[topic])}.`,
   topics: {
     postcard: (count) => (count === 1 ? "1 postal" : `${count} postales`),
     "lost-postcard": (count) =>

@@ -49,6 +49,7 @@ const normalDrops = [
   "not_for_me",
   "rate_limited",
   "filtered",
+  "unsigned_history",
   "inbox_full",
   "ledger_full",
   "outdated",

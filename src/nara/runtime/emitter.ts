@@ -93,7 +93,7 @@ const fail = (code: EmitError["code"], message: string) => err<EmitError>({ code
 
 export function createEmitter(deps: EmitterDeps): Emitter {
   const { me, keyPair, clock, registry, requests, connection, mesh, log, isReadOnly } = deps;
-  const { keyring, ledger, lives, ignoredTeases, tracer, dropEvent } = deps.networkState;
+  const { keyring, ledger, lives, ignoredEvents, tracer, dropEvent } = deps.networkState;
 
   const hasMeshRoute = (to: string): boolean =>
     mesh.unreachableReason() === undefined && mesh.peers.addressesOf(to).length > 0;
@@ -189,7 +189,7 @@ export function createEmitter(deps: EmitterDeps): Emitter {
       }
     } else {
       tracer.record?.({ type: "dropped", reason: "filtered", event, origin: own, isProven: true });
-      if (ignoredTeases.isWanted(event)) ignoredTeases.add(event);
+      if (ignoredEvents.isWanted(event)) ignoredEvents.add(event);
     }
     if (behaviour.plaza?.isPublished?.(signed.value.payload) !== false) {
       publish(behaviour, signed.value, options);

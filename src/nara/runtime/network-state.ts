@@ -20,7 +20,7 @@ import { createPeerRegistry, type PeerRegistry } from "../mesh/peers.ts";
 import { canReach, type Neighbour } from "../neighbours/neighbour.ts";
 import type { CloutGiver } from "../projections/clout.ts";
 import { createProjections, type Projections } from "../projections/projections.ts";
-import { createIgnoredTeases, type IgnoredTeases } from "../trust/ingestion.ts";
+import { createIgnoredEvents, type IgnoredEvents } from "../trust/ingestion.ts";
 import { createKeyring, type Keyring } from "../trust/keyring.ts";
 import { createTrust, type Trust } from "../trust/trust.ts";
 import type { Self } from "./behaviour.ts";
@@ -65,7 +65,7 @@ export interface NetworkState {
   readonly offlineTracker: OfflineTracker;
   readonly lives: Lives;
   readonly trust: Trust;
-  readonly ignoredTeases: IgnoredTeases;
+  readonly ignoredEvents: IgnoredEvents;
   readonly eventListeners: Listeners<SyncEvent>;
   readonly projections: Projections;
   readonly drops: DropCounters;
@@ -146,7 +146,7 @@ export function createNetworkState(
     isIsolated: () => isInIsolatedVillage(ports.mesh),
   });
   const eventListeners = createListeners<SyncEvent>(log);
-  const ignoredTeases = createIgnoredTeases(me.name, eventListeners.notify);
+  const ignoredEvents = createIgnoredEvents(me.name, eventListeners.notify);
   const erasureListeners = createListeners<string>(log);
   // When a name passes to another key, the new owner must not inherit the previous owner's life,
   // addresses or observations.
@@ -169,7 +169,7 @@ export function createNetworkState(
     ledger.removeNaras(names);
     for (const name of names) {
       keyring.forget(name);
-      ignoredTeases.forget(name);
+      ignoredEvents.forget(name);
       erasureListeners.notify(name);
     }
   };
@@ -183,17 +183,17 @@ export function createNetworkState(
     offlineTracker,
     lives,
     trust,
-    ignoredTeases,
+    ignoredEvents,
     eventListeners,
     projections: createProjections(ledger, identity),
     drops,
     tracer,
     dropEvent(reason, event, origin) {
       drops.count(reason);
-      // Most events are dropped before they are verified, but an ignored tease has been verified.
-      const tease = reason === "filtered" ? ignoredTeases.get(event.id) : undefined;
-      const isProven = origin.path === "own" || tease !== undefined;
-      tracer.record?.({ type: "dropped", reason, event: tease ?? event, origin, isProven });
+      // Most events are dropped before they are verified, but not those in `ignoredEvents`.
+      const held = reason === "filtered" ? ignoredEvents.get(event.id) : undefined;
+      const isProven = origin.path === "own" || held !== undefined;
+      tracer.record?.({ type: "dropped", reason, event: held ?? event, origin, isProven });
     },
     clockSkew: createClockSkew(),
     setConnected(canReceive) {

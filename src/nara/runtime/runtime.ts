@@ -55,7 +55,7 @@ type ExposedNetworkState = Pick<
   | "ledger"
   | "serviceKinds"
   | "projections"
-  | "ignoredTeases"
+  | "ignoredEvents"
   | "drops"
   | "tracer"
   | "dropEvent"
@@ -192,7 +192,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
     ledger: networkState.ledger,
     serviceKinds: networkState.serviceKinds,
     projections: networkState.projections,
-    ignoredTeases: networkState.ignoredTeases,
+    ignoredEvents: networkState.ignoredEvents,
     drops,
     mesh,
     ...createEventReader(networkState, lifetime.signal),

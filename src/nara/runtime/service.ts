@@ -281,7 +281,7 @@ export interface ServiceContext extends PublicContext, SharedNetworkState {
   readonly mesh: Mesh;
   /** Verifies events from other naras, and adds them to the ledger. */
   readonly ingestion: Pick<Ingestion, "ingest" | "isSecondHand" | "arrivalOf" | "setValidator">;
-  readonly ignoredTeases: Pick<NetworkState["ignoredTeases"], "get" | "all">;
+  readonly ignoredEvents: Pick<NetworkState["ignoredEvents"], "get" | "all">;
   readonly plaza: Pick<PlazaConnection, "state" | "isOpen" | "onOpen" | "onChange">;
   /**
    * Counts and traces that a handler has dropped a received message, or else `eventCount` of its
@@ -319,8 +319,8 @@ export interface ServiceContext extends PublicContext, SharedNetworkState {
   readonly customEmits: Listeners<void>;
   /**
    * Calls `listener` with each stored event of any kind, including this nara's own events. Teases
-   * from or to this nara are always passed to `listener`, even if the nara's personality keeps them
-   * out of the ledger.
+   * from or to this nara, and the return of its postcards, are always passed to `listener`, even if
+   * the nara's personality keeps them out of the ledger.
    */
   onEvent(listener: (event: SyncEvent) => void): void;
   /**

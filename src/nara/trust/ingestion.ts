@@ -52,10 +52,10 @@ export interface IngestionDeps {
   readonly keyring: Pick<Keyring, "keyOf" | "claimId" | "confirm" | "pin">;
   readonly personality: Personality;
   /**
-   * Collects the teases that involve this nara but that the personality filter drops, so that the
-   * user still sees them. If omitted, these teases are discarded.
+   * Collects the events that concern the user but that the personality filter drops. If omitted,
+   * they are discarded.
    */
-  readonly ignoredTeases?: IgnoredTeases;
+  readonly ignoredEvents?: IgnoredEvents;
   /** Says why a service's event is unwanted. If omitted, all of them are. */
   readonly serviceKinds?: { dropReason(payload: ServicePayload): DropReason | undefined };
   readonly tierOf: TierOf;
@@ -160,7 +160,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
     ledger,
     keyring,
     personality,
-    ignoredTeases,
+    ignoredEvents,
     clock,
     countDrop,
     erasures,
@@ -188,11 +188,11 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
     if (isAboutErased(event)) return "unknown_subject";
     if (ledger.trustOf(event.id)?.proof === "proven" && !mayReplaceReport(event))
       return "duplicate";
-    if (ignoredTeases?.get(event.id) !== undefined) return "duplicate";
+    if (ignoredEvents?.get(event.id) !== undefined) return "duplicate";
     if (repeatsCheckpoint({ event })) return "repeated_checkpoint";
     if (event.kind === "service")
       return deps.serviceKinds ? deps.serviceKinds.dropReason(event.payload) : "no_handler";
-    const isWanted = storesEvent(personality, event) || ignoredTeases?.isWanted(event) === true;
+    const isWanted = storesEvent(personality, event) || ignoredEvents?.isWanted(event) === true;
     return isWanted ? undefined : "filtered";
   };
 
@@ -315,7 +315,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
       deps.lives?.recordEvent(verified.event);
     if (!storesEvent(personality, verified.event)) {
       if (verified.proof === "proven") {
-        ignoredTeases?.add(verified.event);
+        ignoredEvents?.add(verified.event);
         arrivals.set(verified.event.id, source);
       }
       return "filtered";
@@ -500,42 +500,43 @@ export function createSubjectLimiter(
 }
 
 /**
- * Holds the teases from or to this nara that its personality has filtered out
- * (personality-filter.ts). They are not in the ledger or in zines, and do not affect clout. They
- * are stored separately so that the user can still see them.
+ * Holds the events that the personality has filtered out (personality-filter.ts), but that the user
+ * must still see: teases from or to this nara, and its own report that its postcard came home. They
+ * are not in the ledger or in zines, and do not affect the clout that this nara gives.
  */
-export interface IgnoredTeases {
-  /** Returns whether an event is a tease from or to this nara. */
+export interface IgnoredEvents {
+  /** Returns whether an event is of a sort that is held here. */
   isWanted(event: SyncEvent): boolean;
-  /** Stores a tease. The event must be verified, and must pass `isWanted`. */
+  /** Stores an event. It must be verified, and must pass `isWanted`. */
   add(event: SyncEvent): void;
   get(id: string): SyncEvent | undefined;
-  /** Deletes all teases that involve the nara `name`. */
+  /** Deletes all events that involve the nara `name`. */
   forget(name: string): void;
-  /** Returns all teases, in order of arrival. */
+  /** Returns all events, in order of arrival. */
   all(): readonly SyncEvent[];
 }
 
-const maxTeases = 200;
+const maxIgnoredEvents = 200;
 
-export function createIgnoredTeases(
+export function createIgnoredEvents(
   me: string,
-  onAdd: (tease: SyncEvent) => void = () => {},
-): IgnoredTeases {
-  const teases = new BoundedMap<string, SyncEvent>(maxTeases);
+  onAdd: (event: SyncEvent) => void = () => {},
+): IgnoredEvents {
+  const events = new BoundedMap<string, SyncEvent>(maxIgnoredEvents);
   return {
     isWanted: ({ kind, payload }) =>
       kind === "social" &&
-      payload.type === "tease" &&
-      (payload.target === me || payload.actor === me),
+      (payload.type === "tease"
+        ? payload.target === me || payload.actor === me
+        : payload.reason === "journey-complete" && payload.target === me && payload.actor === me),
     add(event) {
-      teases.set(event.id, event);
+      events.set(event.id, event);
       onAdd(event);
     },
-    get: (id) => teases.get(id),
+    get: (id) => events.get(id),
     forget(name) {
-      for (const [id, tease] of teases) if (namesIn(tease).includes(name)) teases.delete(id);
+      for (const [id, event] of events) if (namesIn(event).includes(name)) events.delete(id);
     },
-    all: () => [...teases.values()],
+    all: () => [...events.values()],
   };
 }

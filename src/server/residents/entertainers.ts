@@ -195,7 +195,7 @@ async function notifyWitnesses(
   if (others.length === 0) return;
   const latest = newestFirst([
     ...runtime.ledger.about(target),
-    ...runtime.ignoredTeases.all(),
+    ...runtime.ignoredEvents.all(),
   ]).find(
     ({ kind, payload }) => kind === "social" && payload.actor === name && payload.target === target,
   );

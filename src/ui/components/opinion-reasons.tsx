@@ -1,15 +1,20 @@
-/** Answers why one nara gives another its clout: in a sentence, and then in a few reasons. */
+/**
+ * Answers why one nara gives another its clout: in a sentence, in a few reasons, and with
+ * the blind spots that bear on it.
+ */
 
-import { createMemo, Index } from "solid-js";
+import { createMemo, Index, Show } from "solid-js";
 import { roundTerms, tenthsOf } from "../../app/base/rounding.ts";
 import type { CloutReason, OpinionExplanation } from "../../app/view/view.ts";
 import { withSign } from "../../locales/formats.ts";
-import { type Phrase, phrase, plain, type ShownText } from "../../locales/phrase.ts";
+import { type Phrase, joined, phrase, plain, type ShownText } from "../../locales/phrase.ts";
 import { useDisplay, useTexts } from "../context/display-context.ts";
 import { Prose } from "./nara-name.tsx";
 import "./opinion-reasons.css";
 
 interface OpinionReasonsProps {
+  /** The nara whose events the explanation rests on. */
+  readonly me: string;
   readonly giver: string;
   readonly subject: string;
   readonly opinion: OpinionExplanation;
@@ -36,14 +41,12 @@ export const OpinionReasons = (props: OpinionReasonsProps) => {
       props.giver === props.subject ? undefined : shownName(props.subject),
       isGuess(),
     );
-  const explanation = (): ShownText => {
-    const { cause, reasons, basis } = props.opinion;
-    const ignores = reasons.find(({ objection }) => objection)?.topic;
-    const sentence = `, ${texts.because({ cause, ignores }, basis === "reported")}.`;
-    return ignores && cause !== "ignored"
-      ? phrase`${plain(sentence)} ${texts.ignores(giver(), ignores)}`
-      : sentence;
-  };
+  const explanation = (): Phrase =>
+    phrase`, ${plain(texts.because(props.opinion, props.opinion.basis === "reported", shownName(props.me)))}.`;
+  const blindSpots = (): readonly Phrase[] => [
+    ...props.opinion.blindSpots.giver.map((spot) => texts.blindSpot(giver(), spot)),
+    ...props.opinion.blindSpots.own.map((spot) => texts.missing(shownName(props.me), spot)),
+  ];
   const tenths = createMemo(() => {
     const terms = props.opinion.reasons.map(({ points }) => points);
     const lag = terms.reduce((rest, term) => rest - term, props.points);
@@ -86,6 +89,11 @@ export const OpinionReasons = (props: OpinionReasonsProps) => {
           }}
         </Index>
       </ul>
+      <Show when={blindSpots().length > 0}>
+        <p class="opinion-blind-spots">
+          <Prose text={joined(blindSpots(), " ")} />
+        </p>
+      </Show>
     </>
   );
 };

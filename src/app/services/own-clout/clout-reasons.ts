@@ -3,6 +3,7 @@
 import type { Personality } from "../../../nara/identity/appearance.ts";
 import type { TypeAndReason } from "../../../nara/projections/clout.ts";
 import { tenthsOf } from "../../base/rounding.ts";
+import type { BlindSpot } from "./blind-spots.ts";
 
 /** What changes clout. `kept-note` is a stored stash, and `news` covers all other events. */
 export const cloutTopics = ["postcard", "lost-postcard", "tease", "kept-note", "news"] as const;
@@ -15,8 +16,8 @@ export interface CloutReason {
   readonly points: number;
   /** The trait because of which the giver discards all of these events. */
   readonly objection?: keyof Personality | undefined;
-  /** What may be behind `unseen`: a topic that the giver counts, but this nara discards. */
-  readonly blindSpot?: "postcard" | "tease" | undefined;
+  /** What may be behind `unseen`: topics that the giver counts, but this nara ignores. */
+  readonly blindSpot?: BlindSpot | undefined;
 }
 
 export const cloutCauses = [
@@ -24,8 +25,6 @@ export const cloutCauses = [
   "bad-tease",
   "bad-news",
   "unseen",
-  "unseen-postcard",
-  "unseen-tease",
   "ignored",
   "balanced",
   "nothing",
@@ -56,6 +55,6 @@ export function findMainCause(reasons: readonly CloutReason[]): CloutCause {
     if (counted.includes("unseen")) return "unseen";
     return counted.length > 1 ? "balanced" : "nothing";
   }
-  if (total > 0) return main.blindSpot ? `unseen-${main.blindSpot}` : main.topic;
+  if (total > 0) return main.topic;
   return main.topic === "tease" || main.topic === "news" ? `bad-${main.topic}` : main.topic;
 }

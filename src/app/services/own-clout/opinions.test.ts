@@ -9,6 +9,7 @@ import { zeroStatus } from "../../../nara/neighbours/status.ts";
 import { halfLifeS } from "../../../nara/projections/clout.ts";
 import { createProjections } from "../../../nara/projections/projections.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
+import { createIgnoredEvents } from "../../../nara/trust/ingestion.ts";
 import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
 import { sumPoints } from "./clout-reasons.ts";
 import type { CloutReport } from "./clout-reports.ts";
@@ -40,6 +41,7 @@ function createAnn(sociability = 50, chill = 50) {
     personality,
     clock,
     ledger,
+    ignoredEvents: createIgnoredEvents("ann"),
     projections: createProjections(ledger, { soulText: "s", personality }),
     lives: { mayBeGoNara: (name: string) => name === "go" },
     trust: { tierOf: () => "new" as const },
@@ -132,11 +134,12 @@ test("a reserved Go nara is expected to count postcards", () => {
   expect(pointsFrom(giver("go"), "ann", nara)).toBeGreaterThan(0);
 });
 
-test("a nara that ignores postcards estimates opinions, but does not rank them", () => {
+test("a nara that ignores postcards estimates opinions, but does not rank them among reports", () => {
   const { nara, giver, add } = createAnn(29);
   add(tease);
   expect(pointsFrom(giver("twin"), "ann", nara)).toBeGreaterThan(0);
-  expect(opinionsOfMe([giver("twin")], nara)).toEqual([]);
+  const givers = [giver("twin"), giver("reserved", new Map())];
+  expect(opinionsOfMe(givers, nara)).toMatchObject([{ name: "reserved" }]);
 });
 
 test("reasons count postcards instead of their reports, and include what cannot be seen", () => {
@@ -188,19 +191,54 @@ test.each([
 });
 
 test.each([
-  [29, 50, "twin", 1.2, "unseen-postcard"],
-  [29, 50, "twin", -1.2, "unseen"],
-  [29, 50, "reserved", 1.2, "unseen"],
-  [50, 99, "twin", 1.2, "unseen-tease"],
+  [50, 50, "twin", 1.2, undefined],
+  [29, 50, "twin", 1.2, { trait: "sociability", topics: ["postcard"] }],
+  // Postcards that come home never lower clout, and a giver cannot count what it ignores too.
+  [29, 50, "twin", -1.2, undefined],
+  [29, 50, "reserved", 1.2, undefined],
+  [10, 50, "twin", -1.2, { trait: "sociability", topics: ["tease"] }],
+  [50, 75, "twin", -1.2, { trait: "chill", topics: ["tease"] }],
+  [50, 99, "twin", 1.2, { trait: "chill", topics: ["tease", "kept-note", "news"] }],
+  [50, 99, "twin", -1.2, { trait: "chill", topics: ["tease", "news"] }],
 ])(
-  "with sociability %d and chill %d, %s's %d is put down to %s",
-  (sociability, chill, name, points, cause) => {
+  "with sociability %d and chill %d, %s's %d is put down to the blind spot %o",
+  (sociability, chill, name, points, blindSpot) => {
     const { nara, giver } = createAnn(sociability, chill);
     expect(opinionsOfMe([giver(name, new Map([["ann", points]]))], nara)).toMatchObject([
-      { cause },
+      { cause: "unseen", blindSpot },
     ]);
   },
 );
+
+test("a tease that this nara has sent but ignores explains both its own opinion and others'", () => {
+  const { nara, giver } = createAnn(50, 75);
+  nara.ignoredEvents.add(
+    newSyncEvent("social", nara.clock.nowNs(), { ...tease, reason: "random" }),
+  );
+  const blindSpots = [{ trait: "chill", topics: ["tease"] }];
+  expect(explainOpinion(giver("ann"), "ann", nara)).toMatchObject({
+    points: 0,
+    cause: "ignored",
+    reasons: [{ topic: "tease", count: 1, objection: "chill" }],
+    blindSpots: { giver: blindSpots, own: [] },
+    events: [],
+  });
+  expect(explainOpinion(giver("twin", new Map([["ann", -0.3]])), "ann", nara)).toMatchObject({
+    cause: "bad-tease",
+    blindSpots: { giver: [], own: blindSpots },
+    events: [{ facts: { type: "tease" } }],
+  });
+});
+
+test("a shy nara puts a high opinion down to its postcard rather than to its tease", () => {
+  const { nara, giver } = createAnn(10);
+  for (const payload of [{ ...postcard, actor: "ann" }, { ...tease, reason: "random" }])
+    nara.ignoredEvents.add(newSyncEvent("social", nara.clock.nowNs(), payload));
+  expect(explainOpinion(giver("twin", new Map([["ann", 3]])), "ann", nara)).toMatchObject({
+    cause: "postcard",
+    reasons: [{ topic: "postcard", count: 1 }, { topic: "tease" }, { points: expect.closeTo(0) }],
+  });
+});
 
 test("the stored view of version 0 loads", () => {
   const view = { points: 2, countedAtMs: 1, place: 1, naras: 3, isCurrent: true };

@@ -7,7 +7,7 @@
 import { clamp } from "../../../nara/base/clamp.ts";
 import { msOf, secondsOf } from "../../../nara/base/nanoseconds.ts";
 import { factsOf } from "../../../nara/events/event-facts.ts";
-import type { SyncEvent } from "../../../nara/events/sync-event.ts";
+import type { SyncEvent, SyncEventOf } from "../../../nara/events/sync-event.ts";
 import type { Personality } from "../../../nara/identity/appearance.ts";
 import { type GoNaraEvidence, looksLikeGoNara } from "../../../nara/life/go-naras.ts";
 import { maxScores } from "../../../nara/mesh/endpoints/resident-endpoints.ts";
@@ -23,13 +23,10 @@ import {
   type TypeAndReason,
 } from "../../../nara/projections/clout.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
-import {
-  findFailingTrait,
-  storesPostcards,
-  storesSocial,
-} from "../../../nara/trust/personality-filter.ts";
+import { storesPostcards } from "../../../nara/trust/personality-filter.ts";
 import { activityOf } from "../../activity/event-activity.ts";
 import { findJourneys } from "../../activity/journeys.ts";
+import { type BlindSpot, findIgnoringTrait, listBlindSpots } from "./blind-spots.ts";
 import {
   type CloutCause,
   type CloutReason,
@@ -40,27 +37,36 @@ import {
 } from "./clout-reasons.ts";
 import type { CloutReport } from "./clout-reports.ts";
 
-type OpinionDeps = ReaderDeps<"clock" | "ledger" | "neighbours" | "personality" | "projections"> &
+type OpinionDeps = ReaderDeps<
+  "clock" | "ignoredEvents" | "ledger" | "neighbours" | "personality" | "projections"
+> &
   GoNaraEvidence;
 
 /**
  * | basis | the giver | its values |
  * |---|---|---|
  * | `own` | is this nara | exact |
+ * | `catching-up` | is this nara, which has yet to fetch the events from before its start | none |
  * | `reported` | is a bootstrap peer that has responded | exact |
  * | `estimated` | is any other online neighbour | from its personality and this nara's events |
  * | `silent` | is a bootstrap peer that has not responded | none |
  * | `away` | is not online | none |
  * | `unknown` | has sent no personality | none |
  */
-type OpinionGiver = {
+export type OpinionGiver = {
   readonly name: string;
   readonly personality: Personality | undefined;
   /** A Go nara stores the events of zines and syncs whatever its personality. */
   readonly isGoNara?: boolean;
 } & (
   | { readonly basis: "reported"; readonly scores: ReadonlyMap<string, number> }
-  | { readonly basis: "own" | "estimated" | "silent" | "away" | "unknown" }
+  | {
+      readonly basis: "own";
+      /** When its opinion of itself was counted, in Unix seconds. The default is now. */
+      readonly selfCountedAtS?: number | undefined;
+    }
+  | { readonly basis: "catching-up" }
+  | { readonly basis: "estimated" | "silent" | "away" | "unknown" }
 );
 
 /** The summary of an opinion. */
@@ -73,6 +79,8 @@ export interface CloutOpinion {
   readonly cause: CloutCause;
   /** A topic whose events the giver discards. */
   readonly ignores: CloutReason["topic"] | undefined;
+  /** This nara's blind spot, if it may hide the reason for the opinion. */
+  readonly blindSpot?: BlindSpot | undefined;
 }
 
 export type OpinionExplanation = ReturnType<typeof explainOpinion>;
@@ -86,7 +94,7 @@ export function giverOf(
   name: string,
   report: CloutReport | undefined,
   nara: OpinionDeps,
-): OpinionGiver {
+): Exclude<OpinionGiver, { basis: "catching-up" }> {
   const own = nara.personality;
   if (name === nara.me.name) return { name, personality: own, basis: "own" };
   const neighbour = nara.neighbours().find((known) => known.name === name);
@@ -106,7 +114,7 @@ export function pointsFrom(
   nara: OpinionDeps,
 ): number | undefined {
   const { clout } = nara.projections;
-  const nowS = secondsOf(nara.clock.nowNs());
+  const nowS = countedAtS(giver, subject, nara);
   switch (giver.basis) {
     case "own":
       return clout.scoreOf(subject, nowS);
@@ -116,11 +124,33 @@ export function pointsFrom(
       return giver.scores.get(subject) ?? (isComplete ? 0 : undefined);
     }
     case "estimated":
-      return estimate(clout.groupsOf(subject), giver, nowS);
+      return estimate(groupsAbout(subject, nara), giver, nowS);
     default:
       return undefined;
   }
 }
+
+const countedAtS = (giver: OpinionGiver, subject: string, { me, clock }: OpinionDeps): number =>
+  (giver.basis === "own" && subject === me.name ? giver.selfCountedAtS : undefined) ??
+  secondsOf(clock.nowNs());
+
+/** Returns the ignored events that would count for the subject in the eyes of other naras. */
+const ignoredAbout = (subject: string, { ignoredEvents }: OpinionDeps) =>
+  ignoredEvents.all().flatMap((event) =>
+    event.kind === "social" && event.payload.actor === subject ? event : [],
+  );
+
+const toGroup = ({ payload: { type, reason }, tsNs }: SyncEventOf<"social">): CloutGroup => ({
+  type,
+  reason,
+  timesS: [secondsOf(tsNs)],
+});
+
+/** Returns all known events that can affect the subject's clout. */
+const groupsAbout = (subject: string, nara: OpinionDeps): readonly CloutGroup[] => [
+  ...nara.projections.clout.groupsOf(subject),
+  ...ignoredAbout(subject, nara).map(toGroup),
+];
 
 /** Groups an opinion into reasons that add up to it. An unknown opinion has none. */
 function listReasons(
@@ -130,48 +160,49 @@ function listReasons(
 ): readonly CloutReason[] {
   const total = pointsFrom(giver, subject, nara);
   if (total === undefined) return [];
-  const nowS = secondsOf(nara.clock.nowNs());
-  const all = nara.projections.clout.groupsOf(subject);
+  const nowS = countedAtS(giver, subject, nara);
+  const all = groupsAbout(subject, nara);
   const known = cloutTopics.flatMap((topic) => {
     const groups = all.filter((group) => topicOf(group) === topic);
     if (groups.length === 0 || giver.personality === undefined) return [];
-    if (giver.basis === "own")
-      return {
-        topic,
-        points: nara.projections.clout.partOfScore(
-          subject,
-          nowS,
-          (group) => topicOf(group) === topic,
-        ),
-      };
     const objections = groups.map((group) => findObjection(giver, group));
     const objection = objections.includes(undefined) ? undefined : objections[0];
-    return { topic, points: estimate(groups, giver, nowS), objection };
+    const points =
+      giver.basis === "own"
+        ? nara.projections.clout.partOfScore(subject, nowS, (group) => topicOf(group) === topic)
+        : estimate(groups, giver, nowS);
+    return { topic, points, objection };
   });
   if (giver.basis !== "reported") return known;
   // Taste explains a difference from the estimate, between disliking and liking every tease.
   const teases = all.filter((group) => topicOf(group) === "tease");
   const [least, most] = [estimate(teases, giver, nowS, 0), estimate(teases, giver, nowS, 1)];
   const difference = total - sumPoints(known);
-  const inferred = known.map((reason) =>
-    reason.topic === "tease"
-      ? { ...reason, points: clamp(reason.points + difference, least, most) }
-      : reason,
+  // A nara that ignores postcards knows only of their return, and not of the carriers' reports.
+  const lacksReports =
+    difference > 0 &&
+    !storesPostcards(nara.personality) &&
+    known.some(({ topic, objection }) => topic === "postcard" && !objection);
+  const inferred = known.map((reason) => {
+    if (reason.topic !== (lacksReports ? "postcard" : "tease")) return reason;
+    const points = reason.points + difference;
+    return { ...reason, points: lacksReports ? points : clamp(points, least, most) };
+  });
+  const points = total - sumPoints(inferred);
+  const [blindSpot] = listBlindSpots(
+    nara.personality,
+    (event) => !findObjection(giver, event) && (points > 0 || event.canLower),
   );
-  const blindSpot = findBlindSpot(giver, nara.personality);
-  return [...inferred, { topic: "unseen", points: total - sumPoints(inferred), blindSpot }];
+  return [...inferred, { topic: "unseen", points, blindSpot }];
 }
 
-/** A typical event of each topic that a personality can discard, the most valuable first. */
-const typicalEvents = [
-  { topic: "postcard", type: "observation", reason: "journey-complete" },
-  { topic: "tease", type: "tease", reason: "nice-number" },
-] as const;
-
-const findBlindSpot = (giver: OpinionGiver, own: Personality): CloutReason["blindSpot"] =>
-  typicalEvents.find(
-    (event) => !storesSocial(own, event.type, event.reason) && !findObjection(giver, event),
-  )?.topic;
+const summariseReasons = (
+  reasons: readonly CloutReason[],
+): Pick<CloutOpinion, "cause" | "ignores" | "blindSpot"> => ({
+  cause: findMainCause(reasons),
+  ignores: reasons.find(({ objection }) => objection)?.topic,
+  blindSpot: reasons.find(({ blindSpot }) => blindSpot)?.blindSpot,
+});
 
 /** Returns undefined if the opinion is not known. */
 export function summariseOpinion(
@@ -181,13 +212,11 @@ export function summariseOpinion(
 ): CloutOpinion | undefined {
   const points = pointsFrom(giver, subject, nara);
   if (points === undefined) return undefined;
-  const reasons = listReasons(giver, subject, nara);
   return {
     name: giver.name,
     points,
     isGuess: giver.basis === "estimated",
-    cause: findMainCause(reasons),
-    ignores: reasons.find(({ objection }) => objection)?.topic,
+    ...summariseReasons(listReasons(giver, subject, nara)),
   };
 }
 
@@ -196,9 +225,9 @@ export function opinionsOfMe(
   givers: readonly OpinionGiver[],
   nara: OpinionDeps,
 ): readonly CloutOpinion[] {
-  // Without postcards or ordinary teases, estimates are far too low to be ranked among reports.
-  const own = nara.personality;
-  const ranksEstimates = storesPostcards(own) && storesSocial(own, "tease", "random");
+  // Without the carriers' events about postcards, estimates are far too low to rank among reports.
+  const ranksEstimates =
+    storesPostcards(nara.personality) || givers.every(({ basis }) => basis !== "reported");
   return givers
     .filter(({ basis }) => basis !== "estimated" || ranksEstimates)
     .flatMap((giver) => summariseOpinion(giver, nara.me.name, nara) ?? [])
@@ -222,14 +251,15 @@ export function explainOpinion(
     projections: { clout },
   } = nara;
   const { basis, personality } = giver;
-  const nowS = secondsOf(nara.clock.nowNs());
-  const isWeighed = (event: TypeAndReason) => basis === "own" || !findObjection(giver, event);
-  const groups = personality ? clout.groupsOf(subject).filter(isWeighed) : [];
+  const nowS = countedAtS(giver, subject, nara);
+  const isWeighed = (event: TypeAndReason) => !findObjection(giver, event);
+  const groups = personality ? groupsAbout(subject, nara).filter(isWeighed) : [];
   const eventCount = countEvents(groups);
   const weigh = (event: SyncEvent) => {
     if (event.kind !== "social" || personality === undefined) return [];
     const { id, payload, tsNs } = event;
-    const isProven = ledger.trustOf(id)?.proof === "proven";
+    const isProven =
+      ledger.trustOf(id)?.proof === "proven" || nara.ignoredEvents.get(id) !== undefined;
     const fresh = freshWeight(payload, personality);
     return {
       id,
@@ -244,10 +274,10 @@ export function explainOpinion(
       points:
         basis === "own"
           ? (clout.contributionOf(event, nowS)?.points ?? 0)
-          : estimate([{ ...payload, timesS: [secondsOf(tsNs)] }], giver, nowS),
+          : estimate([toGroup(event)], giver, nowS),
     };
   };
-  const newest = ledger.newest(
+  const stored = ledger.newest(
     Math.min(maxEvents, eventCount),
     (event) =>
       event.kind === "social" &&
@@ -255,13 +285,19 @@ export function explainOpinion(
       clout.contributionOf(event, nowS)?.name === subject,
     { named: (name) => name === subject },
   );
+  const ignored = ignoredAbout(subject, nara).filter(({ payload }) => isWeighed(payload));
   const points = pointsFrom(giver, subject, nara);
   const reasons = listReasons(giver, subject, nara);
   const gapTo = (other: CloutOpinion) => Math.abs(other.points - (points ?? other.points));
   return {
     basis,
     points,
-    cause: findMainCause(reasons),
+    ...summariseReasons(reasons),
+    /** What the giver ignores, and what this nara cannot see of another nara's opinion. */
+    blindSpots: {
+      giver: personality && !giver.isGoNara ? listBlindSpots(personality) : [],
+      own: basis === "own" ? [] : listBlindSpots(nara.personality),
+    },
     reasons: reasons.map((reason) => ({ ...reason, count: countOccasions(reason, subject, nara) })),
     /** The opinion of the same subject that differs most. */
     contrast: others
@@ -273,7 +309,10 @@ export function explainOpinion(
     /** The number and the points of the known events that the giver does not discard, listed or not. */
     eventCount,
     eventPoints: basis === "own" ? clout.scoreOf(subject, nowS) : estimate(groups, giver, nowS),
-    events: newest.flatMap(weigh),
+    events: [...stored, ...ignored]
+      .sort((a, b) => Number(b.tsNs - a.tsNs))
+      .slice(0, maxEvents)
+      .flatMap(weigh),
   };
 }
 
@@ -283,19 +322,16 @@ const countEvents = (groups: readonly CloutGroup[]): number =>
 /** Counts the events behind a reason. All reports about one postcard count as one. */
 function countOccasions({ topic }: CloutReason, subject: string, nara: OpinionDeps): number {
   if (topic !== "postcard" && topic !== "lost-postcard")
-    return countEvents(
-      nara.projections.clout.groupsOf(subject).filter((group) => topicOf(group) === topic),
-    );
-  const reports = nara.ledger
-    .targeting("social", subject)
-    .filter(({ payload }) => topicOf(payload) === topic);
+    return countEvents(groupsAbout(subject, nara).filter((group) => topicOf(group) === topic));
+  const reports = [
+    ...nara.ledger.targeting("social", subject),
+    ...ignoredAbout(subject, nara),
+  ].filter(({ payload }) => topicOf(payload) === topic);
   return findJourneys(reports.map((event) => activityOf(event, nara))).length;
 }
 
-const findObjection = ({ personality, isGoNara }: OpinionGiver, { type, reason }: TypeAndReason) =>
-  personality === undefined || isGoNara
-    ? undefined
-    : findFailingTrait(personality, (tested) => storesSocial(tested, type, reason));
+const findObjection = ({ personality, isGoNara }: OpinionGiver, event: TypeAndReason) =>
+  personality === undefined || isGoNara ? undefined : findIgnoringTrait(personality, event);
 
 function estimate(
   groups: readonly CloutGroup[],

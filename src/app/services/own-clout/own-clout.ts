@@ -26,7 +26,14 @@ import { presenceService } from "../../../nara/services/presence/presence.ts";
 import { cloutLadder, cloutOrder } from "./clout-ladder.ts";
 import { cloutCauses } from "./clout-reasons.ts";
 import { createCloutReports } from "./clout-reports.ts";
-import { explainOpinion, giverOf, opinionsOfMe, pointsFrom, summariseOpinion } from "./opinions.ts";
+import {
+  explainOpinion,
+  giverOf,
+  type OpinionGiver,
+  opinionsOfMe,
+  pointsFrom,
+  summariseOpinion,
+} from "./opinions.ts";
 
 /**
  * After emitting an event that affects its clout, this nara sends the event to one neighbour after
@@ -51,7 +58,7 @@ const updateDelayMs = 500;
  * Clout decays continuously. Without a new event, the view changes only once the decay reaches this
  * many points.
  */
-const minVisibleDecay = 0.5;
+const minVisibleDecay = 0.1;
 /** The rows or the columns of one grid of opinions. */
 const gridNames = v.pipe(v.array(shortText), v.maxLength(32));
 
@@ -66,8 +73,6 @@ export const ownCloutService = builtInService({
     const pointsNow = (): number => projections.clout.scoreOf(me.name, nowS());
     let state: "off" | "alone" | "fetching" | "following" = "off";
     let view: OwnCloutView | null = null;
-    /** The time of the newest event about this nara's clout that the view does not reflect yet. */
-    let pendingAtMs: number | undefined;
     let isUpdateScheduled = false;
     let openExchanges = 0;
     const startedAtNs = clock.nowNs();
@@ -81,24 +86,33 @@ export const ownCloutService = builtInService({
 
     const order = () => orderWith(view?.points ?? pointsNow());
     const reports = createCloutReports(nara);
-    const giverNamed = (name: string) => giverOf(name, reports.of(name), nara);
+    /**
+     * Returns the time of the view's count, in Unix seconds, if it still stands: no event about this
+     * nara's clout has come or gone since, and the decay is not visible yet.
+     */
+    const validCountAtS = (): number | undefined => {
+      if (view === null || Math.abs(pointsNow() - view.points) >= minVisibleDecay) return undefined;
+      const atS = Math.floor(view.countedAtMs / 1000);
+      return projections.clout.scoreOf(me.name, atS) === view.points ? atS : undefined;
+    };
+    /** Every query counts this nara's own clout as of the view's time, so all screens agree. */
+    const giverNamed = (name: string): OpinionGiver => {
+      if (name !== me.name) return giverOf(name, reports.of(name), nara);
+      const { personality } = nara;
+      return state === "alone" || state === "fetching"
+        ? { name, personality, basis: "catching-up" }
+        : { name, personality, basis: "own", selfCountedAtS: validCountAtS() };
+    };
     const onlineNames = () =>
       presence
         .neighbours()
         .filter(isOnline)
         .map(({ name }) => name);
 
-    const recount = (): Pick<OwnCloutView, "points" | "countedAtMs" | "cause"> => {
-      const { points = 0, cause } = summariseOpinion(giverNamed(me.name), me.name, nara) ?? {};
-      const hasNews = pendingAtMs !== undefined || cause !== view?.cause;
-      pendingAtMs = undefined;
-      return view === null || hasNews || Math.abs(points - view.points) >= minVisibleDecay
-        ? { points, cause, countedAtMs: msOf(clock.nowNs()) }
-        : view;
-    };
-
     const update = (): void => {
-      const { points, countedAtMs, cause } = recount();
+      const { points = 0, cause } = summariseOpinion(giverNamed(me.name), me.name, nara) ?? {};
+      const countedAtMs =
+        view === null || validCountAtS() === undefined ? msOf(clock.nowNs()) : view.countedAtMs;
       const ladder = orderWith(points);
       const place = ladder.find(({ name }) => name === me.name)?.place ?? 0;
       const next = { points, countedAtMs, cause, place, naras: ladder.length, isCurrent: true };
@@ -143,8 +157,6 @@ export const ownCloutService = builtInService({
 
     const beginFollowing = (): void => {
       state = "following";
-      // The stored value already includes the older events.
-      if ((pendingAtMs ?? 0) <= (view?.countedAtMs ?? 0)) pendingAtMs = undefined;
       update();
     };
 
@@ -166,7 +178,6 @@ export const ownCloutService = builtInService({
       if (contribution === undefined) return;
       updateSoon();
       if (contribution.name !== me.name) return;
-      pendingAtMs = Math.max(pendingAtMs ?? 0, msOf(event.tsNs));
       if (event.emitter === me.name && event.tsNs >= startedAtNs) exchangeSoon(event);
     });
 
@@ -201,6 +212,7 @@ export const ownCloutService = builtInService({
           sends: false,
           async run(givers: string[], subjects: string[]) {
             await reports.refresh(givers);
+            updateSoon();
             const rows = givers.map(giverNamed).map((giver) => ({
               name: giver.name,
               basis: giver.basis,

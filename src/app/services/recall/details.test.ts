@@ -31,14 +31,14 @@ function meetingOf(events: EventSpecs, ignored: EventSpecs = []) {
     const { observer = "", From = observer } = { ...payload } as Record<string, string>;
     addEvent(ledger, { ...event, emitter: From });
   }
-  const ignoredTeases = {
+  const ignoredEvents = {
     get: () => undefined,
     all: () =>
       ignored.map(([svc, minutesAgo, payload]) =>
         newSyncEvent(svc, nowNs - minutesAgo * minute, payload),
       ),
   };
-  const view = describeRelationship("bob", 0, { me: { name: "ann" }, ledger, ignoredTeases });
+  const view = describeRelationship("bob", 0, { me: { name: "ann" }, ledger, ignoredEvents });
   const scores = projections.clout.scores(secondsOf(nowNs));
   const order = cloutOrder({ name: "ann", points: scores.get("ann") ?? 0 }, [], scores);
   const lifeOfNara = (name: string) => lifeViewOf(name, order, { projections });

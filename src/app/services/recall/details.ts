@@ -16,9 +16,9 @@ export type RelationshipView = ReturnType<typeof describeRelationship>;
 export function describeRelationship(
   name: string,
   opinionOfMe: number,
-  { me, ledger, ignoredTeases }: ReaderDeps<"ignoredTeases" | "ledger">,
+  { me, ledger, ignoredEvents }: ReaderDeps<"ignoredEvents" | "ledger">,
 ) {
-  const ignored = ignoredTeases.all().filter((tease) => mentionsOf(tease).includes(name));
+  const ignored = ignoredEvents.all().filter((event) => mentionsOf(event).includes(name));
   const shared = [...provenOnly(ledger).about(name), ...ignored].filter(
     (event) => event.emitter === me.name || mentionsOf(event).includes(me.name),
   );

@@ -5,6 +5,7 @@
 
 import { hasWords } from "../../../nara/codec/written-text.ts";
 import { hasQuips, jokeKeyOf } from "../../../nara/events/quips.ts";
+import type { Personality } from "../../../nara/identity/appearance.ts";
 import type { TracedOrigin } from "../../../nara/runtime/trace.ts";
 import { type EventActivity, namesOf } from "../../activity/activity.ts";
 
@@ -24,13 +25,15 @@ export interface SearchTerm {
   readonly word: string;
   /** The real names of the naras that have the word in any of their names. */
   readonly names: readonly string[];
-  /** The keys of the texts that contain the word: types of events, paths, jokes and "hearsay". */
+  /** The keys of the texts that contain the word: types of events, paths, jokes, traits and "hearsay". */
   readonly keys: readonly string[];
 }
 
 export type RecalledEvent = EventActivity & {
   /** How the event first arrived. Undefined if that is no longer recorded. */
   readonly arrival: TracedOrigin | undefined;
+  /** The trait because of which the nara has not stored the event. */
+  readonly objection?: keyof Personality | undefined;
 };
 
 export const matchesFilter = (
@@ -42,7 +45,7 @@ export const matchesFilter = (
   (terms.length === 0 || matchesTerms(event, terms));
 
 function matchesTerms(event: RecalledEvent, terms: readonly SearchTerm[]): boolean {
-  const { arrival } = event;
+  const { arrival, objection } = event;
   // One peer may have relayed most of the ledger, so its name counts only together with the path,
   // as in "zine from Pim".
   const sender =
@@ -51,7 +54,13 @@ function matchesTerms(event: RecalledEvent, terms: readonly SearchTerm[]): boole
       : undefined;
   const names = [...namesOf(event), sender];
   const joke = "reason" in event ? jokeKeyOf(event) : undefined;
-  const keys = [event.type, joke, arrival?.path, event.isHearsay ? "hearsay" : undefined];
+  const keys = [
+    event.type,
+    joke,
+    arrival?.path,
+    objection,
+    event.isHearsay ? "hearsay" : undefined,
+  ];
   const text = [...names, "reason" in event && !hasQuips(event.reason) ? event.reason : ""].join(
     " ",
   );

@@ -1,4 +1,4 @@
-/** Searches the ledger page by page, newest event first. */
+/** Searches the ledger and the ignored events page by page, newest event first. */
 
 import * as v from "valibot";
 import { wholeNumber } from "../../../nara/base/schemas.ts";
@@ -6,6 +6,7 @@ import type { SyncEvent } from "../../../nara/events/sync-event.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import { shortText } from "../../../nara/runtime/service-api.ts";
 import type { Ingestion } from "../../../nara/trust/ingestion.ts";
+import { findObjectingTrait } from "../../../nara/trust/personality-filter.ts";
 import { activityOf } from "../../activity/event-activity.ts";
 import { type LogFilter, matchesFilter, type RecalledEvent } from "./event-filter.ts";
 
@@ -23,7 +24,7 @@ export interface RecalledPage {
   readonly cursor: string | undefined;
 }
 
-type RecallDeps = ReaderDeps<"ledger"> & {
+type RecallDeps = ReaderDeps<"ignoredEvents" | "ledger" | "personality"> & {
   readonly ingestion: Pick<Ingestion, "arrivalOf">;
 };
 
@@ -47,11 +48,18 @@ export function eventPage(query: EventQuery, deps: RecallDeps): RecalledPage {
   const { kinds, nara, cursor, limit } = query;
   const start = cursor === undefined ? undefined : parseCursor(cursor);
   const skipped = start?.examined ?? 0;
-  const candidates = deps.ledger
-    .newest(skipped + maxExamined + 1, kinds && (({ kind }) => kinds.includes(kind)), {
+  const stored = deps.ledger.newest(
+    skipped + maxExamined + 1,
+    kinds && (({ kind }) => kinds.includes(kind)),
+    {
       upToNs: start?.tsNs,
       named: nara === undefined ? undefined : (name) => name === nara,
-    })
+    },
+  );
+  const ignored = deps.ignoredEvents.all().filter(({ tsNs }) => tsNs <= (start?.tsNs ?? tsNs));
+  const candidates = [...stored, ...ignored]
+    // The sort is stable, so events with equal timestamps have the same order on every page.
+    .sort((a, b) => Number(b.tsNs - a.tsNs))
     // Compare the timestamp too, because the events at the cursor may have been evicted.
     .filter(({ tsNs }, index) => index >= skipped || tsNs !== start?.tsNs);
   const entries: RecalledEvent[] = [];
@@ -64,13 +72,14 @@ export function eventPage(query: EventQuery, deps: RecallDeps): RecalledPage {
   return { entries, cursor: undefined };
 }
 
-/** Describes an event, and how it arrived. */
+/** Describes an event, how it arrived, and why it is not in the ledger if it was ignored. */
 export const recallEvent = (event: SyncEvent, deps: RecallDeps): RecalledEvent => ({
   ...activityOf(event, deps),
   // After a restart, a nara's own events come back from its peers.
   arrival:
     deps.ingestion.arrivalOf(event.id) ??
     (event.emitter === deps.me.name ? { path: "own" } : undefined),
+  objection: deps.ledger.has(event.id) ? undefined : findObjectingTrait(deps.personality, event),
 });
 
 /** The timestamp of the last event examined, and how many events with that timestamp were. */

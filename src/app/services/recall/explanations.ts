@@ -29,12 +29,11 @@ import {
 import { reportedUptime, reportsAbout } from "../../../nara/life/reports.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import type { Ingestion } from "../../../nara/trust/ingestion.ts";
-import { findObjectingTrait } from "../../../nara/trust/personality-filter.ts";
 import { activityOf } from "../../activity/event-activity.ts";
 import { recallEvent } from "./event-pages.ts";
 
 type ExplanationDeps = ReaderDeps<
-  "clock" | "ignoredTeases" | "ledger" | "lives" | "personality" | "projections"
+  "clock" | "ignoredEvents" | "ledger" | "lives" | "personality" | "projections"
 > & { readonly ingestion: Pick<Ingestion, "arrivalOf"> };
 
 /** The beliefs about a nara that can be explained. */
@@ -102,13 +101,10 @@ export type EventView = NonNullable<ReturnType<typeof explainEvent>>;
  * not have the event.
  */
 export function explainEvent(id: string, nara: ExplanationDeps) {
-  const event = nara.ledger.get(id) ?? nara.ignoredTeases.get(id);
+  const event = nara.ledger.get(id) ?? nara.ignoredEvents.get(id);
   if (event === undefined) return undefined;
   return {
     ...recallEvent(event, nara),
-    /** False for a tease that the personality has filtered out. */
-    isStored: nara.ledger.has(id),
-    objection: nara.ledger.has(id) ? undefined : findObjectingTrait(nara.personality, event),
     /** The nara that signed the event. Undefined for an unsigned event or a checkpoint. */
     author: isSigned(event) ? event.emitter : undefined,
     /** For an unsigned event, the naras that relayed it and vouch for it. */

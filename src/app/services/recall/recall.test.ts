@@ -5,7 +5,7 @@ import { createLedger } from "../../../nara/ledger/ledger.ts";
 import { createProjections } from "../../../nara/projections/projections.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
 import { createWatchedLives } from "../../../nara/testing/watched-lives.ts";
-import { createIgnoredTeases } from "../../../nara/trust/ingestion.ts";
+import { createIgnoredEvents } from "../../../nara/trust/ingestion.ts";
 import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
 import type { RecalledEvent } from "./event-filter.ts";
 import { type EventQuery, eventPage } from "./event-pages.ts";
@@ -18,21 +18,21 @@ const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50
 /**
  * Creates a ledger with these events, and the queries over it. The virtual clock is set to 2026.
  */
-function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
+function memoryOf(events: readonly SyncEvent[], capacity = 1000, personality = giver.personality) {
   const clock = createVirtualClock();
   const ledger = createLedger({ capacity });
   const projections = createProjections(ledger, giver);
   const { lives, passUntil } = createWatchedLives(msOf(clock.nowNs()), { ledger });
-  const ignoredTeases = createIgnoredTeases("me");
+  const ignoredEvents = createIgnoredEvents("me");
   for (const event of events) addEvent(ledger, event);
   const nara = {
-    personality: giver.personality,
+    personality,
     me: { name: "ann" },
     clock,
     ledger,
     lives,
     projections,
-    ignoredTeases,
+    ignoredEvents,
     ingestion: { arrivalOf: () => ({ path: "zine" as const, from: "bob" }) },
   };
   return {
@@ -40,7 +40,7 @@ function memoryOf(events: readonly SyncEvent[], capacity = 1000) {
     ledger,
     lives,
     passUntil,
-    ignoredTeases,
+    ignoredEvents,
     recall: {
       event: (id: string) => explainEvent(id, nara),
       beliefs: (name: string, agoMs: number) => explainBeliefs(name, agoMs, nara),
@@ -97,16 +97,19 @@ test("an event counts as this nara's if this nara is its actor or target", () =>
   expect(isMine(missing("ann", "bob"))).toBe(false);
 });
 
-test("a tease that the personality discarded can be looked up, but is not listed", async () => {
-  const { recall, ignoredTeases } = memoryOf([]);
+test("an ignored tease is listed in its place, on exactly one page, with the trait", () => {
+  const stored = [999, 1000, 1001].map((atS) => tease(atS, "ann", "bob"));
+  const { recall, ignoredEvents } = memoryOf(stored, 1000, { ...giver.personality, chill: 90 });
   const event = tease(1000, "ann", "me");
-  ignoredTeases.add(event);
-  expect(recall.event(event.id)).toMatchObject({
-    type: "tease",
-    isHearsay: false,
-    isStored: false,
-  });
-  expect(recall.page(everything).entries).toEqual([]);
+  ignoredEvents.add(event);
+  expect(recall.event(event.id)).toMatchObject({ isHearsay: false, objection: "chill" });
+  const entries = readAllPages(recall, { ...everything, limit: 1 });
+  expect(entries.map(({ objection }) => objection)).toEqual([
+    undefined,
+    undefined,
+    "chill",
+    undefined,
+  ]);
 });
 
 test("events with equal timestamps appear exactly once across pages", () => {

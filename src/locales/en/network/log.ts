@@ -81,10 +81,11 @@ export const log = {
   ping: (ms: string, distance: number) => `${ms} ms, ${distances[distance]}`,
   seen: (via: string) => channels.get(via) ?? `via ${via}`,
   travelling: (author: ShownName) => phrase`A postcard for ${author} was passed on`,
-  eventCount: events,
+  rememberedCount: (count: number) => `remembers ${events(count)}`,
   unknownRoute: "unknown, because only the postcard itself records it",
   hearsay: (sentence: Phrase) => phrase`Hearsay: ${sentence}`,
-  unchecked: (sentence: Phrase) => phrase`${sentence} (unchecked)`,
+  /** An event that was ignored before its signature was checked. */
+  overheard: (sentence: Phrase) => phrase`Overheard: ${sentence}`,
   claim: (sentence: Phrase) => phrase`Claim: ${sentence}`,
   message: (kind: string, sender: ShownName | undefined) =>
     phrase`${plain(kind === "unknown" ? "Message" : `“${kind}” message`)} from ${sender ?? plain("an unverified sender")}`,
@@ -99,6 +100,14 @@ export const log = {
   },
   ignored: (reason: string) => `ignored: ${reason}`,
   rejected: (reason: string) => `rejected: ${reason}`,
+  remembered: "sent, and remembered",
+  notRemembered: (trait: string, isOwn: boolean) =>
+    `${isOwn ? "sent, but " : ""}${trait} to remember it`,
+  unsignedHistory: {
+    sentence: "Go naras share their history without signatures here",
+    note: "needs the mesh",
+    effect: "none: these events can be verified only if they arrive over the mesh",
+  },
   /** Why the personality filtered an event out. */
   traits: { chill: "too chill", agreeableness: "too agreeable", sociability: "too shy" },
 
@@ -160,7 +169,7 @@ export const log = {
     forgotten: "this event has since been forgotten",
     dropped: (reason: string) => `not stored: ${reason}`,
     filtered: (me: ShownName, trait: keyof Personality, value: number) =>
-      phrase`none: with ${plain(trait)} at ${value} out of 100, ${me} doesn't store events like this`,
+      phrase`none: with ${plain(trait)} at ${value} out of 100, ${me} doesn't store events like this. Other naras may`,
   },
   halfLife: (duration: string) => `to half its weight after ${duration}`,
   select: (name: ShownName) => phrase`Select ${name}`,

@@ -2,7 +2,7 @@
 
 import type { Personality } from "../../../nara/identity/appearance.ts";
 import type { ShownName } from "../../../shared/display-name.ts";
-import { phrase, plain } from "../../phrase.ts";
+import { phrase, plain, type ShownText } from "../../phrase.ts";
 
 type PointsAndGiver = readonly [points: string, giver: ShownName];
 
@@ -20,11 +20,19 @@ export const opinions = {
   next: "More naras",
   noValue: "Unknown",
   /** Why a row is not exact, in a very small space. */
-  marks: { estimated: "guess", silent: "no reply", away: "offline", unknown: "unknown" },
+  marks: {
+    "catching-up": "not known",
+    estimated: "guess",
+    silent: "no reply",
+    away: "offline",
+    unknown: "unknown",
+  },
   /** What we can and cannot know about a giver's opinion. */
   bases: {
     own: (giver: ShownName) =>
       phrase`This is exact: ${giver} adds up the events that it remembers.`,
+    "catching-up": (giver: ShownName) =>
+      phrase`Not known yet: ${giver} has just started, and needs its neighbours to remind it of the past.`,
     reported: (giver: ShownName) =>
       phrase`${giver} told us the figure, but not why. We can't know what it remembers, or which teases it liked.`,
     estimated: (giver: ShownName) =>
@@ -36,9 +44,7 @@ export const opinions = {
     unknown: (giver: ShownName) =>
       phrase`We can't even guess: ${giver} hasn't told us its personality.`,
   },
-  blindSpot: (me: ShownName) =>
-    phrase`${me} is too shy to keep track of postcards, so they're missing here.`,
-  contrast: (giver: ShownName, subject: ShownName, points: string, because: string) =>
+  contrast: (giver: ShownName, subject: ShownName, points: string, because: ShownText) =>
     phrase`By contrast, ${giver} gives ${giver === subject ? plain("itself") : subject} ${plain(points)}, ${plain(because)}.`,
   pair: (giver: ShownName, subject: ShownName) =>
     phrase`What ${giver} thinks of ${giver === subject ? plain("itself") : subject}`,

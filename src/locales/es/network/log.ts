@@ -71,10 +71,10 @@ export const log: typeof english.log = {
   ping: (ms, distance) => `${ms} ms, ${distances[distance]}`,
   seen: (via) => channels.get(via) ?? `vía ${via}`,
   travelling: (author) => phrase`Una postal para ${author} pasó de mano en mano`,
-  eventCount: events,
+  rememberedCount: (count) => `recuerda ${events(count)}`,
   unknownRoute: "desconocida, porque solo consta en la propia postal",
   hearsay: (sentence) => phrase`Rumor: ${sentence}`,
-  unchecked: (sentence) => phrase`${sentence} (sin comprobar)`,
+  overheard: (sentence) => phrase`Oído de pasada: ${sentence}`,
   claim: (sentence) => phrase`Supuestamente, ${sentence}`,
   message: (kind, sender) =>
     phrase`Mensaje${plain(kind === "unknown" ? "" : ` «${kind}»`)} de ${sender ?? plain("un remitente sin verificar")}`,
@@ -89,6 +89,13 @@ export const log: typeof english.log = {
   },
   ignored: (reason) => `ignorado: ${reason}`,
   rejected: (reason) => `rechazado: ${reason}`,
+  remembered: "enviado, y lo recuerda",
+  notRemembered: (trait, isOwn) => `${isOwn ? "enviado, pero " : ""}no lo recuerda: ${trait}`,
+  unsignedHistory: {
+    sentence: "Aquí los naras de Go comparten su historial sin firmas",
+    note: "necesita la malla",
+    effect: "ninguno: estos eventos solo se pueden verificar si llegan por la malla",
+  },
   traits: {
     chill: "demasiada calma",
     agreeableness: "demasiado amable",
@@ -142,7 +149,7 @@ export const log: typeof english.log = {
     forgotten: "este evento ya se olvidó",
     dropped: (reason) => `no se guardó: ${reason}`,
     filtered: (me, trait, value) =>
-      phrase`ninguno: con ${value} sobre 100 de ${plain(traitNames[trait])}, ${me} no guarda eventos como este`,
+      phrase`ninguno: con ${value} sobre 100 de ${plain(traitNames[trait])}, ${me} no guarda eventos como este. Otros naras quizá sí`,
   },
   halfLife: (duration) => `a la mitad tras ${duration}`,
   select: (name) => phrase`Seleccionar a ${name}`,

@@ -13,9 +13,17 @@ export const opinions: typeof english.opinions = {
   previous: "Naras anteriores",
   next: "Más naras",
   noValue: "Se desconoce",
-  marks: { estimated: "aprox.", silent: "calla", away: "fuera", unknown: "sin datos" },
+  marks: {
+    "catching-up": "sin datos",
+    estimated: "aprox.",
+    silent: "calla",
+    away: "fuera",
+    unknown: "sin datos",
+  },
   bases: {
     own: (giver) => phrase`La cifra es exacta: ${giver} suma los eventos que recuerda.`,
+    "catching-up": (giver) =>
+      phrase`Aún no se sabe: ${giver} acaba de empezar y necesita que sus vecinos le recuerden el pasado.`,
     reported: (giver) =>
       phrase`${giver} nos dijo la cifra, pero no el porqué. No podemos saber qué recuerda ni qué bromas le gustaron.`,
     estimated: (giver) =>
@@ -26,8 +34,6 @@ export const opinions: typeof english.opinions = {
     away: (giver) => phrase`No podemos saberlo: ${giver} no está en línea.`,
     unknown: (giver) => phrase`No podemos ni estimarlo: no conocemos el carácter de ${giver}.`,
   },
-  blindSpot: (me) =>
-    phrase`${me} es poco sociable y no lleva la cuenta de las postales, así que aquí faltan.`,
   contrast: (giver, subject, points, because) =>
     phrase`En cambio, ${giver} ${giver === subject ? plain(`se da ${points}`) : phrase`le da ${plain(points)} a ${subject}`}, ${plain(because)}.`,
   pair: (giver, subject) =>

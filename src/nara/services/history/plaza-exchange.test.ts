@@ -84,13 +84,13 @@ test("the subjects are partitioned among the neighbours, and valid events are st
   expect(runtime.ledger.count()).toBe(1);
 });
 
-test("an unsigned copy is dropped, and the signed original is still accepted", async () => {
+test("an unsigned copy is dropped without suspicion, and the signed original is still accepted", async () => {
   const { exchange, runtime, bob, teaseBy, respond } = await setUp();
   const original = teaseBy(bob, "carol");
   exchange.requestEvents(["bob"], ["carol"]);
   await respond("bob", [{ ...original, emitter: "", sig: "" }]);
   expect(runtime.ledger.count()).toBe(0);
-  expect(runtime.drops.of("unsigned")).toBe(1);
+  expect(runtime.drops.all()).toEqual([{ reason: "unsigned_history", count: 1 }]);
   exchange.requestEvents(["bob"], ["carol"]);
   await respond("bob", [original]);
   expect(runtime.ledger.get(original.id)).toEqual(original);

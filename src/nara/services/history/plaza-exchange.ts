@@ -9,6 +9,7 @@
 import type { DropReason } from "../../base/drops.ts";
 import { ok, type Result } from "../../base/result.ts";
 import { hashId } from "../../codec/hash-id.ts";
+import { isSigned } from "../../events/sync-event.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import { provenOnly } from "../../ledger/queries.ts";
 import {
@@ -108,7 +109,11 @@ export function createPlazaExchange(nara: ServiceContext) {
       return;
     }
     for (const [reason, count] of payload.drops) nara.drop(message, reason, count);
-    await nara.ingestion.ingest(payload.events, { path: "ledger-response" });
+    // An honest Go nara sends no signatures in this format, so their absence is not suspicious.
+    const signed = payload.events.filter(isSigned);
+    if (signed.length < payload.events.length)
+      nara.drop(message, "unsigned_history", payload.events.length - signed.length);
+    await nara.ingestion.ingest(signed, { path: "ledger-response" });
     pendingRequest.onResponse();
   });
   return { requestEvents };

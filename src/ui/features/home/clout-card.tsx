@@ -1,21 +1,27 @@
-/** Home's clout card: the nara's own clout, and who thinks most and least of it. */
+/** Home's clout card: the nara's own clout, who thinks most and least of it, and how to earn some. */
 
-import { createMemo, Index } from "solid-js";
+import { createMemo, Index, Show } from "solid-js";
+import { tenthsOf } from "../../../app/base/rounding.ts";
 import type { CloutOpinion } from "../../../app/view/view.ts";
 import { formatPoints } from "../../../locales/formats.ts";
 import { maxBootstrapPeers } from "../../../worker/protocol.ts";
 import { Face } from "../../components/creature.tsx";
+import { Prose } from "../../components/nara-name.tsx";
+import { isCutOff } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
-import { findExtremes } from "./extreme-opinions.ts";
+import { chooseCloutAction, findExtremes, knownClout } from "./clout-model.ts";
 
 /**
  * The card does not poll. But news takes a while to reach the neighbours, so after it has opened or
- * the clout has changed, it refetches their opinions once after each of these delays.
+ * the nara has acted or its clout has changed, it refetches their opinions once after each of these delays.
  */
 const followUpDelaysMs = [15_000, 120_000];
+
+/** Being seen to come online earns less than this, and a postcard or a good tease more. */
+const minEarnedPoints = 0.5;
 
 export const CloutCard = () => (
   <div class="clout-card">
@@ -24,55 +30,104 @@ export const CloutCard = () => (
   </div>
 );
 
-/** Shows the clout that the nara gives itself, and its main cause. Links to the ladder. */
+/** Shows the clout that the nara gives itself, its rank and its main cause. Links to the ladder. */
 const OwnClout = () => {
   const { view } = usePage().client;
   const texts = useTexts("clout");
-  const explanation = () => {
-    const cause = view.clout?.cause;
-    return cause === "nothing" ? texts.noneYet : cause && texts.because({ cause }, false);
+  const known = () => knownClout(view.clout, isCutOff(view));
+  const note = () => {
+    const { points = 0, cause } = view.clout ?? {};
+    if (tenthsOf(points) === 0) return undefined;
+    if (!known()) return texts.lastCount(formatPoints(points));
+    return cause && texts.because({ cause }, false);
   };
   return (
     <Link view="clout" class="fact">
       <span class="fact-label">
-        {texts.title}
-        {view.clout?.place ? ` · ${texts.place(view.clout.place, view.clout.naras)}` : ""}
+        <b>{texts.title}</b> {texts.meaning} <span class="clout-aside">{texts.subjective}</span>
       </span>{" "}
       <span class="fact-value" data-clout aria-busy={!view.clout?.isCurrent}>
-        {view.clout ? formatPoints(view.clout.points) : "…"}
+        {known() ? formatPoints(view.clout?.points ?? 0) : texts.notKnown}
       </span>{" "}
-      <span class="clout-cause">{explanation()}</span>
+      <span class="clout-notes">
+        <Show when={known()}>
+          {(clout) => <span>{texts.ownOpinion(clout().place, clout().naras)}</span>}
+        </Show>{" "}
+        <span class="clout-cause"><Prose text={note() ?? ""} /></span>
+      </span>
     </Link>
   );
 };
 
-/** Shows who thinks most and least of the user's nara. */
+/**
+ * Shows who thinks most and least of the user's nara. While the nara gives itself no clout, a way to
+ * earn some replaces all opinions but a clearly good one.
+ */
 export const ExtremeOpinions = () => {
   const { client, now } = usePage();
+  const { view } = client;
   const texts = useTexts("clout");
   const openedAtMs = now();
   const query = createQuery("listOpinionsOfMe", () => [], {
     key: "name",
     refetchOn() {
-      const { countedAtMs = 0, naras = 0 } = client.view.clout ?? {};
-      const quietMs = now() - Math.max(openedAtMs, countedAtMs);
+      const { countedAtMs = 0, naras = 0 } = view.clout ?? {};
+      const actedAtMs = view.activities.findLast(({ actor }) => actor === view.me.name)?.atMs ?? 0;
+      const changedAtMs = Math.max(countedAtMs, actedAtMs);
+      const quietMs = now() - Math.max(openedAtMs, changedAtMs);
       // Follow the arrival of the first neighbours, but not the coming and going of a crowd.
       const firstNaras = Math.min(naras, maxBootstrapPeers);
-      return [countedAtMs, firstNaras, followUpDelaysMs.filter((delayMs) => quietMs > delayMs)];
+      return [changedAtMs, firstNaras, followUpDelaysMs.filter((delayMs) => quietMs > delayMs)];
     },
   });
-  const extremes = createMemo(() => findExtremes(query.value() ?? []));
+  const offersAction = (): boolean =>
+    !isCutOff(view) &&
+    !view.preferences.readOnly &&
+    tenthsOf(knownClout(view.clout, isCutOff(view))?.points ?? 1) <= 0;
+  const extremes = createMemo(() => {
+    const opinions = query.error() || isCutOff(view) ? [] : findExtremes(query.value() ?? []);
+    const telling = opinions.filter(({ cause }) => cause !== "nothing");
+    return offersAction() ? telling.slice(0, 1).filter(({ points }) => points >= minEarnedPoints) : telling;
+  });
   return (
     <div class="clout-opinions">
-      <Index
-        each={query.error() ? [] : extremes()}
-        fallback={<Link view="network">{query.error() ?? texts.seeOpinions}</Link>}
-      >
-        {(opinion) => <Opinion of={opinion()} />}
-      </Index>
+      <Index each={extremes()}>{(opinion) => <Opinion of={opinion()} />}</Index>
+      <Show when={offersAction()}>
+        <Action />
+      </Show>
+      <Show when={extremes().length === 0}>
+        <Link view="network">{query.error() ?? texts.seeOpinions}</Link>
+      </Show>
     </div>
   );
 };
+
+/** Suggests a way to earn clout, and says for whom it will count. */
+const Action = () => {
+  const { client, names } = usePage();
+  const { view } = client;
+  const texts = useTexts("clout");
+  const action = createMemo(() => {
+    // A neighbour without a version has not sent its personality yet.
+    const awake = view.neighbours.filter(({ online, version }) => online === "ONLINE" && version);
+    const canSendPostcard = view.mesh.address !== undefined && view.mesh.peers > 0;
+    return chooseCloutAction(view.me.personality, names.peopleFirst(awake), canSendPostcard);
+  });
+  const note = ({ type, objection } = action()): string =>
+    objection ? texts.actionNotes.others(objection) : texts.actionNotes[type];
+  return (
+    <Link view={viewsOfActions[action().type]} subject={action().name ?? ""} class="clout-action">
+      <span>
+        <strong>
+          <Prose text={texts.actions[action().type](names.shownName(action().name ?? ""))} />
+        </strong>{" "}
+        <small>{note()}</small>
+      </span>
+    </Link>
+  );
+};
+
+const viewsOfActions = { postcard: "post", tease: "nara", invite: "invite" } as const;
 
 /** The first sentence of an opinion's explanation, which links to the rest. */
 const Opinion = (props: { readonly of: CloutOpinion }) => {
@@ -87,7 +142,7 @@ const Opinion = (props: { readonly of: CloutOpinion }) => {
           <b>{formatPoints(props.of.points)}</b>,
           props.of.isGuess,
         )}{" "}
-        <small>{texts.because(props.of, !props.of.isGuess)}</small>
+        <small><Prose text={texts.because(props.of, !props.of.isGuess)} /></small>
       </span>
     </NetworkLink>
   );

@@ -6,7 +6,7 @@
 import { createSignal, Show } from "solid-js";
 import type { CloutPlace } from "../../../app/view/view.ts";
 import { formatPoints } from "../../../locales/formats.ts";
-import { storesPostcards, storesSocial } from "../../../worker/protocol.ts";
+import { listBlindSpots } from "../../../worker/protocol.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Bar } from "../../components/controls.tsx";
 import { Face } from "../../components/creature.tsx";
@@ -29,12 +29,13 @@ export const Clout = () => {
   // would be based on incomplete data.
   const shown = () => (client.view.clout?.isCurrent ? ladder.value() : undefined);
   const hasClout = () => shown()?.steps.some(({ place }) => place > 0);
-  const taste = (): string => {
-    const { personality } = client.view.me;
-    const postcards =
-      storesPostcards(personality) || client.lacks("mesh") ? "" : texts.ignoresPostcards;
-    return `${postcards} ${storesSocial(personality, "tease", "random") ? "" : texts.ignoresTeases}`;
-  };
+  const blindSpots = (): string =>
+    listBlindSpots(
+      client.view.me.personality,
+      ({ topic }) => topic === "tease" || !client.lacks("mesh"),
+    )
+      .map((spot) => texts.blindSpot(undefined, spot))
+      .join(" ");
   const status = (): string => {
     const { clout } = client.view;
     if (!clout?.isCurrent) return texts.catchingUp;
@@ -48,6 +49,9 @@ export const Clout = () => {
       </p>
       <p class="help">{client.lacks("mesh") ? texts.explanationWithoutMesh : texts.explanation}</p>
       <ExtremeOpinions />
+      <p class="help">
+        {texts.ownTaste} {blindSpots()}
+      </p>
       <Show when={hasClout()}>
         <ol class="ladder">
           <Rows each={shown()?.steps}>
@@ -55,9 +59,6 @@ export const Clout = () => {
           </Rows>
         </ol>
       </Show>
-      <p class="help">
-        {texts.ownTaste} {taste()}
-      </p>
     </Dialog>
   );
 };
@@ -107,7 +108,14 @@ const Reasons = (props: { readonly step: CloutPlace }) => {
   return (
     <div class="step-reasons">
       <Show when={query.value()} fallback={query.error()}>
-        {(opinion) => <OpinionReasons {...pair} opinion={opinion()} points={props.step.points} />}
+        {(opinion) => (
+          <OpinionReasons
+            {...pair}
+            me={pair.giver}
+            opinion={opinion()}
+            points={props.step.points}
+          />
+        )}
       </Show>
       <NetworkLink select={pair}>{texts.compare}</NetworkLink>
     </div>

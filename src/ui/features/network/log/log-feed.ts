@@ -13,12 +13,12 @@ import type { EventQuery, RecalledPage } from "../../../../app/view/view.ts";
 import { BoundedMap } from "../../../../nara/base/bounded-map.ts";
 import type { TracedMessage, TracedOrigin } from "../../../../nara/runtime/trace.ts";
 import type { ShownResult } from "../../../connection/nara-client.ts";
-import { type LogItem, type TracedDrop, toDroppedItem, toStoredItem } from "./log-items.ts";
+import { type LogItem, type TracedDrop, toDroppedItem, toRecalledItem } from "./log-items.ts";
 
 export interface LogState {
   /** Newest first. */
   readonly items: readonly LogItem[];
-  /** The number of items that are events in the ledger. */
+  /** The number of items that the nara has supplied from its memory. */
   readonly storedCount: number;
   /** How much of the ledger has been searched. */
   readonly loaded: "nothing" | "part" | "all";
@@ -100,7 +100,7 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
 
   const publishItems = (): void =>
     publish({
-      items: [...stored.values(), ...listedUnstored]
+      items: [...stored.values(), ...listedUnstored.filter(({ key }) => !stored.has(key))]
         .filter(({ atMs }) => end === undefined || atMs >= end.atMs)
         .sort((a, b) => b.atMs - a.atMs),
       storedCount: stored.size,
@@ -142,7 +142,7 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
   };
 
   const append = ({ entries, cursor }: RecalledPage): void => {
-    for (const event of entries) stored.set(event.id, toStoredItem(event));
+    for (const event of entries) stored.set(event.id, toRecalledItem(event));
     end = cursor === undefined ? undefined : { cursor, atMs: entries.at(-1)?.atMs ?? 0 };
   };
 
@@ -217,7 +217,7 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
           recordMessage(entry.type, entry.atMs, entry.message);
         if (entry.type === "forgotten") changes.set(entry.event.id, undefined);
         if (entry.type === "stored")
-          recordStored(toStoredItem({ ...entry.event, arrival: entry.origin }));
+          recordStored(toRecalledItem({ ...entry.event, arrival: entry.origin }));
       }
       const hasOverflowed = changes.size > maxLiveEvents;
       if (hasOverflowed) changes.clear();

@@ -13,7 +13,7 @@ export type LoggedEvent = RecalledEvent & TracedEvent;
  * An event or a message, and what the nara did with it. A drop is `ignored` if it occurs in normal
  * operation, and `rejected` if it indicates a broken or hostile sender.
  *
- * Only a stored event has its id as the key, because a forgery can copy the id of a real event.
+ * Only a stored or verified event has its id as the key, because a forgery can copy the id of a real event.
  */
 export type LogItem = { readonly key: string; readonly atMs: number } & (
   | { readonly outcome: "stored"; readonly event: LoggedEvent }
@@ -23,7 +23,7 @@ export type LogItem = { readonly key: string; readonly atMs: number } & (
       readonly event: LoggedEvent;
     }
   | {
-      readonly outcome: "rejected";
+      readonly outcome: "ignored" | "rejected";
       readonly reason: DropReason;
       readonly event?: undefined;
       readonly message: TracedMessage;
@@ -48,11 +48,12 @@ export interface Group {
   readonly items: readonly LogItem[];
 }
 
-export const toStoredItem = (event: LoggedEvent): LogItem => ({
+/** Returns the item for an event that the nara has: in its ledger, or among those it has ignored. */
+export const toRecalledItem = (event: LoggedEvent): LogItem => ({
   key: event.id,
   atMs: event.atMs,
-  outcome: "stored",
   event,
+  ...(event.objection ? { outcome: "ignored", reason: "filtered" } : { outcome: "stored" }),
 });
 
 export const categoryOf = (event: TracedEvent | undefined): EventCategory | undefined =>
@@ -71,12 +72,15 @@ export function toDroppedItem(drop: TracedDrop): DroppedItem | undefined {
   const { reason, atMs } = drop;
   if ("message" in drop) {
     const { message } = drop;
+    // All responses share one row, because each says the same about the deployment.
+    if (reason === "unsigned_history")
+      return { key: reason, atMs, outcome: "ignored", reason, message };
     const key = [atMs, message.kind, message.peer, reason].join(".");
     return isSuspicious(reason) ? { key, atMs, outcome: "rejected", reason, message } : undefined;
   }
   if (repeats.includes(reason)) return undefined;
   const event = { ...drop.event, arrival: drop.origin };
-  const key = `${event.id}.${reason}`;
+  const key = event.objection && !event.isHearsay ? event.id : `${event.id}.${reason}`;
   // A false timestamp must neither bury a rejected event nor keep an ignored one at the top.
   return isSuspicious(reason)
     ? { key, atMs, outcome: "rejected", reason, event }

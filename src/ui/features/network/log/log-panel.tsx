@@ -14,7 +14,7 @@ import { Panel, Principle, QueryError } from "../base/panel.tsx";
 import type { PanelProps } from "../base/source.ts";
 import { CategoryFilter, type LogCategory, SearchField } from "./log-controls.tsx";
 import { createLogFeed, emptyLog } from "./log-feed.ts";
-import { type Group, groupItems, type LogItem, messagesKind, toStoredItem } from "./log-items.ts";
+import { type Group, groupItems, type LogItem, messagesKind, toRecalledItem } from "./log-items.ts";
 import { LogList } from "./log-list.tsx";
 import { GroupRow, ItemDetails, ItemRow } from "./log-rows.tsx";
 import { matchesItem, parseSearch } from "./log-search.ts";
@@ -88,10 +88,7 @@ export const LogPanel = (props: PanelProps) => {
     const key = pinnedKey();
     if (key === undefined) return undefined;
     const event = explanation()?.value();
-    if (!event) return feed.findUnstored(key);
-    return event.isStored
-      ? toStoredItem(event)
-      : { key, atMs: event.atMs, outcome: "ignored", reason: "filtered", event };
+    return event ? toRecalledItem(event) : feed.findUnstored(key);
   });
   createEffect(on(pinnedKey, (key) => key && scroller?.scrollTo(0, 0)));
   const toggle = ({ key }: LogItem): void => {

@@ -18,6 +18,7 @@ import {
   describeEffect,
   describeItem,
   describeJourney,
+  describeJourneyOutcome,
   describeOutcome,
   describeRoute,
   describeSignature,
@@ -66,7 +67,7 @@ export const GroupRow = (props: GroupProps) => {
               picture={<Face name={faceOf(journey().summary)} size={28} />}
               note={
                 <>
-                  {texts.eventCount(props.group.items.length)} <span class="log-chevron" />
+                  <Prose text={describeJourneyOutcome(props.group, props.wording)} /> <span class="log-chevron" />
                 </>
               }
             >
@@ -185,7 +186,7 @@ export const ItemDetails = (props: DetailsProps) => {
           )}
         </Show>
         <Fact name={texts.facts.route} values={[route(props)]} />
-        <Show when={props.item.event || props.item.outcome === "rejected"}>
+        <Show when={props.item.event || "reason" in props.item}>
           <Fact name={texts.facts.effect} values={effects()} />
         </Show>
         <Show

@@ -27,6 +27,7 @@ export function parseSearch(
   const keyedTexts = [
     ...jokesByKey(catalogue.jokes),
     ...Object.entries(texts.remarks),
+    ...Object.entries(texts.traits),
     ["heartbeat", texts.heartbeats] as const,
     ...sentences.map(([type, sentence]) => [type, sentence(blankFacts)] as const),
     ...labels.map(([key, label]) => [key, label(blankFacts.actor)] as const),

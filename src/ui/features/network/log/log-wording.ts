@@ -1,6 +1,6 @@
 /** Puts the items of the event log into words. */
 
-import { namesOf } from "../../../../app/activity/activity.ts";
+import { isOneOf, namesOf } from "../../../../app/activity/activity.ts";
 import type { Journey } from "../../../../app/activity/journeys.ts";
 import type { EventView, Personality } from "../../../../app/view/view.ts";
 import type { Catalogue } from "../../../../locales/catalogue.ts";
@@ -13,7 +13,7 @@ import type { ShownName } from "../../../../shared/display-name.ts";
 import type { NaraNames } from "../../../naras/names.ts";
 import { isNotableOwnIdea } from "../../../naras/names.ts";
 import type { NetworkTexts } from "../base/network-texts.ts";
-import type { DroppedItem, LoggedEvent, LogItem } from "./log-items.ts";
+import type { DroppedItem, Group, LoggedEvent, LogItem } from "./log-items.ts";
 
 export interface LogWording {
   readonly texts: NetworkTexts["log"];
@@ -27,6 +27,7 @@ export interface LogWording {
 export function describeItem(item: LogItem, wording: LogWording): Phrase {
   const { texts, names } = wording;
   if (item.event === undefined) {
+    if (item.outcome === "ignored") return plain(texts.unsignedHistory.sentence);
     const { kind, peer } = item.message;
     return (item.outcome === "sent" ? texts.sentMessage : texts.message)(
       kind,
@@ -34,7 +35,7 @@ export function describeItem(item: LogItem, wording: LogWording): Phrase {
     );
   }
   const sentence = describeReport(item.event, wording);
-  const doubts = { stored: texts.hearsay, ignored: texts.unchecked, rejected: texts.claim };
+  const doubts = { stored: texts.hearsay, ignored: texts.overheard, rejected: texts.claim };
   return item.event.isHearsay ? doubts[item.outcome](sentence) : sentence;
 }
 
@@ -98,11 +99,25 @@ export function remarkOn(
 /** Returns the note at the end of a row: how the item arrived, or why it was dropped. */
 export function describeOutcome(item: LogItem, wording: LogWording): ShownText {
   const { texts, names } = wording;
-  if ("reason" in item)
-    return texts[item.outcome](describeReason(item.reason, item.event?.objection, wording));
+  if (item.outcome === "ignored" && item.event === undefined) return texts.unsignedHistory.note;
+  if (item.event?.objection) {
+    const { arrival, objection } = item.event;
+    return texts.notRemembered(texts.traits[objection], arrival?.path === "own");
+  }
+  if ("reason" in item) return texts[item.outcome](wording.catalogue.drops.meanings[item.reason]);
   if (item.event === undefined) return texts.transports[item.message.transport];
   const { arrival } = item.event;
+  if (arrival?.path === "own" && isOneOf(item.event, ["tease", "wave", "stamp"])) return texts.remembered;
   return arrival ? texts.paths[arrival.path](senderOf(arrival, names)) : "";
+}
+
+/** Returns the note at the end of a postcard's row: how much of the journey the nara remembers. */
+export function describeJourneyOutcome({ items }: Group, wording: LogWording): ShownText {
+  const count = items.filter(({ outcome }) => outcome === "stored").length;
+  const item = items.find(({ event }) => event?.arrival?.path === "own") ?? items[0];
+  return count === 0 && item
+    ? describeOutcome(item, wording)
+    : wording.texts.rememberedCount(count);
 }
 
 /** Returns in a few words why an item was dropped. */
@@ -117,6 +132,7 @@ export function explainDrop(
   item: DroppedItem,
   { texts, catalogue, names, me }: LogWording,
 ): ShownText {
+  if (item.reason === "unsigned_history") return texts.unsignedHistory.effect;
   const trait = item.event?.objection;
   return trait
     ? texts.effects.filtered(names.shownName(me.name), trait, me.personality[trait])

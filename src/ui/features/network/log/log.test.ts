@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { activityOf } from "../../../../app/activity/event-activity.ts";
+import { activityOf, toActivity } from "../../../../app/activity/event-activity.ts";
 import { eventPage } from "../../../../app/services/recall/event-pages.ts";
 import type { TraceBatch } from "../../../../app/view/trace-view.ts";
 import { loadCatalogue } from "../../../../locales/catalogue.ts";
@@ -13,6 +13,7 @@ import { heartbeatPayload } from "../../../../nara/events/social.ts";
 import { newSyncEvent, type SyncEvent } from "../../../../nara/events/sync-event.ts";
 import { createLedger } from "../../../../nara/ledger/ledger.ts";
 import { addEvent } from "../../../../nara/testing/add-event.ts";
+import { createIgnoredEvents } from "../../../../nara/trust/ingestion.ts";
 import { findObjectingTrait } from "../../../../nara/trust/personality-filter.ts";
 import { realName } from "../../../../shared/display-name.ts";
 import { sampleEvent } from "../../../testing/sample-event.ts";
@@ -53,7 +54,9 @@ async function openLog(history: readonly SyncEvent[] = []) {
   const nara = {
     ledger,
     me: wording.me,
-    ingestion: { arrivalOf: () => zine },
+    personality: wording.me.personality,
+    ignoredEvents: createIgnoredEvents("me"),
+    ingestion: { arrivalOf: (id: string) => (ledger.has(id) ? zine : undefined) },
   };
   for (const event of history) addEvent(ledger, event);
   const feed = createLogFeed({
@@ -73,6 +76,7 @@ async function openLog(history: readonly SyncEvent[] = []) {
   const log = {
     feed,
     ledger,
+    ignoredEvents: nara.ignoredEvents,
     trace,
     state: emptyLog,
     isHeld: false,
@@ -210,7 +214,33 @@ describe("the rows", () => {
     const log = await openLog();
     for (let copy = 0; copy < 2; copy++) log.drop(social(1, "ann", reason, type), "filtered");
     await log.settle();
-    expect(log.lines()).toEqual([expect.stringContaining(`ignored: ${trait}`)]);
+    expect(log.lines()).toEqual([
+      expect.stringMatching(`^Overheard: .* [|] ${trait} to remember it$`),
+    ]);
+  });
+
+  test("the user's ignored tease is listed once, whether or not the log was open", async () => {
+    const log = await openLog();
+    const tease = { ...social(1, "me"), emitter: "me" };
+    log.ignoredEvents.add(tease);
+    const expected = ["me teases bob | sent, but too chill to remember it"];
+    await log.search("teases");
+    expect(log.lines()).toEqual(expected);
+    const event = { ...toActivity(tease, "me", false), objection: "chill" } as const;
+    log.trace({ type: "dropped", atMs: 1, origin: { path: "own" }, reason: "filtered", event });
+    await log.settle();
+    expect(log.lines()).toEqual(expected);
+  });
+
+  test("the unsigned history of all Go naras is one row that is not a rejection", async () => {
+    const log = await openLog();
+    for (const [atMs, peer] of ["ann", "bob"].entries()) {
+      const message = { kind: "ledger-response", transport: "plaza", peer } as const;
+      log.trace({ type: "dropped", atMs, reason: "unsigned_history", message });
+    }
+    await log.settle();
+    expect(log.state.items).toMatchObject([{ outcome: "ignored" }]);
+    expect(log.lines()).toEqual([expect.stringContaining("needs the mesh")]);
   });
 
   test("a dropped message appears only if it is suspicious", async () => {

@@ -15,6 +15,8 @@ const event = {
 const opinionFrom = (values: readonly number[]): OpinionExplanation => ({
   basis: "own",
   cause: "news",
+  ignores: undefined,
+  blindSpots: { giver: [], own: [] },
   reasons: [],
   contrast: undefined,
   traits: undefined,

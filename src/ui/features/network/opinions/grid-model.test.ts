@@ -13,10 +13,13 @@ const crowd = Array.from({ length: 100 }, (_, index) => ({
   isBootstrapPeer: index >= 93,
 }));
 const residents = crowd.slice(93).map(({ name }) => name);
+const nobody = () => false;
 
 test("the pages cover all naras, and each has the selected nara and the residents' rows", () => {
-  const { pages } = selectAxes("me", crowd, "nara-5", 0);
-  const all = Array.from({ length: pages }, (_, page) => selectAxes("me", crowd, "nara-5", page));
+  const { pages } = selectAxes("me", crowd, "nara-5", 0, nobody);
+  const all = Array.from({ length: pages }, (_, page) =>
+    selectAxes("me", crowd, "nara-5", page, nobody),
+  );
   expect(new Set(all.flatMap(({ subjects }) => subjects)).size).toBe(101);
   for (const { givers, subjects } of all) {
     expect(givers.slice(0, 9)).toEqual(["nara-5", "me", ...residents]);
@@ -24,8 +27,16 @@ test("the pages cover all naras, and each has the selected nara and the resident
   }
 });
 
+test("people who are online come before the residents, in rows and in columns", () => {
+  const naras = [...crowd, { name: "asleep", online: "OFFLINE" as const, isBootstrapPeer: false }];
+  const isPerson = (name: string) => ["nara-50", "asleep"].includes(name);
+  const { givers, subjects } = selectAxes("me", naras, undefined, 0, isPerson);
+  expect(givers).toEqual(["me", "nara-50", ...residents]);
+  expect(subjects).toEqual(givers.slice(0, 8));
+});
+
 test("an unknown selection and a page that no longer exists are ignored", () => {
-  expect(selectAxes("me", [], "nobody", 3)).toEqual({
+  expect(selectAxes("me", [], "nobody", 3, nobody)).toEqual({
     page: 0,
     pages: 1,
     givers: ["me"],

@@ -22,14 +22,16 @@ const columnsPerPage = 8;
 
 /**
  * Chooses the naras of one page. The selected nara and the watched nara are on every page, and so
- * are the residents' rows, because they are real. The order does not depend on clout, so that
- * cells stay in place while their values change.
+ * are the residents' rows, because they are real. People who are online come first, and then the
+ * residents. The order does not depend on clout, so that cells stay in place while their values
+ * change.
  */
 export function selectAxes(
   me: string,
   neighbours: readonly Pick<NeighbourView, "name" | "online" | "isBootstrapPeer">[],
   selected: string | undefined,
   wantedPage: number,
+  isPerson: (name: string) => boolean,
 ) {
   const pinned = [...neighbours.map(({ name }) => name).filter((name) => name === selected), me];
   const others = neighbours
@@ -41,6 +43,7 @@ export function selectAxes(
     }))
     .sort(
       (a, b) =>
+        Number(b.isOnline && isPerson(b.name)) - Number(a.isOnline && isPerson(a.name)) ||
         Number(b.isBootstrapPeer) - Number(a.isBootstrapPeer) ||
         Number(b.isOnline) - Number(a.isOnline) ||
         (a.name < b.name ? -1 : 1),

@@ -4,7 +4,6 @@ import { Show } from "solid-js";
 import type { CloutOpinion } from "../../../../app/view/view.ts";
 import { formatPoints } from "../../../../locales/formats.ts";
 import type { Phrase } from "../../../../locales/phrase.ts";
-import { storesPostcards } from "../../../../worker/protocol.ts";
 import { Fold } from "../../../components/controls.tsx";
 import { Face } from "../../../components/creature.tsx";
 import { Prose } from "../../../components/nara-name.tsx";
@@ -43,7 +42,7 @@ export const OpinionDetails = (props: OpinionDetailsProps) => {
       shownName(other.name),
       shownName(subject),
       formatPoints(other.points),
-      because(other, other.name !== me.name),
+      because(other, other.name !== me.name, shownName(me.name)),
     );
   return (
     <>
@@ -70,12 +69,14 @@ export const OpinionDetails = (props: OpinionDetailsProps) => {
                 </p>
               }
             >
-              <OpinionReasons {...props.pair} opinion={opinion()} points={points() ?? 0} />
+              <OpinionReasons
+                {...props.pair}
+                me={me.name}
+                opinion={opinion()}
+                points={points() ?? 0}
+              />
               <p class="soft">
-                <Prose text={texts.bases[opinion().basis](shownName(giver))} />{" "}
-                <Show when={!storesPostcards(me.personality)}>
-                  <Prose text={texts.blindSpot(shownName(me.name))} />
-                </Show>
+                <Prose text={texts.bases[opinion().basis](shownName(giver))} />
               </p>
               <Show when={opinion().contrast}>
                 {(other) => (

@@ -16,11 +16,11 @@ export const pollIntervalMs = 5000;
 
 export const OpinionsPanel = (props: PanelProps) => {
   const texts = useNetworkTexts("opinions");
-  const { shownName } = useDisplay().names;
+  const { shownName, isPerson } = useDisplay().names;
   const { view } = props.source;
   const [page, setPage] = createSignal(0);
   const axes = createMemo(() =>
-    selectAxes(view.me.name, view.neighbours, props.selection.nara, page()),
+    selectAxes(view.me.name, view.neighbours, props.selection.nara, page(), isPerson),
   );
   const selected = createMemo(() => axes().subjects.find((name) => name === props.selection.nara));
   // The query's store reconciles its result in place, so it must not share arrays with `axes`.
