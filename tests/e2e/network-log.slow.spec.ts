@@ -8,6 +8,7 @@ import {
   type SyncEvent,
   signSyncEvent,
 } from "../../src/nara/events/sync-event.ts";
+import { writeLedgerResponse } from "../../src/nara/sync/legacy-ledger.ts";
 import { axeViolationsOf } from "./support/axe.ts";
 import { startBroker } from "./support/broker.ts";
 import {
@@ -100,6 +101,38 @@ test("the log streams, holds still, exposes forgeries and finds residents", asyn
 
     await openView(page, "/network?event=unknown");
     await expect(page.getByText("doesn't remember this event")).toBeVisible();
+  } finally {
+    await plaza.endAsync();
+    await server.stop();
+    await broker.stop();
+  }
+});
+
+test("without a mesh route, a Go nara's unsigned history is one neutral row", async ({ page }) => {
+  const broker = await startBroker();
+  const server = await startServer("--plaza", broker.url, "--residents", "0");
+  const plaza = await connectAsync(broker.url, { protocolVersion: 4, reconnectPeriod: 0 });
+  try {
+    const me = await visitAfterBirth(page, server.url);
+    await expect(page.getByRole("link", { name: "Bring a friend" })).toBeVisible();
+    await openView(page, "/network");
+    const rows = page.getByRole("log").getByRole("listitem");
+    await expect(rows.filter({ hasText: "says hey there" })).toBeVisible();
+
+    const payload = { type: "tease", actor: "zoe", target: me, reason: "comeback" };
+    const history = [1, 2, 3].map((ms) => newSyncEvent("social", nsOfMs(Date.now() - ms), payload));
+    const response = writeLedgerResponse({ from: me, subjects: [me] }, history, "zoe");
+    plaza.on("message", () => plaza.publish(`nara/ledger/${me}/response`, response));
+    await plaza.subscribeAsync("nara/ledger/zoe/request");
+    const zoe = keyPairOf(1);
+    const hello = { From: "zoe", PublicKey: Buffer.from(zoe.publicKey).toString("base64") };
+    const heyThere = newSyncEvent("hey-there", nsOfMs(Date.now()), hello);
+    await plaza.publishAsync(
+      "nara/plaza/hey_there",
+      encodeSyncEvent(signSyncEvent(heyThere, "zoe", zoe)),
+    );
+    await expect(rows.filter({ hasText: "needs the mesh" })).toHaveCount(1, { timeout: 90_000 });
+    await expect(rows.filter({ hasText: "rejected" })).toHaveCount(0);
   } finally {
     await plaza.endAsync();
     await server.stop();

@@ -213,15 +213,14 @@ export const clout = {
   actions: {
     postcard: () => "Send a postcard",
     tease: (name: ShownName) => phrase`Tease ${name}`,
-    invite: () => "Invite a friend",
+    invite: () => "Bring a friend",
   },
   /** Whose opinion the action will change. */
   actionNotes: {
     postcard: "Each stop on its way earns clout.",
     tease: "A joke that lands earns clout.",
     invite: "Clout needs someone who enjoys a tease.",
-    others: (trait: BlindSpot["trait"]) =>
-      `Others will count it, but yours is ${traits[trait]}.`,
+    others: (trait: BlindSpot["trait"]) => `Others will count it, but yours is ${traits[trait]}.`,
   },
   rank: (place: number, naras: number) =>
     `You're ${ordinal(place)} of ${naras} in your nara's own eyes.`,

@@ -179,7 +179,7 @@ export const clout: typeof english.clout = {
   actions: {
     postcard: () => "Envía una postal",
     tease: (name) => phrase`Bromea con ${name}`,
-    invite: () => "Invita a un amigo",
+    invite: () => "Trae a un amigo",
   },
   actionNotes: {
     postcard: "Cada parada del viaje da fama.",
@@ -194,7 +194,8 @@ export const clout: typeof english.clout = {
   explanationWithoutMesh:
     "Las buenas bromas dan fama. La de todos se va apagando con los días, duerman o no.",
   ownTaste: "Cada nara tiene sus gustos. Así lo ve el tuyo.",
-  blindSpot: (name, spot) => phrase`${name ? phrase`${name} no` : plain("No")} ${plain(forgets(spot))}.`,
+  blindSpot: (name, spot) =>
+    phrase`${name ? phrase`${name} no` : plain("No")} ${plain(forgets(spot))}.`,
   missing: (me, spot) => phrase`${me} no ${plain(forgets(spot))}, así que aquí puede faltar algo.`,
   catchingUp: "Poniéndose al día con los vecinos…",
   nobodyHasClout: "Para tu nara, nadie tiene fama todavía.",

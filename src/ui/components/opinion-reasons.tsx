@@ -7,7 +7,7 @@ import { createMemo, Index, Show } from "solid-js";
 import { roundTerms, tenthsOf } from "../../app/base/rounding.ts";
 import type { CloutReason, OpinionExplanation } from "../../app/view/view.ts";
 import { withSign } from "../../locales/formats.ts";
-import { type Phrase, joined, phrase, plain, type ShownText } from "../../locales/phrase.ts";
+import { joined, type Phrase, phrase, plain, type ShownText } from "../../locales/phrase.ts";
 import { useDisplay, useTexts } from "../context/display-context.ts";
 import { Prose } from "./nara-name.tsx";
 import "./opinion-reasons.css";

@@ -232,7 +232,10 @@ test("a tease that this nara has sent but ignores explains both its own opinion 
 
 test("a shy nara puts a high opinion down to its postcard rather than to its tease", () => {
   const { nara, giver } = createAnn(10);
-  for (const payload of [{ ...postcard, actor: "ann" }, { ...tease, reason: "random" }])
+  for (const payload of [
+    { ...postcard, actor: "ann" },
+    { ...tease, reason: "random" },
+  ])
     nara.ignoredEvents.add(newSyncEvent("social", nara.clock.nowNs(), payload));
   expect(explainOpinion(giver("twin", new Map([["ann", 3]])), "ann", nara)).toMatchObject({
     cause: "postcard",

@@ -136,9 +136,9 @@ const countedAtS = (giver: OpinionGiver, subject: string, { me, clock }: Opinion
 
 /** Returns the ignored events that would count for the subject in the eyes of other naras. */
 const ignoredAbout = (subject: string, { ignoredEvents }: OpinionDeps) =>
-  ignoredEvents.all().flatMap((event) =>
-    event.kind === "social" && event.payload.actor === subject ? event : [],
-  );
+  ignoredEvents
+    .all()
+    .flatMap((event) => (event.kind === "social" && event.payload.actor === subject ? event : []));
 
 const toGroup = ({ payload: { type, reason }, tsNs }: SyncEventOf<"social">): CloutGroup => ({
   type,

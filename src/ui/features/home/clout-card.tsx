@@ -53,7 +53,9 @@ const OwnClout = () => {
         <Show when={known()}>
           {(clout) => <span>{texts.ownOpinion(clout().place, clout().naras)}</span>}
         </Show>{" "}
-        <span class="clout-cause"><Prose text={note() ?? ""} /></span>
+        <span class="clout-cause">
+          <Prose text={note() ?? ""} />
+        </span>
       </span>
     </Link>
   );
@@ -87,7 +89,9 @@ export const ExtremeOpinions = () => {
   const extremes = createMemo(() => {
     const opinions = query.error() || isCutOff(view) ? [] : findExtremes(query.value() ?? []);
     const telling = opinions.filter(({ cause }) => cause !== "nothing");
-    return offersAction() ? telling.slice(0, 1).filter(({ points }) => points >= minEarnedPoints) : telling;
+    return offersAction()
+      ? telling.slice(0, 1).filter(({ points }) => points >= minEarnedPoints)
+      : telling;
   });
   return (
     <div class="clout-opinions">
@@ -142,7 +146,9 @@ const Opinion = (props: { readonly of: CloutOpinion }) => {
           <b>{formatPoints(props.of.points)}</b>,
           props.of.isGuess,
         )}{" "}
-        <small><Prose text={texts.because(props.of, !props.of.isGuess)} /></small>
+        <small>
+          <Prose text={texts.because(props.of, !props.of.isGuess)} />
+        </small>
       </span>
     </NetworkLink>
   );

@@ -67,7 +67,8 @@ export const GroupRow = (props: GroupProps) => {
               picture={<Face name={faceOf(journey().summary)} size={28} />}
               note={
                 <>
-                  <Prose text={describeJourneyOutcome(props.group, props.wording)} /> <span class="log-chevron" />
+                  <Prose text={describeJourneyOutcome(props.group, props.wording)} />{" "}
+                  <span class="log-chevron" />
                 </>
               }
             >

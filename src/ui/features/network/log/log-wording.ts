@@ -107,7 +107,8 @@ export function describeOutcome(item: LogItem, wording: LogWording): ShownText {
   if ("reason" in item) return texts[item.outcome](wording.catalogue.drops.meanings[item.reason]);
   if (item.event === undefined) return texts.transports[item.message.transport];
   const { arrival } = item.event;
-  if (arrival?.path === "own" && isOneOf(item.event, ["tease", "wave", "stamp"])) return texts.remembered;
+  if (arrival?.path === "own" && isOneOf(item.event, ["tease", "wave", "stamp"]))
+    return texts.remembered;
   return arrival ? texts.paths[arrival.path](senderOf(arrival, names)) : "";
 }
 
