@@ -191,7 +191,7 @@ test("a smaller capacity evicts events immediately, and is reported in the next 
   alice.setMemory({ ...memoryProfile("custom"), maxEvents: 2 });
   expect(alice.view().memory).toMatchObject({ mode: "custom", capacity: 2, held: 2 });
   const { series } = await unwrap(alice.describeMemory(null));
-  expect(series.map(({ fate }) => fate)).toContain("capacity");
+  expect(series.map(({ fate }) => fate)).toContain("forgotten");
   await clock.pass({ minutes: 10 });
   expect(published("nara/newspaper", "alice").at(-1)).toMatchObject({
     Status: { memory_mode: "custom", memory_max_events: 2 },

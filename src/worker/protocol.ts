@@ -8,8 +8,6 @@ export {
   categoryOfKind,
   type EventCategory,
   eventCategories,
-  type MemoryTier,
-  memoryTiers,
 } from "../app/base/event-categories.ts";
 export { compareHands, handIcons, hands } from "../app/base/hands.ts";
 export type { QueuedPostcard } from "../app/device/postcard-outbox.ts";
@@ -27,6 +25,7 @@ export { nicknameLimit, postcardLimit } from "../nara/codec/written-text.ts";
 export { stamps } from "../nara/events/gestures.ts";
 export { founderOf, trendNameOf } from "../nara/identity/appearance.ts";
 export { maxMemoryEvents, minPageMemoryEvents } from "../nara/identity/host.ts";
+export { type MemoryTier, memoryTiers } from "../nara/ledger/memory-tiers.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";
 export { buildId } from "../shared/build-id.ts";
 export type {

@@ -41,7 +41,8 @@ test("shrinking the ledger shows what was forgotten", async ({ page }) => {
   await expect(hollowDots.first()).toBeVisible();
   await expect(memory).toContainText(/Up to \d+ events per dot/);
   await memory.getByRole("button", { name: "Table" }).click();
-  await expect(memory.getByRole("row", { name: /^sightings/ })).toContainText("memory full");
+  const sightings = memory.getByRole("row", { name: /^sightings/ });
+  await expect(sightings.getByRole("cell").last()).toHaveText(/^[1-9]\d* .* old$/);
   expect.soft(await axeViolationsOf(page)).toEqual([]);
 
   await page.goto(new URL("/settings?network", server.url).href);

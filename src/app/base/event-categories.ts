@@ -14,17 +14,3 @@ export const categoryOfKind: Readonly<Record<EventKindName, EventCategory>> = {
   ping: "ping",
   service: "social",
 };
-
-/**
- * What a full ledger forgets, from first to last. `stranger` covers events that mention a nara whose
- * key is unknown, and each other tier is one eviction priority.
- */
-export const memoryTiers = [
-  "stranger",
-  "ping",
-  "sighting",
-  "social",
-  "presence",
-  "milestone",
-] as const;
-export type MemoryTier = (typeof memoryTiers)[number];

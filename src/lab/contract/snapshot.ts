@@ -1,11 +1,11 @@
 /** The state of a run as plain data, including what no single nara can see. */
 
-import type { MemoryTier } from "../../app/base/event-categories.ts";
 import type { TracedEvent } from "../../app/view/trace-view.ts";
 import type { NeighbourView } from "../../app/view/view.ts";
 import type { DropReason } from "../../nara/base/drops.ts";
 import type { ErrorsOf } from "../../nara/base/failure.ts";
 import type { TracedMessage } from "../../nara/base/tracer.ts";
+import type { MemoryTier } from "../../nara/ledger/memory-tiers.ts";
 import type { CommandsOf } from "../../nara/runtime/service-api.ts";
 import type { TracedOrigin } from "../../nara/runtime/trace.ts";
 import type { BallotError } from "../../nara/services/checkpoints/checkpoints-view.ts";

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { characters } from "../../app/base/characters.ts";
-import { memoryTierOf } from "../../app/services/memory/memory-tier.ts";
 import { castNamed } from "../contract/script.ts";
 import { createRun } from "./run.ts";
 
@@ -60,7 +59,7 @@ test("a nara's memory shows what its ledger holds, and what it has evicted", asy
   expect(memory().forgotten).toEqual({ ping, social: 2 });
   const tiers = ledger
     .events()
-    .map((event) => memoryTierOf(event, ledger.trustOf(event.id)!.proof === "vouched", () => true));
+    .map((event) => ledger.memoryTierOf(event, ledger.trustOf(event.id)!));
   const shown = Object.entries(memory().held).flatMap(([tier, count]) => Array(count).fill(tier));
   expect(shown.sort()).toEqual(tiers.sort());
   await run.apply({ type: "crash", nara: "mochi" });

@@ -1,53 +1,30 @@
-/** Counts a ledger's events by tier as they come and go. A frame rereads only those about strangers. */
-import type { MemoryTier } from "../../app/base/event-categories.ts";
-import { memoryTierOf } from "../../app/services/memory/memory-tier.ts";
-import type { AddedEvent } from "../../nara/ledger/ledger.ts";
+/** Counts a ledger's events by tier as they come and go. */
+import type { MemoryTier } from "../../nara/ledger/memory-tiers.ts";
+import { trackTiers } from "../../nara/ledger/tier-tracker.ts";
 import { type CastName, castNamed } from "../contract/script.ts";
 import type { MemoryTruth } from "../contract/snapshot.ts";
 import type { LabNara } from "./lab-nara.ts";
-
-type HeldEvent = Pick<AddedEvent, "event" | "proof">;
 
 export const emptyMemory: MemoryTruth = { held: {}, forgotten: {}, remindedBy: [] };
 const reminderTtlMs = 20_000;
 
 /** Call this before the nara starts. Returns a function that reads the current counts. */
 export function watchMemory(nara: LabNara, nowMs: () => number): () => MemoryTruth {
-  const { ledger, keyring } = nara.runtime;
+  const { ledger } = nara.runtime;
   const held: MemoryTruth["held"] = {};
   const forgotten: MemoryTruth["forgotten"] = {};
-  /** These events are counted apart, because they change their tier when a key becomes known. */
-  const aboutStrangers = new Map<string, HeldEvent>();
   const remindedAtMs = new Map<CastName, number>();
   let lastEvicted: MemoryTier | undefined;
 
-  const hasKey = (name: string) => keyring.keyOf(name) !== undefined;
-  const tierOf = ({ event, proof }: HeldEvent, isKnown = hasKey) =>
-    memoryTierOf(event, proof === "vouched", isKnown);
   const count = (counts: typeof held, tier: MemoryTier, change: number): void => {
     counts[tier] = (counts[tier] ?? 0) + change;
   };
-  const classify = (added: HeldEvent): void => {
-    const tier = tierOf(added);
-    if (tier === "stranger") {
-      aboutStrangers.set(added.event.id, added);
-    } else {
-      aboutStrangers.delete(added.event.id);
-      count(held, tier, 1);
-    }
-  };
-
-  ledger.onAdd(classify);
-  ledger.onRemove((removed) => {
-    if (!aboutStrangers.delete(removed.event.id))
-      count(
-        held,
-        tierOf(removed, () => true),
-        -1,
-      );
-    if (removed.reason !== "capacity") return;
-    lastEvicted = tierOf(removed);
-    count(forgotten, lastEvicted, 1);
+  const refreshTiers = trackTiers(ledger, {
+    onHeld: (_, tier, change) => count(held, tier, change),
+    onForgotten(_, tier) {
+      lastEvicted = tier;
+      count(forgotten, tier, 1);
+    },
   });
   nara.trace((entry) => {
     if (entry.type !== "stored" || entry.origin.path !== "sync") return;
@@ -56,9 +33,9 @@ export function watchMemory(nara: LabNara, nowMs: () => number): () => MemoryTru
   });
 
   return () => {
-    aboutStrangers.forEach(classify);
+    refreshTiers();
     return {
-      held: { ...held, stranger: aboutStrangers.size },
+      held: { ...held },
       forgotten: { ...forgotten },
       forgetting: ledger.count() >= ledger.capacity ? lastEvicted : undefined,
       remindedBy: [...remindedAtMs].flatMap(([name, atMs]) =>

@@ -19,6 +19,7 @@ import {
 } from "../events/sync-event.ts";
 import { type EventTrust, trustAll } from "./event-trust.ts";
 import { createEvictionQueue, type KnownNaras } from "./eviction-queue.ts";
+import type { MemoryTier } from "./memory-tiers.ts";
 import { createNameIndex } from "./name-index.ts";
 import { createServiceShare, type ServiceShare } from "./service-share.ts";
 import {
@@ -66,6 +67,7 @@ export interface EventStore {
   /** The service events, which the next two functions ignore. */
   readonly serviceShare: Omit<ServiceShare, "add" | "remove">;
   nextToEvict(): number | undefined;
+  memoryTierOf(event: SyncEvent, trust: EventTrust): MemoryTier;
   wouldBeEvictedFirst(event: SyncEvent, trust: EventTrust): boolean;
   size(): number;
   vouchedSize(): number;
@@ -212,6 +214,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
     setVouchers,
     serviceShare,
     nextToEvict: queue.nextToEvict,
+    memoryTierOf: queue.memoryTierOf,
     wouldBeEvictedFirst: queue.wouldBeEvictedFirst,
     size: () => allSlots.size,
     vouchedSize: () => vouchers.size,

@@ -33,8 +33,10 @@
  * event. This queue evicts them too, but last within their group.
  */
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
+import type { Priority } from "../events/event-kind.ts";
 import { embedsKey, mentionsOf, priorityOf, type SyncEvent } from "../events/sync-event.ts";
 import { type EventTrust, isTrusted, trustAll } from "./event-trust.ts";
+import { type MemoryTier, tierOfPriority } from "./memory-tiers.ts";
 import { createColumn, createSlotOrder } from "./slots.ts";
 
 /** Lookups for the naras that an event mentions. By default, all naras are known and trusted. */
@@ -75,7 +77,7 @@ const othersFirst = [...unverifiedGroups, others, aboutNewcomers, aboutStayed];
 
 const keyPriority = 0;
 const byOthersPriority = 1;
-export const teasePriority = 2;
+const teasePriority = 2;
 
 const rankOf = (group: number, priority: number): number =>
   (group + 1) * ranksPerGroup - 1 - priority;
@@ -85,6 +87,14 @@ const stayedReportRank = rankOf(aboutStayed, byOthersPriority);
 const groupOfRank = (rank: number): number => Math.floor(rank / ranksPerGroup);
 
 const hasOwners = (index: number): boolean => index === aboutNewcomers || index === aboutStayed;
+
+/** Lower numbers are more important, so this caps hearsay at the importance of a tease. */
+const capHearsay = (priority: Priority, { proof }: EventTrust): Priority =>
+  proof === "vouched" && priority < teasePriority ? teasePriority : priority;
+
+/** Returns the memory tier that an event has unless it is in the tier `stranger`. */
+export const tierByImportance = (event: SyncEvent, trust: EventTrust): MemoryTier =>
+  tierOfPriority[capHearsay(priorityOf(event), trust)];
 
 export function createEvictionQueue(deps: EvictionDeps) {
   const { isBefore, eventAt, trustAt, isKnown = () => true, tierOf = trustAll } = deps;
@@ -117,33 +127,37 @@ export function createEvictionQueue(deps: EvictionDeps) {
   /** The slots of each rank in use, sorted by owner (if the group has owners) and then by time. */
   const orders: (ReturnType<typeof createSlotOrder> | undefined)[] = [];
 
+  /** Returns the event's group, if it is one of `unverifiedGroups`. */
+  const unverifiedGroupOf = (event: SyncEvent, trust: EventTrust, names = mentionsOf(event)) => {
+    const isHearsay = trust.proof === "vouched";
+    const isCheckpoint = event.kind === "checkpoint";
+    // A proven checkpoint has trusted voters, so its subject is a real nara even if its key is
+    // unknown.
+    if ((isHearsay || !isCheckpoint) && !names.every(isKnown))
+      return isHearsay ? hearsayAboutUnknown : aboutUnknown;
+    if (isHearsay && !isCheckpoint && !isTrusted(event, trust, tierOf)) return untrustedHearsay;
+    return undefined;
+  };
+
+  const verifiedGroupOf = (newcomer: string | undefined): number => {
+    if (newcomer === undefined) return others;
+    return tierOf(newcomer) === "stayed" ? aboutStayed : aboutNewcomers;
+  };
+
   /**
    * Computes the rank and the owner of an event. Only events in the newcomer groups have an owner.
    */
   const classify = (event: SyncEvent, trust: EventTrust) => {
-    const isHearsay = trust.proof === "vouched";
     const names = mentionsOf(event);
     /** The author comes first in `names`, and so takes precedence. */
     const newcomer = names.find(isNewcomer);
-    let ownGroup: number = others;
-    const isCheckpoint = event.kind === "checkpoint";
-    // A proven checkpoint has trusted voters, so its subject is a real nara even if its key is
-    // unknown.
-    if ((isHearsay || !isCheckpoint) && !names.every(isKnown)) {
-      ownGroup = isHearsay ? hearsayAboutUnknown : aboutUnknown;
-    } else if (isHearsay && !isCheckpoint && !isTrusted(event, trust, tierOf)) {
-      ownGroup = untrustedHearsay;
-    } else if (newcomer !== undefined) {
-      ownGroup = tierOf(newcomer) === "stayed" ? aboutStayed : aboutNewcomers;
-    }
+    const ownGroup = unverifiedGroupOf(event, trust, names) ?? verifiedGroupOf(newcomer);
     const isOfNewcomer = hasOwners(ownGroup);
-    const ownPriority = isOfNewcomer
+    const priority = isOfNewcomer
       ? priorityForNewcomer(event, names[0] !== newcomer)
       : priorityOf(event);
-    // Lower numbers are more important, so this caps hearsay at the importance of a tease.
-    const priority = isHearsay ? Math.max(teasePriority, ownPriority) : ownPriority;
     return {
-      rank: rankOf(ownGroup, priority),
+      rank: rankOf(ownGroup, capHearsay(priority, trust)),
       owner: isOfNewcomer ? newcomer : undefined,
     };
   };
@@ -216,6 +230,10 @@ export function createEvictionQueue(deps: EvictionDeps) {
     add,
     remove,
     nextToEvict,
+    memoryTierOf: (event: SyncEvent, trust: EventTrust): MemoryTier =>
+      event.kind === "service" || unverifiedGroupOf(event, trust) === undefined
+        ? tierByImportance(event, trust)
+        : "stranger",
     /** Returns whether the event would be the next one evicted if it were added now. */
     wouldBeEvictedFirst(event: SyncEvent, trust: EventTrust): boolean {
       const slot = nextToEvict();
@@ -240,12 +258,11 @@ export function createEvictionQueue(deps: EvictionDeps) {
  * 2. Checkpoints about the newcomer, and observations about it by trusted naras.
  * 3. All other events, including the newcomer's own observations.
  */
-function priorityForNewcomer(event: SyncEvent, isByOther: boolean): number {
+function priorityForNewcomer(event: SyncEvent, isByOther: boolean): Priority {
   if (embedsKey(event)) return keyPriority;
-  return Math.max(
-    isByOther || event.kind === "checkpoint" ? byOthersPriority : teasePriority,
-    priorityOf(event),
-  );
+  const best = isByOther || event.kind === "checkpoint" ? byOthersPriority : teasePriority;
+  const own = priorityOf(event);
+  return own > best ? own : best;
 }
 
 /** Counts the events of each newcomer, and finds the newcomer with the most in constant time. */

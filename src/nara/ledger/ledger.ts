@@ -14,6 +14,7 @@
  * | `event-trust.ts` | who attests to an event |
  * | `retention.ts` | how bookkeeping replaces itself |
  * | `eviction-queue.ts` | what a full ledger evicts |
+ * | `memory-tiers.ts`, `tier-tracker.ts` | that order as users see it, and the counts for it |
  * | `service-share.ts` | the part that holds the events of services |
  * | `untrusted-limits.ts` | quotas for untrusted naras |
  * | `queries.ts` | queries for proven events and checkpoints |
@@ -50,6 +51,7 @@ import {
   trustAll,
 } from "./event-trust.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
+import type { MemoryTier } from "./memory-tiers.ts";
 import { attestations, type Contender, selectLoser } from "./retention.ts";
 import { maxServiceEvents } from "./service-share.ts";
 import { createCheckpointLimit, createNameLimit, maxLargeEvents } from "./untrusted-limits.ts";
@@ -181,6 +183,8 @@ export interface Ledger {
   reportersOf(id: string): readonly string[];
   /** Returns whether the event is in the ledger and has a trusted signer or voucher. */
   isTrusted(id: string): boolean;
+  /** Returns where an event now stands in the order of eviction. It need not be stored. */
+  memoryTierOf(event: SyncEvent, trust: EventTrust): MemoryTier;
   /** Returns whether a stored event may be forwarded to any peer. A service event may not. */
   mayShare(event: SyncEvent): boolean;
   events(): readonly SyncEvent[];
@@ -465,6 +469,7 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     trustOf: (id) => readById(id, store.trustAt),
     reportersOf: (id) => readById(id, reportersAt) ?? [],
     isTrusted: (id) => readById(id, isTrustedAt) ?? false,
+    memoryTierOf: store.memoryTierOf,
     mayShare: ({ id }) => readById(id, store.mayShareAt) ?? false,
     events: store.events,
     arrivalsFrom: store.arrivalsFrom,

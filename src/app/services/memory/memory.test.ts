@@ -17,12 +17,12 @@ const report = (atS: number) =>
   });
 
 function createMemory(capacity = 100, strangers = new Set<string>()) {
-  const ledger = createLedger({ capacity });
-  const statsAbout = trackMemory(
-    ledger,
-    (name) => !strangers.has(name),
-    () => 1_000_000,
-  );
+  const ledger = createLedger({
+    capacity,
+    isKnown: (name) => !strangers.has(name),
+    tierOf: (name) => (strangers.has(name) ? "new" : "trusted"),
+  });
+  const statsAbout = trackMemory(ledger, () => 1_000_000);
   const counts = (name: string | null = null) =>
     Object.fromEntries(
       statsAbout(name).series.map(({ tier, fate, buckets }) => [
@@ -33,7 +33,7 @@ function createMemory(capacity = 100, strangers = new Set<string>()) {
   return { ledger, statsAbout, counts };
 }
 
-test("replaced pings and reports are counted apart from evicted events", () => {
+test("replaced pings and reports are not forgotten", () => {
   const { ledger, counts } = createMemory();
   for (let atS = 1; atS <= 22; atS++) {
     addEvent(ledger, newSyncEvent("ping", ns(atS), { observer: "ann", target: "bob", rtt: atS }));
@@ -41,21 +41,19 @@ test("replaced pings and reports are counted apart from evicted events", () => {
   }
   expect(counts()).toEqual({
     "ping remembered": 5,
-    "ping replaced": 17,
     "presence remembered": 20,
-    "presence replaced": 2,
   });
 });
 
-test("evictions and removed naras are counted in total and for each nara", () => {
+test("evictions are counted in total and for each nara, and removed naras are not", () => {
   const { ledger, counts } = createMemory();
   for (const [index, name] of ["bob", "eve", "bob", "eve"].entries())
     addEvent(ledger, tease(index + 1, name));
   ledger.setCapacity(3);
   ledger.removeNaras(["eve"]);
-  expect(counts()).toEqual({ "social remembered": 1, "social capacity": 1, "social removed": 2 });
+  expect(counts()).toEqual({ "social remembered": 1, "social forgotten": 1 });
   expect(counts("ann")).toEqual(counts());
-  expect(counts("bob")).toEqual({ "social remembered": 1, "social capacity": 1 });
+  expect(counts("bob")).toEqual({ "social remembered": 1, "social forgotten": 1 });
   expect(counts("nobody")).toEqual({});
 });
 
@@ -72,7 +70,7 @@ test("with too many names, the total stays exact, and a nara's counts are marked
   const { ledger, counts, statsAbout } = createMemory(1);
   for (let index = 0; index <= maxCountedNaras; index++)
     addEvent(ledger, tease(index + 1, `sybil-${index}`));
-  expect(counts()["social capacity"]).toBe(maxCountedNaras);
+  expect(counts()["social forgotten"]).toBe(maxCountedNaras);
   expect(statsAbout(null).isPartial).toBe(false);
   expect(statsAbout("sybil-0")).toMatchObject({ series: [], isPartial: true });
 });
@@ -84,8 +82,16 @@ test("counts stay exact when a nara becomes known or unknown while its events ar
   expect(counts()).toEqual({ "stranger remembered": 2 });
   strangers.clear();
   ledger.removeNaras(["eve"]);
-  expect(counts()).toEqual({ "social remembered": 1, "social removed": 1 });
+  expect(counts()).toEqual({ "social remembered": 1 });
   strangers.add("bob");
   ledger.removeNaras(["bob"]);
-  expect(counts()).toEqual({ "stranger removed": 1, "social removed": 1 });
+  expect(counts()).toEqual({});
+});
+
+test("hearsay leaves the tier of strangers when a trusted nara vouches for it", () => {
+  const { ledger, counts } = createMemory(100, new Set(["eve"]));
+  addEvent(ledger, report(1), { proof: "vouched", voucher: "eve" });
+  expect(counts()).toEqual({ "stranger remembered": 1 });
+  addEvent(ledger, report(1), { proof: "vouched", voucher: "zoe" });
+  expect(counts()).toEqual({ "social remembered": 1 });
 });

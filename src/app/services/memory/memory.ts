@@ -6,14 +6,14 @@
 import * as v from "valibot";
 import { BoundedMap } from "../../../nara/base/bounded-map.ts";
 import { msOf } from "../../../nara/base/nanoseconds.ts";
-import { actorOf, mentionsOf, type SyncEvent, targetOf } from "../../../nara/events/sync-event.ts";
+import { actorOf, type SyncEvent, targetOf } from "../../../nara/events/sync-event.ts";
 import type { MemoryMode } from "../../../nara/identity/host.ts";
-import type { Ledger, RemovalReason } from "../../../nara/ledger/ledger.ts";
+import type { Ledger } from "../../../nara/ledger/ledger.ts";
+import type { MemoryTier } from "../../../nara/ledger/memory-tiers.ts";
+import { trackTiers } from "../../../nara/ledger/tier-tracker.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { query, shortText } from "../../../nara/runtime/service-api.ts";
-import type { MemoryTier } from "../../base/event-categories.ts";
 import { type AgeBucket, type AgeHistogram, createAgeHistogram } from "./age-histogram.ts";
-import { memoryTierOf } from "./memory-tier.ts";
 
 export interface MemoryView {
   readonly mode: MemoryMode;
@@ -24,10 +24,10 @@ export interface MemoryView {
   readonly hearsay: number;
 }
 
-/** The timestamps of all events of one tier that are remembered, or were removed for one reason. */
+/** The timestamps of all events of one tier that are remembered, or were evicted for lack of space. */
 export interface MemorySeries {
   readonly tier: MemoryTier;
-  readonly fate: "remembered" | RemovalReason;
+  readonly fate: "remembered" | "forgotten";
   /** Oldest first, and never empty. */
   readonly buckets: readonly AgeBucket[];
 }
@@ -40,13 +40,13 @@ export interface MemoryStats {
   readonly isPartial: boolean;
 }
 
-/** Removals are counted separately for this many naras. Sybil identities could add any number. */
+/** Evictions are counted separately for this many naras. Sybil identities could add any number. */
 export const maxCountedNaras = 500;
 
 export const memoryService = builtInService({
   name: "memory",
   viewIntervalMs: 500,
-  setup({ clock, keyring, ledger, settings, viewChanged }) {
+  setup({ clock, ledger, settings, viewChanged }) {
     ledger.onAdd(viewChanged);
     ledger.onRemove(viewChanged);
     settings.onMemoryChange(viewChanged);
@@ -56,11 +56,7 @@ export const memoryService = builtInService({
       held: ledger.count(),
       hearsay: ledger.vouchedCount(),
     });
-    const statsAbout = trackMemory(
-      ledger,
-      (name) => keyring.keyOf(name) !== undefined,
-      () => msOf(clock.nowNs()),
-    );
+    const statsAbout = trackMemory(ledger, () => msOf(clock.nowNs()));
     return {
       views: { memory },
       commands: { describeMemory: query([v.nullable(shortText)], statsAbout) },
@@ -74,70 +70,36 @@ export const memoryService = builtInService({
  */
 export function trackMemory(
   ledger: Ledger,
-  isKnown: (name: string) => boolean,
   nowMs: () => number,
 ): (name: string | null) => MemoryStats {
   const all = createTally(nowMs);
-  const removalsByNara = new BoundedMap<string, ReturnType<typeof createTally>>(maxCountedNaras);
+  const forgottenByNara = new BoundedMap<string, ReturnType<typeof createTally>>(maxCountedNaras);
   let hasReachedLimit = false;
-  /** The ids of the events in the tier `stranger`, by one unknown nara that they mention. */
-  const idsByStranger = new Map<string, Set<string>>();
 
-  const tierOf = (event: SyncEvent): MemoryTier =>
-    memoryTierOf(event, ledger.trustOf(event.id)?.proof === "vouched", isKnown);
-  const remember = (event: SyncEvent, tier = tierOf(event)): void => {
-    all.count(event, tier, "remembered", 1);
-    const stranger =
-      tier === "stranger" ? mentionsOf(event).find((name) => !isKnown(name)) : undefined;
-    if (stranger !== undefined)
-      idsByStranger.set(stranger, (idsByStranger.get(stranger) ?? new Set<string>()).add(event.id));
-  };
-  /** Subtracts an event from the tier in which it was counted, which may be outdated by now. */
-  const uncount = (event: SyncEvent, isHearsay: boolean): void => {
-    let tier = memoryTierOf(event, isHearsay, () => true);
-    for (const name of mentionsOf(event)) {
-      const ids = idsByStranger.get(name);
-      if (ids?.delete(event.id)) tier = "stranger";
-      if (ids?.size === 0) idsByStranger.delete(name);
-    }
-    all.count(event, tier, "remembered", -1);
-  };
-  const recountFormerStrangers = (): void => {
-    for (const [name, ids] of idsByStranger) {
-      if (!isKnown(name)) continue;
-      idsByStranger.delete(name);
-      for (const event of [...ids].flatMap((id) => ledger.get(id) ?? [])) {
-        all.count(event, "stranger", "remembered", -1);
-        remember(event);
+  const refreshTiers = trackTiers(ledger, {
+    onHeld: (event, tier, change) => all.count(event, tier, "remembered", change),
+    onForgotten(event, tier) {
+      all.count(event, tier, "forgotten", 1);
+      for (const name of new Set([actorOf(event), targetOf(event)])) {
+        const tally = forgottenByNara.get(name) ?? createTally(nowMs);
+        tally.count(event, tier, "forgotten", 1);
+        forgottenByNara.set(name, tally);
+        hasReachedLimit ||= forgottenByNara.size === maxCountedNaras;
       }
-    }
-  };
+    },
+  });
   const tallyAbout = (name: string) => {
     const tally = createTally(nowMs);
-    for (const event of ledger.about(name)) tally.count(event, tierOf(event), "remembered", 1);
+    for (const event of ledger.about(name)) {
+      const trust = ledger.trustOf(event.id);
+      if (trust) tally.count(event, ledger.memoryTierOf(event, trust), "remembered", 1);
+    }
     return tally;
   };
 
-  for (const event of ledger.events()) remember(event);
-  ledger.onAdd(({ event, proof }) =>
-    remember(event, memoryTierOf(event, proof === "vouched", isKnown)),
-  );
-  ledger.onRemove(({ event, proof, reason }) => {
-    uncount(event, proof === "vouched");
-    if (reason === "exchanged") return;
-    const tier = memoryTierOf(event, proof === "vouched", isKnown);
-    all.count(event, tier, reason, 1);
-    for (const name of new Set([actorOf(event), targetOf(event)])) {
-      const removals = removalsByNara.get(name) ?? createTally(nowMs);
-      removals.count(event, tier, reason, 1);
-      removalsByNara.set(name, removals);
-      hasReachedLimit ||= removalsByNara.size === maxCountedNaras;
-    }
-  });
-
   return (name) => {
-    recountFormerStrangers();
-    const tallies = name === null ? [all] : [tallyAbout(name), removalsByNara.get(name)];
+    refreshTiers();
+    const tallies = name === null ? [all] : [tallyAbout(name), forgottenByNara.get(name)];
     return {
       atMs: nowMs(),
       series: tallies.flatMap((tally) => tally?.series() ?? []),

@@ -130,7 +130,7 @@ export const stories = byId({
         waiting: "Watch the grey end of the bars…",
       },
       {
-        text: "Pings went first: they only measure distance. Now let Igor ask for something that lasts, a checkpoint: his uptime and restarts, signed by at least five witnesses.",
+        text: "With no news of strangers to lose, pings went first: they only measure distance. Now let Igor ask for something that lasts, a checkpoint: his uptime and restarts, signed by at least five witnesses.",
         button: "Propose a checkpoint",
         waiting: "Waiting for the votes…",
       },

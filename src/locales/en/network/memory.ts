@@ -2,7 +2,6 @@
 
 import type { MemoryView } from "../../../app/view/view.ts";
 import { common } from "../common.ts";
-import type { page } from "./page.ts";
 import { events } from "./phrases.ts";
 
 export const memory = {
@@ -13,13 +12,9 @@ export const memory = {
   about: <Part>(name: Part) => ["About ", name, ": "],
   totals: (remembered: number, forgotten: number, isPartial: boolean) =>
     `${events(remembered)} remembered, ${isPartial ? "at least " : ""}${common.count(forgotten)} forgotten.`,
-  order: ({ stranger, ping, milestone }: typeof page.tiers) =>
-    `When memory is full, it forgets ${stranger} first, then ${ping}. It keeps ${milestone}, such as restarts, longest.`,
-  reasons: {
-    capacity: "memory full",
-    removed: "nara removed or its key changed",
-    replaced: "replaced by newer ones",
-  },
+  /** Takes the names of all tiers, from forgotten first to kept longest. */
+  order: (tiers: readonly string[]) =>
+    `When memory is full, it forgets ${tiers[0]} first, then ${tiers[1]}. It keeps ${tiers.at(-1)}, such as restarts, longest.`,
   chartLabel: "Chart of remembered and forgotten events by age. The table has the same data.",
   tick: (ageMs: number) => (ageMs === 0 ? "now" : `${common.duration(ageMs)} ago`),
   remembered: "Remembered",
@@ -31,7 +26,7 @@ export const memory = {
   /** Formats one age, or a range of two. */
   ages: (ages: readonly string[]) => `${ages.join(" to ")} old`,
   fullness: ({ held, capacity, hearsay }: MemoryView) =>
-    `Ages are approximate. In all, the memory holds ${common.count(held)} of ${events(capacity)}, ${common.count(hearsay)} unsigned.`,
+    `Ages are approximate. In all, the memory holds ${common.count(held)} of ${events(capacity)}, ${common.count(hearsay)} unsigned. New pings and reports replace old ones, which does not count as forgetting. Events about newcomers share a quarter of a full memory, so they can go earlier or later.`,
   recovery: {
     waiting: "Memory starts empty, and fills from the neighbours.",
     noMesh: "Without the mesh, neighbours can return few past events, if any.",

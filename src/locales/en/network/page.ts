@@ -17,7 +17,7 @@ export const page = {
     checkpoint: "checkpoint",
     ping: "ping",
   },
-  /** What a full memory forgets, from first to last. */
+  /** The names of the memory tiers (src/nara/ledger/memory-tiers.ts). */
   tiers: {
     stranger: "news of strangers",
     ping: "pings",

@@ -118,7 +118,7 @@ export const stories: typeof english.stories = {
         waiting: "Mira el extremo gris de las barras…",
       },
       {
-        text: "Primero cayeron los pings, que solo miden distancias. Ahora Igor pedirá algo duradero, un checkpoint: su tiempo en línea y sus reinicios, firmados por al menos cinco testigos.",
+        text: "Como no había noticias de extraños, primero cayeron los pings, que solo miden distancias. Ahora Igor pedirá algo duradero, un checkpoint: su tiempo en línea y sus reinicios, firmados por al menos cinco testigos.",
         button: "Proponer checkpoint",
         waiting: "Esperando los votos…",
       },

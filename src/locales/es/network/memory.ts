@@ -10,13 +10,8 @@ export const memory: typeof english.memory = {
   about: (name) => ["Sobre ", name, ": "],
   totals: (remembered, forgotten, isPartial) =>
     `${events(remembered)} en la memoria, ${isPartial ? "al menos " : ""}${common.count(forgotten)} en el olvido.`,
-  order: ({ stranger, ping, milestone }) =>
-    `Si se llena, olvida primero las ${stranger} y luego los ${ping}. Los ${milestone}, como los reinicios, duran más.`,
-  reasons: {
-    capacity: "memoria llena",
-    removed: "nara eliminado o con otra clave",
-    replaced: "hay otros más recientes",
-  },
+  order: (tiers) =>
+    `Si se llena, olvida primero ${tiers[0]} y luego ${tiers[1]}. Lo que más dura: ${tiers.at(-1)}, como los reinicios.`,
   chartLabel:
     "Gráfico de eventos recordados y olvidados por antigüedad. La tabla tiene los mismos datos.",
   tick: (ageMs) => (ageMs === 0 ? "ahora" : `hace ${common.duration(ageMs)}`),
@@ -28,7 +23,7 @@ export const memory: typeof english.memory = {
   kind: "Tipo",
   ages: (ages) => `de hace ${ages.join(" a ")}`,
   fullness: ({ held, capacity, hearsay }) =>
-    `La antigüedad es aproximada. En total, la memoria guarda ${common.count(held)} de ${events(capacity)}, ${common.count(hearsay)} sin firmar.`,
+    `La antigüedad es aproximada. En total, la memoria guarda ${common.count(held)} de ${events(capacity)}, ${common.count(hearsay)} sin firmar. Los pings y los informes nuevos sustituyen a los antiguos, lo que no cuenta como olvido. Los eventos sobre recién llegados comparten un cuarto de una memoria llena, así que pueden irse antes o después.`,
   recovery: {
     waiting: "La memoria empieza vacía y se llena gracias a los vecinos.",
     noMesh: "Sin la malla, los vecinos apenas pueden devolver eventos pasados.",

@@ -1,15 +1,11 @@
 /** A nara's ledger as a bar. What it forgets first is at the open end, from which it falls. */
 import { For, Show } from "solid-js";
 import type { NaraTruth } from "../../../lab/contract/snapshot.ts";
-import { type MemoryTier, memoryTiers } from "../../../worker/protocol.ts";
+import { memoryTiers } from "../../../worker/protocol.ts";
 import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
 import { CategoryDot } from "../../features/network/base/panel.tsx";
 
 const longestKeptFirst = memoryTiers.toReversed();
-/** The lab's naras hardly ever hold the other two. */
-export const commonTiers: readonly MemoryTier[] = longestKeptFirst.filter(
-  (tier) => tier !== "stranger" && tier !== "sighting",
-);
 
 export const MemoryBar = (props: { readonly nara: NaraTruth }) => {
   const capacity = () => Math.max(props.nara.maxEvents, props.nara.heldEvents);
@@ -32,13 +28,13 @@ export const MemoryBar = (props: { readonly nara: NaraTruth }) => {
   );
 };
 
-/** Names the colours that occur in the bars, in their order. */
+/** Names the colours of the bars, in their order. */
 export const MemoryLegend = () => {
   const texts = useNetworkTexts("page");
   return (
     <span class="ledger-key">
       <b>{texts.keptLongest}</b>
-      <For each={commonTiers}>
+      <For each={longestKeptFirst}>
         {(tier) => (
           <span>
             <CategoryDot category={tier} /> {texts.tiers[tier]}

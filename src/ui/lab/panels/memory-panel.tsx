@@ -7,14 +7,11 @@ import { useDisplay } from "../../context/display-context.ts";
 import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
 import { CategoryDot, Panel } from "../../features/network/base/panel.tsx";
 import { useLab } from "../base/lab-context.ts";
-import { commonTiers } from "../map/memory-bar.tsx";
 
 export const MemoryPanel = (props: { readonly nara: NaraTruth }) => {
   const texts = useLab().texts.panels.memory;
   const { tiers } = useNetworkTexts("page");
   const { names } = useDisplay();
-  const listed = ({ held, forgotten } = props.nara.memory) =>
-    memoryTiers.filter((tier) => commonTiers.includes(tier) || held[tier] || forgotten[tier]);
   return (
     <Panel title={texts.title(names.shownName(props.nara.name))} class="lab-panel">
       <p class="principle">{texts.summary(props.nara.heldEvents, props.nara.maxEvents)}</p>
@@ -27,7 +24,7 @@ export const MemoryPanel = (props: { readonly nara: NaraTruth }) => {
           </tr>
         </thead>
         <tbody>
-          <For each={listed()}>
+          <For each={memoryTiers}>
             {(tier) => (
               <tr>
                 <th scope="row">

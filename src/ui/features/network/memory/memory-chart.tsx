@@ -75,14 +75,7 @@ export const MemoryTable = (props: { readonly rows: readonly TableRow[] }) => {
                 <CategoryDot category={row().tier} /> {tiers[row().tier]}
               </th>
               <td>{countAndAges(row().remembered, row().rememberedAges)}</td>
-              <td>
-                {countAndAges(row().forgotten, row().forgottenAges)}
-                <Index each={row().reasons}>
-                  {(loss) => (
-                    <small>{`${texts.reasons[loss().reason]}: ${count(loss().count)}`}</small>
-                  )}
-                </Index>
-              </td>
+              <td>{countAndAges(row().forgotten, row().forgottenAges)}</td>
             </tr>
           )}
         </Index>

@@ -1,7 +1,6 @@
 /** Turns the ledger's histograms into the dots of the memory chart, and the rows of its table. */
 import { scaleSymlog } from "d3-scale";
 import type { MemorySeries, MemoryStats } from "../../../../app/services/memory/memory.ts";
-import type { RemovalReason } from "../../../../nara/ledger/ledger.ts";
 import { type MemoryTier, memoryTiers } from "../../../../worker/protocol.ts";
 import { roundUp } from "../base/round-up.ts";
 
@@ -29,8 +28,6 @@ export interface ChartLayout {
 export interface MemoryTotals {
   readonly remembered: number;
   readonly forgotten: number;
-  /** The most frequent reason first. */
-  readonly reasons: readonly { readonly reason: RemovalReason; readonly count: number }[];
 }
 
 export const maxDotsPerRow = 100;
@@ -79,11 +76,7 @@ export function layOutChart({ series, atMs }: MemoryStats): ChartLayout {
 
 export function totalsOf(series: readonly MemorySeries[]): MemoryTotals {
   const remembered = countOf(series.filter(isRemembered));
-  const reasons = [...new Set(series.map(({ fate }) => fate))]
-    .filter((fate) => fate !== "remembered")
-    .map((reason) => ({ reason, count: countOf(series.filter(({ fate }) => fate === reason)) }))
-    .sort((a, b) => b.count - a.count);
-  return { remembered, forgotten: countOf(series) - remembered, reasons };
+  return { remembered, forgotten: countOf(series) - remembered };
 }
 
 export type TableRow = ReturnType<typeof tableRowsOf>[number];

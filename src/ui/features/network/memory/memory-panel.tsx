@@ -2,6 +2,7 @@
 import { createMemo, createSignal, For, type JSX, Show } from "solid-js";
 import type { MemoryStats } from "../../../../app/services/memory/memory.ts";
 import type { MeshView } from "../../../../app/view/view.ts";
+import { memoryTiers } from "../../../../worker/protocol.ts";
 import { Face } from "../../../components/creature.tsx";
 import { useDisplay } from "../../../context/display-context.ts";
 import { createQueryWith } from "../../../context/query.ts";
@@ -67,6 +68,7 @@ export const MemoryPanel = (props: MemoryPanelProps) => {
 const Summary = (props: { readonly stats: MemoryStats; readonly nara: string | undefined }) => {
   const texts = useNetworkTexts("memory");
   const { shownName } = useDisplay().names;
+  const { tiers } = useNetworkTexts("page");
   const totals = createMemo(() => totalsOf(props.stats.series));
   return (
     <Principle name="hazy">
@@ -74,7 +76,7 @@ const Summary = (props: { readonly stats: MemoryStats; readonly nara: string | u
         {(name) => texts.about(<bdi translate="no">{shownName(name())}</bdi>)}
       </Show>
       {texts.totals(totals().remembered, totals().forgotten, props.stats.isPartial)}{" "}
-      {texts.order(useNetworkTexts("page").tiers)}
+      {texts.order(memoryTiers.map((tier) => tiers[tier]))}
     </Principle>
   );
 };
