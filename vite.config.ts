@@ -18,6 +18,8 @@ import {
   precompress,
   stageOf,
 } from "./scripts/loading-plugins.ts";
+import { writePrivacyPage } from "./scripts/privacy-plugin.ts";
+import { privacyFile } from "./src/shared/privacy-file.ts";
 
 /** Injects the build id into src/shared/build-id.ts. */
 const define = { injectedBuildId: computeBuildId(process.env.VITE_PLAZA_URL) };
@@ -33,8 +35,8 @@ const serviceWorker = VitePWA({
   manifest: false,
   injectManifest: {
     globPatterns: ["**/*.{css,html,js,svg}"],
-    // Do not precache the lab, or files that are needed only by embeds on other websites.
-    globIgnores: ["lab/**", "embed*", "**/village*"],
+    // Do not precache the lab, the privacy page, or files that only embeds on other websites need.
+    globIgnores: ["lab/**", privacyFile, "embed*", "**/village*"],
     rollupFormat: "iife",
     buildPlugins: { vite: [writeLicences()] },
   },
@@ -98,6 +100,7 @@ export default defineConfig({
     markPages(define.injectedBuildId),
     precompress(),
     writeLicences(),
+    writePrivacyPage(define.injectedBuildId),
     lab,
   ],
   define,

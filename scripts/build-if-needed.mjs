@@ -20,6 +20,7 @@ const sources = [
   "vite.lab.config.ts",
   "LICENSE",
   "NOTICE.md",
+  "docs/reference/privacy.md",
   "package.json",
   "package-lock.json",
   ...["src", "scripts", "public"].flatMap(listPaths),

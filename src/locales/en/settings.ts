@@ -96,6 +96,14 @@ export const about = {
     withoutSync:
       "This site keeps no backup of your nara. It does supply the app, so you have to trust whoever runs it.",
   },
+  memory: {
+    question: "Is everything forgotten?",
+    answer:
+      "Your nara keeps the events that it sees in memory only, but other naras remember what it does in public.",
+    residents:
+      "Residents also save their events on the server, unless whoever runs it has turned that off.",
+    link: "What the server knows about you",
+  },
   cannotInstall:
     "This site doesn't use https, so it can't be installed as an app. Ask whoever runs it to turn https on.",
 };

@@ -88,6 +88,14 @@ export const about: typeof english.about = {
     withoutSync:
       "Este sitio no guarda ninguna copia de tu nara. Aun así, la app viene de él, así que tienes que confiar en quien lo administra.",
   },
+  memory: {
+    question: "¿Se olvida todo?",
+    answer:
+      "Tu nara solo guarda en la memoria los eventos que ve, pero los demás naras recuerdan lo que hace en público.",
+    residents:
+      "Los residentes, además, guardan sus eventos en el servidor, salvo que quien lo administra lo haya desactivado.",
+    link: "Qué sabe de ti el servidor (en inglés)",
+  },
   cannotInstall:
     "Este sitio no usa https, así que no se puede instalar como app. Pide a quien lo administra que lo active.",
 };

@@ -6,6 +6,7 @@
 import { createResource, For, Show } from "solid-js";
 import { buzzLevel } from "../../../locales/formats.ts";
 import { licenceFile } from "../../../shared/licence-file.ts";
+import { privacyFile } from "../../../shared/privacy-file.ts";
 import type { OperatorInfo } from "../../../shared/server-contract.ts";
 import { Creature } from "../../components/creature.tsx";
 import { LabLink } from "../../components/lab-link.tsx";
@@ -84,7 +85,7 @@ export const Me = () => {
 export const About = () => {
   const { offers, lacks } = usePage().client;
   const texts = useTexts("about");
-  const { origin, neighbours, privacy } = texts;
+  const { origin, neighbours, privacy, memory } = texts;
   return (
     <Dialog id="about" title={useTexts("titles").views.about()}>
       <p class="story-line">{lacks("mesh") ? texts.whatItIsWithoutMesh : texts.whatItIs}</p>
@@ -125,6 +126,17 @@ export const About = () => {
           {lacks("reports") ? privacy.answer : privacy.answerWithReports}{" "}
           {offers("mailboxes") && privacy.mailboxes} {offers("sync") && privacy.withSync}
           {lacks("sync") && privacy.withoutSync}
+        </p>
+      </section>
+      <section class="field">
+        <h3>{memory.question}</h3>
+        <p>
+          {memory.answer} {offers("residents") && memory.residents}
+        </p>
+        <p>
+          <a href={import.meta.env.BASE_URL + privacyFile} target="_blank" rel="noopener">
+            {memory.link}
+          </a>
         </p>
       </section>
       <OperatorLinks />
