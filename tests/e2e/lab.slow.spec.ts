@@ -156,6 +156,22 @@ for (const [input, press] of Object.entries(inputs)) {
   });
 }
 
+test("a selection keeps the chart of a chaos, and on a phone its actions cover no nara", async ({
+  page,
+}) => {
+  await page.goto(`${server.url}/lab`);
+  await buttonIn(page, "Unfollow").waitFor();
+  for (const name of ["Chaos", "Pause"]) await buttonIn(page, name).click();
+  await buttonIn(page.getByRole("toolbar"), /^Mochi/).click();
+  const details = page.getByRole("region", { name: "Mochi", exact: true });
+  await expect(details.locator(".step-chart")).toBeInViewport();
+
+  await page.setViewportSize({ width: 390, height: 844 });
+  await expect(buttonIn(details, "Crash")).toBeInViewport();
+  await expect(page.locator(".lab-map .lab-nara")).toHaveCount(0);
+  await expectNoAxeViolations(page, "a selected nara on a phone");
+});
+
 test("the lab has no accessibility violations", async ({ page }) => {
   await page.goto(`${server.url}/lab`);
   await buttonIn(page, "Unfollow").waitFor();
@@ -188,7 +204,7 @@ test("the app links to the lab without downloading it, and explains it when offl
   const opened = context.waitForEvent("page");
   await page.getByRole("dialog").getByRole("link", link).click();
   const lab = await opened;
-  await expect(lab.getByText("Check your connection")).toBeVisible();
+  await expect(lab.getByRole("heading", { name: "The lab needs a connection" })).toBeVisible();
   gateway.clearFault();
   await expect(lab.getByRole("log")).toContainText("teases");
   await expect(page).toHaveURL(/about$/);

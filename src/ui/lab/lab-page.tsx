@@ -17,7 +17,7 @@ import { describeFailure } from "../../locales/event-wording.ts";
 import type { Language } from "../../locales/languages.ts";
 
 import { licenceFile } from "../../shared/licence-file.ts";
-import { listen } from "../base/scoped.ts";
+import { createMediaQuery, listen } from "../base/scoped.ts";
 import { Boundary } from "../components/boundary.tsx";
 import { type DisplayContext, DisplayContextProvider } from "../context/display-context.ts";
 import { createCreatures } from "../naras/creatures.ts";
@@ -25,6 +25,7 @@ import { namesOf } from "../naras/names.ts";
 import { appUrl } from "./app-url.ts";
 import { LabContextProvider, type LabTexts, useLab } from "./base/lab-context.ts";
 import { leadingGuide } from "./base/topic.ts";
+import { NaraControls } from "./controls/nara-controls.tsx";
 import { NetworkControls } from "./controls/network-controls.tsx";
 import { TimeBar } from "./controls/time-bar.tsx";
 import { ExperimentsPanel } from "./experiments-panel.tsx";
@@ -105,6 +106,8 @@ const Panels = () => {
   const isInspecting = createMemo(() => frame.inspected !== undefined);
   const [selectedName, setSelectedName] = createSignal<string>();
   const selected = createMemo(() => frame.naras.find(({ name }) => name === selectedName()));
+  // On a narrow map, the actions would cover another nara and seem to be its own.
+  const isWide = createMediaQuery("(width >= 60rem)");
   const selectedButton = () => document.querySelector<HTMLElement>(".lab-map [aria-pressed=true]");
   const selectNara = (name: string | undefined): void => {
     if (name === undefined) selectedButton()?.focus();
@@ -128,7 +131,7 @@ const Panels = () => {
     <main class="lab-panels" classList={{ "is-inspecting": isInspecting() }}>
       {area("guide", ExperimentsPanel)}
       {area("map", () => (
-        <LabMap selected={selected()} onSelect={selectNara} />
+        <LabMap selected={selected()} showsControls={isWide()} onSelect={selectNara} />
       ))}
       <Show when={isInspecting()}>{area("inspector", Inspector)}</Show>
       <div data-area="bar">
@@ -139,7 +142,13 @@ const Panels = () => {
       </div>
       {area("details", () => (
         <Show when={selected()} fallback={<TopicDetails />}>
-          {(nara) => <NaraDetails nara={nara()} onClose={() => selectNara(undefined)} />}
+          {(nara) => (
+            <NaraDetails nara={nara()} onClose={() => selectNara(undefined)}>
+              <Show when={!isWide() && nara()} keyed>
+                {(shown) => <NaraControls nara={shown} />}
+              </Show>
+            </NaraDetails>
+          )}
         </Show>
       ))}
     </main>

@@ -1,4 +1,4 @@
-/** The entry point of the lab. The lab stores nothing, so its language is part of the URL. */
+/** The entry point of the lab. It does not read the app's settings, so its language is part of the URL. */
 import { render } from "solid-js/web";
 import { languages, loadCatalogue } from "../../locales/catalogue.ts";
 import * as englishLab from "../../locales/en/lab/index.ts";

@@ -3,13 +3,13 @@
 import { createEffect, createMemo, createSignal } from "solid-js";
 import { createStore, reconcile } from "solid-js/store";
 import type { LabFrame } from "../../lab/contract/player-api.ts";
-import { experimentIds } from "../../lab/contract/script.ts";
 import type { LabError } from "../../lab/contract/snapshot.ts";
 import type { Language } from "../../locales/languages.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
 import { listen } from "../base/scoped.ts";
 import { createPageVisibility } from "../connection/page-visibility.ts";
 import type { LabContext, LabTexts } from "./base/lab-context.ts";
+import { createCompletedExperiments } from "./completed-experiments.ts";
 import { connectPlayer } from "./connect-player.ts";
 
 export interface LabNotice {
@@ -60,18 +60,9 @@ export function createLabSession(texts: LabTexts): LabSession {
 
   /** The URL that the session has last opened or written. */
   let address = location.href;
-  // The lab may share its origin with a soul, so it uses no storage. Its ticks are in the URL.
-  const ticked = new URLSearchParams(location.search).getAll("done");
-  const [completed, setCompleted] = createSignal(experimentIds.filter((id) => ticked.includes(id)));
-  createEffect(() => {
-    const guide = state.frame?.guide;
-    if (guide?.phase !== "finished" || completed().includes(guide.experiment)) return;
-    setCompleted([...completed(), guide.experiment]);
-    const url = new URL(location.href);
-    url.searchParams.append("done", guide.experiment);
-    address = url.href;
-    history.replaceState(history.state, "", address);
-  });
+  const completed = createCompletedExperiments(() =>
+    state.frame?.guide?.phase === "finished" ? state.frame.guide.experiment : undefined,
+  );
 
   // The inspector looks like another page, so Back must return to the lab, and keep the run.
   createEffect(() => {
@@ -127,11 +118,8 @@ export function createLabSession(texts: LabTexts): LabSession {
     notice,
     dismissNotice: () => setNotice(undefined),
     async copyLink() {
-      const url = await linkToMoment();
-      address = url.href;
-      // The recipient has not finished the same experiments.
-      url.searchParams.delete("done");
-      const { href } = url;
+      const { href } = await linkToMoment();
+      address = href;
       try {
         history.replaceState(history.state, "", address);
         await navigator.clipboard.writeText(href);

@@ -1,5 +1,5 @@
-import { broken as en } from "../../locales/en/startup.ts";
-import { broken as es } from "../../locales/es/startup.ts";
+import { offlineLab as en } from "../../locales/en/lab/offline.ts";
+import { offlineLab as es } from "../../locales/es/lab/offline.ts";
 import { firstLanguageIn } from "../../locales/language-tags.ts";
 
 const textsIn = { en, es };
@@ -8,9 +8,11 @@ const textsIn = { en, es };
 export function offlineLabPage({ searchParams }: URL): Response {
   const tags = [searchParams.get("lang") ?? "", ...navigator.languages];
   const language = firstLanguageIn(textsIn, tags);
-  const html = `<!doctype html><html lang="${language}"><title>nara</title>
+  const { title, explanation } = textsIn[language];
+  const html = `<!doctype html><html lang="${language}"><title>${title}</title>
 <meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">
-<p style="margin: 30vh 2em; font: 1.2em system-ui; text-align: center">${textsIn[language].notLoaded}</p>
+<main style="margin: 30vh 2em 0; font: 1.2em system-ui; text-align: center">
+<h1 style="font-size: 1.4em">${title}</h1><p>${explanation}</p></main>
 <script>setTimeout(() => location.reload(), 5000)</script></html>`;
   const headers = { "content-type": "text/html; charset=utf-8" };
   return new Response(html, { status: 503, headers });

@@ -1,4 +1,4 @@
-/** The actions of the selected nara, beside it on the map. */
+/** The actions of the selected nara, beside it on a wide map, or else in its sheet. */
 
 import { createEffect, createMemo, createSignal, on, Show } from "solid-js";
 import { labLimits } from "../../../lab/contract/script.ts";
@@ -11,7 +11,8 @@ import { CheckpointButton } from "./checkpoint-button.tsx";
 
 export const NaraControls = (props: {
   readonly nara: NaraTruth;
-  readonly slot: Slot | undefined;
+  /** Its place on the map, if the actions are there. */
+  readonly slot?: Slot | undefined;
 }) => {
   const { frame } = useLab();
   const texts = useLab().texts.page;
@@ -42,12 +43,15 @@ export const NaraControls = (props: {
       aria-label={names.shownName(nara)}
       ref={controls}
       data-side={(props.slot?.x ?? 0) > 0 ? "left" : "right"}
-      style={{
-        "--slot-x": `${props.slot?.x}px`,
-        "--slot-y": `${props.slot?.y}px`,
-        "--slot-width": `${props.slot?.width}px`,
-      }}
+      style={
+        props.slot && {
+          "--slot-x": `${props.slot.x}px`,
+          "--slot-y": `${props.slot.y}px`,
+          "--slot-width": `${props.slot.width}px`,
+        }
+      }
     >
+      <b aria-hidden="true">{names.shownName(nara)}</b>
       <ActionButton action={{ type: isRunning() ? "crash" : "restart", nara }} />
       <Show when={isRunning()}>
         {targetMenu("tease")}

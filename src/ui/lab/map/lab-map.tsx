@@ -26,6 +26,8 @@ const fateTones = {
 
 interface LabMapProps {
   readonly selected: NaraTruth | undefined;
+  /** Whether the actions of the selected nara appear beside it. */
+  readonly showsControls: boolean;
   readonly onSelect: (name: string | undefined) => void;
 }
 
@@ -169,7 +171,7 @@ export const LabMap = (props: LabMapProps) => {
           </Show>
         )}
         overlay={(layout) => (
-          <Show when={props.selected} keyed>
+          <Show when={props.showsControls && props.selected} keyed>
             {(nara) => <NaraControls nara={nara} slot={layout().slots.get(nara.name)} />}
           </Show>
         )}

@@ -1,13 +1,17 @@
 /** How many beliefs are right during and after a chaos. */
 
-import { createMemo } from "solid-js";
+import { createMemo, Show } from "solid-js";
 import type { ChaosState } from "../../../lab/contract/snapshot.ts";
 import { Panel } from "../../features/network/base/panel.tsx";
 import { useLab } from "../base/lab-context.ts";
 import { formatRunTime } from "../base/run-time.ts";
 import { StepChart } from "./step-chart.tsx";
 
-export const ChaosPanel = (props: { readonly chaos: ChaosState }) => {
+export const ChaosPanel = (props: {
+  readonly chaos: ChaosState;
+  /** Omits the notes below the chart. */
+  readonly isBrief?: boolean;
+}) => {
   const { frame } = useLab();
   const texts = useLab().texts.panels.chaos;
   const percentages = createMemo(() =>
@@ -36,8 +40,10 @@ export const ChaosPanel = (props: { readonly chaos: ChaosState }) => {
         untilMs={latest().atMs}
         bands={[{ type: "chaos", fromMs: 0, untilMs: props.chaos.healsAtMs }]}
       />
-      <p class="principle">{texts.delay}</p>
-      <p class="principle">{texts.criterion}</p>
+      <Show when={!props.isBrief}>
+        <p class="principle">{texts.delay}</p>
+        <p class="principle">{texts.criterion}</p>
+      </Show>
     </Panel>
   );
 };

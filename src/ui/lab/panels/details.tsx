@@ -1,5 +1,5 @@
 /** The one place for details: the selected nara, or else the panel of the current topic. */
-import { createMemo, Show } from "solid-js";
+import { createMemo, type ParentProps, Show } from "solid-js";
 import type { NaraTruth } from "../../../lab/contract/snapshot.ts";
 import { Face } from "../../components/creature.tsx";
 import { useDisplay } from "../../context/display-context.ts";
@@ -41,9 +41,11 @@ export const TopicDetails = () => {
   );
 };
 
-/** A column on a wide screen, and a sheet on a narrow one. */
-export const NaraDetails = (props: { readonly nara: NaraTruth; readonly onClose: () => void }) => {
-  const { player, texts } = useLab();
+/** A column on a wide screen, and a sheet on a narrow one. Its children follow the header. */
+export const NaraDetails = (
+  props: ParentProps<{ readonly nara: NaraTruth; readonly onClose: () => void }>,
+) => {
+  const { frame, player, texts } = useLab();
   const { names, catalogue } = useDisplay();
   return (
     <section class="lab-details lab-sheet" aria-label={names.shownName(props.nara.name)}>
@@ -56,6 +58,10 @@ export const NaraDetails = (props: { readonly nara: NaraTruth; readonly onClose:
           {catalogue.common.close}
         </button>
       </header>
+      {props.children}
+      <Show when={topicOf(frame) === "chaos" && frame.chaos}>
+        {(chaos) => <ChaosPanel chaos={chaos()} isBrief />}
+      </Show>
       <MemoryPanel nara={props.nara} />
       <BeliefsPanel />
     </section>
