@@ -42,8 +42,13 @@ test("the map shows a neighbour's tease, a postcard's route and the stash", asyn
 
   await test.step("the stash shows its confidants, and the note stays as it is", async () => {
     await map.getByRole("button", { name: "Stash your note" }).click();
+    await expect(map.getByRole("status")).toHaveText("You have no note to stash yet.");
+    await expect(naras.filter({ hasText: "confidant" })).toHaveCount(0);
+    await map.getByRole("link", { name: "Write a note" }).click();
+    await page.getByRole("dialog").getByRole("textbox").fill("water the fern");
+    await page.getByRole("button", { name: "Save" }).click();
+    await page.keyboard.press("Escape");
     await expect(naras.filter({ hasText: "confidant" })).toHaveCount(3);
-    await sendCommand(page, "writeNote", ["water the fern"]);
     await map.getByRole("button", { name: "Check the stash" }).click();
     await expect(map.getByRole("status")).toContainText("3 of 3 confidants");
     expect((await sendCommand(page, "readNote", [])).note?.text).toBe("water the fern");
@@ -60,4 +65,23 @@ test("the map shows a neighbour's tease, a postcard's route and the stash", asyn
     await expect(map.getByRole("row").filter({ hasText: "confidant" })).toHaveCount(3);
     expect(await axeViolationsOf(page)).toEqual([]);
   });
+});
+
+test("a result leaves the map after a minute, and does not return", async ({ page }) => {
+  await page.clock.install();
+  await visitAfterBirth(page, server.url);
+  await navigateTo(page, "Network");
+  await page.getByText("mesh · 3 peers").waitFor();
+  const send = page.getByRole("button", { name: "Send a postcard" });
+  const stops = page.getByRole("toolbar").getByText(/^stop \d/);
+  await send.click();
+  await expect(stops).toHaveCount(3);
+  await page.locator(".map-status summary").focus();
+  await page.clock.fastForward(90_000);
+  await expect(stops).toHaveCount(0);
+  await expect(send).toBeFocused();
+
+  await navigateTo(page, "Me");
+  await navigateTo(page, "Network");
+  await expect(page.getByText("Try one, and watch")).toBeVisible();
 });

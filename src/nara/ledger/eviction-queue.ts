@@ -261,8 +261,7 @@ export function createEvictionQueue(deps: EvictionDeps) {
 function priorityForNewcomer(event: SyncEvent, isByOther: boolean): Priority {
   if (embedsKey(event)) return keyPriority;
   const best = isByOther || event.kind === "checkpoint" ? byOthersPriority : teasePriority;
-  const own = priorityOf(event);
-  return own > best ? own : best;
+  return Math.max(best, priorityOf(event)) as Priority;
 }
 
 /** Counts the events of each newcomer, and finds the newcomer with the most in constant time. */

@@ -209,6 +209,7 @@ const sampleCheckpoints = (
     expected: 9,
     outcome: null,
     endsAtMs: nowMs + 48_000,
+    endedAtMs: null,
     votes: neighbours.slice(0, 4).map(({ name }, at) => ({
       name,
       agrees: at !== 2,

@@ -90,6 +90,7 @@ export const map = {
     noQuorum: (needed: number, online: number) =>
       `A vote needs ${needed} neighbours online (currently ${online}).`,
     searching: "Your nara is still asking its neighbours for an earlier stash.",
+    noNote: "You have no note to stash yet.",
     voting: (seconds: number) => `The vote ends within ${seconds} s.`,
     recentCheckpoint: "Checkpoints are at least ten minutes apart.",
     wasOffline: "Your nara was offline, and must catch up before a vote.",
@@ -132,9 +133,10 @@ export const map = {
   },
   stash: {
     start: "Stash your note",
+    write: "Write a note",
     check: "Check the stash",
     explanation:
-      "The stash is your private note, encrypted and held by three neighbours, its confidants. It is empty until you write one.",
+      "The stash is your private note, encrypted and held by three neighbours, its confidants.",
     held: (count: number, wanted: number) =>
       `${count} of ${wanted} confidants ${count === 1 ? "holds" : "hold"} your stash, an encrypted copy of your note.`,
     unconfirmed: "Waiting for a neighbour to confirm a copy…",

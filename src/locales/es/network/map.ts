@@ -86,6 +86,7 @@ export const map: typeof english.map = {
     noQuorum: (needed, online) =>
       `Para votar hacen falta ${needed} vecinos en línea (ahora hay ${online}).`,
     searching: "Tu nara aún está preguntando a sus vecinos por una copia anterior.",
+    noNote: "Aún no tienes ninguna nota que guardar.",
     voting: (seconds) => `La votación termina en ${seconds} s como mucho.`,
     recentCheckpoint: "Entre dos checkpoints pasan al menos diez minutos.",
     wasOffline: "Tu nara estuvo sin conexión y debe ponerse al día antes de votar.",
@@ -126,9 +127,9 @@ export const map: typeof english.map = {
   },
   stash: {
     start: "Guardar copias",
+    write: "Escribir una nota",
     check: "Comprobar copias",
-    explanation:
-      "Tres vecinos, los confidentes, guardan una copia cifrada de tu nota privada. Está vacía hasta que escribas una.",
+    explanation: "Tres vecinos, los confidentes, guardan una copia cifrada de tu nota privada.",
     held: (count, wanted) =>
       `${count} de ${wanted} confidentes ${count === 1 ? "guarda" : "guardan"} tu stash, una copia cifrada de tu nota.`,
     unconfirmed: "Esperando a que un vecino confirme una copia…",

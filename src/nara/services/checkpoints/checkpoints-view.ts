@@ -50,6 +50,11 @@ export type BallotOutcome =
   | { readonly status: "agreed"; readonly id: string; readonly signers: number }
   | { readonly status: "failed"; readonly error: BallotError };
 
+export interface BallotEnd {
+  readonly outcome: BallotOutcome;
+  readonly atMs: number;
+}
+
 export type BallotError =
   | { readonly code: "vote-cut-off" | "no-votes" | "invalid-checkpoint" }
   | {
@@ -61,7 +66,7 @@ export type BallotError =
 export function ballotView(
   { proposal, expected, votes }: Round,
   trigger: BallotTrigger,
-  outcome: BallotOutcome | null,
+  end: BallotEnd | undefined,
 ) {
   const proposed = statsView(proposal);
   return {
@@ -79,7 +84,9 @@ export function ballotView(
       signed: statsView(vote),
     })),
     /** Null until the vote has ended. */
-    outcome,
+    outcome: end?.outcome ?? null,
+    /** Unix milliseconds, or null until the vote has ended. */
+    endedAtMs: end?.atMs ?? null,
   };
 }
 

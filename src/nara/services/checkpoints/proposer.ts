@@ -30,6 +30,7 @@ import type { Neighbour } from "../../neighbours/neighbour.ts";
 import type { Message } from "../../runtime/behaviour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import {
+  type BallotEnd,
   type BallotError,
   type BallotOutcome,
   type BallotTrigger,
@@ -68,7 +69,7 @@ interface ProposerDeps {
 }
 
 type ProposerState =
-  | { readonly status: "idle"; readonly round?: Round; readonly outcome?: BallotOutcome }
+  | { readonly status: "idle"; readonly round?: Round; readonly end?: BallotEnd }
   | { readonly status: "first vote" | "second vote" | "publishing"; readonly round: Round };
 
 /** The interval between checkpoints (§5). */
@@ -230,11 +231,14 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
       return fail(round, { code: "invalid-checkpoint" });
     nara.publish(checkpoint, event);
     const signers = signersOf(stored.payload).size;
-    enter({ status: "idle", round, outcome: { status: "agreed", id: stored.id, signers } });
+    finish(round, { status: "agreed", id: stored.id, signers });
   };
 
   const fail = (round: Round, error: BallotError): void =>
-    enter({ status: "idle", round, outcome: { status: "failed", error } });
+    finish(round, { status: "failed", error });
+
+  const finish = (round: Round, outcome: BallotOutcome): void =>
+    enter({ status: "idle", round, end: { outcome, atMs: 1000 * nowS() } });
 
   const followSchedule = (): void => {
     const waitS = nextProposalAtS() - nowS();
@@ -262,6 +266,6 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     ballot: (): BallotView | null =>
       state.round === undefined
         ? null
-        : ballotView(state.round, trigger, (state.status === "idle" && state.outcome) || null),
+        : ballotView(state.round, trigger, state.status === "idle" ? state.end : undefined),
   };
 }

@@ -70,12 +70,6 @@ export function createVolatileNoteStorage(): NoteStorage {
  */
 const maxReplaced = 32;
 
-/**
- * The version that is stashed on request before the user has written anything. It is older than any
- * real note, so it cannot hide one that turns up later.
- */
-export const placeholderNote: Note = { text: "", savedAtMs: 1 };
-
 /** Creates the version that saves `text`. It replaces only the versions that the user sees. */
 export function createVersion(current: CurrentVersions, text: string, nowMs: number): Note {
   const shown = current.slice(0, 2);
@@ -103,16 +97,12 @@ export function selectCurrent(
     );
 }
 
-/** Returns whether a newer version names `older` or has its text. Any note replaces the placeholder. */
+/** Returns whether a newer version names `older` or has its text. */
 export const isReplaced = (older: Note, among: readonly Note[]): boolean =>
   among.some(
     ({ text, savedAtMs, replaces = [] }) =>
-      savedAtMs > older.savedAtMs &&
-      (text === older.text || isPlaceholder(older) || replaces.includes(older.savedAtMs)),
+      savedAtMs > older.savedAtMs && (text === older.text || replaces.includes(older.savedAtMs)),
   );
-
-export const isPlaceholder = ({ text, savedAtMs }: Note): boolean =>
-  text === placeholderNote.text && savedAtMs === placeholderNote.savedAtMs;
 
 const wire = struct({
   owner_id: text,
@@ -142,7 +132,7 @@ const latestUnprovenTimeMs = 2 ** 32;
  * date in 1970. Such notes keep their relative order, but lose to every note with its own time.
  */
 const unprovenTimeMs = (storedAtS: number): number =>
-  Math.min(Math.max(placeholderNote.savedAtMs + 1, storedAtS), latestUnprovenTimeMs);
+  Math.min(Math.max(1, storedAtS), latestUnprovenTimeMs);
 
 /**
  * Parses a decrypted note. Rejects another nara's note. Also rejects a probe: a dummy note that a

@@ -141,23 +141,12 @@ test("a refresh restores a copy that a confidant has lost, and leaves the note u
   expect([own.note(), sent.map(({ to }) => to), confidants()]).toEqual([note, ["bob"], reliable]);
 });
 
-test("a refresh stores an empty note only after the search has found none", async () => {
-  const { own, clock, confidants } = startAmong(...reliable);
-  own.refresh();
+test("without a note, a refresh stores nothing", async () => {
+  const { own, clock, sent } = startAmong(...reliable);
   await clock.advance(60_000);
-  expect(own.note()).toBeUndefined();
   own.refresh();
   await clock.advance(1000);
-  expect([own.note()?.text, confidants()]).toEqual(["", reliable]);
-});
-
-test("the empty note of a refresh does not hide an older note that turns up later", async () => {
-  const earlierRun = await writeAmong(...reliable);
-  const { own, clock } = startAmong(...reliable);
-  await clock.pass({ hours: 1 });
-  own.refresh();
-  for (const { to, sealed } of earlierRun.sent) own.receiveCopy({ ...sealed, storedAtS: 1 }, to);
-  expect([own.note()?.text, own.earlier()]).toEqual(["water the fern", undefined]);
+  expect([own.note(), sent]).toEqual([undefined, []]);
 });
 
 test.for(["absent", "unreachable"])(

@@ -27,7 +27,6 @@ import {
   type NoteStorage,
   notePlaintext,
   parseNote,
-  placeholderNote,
   selectCurrent,
 } from "./note.ts";
 import {
@@ -81,10 +80,7 @@ export interface OwnNote {
     text: string,
     durability?: "device",
   ): Promise<Result<void, StorageError | Failure<"note-not-replicated">>>;
-  /**
-   * Verifies the confidants' copies. Without a note, stores an empty one, unless a note from an
-   * earlier run may still be found.
-   */
+  /** Verifies the confidants' copies, and replaces those that are lost. */
   refresh(): void;
   /** Handles an unsolicited copy. It makes its sender a confidant only during recovery. */
   receiveCopy(returned: ReturnedNote, from: string): void;
@@ -391,10 +387,6 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
     },
 
     refresh(): void {
-      if (hasFoundNothing()) {
-        versions = [placeholderNote];
-        void storage.store(versions);
-      }
       for (const peer of upToDateConfidants(situation())) invalidate(peer);
       step();
     },

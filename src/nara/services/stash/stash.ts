@@ -43,7 +43,6 @@ import {
   stashStore,
   validateRequestPayload,
 } from "./messages.ts";
-import { isPlaceholder, type Note } from "./note.ts";
 import { type Candidate, upToDateConfidants, wantedConfidants } from "./note-plan.ts";
 import { createOwnNote } from "./own-note.ts";
 
@@ -187,9 +186,9 @@ export const stashService = builtInService({
           /** Whether the nara is still searching for a note from an earlier run. */
           isSearching: own.isSearching(),
           /** When the note was written, or 0 if there is no note. */
-          savedAtMs: writtenAtMs(own.note()),
-          /** Whether there is anything to stash: a note, or the placeholder of `refreshStash`. */
-          exists: own.note() !== undefined,
+          savedAtMs: own.note()?.savedAtMs ?? 0,
+          /** Whether the note has any text. A cleared note is stashed too, to replace its copies. */
+          exists: Boolean(own.note()?.text),
           /** Whether there is a concurrent older version that the user has not overwritten. */
           hasEarlier: own.earlier() !== undefined,
           /** The names of the confidants that hold the current version, sorted. */
@@ -213,7 +212,7 @@ export const stashService = builtInService({
               ? err({ code: "read-only" })
               : own.write(text, "device"),
         }),
-        /** Starts to verify or create the stash, but never changes a note. The view has the result. */
+        /** Starts to verify the copies of the note, if there is one. The view has the result. */
         refreshStash: command({ takes: [], sends: true, run: () => ok(own.refresh()) }),
         /**
          * Returns the note, and as `earlier` a concurrent older version that the user has not
@@ -251,6 +250,3 @@ function emitStashStored(nara: ServiceContext, owner: string): void {
     reason: "stash-stored",
   });
 }
-
-const writtenAtMs = (note: Note | undefined): number =>
-  note === undefined || isPlaceholder(note) ? 0 : note.savedAtMs;

@@ -67,6 +67,7 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
               {props.texts.memory.resize}
             </Link>
           }
+          noteLink={<Link view="notebook">{props.texts.map.stash.write}</Link>}
           labLink={<LabLink class="button" label={props.texts.page.openLab} />}
           onSelect={select}
         />

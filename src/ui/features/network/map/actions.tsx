@@ -1,5 +1,15 @@
 /** The map's actions: their state, and the bar with their buttons and status. */
-import { createEffect, createMemo, createSignal, For, Index, on, Show } from "solid-js";
+import {
+  createEffect,
+  createMemo,
+  createSignal,
+  For,
+  Index,
+  type JSX,
+  on,
+  onCleanup,
+  Show,
+} from "solid-js";
 import { useDisplay, useTexts } from "../../../context/display-context.ts";
 import { createQueryWith } from "../../../context/query.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
@@ -13,6 +23,7 @@ import {
 import {
   ballotOverlay,
   emptyOverlay,
+  isOutdated,
   type Overlay,
   postcardOverlay,
   stashOverlay,
@@ -46,14 +57,6 @@ export function createActions(source: NetworkSource, deps: SignalDeps): MapActio
   const [attempt, setAttempt] = createSignal<ActionAttempt>();
   const shown = createMemo(() => attempt()?.action);
 
-  // A postcard or a vote that was started elsewhere is shown too.
-  const follow = (action: ActionName, latest: () => unknown): void =>
-    createEffect(
-      on(createMemo(latest), (value) => value && setAttempt({ action, state: "watching" })),
-    );
-  follow("postcard", () => view.postcards.home[0]?.id);
-  follow("checkpoint", () => view.checkpoints.ballot?.endsAtMs);
-
   const readiness = createQueryWith(source, "describeCheckpointReadiness", () => [], {
     pollIntervalMs: 5000,
     refetchOn: () => view.checkpoints.ballot?.outcome,
@@ -76,10 +79,36 @@ export function createActions(source: NetworkSource, deps: SignalDeps): MapActio
       overlay: () => stashOverlay(view.stash, deps),
     },
   };
+  /** Returns what the view says about an action, unless that is an outdated result. */
+  const recentOverlay = (action: ActionName): Overlay | undefined => {
+    const found = definitions[action].overlay();
+    return found === emptyOverlay || isOutdated(found, now()) ? undefined : found;
+  };
+
+  // A postcard or a vote that was started elsewhere is shown too, until its result is outdated.
+  const follow = (action: ActionName, latest: () => unknown): void => {
+    const isRecent = createMemo(() => recentOverlay(action) !== undefined);
+    createEffect(
+      on(createMemo(latest), () => {
+        // When the page opens, both actions may have a result, and the later one is shown.
+        const isLatest =
+          (recentOverlay(action)?.endedAtMs ?? Infinity) >= (overlay().endedAtMs ?? 0);
+        if (isRecent() && isLatest) setAttempt({ action, state: "watching" });
+      }),
+    );
+    createEffect(
+      on(isRecent, (is) => {
+        if (!is && shown() === action && attempt()?.state === "watching") setAttempt(undefined);
+      }),
+    );
+  };
+  follow("postcard", () => view.postcards.home[0]?.id);
+  follow("checkpoint", () => view.checkpoints.ballot?.endsAtMs);
+
   const overlay = createMemo((): Overlay => {
     const current = attempt();
     if (current === undefined) return emptyOverlay;
-    if (current.state === "watching") return definitions[current.action].overlay();
+    if (current.state === "watching") return recentOverlay(current.action) ?? emptyOverlay;
     return { ...emptyOverlay, status: current.state === "failed" ? current.error : texts.starting };
   });
   const wait = (): string | undefined => {
@@ -118,13 +147,17 @@ export function createActions(source: NetworkSource, deps: SignalDeps): MapActio
 }
 
 /** An unavailable action stays operable, because pressing its button shows the reason. */
-export const ActionBar = (props: { readonly actions: MapActions }) => {
+export const ActionBar = (props: {
+  readonly actions: MapActions;
+  readonly noteLink: JSX.Element;
+}) => {
   const { actions } = props;
   const texts = useNetworkTexts("map");
   const common = useTexts("common");
   const invitation = () =>
     actionNames.every(actions.obstacleTo) ? actions.obstacleTo("postcard") : texts.invitation;
   const buttons = new Map<ActionName, HTMLElement>();
+  let status!: HTMLDivElement;
   return (
     <div class="map-actions">
       <For each={actionNames}>
@@ -143,33 +176,31 @@ export const ActionBar = (props: { readonly actions: MapActions }) => {
           </button>
         )}
       </For>
-      <div class="map-status">
+      <div class="map-status" ref={status}>
         <p>
           <span role="status">{actions.status()}</span>{" "}
-          <span class="soft">{actions.shown() ? actions.hint() : invitation()}</span>
+          <span class="soft">{actions.shown() ? actions.hint() : invitation()}</span>{" "}
+          {actions.shown() === "stash" && props.noteLink}
         </p>
-        <Show when={actions.shown()}>
-          {(action) => (
-            <>
-              <details>
-                <summary>{texts.details}</summary>
-                <ul aria-label={texts.details} tabindex="0">
-                  <li>{texts[action()].explanation}</li>
-                  <Index each={actions.overlay().details}>{(line) => <li>{line()}</li>}</Index>
-                </ul>
-              </details>
-              <button
-                type="button"
-                aria-label={common.close}
-                onClick={() => {
-                  buttons.get(action())?.focus();
-                  actions.close();
-                }}
-              >
-                ×
-              </button>
-            </>
-          )}
+        <Show when={actions.shown()} keyed>
+          {(action) => {
+            // An overlay can close by itself, while one of these controls has the focus.
+            onCleanup(() => status.matches(":focus-within") && buttons.get(action)?.focus());
+            return (
+              <>
+                <details>
+                  <summary>{texts.details}</summary>
+                  <ul aria-label={texts.details} tabindex="0">
+                    <li>{texts[action].explanation}</li>
+                    <Index each={actions.overlay().details}>{(line) => <li>{line()}</li>}</Index>
+                  </ul>
+                </details>
+                <button type="button" aria-label={common.close} onClick={actions.close}>
+                  ×
+                </button>
+              </>
+            );
+          }}
         </Show>
       </div>
     </div>

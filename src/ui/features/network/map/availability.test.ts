@@ -36,6 +36,7 @@ test("each action names what it lacks", () => {
     undefined,
     texts.searching,
   ]);
+  expect(obstacles({ stash: { ...view.stash, exists: false } })[2]).toBe(texts.noNote);
 });
 
 test.each([

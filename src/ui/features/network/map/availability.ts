@@ -30,7 +30,9 @@ export function unavailableReason(
   if (onlineCount === 0) return texts.alone;
   if (action !== "checkpoint") {
     if (view.mesh.error !== undefined) return texts.noMesh;
-    return action === "stash" && view.stash.isSearching ? texts.searching : undefined;
+    if (action === "postcard") return undefined;
+    if (view.stash.isSearching) return texts.searching;
+    return view.stash.exists ? undefined : texts.noNote;
   }
   if (view.plaza.state !== "open") return texts.noPlaza;
   const { ballot } = view.checkpoints;

@@ -23,6 +23,8 @@ const minRttMs = 0.1;
 
 export interface MapPanelProps extends PanelProps {
   readonly labLink?: JSX.Element;
+  /** A link to where the note is written. */
+  readonly noteLink?: JSX.Element;
 }
 
 export const MapPanel = (props: MapPanelProps) => {
@@ -73,6 +75,7 @@ export const MapPanel = (props: MapPanelProps) => {
     const { name } = nara;
     const isOnline = shownOnline(nara, view) === "ONLINE";
     const badge = overlay().badges.get(name);
+    const stop = overlay().route?.indexOf(name) ?? -1;
     const roundTrip =
       name === props.selection.nara ? (roundTripOf(name) ?? texts.notMeasured) : undefined;
     return {
@@ -83,6 +86,7 @@ export const MapPanel = (props: MapPanelProps) => {
       isAsleep: nara.online !== "ONLINE",
       badge,
       ring: badge?.tone,
+      stop: stop >= 0 ? stop : undefined,
     };
   };
   const nodes = createMemo((): readonly SkyNode[] => [
@@ -135,7 +139,7 @@ export const MapPanel = (props: MapPanelProps) => {
             onSelect={select}
           />
         </Show>
-        {actions && <ActionBar actions={actions} />}
+        {actions && <ActionBar actions={actions} noteLink={!view.stash.exists && props.noteLink} />}
       </div>
     </section>
   );

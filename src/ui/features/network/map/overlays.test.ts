@@ -2,8 +2,15 @@ import { expect, test } from "vitest";
 import type { BallotView } from "../../../../app/view/view.ts";
 import { errors } from "../../../../locales/en/errors.ts";
 import { map as texts } from "../../../../locales/en/network/map.ts";
+
 import { realName } from "../../../../shared/display-name.ts";
-import { ballotOverlay, type Overlay, postcardOverlay, stashOverlay } from "./overlays.ts";
+import {
+  ballotOverlay,
+  isOutdated,
+  type Overlay,
+  postcardOverlay,
+  stashOverlay,
+} from "./overlays.ts";
 
 const deps = { me: "me", texts, shownName: realName };
 const arrowsOf = ({ links }: Overlay) => links.map(({ from, to }) => `${from}>${to}`);
@@ -25,6 +32,7 @@ const ballot = (change: Partial<BallotView>) => {
       expected: 7,
       votes,
       outcome: null,
+      endedAtMs: null,
       ...change,
     },
     deps,
@@ -67,6 +75,19 @@ test("the latest postcard shows only as much of its route as is known", () => {
     arrowsOf(postcardOverlay({ home, underWay: [{ ...pending, sentAtMs }] }, deps));
   expect(arrowsAt(1)).toEqual(["me>bob", "bob>carol", "carol>me"]);
   expect(arrowsAt(9)).toEqual(["me>dave"]);
+});
+
+test("a result is outdated after a minute, but an open vote never is", () => {
+  const outcome = { status: "agreed", id: "b", signers: 3 } as const;
+  const home = [{ id: "a", message: "", sentAtMs: 0, homeAtMs: 5000, hops: [] }];
+  const overlays = [
+    ballot({ outcome, endedAtMs: 5000 }),
+    postcardOverlay({ home, underWay: [] }, deps),
+    ballot({}),
+  ];
+  const outdatedAt = (nowMs: number) => overlays.map((overlay) => isOutdated(overlay, nowMs));
+  expect(outdatedAt(60_000)).toEqual([false, false, false]);
+  expect(outdatedAt(70_000)).toEqual([true, true, false]);
 });
 
 test("the stash shows only confirmed copies", () => {

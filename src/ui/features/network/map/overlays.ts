@@ -17,7 +17,17 @@ export interface Overlay {
   /** By the name of the nara. */
   readonly badges: ReadonlyMap<string, Badge>;
   readonly links: readonly SkyLink[];
+  /** The naras that the links visit in turn, if they form a round trip from the centre. */
+  readonly route?: readonly string[];
+  /** When the result came in, in Unix milliseconds. Absent while the overlay shows a current state. */
+  readonly endedAtMs?: number | undefined;
 }
+
+/** The map is live, so a result leaves it after this time. The Post page and the details keep it. */
+const resultTtlMs = 60_000;
+
+export const isOutdated = ({ endedAtMs }: Overlay, nowMs: number): boolean =>
+  endedAtMs !== undefined && nowMs - endedAtMs > resultTtlMs;
 
 export const emptyOverlay: Overlay = { status: "", details: [], badges: new Map(), links: [] };
 
@@ -46,6 +56,8 @@ export function postcardOverlay(
     details: carriers.map((name, index) => `${texts.stop(index + 1)}: ${shownName(name)}`),
     badges: new Map(carriers.map((name, index) => [name, { text: texts.stop(index + 1), tone }])),
     links: [...carriers, me].map((to, index) => ({ from: carriers[index - 1] ?? me, to, tone })),
+    route: carriers,
+    endedAtMs: returned.homeAtMs,
   };
 }
 
@@ -82,6 +94,7 @@ export function ballotOverlay(
     details: [texts.proposed(texts.stats(ballot.proposed)), ...ballot.votes.map(describe)],
     badges: new Map(ballot.votes.map((vote) => [vote.name, badgeOf(vote)])),
     links: ballot.votes.map((vote) => ({ from: vote.name, to: me, tone: badgeOf(vote).tone })),
+    endedAtMs: ballot.endedAtMs ?? undefined,
   };
 }
 

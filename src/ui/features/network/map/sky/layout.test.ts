@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
-import { distanceBetween, moveInside, overlaps } from "./geometry.ts";
+import { distanceBetween, moveInside, overlaps, type SkyPoint } from "./geometry.ts";
 import { type LayoutInput, layOutSky, type SkyLayout } from "./layout.ts";
 import type { Bearing } from "./model.ts";
+import { routeBetween } from "./route.ts";
 
 const laptop = { width: 860, height: 360, fontPx: 14 };
 const phone = { width: 346, height: 354, fontPx: 14 };
@@ -93,4 +94,37 @@ test.each([7, 100])("a layout of %i is deterministic, and jitter moves few naras
     ([name, slot]) => distanceBetween(slot, before.slots.get(name)!) > 1,
   );
   expect(moved.length).toBeLessThan(count / 10);
+});
+
+/** Returns whether two polylines intersect. */
+function intersect(first: readonly SkyPoint[], second: readonly SkyPoint[]): boolean {
+  const segmentsOf = (line: readonly SkyPoint[]) =>
+    line.slice(1).map((to, index) => [line[index]!, to] as const);
+  const sideOf = (a: SkyPoint, b: SkyPoint, { x, y }: SkyPoint) =>
+    Math.sign((b.x - a.x) * (y - a.y) - (b.y - a.y) * (x - a.x));
+  return segmentsOf(first).some(([a, b]) =>
+    segmentsOf(second).some(
+      ([c, d]) => sideOf(a, b, c) * sideOf(a, b, d) < 0 && sideOf(c, d, a) * sideOf(c, d, b) < 0,
+    ),
+  );
+}
+
+test.each([
+  ["a flat sky", { width: 860, height: 206, fontPx: 14 }],
+  ["a laptop", laptop],
+  ["a phone", phone],
+])("the arrows of a round trip do not cross on %s", (_, screen) => {
+  const route = ["n3", "n0", "n5", "n1", "n6", "n2", "n4"];
+  for (const bearingOf of [loopback, worldwide, unmeasured]) {
+    const sky = skyOf(route.length, bearingOf, screen);
+    const nodes = sky.nodes.map((node) => ({ ...node, stop: route.indexOf(node.name) }));
+    const { slots } = layOutSky({ ...sky, nodes }, layOutSky(sky));
+    const arrows = [...route, "me"].map((to, index) => {
+      const from = route[index - 1] ?? "me";
+      const { at, start, end } = routeBetween(slots.get(from)!, slots.get(to)!, slots);
+      return Array.from({ length: 21 }, (_, step) => at(start + ((end - start) * step) / 20));
+    });
+    const crossed = arrows.filter((a) => arrows.some((b) => a !== b && intersect(a, b)));
+    expect(crossed.length, bearingOf.name).toBe(0);
+  }
 });

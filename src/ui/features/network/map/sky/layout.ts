@@ -1,10 +1,11 @@
 /**
- * Places naras in the sky, deterministically, in two steps:
+ * Places naras in the sky, deterministically, in three steps:
  *
  * 1. A force simulation arranges them in the unit disc. The radius is the round-trip time. The
  *    angle follows the Vivaldi direction, as far as the naras stay well spread.
  * 2. The disc is stretched over the sky, and each nara takes the nearest free box. Boxes include
  *    the labels, and never overlap. If they do not fit, smaller ones are tried.
+ * 3. While a round trip is shown, its stops swap boxes, so that its arrows form a loop.
  *
  * The layout has a scale only if every nara with a bearing has ended up where the scale says.
  */
@@ -21,7 +22,7 @@ import {
 } from "./geometry.ts";
 import type { SkyNode } from "./model.ts";
 
-type LayoutNode = Pick<SkyNode, "name" | "bearing" | "isSeparated">;
+type LayoutNode = Pick<SkyNode, "name" | "bearing" | "stop" | "isSeparated">;
 
 export interface LayoutInput extends Size {
   /** The most important first, because the last ones are left out if the sky is full. */
@@ -80,6 +81,7 @@ const maxToScale = 16;
 const scaleTolerance = 0.1;
 /** Shorter moves are skipped, so that jitter in the measurements moves nothing. */
 const deadBand = { toScale: 0.05, crowd: 0.3 };
+const turn = 2 * Math.PI;
 const goldenAngle = Math.PI * (3 - Math.sqrt(5));
 const ticks = { toScale: 60, crowd: 20 };
 const origin: SkyPoint = { x: 0, y: 0 };
@@ -95,7 +97,8 @@ export function layOutSky(input: LayoutInput, previous?: SkyLayout): SkyLayout {
       ? scaleSqrt([0, maxMs], [innerRadius, 1])
       : undefined;
   const disc = arrangeInDisc(others, scale, previous?.disc);
-  const { slots, radii, footprint } = packLargest(input, disc);
+  const { slots: packed, radii, footprint } = packLargest(input, disc);
+  const slots = orderStops(others, packed);
 
   const matchesScale = ({ name, bearing }: LayoutNode): boolean => {
     const slot = slots.get(name);
@@ -163,6 +166,28 @@ function arrangeInDisc(
       return [name, isNear ? before : next];
     }),
   );
+}
+
+/** Hands out the stops' slots clockwise. The widest gap lies between the last and the first stop. */
+function orderStops(
+  nodes: readonly LayoutNode[],
+  slots: ReadonlyMap<string, Slot>,
+): ReadonlyMap<string, Slot> {
+  const stops = nodes
+    .filter(({ name, stop }) => stop !== undefined && slots.has(name))
+    .sort((a, b) => Number(a.stop) - Number(b.stop));
+  const angleOf = ({ x, y }: Slot) => Math.atan2(y, x);
+  const clockwise = stops
+    .flatMap(({ name }) => slots.get(name) ?? [])
+    .sort((a, b) => angleOf(a) - angleOf(b));
+  const gaps = clockwise.map(
+    (slot, index) => (angleOf(slot) - angleOf(clockwise.at(index - 1) ?? slot) + turn) % turn,
+  );
+  const first = gaps.indexOf(Math.max(...gaps));
+  const ordered = new Map(
+    stops.map(({ name }, index) => [name, clockwise[(first + index) % stops.length]]),
+  );
+  return new Map([...slots].map(([name, slot]) => [name, ordered.get(name) ?? slot]));
 }
 
 type Density = (typeof densities)[number];

@@ -24,6 +24,8 @@ export interface SkyNode {
   readonly note?: string | undefined;
   /** Undefined if the position means nothing. */
   readonly bearing?: Bearing | undefined;
+  /** Its index on a round trip from the centre, if one is shown. */
+  readonly stop?: number | undefined;
   /** True for the naras beyond a partition. */
   readonly isSeparated?: boolean | undefined;
   readonly isAsleep?: boolean;

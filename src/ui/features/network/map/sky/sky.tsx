@@ -63,7 +63,12 @@ export const Sky = (props: SkyProps) => {
     (): LayoutInput => ({
       ...size(),
       centre: props.centre,
-      nodes: props.nodes.map(({ name, bearing, isSeparated }) => ({ name, bearing, isSeparated })),
+      nodes: props.nodes.map(({ name, bearing, stop, isSeparated }) => ({
+        name,
+        bearing,
+        stop,
+        isSeparated,
+      })),
     }),
     undefined,
     byValue,
