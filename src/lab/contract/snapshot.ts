@@ -119,7 +119,9 @@ export type EventFate = { readonly atMs: number; readonly nara: CastName } & (
       "objection"
     > &
       EventRoute)
-  | { readonly type: "forgotten"; readonly cause: "evicted" | "replaced" | "shutdown" }
+  | { readonly type: "forgotten"; readonly cause: "evicted" | "shutdown" }
+  /** A newer event of its series has taken its place. */
+  | { readonly type: "replaced" }
 );
 
 interface EventRoute {

@@ -272,7 +272,7 @@ const hasReached = (run: RunSnapshot, names: CastName[]) =>
 
 function pathTo(run: RunSnapshot, name: CastName) {
   const fate = fateOf(run, name);
-  return fate?.type === "forgotten" ? undefined : fate?.path;
+  return fate && "path" in fate ? fate.path : undefined;
 }
 
 /** Naras also tease of their own accord, which would be a second cause of clout. */

@@ -14,3 +14,12 @@ test("histories are bounded, but keep the user's events and the followed one", (
   const counts = [2, 1, 0].map((at) => histories.follow(events[at]!.id)?.fates.length);
   expect(counts).toEqual([undefined, 0, 12]);
 });
+
+test("an event that gives way to a newer one is replaced, not forgotten", () => {
+  const histories = createHistories(() => 0);
+  const event = newSyncEvent("chau", 1n, {});
+  histories.begin({ event, creator: "pax", isProven: true }, "requested");
+  histories.record("pax", { type: "stored", event, origin: { path: "own" } });
+  histories.record("pax", { type: "forgotten", event, reason: "replaced" });
+  expect(histories.follow(event.id)?.fates.map(({ type }) => type)).toEqual(["stored", "replaced"]);
+});

@@ -83,8 +83,8 @@ function fateOf(
   creator: CastName,
 ): EventFate {
   if (entry.type === "forgotten") {
-    const cause = entry.reason === "replaced" ? "replaced" : "evicted";
-    return { type: "forgotten", cause, nara, atMs };
+    if (entry.reason === "replaced") return { type: "replaced", nara, atMs };
+    return { type: "forgotten", cause: "evicted", nara, atMs };
   }
   const { origin } = entry;
   const { path } = origin;
@@ -99,7 +99,7 @@ function fateOf(
 function addFate({ fates }: History, fate: EventFate): void {
   const last = fates.findLast(({ nara }) => nara === fate.nara);
   const isHeld = last?.type === "stored";
-  if (fate.type === "forgotten" ? !isHeld : isHeld) return;
+  if ("path" in fate ? isHeld : !isHeld) return;
   if ("reason" in fate && last !== undefined) return;
   fates.push(fate);
   const own = fates.filter(({ nara }) => nara === fate.nara);

@@ -44,6 +44,7 @@ export const page = {
       ignored: "ignored it",
       rejected: "rejected it",
       forgotten: "forgot it",
+      replaced: "replaced it",
     },
     note: (text: string) => `“${text}”`,
     everybody: "plaza",

@@ -47,9 +47,9 @@ export const panels = {
     rejected: (nara: ShownName, from?: ShownName) =>
       phrase`${nara} rejects ${from ? phrase`${from}'s copy` : plain("it")}`,
     forgotten: (nara: ShownName) => phrase`${nara} forgets it`,
+    replaced: (nara: string) => `${nara} replaces it with a newer one`,
     causes: {
       evicted: "evicted from memory",
-      replaced: "replaced by a newer one",
       shutdown: "lost at shutdown",
     },
   },
@@ -58,7 +58,12 @@ export const panels = {
     nothingYet: "Nobody yet. The line rises with each nara that remembers the news.",
     unfollow: "Unfollow",
     known: (count: number, total: number) => `known to ${count} of ${total}`,
-    tallies: { ignored: "ignored by", rejected: "rejected by", forgotten: "forgotten by" },
+    tallies: {
+      ignored: "ignored by",
+      rejected: "rejected by",
+      forgotten: "forgotten by",
+      replaced: "replaced by",
+    },
     chart: "Chart of how many naras know the event over time. The list below has the same data.",
     disruptions: { chaos: "chaos", partition: "partitioned", plazaOff: "plaza off" },
   },

@@ -166,7 +166,7 @@ export const log = {
     offline: "offline",
     unknown: "unknown",
     none: "no change to clout, status or uptime",
-    forgotten: "this event has since been forgotten",
+    forgotten: "this event is no longer in memory",
     dropped: (reason: string) => `not stored: ${reason}`,
     filtered: (me: ShownName, trait: keyof Personality, value: number) =>
       phrase`none: with ${plain(trait)} at ${value} out of 100, ${me} doesn't store events like this. Other naras may`,

@@ -43,6 +43,7 @@ export const page: typeof english.page = {
       ignored: "lo ignoró",
       rejected: "lo rechazó",
       forgotten: "lo olvidó",
+      replaced: "lo sustituyó",
     },
     note: (text) => `«${text}»`,
     everybody: "plaza",

@@ -37,9 +37,9 @@ export const panels: typeof english.panels = {
     rejected: (nara, from) =>
       phrase`${nara} ${from ? phrase`rechaza la copia de ${from}` : plain("lo rechaza")}`,
     forgotten: (nara) => phrase`${nara} lo olvida`,
+    replaced: (nara) => `${nara} lo sustituye por otro más reciente`,
     causes: {
       evicted: "descartado de la memoria",
-      replaced: "sustituido por otro más reciente",
       shutdown: "perdido al apagarse",
     },
   },
@@ -48,7 +48,12 @@ export const panels: typeof english.panels = {
     nothingYet: "Nadie aún. La línea sube con cada nara que recuerda la noticia.",
     unfollow: "Dejar de seguir",
     known: (count, total) => `lo ${count === 1 ? "sabe" : "saben"} ${count} de ${total}`,
-    tallies: { ignored: "ignorado por", rejected: "rechazado por", forgotten: "olvidado por" },
+    tallies: {
+      ignored: "ignorado por",
+      rejected: "rechazado por",
+      forgotten: "olvidado por",
+      replaced: "sustituido por",
+    },
     chart: "Gráfico de cuántos naras conocen el evento. La lista de abajo tiene los mismos datos.",
     disruptions: { chaos: "caos", partition: "red dividida", plazaOff: "sin plaza" },
   },

@@ -146,7 +146,7 @@ export const log: typeof english.log = {
     offline: "sin conexión",
     unknown: "sin datos",
     none: "no cambia la fama, el estado ni el tiempo en línea",
-    forgotten: "este evento ya se olvidó",
+    forgotten: "este evento ya no está en la memoria",
     dropped: (reason) => `no se guardó: ${reason}`,
     filtered: (me, trait, value) =>
       phrase`ninguno: con ${value} sobre 100 de ${plain(traitNames[trait])}, ${me} no guarda eventos como este. Otros naras quizá sí`,

@@ -21,6 +21,7 @@ const fateTones = {
   stored: "social",
   ignored: "ping",
   forgotten: "ping",
+  replaced: "ping",
   rejected: "presence",
 } as const;
 
@@ -127,7 +128,7 @@ export const LabMap = (props: LabMapProps) => {
         );
       case "spread":
         return [...fates().values()].flatMap((fate) =>
-          fate.type !== "forgotten" && fate.from && fate.from !== fate.nara
+          "from" in fate && fate.from && fate.from !== fate.nara
             ? { from: fate.from, to: fate.nara, tone: fateTones[fate.type] }
             : [],
         );

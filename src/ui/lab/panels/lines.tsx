@@ -99,6 +99,7 @@ export function useWording() {
   const describeFate = (fate: EventFate) => {
     const { type } = fate;
     const nara = shownName(fate.nara);
+    if (type === "replaced") return { sentence: fates[type](nara) };
     if (type === "forgotten")
       return { sentence: fates[type](nara), note: fates.causes[fate.cause] };
     const { path } = fate;
