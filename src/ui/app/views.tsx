@@ -35,7 +35,11 @@ import { reportVisits } from "../features/dreams/load-dreams.tsx";
 import { AuraSheet, Home } from "../features/home/home.tsx";
 import { WithNetworkPage } from "../features/network/load-network.ts";
 import { collectAlbumItems } from "../features/post/album-items.ts";
-import { showOnAppIcon, UnreadCount } from "../features/post/letters/unread-letters.tsx";
+import {
+  countWaiting,
+  showOnAppIcon,
+  UnreadCount,
+} from "../features/post/letters/unread-letters.tsx";
 import { recordMeetings } from "../features/residents/residents.tsx";
 import { NameNotice } from "../features/settings/name-notice.tsx";
 import { StorageNotice } from "../features/settings/storage-notice.tsx";
@@ -205,7 +209,7 @@ const destinations: readonly {
 const NavigationBar = (props: { readonly page: PageName }) => {
   const texts = useTexts("firstScreen");
   const { view } = usePage().client;
-  showOnAppIcon(() => view.friends.unreadLetters);
+  showOnAppIcon(() => countWaiting(view.friends.all).total);
   return (
     <nav class="navigation" aria-label={texts.navigation}>
       <For each={destinations}>
@@ -216,7 +220,7 @@ const NavigationBar = (props: { readonly page: PageName }) => {
             </svg>
             {texts.pages[page]}
             <Show when={page === "post"}>
-              <UnreadCount count={view.friends.unreadLetters} />
+              <UnreadCount friends={view.friends.all} />
             </Show>
           </Link>
         )}

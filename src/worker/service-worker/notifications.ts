@@ -5,7 +5,7 @@
 import { createSystemClock } from "../../adapters/clock.ts";
 import { createIndexedDbStore, type Database } from "../../adapters/database.ts";
 import { isBlocked, listFriends } from "../../app/services/friends/contacts.ts";
-import { indexConversations } from "../../app/services/friends/conversations.ts";
+import { indexConversations, listGames } from "../../app/services/friends/conversations.ts";
 import type { NaraCard } from "../../app/services/friends/mail.ts";
 import { createUserData } from "../../app/user-data/user-data.ts";
 import { notifications as en } from "../../locales/en/notifications.ts";
@@ -40,18 +40,19 @@ export function showNotifications(worker: ServiceWorkerGlobalScope): void {
       icon,
       data: payload,
     });
-    if (notice !== "letter") return;
-    // The app badge counts the stored unread letters, plus the letters that have a notification but
-    // have not been downloaded yet. A letter is assumed to be downloaded if any unread letter from
-    // its sender is stored.
+    if (notice === "accepted") return;
+    // The app badge counts the stored unread letters and challenges, plus the mail that has a
+    // notification but has not been downloaded yet. Mail is assumed to be downloaded if any of its
+    // type from its sender is waiting.
     const unfetched = (await registration.getNotifications())
       .map(({ data }): PushPayload => data)
       .filter(
         (shown) =>
-          shown.notice === "letter" && !friends.find(({ key }) => key === shown.from.key)?.unread,
+          shown.notice !== "accepted" &&
+          !friends.find(({ key }) => key === shown.from.key)?.waiting[shown.notice],
       );
     await navigator.setAppBadge?.(
-      friends.reduce((sum, { unread }) => sum + unread, unfetched.length),
+      friends.reduce((sum, { waiting }) => sum + waiting.letter + waiting.move, unfetched.length),
     );
   };
 
@@ -74,8 +75,8 @@ export function showNotifications(worker: ServiceWorkerGlobalScope): void {
 }
 
 /**
- * Returns the friends that are not blocked, each with its number of unread letters. Returns an
- * empty list if the database cannot be read.
+ * Returns the friends that are not blocked, each with its numbers of unread letters and open
+ * challenges. Returns an empty list if the database cannot be read.
  */
 async function readFriends(database: Database, publicKey: string) {
   const userData = createUserData({
@@ -92,12 +93,12 @@ async function readFriends(database: Database, publicKey: string) {
   if (!(await userData.load()).ok) return [];
   return listFriends(userData)
     .filter(({ card }) => !isBlocked(userData, card.key))
-    .map(({ card }) => ({
-      ...card,
-      unread: [...conversations.with(card.key).unread].filter(
-        ({ content }) => content.type === "letter",
-      ).length,
-    }));
+    .map(({ card }) => {
+      const conversation = conversations.with(card.key);
+      const letters = [...conversation.unread].filter(({ content }) => content.type === "letter");
+      const isMyTurn = listGames(conversation).some(({ game }) => game.state === "my turn");
+      return { ...card, waiting: { letter: letters.length, move: Number(isMyTurn) } };
+    });
 }
 
 /**

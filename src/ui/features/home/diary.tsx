@@ -16,7 +16,7 @@ import { createQuery } from "../../context/query.ts";
 import { dayMs, dayOf } from "../../context/time.ts";
 import { Link, useViews } from "../../navigation/navigation.tsx";
 import { activitiesFromAlbum, albumItemsOf, useAlbum } from "../post/album-items.ts";
-import { writerOnCard } from "../post/letters/unread-letters.tsx";
+import { challengerOnCard, writerOnCard } from "../post/letters/unread-letters.tsx";
 import {
   type DiarySection,
   type DiaryStory,
@@ -33,10 +33,13 @@ export const Diary = () => {
   const { client, now } = usePage();
   const all = useStories();
   const stories = createMemo(() => {
-    // Omit the letter that the Home page already announces on a separate card.
+    // Omit the letter and the challenge that the Home page already announces on cards.
     const writer = writerOnCard(client.view.friends);
-    const onCard = writer && letterStoryId(writer.key);
-    return all().filter(({ id }) => id !== onCard);
+    const onCards = [
+      writer && letterStoryId(writer.key),
+      challengerOnCard(client.view.friends)?.game?.id,
+    ];
+    return all().filter(({ id }) => !onCards.includes(id));
   });
   const today = createMemo(() => dayOf(now()));
   const sections = createMemo(() => groupIntoSections(stories(), today()));

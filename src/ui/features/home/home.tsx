@@ -14,7 +14,7 @@ import { usePage } from "../../context/page-context.ts";
 import { fetchReplacedNaras, replacedName } from "../../naras/replaced-nara-list.ts";
 import { Link, useViews } from "../../navigation/navigation.tsx";
 import { Requests } from "../friends/requests.tsx";
-import { LetterCard } from "../post/letters/unread-letters.tsx";
+import { ChallengeCard, LetterCard } from "../post/letters/unread-letters.tsx";
 import { PresentAtDoor } from "../residents/residents.tsx";
 import { SignInNotice } from "../settings/sign-in-notice.tsx";
 import { CloutCard } from "./clout-card.tsx";
@@ -66,6 +66,7 @@ export const Home = () => {
           <div class="notices">
             <SignInNotice />
             <LetterCard />
+            <ChallengeCard />
             <PresentAtDoor />
             <PlazaNotice />
             <Show when={syncWarnings.find((state) => state === client.view.sync.state)}>

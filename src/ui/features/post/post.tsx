@@ -25,7 +25,12 @@ import { Link, useView } from "../../navigation/navigation.tsx";
 import { albumItemsOf, postcardOf, returnedCards, useAlbum } from "./album-items.ts";
 import { travelStatus } from "./journey.ts";
 import { isDeliveryError } from "./letters/letter-display.ts";
-import { byLatestLetter, UnreadCount } from "./letters/unread-letters.tsx";
+import {
+  byLatestLetter,
+  countWaiting,
+  hasChallenge,
+  UnreadCount,
+} from "./letters/unread-letters.tsx";
 import { CarriedPostcard, PostcardForm, ReturnedPostcard } from "./postcard.tsx";
 import "./post.css";
 import { errorText } from "../../../nara/base/failure.ts";
@@ -300,7 +305,6 @@ const InboxRow = (props: { readonly friend: FriendView; readonly isOpen: boolean
   const texts = useTexts("letters");
   const { timeAgo } = useTexts("common");
   const { relations } = useTexts("friendship");
-  const unread = (): number => (props.friend.isBlocked ? 0 : props.friend.unreadLetters);
   const error = (): string | undefined => {
     const state = props.friend.lastLetter?.state;
     return isDeliveryError(state) ? texts.status[state](friendName(props.friend)) : undefined;
@@ -314,6 +318,7 @@ const InboxRow = (props: { readonly friend: FriendView; readonly isOpen: boolean
     const relation = relationTo(client.view, props.friend.key);
     if (relation === "blocked" || relation === "deleted") return relations[relation];
     if (unreadLetters > 0) return texts.unopened(unreadLetters);
+    if (hasChallenge(props.friend)) return texts.challenged;
     return lastLetter === null ? texts.writeFirst : error();
   };
   return (
@@ -321,7 +326,7 @@ const InboxRow = (props: { readonly friend: FriendView; readonly isOpen: boolean
       <Link
         view="letters"
         subject={subjectOf(props.friend)}
-        class={unread() > 0 ? "airmail" : ""}
+        class={countWaiting([props.friend]).total > 0 ? "airmail" : ""}
         isCurrent={props.isOpen}
       >
         <Face name={props.friend.name} appearance={props.friend} size={44} />
@@ -344,7 +349,7 @@ const InboxRow = (props: { readonly friend: FriendView; readonly isOpen: boolean
         <Show when={props.friend.lastLetter}>
           {(letter) => <small>{timeAgo(now(), Math.min(now(), letter().atMs))}</small>}
         </Show>{" "}
-        <UnreadCount count={unread()} />
+        <UnreadCount friends={[props.friend]} />
       </Link>
     </li>
   );

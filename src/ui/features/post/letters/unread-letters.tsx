@@ -1,5 +1,8 @@
-/** Indicators for unread letters: a count, a badge on the app icon, and a card on the Home page. */
-import { createEffect, onCleanup, Show } from "solid-js";
+/**
+ * Indicators for what waits for the user, which is unread letters and challenges to a game: a count,
+ * a badge on the app icon, and cards on the Home page.
+ */
+import { createEffect, createMemo, onCleanup, Show } from "solid-js";
 import type { FriendsView, FriendView } from "../../../../app/view/view.ts";
 import { Prose } from "../../../components/nara-name.tsx";
 import { subjectOf, useFriendName } from "../../../contacts/friend-names.ts";
@@ -7,14 +10,29 @@ import { useTexts } from "../../../context/display-context.ts";
 import { usePage } from "../../../context/page-context.ts";
 import { Link } from "../../../navigation/navigation.tsx";
 
-export const UnreadCount = (props: { readonly count: number }) => {
+/** Returns whether a friend has started a game, and waits for the user's move. */
+export const hasChallenge = ({ game, isBlocked }: FriendView): boolean =>
+  game?.state === "my turn" && !isBlocked;
+
+export function countWaiting(friends: readonly FriendView[]) {
+  const letters = friends.reduce((sum, one) => sum + (one.isBlocked ? 0 : one.unreadLetters), 0);
+  const challenges = friends.filter(hasChallenge).length;
+  return { letters, challenges, total: letters + challenges };
+}
+
+export const UnreadCount = (props: { readonly friends: readonly FriendView[] }) => {
   const texts = useTexts("letters");
+  const waiting = createMemo(() => countWaiting(props.friends));
+  const description = ({ letters, challenges } = waiting()): string =>
+    [letters > 0 && texts.unread(letters), challenges > 0 && texts.challenges(challenges)]
+      .filter(Boolean)
+      .join(", ");
   return (
-    <Show when={props.count > 0}>
+    <Show when={waiting().total > 0}>
       <span class="unread-count" aria-hidden="true">
-        {props.count}
+        {waiting().total}
       </span>
-      <span class="hidden">{texts.unread(props.count)}</span>
+      <span class="hidden">{description()}</span>
     </Show>
   );
 };
@@ -30,11 +48,12 @@ export function showOnAppIcon(count: () => number): void {
 }
 
 /**
- * Sorts friends by the time of the latest letter, newest first. Without letters, the start of the
- * friendship is used.
+ * Sorts friends by the time of the latest letter or open challenge, newest first. Without either,
+ * the start of the friendship is used.
  */
 export const byLatestLetter = (friends: readonly FriendView[]): readonly FriendView[] => {
-  const latestMs = ({ lastLetter, sinceMs }: FriendView): number => lastLetter?.atMs ?? sinceMs;
+  const latestMs = ({ lastLetter, sinceMs, game }: FriendView): number =>
+    Math.max(lastLetter?.atMs ?? sinceMs, game?.state === "my turn" ? game.atMs : 0);
   return friends.toSorted((a, b) => latestMs(b) - latestMs(a));
 };
 
@@ -60,6 +79,29 @@ export const LetterCard = () => {
             <i>{texts.sealed}</i>
           </p>{" "}
           <span class="button primary">{texts.open}</span>
+        </Link>
+      )}
+    </Show>
+  );
+};
+
+/** Returns the friend whose challenge has a card on the Home page. The diary lists the others. */
+export const challengerOnCard = ({ all }: FriendsView): FriendView | undefined =>
+  byLatestLetter(all).find(hasChallenge);
+
+export const ChallengeCard = () => {
+  const { view } = usePage().client;
+  const friendName = useFriendName();
+  const texts = useTexts("letters");
+  return (
+    <Show when={challengerOnCard(view.friends)}>
+      {(friend) => (
+        <Link view="game" subject={subjectOf(friend())} class="airmail letter-card">
+          <p>
+            <b>{texts.challengeFrom(<bdi translate="no">{friendName(friend())}</bdi>)}</b>{" "}
+            <i>{texts.yourTurn}</i>
+          </p>{" "}
+          <span class="button primary">{useTexts("games").play}</span>
         </Link>
       )}
     </Show>
