@@ -53,7 +53,10 @@ async function measureEmbeds(browser: Browser, checkout: string) {
   };
 
   try {
-    const village = await measure(snippets.villageLine(link.url, "nara"), "[data-nara]:not(.me)");
+    const village = await measure(
+      snippets.villageSnippet(link.url, "nara"),
+      "[data-nara]:not(.me)",
+    );
     const [, resident] = /residents +([\w-]+)/.exec(server.output()) ?? [];
     if (resident === undefined) throw new Error("The server has not named a resident.");
     const nara = await measure(snippets.naraSnippet(resident, link.url), "#visit:not(:empty)");

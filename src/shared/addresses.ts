@@ -12,6 +12,7 @@ export const addresses = {
   nara: "/nara/:subject",
   game: "/nara/:subject/game",
   report: "/nara/:subject/report",
+  embed: "/nara/:subject/embed",
   invite: "/invite",
   accept: "/accept",
   aura: "/aura",

@@ -77,3 +77,6 @@ export interface PushPayload {
 
 /** `/naras/LABEL/…` reaches a nara of the first village, such as its web API, on the main port. */
 export const narasPath = "naras";
+
+/** The website village that the embed dialog shows as its preview. `--embed-on` does not restrict it. */
+export const previewVillage = "example.com";

@@ -44,6 +44,8 @@ test("axe finds no violation in the settings and in the sheets of the user's own
   await openWithNeighbour(page);
   await checkSheet(page, addressOf("nara", await naraNameOn(page)), "This is your nara.");
   await closeSheet(page);
+  await checkSheet(page, addressOf("embed", await naraNameOn(page)), "Paste this");
+  await closeSheet(page);
   await checkSheet(page, addressOf("settings"));
   for (const summary of await sheet(page).locator("summary").all()) await summary.click();
   await expectNoAxeViolations(page, "settings with all sections expanded");

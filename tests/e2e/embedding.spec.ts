@@ -4,6 +4,8 @@ import type { EmbeddedNara } from "../../src/app/view/view.ts";
 import { creatureColours } from "../../src/shared/creature/drawing.ts";
 import { naraSnippet } from "../../src/ui/navigation/embedding.ts";
 import { axeViolationsOf } from "./support/axe.ts";
+import { exposeWorkerPort, sendCommand } from "./support/commands.ts";
+import { navigateTo, shortName, visitAfterBirth } from "./support/nara-page.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { test } from "./support/test.ts";
 import { startWebsite, type Website } from "./support/website.ts";
@@ -221,4 +223,35 @@ test("the website and the iframe cannot access each other's DOM", async ({ page 
       document.querySelector("nara-embed")?.shadowRoot?.querySelector("iframe")?.contentDocument,
   );
   expect(iframeDocument).toBeNull();
+});
+
+test("the embed dialog previews each kind of embed, and copies the snippet that shows it", async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+  await exposeWorkerPort(context);
+  const ownName = await visitAfterBirth(page, server.url);
+  await sendCommand(page, "setPreferences", [{ nickname: "Mochi" }]);
+  await navigateTo(page, "Me");
+  await page.getByRole("link", { name: "Embed" }).click();
+  const blog = await context.newPage();
+
+  for (const [choice, shown] of [
+    ["My nara", shortName(ownName)],
+    ["A village of readers", "1 reader here"],
+  ] as const) {
+    await page.bringToFront();
+    await page.getByRole("button", { name: choice }).click();
+    await expect(page.getByRole("dialog")).toContainText("nicknames");
+    await expect(page.frameLocator("dialog iframe").locator("main")).toContainText(shown);
+    await page.getByRole("button", { name: "Copy", exact: true }).click();
+    await expect(page.getByRole("button", { name: "Copied" })).toBeVisible();
+    website.html = await page.evaluate(() => navigator.clipboard.readText());
+    expect(website.html).not.toContain("Mochi");
+    await blog.goto(website.url);
+    await expect(iframeOn(blog).locator("main")).toContainText(shown);
+  }
+  await page.getByRole("button", { name: "Close" }).click();
+  await expect(page).toHaveURL(`${server.url}/me`);
 });

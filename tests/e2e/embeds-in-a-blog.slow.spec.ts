@@ -3,7 +3,7 @@ import { expect, type Page } from "@playwright/test";
 import { createElement } from "react";
 import { renderToString } from "react-dom/server";
 import { build } from "vite";
-import { naraSnippet, villageLine } from "../../src/ui/navigation/embedding.ts";
+import { naraSnippet, villageSnippet } from "../../src/ui/navigation/embedding.ts";
 import { Blog } from "./support/react-blog.ts";
 import { startServer, type TestServer } from "./support/server.ts";
 import { test } from "./support/test.ts";
@@ -47,7 +47,7 @@ for (const [width, layout] of [
   [1100, "display:flex;flex-direction:column;align-items:center"],
 ] as const) {
   test(`both snippets fill a column of ${width} px, without a layout shift`, async ({ page }) => {
-    const snippets = villageLine(server.url, "naras") + naraSnippet(nara, server.url);
+    const snippets = villageSnippet(server.url, "naras") + naraSnippet(nara, server.url);
     website.html = `<main style="width:${width}px;${layout}">${snippets}</main>`;
     const loadScript = await openWithoutScript(page);
     await expect(page.getByRole("link", { name: "naras", exact: true })).toBeVisible();
@@ -63,7 +63,7 @@ for (const [width, layout] of [
 test("a lone reader joins on reaching the end of a post, and is welcomed there", async ({
   page,
 }) => {
-  website.html = `<div style="height:120vh"></div>${villageLine(server.url, "naras")}`;
+  website.html = `<div style="height:120vh"></div>${villageSnippet(server.url, "naras")}`;
   await page.goto(website.url);
   await expect(page.locator("nara-embed:defined")).toBeAttached();
   await expect(page.locator("iframe")).toHaveCount(0);
@@ -72,7 +72,7 @@ test("a lone reader joins on reaching the end of a post, and is welcomed there",
 });
 
 test("the rings of selection and focus end above a nara's name", async ({ page }) => {
-  website.html = villageLine(server.url, "naras");
+  website.html = villageSnippet(server.url, "naras");
   await page.goto(website.url);
   const resident = villageOn(page).locator("li:not(.me) button").first();
   await resident.press("Enter");

@@ -1,7 +1,7 @@
 /** One short journey for every entry point, in every browser engine. */
 
 import { expect } from "@playwright/test";
-import { naraSnippet, villageLine } from "../../src/ui/navigation/embedding.ts";
+import { naraSnippet, villageSnippet } from "../../src/ui/navigation/embedding.ts";
 import { embedFrame, type Tab } from "./engines/engine.ts";
 import { engineNames, test } from "./engines/journey.ts";
 import { expectNoOverflow } from "./engines/overflow.ts";
@@ -125,7 +125,7 @@ for (const engineName of engineNames) {
       website,
       open,
     }) => {
-      website.html = belowTheFold(villageLine(server.url, "Meet the naras"));
+      website.html = belowTheFold(villageSnippet(server.url, "Meet the naras"));
       const tab = await open(website.url);
       await scrollToEmbed(tab);
       await expectText(tab.embed, "li:not(.me)", /./);

@@ -63,9 +63,11 @@ test("two pages and three residents exchange zines, postcards and teases, and a 
     await navigateTo(here, "Neighbours");
     await neighbourLink(here, you).press("Enter");
     const profile = here.getByRole("dialog");
-    await profile.getByRole("button", { name: `Tease ${you}` }).click();
+    const tease = profile.getByRole("button", { name: `Tease ${you}` });
+    await tease.click();
     await expect(profile.getByRole("status").filter({ hasText: "you whisper" })).toHaveCount(1);
-    await expect(profile.getByRole("button", { name: `Tease ${you} again in` })).toBeDisabled();
+    await expect(tease).toBeDisabled();
+    await expect(tease).toHaveAccessibleDescription(/^You can tease again in \d+ min/);
     await here.keyboard.press("Escape");
     await expect(timeline(there).filter({ hasText: `${me} teases you` })).not.toHaveCount(0);
   });

@@ -150,6 +150,11 @@ test("all pages have the same build marker", async () => {
     expect(await markerAt(path), path).toBe(buildId);
 });
 
+test("all pages have their own dark theme, and ask Dark Reader not to recolour the auras", async () => {
+  for (const path of ["/", "/lab/", "/embed/alice", "/village/blog.example"])
+    expect((await fetchPath(server, path)).text, path).toContain('<meta name="darkreader-lock"');
+});
+
 test("the server marks its rejections, so that pages do not mistake them for a login", async () => {
   const headers = { origin: "https://evil.example" };
   expect(await fetchPath(server, "/operator.json", { headers })).toMatchObject({

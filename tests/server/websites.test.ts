@@ -8,6 +8,7 @@ import { hostname } from "node:os";
 import { createServer, type TlsOptions } from "node:tls";
 import { expect, onTestFinished, test } from "vitest";
 import { listen } from "../../src/adapters/plaza/testing/test-broker.ts";
+import { previewVillage } from "../../src/shared/server-contract.ts";
 import { tunnelProtocol } from "../../src/tunnel/handshake.ts";
 import { writeTestCertificate } from "./support/certificate.ts";
 import {
@@ -164,6 +165,10 @@ test("with --embed-on, only the listed websites get iframes and a village", asyn
   const other = openWebSocket(server, { at: "/mqtt/evil.example" });
   expect(await other.closed).toMatchObject({ code: 1008 });
   await eventually(() => expect(server.stderr()).toContain("--embed-on"));
+});
+
+test("with --embed-on, the embed dialog still gets the village for its preview", async () => {
+  await joinPlaza(server, "bob", { at: `/mqtt/${previewVillage}` });
 });
 
 test("the log suggests --trust-proxy when an untrusted proxy forwards requests", async () => {

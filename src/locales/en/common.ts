@@ -76,6 +76,7 @@ export const titles = {
     nara: (name) => name,
     game: (name) => `Game with ${name}`,
     report: (name) => `Block or report ${name}`,
+    embed: () => "Embed",
     invite: () => "Invite a friend",
     accept: () => "Friend invitation",
     aura: () => "Aura",
@@ -96,17 +97,10 @@ export const titles = {
   } satisfies Readonly<Record<ViewName, (subject: ShownName) => string>>,
 };
 
-/** The texts of the first paint: the loading screen, the navigation, and the user's nara. */
-/** Buttons that copy a text, share a nara, or embed it in a website. */
+/** Buttons that copy a text or share a nara. */
 export const sharing = {
   copy: "Copy",
   copied: "Copied",
   share: "Share",
   linkCopied: "Link copied",
-  embed: "Embed",
-  preview: (name: ShownName) => `Preview of ${name}`,
-  copyLine: "Paste this into your website:",
-  sleepsWhileClosed: "Visitors see it asleep while its page is closed.",
-  villageLink: "Meet the naras",
-  villageLine: <Part>(line: Part) => ["Or turn your website's readers into naras: ", line],
 };

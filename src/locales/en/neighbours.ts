@@ -14,6 +14,7 @@ export const neighbours = {
   title: "Neighbours",
   areOnline: (online: number, all: number) => `${online} of ${all} awake`,
   clout: "Clout",
+  choose: "Choose a neighbour to wave, tease or play.",
   search: "Search by name",
   found: (count: number) => `${count} found`,
   none: "No one yet. Neighbours show up here when they say howdy.",
@@ -65,7 +66,7 @@ export const profile = {
     "Tease",
     hidden(phrase` ${name}`),
   ],
-  teaseAgainIn: (minutes: number) => `again in ${minutes} min`,
+  teaseAgainIn: (minutes: number) => `You can tease again in ${minutes} min.`,
   play: "Play",
   livedHere: (ms: number) => `has lived here for ${common.age(ms)}`,
   youTwo: "You two",
@@ -155,7 +156,7 @@ export const games = {
     "my turn": (name: ShownName) => phrase`${name} has made a move. Your turn.`,
     "their turn": (name: ShownName) => phrase`${name}'s turn.`,
   },
-  turnNotes: { "my turn": "your turn", "their turn": "their turn" },
+  turnNotes: { "my turn": "It's your turn to play.", "their turn": "It's their turn to play." },
   resultLater: (name: ShownName) => phrase`You'll see who won when ${name}'s back.`,
   lastGame: (result: ShownText) => phrase`Last game: ${plain(result)}`,
   standing: (name: ShownName, { won, lost }: Score) => {
@@ -421,11 +422,4 @@ export const moderation = {
   operator: "Who runs this site?",
   contact: "Contact:",
   terms: "Terms of use",
-};
-
-/** The count of pats, the taps that visitors give the user's nara on its profile or in an embed. */
-export const visitorPats = {
-  none: "Visitors can pat your nara, even while it's asleep. You'll see the count here.",
-  total: (count: number) =>
-    `Visitors have patted your nara ${count === 1 ? "once" : `${count} times`}.`,
 };

@@ -226,3 +226,23 @@ export const unreadable = {
   warning: "This overwrites the saved data. Copy it first in case you need it.",
   confirm: "Overwrite and create",
 };
+
+/** The dialog that previews an embed and offers its HTML snippet. */
+export const embedding = {
+  choice: "What to show on your website",
+  myNara: "My nara",
+  thisNara: "This nara",
+  village: "A village of readers",
+  preview: "Preview",
+  paste: "Paste this into your website",
+  noNicknames: "Websites never show nicknames, because nobody checks what people type.",
+  sleepsWhileClosed: "The nara sleeps while its page is closed.",
+  noPats: "Visitors can pat it even then, and you'll see the count here.",
+  pats: (count: number) =>
+    `Visitors have patted your nara ${count === 1 ? "once" : `${count} times`}.`,
+  aboutVillage:
+    "Everyone reading your website appears as a nara that can wave, tease and play. There are no nicknames and no typing, so there's nothing to moderate.",
+  villageLink: "Meet the naras",
+  notOffered: "This site doesn't offer embeds.",
+  notAName: "This link doesn't name a nara.",
+};

@@ -74,6 +74,7 @@ export const titles: typeof english.titles = {
     nara: (name) => name,
     game: (name) => `Partida con ${name}`,
     report: (name) => `Bloquear o denunciar a ${name}`,
+    embed: () => "Insertar",
     invite: () => "Invitar a alguien",
     accept: () => "Invitación de amistad",
     aura: () => "Aura",
@@ -99,10 +100,4 @@ export const sharing: typeof english.sharing = {
   copied: "Copiado",
   share: "Compartir",
   linkCopied: "Enlace copiado",
-  embed: "Insertar",
-  preview: (name) => `Vista previa de ${name}`,
-  copyLine: "Pega esto en tu web:",
-  sleepsWhileClosed: "Mientras su página esté cerrada, se verá dormido.",
-  villageLink: "Conoce a los naras",
-  villageLine: (line) => ["O convierte en naras a quienes leen tu web: ", line],
 };

@@ -7,6 +7,7 @@ export const neighbours: typeof english.neighbours = {
   title: "Vecinos",
   areOnline: (online, all) => `${online} de ${all} ${online === 1 ? "despierto" : "despiertos"}`,
   clout: "Fama",
+  choose: "Elige a alguien para saludar, bromear o jugar.",
   search: "Buscar por nombre",
   found: (count) => (count === 1 ? "1 resultado" : `${count} resultados`),
   none: "Todavía no hay nadie. Los vecinos aparecen aquí cuando saludan.",
@@ -47,7 +48,7 @@ export const profile: typeof english.profile = {
     `Es ${new Intl.ListFormat("es").format(common.character(personality))}.`,
   wave: (name, hidden) => ["Saludar", hidden(phrase` a ${name}`)],
   tease: (name, hidden) => ["Hacer una broma", hidden(phrase` a ${name}`)],
-  teaseAgainIn: (minutes) => `otra en ${minutes} min`,
+  teaseAgainIn: (minutes) => `Podrás hacer otra broma en ${minutes} min.`,
   play: "Jugar",
   livedHere: (ms) => `vive aquí desde hace ${common.age(ms)}`,
   youTwo: "Entre los dos",
@@ -124,7 +125,7 @@ export const games: typeof english.games = {
     "my turn": (name) => phrase`${name} ya eligió. Te toca.`,
     "their turn": (name) => phrase`Le toca a ${name}.`,
   },
-  turnNotes: { "my turn": "te toca", "their turn": "le toca" },
+  turnNotes: { "my turn": "Te toca jugar.", "their turn": "Le toca jugar." },
   resultLater: (name) => phrase`Sabrás quién ganó cuando vuelva ${name}.`,
   lastGame: (result) => phrase`Última partida: ${plain(result)}`,
   standing: (name, { won, lost }) => {
@@ -361,10 +362,4 @@ export const moderation: typeof english.moderation = {
   operator: "¿Quién administra este sitio?",
   contact: "Contacto:",
   terms: "Condiciones de uso",
-};
-
-export const visitorPats: typeof english.visitorPats = {
-  none: "Las visitas pueden acariciar a tu nara aunque esté durmiendo. Aquí verás cuántas lo hacen.",
-  total: (count) =>
-    `Las visitas han acariciado a tu nara ${count === 1 ? "una vez" : `${count} veces`}.`,
 };

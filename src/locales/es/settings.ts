@@ -214,3 +214,22 @@ export const unreadable: typeof english.unreadable = {
   warning: "Se sobrescribirán los datos guardados. Cópialos antes, por si acaso.",
   confirm: "Sobrescribir y crear",
 };
+
+export const embedding: typeof english.embedding = {
+  choice: "Qué mostrar en tu web",
+  myNara: "Mi nara",
+  thisNara: "Este nara",
+  village: "Una aldea de lectores",
+  preview: "Vista previa",
+  paste: "Pega esto en tu web",
+  noNicknames: "Las webs nunca muestran apodos, porque nadie revisa lo que la gente escribe.",
+  sleepsWhileClosed: "El nara duerme mientras su página está cerrada.",
+  noPats: "Aun así pueden acariciarlo, y aquí verás cuántas veces.",
+  pats: (count) =>
+    `Las visitas han acariciado a tu nara ${count === 1 ? "una vez" : `${count} veces`}.`,
+  aboutVillage:
+    "Cada persona que lee tu web aparece como un nara que puede saludar, bromear y jugar. No hay apodos ni se puede escribir, así que no hay nada que moderar.",
+  villageLink: "Conoce a los naras",
+  notOffered: "Este sitio no permite insertar naras.",
+  notAName: "Este enlace no indica ningún nara.",
+};

@@ -27,6 +27,7 @@ import { type ClientIp, limitMessages } from "../../relay/admission/client-ips.t
 import { type Connection, closeCode } from "../../relay/admission/connection.ts";
 import type { RelayPlaza } from "../../relay/plaza/plaza.ts";
 import type { Uplink } from "../../relay/plaza/uplink.ts";
+import { previewVillage } from "../../shared/server-contract.ts";
 import {
   firstVillage,
   storeFailureReason,
@@ -345,7 +346,8 @@ export function createVillages(deps: VillagesDeps): Villages {
     sizeOf,
     seat,
     admit(id: VillageId, connection: Connection) {
-      if (typeof id === "string" && websites.length > 0 && !websites.includes(id)) {
+      const isRestricted = typeof id === "string" && id !== previewVillage && websites.length > 0;
+      if (isRestricted && !websites.includes(id)) {
         const allowed = `With --embed-on, its name must be one of: ${websites.join(", ")}.`;
         warn("plaza", `rejected the village ${JSON.stringify(id)}. ${allowed}`);
         return connection.close(closeCode.policy, "this server has no village with this name");

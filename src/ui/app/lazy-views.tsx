@@ -6,6 +6,7 @@ import type { Component } from "solid-js";
 import type { ViewName } from "../../shared/addresses.ts";
 import { AmongGuests, MeetGuests } from "../embed/village/among-guests.tsx";
 import { RecoverySheet } from "../features/devices/recovery-options.tsx";
+import { EmbedSheet } from "../features/embedding/embed-sheet.tsx";
 import { Accept, Invite } from "../features/friends/invitations.tsx";
 import { Game } from "../features/game/game.tsx";
 import { About, Me } from "../features/me/me.tsx";
@@ -36,6 +37,7 @@ export const views: Readonly<
   nara: Profile,
   game: Game,
   report: (props) => <ReportSheet name={props.subject} />,
+  embed: EmbedSheet,
   invite: Invite,
   accept: Accept,
   clout: Clout,

@@ -1,6 +1,6 @@
 /**
- * The router. Each route is either a page, which has the navigation bar, or a sheet: a modal dialog
- * over the current page.
+ * The router. Each route is either a page, which has the navigation bar, or a sheet: a dialog over
+ * the current page, or beside its list.
  */
 import { HashRouter, type RouteDefinition, Router, type RouteSectionProps } from "@solidjs/router";
 import {
@@ -43,7 +43,7 @@ import {
 import { recordMeetings } from "../features/residents/residents.tsx";
 import { NameNotice } from "../features/settings/name-notice.tsx";
 import { StorageNotice } from "../features/settings/storage-notice.tsx";
-import { createIsPane, Link, putPageBelowSheet, useView } from "../navigation/navigation.tsx";
+import { createPageLayout, Link, putPageBelowSheet, useView } from "../navigation/navigation.tsx";
 import { basePath, usesHashRouting } from "../navigation/page-address.ts";
 
 export const WithLazyViews = createLazyComponent(() => import("./lazy-views.tsx"));
@@ -88,8 +88,11 @@ const sheetRoutes = (Object.keys(addresses) as ViewName[])
   .map(
     (name): RouteDefinition => ({
       path: addresses[name],
+      // Each subject gets a new dialog, which starts at its top and takes the focus.
       component: ({ params }: RouteSectionProps) => (
-        <View name={name} subject={decodeSubject(params.subject ?? "")} />
+        <Show when={`${name} ${params.subject}`} keyed>
+          <View name={name} subject={decodeSubject(params.subject ?? "")} />
+        </Show>
       ),
     }),
   );
@@ -101,12 +104,7 @@ const PageWithSheet = (props: RouteSectionProps) => {
   const titles = useTexts("titles");
   const view = useView();
   const { name: subjectName } = useSubject(() => view().subject ?? "");
-  const isPane = createIsPane(() => view().name);
-  const page = createMemo<PageName>((before) => {
-    const { name } = view();
-    if (isPane()) return "post";
-    return isPage(name) ? name : before;
-  }, "home");
+  const { page } = createPageLayout();
   createEffect(() => {
     document.documentElement.dataset.page = page();
     const { name } = view();

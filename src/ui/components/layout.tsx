@@ -1,21 +1,21 @@
 /**
- * Layout containers: a modal dialog (also called a sheet), a page with sections, and a full-screen
- * card.
+ * Layout containers: a dialog (also called a sheet), a page with sections, and a full-screen card.
  */
 
 import { type JSX, type ParentProps, Show } from "solid-js";
-import { useViews } from "../navigation/navigation.tsx";
+import { createPageLayout, useViews } from "../navigation/navigation.tsx";
 import { RefusalNotice } from "./refusal-notice.tsx";
 import { Sheet, type SheetProps } from "./sheet.tsx";
 import { LoginNotice } from "./site-notices.tsx";
 
 /** A sheet with a route of its own, so the browser's Back button closes it too. */
-export const Dialog = (props: Omit<SheetProps, "onClose">) => {
+export const Dialog = (props: Omit<SheetProps, "isPane" | "onClose">) => {
   const { closeSheets } = useViews();
+  const { hasPane } = createPageLayout();
   return (
-    <Sheet {...props} onClose={closeSheets}>
+    <Sheet {...props} isPane={hasPane()} onClose={closeSheets}>
       {/* A modal dialog covers the page's own notice. */}
-      <Show when={!props.isPane}>
+      <Show when={!hasPane()}>
         <LoginNotice />
         <RefusalNotice />
       </Show>
@@ -24,15 +24,12 @@ export const Dialog = (props: Omit<SheetProps, "onClose">) => {
   );
 };
 
-interface PageProps extends ParentProps {
-  readonly title: JSX.Element;
-  readonly class?: string;
-}
-
-/** A page with a heading. It is laid out below the illustrated banner at the top. */
-export const Page = (props: PageProps) => (
-  <section class={`view ${props.class ?? ""}`} aria-labelledby="page-title">
-    <h1 id="page-title">{props.title}</h1>
+/**
+ * A page with two children: its list, and a `.beside-list` element, whose place an open pane takes
+ * on a wide screen. Its heading must have the id `page-title`.
+ */
+export const Page = (props: ParentProps<{ readonly class: string }>) => (
+  <section class={`view ${props.class}`} aria-labelledby="page-title">
     {props.children}
   </section>
 );

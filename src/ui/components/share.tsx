@@ -1,15 +1,14 @@
 /**
- * Controls for sharing a nara: a share button, a copy button, and the HTML snippet for embedding.
+ * Controls for sharing a nara: a share button, a copy button, and a link to the embed dialog.
  * The share button is needed because an installed app has no address bar from which to copy the
  * link.
  */
 
-import { createSignal, type JSX, type ParentProps, Show } from "solid-js";
+import { createSignal, type JSX, Show } from "solid-js";
 import { addressOf } from "../../shared/addresses.ts";
 import { useTexts } from "../context/display-context.ts";
 import { usePage } from "../context/page-context.ts";
-import { iframePathOf, naraSnippet, villageLine, withLanguage } from "../navigation/embedding.ts";
-import { LinkButton } from "../navigation/navigation.tsx";
+import { Link } from "../navigation/navigation.tsx";
 import { linkTo } from "../navigation/page-address.ts";
 import { createFeedback, Feedback } from "./feedback.tsx";
 
@@ -61,64 +60,33 @@ export const ShareLink = (props: ShareLinkProps) => {
  * A button that copies text to the clipboard. Renders nothing if the Clipboard API is unavailable,
  * as on pages without HTTPS.
  */
-export const CopyButton = (props: { readonly text: string }) => {
+export const CopyButton = (props: { readonly text: string; readonly class?: string }) => {
   const texts = useTexts("sharing");
-  const [isCopied, setCopied] = createSignal(false);
-  const copy = (): Promise<void> =>
-    navigator.clipboard.writeText(props.text).then(
-      () => void setCopied(true),
+  const [copied, setCopied] = createSignal<string>();
+  const copy = (text: string): Promise<void> =>
+    navigator.clipboard.writeText(text).then(
+      () => void setCopied(text),
       // The browser has denied clipboard access. The user can still select the text manually.
       () => {},
     );
   return (
     <Show when={navigator.clipboard !== undefined}>
-      <LinkButton onClick={copy}>{isCopied() ? texts.copied : texts.copy}</LinkButton>
+      <button type="button" class={props.class ?? "link"} onClick={() => void copy(props.text)}>
+        {copied() === props.text ? texts.copied : texts.copy}
+      </button>
     </Show>
   );
 };
 
-/**
- * Shows a preview of the embedded nara, and the HTML snippet to copy. Renders nothing if the
- * deployment has no embeds.
- */
-export const EmbedOffer = (props: ParentProps<{ readonly name: string }>) => {
-  const { client, catalogue, names } = usePage();
-  const { language } = catalogue;
-  const texts = useTexts("sharing");
-  const snippet = (): string =>
-    naraSnippet(props.name, location.origin, names.withoutNicknames().shownName(props.name));
-  const villageHtml = villageLine(location.origin, texts.villageLink);
+/** A link to the embed dialog. Renders nothing if the deployment has no embeds. */
+export const EmbedLink = (props: { readonly name: string }) => {
+  const { client } = usePage();
+  const { views } = useTexts("titles");
   return (
     <Show when={!client.lacks("embeds")}>
-      <details class="embed-offer">
-        <summary class="button">{texts.embed}</summary>
-        <iframe
-          src={withLanguage(iframePathOf(props.name), language)}
-          title={texts.preview(names.shownName(props.name))}
-          loading="lazy"
-          height="240"
-        />
-        {props.children}
-        <label>
-          {texts.copyLine}
-          <textarea
-            translate="no"
-            readOnly
-            rows="5"
-            onFocus={(event) => event.currentTarget.select()}
-          >
-            {snippet()}
-          </textarea>
-        </label>
-        <CopyButton text={snippet()} />
-        <Show when={["me", "person"].includes(names.kindOf(props.name))}>
-          <p>{texts.sleepsWhileClosed}</p>
-        </Show>
-        <p>
-          {texts.villageLine(<code translate="no">{villageHtml}</code>)}{" "}
-          <CopyButton text={villageHtml} />
-        </p>
-      </details>
+      <Link view="embed" subject={props.name} class="button">
+        {views.embed()}
+      </Link>
     </Show>
   );
 };

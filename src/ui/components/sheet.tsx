@@ -1,5 +1,6 @@
 /** The frame of a sheet. It knows neither the router nor the worker. */
 import { createEffect, type JSX, onCleanup, onMount, type ParentProps } from "solid-js";
+import { listen } from "../base/scoped.ts";
 import { useTexts } from "../context/display-context.ts";
 
 export interface SheetProps extends ParentProps {
@@ -28,6 +29,10 @@ export const Sheet = (props: SheetProps) => {
     keepFocusInside(dialog);
   });
   createEffect(() => show(dialog, props.isPane ? "show" : "showModal"));
+  // The browser handles Escape only for a modal dialog.
+  listen(document, "keydown", ({ key, isComposing }: KeyboardEvent) => {
+    if (key === "Escape" && !isComposing && !document.querySelector(":modal")) dialog.close();
+  });
   onCleanup(() => {
     isMounted = false;
     // Closing the dialog returns the focus to the element that opened it.
@@ -41,17 +46,14 @@ export const Sheet = (props: SheetProps) => {
   // the release must be on the backdrop.
   let isOnBackdrop = false;
   return (
+    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape does what a click on the backdrop does
     <dialog
       ref={dialog}
       class={props.class}
       aria-labelledby={`${props.id}-title`}
       onClose={() => isMounted && !dialog.open && props.onClose()}
-      // The browser handles Escape only for a modal dialog.
-      onKeyDown={({ key, isComposing }) =>
-        props.isPane && key === "Escape" && !isComposing && dialog.close()
-      }
       onPointerDown={({ target }) => {
-        isOnBackdrop = target === dialog;
+        isOnBackdrop = target === dialog && !props.isPane;
       }}
       onPointerUp={({ target }) => {
         isOnBackdrop &&= target === dialog;

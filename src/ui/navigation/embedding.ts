@@ -44,7 +44,7 @@ export const naraSnippet = (name: string, origin: string, label = name): string 
  * Returns the HTML snippet that embeds a website's village, in which each visitor of the website
  * appears as a nara. The link is the fallback if the script fails.
  */
-export const villageLine = (origin: string, linkText: string): string =>
+export const villageSnippet = (origin: string, linkText: string): string =>
   `<nara-embed style="${placeholderStyle}"><a href="${origin}/">${escapeHtml(linkText)}</a></nara-embed>${scriptOf(origin)}`;
 
 const scriptOf = (origin: string): string => `<script src="${origin}/embed.js" async></script>`;

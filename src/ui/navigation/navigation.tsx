@@ -1,15 +1,22 @@
 /**
- * Links and navigation between views. A view is either a page or a sheet: a modal dialog over a
- * page. `history.state.sheets` counts the sheets that are open above the page, so that closing them
- * can go back to the page's history entry.
+ * Links and navigation between views. A view is either a page or a sheet: a dialog that is opened
+ * from a page. The history entry of a sheet records that page, and how far back its entry lies.
  *
- * On a wide screen, a conversation is a pane of the Post page instead of a sheet. In the history, a
- * pane counts as a page.
+ * On a wide screen, the pages with a list show their sheets as a pane beside it. Elsewhere, a sheet
+ * is modal. A conversation on a wide screen always belongs to the Post page, and counts as a page in
+ * the history.
  */
 
 import { useHref, useLocation, useNavigate } from "@solidjs/router";
-import type { Accessor, ParentProps } from "solid-js";
-import { addressOf, isPage, type View, type ViewName, viewAt } from "../../shared/addresses.ts";
+import { type Accessor, createMemo, type ParentProps } from "solid-js";
+import {
+  addressOf,
+  isPage,
+  type PageName,
+  type View,
+  type ViewName,
+  viewAt,
+} from "../../shared/addresses.ts";
 import { createMediaQuery } from "../base/scoped.ts";
 import { basePath, currentAddress, homeHref } from "./page-address.ts";
 
@@ -22,12 +29,12 @@ interface LinkProps extends ParentProps {
   readonly class?: string;
   /** The accessible name, if it differs from the link's text. */
   readonly label?: string;
-  /** Whether the link points to the current page (`aria-current`). */
+  /** Whether the link points to the current page or pane (`aria-current`). */
   readonly isCurrent?: boolean;
 }
 
 export const Link = (props: LinkProps) => {
-  const { open } = useViews();
+  const { open, replace } = useViews();
   const href = useHref(
     () => basePath + addressOf(props.view, props.subject) + (props.search ?? ""),
   );
@@ -35,7 +42,10 @@ export const Link = (props: LinkProps) => {
     // Leave clicks with a modifier key to the browser, which opens a new tab or window.
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();
-    open(props.view, props.subject, props.search);
+    // A link beside a pane replaces it, so that browsing a list does not fill the history.
+    const isBesidePane = sheetsOpen() > 0 && !(event.target as Element).closest("dialog");
+    const follow = isBesidePane && isSheet(props.view) ? replace : open;
+    follow(props.view, props.subject, props.search);
   };
   return (
     <a
@@ -74,38 +84,68 @@ export const useView = (): Accessor<View> => {
   return () => viewAt(location.pathname.slice(basePath.length)) ?? { name: "home" };
 };
 
-/** Must match the breakpoint in post.css. */
+/** The state of a history entry. */
+interface EntryState {
+  /** The number of sheets that have been opened since the page's entry. */
+  readonly sheets?: number;
+  /** The page from which the sheet was opened. */
+  readonly page?: PageName;
+}
+
+/** Must match the breakpoint in main.css. */
 const wideScreen = "(width >= 68rem)";
+const pagesWithPane: readonly PageName[] = ["neighbours", "post", "me"];
 
-const isPane = (name: ViewName, isWide = matchMedia(wideScreen).matches): boolean =>
-  name === "letters" && isWide;
+const isWideNow = (): boolean => matchMedia(wideScreen).matches;
 
-const isSheet = (name: ViewName): boolean => !isPage(name) && !isPane(name);
+/** Returns the page that a view always appears on, or undefined if it can appear on any. */
+const ownPageOf = (name: ViewName, isWide: boolean): PageName | undefined => {
+  if (isPage(name)) return name;
+  return name === "letters" && isWide ? "post" : undefined;
+};
 
-/** Tracks whether a view is a pane at the current width of the window. */
-export const createIsPane = (name: Accessor<ViewName>): Accessor<boolean> => {
+const isSheet = (name: ViewName): boolean => ownPageOf(name, isWideNow()) === undefined;
+
+/** Returns an accessor for the page that is shown, with or without a sheet. */
+const useShownPage = (isWide: Accessor<boolean>): Accessor<PageName> => {
+  const view = useView();
+  const location = useLocation<EntryState>();
+  // The router knows a new entry's state before the history does, but with hash routing it does not
+  // read the state of an entry to which the user returns.
+  return () =>
+    ownPageOf(view().name, isWide()) ?? location.state?.page ?? entryState().page ?? "home";
+};
+
+/** Tracks the page that is shown, and whether it shows its sheets as a pane. */
+export const createPageLayout = () => {
   const isWide = createMediaQuery(wideScreen);
-  return () => isPane(name(), isWide());
+  const page = createMemo(useShownPage(isWide));
+  return { page, hasPane: createMemo(() => isWide() && pagesWithPane.includes(page())) };
 };
 
 export const useViews = () => {
   const navigate = useNavigate();
   const view = useView();
-  const depth = (): number => (isPane(view().name) ? 0 : sheetsOpen());
+  const page = useShownPage(isWideNow);
+  const depth = (): number => (isSheet(view().name) ? sheetsOpen() : 0);
+  const stateOf = (name: ViewName, sheets: number): EntryState => ({
+    sheets,
+    page: ownPageOf(name, isWideNow()) ?? page(),
+  });
   return {
     open: (view: ViewName, subject?: string, search = "") =>
       navigate(addressOf(view, subject) + search, {
         scroll: isPage(view),
-        state: { sheets: isSheet(view) ? depth() + 1 : 0 },
+        state: stateOf(view, isSheet(view) ? depth() + 1 : 0),
       }),
     /** Replaces the current sheet without adding a history entry. */
     replace: (view: ViewName, subject?: string, search = "") =>
       navigate(addressOf(view, subject) + search, {
         replace: true,
         scroll: false,
-        state: { sheets: sheetsOpen() },
+        state: stateOf(view, sheetsOpen()),
       }),
-    /** Closes all sheets. A pane has no page's entry to go back to, and leads to the inbox. */
+    /** Closes all sheets. A conversation that has no page's entry to go back to leads to the inbox. */
     closeSheets: () =>
       depth() === 0 && view().name === "letters"
         ? navigate(addressOf("post"), { scroll: false, state: { sheets: 0 } })
@@ -126,5 +166,6 @@ export const putPageBelowSheet = (): void => {
   history.pushState({ sheets: 1 }, "", sheet);
 };
 
-const sheetsOpen = (): number =>
-  (window.history.state as { readonly sheets?: number } | null)?.sheets ?? 0;
+const entryState = (): EntryState => window.history.state ?? {};
+
+const sheetsOpen = (): number => entryState().sheets ?? 0;

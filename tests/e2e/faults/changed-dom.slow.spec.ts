@@ -4,7 +4,7 @@
  */
 import { expect, type Page } from "@playwright/test";
 import { addressOf } from "../../../src/shared/addresses.ts";
-import { naraSnippet, villageLine } from "../../../src/ui/navigation/embedding.ts";
+import { naraSnippet, villageSnippet } from "../../../src/ui/navigation/embedding.ts";
 import { firstNeighbourName, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { test } from "../support/test.ts";
@@ -120,7 +120,7 @@ test("the village embed and the single-nara embed work when translated", async (
   await expect(iframe.locator("#mood font font")).toBeVisible();
   await expect(iframe.locator("h1")).toHaveText(/^(Pim|Oda|Bram|Fen|Ivo|Lumi|Zuzu)$/);
 
-  website.html = villageLine(server.url, "naras");
+  website.html = villageSnippet(server.url, "naras");
   await page.goto(website.url);
   await iframe.getByRole("button", { name: "Say hello" }).click();
   await expect(iframe.getByRole("status")).toContainText(/WAVE/);

@@ -42,7 +42,7 @@ export async function openView(page: Page, address: string): Promise<void> {
   await page.evaluate(
     (view) => {
       const sheets = view.isSheet ? (history.state?.sheets ?? 0) + 1 : 0;
-      history.pushState({ sheets }, "", view.address);
+      history.pushState({ sheets, page: document.documentElement.dataset.page }, "", view.address);
       dispatchEvent(new PopStateEvent("popstate"));
     },
     { address, isSheet },

@@ -10,13 +10,14 @@ import { privacyFile } from "../../../shared/privacy-file.ts";
 import type { OperatorInfo } from "../../../shared/server-contract.ts";
 import { Creature } from "../../components/creature.tsx";
 import { LabLink } from "../../components/lab-link.tsx";
-import { Dialog } from "../../components/layout.tsx";
+import { Dialog, Page } from "../../components/layout.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
-import { EmbedOffer, ShareNara } from "../../components/share.tsx";
+import { Scenery } from "../../components/scenery.tsx";
+import { EmbedLink, ShareNara } from "../../components/share.tsx";
 import { fetchOperatorInfo } from "../../connection/operator-info.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
-import { Link } from "../../navigation/navigation.tsx";
+import { Link, useView } from "../../navigation/navigation.tsx";
 import { HowToInstall } from "../home/offers.tsx";
 import "./me.css";
 
@@ -34,32 +35,28 @@ export const Me = () => {
   const { client, installer } = usePage();
   const texts = useTexts("me");
   const common = useTexts("common");
-  const pats = useTexts("visitorPats");
   const { me } = client.view;
-  const patCount = () => client.view.friends.patCount;
+  const open = useView();
   return (
-    <section class="view me" aria-labelledby="page-title">
-      <header>
-        <Creature appearance={me} />
-        <h1 id="page-title">
-          <NaraName name={me.name} withRealName />
-        </h1>
-        <p class="story-line">
-          {texts.character(common.character(me.personality), common.buzz[buzzLevel(me.buzz)])}
-        </p>
-        <div class="buttons">
-          <ShareNara name={me.name} />
-          <EmbedOffer name={me.name}>
-            <p class="story-line">{patCount() === 0 ? pats.none : pats.total(patCount())}</p>
-          </EmbedOffer>
-        </div>
-      </header>
+    <Page class="me">
       <div class="stack">
+        <header>
+          <h1 id="page-title">
+            <NaraName name={me.name} withRealName />
+          </h1>
+          <p class="story-line">
+            {texts.character(common.character(me.personality), common.buzz[buzzLevel(me.buzz)])}
+          </p>
+          <div class="buttons">
+            <ShareNara name={me.name} />
+            <EmbedLink name={me.name} />
+          </div>
+        </header>
         <ul class="places">
           <For each={Object.keys(icons) as (keyof typeof icons)[]}>
             {(view) => (
               <li>
-                <Link view={view} subject={me.name}>
+                <Link view={view} subject={me.name} isCurrent={open().name === view}>
                   <svg viewBox="0 0 24 24" aria-hidden="true">
                     <path d={icons[view]} />
                   </svg>
@@ -77,7 +74,10 @@ export const Me = () => {
           </p>
         </Show>
       </div>
-    </section>
+      <Scenery>
+        <Creature appearance={me} />
+      </Scenery>
+    </Page>
   );
 };
 

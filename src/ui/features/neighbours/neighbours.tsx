@@ -19,6 +19,7 @@ import { Rows } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { Page, PageSection } from "../../components/layout.tsx";
 import { FriendOrNaraName } from "../../components/nara-name.tsx";
+import { Scenery } from "../../components/scenery.tsx";
 import {
   isCutOff,
   isServerBusy,
@@ -31,7 +32,7 @@ import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
 import { matchesSearch } from "../../naras/names.ts";
 import { asNeighbour, sortNeighbours } from "../../naras/neighbour-list.ts";
-import { Link } from "../../navigation/navigation.tsx";
+import { Link, useView } from "../../navigation/navigation.tsx";
 import { Requests } from "../friends/requests.tsx";
 import "./neighbours.css";
 
@@ -76,64 +77,65 @@ export const Neighbours = () => {
     found().some(({ name }) => names.isPerson(name) && kindOf(name) !== "passerBy");
   const ofKind = (kind: string) => found().filter(({ name }) => kindOf(name) === kind);
   keepFocus(() => found().map(({ name }) => kindOf(name)));
-  const InviteButton = () => (
-    <div class="buttons">
-      <Link view="invite" class="button">
-        {useTexts("inviting").invite}
-      </Link>
-    </div>
-  );
   return (
-    <Page title={texts.title} class="neighbours">
-      <div class="neighbours-head">
-        <p class="soft" aria-live={words() === "" ? "off" : "polite"}>
-          {count()}
-        </p>
-        <Link view="clout" class="button">
-          {texts.clout}
-        </Link>
-        <Show when={view.neighbours.length >= minCountForSearch || words() !== ""}>
-          <input
-            type="search"
-            dir="auto"
-            aria-label={texts.search}
-            placeholder={texts.search}
-            autocomplete="off"
-            autocapitalize="off"
-            spellcheck={false}
-            onInput={({ currentTarget }) => setWords(currentTarget.value)}
-          />
-        </Show>
-      </div>
-      <Requests requests={view.friends.requests} />
-      <Show when={ofKind("friend").length > 0}>
-        <PageSection
-          title={friends.title}
-          help={client.offers("mailboxes") ? friends.help : friends.helpWithoutMailboxes}
-        >
-          <Cards neighbours={ofKind("friend")} />
-          <InviteButton />
-        </PageSection>
-      </Show>
-      <Show
-        when={view.plaza.state !== "open" && view.neighbours.length === view.friends.all.length}
-      >
-        <LastVisit />
-      </Show>
-      <Show when={!hasPeople() && words() === "" && !isCutOff(view)}>
-        <PageSection {...texts.kinds.person} help={texts.noPeople}>
-          <InviteButton />
-        </PageSection>
-      </Show>
-      <For each={["person", "unknown", "resident", "program", "passerBy"] as const}>
-        {(kind) => (
-          <Show when={ofKind(kind).length > 0}>
-            <PageSection {...texts.kinds[kind]}>
-              <Cards neighbours={ofKind(kind)} />
-            </PageSection>
+    <Page class="neighbours">
+      <div class="neighbour-groups">
+        <div class="neighbours-head">
+          <h1 id="page-title">{texts.title}</h1>
+          <p class="soft" aria-live={words() === "" ? "off" : "polite"}>
+            {count()}
+          </p>
+          <div class="buttons">
+            <Link view="invite" class="button">
+              {useTexts("inviting").invite}
+            </Link>
+            <Link view="clout" class="button">
+              {texts.clout}
+            </Link>
+          </div>
+          <Show when={view.neighbours.length >= minCountForSearch || words() !== ""}>
+            <input
+              type="search"
+              dir="auto"
+              aria-label={texts.search}
+              placeholder={texts.search}
+              autocomplete="off"
+              autocapitalize="off"
+              spellcheck={false}
+              onInput={({ currentTarget }) => setWords(currentTarget.value)}
+            />
           </Show>
-        )}
-      </For>
+        </div>
+        <Requests requests={view.friends.requests} />
+        <Show when={ofKind("friend").length > 0}>
+          <PageSection
+            title={friends.title}
+            help={client.offers("mailboxes") ? friends.help : friends.helpWithoutMailboxes}
+          >
+            <Cards neighbours={ofKind("friend")} />
+          </PageSection>
+        </Show>
+        <Show
+          when={view.plaza.state !== "open" && view.neighbours.length === view.friends.all.length}
+        >
+          <LastVisit />
+        </Show>
+        <Show when={!hasPeople() && words() === "" && !isCutOff(view)}>
+          <PageSection {...texts.kinds.person} help={texts.noPeople} />
+        </Show>
+        <For each={["person", "unknown", "resident", "program", "passerBy"] as const}>
+          {(kind) => (
+            <Show when={ofKind(kind).length > 0}>
+              <PageSection {...texts.kinds[kind]}>
+                <Cards neighbours={ofKind(kind)} />
+              </PageSection>
+            </Show>
+          )}
+        </For>
+      </div>
+      <Scenery>
+        <p>{view.neighbours.length > 0 && texts.choose}</p>
+      </Scenery>
     </Page>
   );
 };
@@ -170,15 +172,19 @@ interface CardProps extends ParentProps {
   readonly isAwake?: boolean;
 }
 
-const Card = (props: CardProps) => (
-  <li>
-    <Creature appearance={props.appearance} asleep={!props.isAwake} />
-    <Link view="nara" subject={props.friend ? subjectOf(props.friend) : props.appearance.name}>
-      <FriendOrNaraName friend={props.friend} name={props.appearance.name} />
-    </Link>
-    {props.children}
-  </li>
-);
+const Card = (props: CardProps) => {
+  const open = useView();
+  const subject = (): string => (props.friend ? subjectOf(props.friend) : props.appearance.name);
+  return (
+    <li>
+      <Creature appearance={props.appearance} asleep={!props.isAwake} />
+      <Link view="nara" subject={subject()} isCurrent={open().subject === subject()}>
+        <FriendOrNaraName friend={props.friend} name={props.appearance.name} />
+      </Link>
+      {props.children}
+    </li>
+  );
+};
 
 /**
  * Lists the naras that were online at the end of the user's previous visit. Shown while there is no

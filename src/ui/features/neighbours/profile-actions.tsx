@@ -64,17 +64,20 @@ export const NeighbourActions = (props: NeighbourActionsProps) => {
           type="button"
           classList={{ waits: mustWait() }}
           aria-disabled={feedback.busy() || mustWait()}
+          aria-describedby={mustWait() ? "tease-cooldown" : undefined}
           onClick={tease}
         >
           <span>{texts.tease(names.shownName(props.name), hiddenWords)}</span>
-          <Show when={mustWait()}>
-            <small>{texts.teaseAgainIn(minutesToWait())}</small>
-          </Show>
         </button>
         <Show when={props.canPlay}>
           <Link view="game" subject={props.name} class="button">
             {texts.play}
           </Link>
+        </Show>
+        <Show when={mustWait()}>
+          <p id="tease-cooldown" class="help">
+            {texts.teaseAgainIn(minutesToWait())}
+          </p>
         </Show>
       </Show>
       <Feedback feedback={feedback} />
@@ -135,8 +138,9 @@ export const FriendActions = (props: FriendActionsProps) => {
           <span>{profile.tease(shownName(), hiddenWords)}</span>
         </button>
         <Link view="game" subject={subjectOf(props.friend)} class="button">
-          {profile.play} <small>{gameNote()}</small>
+          {profile.play}
         </Link>
+        <Show when={gameNote()}>{(note) => <p class="help">{note()}</p>}</Show>
         <Feedback feedback={feedback} />
       </div>
       <MailErrorNotice friend={props.friend} />

@@ -10,7 +10,7 @@ import { phrase, plain, type ShownText } from "../../../locales/phrase.ts";
 import { Creature } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { FriendOrNaraName, Prose } from "../../components/nara-name.tsx";
-import { EmbedOffer, ShareNara } from "../../components/share.tsx";
+import { EmbedLink, ShareNara } from "../../components/share.tsx";
 import { isServerBusy, shownOnline } from "../../connection/connection-status.ts";
 import { blockedName } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
@@ -74,9 +74,8 @@ export const Profile = (props: { readonly subject: string }) => {
       <Show when={isKnown() && relation() !== "deleted"}>
         <LifeFacts name={name()} />
         <div class="buttons">
-          {/* This control comes first, so that it does not move when it expands. */}
-          <EmbedOffer name={name()} />
           <ShareNara name={name()} />
+          <EmbedLink name={name()} />
         </div>
       </Show>
       <Show when={withKey()}>{(nara) => <BlockAndRemove nara={nara()} friend={friend()} />}</Show>

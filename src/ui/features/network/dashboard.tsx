@@ -10,7 +10,6 @@ import {
   createSignal,
   createUniqueId,
   For,
-  type JSX,
   mergeProps,
   on,
   Show,
@@ -20,7 +19,7 @@ import { Boundary } from "../../components/boundary.tsx";
 import { Prose } from "../../components/nara-name.tsx";
 import { useDisplay } from "../../context/display-context.ts";
 import { useNetworkTexts } from "./base/network-texts.ts";
-import { hasDetails, type NetworkSelection } from "./base/source.ts";
+import type { NetworkSelection } from "./base/source.ts";
 import { Details } from "./details.tsx";
 import { LogPanel } from "./log/log-panel.tsx";
 import { MapPanel, type MapPanelProps } from "./map/map-panel.tsx";
@@ -78,11 +77,6 @@ export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
     reveal("log");
     requestAnimationFrame(focusPanel);
   };
-  const closeOnEscape: JSX.EventHandler<HTMLElement, KeyboardEvent> = (event) => {
-    if (event.key !== "Escape" || !hasDetails(props.selection)) return;
-    event.preventDefault();
-    event.currentTarget.querySelector("dialog")?.close();
-  };
   const FilterNotice = () => (
     <Show when={props.selection.about}>
       {(name) => (
@@ -118,8 +112,7 @@ export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
   };
 
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: handles a key that bubbles from the controls
-    <div class="dashboard" onKeyDown={closeOnEscape} data-layout={isWide() ? "grid" : "tabs"}>
+    <div class="dashboard" data-layout={isWide() ? "grid" : "tabs"}>
       <div data-panel="map">
         <Boundary>
           <MapPanel {...panelProps} />

@@ -50,7 +50,10 @@ const journeyLinkDurationMs = 30_000;
 export const Post = () => {
   const { pages } = useTexts("firstScreen");
   return (
-    <Page class="postcards" title={pages.post}>
+    <Page class="postcards">
+      <h1 id="page-title" class="hidden">
+        {pages.post}
+      </h1>
       <PageSection title={useTexts("letters").title}>
         <LetterList />
       </PageSection>
@@ -95,7 +98,7 @@ const Postcards = () => {
       .sort((a, b) => Number(names.isPerson(b.from.name)) - Number(names.isPerson(a.from.name)));
 
   return (
-    <section class="postcard-part" aria-label={texts.title} ref={section}>
+    <section class="postcard-part beside-list" aria-label={texts.title} ref={section}>
       <h2>{texts.title}</h2>
       <p class="story-line">{client.lacks("mesh") ? texts.notOffered : texts.introduction}</p>
       <Show when={cardToReplyTo()}>

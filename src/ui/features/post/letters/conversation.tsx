@@ -24,7 +24,7 @@ import {
 import { useTexts } from "../../../context/display-context.ts";
 import { usePage } from "../../../context/page-context.ts";
 import { daysBetween } from "../../../context/time.ts";
-import { createIsPane, Link } from "../../../navigation/navigation.tsx";
+import { Link } from "../../../navigation/navigation.tsx";
 import { UnreachableNotice } from "../../moderation/moderation.tsx";
 import { History } from "./history.tsx";
 import "./conversation.css";
@@ -47,7 +47,6 @@ export const Conversation = (props: { readonly subject: string }) => {
 
 const ConversationDialog = (props: { readonly subject: string }) => {
   const { names } = usePage();
-  const isPane = createIsPane(() => "letters");
   const texts = useTexts("letters");
   const { name, friend } = useSubject(() => props.subject);
   const profileSubject = (): string => {
@@ -62,7 +61,7 @@ const ConversationDialog = (props: { readonly subject: string }) => {
     </Link>
   );
   return (
-    <Dialog id="letters" class="conversation" title={title} isPane={isPane()}>
+    <Dialog id="letters" class="conversation" title={title}>
       <Show
         when={friend()?.key}
         keyed
