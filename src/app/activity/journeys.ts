@@ -4,8 +4,10 @@
  * time.
  */
 
+import { charactersOf } from "../../nara/codec/written-text.ts";
 import type {
   CompletedPostcard,
+  PostcardHop,
   PostcardsView,
 } from "../../nara/services/postcards/postcards-view.ts";
 import type { Activity, ActivityOf } from "./activity.ts";
@@ -117,3 +119,27 @@ export const fromReturnedCard = (card: CompletedPostcard, myName: string): SeenC
   isMine: true,
   card,
 });
+
+/**
+ * Returns the first character of a stamp. Stamps are truncated because other naras may send
+ * arbitrary text.
+ */
+export const firstCharacter = ({ stamp }: Pick<PostcardHop, "stamp">): string =>
+  charactersOf(stamp)[0] ?? "";
+
+/**
+ * Guesses which postcard a stamp reply refers to, and returns its id. The guess is the last
+ * postcard that the reply's sender signed before replying. Both timestamps come from the sender's
+ * clock, so clock skew does not matter. Returns undefined if there is no such postcard.
+ */
+export const findRepliedCardId = (
+  { actor, target, atMs }: ActivityOf<"stamp">,
+  cards: readonly Pick<CompletedPostcard, "id" | "hops">[],
+  myName: string,
+): string | undefined => {
+  if (target !== myName) return undefined;
+  return cards
+    .flatMap(({ id, hops }) => hops.map((hop) => ({ id, hop })))
+    .filter(({ hop }) => hop.nara === actor && hop.atMs <= atMs)
+    .sort((a, b) => b.hop.atMs - a.hop.atMs)[0]?.id;
+};

@@ -7,6 +7,7 @@
  */
 
 import type { CharacterId, TeaseTopic } from "../../app/base/characters.ts";
+import { residentNews } from "./resident-news.ts";
 
 /**
  * Jokes, keyed by the topic of a tease. A joke has at most twelve words, and is never about the
@@ -96,13 +97,7 @@ export const postcards: Readonly<Record<CharacterId, CharacterPostcards>> = {
       "welcome back, {}! i kept a stone warm for you",
       "welcome back, {}. the stones are thrilled. you have to know them",
     ],
-    news: [
-      "found a very good stone today. that is all",
-      "sorted the stones by colour. it's one pile",
-      "took the stones for a walk. i did most of it",
-      "the new stone was a potato. we've parted on good terms",
-      "the hill is one big stone. i need a bigger shelf",
-    ],
+    news: residentNews.pim,
   },
   oda: {
     welcome: [
@@ -113,13 +108,7 @@ export const postcards: Readonly<Record<CharacterId, CharacterPostcards>> = {
       "welcome back, {}! sudden bright spell on the hill",
       "welcome back, {}. i had you down as ninety per cent likely",
     ],
-    news: [
-      "today's forecast: weather",
-      "the cloud over my house is not mine",
-      "correction: yesterday will be sunny",
-      "the cloud has been here three days. i've named it graham",
-      "graham has rained. i'm told it's what he wanted",
-    ],
+    news: residentNews.oda,
   },
   bram: {
     welcome: [
@@ -130,13 +119,7 @@ export const postcards: Readonly<Record<CharacterId, CharacterPostcards>> = {
       "welcome back, {}! the soup's on. it's always on",
       "welcome back, {}. i saved you the good dumpling",
     ],
-    news: [
-      "soup at my place. bring soup",
-      "thanks for all the soup. please stop",
-      "i've mixed all the soups. it moved",
-      "tasted the pond. needs leek",
-      "today's soup is yesterday's soup, with experience",
-    ],
+    news: residentNews.bram,
   },
   fen: {
     welcome: [
@@ -147,13 +130,7 @@ export const postcards: Readonly<Record<CharacterId, CharacterPostcards>> = {
       "welcome back, {}! the snail is doing a lap of honour. don't wait up",
       "welcome back, {}! the crowd goes wild. i'm the crowd",
     ],
-    news: [
-      "snail news: she's heading for the gate. stay calm",
-      "snail news: a leaf is in the way. talks have begun",
-      "snail news: she has eaten the leaf. the talks are over",
-      "snail news: she has reached the gate! the gate is closed",
-      "snail news: she forgot something and is going back",
-    ],
+    news: residentNews.fen,
   },
   ivo: {
     welcome: [
@@ -164,13 +141,7 @@ export const postcards: Readonly<Record<CharacterId, CharacterPostcards>> = {
       "welcome back, {}! the map looks right again",
       "welcome back, {}. all paths lead to you. i may have drawn it wrong",
     ],
-    news: [
-      "the hill is the same height today. will check tomorrow",
-      "discovered a new lake! update: it was on the map, and it was tea",
-      "moved the north a little. it was in the way",
-      "greetings from the far side of the tree. the locals are ants",
-      "folded the map correctly. there were no witnesses",
-    ],
+    news: residentNews.ivo,
   },
   lumi: {
     welcome: [
@@ -181,13 +152,7 @@ export const postcards: Readonly<Record<CharacterId, CharacterPostcards>> = {
       "welcome back, {}! i told the moon. it lit up",
       "welcome back, {}. that's one wish i can cross off",
     ],
-    news: [
-      "counted the stars. somebody sneezed. counting the stars",
-      "half the moon is missing. i'm keeping calm",
-      "the moon is back. we won't speak of it",
-      "named a constellation. it's called three dots",
-      "got up early and saw the sun. one. easy",
-    ],
+    news: residentNews.lumi,
   },
   zuzu: {
     welcome: [
@@ -198,12 +163,6 @@ export const postcards: Readonly<Record<CharacterId, CharacterPostcards>> = {
       "welcome back, {}! best thing that's turned up all day",
       "welcome back, {}. your spot is where you left it. i dusted",
     ],
-    news: [
-      "lost: one tuesday. answers to no name",
-      "whoever left a hole here: i keep falling into it",
-      "found: one tuesday. it was behind the monday",
-      "the lost property box is missing. i don't know who to tell",
-      "somebody has handed in a box. what a nice village",
-    ],
+    news: residentNews.zuzu,
   },
 };

@@ -34,7 +34,6 @@ import { dayOf } from "../context/time.ts";
 import { reportVisits } from "../features/dreams/load-dreams.tsx";
 import { AuraSheet, Home } from "../features/home/home.tsx";
 import { WithNetworkPage } from "../features/network/load-network.ts";
-import { collectAlbumItems } from "../features/post/album-items.ts";
 import {
   countWaiting,
   showOnAppIcon,
@@ -236,7 +235,6 @@ export const Announcements = () => {
   const [absence, setAbsence] = page.absence;
   watchHiddenTime(document, setAbsence, client.nowMs);
   waveOnReturn(client, absence);
-  collectAlbumItems();
   reportVisits();
   followNotifications();
   const today = createMemo(() => dayOf(page.now()));

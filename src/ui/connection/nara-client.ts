@@ -54,7 +54,7 @@ export interface NaraConnection {
 }
 
 /** A postcard that the nara has forwarded, with its original, untranslated message. */
-export type WrittenPostcard = Pick<CarriedPostcard, "from" | "message">;
+type WrittenPostcard = Pick<CarriedPostcard, "from" | "message">;
 
 /** A page's reactive replica of its host's state, and its way to send commands. */
 export interface NaraClient<View = PageView> {

@@ -26,7 +26,6 @@ import {
   createNaraClient,
   type NaraClient,
   type NaraConnection,
-  type WrittenPostcard,
 } from "../connection/nara-client.ts";
 import type { Absence } from "../connection/page-visibility.ts";
 import { type ProxyProblem, trackProxyProblem } from "../connection/proxy-problem.ts";
@@ -47,8 +46,8 @@ export interface PageContext extends DisplayContext {
   readonly client: NaraClient;
   /** The naras that earlier visits have cached. */
   readonly rememberedNaras: readonly RememberedNara[];
-  /** Returns a stable id for a postcard with a character's news, which the album collects. */
-  collectibleIdOf(card: WrittenPostcard): string | undefined;
+  /** Translates the text of a resident's postcard in the album. Reactive. */
+  translateNews(message: string): string;
   /**
    * The lines that naras have said recently. Held here because the home page's components are
    * rebuilt on each navigation to Home.
@@ -184,7 +183,7 @@ export const createPageContext = (
       lastAppearance ? [{ ...lastAppearance, kind: "me" }] : [],
     ),
   );
-  const { jokes, collectibleIdOf } = loadResidentLines(
+  const { jokes, translateNews } = loadResidentLines(
     client,
     catalogue,
     names,
@@ -195,7 +194,7 @@ export const createPageContext = (
     names,
     rememberedNaras: remembered,
     catalogue: { ...catalogue, jokes },
-    collectibleIdOf,
+    translateNews,
     introduceResident,
     distantResident,
     creatures,

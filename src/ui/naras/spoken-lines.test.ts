@@ -8,7 +8,7 @@ import * as spanishScene from "../../locales/es/scene.ts";
 import { type Jokes, jokeOf } from "../../locales/event-wording.ts";
 import { withTarget } from "../../nara/events/quips.ts";
 import { realName } from "../../shared/display-name.ts";
-import { createRecentLines, findNewsId, translatePostcard } from "./spoken-lines.ts";
+import { createRecentLines, translateNews, translatePostcard } from "./spoken-lines.ts";
 
 const shownName = (name: unknown) => realName(name === "salty-donut-996" ? "Ana $&" : String(name));
 
@@ -28,13 +28,12 @@ test.each(characters)("each postcard of %s is translated, and uses the shown nam
   }
 });
 
-test.each(characters)("the album collects the news of %s, but no welcome", (character) => {
-  for (const lines of [english, spanish]) {
-    const { welcome, welcomeBack, news } = lines.postcards[character];
-    const ids = [...welcome, ...welcomeBack, ...news].flatMap(
-      (template) => findNewsId(lines, character, withTarget(template, "Ana")) ?? [],
-    );
-    expect(ids).toEqual(news.map((_, index) => `${character} news ${index}`));
+test.each(characters)("the album shows the news of %s in the page's language", (character) => {
+  // Earlier versions stored the translated text.
+  for (const stored of [english, spanish]) {
+    const { news } = stored.postcards[character];
+    const shown = news.map((text) => translateNews([english, spanish], text));
+    expect(shown).toEqual(spanish.postcards[character].news);
   }
 });
 

@@ -6,13 +6,13 @@
  * the nara has met a neighbour (docs/explanation/interface.md).
  */
 import { createEffect, createMemo, createSignal } from "solid-js";
-import type { CharacterId } from "../../app/base/characters.ts";
+import { type CharacterId, characters } from "../../app/base/characters.ts";
 import type { PostcardSigner } from "../../app/view/view.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 import { withTarget } from "../../nara/events/quips.ts";
 import { watchDownload } from "../../shared/retry-download.ts";
-import type { NaraClient, WrittenPostcard } from "../connection/nara-client.ts";
+import type { NaraClient } from "../connection/nara-client.ts";
 import type { NaraNames } from "./names.ts";
 
 type Lines = typeof import("../../locales/en/resident-lines.ts");
@@ -73,24 +73,11 @@ export function loadResidentLines(
         return lines()?.[1].jokes;
       },
     },
-    collectibleIdOf({ from, message }: WrittenPostcard): string | undefined {
-      const [character, translated] = [characterOf(from), lines()?.[1]];
-      return character && translated && findNewsId(translated, character, message);
+    translateNews(message: string): string {
+      const loaded = lines();
+      return loaded ? translateNews(loaded, message) : message;
     },
   };
-}
-
-/**
- * Returns a stable id for the news on a character's postcard. Returns undefined for any other text,
- * such as a welcome.
- */
-export function findNewsId(
-  lines: Lines,
-  character: CharacterId,
-  message: string,
-): string | undefined {
-  const found = findPostcard(lines, character, message);
-  return found?.occasion === "news" ? `${character} news ${found.index}` : undefined;
 }
 
 /**
@@ -107,6 +94,12 @@ export function translatePostcard(
   if (found === undefined) return message;
   const { occasion, index, name } = found;
   return withTarget(translated.postcards[character][occasion][index], shownName(name));
+}
+
+/** Translates the news of any character, as the album stores it. Returns other texts unchanged. */
+export function translateNews([original, translated]: LinesWithOriginal, message: string): string {
+  const newsIn = ({ postcards }: Lines) => characters.flatMap((id) => postcards[id].news);
+  return newsIn(translated)[newsIn(original).indexOf(message)] ?? message;
 }
 
 /** Finds the template that produced a message, and the name that was substituted into it. */

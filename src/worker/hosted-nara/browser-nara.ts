@@ -13,12 +13,14 @@ import { connectToServer } from "../../adapters/server-connection.ts";
 import { createAppNara } from "../../app/app-nara.ts";
 import type { Hpke } from "../../app/base/hpke.ts";
 import { noServer } from "../../app/base/server-api.ts";
+import { collectAlbumItems } from "../../app/device/album-collector.ts";
 import { eventFilesService } from "../../app/device/event-files.ts";
 import { ownNameService } from "../../app/device/own-name.ts";
 import { outboxService } from "../../app/device/postcard-outbox.ts";
 import { visitsService } from "../../app/device/visits.ts";
 import { userDataService } from "../../app/user-data/user-data.ts";
 import { watchTrace } from "../../app/view/trace-view.ts";
+import { residentNews } from "../../locales/en/resident-news.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
@@ -87,6 +89,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         ],
       });
       nara.runtime.apiOf(visits).record(nara);
+      const stopCollecting = collectAlbumItems(nara, residentNews, values.onState);
       // The server allows one mesh connection per nara, so two devices with the same soul keep
       // disconnecting each other. They use the plaza to agree which device stops, so connect to the
       // plaza without delay.
@@ -117,6 +120,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
       const endWith = <Output>(stopped: Promise<Output>): Promise<Output> => {
         stopFollowingTime();
         stopWatching();
+        stopCollecting();
         webApiDownload?.abort();
         return stopped.finally(connection.mesh.stop);
       };

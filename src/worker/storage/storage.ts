@@ -19,6 +19,7 @@ import * as v from "valibot";
 import { type Database, type DatabaseEntry, isQuotaError } from "../../adapters/database.ts";
 import type { DeviceStore, KeyValueStore } from "../../app/base/app-ports.ts";
 import { createListeners } from "../../nara/base/listeners.ts";
+import type { Cancel } from "../../nara/base/ports.ts";
 import { identityOf } from "../../nara/identity/identity.ts";
 
 /**
@@ -40,7 +41,7 @@ export type StorageState = "working" | "denied" | "full" | "damaged" | "unreadab
  */
 export interface HostStorage extends KeyValueStore, DeviceStore {
   state(): StorageState;
-  onState(listener: () => void): void;
+  onState(listener: () => void): Cancel;
   /** Verifies that the soul is still stored, flushes dirty values, and updates the state. */
   check(): Promise<void>;
   /** Persists everything that is in memory, even if the database was cleared. */

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
+import type { AppNara } from "../../app-nara.ts";
 import { createIdleNara } from "../../testing/idle-nara.ts";
 import { userDataService } from "../../user-data/user-data.ts";
-import type { AlbumItem } from "./album.ts";
+import { type AlbumItem, albumService } from "./album.ts";
 
 const { name, id, aura, personality } = createIdleNara().view().me;
 const albumItem = (atMs: number, kind: AlbumItem["kind"] = "game"): AlbumItem => ({
@@ -14,11 +15,14 @@ const albumItem = (atMs: number, kind: AlbumItem["kind"] = "game"): AlbumItem =>
   marks: [],
 });
 
-test("items from several pages and devices are listed once, newest first", async () => {
+const add = (nara: AppNara, items: readonly AlbumItem[]) =>
+  nara.runtime.apiOf(albumService).add(() => items);
+
+test("items from several devices are listed once, newest first", async () => {
   const [phone, laptop] = [createIdleNara(), createIdleNara()];
-  await phone.addAlbumItems([albumItem(1), albumItem(2)]);
-  await phone.addAlbumItems([{ ...albumItem(1), text: "ignored" }]);
-  await laptop.addAlbumItems([albumItem(2), albumItem(3)]);
+  await add(phone, [albumItem(1), albumItem(2)]);
+  await add(phone, [{ ...albumItem(1), text: "ignored" }]);
+  await add(laptop, [albumItem(2), albumItem(3)]);
   const { revision } = phone.view().album;
   await phone.runtime
     .apiOf(userDataService)
@@ -32,8 +36,8 @@ test("items from several pages and devices are listed once, newest first", async
 test("the album never evicts an item", async () => {
   const nara = createIdleNara();
   const games = Array.from({ length: 600 }, (_, index) => albumItem(index + 2));
-  await nara.addAlbumItems([albumItem(0, "postcard"), albumItem(1)]);
-  await nara.addAlbumItems(games);
+  await add(nara, [albumItem(0, "postcard"), albumItem(1)]);
+  await add(nara, games);
   expect(await nara.listAlbumItems()).toMatchObject({
     value: [...games.reverse(), albumItem(1), albumItem(0, "postcard")],
   });
@@ -41,7 +45,7 @@ test("the album never evicts an item", async () => {
 
 test("a resident's postcard is stored in the album, but does not enable sync", async () => {
   const nara = createIdleNara();
-  await nara.addAlbumItems([albumItem(1, "resident-postcard")]);
+  await add(nara, [albumItem(1, "resident-postcard")]);
   expect(await nara.listAlbumItems()).toMatchObject({ value: [albumItem(1, "resident-postcard")] });
   expect(nara.view().sync.hasUserData).toBe(false);
 });

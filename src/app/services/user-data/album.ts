@@ -1,7 +1,7 @@
 /**
  * Stores the user's album: permanent records of postcards, stamps, games and checkpoints, which the
- * ledger would eventually forget. Each item is one immutable record, and is never deleted. Pages
- * create the items from the view.
+ * ledger would eventually forget. Each item is one immutable record, and is never deleted. The
+ * collector (device/album-collector.ts) creates the items.
  */
 
 import * as v from "valibot";
@@ -81,15 +81,17 @@ export const albumService = service({
         nara.viewChanged();
       });
 
-    const addAlbumItems = (items: readonly AlbumItem[]) =>
+    /** Adds the items that `select` returns for the stored ones, except those whose id exists. */
+    const add = (select: (stored: readonly AlbumItem[]) => readonly AlbumItem[]) =>
       userData.update((transaction) => {
-        for (const item of items) {
+        for (const item of select(list())) {
           const target = item.kind === "resident-postcard" ? residentPostcards : albumItems;
           if (userData.get(target, item.id) === undefined) transaction.set(target, item.id, item);
         }
       });
 
     return {
+      add,
       /** The items are too large for the view. Pages refetch them when `revision` changes. */
       views: { album: () => ({ revision }) },
       commands: {
@@ -98,12 +100,6 @@ export const albumService = service({
           takes: [],
           sends: false,
           run: () => userData.transact(() => ok(list().sort(newestFirst))),
-        }),
-        /** Adds items to the album. Idempotent: an item whose id already exists is ignored. */
-        addAlbumItems: command({
-          takes: [v.array(albumItemSchema)],
-          sends: false,
-          run: addAlbumItems,
         }),
       },
     };

@@ -13,7 +13,6 @@ import { isBlockedName } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { UnsavedText } from "../../features/notebook/data-loss-warnings.tsx";
-import { collectAlbumItems } from "../../features/post/album-items.ts";
 import { StorageNotice } from "../../features/settings/storage-notice.tsx";
 import { homeHref } from "../../navigation/page-address.ts";
 import { Guests } from "./guests.tsx";
@@ -24,7 +23,6 @@ export const AmongGuests = (props: { readonly website: string }) => {
   const { client } = page;
   const texts = useTexts("village");
   const feedback = createFeedback();
-  collectAlbumItems();
   // Reset the URL to Home, so that the dialog that started the visit does not reopen when the nara
   // returns.
   onMount(() => history.replaceState({ sheets: 0 }, "", homeHref));

@@ -1,12 +1,13 @@
 import { expect, test } from "vitest";
 import type { Activity } from "../../../app/activity/activity.ts";
 import { fromReturnedCard } from "../../../app/activity/journeys.ts";
+import { createGameItem, createPostcardItem } from "../../../app/view/album-items.ts";
 import { loadCatalogue } from "../../../locales/catalogue.ts";
 import { realName } from "../../../shared/display-name.ts";
 import { type NaraKind, namesOf } from "../../naras/names.ts";
 import { samplePostcard } from "../../testing/sample-postcard.ts";
 import { sampleView } from "../../testing/sample-view.ts";
-import { activitiesFromAlbum, createGameItem, createPostcardItem } from "../post/album-items.ts";
+import { activitiesFromAlbum } from "../post/album-items.ts";
 import { buildStories, sortByImportance } from "./diary-stories.ts";
 
 const catalogue = await loadCatalogue("en");

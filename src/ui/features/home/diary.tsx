@@ -1,6 +1,7 @@
 /** The diary on the Home page: a list of stories, each a row about something that has happened. */
 
 import { type Accessor, createEffect, createMemo, For, Show } from "solid-js";
+import { albumItemsOf } from "../../../app/view/album-items.ts";
 import { roundedAgeMs } from "../../../locales/formats.ts";
 import { minAbsenceMs } from "../../../worker/protocol.ts";
 import { withoutPassersBy } from "../../activity/passers-by.ts";
@@ -15,7 +16,7 @@ import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
 import { dayMs, dayOf } from "../../context/time.ts";
 import { Link, useViews } from "../../navigation/navigation.tsx";
-import { activitiesFromAlbum, albumItemsOf, useAlbum } from "../post/album-items.ts";
+import { activitiesFromAlbum, useAlbum } from "../post/album-items.ts";
 import { challengerOnCard, writerOnCard } from "../post/letters/unread-letters.tsx";
 import {
   type DiarySection,

@@ -1,5 +1,6 @@
 /** The sections of a profile that tell a nara's past: its latest doings, and its shared history. */
 import { For, type ParentProps, Show } from "solid-js";
+import { albumItemsOf } from "../../../app/view/album-items.ts";
 import type { FriendView } from "../../../app/view/view.ts";
 import { NaraName } from "../../components/nara-name.tsx";
 import { useTexts } from "../../context/display-context.ts";
@@ -8,7 +9,7 @@ import { createQuery } from "../../context/query.ts";
 import { Link } from "../../navigation/navigation.tsx";
 import { Stories, useStories } from "../home/diary.tsx";
 import { latestFirst } from "../home/diary-sections.ts";
-import { albumItemsOf, useAlbum } from "../post/album-items.ts";
+import { useAlbum } from "../post/album-items.ts";
 import { describeSharedHistory } from "./shared-history.ts";
 
 const pollIntervalMs = 15_000;

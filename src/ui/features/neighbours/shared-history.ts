@@ -1,8 +1,8 @@
 /** Summarises the shared history of the user's nara and a neighbour. */
 
+import { type AlbumItem, playedGameOf } from "../../../app/view/album-items.ts";
 import type { RelationshipView, Score } from "../../../app/view/view.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
-import { type AlbumItem, playedGameOf } from "../post/album-items.ts";
 
 /**
  * Returns one sentence for each fact about the shared history. Both sources are incomplete: the

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { firstCharacter } from "../../../app/activity/journeys.ts";
 import { common, common as commonTexts } from "../../../locales/en/common.ts";
 import { postcards as postcardTexts } from "../../../locales/en/post.ts";
 import { realName } from "../../../shared/display-name.ts";
 import {
-  firstCharacter,
   journeySummary,
   listStampReplies,
   postmarkName,

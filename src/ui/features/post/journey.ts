@@ -5,6 +5,7 @@
  */
 
 import type { Activity, ActivityOf } from "../../../app/activity/activity.ts";
+import { findRepliedCardId } from "../../../app/activity/journeys.ts";
 import type { CompletedPostcard, PendingPostcard, PostcardHop } from "../../../app/view/view.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { ShownText } from "../../../locales/phrase.ts";
@@ -51,13 +52,6 @@ export const sinceLastHop = (
   return `+${duration(hop.atMs - before.atMs)}`;
 };
 
-/**
- * Returns the first character of a stamp. Stamps are truncated because other naras may send
- * arbitrary text.
- */
-export const firstCharacter = ({ stamp }: Pick<PostcardHop, "stamp">): string =>
-  charactersOf(stamp)[0] ?? "";
-
 /** Shortens a name so that it fits on a postmark. */
 export const postmarkName = (name: string): string => {
   const characters = charactersOf(cleanText(name));
@@ -86,23 +80,6 @@ export const listStampReplies = (
   activities
     .filter((activity) => activity.type === "stamp")
     .filter((reply) => findRepliedCardId(reply, cards, myName) === cardId);
-
-/**
- * Guesses which postcard a stamp reply refers to, and returns its id. The guess is the last
- * postcard that the reply's sender signed before replying. Both timestamps come from the sender's
- * clock, so clock skew does not matter. Returns undefined if there is no such postcard.
- */
-export const findRepliedCardId = (
-  { actor, target, atMs }: StampReply,
-  cards: readonly Pick<CompletedPostcard, "id" | "hops">[],
-  myName: string,
-): string | undefined => {
-  if (target !== myName) return undefined;
-  return cards
-    .flatMap(({ id, hops }) => hops.map((hop) => ({ id, hop })))
-    .filter(({ hop }) => hop.nara === actor && hop.atMs <= atMs)
-    .sort((a, b) => b.hop.atMs - a.hop.atMs)[0]?.id;
-};
 
 /**
  * Returns a link to the Post page that shows the latest postcard of `writer` at the top, ready for

@@ -4,6 +4,7 @@
  */
 import { useLocation } from "@solidjs/router";
 import { createEffect, createMemo, type JSX, on, onMount, type ParentProps, Show } from "solid-js";
+import { albumItemsOf, postcardOf, returnedCards } from "../../../app/view/album-items.ts";
 import type { FriendView, PendingPostcard } from "../../../app/view/view.ts";
 import { cutText, type TextLimit } from "../../../nara/codec/written-text.ts";
 import type { QueuedPostcard } from "../../../worker/protocol.ts";
@@ -22,7 +23,7 @@ import {
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { Link, useView } from "../../navigation/navigation.tsx";
-import { albumItemsOf, postcardOf, returnedCards, useAlbum } from "./album-items.ts";
+import { useAlbum } from "./album-items.ts";
 import { travelStatus } from "./journey.ts";
 import { isDeliveryError } from "./letters/letter-display.ts";
 import {

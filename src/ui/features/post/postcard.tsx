@@ -5,6 +5,7 @@
 
 import { useLocation } from "@solidjs/router";
 import { createEffect, createMemo, createSignal, For, on, onCleanup, Show } from "solid-js";
+import { firstCharacter } from "../../../app/activity/journeys.ts";
 import type {
   Aura,
   CarriedPostcard as Card,
@@ -24,13 +25,7 @@ import { shortened } from "../../naras/names.ts";
 import { Link, useViews } from "../../navigation/navigation.tsx";
 import { FlagLink } from "../moderation/moderation.tsx";
 import { createJustFocused, excessOf, lengthOf, messageError, sharedText } from "./draft.ts";
-import {
-  firstCharacter,
-  journeySummary,
-  listStampReplies,
-  postmarkName,
-  sinceLastHop,
-} from "./journey.ts";
+import { journeySummary, listStampReplies, postmarkName, sinceLastHop } from "./journey.ts";
 
 interface ReturnedPostcardProps {
   readonly card: CompletedPostcard;

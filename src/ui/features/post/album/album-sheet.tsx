@@ -15,6 +15,7 @@ import {
   Show,
 } from "solid-js";
 import { isPlace, places } from "../../../../app/services/dreams/places.ts";
+import { type AlbumItem, postcardOf } from "../../../../app/view/album-items.ts";
 import { shareImage } from "../../../browser/downloads.ts";
 import { Rows } from "../../../components/boundary.tsx";
 import { Dialog } from "../../../components/layout.tsx";
@@ -27,13 +28,7 @@ import { attainablePlaces } from "../../dreams/attainable-places.ts";
 import type { DreamViews } from "../../dreams/dream-views.tsx";
 import { WithDreamViews } from "../../dreams/load-dreams.tsx";
 import { WithPresentViews } from "../../residents/residents.tsx";
-import {
-  type AlbumItem,
-  canCollectGame,
-  collectAlbumItems,
-  postcardOf,
-  useAlbum,
-} from "../album-items.ts";
+import { canCollectGame, useAlbum } from "../album-items.ts";
 import {
   type CardTexts,
   type DrawingStyle,
@@ -51,15 +46,12 @@ export const AlbumSheet = () => {
   const { view, lacks } = usePage().client;
   const texts = useTexts("album");
   const album = useAlbum();
-  const error = collectAlbumItems();
+
   const postcards = () => album.items().filter(isPostcard);
   const keepsakes = () => album.items().filter((item) => !isPostcard(item));
 
   return (
     <Dialog id="album" class="album" title={texts.title}>
-      <Show when={error()}>
-        <p class="help error">{error()}</p>
-      </Show>
       <WithDreamViews>{(views) => <DreamsSection views={views} />}</WithDreamViews>
       <WithPresentViews>{(views) => <views.PresentSlots texts={views.texts} />}</WithPresentViews>
       <ItemSection title={texts.postcards} items={postcards()} canCollect={!lacks("mesh")}>
@@ -107,8 +99,12 @@ const ItemSection = (
 };
 
 const ItemSlot = (props: { readonly item: AlbumItem }) => {
-  const { catalogue, names } = usePage();
-  const words = createMemo(() => describeAlbumItem(catalogue, props.item, names.shownName));
+  const { catalogue, names, translateNews } = usePage();
+  const words = createMemo(() => {
+    const { item } = props;
+    const text = item.kind === "resident-postcard" ? translateNews(item.text) : item.text;
+    return describeAlbumItem(catalogue, { ...item, text }, names.shownName);
+  });
   const isCard = isPostcard(props.item);
   return (
     <Slot

@@ -1,19 +1,21 @@
 import { expect, test } from "vitest";
 import type { Activity } from "../../../../app/activity/activity.ts";
-import { loadCatalogue } from "../../../../locales/catalogue.ts";
-import { realName } from "../../../../shared/display-name.ts";
-import { samplePostcard } from "../../../testing/sample-postcard.ts";
-import { sampleChain, sampleView } from "../../../testing/sample-view.ts";
+import {
+  albumItemsFromActivities,
+  requestedCheckpointId,
+} from "../../../../app/device/album-collector.ts";
 import {
   type AlbumItem,
-  albumItemsFromActivities,
   albumItemsOf,
   createCheckpointItem,
   createGameItem,
   createPostcardItem,
   postcardOf,
-  requestedCheckpointId,
-} from "../album-items.ts";
+} from "../../../../app/view/album-items.ts";
+import { loadCatalogue } from "../../../../locales/catalogue.ts";
+import { realName } from "../../../../shared/display-name.ts";
+import { samplePostcard } from "../../../testing/sample-postcard.ts";
+import { sampleChain, sampleView } from "../../../testing/sample-view.ts";
 import { describeAlbumItem } from "./draw-album-item.ts";
 
 const english = await loadCatalogue("en");

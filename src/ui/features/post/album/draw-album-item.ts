@@ -3,6 +3,12 @@
  * a postmark for each nara involved. The album displays this image, and the user can share it.
  */
 
+import {
+  type AlbumItem,
+  playedGameOf,
+  postcardOf,
+  stampExchangeOf,
+} from "../../../../app/view/album-items.ts";
 import type { Catalogue } from "../../../../locales/catalogue.ts";
 import type { ShownText } from "../../../../locales/phrase.ts";
 import { charactersOf, rightToLeft } from "../../../../nara/codec/written-text.ts";
@@ -11,7 +17,6 @@ import type { ShowName } from "../../../../shared/display-name.ts";
 import { type TokenName, type Tokens, tokensFromAura } from "../../../../shared/tokens.ts";
 import { gameResult } from "../../../activity/action-results.ts";
 import { wrapLines } from "../../../browser/downloads.ts";
-import { type AlbumItem, playedGameOf, postcardOf, stampExchangeOf } from "../album-items.ts";
 import { journeySummary, postmarkName } from "../journey.ts";
 
 type Context = CanvasRenderingContext2D;
