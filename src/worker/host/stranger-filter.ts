@@ -4,7 +4,8 @@
  * stranger is any nara other than the user's own, its friends and the server's residents.
  *
  * The types are exhaustive: each new view part or command result must either get a filter or be
- * listed as unfiltered. Nicknames that the page has cached are hidden by the page itself
+ * listed as unfiltered, and each new string in filtered data must be classified (text-fields.ts).
+ * Nicknames that the page has cached are hidden by the page itself
  * (ui/naras/names.ts, ui/naras/neighbour-list.ts).
  *
  * | content from a stranger | policy `folded` | policy `hidden` |
@@ -39,6 +40,7 @@ import { withoutContent } from "../../nara/runtime/trace.ts";
 import type { PageView } from "../hosted-nara/hosted-nara.ts";
 import type { Strangers } from "../hosted-nara/strangers.ts";
 import type { CommandName, CommandResults } from "./commands.ts";
+import { mapNames, type TextFields } from "./text-fields.ts";
 
 type Rules = Omit<Strangers, "onChange">;
 
@@ -63,8 +65,8 @@ export function filterDelta(delta: NaraViewDelta, strangers: Rules): NaraViewDel
 
 export function filterResult(command: string, result: unknown, strangers: Rules): unknown {
   if (strangers.policy() !== "hidden") return result;
-  const filter = (resultFilters as Partial<Record<string, Filter<unknown>>>)[command];
-  return filter === undefined ? result : filter(result, strangers);
+  const filter = (resultFilters as Partial<Record<string, AnyFilter>>)[command];
+  return filter === undefined ? result : apply(filter, result, strangers);
 }
 
 export function filterTrace(batch: TraceBatch, strangers: Rules): TraceBatch {
@@ -78,11 +80,12 @@ export function filterTrace(batch: TraceBatch, strangers: Rules): TraceBatch {
     }
     // Anybody may have written any field of an unverified event, even in the name of a friend.
     if (entry.type === "dropped" && entry.event.isHearsay) return [withoutContent(entry)];
-    return filterActivities([entry.event], strangers).map(({ source, ...event }) =>
-      maskNames({ ...entry, event }, strangers),
-    );
+    return filterActivities([entry.event], strangers).map(({ source, ...event }) => ({
+      ...entry,
+      event,
+    }));
   });
-  return { ...batch, entries };
+  return { ...batch, entries: maskNames(entries, traceFields, strangers) };
 }
 
 /**
@@ -95,15 +98,73 @@ function filterParts(parts: WholeParts, strangers: Rules): WholeParts {
   if (strangers.policy() === "shown") return {};
   const { postcards, activities } = partFilters;
   const applied = strangers.policy() === "folded" ? { postcards, activities } : partFilters;
-  const filters = Object.entries(applied) as [keyof WholeParts, Filter<unknown>][];
+  const filters = Object.entries(applied) as [keyof WholeParts, AnyFilter][];
   return Object.fromEntries(
     filters
       .filter(([name]) => parts[name] !== undefined)
-      .map(([name, filter]) => [name, filter(parts[name], strangers)]),
+      .map(([name, filter]) => [name, apply(filter, parts[name], strangers)]),
   );
 }
 
-type Filter<Value> = (value: Value, strangers: Rules) => Value;
+interface Filter<Value> {
+  /** Drops hidden naras, and removes strangers' free text. */
+  clean?(value: Value, strangers: Rules): Value;
+  /**
+   * A hidden `name` that remains after `clean` is masked. A string is `other` if no stranger can
+   * choose it, or if `clean` deals with it.
+   */
+  readonly fields: TextFields<Value>;
+}
+type AnyFilter = { clean?(value: unknown, strangers: Rules): unknown; readonly fields: unknown };
+
+const apply = ({ clean, fields }: AnyFilter, value: unknown, strangers: Rules): unknown =>
+  maskNames(clean ? clean(value, strangers) : value, fields as TextFields<unknown>, strangers);
+
+const auraFields = { primary: "other", secondary: "other" } as const;
+const appearanceFields = {
+  name: "other",
+  id: "other",
+  publicKey: "other",
+  aura: auraFields,
+  flair: "other",
+  barrio: { name: "other", emoji: "other" },
+  trend: "other",
+  trendEmoji: "other",
+} as const;
+const factFields = {
+  actor: "name",
+  target: "name",
+  observer: "name",
+  reason: "other",
+  stamp: "other",
+  via: "other",
+  serviceKind: "other",
+} as const;
+const activityFields = { ...factFields, id: "other", mail: { friendKey: "other" } } as const;
+const originFields = { from: "name" } as const;
+const returnedCardFields = {
+  id: "other",
+  message: "other",
+  hops: { nara: "name", stamp: "other", signature: "other" },
+} as const;
+const carriedCardFields = {
+  ...returnedCardFields,
+  from: { name: "other", key: "other" },
+  foldedMessage: "other",
+  signedCard: "other",
+  answer: "other",
+} as const;
+const neighbourFields: TextFields<NeighbourView> = {
+  ...appearanceFields,
+  nickname: "other",
+  version: "other",
+  memoryMode: "other",
+};
+const traceFields: TextFields<TraceBatch["entries"]> = {
+  message: { kind: "other", peer: "name", eventId: "other" },
+  event: { ...activityFields, source: "other" },
+  origin: originFields,
+};
 
 /** View parts that need no filter, because they never contain free text from strangers. */
 type UnfilteredPart =
@@ -127,12 +188,44 @@ type UnfilteredPart =
 const partFilters: {
   readonly [Name in Exclude<keyof WholeParts, UnfilteredPart>]: Filter<NaraView[Name]>;
 } = {
-  postcards: filterPostcards,
-  me: filterTrend,
-  activities: filterFeed,
-  mesh: maskNames,
-  stash: maskNames,
-  checkpoints: maskNames,
+  postcards: {
+    clean: filterPostcards,
+    fields: {
+      underWay: { id: "other", message: "other", takenBy: "name", seenBy: "name" },
+      home: returnedCardFields,
+      carriedCards: carriedCardFields,
+    },
+  },
+  me: { clean: filterTrend, fields: { ...appearanceFields, gemstone: "other" } },
+  activities: {
+    clean: filterFeed,
+    fields: {
+      ...activityFields,
+      // Mail is shown under a friend's name even if that name has since passed to a stranger.
+      actor: "other",
+      target: "other",
+      game: { name: "other" },
+      carriers: "name",
+      founder: "name",
+      rumour: { actor: "name", target: "name" },
+      card: carriedCardFields,
+    },
+  },
+  mesh: {
+    fields: {
+      address: "other",
+      error: { detail: "other" },
+      recoveryProgress: { sources: "name" },
+      lastRecovery: { sources: "name" },
+    },
+  },
+  stash: { fields: { confidants: "name" } },
+  checkpoints: {
+    fields: {
+      ballot: { votes: { name: "name" }, outcome: { id: "other" } },
+      castVotes: { subject: "name" },
+    },
+  },
 };
 
 /**
@@ -184,64 +277,108 @@ type CommandWithResult = {
 const resultFilters: {
   readonly [Name in Exclude<CommandWithResult, UnfilteredCommand>]: Filter<CommandResults[Name]>;
 } = {
-  describeUptime: (uptime, strangers) => ({
-    ...uptime,
-    changes: filterActivities(uptime.changes, strangers),
-  }),
-  listCheckpoints: maskNames,
-  describeLife: maskNames,
-  listDistances: dropHidden,
-  recallEvents: (page, strangers) => ({
-    ...page,
-    entries: maskNames(filterActivities(page.entries, strangers), strangers),
-  }),
-  explainEvent(event, strangers) {
-    const [shown] = event ? filterActivities([event], strangers) : [];
-    if (shown === undefined) return null;
-    const { author } = shown;
-    const source = author === undefined || strangers.isStrangerName(author) ? "" : shown.source;
-    return maskNames({ ...shown, source }, strangers);
+  describeUptime: {
+    clean: (uptime, strangers) => ({
+      ...uptime,
+      changes: filterActivities(uptime.changes, strangers),
+    }),
+    fields: { changes: activityFields },
   },
-  explainBeliefs: (beliefs, strangers) =>
-    beliefs.map((belief) => ({ ...belief, reasons: filterActivities(belief.reasons, strangers) })),
-  describeClout: ({ steps }, strangers) => ({ steps: dropHidden(steps, strangers) }),
-  listOpinionsOfMe: dropHidden,
-  explainOpinion: (opinion, strangers) => ({
-    ...opinion,
-    contrast: opinion.contrast && dropHidden([opinion.contrast], strangers)[0],
-    events: filterExplained(opinion.events, strangers),
-  }),
-  readLastVisit: (visit, strangers) =>
-    visit && { ...visit, neighbours: dropHidden(visit.neighbours, strangers) },
-  listAlbumItems: (album, strangers) => album.map((item) => filterAlbumItem(item, strangers)),
-  // Keep the inviter's name, because the user has already seen it in the invitation link.
-  inspectInvitation: (invitation, strangers) =>
-    strangers.isStrangerKey(invitation.from.key)
-      ? { ...invitation, from: { ...invitation.from, nickname: "" } }
-      : invitation,
+  listCheckpoints: {
+    fields: { id: "other", previousId: "other", voters: { name: "name", id: "other" } },
+  },
+  describeLife: { fields: { bestFriends: { from: { name: "name" }, to: { name: "name" } } } },
+  listDistances: { clean: dropHidden, fields: { name: "name" } },
+  recallEvents: {
+    clean: (page, strangers) => ({ ...page, entries: filterActivities(page.entries, strangers) }),
+    fields: { entries: { ...activityFields, arrival: originFields }, cursor: "other" },
+  },
+  explainEvent: {
+    clean(event, strangers) {
+      const [shown] = event ? filterActivities([event], strangers) : [];
+      if (shown === undefined) return null;
+      const { author } = shown;
+      const source = author === undefined || strangers.isStrangerName(author) ? "" : shown.source;
+      return { ...shown, source };
+    },
+    fields: {
+      ...activityFields,
+      author: "name",
+      vouchers: "name",
+      effects: { about: "name" },
+      arrival: originFields,
+      source: "other",
+    },
+  },
+  explainBeliefs: {
+    clean: (beliefs, strangers) =>
+      beliefs.map((belief) => ({
+        ...belief,
+        reasons: filterActivities(belief.reasons, strangers),
+      })),
+    fields: { reasons: activityFields },
+  },
+  describeClout: {
+    clean: ({ steps }, strangers) => ({ steps: dropHidden(steps, strangers) }),
+    fields: { steps: { name: "name" } },
+  },
+  listOpinionsOfMe: { clean: dropHidden, fields: { name: "name" } },
+  explainOpinion: {
+    clean: (opinion, strangers) => ({
+      ...opinion,
+      contrast: opinion.contrast && dropHidden([opinion.contrast], strangers)[0],
+      events: filterExplained(opinion.events, strangers),
+    }),
+    fields: { contrast: { name: "name" }, events: { id: "other", facts: factFields } },
+  },
+  readLastVisit: {
+    clean: (visit, strangers) =>
+      visit && { ...visit, neighbours: dropHidden(visit.neighbours, strangers) },
+    fields: { naraId: "other", neighbours: { name: "name", id: "other", aura: auraFields } },
+  },
+  listAlbumItems: {
+    clean: (album, strangers) => album.map((item) => filterAlbumItem(item, strangers)),
+    fields: {
+      id: "other",
+      text: "other",
+      authorKey: "other",
+      nara: { name: "other", id: "other", aura: auraFields },
+      marks: { nara: "other", aura: auraFields, stamp: "other", signature: "other" },
+    },
+  },
+  inspectInvitation: {
+    clean: (invitation, strangers) =>
+      strangers.isStrangerKey(invitation.from.key)
+        ? { ...invitation, from: { ...invitation.from, nickname: "" } }
+        : invitation,
+    // Keep the inviter's name, because the user has already seen it in the invitation link.
+    fields: {
+      code: "other",
+      from: { name: "other", nickname: "other", key: "other", id: "other", aura: auraFields },
+    },
+  },
 };
 
 function filterPostcards(postcards: PostcardsView, strangers: Rules): PostcardsView {
   return {
     ...postcards,
-    underWay: maskNames(postcards.underWay, strangers),
-    home: postcards.home.map((card) => filterHops(card, strangers)),
+
+    home: postcards.home.map((card) => withKnownStamps(card)),
     carriedCards: postcards.carriedCards.flatMap((card) => filterCard(card, strangers)),
   };
 }
 
 function filterCard(carried: CarriedPostcard, strangers: Rules): CarriedPostcard[] {
-  const card = filterHops(carried, strangers);
+  const card = withKnownStamps(carried);
   if (card.from.role === "author" && !strangers.isStrangerKey(card.from.key)) return [card];
   if (strangers.policy() === "hidden") return [];
   // Do not fold a card that the user has replied to, and has therefore already read.
   return [card.answer === undefined ? { ...card, message: "", foldedMessage: card.message } : card];
 }
 
-const filterHops = <Card extends { readonly hops: readonly PostcardHop[] }>(
+const withKnownStamps = <Card extends { readonly hops: readonly PostcardHop[] }>(
   card: Card,
-  strangers: Rules,
-): Card => ({ ...card, hops: maskNames(card.hops.map(withKnownStamp), strangers) });
+): Card => ({ ...card, hops: card.hops.map(withKnownStamp) });
 
 const withKnownStamp = <Hop extends { readonly stamp: string }>(hop: Hop): Hop =>
   stamps.some((stamp) => stamp === hop.stamp) ? hop : { ...hop, stamp: stamps[0] };
@@ -253,7 +390,7 @@ const withKnownStamp = <Hop extends { readonly stamp: string }>(hop: Hop): Hop =
 function filterNeighbour(neighbour: NeighbourView, strangers: Rules): NeighbourView | undefined {
   if (strangers.policy() !== "hidden") return neighbour;
   if (isHidden(neighbour.name, strangers)) return undefined;
-  const shown = filterTrend(neighbour, strangers);
+  const shown = maskNames(filterTrend(neighbour, strangers), neighbourFields, strangers);
   if (!strangers.isStrangerKey(neighbour.publicKey)) return shown;
   return {
     ...shown,
@@ -284,7 +421,7 @@ function filterTrend<Appearance extends NaraAppearance>(
 function filterFeed(activities: readonly Activity[], strangers: Rules): Activity[] {
   return activities.flatMap((activity): Activity[] => {
     if (activity.type === "postcard-home")
-      return [{ ...activity, card: filterHops(activity.card, strangers) }];
+      return [{ ...activity, card: withKnownStamps(activity.card) }];
     if (activity.type === "postcard-carried")
       return filterCard(activity.card, strangers).map((card) => ({ ...activity, card }));
     const isShown = activity.mail !== undefined || strangers.policy() !== "hidden";
@@ -331,7 +468,9 @@ function filterAlbumItem(item: AlbumItem, strangers: Rules): AlbumItem {
   // Never mask `nara.name`. It is the name that the user's own nara had at the time, which may look
   // like a stranger's after a rename.
   const marks = item.marks
-    .map((mark) => (mark.nara === nara.name ? mark : maskNames(mark, strangers)))
+    .map((mark) =>
+      mark.nara === nara.name ? mark : { ...mark, nara: masked(mark.nara, strangers) },
+    )
     .map((mark) => (kind === "postcard" ? withKnownStamp(mark) : mark));
   return { ...item, marks, text: quotesStranger ? "" : item.text };
 }
@@ -354,24 +493,11 @@ function dropHidden<Item extends { readonly name: string }>(
   return items.filter(({ name }) => !isHidden(name, strangers));
 }
 
-/**
- * Matches the properties that hold a nara's name or a list of names. It must cover all data that is
- * passed to {@link maskNames}.
- */
-const nameProperty =
-  /^(name|nara|subject|from|author|about|takenBy|seenBy|vouchers|confidants|sources)$/;
+/** Masking suits lists whose length matters, such as the hops of a postcard. */
+const masked = (name: string, strangers: Rules): string => (isHidden(name, strangers) ? "?" : name);
 
-/**
- * Recursively replaces hidden names with "?". Used for lists whose length matters, such as the hops
- * of a postcard.
- */
-function maskNames<Value>(value: Value, strangers: Rules): Value {
-  const mask = (member: unknown, property: string): unknown => {
-    if (typeof member === "string")
-      return nameProperty.test(property) && isHidden(member, strangers) ? "?" : member;
-    if (Array.isArray(member)) return member.map((item) => mask(item, property));
-    if (typeof member !== "object" || member === null) return member;
-    return Object.fromEntries(Object.entries(member).map(([key, item]) => [key, mask(item, key)]));
-  };
-  return mask(value, "") as Value;
-}
+const maskNames = <Value>(
+  value: Value,
+  fields: NoInfer<TextFields<Value>>,
+  strangers: Rules,
+): Value => mapNames(value, fields, (name) => masked(name, strangers));
