@@ -35,31 +35,42 @@ export const common: typeof english.common = {
   },
   countInWords: (count) => smallNumbers[count] ?? String(count),
   count: withThinSpaces,
-  ordinal: (place) => `${place}.º`,
+  ordinal: (place) => `n.º ${place}`,
   listNames: (names) =>
     listOf(
       "es",
       names.length <= 2 ? names : [...names.slice(0, 2), phrase`${names.length - 2} más`],
     ),
   character: ({ agreeableness, sociability, chill }) => [
-    fifthOf(agreeableness, ["respondón", "terco", "razonable", "de buen trato", "un encanto"]),
+    fifthOf(agreeableness, [
+      "rebelde",
+      "de ideas fijas",
+      "razonable",
+      "de buen trato",
+      "un encanto",
+    ]),
     fifthOf(sociability, [
-      "un ermitaño",
-      "tímido",
+      "de vida solitaria",
+      "de pocas palabras",
       "buena compañía",
       "sociable",
       "el alma de la fiesta",
     ]),
-    fifthOf(chill, ["un torbellino", "inquieto", "sereno", "tranquilo", "imperturbable"]),
+    fifthOf(chill, ["un torbellino", "impaciente", "estable", "apacible", "imperturbable"]),
   ],
-  buzz: { quiet: "en calma", humming: "animado", buzzing: "muy animado", allAbuzz: "alborotado" },
+  buzz: {
+    quiet: "en calma",
+    humming: "con chispa",
+    buzzing: "con mucha energía",
+    allAbuzz: "a todo gas",
+  },
   trend: (founder) =>
     founder === undefined ? "ha lanzado una moda" : phrase`copia el estilo de ${founder}`,
   online: {
-    ONLINE: "despierto",
-    OFFLINE: "dormido",
+    ONLINE: "en línea",
+    OFFLINE: "durmiendo",
     MISSING: "dormitando",
-    UNKNOWN: "despierto hace poco",
+    UNKNOWN: "en línea hace poco",
     NOT_SEEN: "aún sin conocer",
   },
 };

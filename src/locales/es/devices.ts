@@ -188,15 +188,15 @@ export const devices: typeof english.devices = {
   },
   otherDevice: {
     title: "Tu nara está abierto en otro dispositivo",
-    explanation: (name) => `${name} solo puede estar despierto en un dispositivo a la vez.`,
+    explanation: (name) => `${name} solo puede estar en un dispositivo a la vez.`,
     linkedTitle: "Dispositivo añadido",
     linked: (name) =>
-      `${name} ya está también en tu otro dispositivo. Solo está despierto en uno a la vez: el último en el que lo abriste.`,
+      `${name} ya está también en tu otro dispositivo. Solo se despierta en uno a la vez: el último que hayas usado.`,
     syncOff: "La sincronización está desactivada. Cada carta llega a un solo dispositivo.",
     useHere: "Usar aquí",
   },
   otherTab: {
-    title: (name) => `${name} está abierto en otra pestaña`,
+    title: (name) => `${name} ya está en otra pestaña`,
     explanation: "Cierra la otra pestaña para seguir aquí.",
   },
   errors: linkErrors,

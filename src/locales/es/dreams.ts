@@ -33,7 +33,10 @@ export const places: typeof english.places = {
   },
   "snail-race": {
     title: "La carrera de caracoles",
-    alone: ["quedamos segundos. no corría nadie más", "tuvimos la meta a la vista toda la semana"],
+    alone: [
+      "quedamos en segundo lugar. no corría nadie más",
+      "tuvimos la meta a la vista toda la semana",
+    ],
     together: [
       (name) => `${name} pidió que fuéramos más despacio`,
       (name) => `${name} se mareó en la recta`,

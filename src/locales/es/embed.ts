@@ -6,12 +6,12 @@ export const embed: typeof english.embed = {
 };
 
 export const frame: typeof english.frame = {
-  notMet: "Aquí nadie lo conoce todavía.",
+  notMet: "Aquí nadie conoce aún a este nara.",
   noConnection: "Sin conexión.",
-  asleep: "dormido",
+  asleep: "durmiendo",
   visit: "Visitar",
   touch: (name) => `Acariciar a ${name}`,
-  unnamedTarget: "mi amigo",
+  unnamedTarget: "mi colega",
   stirring: {
     calm: [
       "mm. cinco años más.",
@@ -73,7 +73,7 @@ export const village: typeof english.village = {
   meetGuests: (website) => ["¿Quieres conocer a los lectores de ", website, "?"],
   meetExplanation: (name) => [
     name,
-    " saldrá un rato de la aldea para ver a quienes estén leyendo. Sus recuerdos lo esperarán aquí.",
+    " saldrá un rato de la aldea para ver a quienes estén leyendo. Sus recuerdos seguirán aquí.",
   ],
   notOffered: "Este sitio no aloja aldeas para otras webs.",
   meetWarning:

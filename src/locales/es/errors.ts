@@ -56,7 +56,7 @@ export const errors: typeof english.errors = {
   "silent-player": ({ nara }) => phrase`${nara} no responde. Prueba con otro vecino.`,
   "unwilling-player": ({ nara }) => phrase`${nara} no tiene ganas de jugar. Inténtalo más tarde.`,
 
-  "not-a-friend": "Aún no es tu amigo. Envíale antes una invitación.",
+  "not-a-friend": "Aún no está entre tus amigos. Envíale antes una invitación.",
   "too-many-friends": ({ max }) =>
     `Has llegado al límite de ${max} amigos. Quita a alguno primero.`,
   "too-many-invitations": ({ max }) =>
@@ -78,9 +78,9 @@ export const errors: typeof english.errors = {
   "not-a-user": ({ nara }) => phrase`${nara} no recibe solicitudes de amistad.`,
   "damaged-invitation":
     "Esta invitación está incompleta. Pide que te envíen otra vez el enlace entero.",
-  "own-invitation": "Esta invitación es tuya. Envíasela a un amigo.",
+  "own-invitation": "Esta invitación es tuya. Envíasela a alguien.",
   "false-invitation": ({ nara }) =>
-    phrase`Esta invitación no es del ${nara} que vive aquí. Pide una nueva.`,
+    phrase`Aquí vive ${nara}, pero esta invitación no es suya. Pide una nueva.`,
   "unknown-inviter": ({ nara }) =>
     phrase`Aquí no hay nadie que se llame ${nara}. Pídele que abra su nara e inténtalo de nuevo.`,
   "expired-invitation": "Esta invitación ha caducado. Pide una nueva.",
@@ -88,7 +88,7 @@ export const errors: typeof english.errors = {
   "empty-letter": "La carta está en blanco. Escribe algo primero.",
   "long-letter": ({ max, excess }) => `En una carta caben ${max} caracteres. Quita ${excess}.`,
   "still-on-its-way": "Tu último envío sigue en camino. Inténtalo cuando se entregue.",
-  "their-turn": "Le toca a tu amigo.",
+  "their-turn": "Le toca a la otra persona.",
   "server-full": "El servidor no tiene espacio para más amistades por ahora. Inténtalo otro día.",
 
   "read-failed": "No se pueden leer tus datos. No se ha borrado nada. Recarga la página.",
@@ -107,11 +107,10 @@ export const errors: typeof english.errors = {
   unexpected: "Algo ha fallado. Vuelve a intentarlo o consulta la consola del navegador.",
   starting: "Tu nara aún se está despertando. Espera un momento.",
   "no-nara": "Aún no tienes un nara. Crea uno o restaura una copia.",
-  "use-other-tab": ({ nara }) =>
-    phrase`${nara} está abierto en otra pestaña. Ve a ella o ciérrala.`,
-  "close-other-tab": ({ nara }) => phrase`${nara} está abierto en otra pestaña. Ciérrala primero.`,
+  "use-other-tab": ({ nara }) => phrase`${nara} ya está en otra pestaña. Ve a ella o ciérrala.`,
+  "close-other-tab": ({ nara }) => phrase`${nara} ya está en otra pestaña. Ciérrala primero.`,
   "on-other-device": ({ nara }) =>
-    phrase`${nara} está abierto en otro dispositivo. Elige antes «Usar aquí».`,
+    phrase`${nara} ya está en otro dispositivo. Elige antes «Usar aquí».`,
   "stored-meanwhile": "Otra pestaña acaba de guardar un nara, así que aquí no ha cambiado nada.",
 
   "name-taken": ({ name }) => `Ya hay un vecino que se llama ${name}. Elige otro nombre.`,

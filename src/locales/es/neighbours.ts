@@ -5,7 +5,7 @@ import { common } from "./common.ts";
 
 export const neighbours: typeof english.neighbours = {
   title: "Vecinos",
-  areOnline: (online, all) => `${online} de ${all} ${online === 1 ? "despierto" : "despiertos"}`,
+  areOnline: (online, all) => `${online} de ${all} en línea`,
   clout: "Fama",
   choose: "Elige a alguien para saludar, bromear o jugar.",
   search: "Buscar por nombre",
@@ -51,8 +51,8 @@ export const profile: typeof english.profile = {
   teaseAgainIn: (minutes) => `Podrás hacer otra broma en ${minutes} min.`,
   play: "Jugar",
   livedHere: (ms) => `vive aquí desde hace ${common.age(ms)}`,
-  youTwo: "Entre los dos",
-  knownFor: (ms) => `Lo conoces desde hace al menos ${common.age(ms)}.`,
+  youTwo: "En común",
+  knownFor: (ms) => `Se conocen desde hace al menos ${common.age(ms)}.`,
   teasedMe: (count) => `Te ha hecho ${teases(count)}.`,
   teasedByMe: (count) => `Le has hecho ${teases(count)}.`,
   games: ({ won, lost, drawn }) =>
@@ -67,7 +67,7 @@ export const profile: typeof english.profile = {
   kinds: {
     me: "Este es tu nara.",
     person: "El nara de otra persona.",
-    resident: "Un residente.",
+    resident: "Residente de la aldea.",
     program: "Un nara que funciona solo.",
     unknown: "Aún no se ha presentado.",
   },
@@ -75,16 +75,20 @@ export const profile: typeof english.profile = {
   impostor: "Otro nara intentó usar este nombre. El tuyo ignora al impostor.",
   livesElsewhere: "Vive en otra aldea.",
   searchFailed: "No se pudo buscar a este nara. Inténtalo más tarde.",
-  notMet: "Todavía no lo conoces.",
+  notMet: "Todavía no se conocen.",
   asleep: "Ahora está durmiendo.",
-  lastVisit: (ago) => `Lo viste en tu última visita, ${ago}.`,
+  lastVisit: (ago) => `Estaba aquí en tu última visita, ${ago}.`,
 };
 
 export const life: typeof english.life = {
   title: "Se dice en la colina",
   teasesMost: (friend) => ["Le encanta tomarle el pelo a ", friend, "."],
   teasedMostBy: (friend) => ["Quien más le toma el pelo es ", friend, "."],
-  place: (place, cloutLink) => ["Va ", cloutLink(`${place}.º en fama`), ", según tu nara."],
+  place: (place, cloutLink) => [
+    "Ocupa el ",
+    cloutLink(`puesto ${place} en fama`),
+    ", según tu nara.",
+  ],
 };
 
 export const interactionResults: typeof english.interactionResults = {
@@ -116,7 +120,7 @@ export const games: typeof english.games = {
   forfeited: (name) => phrase`${name} no enseñó su jugada, así que ganas tú.`,
   reactions: {
     won: "Quiere la revancha.",
-    lost: "Está orgullosísimo. Déjalo disfrutar.",
+    lost: "No cabe en sí de orgullo. Deja que lo disfrute.",
     drawn: "Tal para cual.",
   },
   score: ({ won, lost, drawn }) =>
@@ -174,13 +178,13 @@ export const clout: typeof english.clout = {
   title: "Fama",
   meaning: "es reputación.",
   subjective: "Cada nara tiene su opinión.",
-  ownOpinion: (place, naras) => `${place > 0 ? `${place}.º de ${naras}, ` : ""}según tu nara`,
+  ownOpinion: (place, naras) => `${place > 0 ? `n.º ${place} de ${naras}, ` : ""}según tu nara`,
   notKnown: "no se sabe",
   lastCount: (points) => `${points} en el último recuento`,
   actions: {
     postcard: () => "Envía una postal",
     tease: (name) => phrase`Bromea con ${name}`,
-    invite: () => "Trae a un amigo",
+    invite: () => "Invita a alguien",
   },
   actionNotes: {
     postcard: "Cada parada del viaje da fama.",
@@ -206,7 +210,7 @@ export const clout: typeof english.clout = {
   seeOpinions: "Mira qué piensan de ti",
   givesYou: (name, points, isGuess) => [name, isGuess ? " quizá te dé " : " te da ", points],
   verdict: (giver, verdict, subject, isGuess) =>
-    phrase`${giver} ${plain(isGuess ? "probablemente " : "")}${plain(verdict)} ${subject ?? plain("sí mismo")}`,
+    phrase`${giver} ${plain(isGuess ? "probablemente " : "")}${plain(verdict)} ${subject ?? plain("sí")}`,
   verdicts: {
     poor: "piensa mal de",
     neutral: "no piensa ni bien ni mal de",
@@ -232,11 +236,11 @@ export const clout: typeof english.clout = {
   tasteAndUnseen: "Sus gustos y lo que no podemos ver",
   notes: {
     postcard: () => "cada parada suma un poco, y volver a casa suma más",
-    "lost-postcard": () => "la culpa recae en el remitente",
+    "lost-postcard": () => "la culpa recae en quien la envió",
     tease: (giver) => phrase`una broma da fama si a ${giver} le gusta; si no, quita un poco`,
     "guessed-tease": (giver) => phrase`si ${giver} se rio tanto como suele`,
     "kept-note": () => "guardar la nota de un vecino",
-    news: () => "chismes, y que lo vean llegar o irse",
+    news: () => "chismes, llegadas y despedidas",
     unseen: (giver) => phrase`${giver} quizá recuerde otros eventos`,
   },
   objections: {
@@ -250,7 +254,7 @@ export const inviting: typeof english.inviting = {
   invite: "Invitar a alguien",
   introduction: "Comparte esta invitación. No hace falta estar en línea a la vez.",
   bothOnline:
-    "En este sitio, las invitaciones, cartas y partidas solo llegan si ambos están en línea.",
+    "En este sitio, las invitaciones, cartas y partidas solo llegan si coinciden en línea.",
   nicknameHint: "Opcional, para que sepan que eres tú.",
   yourName: "Tu nombre",
   making: "Creando una invitación…",
@@ -271,12 +275,12 @@ export const inviting: typeof english.inviting = {
   wantsToBeFriends: (name) => [name, " te ofrece su amistad."],
   whatIsThis:
     "Un nara es una criaturita que vive en una página web, y ahora tú también tienes uno.",
-  whatFriendsDo: "Los amigos pueden enviarse cartas privadas, aunque el otro no esté.",
+  whatFriendsDo: "Los amigos pueden enviarse cartas privadas, aunque no coincidan.",
   haveNaraElsewhere:
     "¿Ya tienes un nara en la app o en otro navegador? Copia este enlace y pégalo allí, en Invitar a alguien › Tengo una invitación.",
   accept: "Aceptar",
   connecting: "Esperando la conexión…",
-  accepting: "Avisando a tu amigo…",
+  accepting: "Avisando a quien te invitó…",
   decline: "Rechazar",
 };
 
@@ -286,8 +290,8 @@ export const friendship: typeof english.friendship = {
     help: "Puedes escribirles aunque estén durmiendo.",
     helpWithoutMailboxes: "Tus cartas les llegan cuando están en línea a la vez que tú.",
   },
-  isFriend: "Tu amigo.",
-  isInvited: "Tu amigo, aunque todavía no sabe que aceptaste.",
+  isFriend: "Está entre tus amigos.",
+  isInvited: "Está entre tus amigos, aunque todavía no sabe que aceptaste.",
   sendRequest: "Enviar solicitud de amistad",
   requestSent: "Solicitud enviada.",
   requestSentWhileAway: (name) => phrase`Solicitud enviada. ${name} la verá cuando vuelva.`,
@@ -297,7 +301,7 @@ export const friendship: typeof english.friendship = {
   writeLetter: "Escribir una carta",
   unread: (count) => `${count} sin leer`,
   isAsleep: "Ahora está durmiendo.",
-  since: (date) => `Amigos desde el ${date}.`,
+  since: (date) => `Amistad desde el ${date}.`,
   counts: {
     letter: (mine, theirs) => `Cartas enviadas: ${mine}. Recibidas: ${theirs}.`,
     wave: (mine, theirs) => `Saludos enviados: ${mine}. Recibidos: ${theirs}.`,
@@ -308,23 +312,23 @@ export const friendship: typeof english.friendship = {
   mailErrors: {
     serverFull: (name) =>
       `El servidor está lleno, así que puede que aún no te llegue el correo de ${name}. Tu nara seguirá intentándolo.`,
-    none: (name) => `En este sitio, el correo solo le llega a ${name} si ambos están en línea.`,
+    none: (name) => `En este sitio, el correo solo le llega a ${name} si coinciden en línea.`,
     busy: (name) => `El servidor está ocupado. Tu correo para ${name} se enviará automáticamente.`,
     unreachable: (name) =>
       `No hay conexión con el servidor. Tu correo para ${name} se enviará cuando vuelva la conexión.`,
     "no-mailbox": (name) =>
-      `Este sitio no puede guardar correo para ${name}, así que el tuyo solo le llegará si ambos están en línea.`,
+      `Este sitio no puede guardar correo para ${name}, así que el tuyo solo le llegará si coinciden en línea.`,
     full: (name) => `El buzón de ${name} está lleno. Tu correo se enviará cuando haya sitio.`,
     erased: (name) =>
       `Se ha eliminado a ${name} y ya no puede recibir correo. Puedes seguir leyendo las cartas.`,
     rejected: (name) =>
       `${name} no acepta tu correo. Puede que te haya bloqueado o quitado de sus amigos.`,
   },
-  relations: { blocked: "Bloqueado", deleted: "Eliminado" },
+  relations: { blocked: "Nara bloqueado", deleted: "Nara eliminado" },
   block: "Bloquear",
   unblock: "Desbloquear",
   blocked: "Naras bloqueados",
-  isBlocked: "Bloqueado. No recibirás sus cartas, postales ni solicitudes.",
+  isBlocked: "Nara bloqueado. No recibirás sus cartas, postales ni solicitudes.",
   remove: "Quitar de amigos",
   removeWarning: (name) =>
     `Se borrarán todas tus cartas con ${name} en todos tus dispositivos, y ${name} ya no podrá escribirte. No se puede deshacer.`,
@@ -335,7 +339,7 @@ export const friendship: typeof english.friendship = {
 export const moderation: typeof english.moderation = {
   blockOrReport: "Bloquear o denunciar",
   blockHelp:
-    "Dejarás de recibir sus cartas, postales y solicitudes. No se le avisará, pero si es tu amigo y te escribe, verá que su carta no se ha entregado. Puedes quitar el bloqueo en Ajustes.",
+    "Dejarás de recibir sus cartas, postales y solicitudes. No se le avisará, pero si está entre tus amigos y te escribe, verá que su carta no se ha entregado. Puedes quitar el bloqueo en Ajustes.",
   blockHelpWithoutMailboxes:
     "Dejarás de recibir su correo y sus solicitudes. No se le avisará. Puedes quitar el bloqueo en Ajustes.",
   report: "Denunciar",
@@ -346,9 +350,9 @@ export const moderation: typeof english.moderation = {
   },
   disclosures: {
     letter:
-      "Quien administra este sitio verá esta carta, quién la escribió y el nombre de tu nara. Tus demás cartas seguirán siendo privadas. No se avisará al remitente.",
+      "Quien administra este sitio verá esta carta, quién la escribió y el nombre de tu nara. Tus demás cartas seguirán siendo privadas. No se avisará a la otra persona.",
     postcard:
-      "Quien administra este sitio verá esta postal, quién la envió y el nombre de tu nara. No se avisará al remitente.",
+      "Quien administra este sitio verá esta postal, quién la envió y el nombre de tu nara. No se avisará a la otra persona.",
     profile:
       "Quien administra este sitio verá el nombre y el apodo de este nara, y el nombre del tuyo. No se avisará a la otra persona.",
   },

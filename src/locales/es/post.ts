@@ -79,7 +79,7 @@ export const album: typeof english.album = {
   description: (text, names) => `${text} Con matasellos de ${common.listNames(names)}.`,
   certificateTitle: (signers) =>
     `Diploma, firmado por ${signers === 1 ? "1 nara" : `${signers} naras`}`,
-  certificateText: (awakeMs) => `Los vecinos confirman: despierto durante ${common.age(awakeMs)}.`,
+  certificateText: (awakeMs) => `Los vecinos confirman: ${common.age(awakeMs)} en pie.`,
 };
 
 const pastDay = (atMs: number, daysAgo: number): string =>
@@ -103,7 +103,7 @@ export const letters: typeof english.letters = {
   open: "Abrir",
   conversation: "Conversación",
   presence: {
-    awake: "despierto",
+    awake: "en línea",
     asleep: "durmiendo",
     asleepSince: (atMs, daysAgo) => {
       const time = `${new Date(atMs).getHours() === 1 ? "la" : "las"} ${dates.time(atMs)}`;
@@ -111,7 +111,7 @@ export const letters: typeof english.letters = {
     },
     elsewhere: "en otra aldea",
   },
-  notAFriend: (name) => `Podrás escribirle a ${name} cuando sea tu amigo.`,
+  notAFriend: (name) => `Podrás escribirle a ${name} cuando esté entre tus amigos.`,
   noLetters: (name) => `¡Saluda! Estas cartas quedan entre ${name} y tú.`,
   showEarlier: "Ver cartas anteriores",
   day: (atMs, daysAgo) =>
@@ -138,7 +138,7 @@ export const letters: typeof english.letters = {
 };
 
 export const friendNews: typeof english.friendNews = {
-  accepted: (name) => ({ text: phrase`${name} dijo que sí`, detail: "ya es tu amigo" }),
+  accepted: (name) => ({ text: phrase`${name} dijo que sí`, detail: "ya está entre tus amigos" }),
   letter: (name) => phrase`${name} te escribió`,
   sealed: "aún sin abrir",
   read: "vuelve a leerla o responde",

@@ -79,7 +79,7 @@ export const postcards: typeof english.postcards = {
       "hoy encontré una piedra muy buena. eso es todo",
       "ordené las piedras por colores. es un solo montón",
       "saqué las piedras a pasear. casi todo lo hice yo",
-      "la piedra nueva era una patata. quedamos como amigos",
+      "la piedra nueva era una patata. nos separamos sin rencor",
       "la colina es una piedra enorme. necesito otro estante",
     ],
   },

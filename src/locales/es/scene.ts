@@ -67,7 +67,7 @@ export const scene: typeof english.scene = {
     "note-kept": (actor, target) =>
       phrase`${says(actor, "guarda")} bien ${target === null ? plain("tu nota") : phrase`la nota de ${target}`}`,
     checkpoint: (actor, uptimeMs) =>
-      phrase`es oficial: ${actor ?? plain("tu nara")} lleva despierto ${plain(age(uptimeMs))}`,
+      phrase`es oficial: ${actor ?? plain("tu nara")} lleva ${plain(age(uptimeMs))} en pie`,
     game: {
       begins: (other, isUser) =>
         phrase`${plain(isUser ? "juegas" : "tu nara juega")} a piedra, papel o tijera con ${other}…`,
@@ -109,7 +109,7 @@ export const scene: typeof english.scene = {
     answer: {
       calm: ["mm.", "buenas tardes. o lo que sea."],
       shy: ["¡…!", "…cuánta gente"],
-      proud: ["puedes quedarte.", "de uno en uno, por favor."],
+      proud: ["puedes quedarte.", "por turnos, por favor."],
       lively: ["¡hola! ¡hola!", "¡¡visitas!!"],
     },
     teased: {
@@ -170,7 +170,7 @@ export const scene: typeof english.scene = {
       calm: [
         "anda, hola.",
         "igualmente.",
-        "date por saludado.",
+        "esto es un saludo.",
         "visto.",
         "lo mismo digo.",
         "cuánta energía.",
@@ -178,7 +178,7 @@ export const scene: typeof english.scene = {
       shy: ["…¿a mí?", "…ah. hola", "*saludito*", "…¿era para mí?", "*se sonroja*", "…qué amable"],
       proud: [
         "hoy no firmo.",
-        "ah, un fan.",
+        "ah, mi público.",
         "yo saludé primero.",
         "aceptable.",
         "ponte en la fila.",
@@ -186,7 +186,7 @@ export const scene: typeof english.scene = {
       ],
       lively: [
         "¡¡hola!! ¡¡hola!!",
-        "¡mi favorito!",
+        "¡qué alegría!",
         "¡yo te conozco!",
         "¡hazlo otra vez!",
         "¡qué saludo!",
@@ -203,7 +203,7 @@ export const scene: typeof english.scene = {
       calm: ["ah. gané.", "cosas que pasan.", "buena partida."],
       shy: ["…perdón", "…¿gané?", "…bien"],
       proud: ["naturalmente.", "puro talento.", "cuéntaselo a todos."],
-      lively: ["¡¡campeón!!", "¡y sin manos!", "¡otra! ¡otra!"],
+      lively: ["¡¡victoria!!", "¡y sin manos!", "¡otra! ¡otra!"],
     },
     lost: {
       calm: ["así sea.", "segundo puesto.", "estaba descansando."],
@@ -211,7 +211,7 @@ export const scene: typeof english.scene = {
       proud: ["te dejé ganar.", "fue el viento.", "era de práctica."],
       lively: ["¡nooo! ¡otra!", "¡al mejor de nueve!", "¡¡casi!!"],
     },
-    drawn: ["deja de copiarme", "pensamos igual", "¿ganamos los dos?"],
+    drawn: ["deja de copiarme", "pensamos igual", "¿ganamos a la vez?"],
     return: {
       calm: ["ahí estás.", "ah. tú.", "te guardé el sitio."],
       shy: ["…¡ah! hola", "…no te esperaba", "…ay, qué bien"],
@@ -249,7 +249,7 @@ export const scene: typeof english.scene = {
         "*bostezo*",
         "casi me toco los pies",
         "ejercicio de hoy: hecho",
-        "ya soy más alto",
+        "he crecido un poco",
         "*crac*",
       ],
       "look-at-the-sky": [
@@ -279,7 +279,7 @@ export const jokes: typeof english.jokes = {
     "tu piedra mascota se ha escapado",
     "susurras como un piano al caer",
     "te vi tropezar con una sombra",
-    "tu lista de tareas solo dice 'sentarse'",
+    "tu lista de tareas solo dice «sentarse»",
     "le sujetaste la puerta al viento",
     "¿ese es tu lado bueno? ¿cuál es el frente?",
     "las hormigas ya te han puesto en su mapa",
@@ -323,7 +323,7 @@ export const touch: typeof english.touch = {
     shy: [
       "hace como que no se dio cuenta.",
       "se esconde tras su propio brillo.",
-      "está encantado. no se lo dice a nadie.",
+      "le encanta. no se lo dice a nadie.",
     ],
     sweet: ["te mira con cariño.", "piensa que eres lo máximo."],
     contrary: ["lo permite. solo por esta vez.", "tiene una opinión sobre tus manos."],
@@ -335,7 +335,7 @@ export const touch: typeof english.touch = {
     lively: ["burbujea como un refresco.", "te devuelve las cosquillas. a saber cómo."],
   },
   carry: {
-    calm: ["se deja llevar, como una nube.", "se queda donde lo pones. buen sitio."],
+    calm: ["se deja llevar, como una nube.", "se queda ahí mismo. buen sitio."],
     shy: ["se agarra fuerte.", "comprueba que su casa sigue ahí."],
     proud: ["preferiría caminar.", "te agradece el viaje. con frialdad."],
     lively: ["patalea. ¿con qué?", "ahora quiere sentarse en la luna."],

@@ -187,7 +187,7 @@ export const name: typeof english.name = {
   removeWarning: (name) =>
     `Puede que esta sea la única copia de ${name} y de sus amigos, cartas, nota y álbum. Si la quitas, no podrás deshacerlo.`,
   friendCount: (count) => `${count} ${count === 1 ? "amigo" : "amigos"}`,
-  replacedWhen: (ago) => `reemplazado ${ago}`,
+  replacedWhen: (ago) => `se reemplazó ${ago}`,
 };
 
 export const backup: typeof english.backup = {
@@ -199,7 +199,7 @@ export const backup: typeof english.backup = {
   check: "Comprobar",
   tooLarge: "Ese archivo es demasiado grande para ser una copia. Elige otro.",
   nothingChosen: "Elige una copia de seguridad o pega su contenido.",
-  brokenBond: "Antes se llamaba de otra forma, así que puede que no lo reconozcan.",
+  brokenBond: "Antes se llamaba de otra forma, así que puede que nadie sepa quién es.",
   onlySoul: "La copia no incluye tus amigos, cartas, nota ni álbum, porque no se pudieron leer.",
   friendsStay:
     "Tus amigos, cartas, nota y álbum se quedan con tu nara actual. Guarda una copia para no perderlos.",

@@ -47,7 +47,7 @@ export const panels = {
     rejected: (nara: ShownName, from?: ShownName) =>
       phrase`${nara} rejects ${from ? phrase`${from}'s copy` : plain("it")}`,
     forgotten: (nara: ShownName) => phrase`${nara} forgets it`,
-    replaced: (nara: string) => `${nara} replaces it with a newer one`,
+    replaced: (nara: ShownName) => phrase`${nara} replaces it with a newer one`,
     causes: {
       evicted: "evicted from memory",
       shutdown: "lost at shutdown",

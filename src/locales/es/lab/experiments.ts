@@ -35,7 +35,7 @@ export const stories: typeof english.stories = {
       },
     ],
     conclusion:
-      "Los fanzines bastaron para llevar la broma a los otros seis, sin pasar por la plaza. Uno de ellos, Finn, es demasiado tranquilo para recordarla.",
+      "Los fanzines bastaron para llevar la broma a los otros seis, sin pasar por la plaza. Uno de ellos, Finn, tiene demasiada calma para recordarla.",
   },
   partition: {
     title: "Divide la red",
@@ -73,7 +73,7 @@ export const stories: typeof english.stories = {
         waiting: "Esperando a que Igor reparta copias…",
       },
       {
-        text: "Igor dejó copias cifradas de la nota a tres vecinos, sus confidentes. Ese respaldo es su stash, y solo él puede leerlo.",
+        text: "Igor dejó copias cifradas de la nota a tres vecinos, sus confidentes. Ese respaldo es su stash, y nadie más puede leerlo.",
         button: "Tumbar a Igor",
         waiting: "Igor se quedó sin memoria. Los demás siguen llenando la suya…",
       },
@@ -129,7 +129,7 @@ export const stories: typeof english.stories = {
       },
       {
         text: (count) =>
-          `Con sitio para ${count} eventos, cayó la charla y luego las idas y venidas. Solo quedan los últimos hitos, como los reinicios. ¿Le basta a un recién llegado?`,
+          `Con sitio para ${count} eventos, cayó la charla y luego las idas y venidas. Solo quedan los últimos hitos, como los reinicios. ¿Le basta a quien acaba de llegar?`,
         button: "Añadir a Kiki",
         waiting: "Kiki ignora el checkpoint hasta identificar a los firmantes…",
       },

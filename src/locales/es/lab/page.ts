@@ -36,7 +36,7 @@ export const page: typeof english.page = {
     remembering: "recordando",
     confidant: "confidente",
     partition: "partición",
-    states: { stopped: "detenido", crashed: "caído" },
+    states: { stopped: "se detuvo", crashed: "se cayó" },
     fates: {
       stored: "lo sabe",
       own: "lo dijo",

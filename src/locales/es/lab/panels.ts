@@ -37,7 +37,7 @@ export const panels: typeof english.panels = {
     rejected: (nara, from) =>
       phrase`${nara} ${from ? phrase`rechaza la copia de ${from}` : plain("lo rechaza")}`,
     forgotten: (nara) => phrase`${nara} lo olvida`,
-    replaced: (nara) => `${nara} lo sustituye por otro más reciente`,
+    replaced: (nara) => phrase`${nara} lo sustituye por otro más reciente`,
     causes: {
       evicted: "descartado de la memoria",
       shutdown: "perdido al apagarse",

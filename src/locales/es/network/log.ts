@@ -67,7 +67,7 @@ export const log: typeof english.log = {
   },
   restart: (count) => (count > 1 ? `por ${count}.ª vez` : "siempre hay una primera vez"),
   checkpoint: (restarts, hours) =>
-    `${counted(restarts, "reinicio")}, ${hours || "menos de 1"} h despierto`,
+    `${counted(restarts, "reinicio")}, ${hours || "menos de 1"} h en línea`,
   ping: (ms, distance) => `${ms} ms, ${distances[distance]}`,
   seen: (via) => channels.get(via) ?? `vía ${via}`,
   travelling: (author) => phrase`Una postal para ${author} pasó de mano en mano`,

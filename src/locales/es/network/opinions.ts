@@ -37,7 +37,7 @@ export const opinions: typeof english.opinions = {
   contrast: (giver, subject, points, because) =>
     phrase`En cambio, ${giver} ${giver === subject ? plain(`se da ${points}`) : phrase`le da ${plain(points)} a ${subject}`}, ${plain(because)}.`,
   pair: (giver, subject) =>
-    phrase`Qué piensa ${giver} de ${giver === subject ? plain("sí mismo") : subject}`,
+    phrase`Qué piensa ${giver} de ${giver === subject ? plain("sí") : subject}`,
   arithmetic: "Ver las cuentas",
   columns: ["Evento", "Base", "Carácter", "Edad", "Fama"],
   hearsay: "Un evento sin autor comprobado",

@@ -8,10 +8,10 @@ export const events = (count: number): string => counted(count, "evento");
 
 export const statuses = {
   ONLINE: "en línea",
-  OFFLINE: "desconectado",
+  OFFLINE: "sin conexión",
   MISSING: "sin respuesta",
   UNKNOWN: "estaba en línea",
-  NOT_SEEN: "nunca visto",
+  NOT_SEEN: "aún sin conocer",
 };
 
 export const checkpointDefinition =
@@ -27,5 +27,5 @@ export const checkpointStats = ({
     uptimeS === 0 ? "tiempo en línea desconocido" : `${common.duration(uptimeS * 1000)} en línea`,
     firstSeenAtMs === 0
       ? "fecha de inicio desconocida"
-      : `visto por primera vez el ${dates.date(firstSeenAtMs)}`,
+      : `primera aparición el ${dates.date(firstSeenAtMs)}`,
   ].join(", ");

@@ -3,6 +3,7 @@
 import { type Accessor, createEffect, createMemo, For, Show } from "solid-js";
 import { albumItemsOf } from "../../../app/view/album-items.ts";
 import { roundedAgeMs } from "../../../locales/formats.ts";
+import { plain } from "../../../locales/phrase.ts";
 import { minAbsenceMs } from "../../../worker/protocol.ts";
 import { withoutPassersBy } from "../../activity/passers-by.ts";
 import { Rows } from "../../components/boundary.tsx";
@@ -189,7 +190,7 @@ const Row = (props: { readonly story: DiaryStory }) => {
         </span>{" "}
         <i>
           <Show when={props.story.message} fallback={<Prose boldNames text={detail()} />}>
-            <q dir="auto">{props.story.message}</q>
+            {(message) => <bdi>{String(texts.quoted(plain(message())))}</bdi>}
           </Show>
         </i>
       </p>

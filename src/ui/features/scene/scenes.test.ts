@@ -72,7 +72,7 @@ test("each language has its own grammar for the user's nara", () => {
 
 test("the sentence about a checkpoint states the agreed uptime", () => {
   expect(sentences({ ...base, type: "checkpoint", signers: 5, restarts: 0, uptimeS: 750 })).toEqual(
-    ["it's official: fox has been awake for 12 min", "es oficial: fox lleva despierto 12 min"],
+    ["it's official: fox has been awake for 12 min", "es oficial: fox lleva 12 min en pie"],
   );
 });
 

@@ -61,7 +61,7 @@ test("stored games and checkpoints are shown in the language of the page", () =>
   const stats = { restarts: 1, uptimeS: 60, firstSeenAtMs: 0 };
   const items = [createCheckpointItem({ ...checkpoint!, stats }, view), game(1)];
   expect(items.map((item) => describeAlbumItem(spanish, item, realName).text)).toEqual([
-    "Los vecinos confirman: despierto durante 1 min.",
+    "Los vecinos confirman: 1 min en pie.",
     "Tu piedra aplasta la tijera de bob. Quiere la revancha.",
   ]);
   expect(items.map((item) => describeAlbumItem(spanish, item, realName).title.toString())).toEqual([
