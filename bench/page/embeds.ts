@@ -57,7 +57,7 @@ async function measureEmbeds(browser: Browser, checkout: string) {
       snippets.villageSnippet(link.url, "nara"),
       "[data-nara]:not(.me)",
     );
-    const [, resident] = /residents +([\w-]+)/.exec(server.output()) ?? [];
+    const [, resident] = /residents +Pim \((\S+)\)/.exec(server.output()) ?? [];
     if (resident === undefined) throw new Error("The server has not named a resident.");
     const nara = await measure(snippets.naraSnippet(resident, link.url), "#visit:not(:empty)");
     return { nara, village };

@@ -71,7 +71,11 @@ test("after the start, the addresses and the names of the residents are printed"
   const program = fakeProcess();
   await run(program, serverThat());
   const [text] = program.printed;
-  for (const part of ["http://127.0.0.1:8080/", "mqtt://127.0.0.1:1883", "alice, bob"]) {
+  for (const part of [
+    "http://127.0.0.1:8080/",
+    "mqtt://127.0.0.1:1883",
+    "Pim (alice), Oda (bob)",
+  ]) {
     expect(text).toContain(part);
   }
   expect(program.errors).toEqual([]);

@@ -18,6 +18,7 @@ import type { StandardStreams } from "./admin/command.ts";
 import { limits } from "./base/limits.ts";
 import { optionTable } from "./options/option-table.ts";
 import { type Options, parseOptions } from "./options/options.ts";
+import { residentLabel } from "./residents/resident-label.ts";
 import type { RunningServer } from "./server.ts";
 
 export interface ProcessPorts extends DaemonPorts {
@@ -60,6 +61,17 @@ export async function run(given: ProcessPorts, start: StartServer): Promise<void
   ports.print(banner(server, options, describeServer(server, options), completeAdvice));
 }
 
+const residentsPerLine = 2;
+
+function listResidents(names: readonly string[]): string[] {
+  const cast = names.map((name) => ({ name }));
+  const labels = names.map((name) => residentLabel(name, cast));
+  const lines = Array.from({ length: Math.ceil(labels.length / residentsPerLine) }, (_, line) =>
+    labels.slice(line * residentsPerLine, (line + 1) * residentsPerLine).join(", "),
+  );
+  return `residents  ${lines.join(",\n           ") || "none"}`.split("\n");
+}
+
 const describeServer = (
   { residents, webApis }: RunningServer,
   { readOnly }: Options,
@@ -67,7 +79,7 @@ const describeServer = (
   program: "server",
   fields: { residents, webApis },
   lines: [
-    `residents  ${residents.join(", ") || "none"}`,
+    ...listResidents(residents),
     ...(webApis.length === 0 ? [] : [`web API    ${webApis.join("  ")}`]),
     ...(readOnly ? ["", "The residents are read-only, so users do not see them."] : []),
   ],

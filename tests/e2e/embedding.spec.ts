@@ -18,7 +18,7 @@ test.use({ reducedMotion: "no-preference" });
 
 test.beforeAll(async () => {
   server = await startServer("--residents", "1");
-  name = /residents +(\S+)/.exec(server.output())?.[1] ?? "";
+  name = /residents +Pim \((\S+)\)/.exec(server.output())?.[1] ?? "";
   website = await startWebsite();
 });
 test.beforeEach(() => {

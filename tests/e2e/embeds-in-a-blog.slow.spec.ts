@@ -15,7 +15,7 @@ let nara: string;
 
 test.beforeEach(async () => {
   server = await startServer("--residents", "1");
-  nara = /residents +(\S+)/.exec(server.output())?.[1] ?? "";
+  nara = /residents +Pim \((\S+)\)/.exec(server.output())?.[1] ?? "";
   website = await startWebsite();
 });
 test.afterEach(async () => {

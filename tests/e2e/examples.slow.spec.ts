@@ -121,7 +121,7 @@ test.describe("the examples and the tutorials", () => {
       await monitorSays("is online");
       await user.stop();
       await monitorSays("has stopped");
-      const [, resident] = /residents +(\S+)/.exec(server.output()) ?? [];
+      const [, resident] = /residents +Pim \((\S+)\)/.exec(server.output()) ?? [];
       const events = await runToEnd("events.js");
       expect(events).toContain("verification: 'signed'");
       expect(events).toContain(`actor: '${resident}'`);
@@ -283,7 +283,7 @@ test.describe("the examples and the tutorials", () => {
     try {
       await page.goto(website.url);
       await expect(page.frameLocator("#village iframe").locator("li.me")).toBeVisible();
-      const [, resident = ""] = /residents +(\S+)/.exec(server.output()) ?? [];
+      const [, resident = ""] = /residents +Pim \((\S+)\)/.exec(server.output()) ?? [];
       await page.getByLabel("Enter a resident's name").fill(resident);
       await page.keyboard.press("Enter");
       await page.locator("#single").scrollIntoViewIfNeeded();

@@ -6,6 +6,28 @@ import { createSimulatedCrypto } from "../../simulation/simulated-crypto.ts";
 import { startResidents } from "./residents.ts";
 import { mintResidents } from "./souls.ts";
 
+test("the log calls a resident what the page calls it, and adds its real name", async () => {
+  const { clock, broker, crypto } = createNetwork({ crypto: createSimulatedCrypto() });
+  const random = createSeededRandom(1);
+  const identities = mintResidents(1, random, []);
+  const services: string[] = [];
+  startResidents({
+    clock,
+    random,
+    crypto,
+    plaza: broker.plaza,
+    bootstrapPeers: [],
+    identities,
+    playsCharacters: true,
+    log: ({ service }) => services.push(service),
+    create() {
+      throw new Error("a broken plugin");
+    },
+  });
+  await clock.pass({ seconds: 1 });
+  expect(services).toEqual([`Pim (${identities[0]?.name}) nara`]);
+});
+
 test("a chau that arrives just before a shutdown is in the residents' final state", async () => {
   const { clock, broker, crypto, join } = createNetwork({ crypto: createSimulatedCrypto() });
   const random = createSeededRandom(1);

@@ -24,10 +24,13 @@ import type { Nara } from "../../nara/nara.ts";
 import { limits } from "../base/limits.ts";
 import type { VillageResidents } from "../villages/villages.ts";
 import { type GuestWelcomeDeps, startGuestWelcome } from "./guest-welcome.ts";
+import { residentLabel } from "./resident-label.ts";
 
 export interface ResidentsDeps
   extends Pick<Ports, "clock" | "random" | "crypto" | "plaza" | "log"> {
   readonly identities: readonly Identity[];
+  /** Whether the page shows the residents as characters, which is then how the log names them. */
+  readonly playsCharacters?: boolean;
   /** The naras that the residents trust from the start. */
   readonly bootstrapPeers: readonly BootstrapPeer[];
   create(identity: Identity, ports: Ports): Nara;
@@ -74,7 +77,8 @@ export function startResidents(deps: ResidentsDeps): Residents {
     // several milliseconds.
     await clock.yieldToEventLoop();
     if (isStopping) return;
-    const log: Log = (line) => deps.log({ ...line, service: `${identity.name} ${line.service}` });
+    const label = residentLabel(identity.name, deps.playsCharacters ? identities : []);
+    const log: Log = (line) => deps.log({ ...line, service: `${label} ${line.service}` });
     const mesh = {
       ...(deps.meshOf?.(identity) ?? noMesh),
       bootstrapPeers: () => deps.bootstrapPeers,

@@ -244,6 +244,7 @@ function runVillage(
     ...deps,
     plaza,
     identities,
+    playsCharacters: true,
     // An external broker has a history that predates the residents. The residents must learn that
     // history from the other naras on the broker, so they do not use each other as bootstrap peers.
     bootstrapPeers: usesBuiltInBroker ? keys.slice(0, maxBootstrapPeers) : [],

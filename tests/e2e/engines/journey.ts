@@ -42,7 +42,7 @@ export const test = base.extend<JourneyFixtures>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a destructuring pattern.
   server: async ({}, use) => {
     const server = await startServer("--residents", "1", "--passive-residents");
-    await use({ ...server, resident: /residents +(\S+)/.exec(server.output())![1]! });
+    await use({ ...server, resident: /residents +Pim \((\S+)\)/.exec(server.output())![1]! });
     await server.stop();
   },
   // biome-ignore lint/correctness/noEmptyPattern: Playwright requires a destructuring pattern.

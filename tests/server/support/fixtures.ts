@@ -65,7 +65,10 @@ export const eventually = <Value>(check: () => Value | Promise<Value>): Promise<
   vi.waitFor(check, { timeout: 100_000, interval: 20 });
 
 export const residentsOf = (server: ServerProcess): string[] =>
-  /residents {2}(.*)/.exec(server.stdout())?.[1]?.split(", ") ?? [];
+  /residents {2}((?:.*,\n)*.*)/
+    .exec(server.stdout())?.[1]
+    ?.split(/,\s+/)
+    .map((label) => /\((.*)\)/.exec(label)?.[1] ?? label) ?? [];
 
 export const apiPortsOf = (server: ServerProcess): number[] =>
   [...(/web API .*/.exec(server.stdout())?.[0] ?? "").matchAll(/:(\d+)/g)].map(([, port]) =>
