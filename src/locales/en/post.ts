@@ -117,7 +117,7 @@ export const letters = {
   unread: (count: number) => (count === 1 ? "1 unread letter" : `${count} unread letters`),
   from: (name: ShownName, count: number) =>
     phrase`${plain(count === 1 ? "A letter" : `${count} letters`)} from ${name}`,
-  challengeFrom: <Part>(name: Part) => ["A challenge from ", name],
+  challengeFrom: (name: ShownName) => phrase`A challenge from ${name}`,
   yourTurn: "rock, paper, scissors: your turn",
   challenged: "A challenge: your turn",
   challenges: (count: number) => (count === 1 ? "1 challenge" : `${count} challenges`),

@@ -95,7 +95,7 @@ export const letters: typeof english.letters = {
   unopened: (count) => (count === 1 ? "Una carta sin abrir" : `${count} cartas sin abrir`),
   unread: (count) => (count === 1 ? "1 carta sin leer" : `${count} cartas sin leer`),
   from: (name, count) => phrase`${plain(count === 1 ? "Una carta" : `${count} cartas`)} de ${name}`,
-  challengeFrom: (name) => ["Un reto de ", name],
+  challengeFrom: (name) => phrase`Un reto de ${name}`,
   yourTurn: "piedra, papel o tijera: te toca",
   challenged: "Un reto: te toca",
   challenges: (count) => (count === 1 ? "1 reto" : `${count} retos`),

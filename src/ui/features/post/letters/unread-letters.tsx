@@ -98,7 +98,9 @@ export const ChallengeCard = () => {
       {(friend) => (
         <Link view="game" subject={subjectOf(friend())} class="airmail letter-card">
           <p>
-            <b>{texts.challengeFrom(<bdi translate="no">{friendName(friend())}</bdi>)}</b>{" "}
+            <b>
+              <Prose text={texts.challengeFrom(friendName(friend()))} boldNames />
+            </b>{" "}
             <i>{texts.yourTurn}</i>
           </p>{" "}
           <span class="button primary">{useTexts("games").play}</span>
