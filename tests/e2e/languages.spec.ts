@@ -54,7 +54,7 @@ test.describe("in a Spanish browser", () => {
     );
     await page.goto(website.url);
     await expect(
-      page.frameLocator("[nara=fox] iframe").getByText("Aquí nadie lo conoce"),
+      page.frameLocator("[nara=fox] iframe").getByText("Aquí nadie conoce"),
     ).toBeAttached();
     await expect(
       page.frameLocator("[nara=owl] iframe").getByText("No one here has met"),
@@ -84,7 +84,7 @@ test("embeds on a Spanish website are in Spanish, even in an English browser", a
     <nara-embed village="blog"></nara-embed>`);
   await page.goto(website.url);
   const nara = page.frameLocator("[nara] iframe");
-  await expect(nara.getByText("Aquí nadie lo conoce")).toBeAttached();
+  await expect(nara.getByText("Aquí nadie conoce")).toBeAttached();
   await expect(nara.locator("html")).toHaveAttribute("lang", "es");
   const village = page.locator("[village] iframe");
   await expect(village).toHaveAttribute("title", "Quienes leen esta web, en versión nara");
