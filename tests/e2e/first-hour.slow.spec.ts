@@ -22,16 +22,16 @@ const characters: readonly Character[] = [
     name: "attentive",
     matches: ({ sociability, chill, agreeableness }) =>
       sociability > 50 && chill < 50 && agreeableness < 80,
-    notes: { tease: "sent, and remembered", postcard: "remembers" },
+    notes: { tease: "sent, and remembered", postcard: "sent, and remembered" },
   },
   {
-    name: "very-chill",
+    name: "mellow",
     matches: ({ sociability, chill }) => sociability > 50 && chill > 85,
-    notes: { tease: "sent, but too chill to remember it", postcard: "remembers" },
+    notes: { tease: "sent, but too chill to remember it", postcard: "sent, and remembered" },
     blindSpot: "too chill to remember everyday teases",
   },
   {
-    name: "very-shy",
+    name: "bashful",
     matches: ({ sociability, chill }) => sociability < 20 && chill < 50,
     notes: {
       tease: "sent, but too shy to remember it",
@@ -75,9 +75,9 @@ for (const { name, matches, notes, blindSpot } of characters) {
       await expect(tease).toBeDisabled();
       await page.keyboard.press("Escape");
       await navigateTo(page, "Network");
-      const postcard = await findInLog(page, "", `A postcard came home to ${name}`);
-      await expect(postcard).toContainText(notes.postcard);
-      const row = await findInLog(page, "teases", `${name} teases`);
+      const postcard = await findInLog(page, `came home ${name}`, `came home to ${name}`);
+      await expect(postcard.filter({ hasText: notes.postcard })).toBeVisible();
+      const row = await findInLog(page, `${name} teases`, `${name} teases`);
       await expect(row.filter({ hasText: notes.tease }).first()).toBeVisible();
       await expect(row.locator(".log-sentence").first()).toHaveCSS("text-decoration-line", "none");
     });

@@ -51,6 +51,7 @@ test("the app is installable, and shows the last visit while offline", async ({
   await app.goto(`${server.url}/?from=launcher`);
   expect(await naraNameOn(app)).toBe(name);
   await expect(app.getByText("No connection.", { exact: true })).toBeVisible();
+  await expect(app.locator("[data-clout]")).toHaveText("not known");
   await app.getByRole("link", { name: "Neighbours", exact: true }).click();
   await expect(app.getByRole("region", { name: /^Your last visit/ })).toBeVisible();
   for (const width of [390, 1280]) {

@@ -81,7 +81,7 @@ export const log = {
   ping: (ms: string, distance: number) => `${ms} ms, ${distances[distance]}`,
   seen: (via: string) => channels.get(via) ?? `via ${via}`,
   travelling: (author: ShownName) => phrase`A postcard for ${author} was passed on`,
-  rememberedCount: (count: number) => `remembers ${events(count)}`,
+  rememberedCount: (count: number) => `${events(count)} remembered`,
   unknownRoute: "unknown, because only the postcard itself records it",
   hearsay: (sentence: Phrase) => phrase`Hearsay: ${sentence}`,
   /** An event that was ignored before its signature was checked. */

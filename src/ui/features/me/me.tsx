@@ -12,6 +12,7 @@ import { Creature } from "../../components/creature.tsx";
 import { LabLink } from "../../components/lab-link.tsx";
 import { Dialog, Page } from "../../components/layout.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
+import { OwnBlindSpots } from "../../components/own-blind-spots.tsx";
 import { Scenery } from "../../components/scenery.tsx";
 import { EmbedLink, ShareNara } from "../../components/share.tsx";
 import { fetchOperatorInfo } from "../../connection/operator-info.ts";
@@ -46,6 +47,9 @@ export const Me = () => {
           </h1>
           <p class="story-line">
             {texts.character(common.character(me.personality), common.buzz[buzzLevel(me.buzz)])}
+            <small>
+              <OwnBlindSpots />
+            </small>
           </p>
           <div class="buttons">
             <ShareNara name={me.name} />

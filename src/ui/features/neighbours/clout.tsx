@@ -6,13 +6,13 @@
 import { createSignal, Show } from "solid-js";
 import type { CloutPlace } from "../../../app/view/view.ts";
 import { formatPoints } from "../../../locales/formats.ts";
-import { listBlindSpots } from "../../../worker/protocol.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Bar } from "../../components/controls.tsx";
 import { Face } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { NaraName, Prose } from "../../components/nara-name.tsx";
 import { OpinionReasons } from "../../components/opinion-reasons.tsx";
+import { OwnBlindSpots } from "../../components/own-blind-spots.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
@@ -29,13 +29,6 @@ export const Clout = () => {
   // would be based on incomplete data.
   const shown = () => (client.view.clout?.isCurrent ? ladder.value() : undefined);
   const hasClout = () => shown()?.steps.some(({ place }) => place > 0);
-  const blindSpots = (): string =>
-    listBlindSpots(
-      client.view.me.personality,
-      ({ topic }) => topic === "tease" || !client.lacks("mesh"),
-    )
-      .map((spot) => texts.blindSpot(undefined, spot))
-      .join(" ");
   const status = (): string => {
     const { clout } = client.view;
     if (!clout?.isCurrent) return texts.catchingUp;
@@ -50,7 +43,7 @@ export const Clout = () => {
       <p class="help">{client.lacks("mesh") ? texts.explanationWithoutMesh : texts.explanation}</p>
       <ExtremeOpinions />
       <p class="help">
-        {texts.ownTaste} {blindSpots()}
+        {texts.ownTaste} <OwnBlindSpots />
       </p>
       <Show when={hasClout()}>
         <ol class="ladder">

@@ -72,7 +72,7 @@ export const GroupRow = (props: GroupProps) => {
                 </>
               }
             >
-              <Prose boldNames text={describeJourney(journey(), props.wording)} />
+              <Prose boldNames text={describeJourney(journey(), props.group, props.wording)} />
             </LogLine>
           )}
         </Show>

@@ -52,6 +52,7 @@ export const describeReport = (
 
 export function describeJourney(
   { summary }: Journey,
+  { items }: Group,
   { texts, catalogue, names }: LogWording,
 ): Phrase {
   const { actor, state, isHearsay } = summary;
@@ -60,7 +61,8 @@ export function describeJourney(
     state === "travelling"
       ? texts.travelling(names.shownName(actor))
       : describeEvent(catalogue.events, { type, actor, target: actor }, names.shownName);
-  return isHearsay ? texts.hearsay(sentence) : sentence;
+  const doubt = items.some(({ outcome }) => outcome === "stored") ? texts.hearsay : texts.overheard;
+  return isHearsay ? doubt(sentence) : sentence;
 }
 
 /** The round-trip times between the distance classes (docs/reference/protocol/ui-and-api.md §b). */
@@ -100,22 +102,25 @@ export function remarkOn(
 export function describeOutcome(item: LogItem, wording: LogWording): ShownText {
   const { texts, names } = wording;
   if (item.outcome === "ignored" && item.event === undefined) return texts.unsignedHistory.note;
-  if (item.event?.objection) {
-    const { arrival, objection } = item.event;
-    return texts.notRemembered(texts.traits[objection], arrival?.path === "own");
-  }
+  if (item.event?.objection)
+    return texts.notRemembered(texts.traits[item.event.objection], isOwnAction(item.event));
   if ("reason" in item) return texts[item.outcome](wording.catalogue.drops.meanings[item.reason]);
   if (item.event === undefined) return texts.transports[item.message.transport];
   const { arrival } = item.event;
-  if (arrival?.path === "own" && isOneOf(item.event, ["tease", "wave", "stamp"]))
-    return texts.remembered;
+  if (isOwnAction(item.event)) return texts.remembered;
   return arrival ? texts.paths[arrival.path](senderOf(arrival, names)) : "";
 }
+
+/** Returns whether the nara has sent this gesture or postcard, as opposed to reporting on others. */
+const isOwnAction = (event: LoggedEvent): boolean =>
+  event.arrival?.path === "own" &&
+  (isOneOf(event, ["tease", "wave", "stamp"]) ||
+    (event.type === "postcard-return" && event.actor === event.target));
 
 /** Returns the note at the end of a postcard's row: how much of the journey the nara remembers. */
 export function describeJourneyOutcome({ items }: Group, wording: LogWording): ShownText {
   const count = items.filter(({ outcome }) => outcome === "stored").length;
-  const item = items.find(({ event }) => event?.arrival?.path === "own") ?? items[0];
+  const item = items.find(({ event }) => event && isOwnAction(event)) ?? items[0];
   return count === 0 && item
     ? describeOutcome(item, wording)
     : wording.texts.rememberedCount(count);
