@@ -139,7 +139,9 @@ const Opinion = (props: { readonly of: CloutOpinion }) => {
   const texts = useTexts("clout");
   return (
     <NetworkLink select={{ giver: props.of.name, subject: client.view.me.name }}>
-      <Face name={props.of.name} size={32} />
+      <span class="clout-face">
+        <Face name={props.of.name} size={32} />
+      </span>
       <span>
         {texts.givesYou(
           <bdi translate="no">{names.shownName(props.of.name)}</bdi>,
