@@ -9,18 +9,18 @@ export type TextFields<Value> =
   string extends ItemOf<Value>
     ? "name" | "other"
     : {
-        readonly [Key in KeyOf<Value> as true extends HasText<At<Value, Key>>
+        readonly [Key in KeyOfAny<Value> as true extends HasText<At<Value, Key>>
           ? Key
           : never]: TextFields<At<Value, Key>>;
       };
 
 type ItemOf<Value> = Value extends readonly (infer Item)[] ? ItemOf<Item> : Value;
-type KeyOf<Value, Item = ItemOf<Value>> = Item extends object ? keyof Item : never;
+type KeyOfAny<Value, Item = ItemOf<Value>> = Item extends object ? keyof Item : never;
 type At<Value, Key, Item = ItemOf<Value>> = Item extends object ? Item[Key & keyof Item] : never;
 type HasText<Value> =
   string extends ItemOf<Value>
     ? true
-    : { [Key in KeyOf<Value>]: HasText<At<Value, Key>> }[KeyOf<Value>];
+    : { [Key in KeyOfAny<Value>]: HasText<At<Value, Key>> }[KeyOfAny<Value>];
 
 /** Returns a copy of `value` in which each name has gone through `replace`. */
 export function mapNames<Value>(
