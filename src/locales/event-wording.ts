@@ -4,10 +4,10 @@ import type { Failure } from "../nara/base/failure.ts";
 import type { EventFacts } from "../nara/events/event-facts.ts";
 import { hasQuips, type JokeSource, jokeIndexOf, type Quips } from "../nara/events/quips.ts";
 import { founderOf, trendNameOf } from "../nara/identity/appearance.ts";
-import { realName, type ShowName, type ShownName } from "../shared/display-name.ts";
+import type { ShowName, ShownName } from "../shared/display-name.ts";
 import { type Phrase, plain, type ShownText, withName } from "./phrase.ts";
 
-const nobody = realName("");
+const nobody = "" as ShownName;
 
 /** The facts that a sentence can mention. With these values, it yields only its fixed words. */
 export const blankFacts = {

@@ -3,7 +3,6 @@
 import type { Cancel } from "../../nara/base/ports.ts";
 import { type Activity, isOneOf } from "../activity/activity.ts";
 import { findRepliedCardId } from "../activity/journeys.ts";
-import type { AppNara } from "../app-nara.ts";
 import type { CharacterId } from "../base/characters.ts";
 import { albumService } from "../services/user-data/album.ts";
 import {
@@ -18,6 +17,7 @@ import {
   returnedCards,
 } from "../view/album-items.ts";
 import type { BallotView, CarriedPostcard, CompletedPostcard } from "../view/view.ts";
+import type { ViewableNara } from "../view/viewable-nara.ts";
 
 /** The postcards of each character that address nobody in particular, as residents send them. */
 type ResidentNews = Readonly<Record<CharacterId, readonly string[]>>;
@@ -29,7 +29,7 @@ type ResidentNews = Readonly<Record<CharacterId, readonly string[]>>;
  *   failed write is repeated
  */
 export function collectAlbumItems(
-  nara: Pick<AppNara, "runtime" | "view" | "watch" | "listCheckpoints">,
+  nara: Pick<ViewableNara<typeof albumService>, "runtime" | "view" | "watch" | "listCheckpoints">,
   news: ResidentNews,
   onStorageChange: (listener: () => void) => Cancel,
 ): Cancel {

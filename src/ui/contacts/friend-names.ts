@@ -10,7 +10,7 @@ import { type Accessor, createMemo } from "solid-js";
 import type { BlockedView } from "../../app/services/friends/friends-view.ts";
 import type { FriendView, NaraCard } from "../../app/view/view.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
-import { realName, type ShownName } from "../../shared/display-name.ts";
+import type { ShownName } from "../../shared/display-name.ts";
 import { usePage } from "../context/page-context.ts";
 import type { NaraNames } from "../naras/names.ts";
 
@@ -102,7 +102,7 @@ export function useFriendName(): (friend: NaraCard) => ShownName {
     const blocked = findBlocked(client.view, friend.key);
     if (!hasNamesake(client.view, friend))
       return blocked ? blockedName(names, blocked) : names.shownName(friend.name);
-    const tagged = realName(`${friend.name} #${subjectOf(friend).slice(0, 4)}`);
+    const tagged = `${friend.name} #${subjectOf(friend).slice(0, 4)}` as ShownName;
     return friend.nickname ? qualified(names.bareName(friend), tagged) : tagged;
   };
 }
