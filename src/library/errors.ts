@@ -5,7 +5,7 @@ import { errors } from "../locales/en/errors.ts";
 import { describeFailure, type FailureTexts } from "../locales/event-wording.ts";
 import { type ErrorsOf, type Failure, withDetail } from "../nara/base/failure.ts";
 import { err, type Result } from "../nara/base/result.ts";
-import { realName } from "../shared/display-name.ts";
+import { asShownName } from "../shared/display-name.ts";
 
 export type BuiltInError = ErrorsOf<ServiceCommands>;
 
@@ -56,7 +56,7 @@ export const withMessage = <Value>(
     : err({
         ...result.error,
         message: withDetail(
-          String(describeFailure(messages, result.error, realName)),
+          String(describeFailure(messages, result.error, asShownName)),
           result.error,
         ),
       });

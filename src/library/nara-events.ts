@@ -41,7 +41,7 @@ import { type ApiOf, builtInService, type ServiceContext } from "../nara/runtime
 import { isServiceEventKind, type ServiceEventKind } from "../nara/runtime/stored-event.ts";
 import { postcardsService } from "../nara/services/postcards/postcards.ts";
 import { presenceService } from "../nara/services/presence/presence.ts";
-import { realName } from "../shared/display-name.ts";
+import { asShownName } from "../shared/display-name.ts";
 import { type NaraError, withMessage } from "./errors.ts";
 
 /**
@@ -379,4 +379,4 @@ function followTeases(nara: ServiceContext, userData: UserData, emitter: NaraEmi
 
 /** Returns the joke of a tease in English. A reason that has no joke is sanitised. */
 export const englishJokeOf = (tease: JokeSource): string =>
-  cleanText(String(jokeOf({ ...jokes, about: topicJokes }, tease, realName)));
+  cleanText(String(jokeOf({ ...jokes, about: topicJokes }, tease, asShownName)));

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { realName } from "../shared/display-name.ts";
+import { asShownName } from "../shared/display-name.ts";
 import { common as commonTexts } from "./en/common.ts";
 import { describeTrend } from "./event-wording.ts";
 
@@ -25,7 +25,7 @@ test("a personality is described in three words, even at the ends of the scale",
 
 test("the founder of a trend is not described as copying it", () => {
   const trendOf = (name: string) =>
-    String(describeTrend(commonTexts, { name, trend: "bob-style" }, realName));
+    String(describeTrend(commonTexts, { name, trend: "bob-style" }, asShownName));
   expect(trendOf("ann")).toBe("copying bob's style");
   expect(trendOf("bob")).toBe("started a trend");
 });

@@ -4,7 +4,7 @@ import type { Failure } from "../nara/base/failure.ts";
 import type { EventFacts } from "../nara/events/event-facts.ts";
 import { hasQuips, type JokeSource, jokeIndexOf, type Quips } from "../nara/events/quips.ts";
 import { founderOf, trendNameOf } from "../nara/identity/appearance.ts";
-import type { ShowName, ShownName } from "../shared/display-name.ts";
+import type { NameResolver, ShownName } from "../shared/display-name.ts";
 import { type Phrase, plain, type ShownText, withName } from "./phrase.ts";
 
 const nobody = "" as ShownName;
@@ -26,7 +26,7 @@ export type EventSentences = Readonly<
 export const describeEvent = (
   sentences: EventSentences,
   facts: EventFacts,
-  shownName: ShowName,
+  shownName: NameResolver,
 ): Phrase =>
   sentences[facts.type]({
     ...blankFacts,
@@ -47,7 +47,7 @@ export type FailureTexts<Errors extends Failure> = {
 export function describeFailure<Errors extends Failure>(
   texts: NoInfer<FailureTexts<Errors>>,
   error: Errors,
-  shownName: ShowName,
+  shownName: NameResolver,
 ): ShownText {
   const text: unknown = Reflect.get(texts, error.code);
   if (typeof text !== "function") return String(text);
@@ -58,7 +58,7 @@ export function describeFailure<Errors extends Failure>(
 export const describeTrend = (
   common: { trend(founder: ShownName | undefined): ShownText },
   { name, trend }: { readonly name: string; readonly trend: string },
-  shownName: ShowName,
+  shownName: NameResolver,
 ): ShownText => common.trend(trend === trendNameOf(name) ? undefined : shownName(founderOf(trend)));
 
 export interface Jokes {
@@ -86,7 +86,7 @@ export const jokesByKey = ({
 export function jokeOf(
   { quips, plain: withoutTopic, about = {} }: Jokes,
   tease: JokeSource,
-  shownName: ShowName,
+  shownName: NameResolver,
 ): Phrase {
   const { reason, target } = tease;
   if (!hasQuips(reason)) return plain((Object.hasOwn(about, reason) && about[reason]) || reason);

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { realName } from "../shared/display-name.ts";
+import { asShownName } from "../shared/display-name.ts";
 import { loadCatalogue } from "./catalogue.ts";
 import { describeEvent, describeFailure } from "./event-wording.ts";
 import { listOf, phrase, plain, withName } from "./phrase.ts";
 
-const [ben, inés] = [realName("Ben"), realName("Inés")];
+const [ben, inés] = [asShownName("Ben"), asShownName("Inés")];
 const { errors, events } = await loadCatalogue("en");
 
 test("a phrase keeps its names apart from its words, also when it is nested", () => {

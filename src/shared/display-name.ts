@@ -20,10 +20,10 @@ declare const isShown: unique symbol;
 export type ShownName = string & { readonly [isShown]: true };
 
 /** Returns the display name for a real name. */
-export type ShowName = (name: string) => ShownName;
+export type NameResolver = (name: string) => ShownName;
 
 /** Shows a name as it is: for programs, and where the real name is the point. */
-export const realName: ShowName = (name) => name as ShownName;
+export const asShownName: NameResolver = (name) => name as ShownName;
 
 /** Everything about a nara that affects its display name. */
 export interface NamedNara {

@@ -23,7 +23,6 @@ export {
 export { maxBootstrapPeers } from "../nara/base/ports.ts";
 export { nicknameLimit, postcardLimit } from "../nara/codec/written-text.ts";
 export { stamps } from "../nara/events/gestures.ts";
-export { founderOf, trendNameOf } from "../nara/identity/appearance.ts";
 export { maxMemoryEvents, minPageMemoryEvents } from "../nara/identity/host.ts";
 export { type MemoryTier, memoryTiers } from "../nara/ledger/memory-tiers.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";

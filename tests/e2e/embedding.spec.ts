@@ -244,7 +244,9 @@ test("the embed dialog previews each kind of embed, and copies the snippet that 
     await page.bringToFront();
     await page.getByRole("button", { name: choice }).click();
     await expect(page.getByRole("dialog")).toContainText("nicknames");
-    await expect(page.frameLocator("dialog iframe").locator("main")).toContainText(shown);
+    const preview = page.frameLocator("dialog iframe").locator("main");
+    await expect(preview).toContainText(shown);
+    await expect(preview.getByRole("button", { name: "Keep this nara" })).toHaveCount(0);
     await page.getByRole("button", { name: "Copy", exact: true }).click();
     await expect(page.getByRole("button", { name: "Copied" })).toBeVisible();
     website.html = await page.evaluate(() => navigator.clipboard.readText());

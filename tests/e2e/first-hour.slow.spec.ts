@@ -15,6 +15,8 @@ interface Character {
   /** The notes that the log puts on the user's tease and postcard. */
   readonly notes: { readonly tease: string; readonly postcard: string };
   readonly blindSpot?: string;
+  /** What Home says about the nara's own figure after the postcard, unless that is its rank. */
+  readonly ownOpinion?: RegExp;
 }
 
 const characters: readonly Character[] = [
@@ -28,7 +30,7 @@ const characters: readonly Character[] = [
     name: "mellow",
     matches: ({ sociability, chill }) => sociability > 50 && chill > 85,
     notes: { tease: "sent, but too chill to remember it", postcard: "sent, and remembered" },
-    blindSpot: "too chill to remember everyday teases",
+    blindSpot: "too chill to remember most teases",
   },
   {
     name: "bashful",
@@ -37,7 +39,8 @@ const characters: readonly Character[] = [
       tease: "sent, but too shy to remember it",
       postcard: "sent, but too shy to remember it",
     },
-    blindSpot: "too shy to remember postcards or everyday teases",
+    blindSpot: "too shy to remember postcards or most teases",
+    ownOpinion: /too shy to keep count/,
   },
 ];
 
@@ -48,7 +51,13 @@ async function findInLog(page: Page, words: string, sentence: string) {
   return page.getByRole("log").getByRole("listitem").filter({ hasText: sentence });
 }
 
-for (const { name, matches, notes, blindSpot } of characters) {
+for (const {
+  name,
+  matches,
+  notes,
+  blindSpot,
+  ownOpinion = /of \d+, says your nara/,
+} of characters) {
   test(`the first hour of the ${name} nara`, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 650 });
     await storeSoul(page, server.url, findSoul(name, matches));
@@ -65,6 +74,13 @@ for (const { name, matches, notes, blindSpot } of characters) {
       await navigateTo(page, "Home");
       await expect(card).toContainText(/gives you [1-9].*postcards/);
       await expect(card).toBeInViewport({ ratio: 0.99 });
+    });
+
+    await test.step("a phone shows it too, and says why the nara's own figure stays at zero", async () => {
+      await page.setViewportSize({ width: 390, height: 844 });
+      await expect(card.getByText(/gives you [1-9]/).first()).toBeVisible();
+      await expect(card.getByText(ownOpinion)).toBeVisible();
+      await page.setViewportSize({ width: 1366, height: 650 });
     });
 
     await test.step("the log has the user's postcard and tease", async () => {

@@ -107,6 +107,24 @@ test("a refused command is announced, and Back leaves the inspector but not the 
   await expect(buttonIn(page, "Heal")).toBeVisible();
 });
 
+test("Escape closes the details in the inspector first, and then the inspector", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.goto(`${server.url}/lab`);
+  await buttonIn(page, "Unfollow").waitFor();
+  await buttonIn(page, "Pause").click();
+  await buttonIn(page.getByRole("toolbar"), /^Mochi/).click();
+  await buttonIn(page, "See what it knows").click();
+  await page.getByRole("grid").getByRole("button").first().click();
+  await expect(page.locator(".network-details")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(page.locator(".network-details")).toHaveCount(0);
+  await expect(page.locator(".dashboard")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(page.locator(".dashboard")).toBeHidden();
+});
+
 test("a pause freezes the messages in flight, and going back discards them", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.clock.install();

@@ -189,9 +189,9 @@ const cloutCauses = {
 
 const traits = { chill: "too chill", sociability: "too shy", agreeableness: "too agreeable" };
 
-/** Formats the topics of a blind spot: "postcards or everyday teases". */
+/** Formats the topics of a blind spot: "postcards or most teases". */
 const listTopics = ({ trait, topics }: BlindSpot): string => {
-  const tease = trait === "agreeableness" ? "teases about trends" : "everyday teases";
+  const tease = trait === "agreeableness" ? "teases about trends" : "most teases";
   const words = topics.map((topic) => ({ ...cloutTopics, tease })[topic]);
   return new Intl.ListFormat("en-GB", { type: "disjunction" }).format(words);
 };
@@ -208,6 +208,9 @@ export const clout = {
   /** Says whose opinion the figure is. `place` is 0 without clout. */
   ownOpinion: (place: number, naras: number) =>
     `${place > 0 ? `${ordinal(place)} of ${naras}` : "so far"}, says your nara`,
+  /** Replaces `ownOpinion` if the nara has ignored all that would have counted. */
+  ownObjection: (trait: BlindSpot["trait"]) =>
+    `says your nara, who's ${traits[trait]} to keep count`,
   notKnown: "not known",
   lastCount: (points: string) => `${points} when last counted`,
   /** What the user can do to earn clout. */
@@ -221,7 +224,8 @@ export const clout = {
     postcard: "Each stop on its way earns clout.",
     tease: "A joke that lands earns clout.",
     invite: "Clout needs someone who enjoys a tease.",
-    others: (trait: BlindSpot["trait"]) => `Others will count it, but yours is ${traits[trait]}.`,
+    others: (trait: BlindSpot["trait"]) =>
+      `Your neighbours will count it, though your own nara is ${traits[trait]} to care.`,
   },
   rank: (place: number, naras: number) =>
     `You're ${ordinal(place)} of ${naras} in your nara's own eyes.`,
@@ -237,6 +241,7 @@ export const clout = {
   missing: (me: ShownName, spot: BlindSpot) =>
     phrase`${me} is ${forgetful(spot)}, so some may be missing here.`,
   catchingUp: "Catching up with the neighbours…",
+  offline: "Clout isn't known until your nara is back online.",
   nobodyHasClout: "In your nara's eyes, no one has any clout yet.",
   you: "(you)",
   compare: "Compare with other opinions",
@@ -268,6 +273,8 @@ export const clout = {
     me?: ShownName,
   ): ShownText {
     if (cause === "ignored") return `because it ignores ${cloutTopics[ignores]}`;
+    if (cause === "nothing" && blindSpot)
+      return phrase`because nothing stands out, and it's ${forgetful(blindSpot)}`;
     if (cause === "unseen" && blindSpot)
       return phrase`perhaps because of ${plain(listTopics(blindSpot))}, which ${me ?? plain("your nara")} is ${plain(traits[blindSpot.trait])} to remember`;
     return `${isInferred && cause !== "unseen" && cause !== "nothing" ? "probably " : ""}${cloutCauses[cause]}`;

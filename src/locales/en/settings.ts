@@ -234,6 +234,7 @@ export const embedding = {
   thisNara: "This nara",
   village: "A village of readers",
   preview: "Preview",
+  offline: "The preview needs a connection.",
   paste: "Paste this into your website",
   noNicknames: "Websites never show nicknames, because nobody checks what people type.",
   sleepsWhileClosed: "The nara sleeps while its page is closed.",

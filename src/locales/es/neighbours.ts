@@ -167,7 +167,7 @@ const traits = {
 };
 
 const listTopics = ({ trait, topics }: BlindSpot): string[] => {
-  const tease = trait === "agreeableness" ? "las bromas sobre modas" : "las bromas corrientes";
+  const tease = trait === "agreeableness" ? "las bromas sobre modas" : "la mayoría de las bromas";
   return topics.map((topic) => ({ ...cloutTopics, tease })[topic]);
 };
 
@@ -179,6 +179,7 @@ export const clout: typeof english.clout = {
   meaning: "es reputación.",
   subjective: "Cada nara tiene su opinión.",
   ownOpinion: (place, naras) => `${place > 0 ? `n.º ${place} de ${naras}, ` : ""}según tu nara`,
+  ownObjection: (trait) => `según tu nara, que no lleva la cuenta ${traits[trait]}`,
   notKnown: "no se sabe",
   lastCount: (points) => `${points} en el último recuento`,
   actions: {
@@ -190,7 +191,8 @@ export const clout: typeof english.clout = {
     postcard: "Cada parada del viaje da fama.",
     tease: "Una broma con gracia da fama.",
     invite: "Hace falta alguien que aprecie tus bromas.",
-    others: (trait) => `Solo cuenta para otros: el tuyo la olvida ${traits[trait]}.`,
+    others: (trait) =>
+      `Contará para tus vecinos, aunque tu propio nara la olvide ${traits[trait]}.`,
   },
   rank: (place, naras) => `Vas en el puesto ${place} de ${naras}, según tu propio nara.`,
   unranked: "Aún no estás en la clasificación.",
@@ -203,6 +205,7 @@ export const clout: typeof english.clout = {
     phrase`${name ? phrase`${name} no` : plain("No")} ${plain(forgets(spot))}.`,
   missing: (me, spot) => phrase`${me} no ${plain(forgets(spot))}, así que aquí puede faltar algo.`,
   catchingUp: "Poniéndose al día con los vecinos…",
+  offline: "No se sabrá la fama hasta que vuelva la conexión.",
   nobodyHasClout: "Para tu nara, nadie tiene fama todavía.",
   you: "(tú)",
   compare: "Comparar con otras opiniones",
@@ -220,6 +223,7 @@ export const clout: typeof english.clout = {
   },
   because({ cause, ignores = "news", blindSpot }, isInferred, me) {
     if (cause === "ignored") return `porque ignora ${cloutTopics[ignores]}`;
+    if (cause === "nothing" && blindSpot) return `porque nada destaca, y no ${forgets(blindSpot)}`;
     if (cause === "unseen" && blindSpot)
       return phrase`quizá por ${plain(listTopics(blindSpot).join(" o "))}, que ${me ?? plain("tu nara")} no recuerda ${plain(traits[blindSpot.trait])}`;
     return `${isInferred && cause !== "unseen" && cause !== "nothing" ? "al parecer " : ""}${cloutCauses[cause]}`;

@@ -221,6 +221,7 @@ export const embedding: typeof english.embedding = {
   thisNara: "Este nara",
   village: "Una aldea de lectores",
   preview: "Vista previa",
+  offline: "La vista previa necesita conexión.",
   paste: "Pega esto en tu web",
   noNicknames: "Las webs nunca muestran apodos, porque nadie revisa lo que la gente escribe.",
   sleepsWhileClosed: "El nara duerme mientras su página está cerrada.",

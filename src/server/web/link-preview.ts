@@ -7,7 +7,7 @@
 import { titles as titlesTexts } from "../../locales/en/common.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { addressOf, type View, viewAt } from "../../shared/addresses.ts";
-import type { ShownName } from "../../shared/display-name.ts";
+import { asShownName, type ShownName } from "../../shared/display-name.ts";
 import { escapeHtml } from "../../shared/escape-html.ts";
 import { cardPixels, defaultPicture } from "./cards.ts";
 
@@ -32,7 +32,7 @@ export const viewInPreview = ({ name, subject }: View): View => ({
  *
  * @param page the text of `index.html`
  * @param origin the server's public origin, because the tags need absolute URLs
- * @param shownName the display name of the view's subject, or "nara" if it has none
+ * @param shownName the display name of the view's subject
  */
 export function withLinkPreview(
   page: string,
@@ -41,7 +41,7 @@ export function withLinkPreview(
   shownName: ShownName,
 ): string {
   const { name, subject } = viewInPreview(view);
-  const title = titlesTexts.views[name](shownName);
+  const title = titlesTexts.views[name](subject === undefined ? asShownName("nara") : shownName);
   const path = addressOf(name, subject);
   const address = origin + path;
   const isNara = name === "nara" && subject !== undefined;

@@ -15,7 +15,12 @@ import {
   toStaticFile,
 } from "../../relay/web/static-pages.ts";
 import type { View } from "../../shared/addresses.ts";
-import { type NamedNara, publicName, realName, type ShownName } from "../../shared/display-name.ts";
+import {
+  asShownName,
+  type NamedNara,
+  publicName,
+  type ShownName,
+} from "../../shared/display-name.ts";
 import { ignoreStoreError } from "../store/failures.ts";
 import { handleOembed, viewInPreview, withLinkPreview } from "./link-preview.ts";
 
@@ -55,7 +60,7 @@ export function createServerPages(
   const views = new LRUCache<string, StaticFile>({ max: 200 });
   const pageOf = async (view: View, origin: string): Promise<StaticFile> => {
     const { name, subject } = viewInPreview(view);
-    const shownName = subject === undefined ? realName("nara") : await findShownName(subject);
+    const shownName = subject === undefined ? asShownName("") : await findShownName(subject);
     const key = JSON.stringify([name, subject, shownName, origin]);
     const page =
       views.get(key) ??

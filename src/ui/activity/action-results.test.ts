@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
 import { games as gameTexts, interactionResults as texts } from "../../locales/en/neighbours.ts";
 import { jokes as jokeTexts } from "../../locales/en/scene.ts";
-import { realName } from "../../shared/display-name.ts";
+import { asShownName } from "../../shared/display-name.ts";
 import { gameResult, teaseResult } from "./action-results.ts";
 
 const teased = { id: "0", actor: "me", target: "fox", reason: "hey, fox", isStored: true };
 
 test("the result of a tease names the route by which it was delivered", () => {
   expect(
-    String(teaseResult(texts, jokeTexts, { ...teased, route: "direct" }, "fox", realName)),
+    String(teaseResult(texts, jokeTexts, { ...teased, route: "direct" }, "fox", asShownName)),
   ).toBe("“hey, fox”, you whisper to fox.");
   expect(
     String(
@@ -17,48 +17,50 @@ test("the result of a tease names the route by which it was delivered", () => {
         jokeTexts,
         { ...teased, route: "direct", isStored: false },
         "fox",
-        realName,
+        asShownName,
       ),
     ),
   ).toBe("“hey, fox”, you whisper to fox. In one ear and out the other.");
   expect(
-    String(teaseResult(texts, jokeTexts, { ...teased, route: "plaza" }, "fox", realName)),
+    String(teaseResult(texts, jokeTexts, { ...teased, route: "plaza" }, "fox", asShownName)),
   ).toBe("“hey, fox”, you call out to fox.");
   expect(
-    String(teaseResult(texts, jokeTexts, { ...teased, route: "zine" }, "fox", realName)),
+    String(teaseResult(texts, jokeTexts, { ...teased, route: "zine" }, "fox", asShownName)),
   ).toMatch(/neighbours will pass it on/);
 });
 
 test("the result of a plain tease contains its joke", () => {
   const plain = { ...teased, reason: "random", route: "direct" } as const;
-  expect(String(teaseResult(texts, jokeTexts, plain, "fox", realName))).toContain(
+  expect(String(teaseResult(texts, jokeTexts, plain, "fox", asShownName))).toContain(
     jokeTexts.plain[0],
   );
 });
 
 test("the result says what the winning hand does", () => {
   const won = { name: "bob", mine: "rock", theirs: "scissors", outcome: "won" } as const;
-  expect(String(gameResult(gameTexts, won, realName))).toContain(
+  expect(String(gameResult(gameTexts, won, asShownName))).toContain(
     "Your rock blunts bob's scissors.",
   );
   const lost = { ...won, mine: "rock", theirs: "paper", outcome: "lost" } as const;
-  expect(String(gameResult(gameTexts, lost, realName))).toContain("bob's paper wraps your rock.");
+  expect(String(gameResult(gameTexts, lost, asShownName))).toContain(
+    "bob's paper wraps your rock.",
+  );
   const drawn = { ...won, theirs: "rock", outcome: "drawn" } as const;
-  expect(String(gameResult(gameTexts, drawn, realName))).toBe(
+  expect(String(gameResult(gameTexts, drawn, asShownName))).toBe(
     "You both chose rock. Great minds think alike.",
   );
 });
 
 test("a neighbour that does not show its hand loses", () => {
   const played = { name: "bob", mine: "rock", theirs: undefined, outcome: "forfeited" } as const;
-  expect(String(gameResult(gameTexts, played, realName))).toBe(
+  expect(String(gameResult(gameTexts, played, asShownName))).toBe(
     "bob never showed its hand, so you win.",
   );
 });
 
 test("the score between friends names the leader first", () => {
   const standing = (won: number, lost: number) =>
-    String(gameTexts.standing(realName("Ben"), { won, lost, drawn: 1 }));
+    String(gameTexts.standing(asShownName("Ben"), { won, lost, drawn: 1 }));
   expect([standing(3, 2), standing(2, 3), standing(1, 1)]).toEqual([
     "You lead 3–2.",
     "Ben leads 3–2.",

@@ -7,7 +7,7 @@ import type { GameResult, Hand } from "../../app/base/hands.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import { jokeOf } from "../../locales/event-wording.ts";
 import { type Phrase, phrase, plain } from "../../locales/phrase.ts";
-import type { ShowName, ShownName } from "../../shared/display-name.ts";
+import type { NameResolver, ShownName } from "../../shared/display-name.ts";
 import { type CommandResults, compareHands } from "../../worker/protocol.ts";
 
 export const teaseResult = (
@@ -15,7 +15,7 @@ export const teaseResult = (
   jokes: Catalogue["jokes"],
   tease: CommandResults["tease"],
   name: string,
-  shownName: ShowName,
+  shownName: NameResolver,
 ): Phrase => {
   const direct = tease.isStored ? texts.whispered : texts.notRemembered;
   const joke = jokeOf(jokes, tease, shownName);
@@ -32,7 +32,7 @@ export const waveResult = (
 export function gameResult(
   texts: Catalogue["games"],
   { name, mine, theirs, outcome }: GameResult,
-  shownName: ShowName,
+  shownName: NameResolver,
 ): Phrase {
   if (theirs === undefined || outcome === "forfeited") return texts.forfeited(shownName(name));
   return phrase`${describeHands(texts, shownName(name), mine, theirs)} ${plain(texts.reactions[outcome])}`;

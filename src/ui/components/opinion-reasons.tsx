@@ -43,10 +43,10 @@ export const OpinionReasons = (props: OpinionReasonsProps) => {
     );
   const explanation = (): Phrase =>
     phrase`, ${plain(texts.because(props.opinion, props.opinion.basis === "reported", shownName(props.me)))}.`;
-  const blindSpots = (): readonly Phrase[] => [
-    ...props.opinion.blindSpots.giver.map((spot) => texts.blindSpot(giver(), spot)),
-    ...props.opinion.blindSpots.own.map((spot) => texts.missing(shownName(props.me), spot)),
-  ];
+  const blindSpots = (): readonly Phrase[] => {
+    const sentence = props.giver === props.me ? texts.blindSpot : texts.missing;
+    return props.opinion.blindSpots.map((spot) => sentence(shownName(props.me), spot));
+  };
   const tenths = createMemo(() => {
     const terms = props.opinion.reasons.map(({ points }) => points);
     const lag = terms.reduce((rest, term) => rest - term, props.points);
@@ -75,16 +75,18 @@ export const OpinionReasons = (props: OpinionReasonsProps) => {
             const amount = () => tenths()[index] ?? 0;
             const share = () => Math.abs(amount()) / Math.max(10, ...tenths().map(Math.abs));
             return (
-              <li data-topic={reason().topic} data-sign={Math.sign(amount())}>
-                <span>
-                  <b>{texts.topics[reason().topic](reason().count)}</b>{" "}
-                  <small>
-                    <Prose text={noteOn(reason())} />
-                  </small>
-                </span>
-                <i style={{ "--share": share() }} />
-                <strong dir="ltr">{withSign(amount() / 10)}</strong>
-              </li>
+              <Show when={reason().topic !== "unseen" || amount() !== 0}>
+                <li data-topic={reason().topic} data-sign={Math.sign(amount())}>
+                  <span>
+                    <b>{texts.topics[reason().topic](reason().count)}</b>{" "}
+                    <small>
+                      <Prose text={noteOn(reason())} />
+                    </small>
+                  </span>
+                  <i style={{ "--share": share() }} />
+                  <strong dir="ltr">{withSign(amount() / 10)}</strong>
+                </li>
+              </Show>
             );
           }}
         </Index>

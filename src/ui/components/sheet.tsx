@@ -30,8 +30,11 @@ export const Sheet = (props: SheetProps) => {
   });
   createEffect(() => show(dialog, props.isPane ? "show" : "showModal"));
   // The browser handles Escape only for a modal dialog.
-  listen(document, "keydown", ({ key, isComposing }: KeyboardEvent) => {
-    if (key === "Escape" && !isComposing && !document.querySelector(":modal")) dialog.close();
+  listen(document, "keydown", (event: KeyboardEvent) => {
+    if (event.key !== "Escape" || event.isComposing || document.querySelector(":modal")) return;
+    // Tell the listeners around the pane that the key is used up.
+    event.preventDefault();
+    dialog.close();
   });
   onCleanup(() => {
     isMounted = false;

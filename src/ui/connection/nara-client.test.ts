@@ -5,7 +5,7 @@ import { loadCatalogue } from "../../locales/catalogue.ts";
 import { errors } from "../../locales/en/errors.ts";
 import { client as clientTexts } from "../../locales/en/startup.ts";
 import type { BallotError } from "../../nara/services/checkpoints/checkpoints-view.ts";
-import { realName } from "../../shared/display-name.ts";
+import { asShownName } from "../../shared/display-name.ts";
 import { buildId, type CommandErrors, type ToHost, type ToPage } from "../../worker/protocol.ts";
 import type { StoredSoulError } from "../../worker/storage/soul-store.ts";
 import { createAppearanceCache } from "../naras/appearance-cache.ts";
@@ -57,7 +57,7 @@ const alive = (epoch: string, seq = 0): ToPage => ({
 
 test("the listeners of the trace share one subscription, which a new host also gets", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host, { client: clientTexts, errors }, realName);
+  const client = createNaraClient(host, { client: clientTexts, errors }, asShownName);
   const listener = vi.fn();
   const batch = { entries: [], omitted: 1 };
   host.say({ type: "welcome", protocol: buildId, epoch: "a" });
@@ -74,7 +74,7 @@ test("the listeners of the trace share one subscription, which a new host also g
 
 test("a page sends one hello, and exposes the state that the host sends", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host, { client: clientTexts, errors }, realName);
+  const client = createNaraClient(host, { client: clientTexts, errors }, asShownName);
   expect(host.heard.hellos).toBe(1);
   expect(client.host().status).toBe("starting");
   host.say({ type: "welcome", protocol: buildId, epoch: "a" });
@@ -91,7 +91,7 @@ test("a stranger without a known appearance is listed once it has been seen onli
   const client = createNaraClient(
     host,
     { client: clientTexts, errors },
-    realName,
+    asShownName,
     ({ neighbours }) => withCached(neighbours),
   );
   host.say(alive("a"));
@@ -107,7 +107,7 @@ test("a stranger without a known appearance is listed once it has been seen onli
 
 test("changed neighbours keep their positions, new ones are appended, and removed ones disappear", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host, { client: clientTexts, errors }, realName);
+  const client = createNaraClient(host, { client: clientTexts, errors }, asShownName);
   host.say(alive("a"));
   const [first, second, third] = client.view.neighbours.map(({ name }) => name);
   const changed = { ...sampleNeighbour(1, now), restarts: 77 };
@@ -122,7 +122,7 @@ test("changed neighbours keep their positions, new ones are appended, and remove
 
 test("old neighbours are removed when the nara comes back from another host", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host, { client: clientTexts, errors }, realName);
+  const client = createNaraClient(host, { client: clientTexts, errors }, asShownName);
   host.say(alive("a"));
   host.say({ type: "state", epoch: "a", seq: 1, state: { status: "elsewhere", name: "zorro" } });
   host.say({ type: "state", epoch: "a", seq: 2, state: runningState(1, now) });
@@ -131,7 +131,7 @@ test("old neighbours are removed when the nara comes back from another host", ()
 
 test("the page stays as it is while another host starts the nara again", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host, { client: clientTexts, errors }, realName);
+  const client = createNaraClient(host, { client: clientTexts, errors }, asShownName);
   host.say(alive("a"));
   host.say({ type: "welcome", protocol: buildId, epoch: "b" });
   host.say({ type: "state", epoch: "b", seq: 0, state: { status: "starting" } });
@@ -142,7 +142,7 @@ test("the page stays as it is while another host starts the nara again", () => {
 
 test("after a sequence gap, the page sends one hello until the snapshot arrives", () => {
   const host = createQuietHost();
-  createNaraClient(host, { client: clientTexts, errors }, realName);
+  createNaraClient(host, { client: clientTexts, errors }, asShownName);
   host.say(alive("a"));
   host.say({ type: "delta", epoch: "a", seq: 5, delta: {} });
   host.say({ type: "delta", epoch: "a", seq: 6, delta: {} });
@@ -154,7 +154,7 @@ test("after a sequence gap, the page sends one hello until the snapshot arrives"
 
 test("responses are matched to commands by id", async () => {
   const host = createQuietHost();
-  const client = createNaraClient(host, { client: clientTexts, errors }, realName);
+  const client = createNaraClient(host, { client: clientTexts, errors }, asShownName);
   const exporting = client.request("exportSoul", []);
   const reading = client.request("readNote", []);
   host.say({ type: "result", id: 2, result: { ok: true, value: 7 } });
@@ -166,13 +166,15 @@ test("responses are matched to commands by id", async () => {
 test("a failure is translated, and its technical detail goes only to the console", async () => {
   const warn = vi.spyOn(console, "warn").mockImplementationOnce(() => {});
   const host = createQuietHost();
-  const sending = createNaraClient(host, await loadCatalogue("es"), realName).request("wave", [
+  const sending = createNaraClient(host, await loadCatalogue("es"), asShownName).request("wave", [
     "bob",
   ]);
   const error = { code: "unreachable", name: "bob", detail: "HTTP 400" };
   host.say({ type: "result", id: 1, result: { ok: false, error } });
   const text = "No se puede contactar con bob. Inténtalo en un minuto.";
-  expect(await sending).toEqual({ ok: false, error: text, code: "unreachable" });
+  const result = await sending;
+  expect(result).toMatchObject({ ok: false, code: "unreachable" });
+  expect(result.ok || String(result.error)).toBe(text);
   expect(warn).toHaveBeenCalledWith(`${text} (HTTP 400)`);
 });
 
@@ -183,7 +185,7 @@ test("the catalogue has exactly the codes that can occur", () => {
 
 test("a command fails when the host restarts or times out", async () => {
   const host = createQuietHost();
-  const client = createNaraClient(host, { client: clientTexts, errors }, realName);
+  const client = createNaraClient(host, { client: clientTexts, errors }, asShownName);
   host.say(alive("a"));
   const interrupted = client.request("exportSoul", []);
   host.say(alive("b"));
@@ -195,7 +197,7 @@ test("a command fails when the host restarts or times out", async () => {
 
 test("the page learns that the stored soul cannot be read", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host, { client: clientTexts, errors }, realName);
+  const client = createNaraClient(host, { client: clientTexts, errors }, asShownName);
   const state = { status: "soul-unreadable", stored: "x", error: { code: "not-a-soul" } } as const;
   host.say({ type: "state", epoch: "a", seq: 0, state });
   expect(client.host()).toEqual(state);
@@ -206,7 +208,7 @@ test("neighbours are shown with their cached appearance", () => {
   const client = createNaraClient(
     host,
     { client: clientTexts, errors },
-    realName,
+    asShownName,
     ({ neighbours }) => neighbours.map((neighbour) => ({ ...neighbour, id: "known" })),
   );
   host.say(alive("first"));
@@ -215,7 +217,7 @@ test("neighbours are shown with their cached appearance", () => {
 
 test("a list without ids in the view can shrink", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host, { client: clientTexts, errors }, realName);
+  const client = createNaraClient(host, { client: clientTexts, errors }, asShownName);
   host.say({ type: "welcome", protocol: buildId, epoch: "a" });
   host.say(alive("a"));
   [["ana", "bob"], ["bob"]].forEach((guests, at) => {
@@ -227,7 +229,7 @@ test("a list without ids in the view can shrink", () => {
 
 test("neighbours that arrive with the same default aura get separate copies", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host, { client: clientTexts, errors }, realName);
+  const client = createNaraClient(host, { client: clientTexts, errors }, asShownName);
   host.say(alive("a"));
   const aura = { primary: "", secondary: "" };
   const [fen, lumi] = [sampleNeighbour(8, now), sampleNeighbour(9, now)];
@@ -299,7 +301,7 @@ test.each([
   "unreachable sync differs from sync that is not offered: %o",
   ({ announced, own, shown }) => {
     const host = createQuietHost();
-    const client = createNaraClient(host, { client: clientTexts, errors }, realName);
+    const client = createNaraClient(host, { client: clientTexts, errors }, asShownName);
     const capabilities = announced && new Set(announced);
     host.say({ type: "state", epoch: "a", seq: 0, state: runningState(0, now), capabilities });
     const sync = { ...client.view.sync, state: own };
@@ -310,7 +312,7 @@ test.each([
 
 test("forwarded postcards are translated, also inside the activities", () => {
   const host = createQuietHost();
-  const client = createNaraClient(host, { client: clientTexts, errors }, realName);
+  const client = createNaraClient(host, { client: clientTexts, errors }, asShownName);
   host.say({ type: "welcome", protocol: buildId, epoch: "a" });
   host.say(alive("a"));
   createRoot(() => client.translatePostcards(() => "hola"));

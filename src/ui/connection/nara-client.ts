@@ -21,7 +21,7 @@ import { createListeners } from "../../nara/base/listeners.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import type { Result } from "../../nara/base/result.ts";
 import type { Capabilities, Capability } from "../../shared/capabilities.ts";
-import type { ShowName } from "../../shared/display-name.ts";
+import type { NameResolver } from "../../shared/display-name.ts";
 import type { HostError } from "../../worker/page/connect.ts";
 import {
   type CommandErrors,
@@ -125,7 +125,7 @@ export type ShownResult<Value> = Result<Value, ShownText> & {
 export function translateResult(
   errors: Catalogue["errors"],
   result: Result<unknown, Failure>,
-  shownName: ShowName,
+  shownName: NameResolver,
 ): ShownResult<unknown> {
   if (result.ok) return result;
   const error = result.error as CommandErrors;
@@ -146,7 +146,7 @@ type HostStatus =
 export const createNaraClient = (
   connection: NaraConnection,
   { client: texts, errors }: Pick<Catalogue, "client" | "errors">,
-  shownName: ShowName,
+  shownName: NameResolver,
   neighboursIn = (view: HostedView): NaraView["neighbours"] => view.neighbours,
 ): NaraClient => {
   const [host, setHost] = createSignal<HostStatus>({ status: "starting" });

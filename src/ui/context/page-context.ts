@@ -17,7 +17,7 @@ import { createStore } from "solid-js/store";
 import { type Catalogue, languages, loadCatalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { CreatureAppearance } from "../../shared/creature/drawing.ts";
-import type { ShowName } from "../../shared/display-name.ts";
+import type { NameResolver } from "../../shared/display-name.ts";
 import { listen } from "../base/scoped.ts";
 import { afterNextFrame, createStartQueue, type StartQueue } from "../base/start-queue.ts";
 import { createInstaller, type Installer } from "../browser/installer.ts";
@@ -164,7 +164,7 @@ export const createPageContext = (
   const remembered = rememberedNaras(pageStorage);
   const withCachedAppearance = createAppearanceCache(pageStorage);
   // A website village shows no nicknames.
-  const shownName: ShowName = (name) => {
+  const shownName: NameResolver = (name) => {
     const status = client.host();
     const isVisiting = status.status === "running" && status.village;
     return (isVisiting ? names.withoutNicknames() : names).shownName(name);

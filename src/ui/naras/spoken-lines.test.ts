@@ -7,10 +7,11 @@ import * as spanish from "../../locales/es/resident-lines.ts";
 import * as spanishScene from "../../locales/es/scene.ts";
 import { type Jokes, jokeOf } from "../../locales/event-wording.ts";
 import { withTarget } from "../../nara/events/quips.ts";
-import { realName } from "../../shared/display-name.ts";
+import { asShownName } from "../../shared/display-name.ts";
 import { createRecentLines, translateNews, translatePostcard } from "./spoken-lines.ts";
 
-const shownName = (name: unknown) => realName(name === "salty-donut-996" ? "Ana $&" : String(name));
+const shownName = (name: unknown) =>
+  asShownName(name === "salty-donut-996" ? "Ana $&" : String(name));
 
 test.each(characters)("each postcard of %s is translated, and uses the shown name", (character) => {
   for (const occasion of ["welcome", "welcomeBack", "news"] as const) {
@@ -52,10 +53,10 @@ test("a translated quip names the teased nara if and only if the English one doe
 });
 
 test("the topic of a tease is resolved to a joke, and all other reasons are left unchanged", () => {
-  expect(String(jokeOf(jokeTexts, { ...tease, reason: "soup" }, realName))).toBe(
+  expect(String(jokeOf(jokeTexts, { ...tease, reason: "soup" }, asShownName))).toBe(
     jokeTexts.about.soup,
   );
-  expect(String(jokeOf(jokeTexts, { ...tease, reason: "toString" }, realName))).toBe("toString");
+  expect(String(jokeOf(jokeTexts, { ...tease, reason: "toString" }, asShownName))).toBe("toString");
 });
 
 test("the ids of plain teases cover all plain jokes, in each language", () => {
@@ -64,7 +65,7 @@ test("the ids of plain teases cover all plain jokes, in each language", () => {
   );
   for (const jokes of [jokeTexts, spanishJokes]) {
     const resolved = ids.map((id) =>
-      String(jokeOf(jokes, { ...tease, id, reason: "random" }, realName)),
+      String(jokeOf(jokes, { ...tease, id, reason: "random" }, asShownName)),
     );
     expect(new Set(resolved)).toEqual(new Set(jokes.plain));
   }

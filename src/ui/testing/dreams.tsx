@@ -9,7 +9,7 @@ import { render } from "solid-js/web";
 import { type Place, placeNames } from "../../app/services/dreams/places.ts";
 import * as english from "../../locales/en/dreams.ts";
 import * as spanish from "../../locales/es/dreams.ts";
-import { realName } from "../../shared/display-name.ts";
+import { asShownName } from "../../shared/display-name.ts";
 import { drawDream } from "../features/dreams/pictures/draw-dream.ts";
 import { sampleAppearance } from "./sample-view.ts";
 
@@ -22,8 +22,8 @@ function dreamsOf(place: Place) {
   const variants = [
     { caption: alone[0], companionCount: 0 },
     { caption: alone[1], companionCount: 2 },
-    { caption: together[0](realName("Ben")), companionCount: 1 },
-    { caption: together[1](realName("Pim")), companionCount: 2 },
+    { caption: together[0](asShownName("Ben")), companionCount: 1 },
+    { caption: together[1](asShownName("Pim")), companionCount: 2 },
   ];
   return variants.map(({ caption, companionCount }, index) => {
     const first = seed + 3 * (variants.length * placeNames.indexOf(place) + index);

@@ -220,13 +220,21 @@ test("a tease that this nara has sent but ignores explains both its own opinion 
     points: 0,
     cause: "ignored",
     reasons: [{ topic: "tease", count: 1, objection: "chill" }],
-    blindSpots: { giver: blindSpots, own: [] },
+    blindSpots,
     events: [],
   });
   expect(explainOpinion(giver("twin", new Map([["ann", -0.3]])), "ann", nara)).toMatchObject({
     cause: "bad-tease",
-    blindSpots: { giver: [], own: blindSpots },
+    blindSpots,
     events: [{ facts: { type: "tease" } }],
+  });
+});
+
+test("a nara that has no reason for its opinion names the blind spot that may have hidden one", () => {
+  const { nara, giver } = createAnn(29);
+  expect(explainOpinion(giver("ann"), "twin", nara)).toMatchObject({
+    cause: "nothing",
+    blindSpot: { trait: "sociability", topics: ["postcard"] },
   });
 });
 

@@ -196,13 +196,19 @@ function listReasons(
   return [...inferred, { topic: "unseen", points, blindSpot }];
 }
 
-const summariseReasons = (
+function summariseReasons(
   reasons: readonly CloutReason[],
-): Pick<CloutOpinion, "cause" | "ignores" | "blindSpot"> => ({
-  cause: findMainCause(reasons),
-  ignores: reasons.find(({ objection }) => objection)?.topic,
-  blindSpot: reasons.find(({ blindSpot }) => blindSpot)?.blindSpot,
-});
+  giver: OpinionGiver,
+  nara: OpinionDeps,
+): Pick<CloutOpinion, "cause" | "ignores" | "blindSpot"> {
+  const cause = findMainCause(reasons);
+  const ignores = reasons.find(({ objection }) => objection)?.topic;
+  // This nara keeps no trace of what it has ignored about others.
+  if (giver.basis === "own" && cause === "nothing")
+    return { cause, ignores, blindSpot: listBlindSpots(nara.personality)[0] };
+  const hidden = cause === "unseen" ? reasons.find(({ blindSpot }) => blindSpot) : undefined;
+  return { cause, ignores, blindSpot: hidden?.blindSpot };
+}
 
 /** Returns undefined if the opinion is not known. */
 export function summariseOpinion(
@@ -216,7 +222,7 @@ export function summariseOpinion(
     name: giver.name,
     points,
     isGuess: giver.basis === "estimated",
-    ...summariseReasons(listReasons(giver, subject, nara)),
+    ...summariseReasons(listReasons(giver, subject, nara), giver, nara),
   };
 }
 
@@ -292,12 +298,9 @@ export function explainOpinion(
   return {
     basis,
     points,
-    ...summariseReasons(reasons),
-    /** What the giver ignores, and what this nara cannot see of another nara's opinion. */
-    blindSpots: {
-      giver: personality && !giver.isGoNara ? listBlindSpots(personality) : [],
-      own: basis === "own" ? [] : listBlindSpots(nara.personality),
-    },
+    ...summariseReasons(reasons, giver, nara),
+    /** What this nara ignores. The giver's blind spots appear as the objections of the reasons. */
+    blindSpots: listBlindSpots(nara.personality),
     reasons: reasons.map((reason) => ({ ...reason, count: countOccasions(reason, subject, nara) })),
     /** The opinion of the same subject that differs most. */
     contrast: others

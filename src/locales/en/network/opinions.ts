@@ -21,7 +21,7 @@ export const opinions = {
   noValue: "Unknown",
   /** Why a row is not exact, in a very small space. */
   marks: {
-    "catching-up": "not known",
+    "catching-up": "unknown",
     estimated: "guess",
     silent: "no reply",
     away: "offline",

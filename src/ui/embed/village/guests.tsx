@@ -8,7 +8,7 @@
 import { createEffect, createMemo, createSignal, type JSX, on, Show } from "solid-js";
 import type { NeighbourView } from "../../../app/view/view.ts";
 import { phrase, plain, type ShownText } from "../../../locales/phrase.ts";
-import type { ShowName } from "../../../shared/display-name.ts";
+import type { NameResolver } from "../../../shared/display-name.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
 import { gameResult, teaseResult } from "../../activity/action-results.ts";
 import { listen, runAfter } from "../../base/scoped.ts";
@@ -288,7 +288,7 @@ export const Guests = (props: GuestsProps) => {
 };
 
 /** Returns the actions that the user's nara can perform on another nara. */
-function createActions(page: ScenePage, feedback: CommandFeedback, shownName: ShowName) {
+function createActions(page: ScenePage, feedback: CommandFeedback, shownName: NameResolver) {
   const { scene, interactionResults, jokes, games } = page.catalogue;
   return {
     wave: (name: string) =>

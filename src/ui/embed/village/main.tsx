@@ -14,6 +14,7 @@ import { loadVillageCatalogue } from "../../../locales/village-catalogue.ts";
 import type { Cancel } from "../../../nara/base/ports.ts";
 import { addressOf, decodeSubject } from "../../../shared/addresses.ts";
 import { scenerySvg } from "../../../shared/creature/scenery.ts";
+import { previewVillage } from "../../../shared/server-contract.ts";
 import { guestWorkerName } from "../../../worker/base/worker-names.ts";
 import workerUrl from "../../../worker/host/village-worker.ts?worker&url";
 import { connectToHost } from "../../../worker/page/connect.ts";
@@ -95,9 +96,12 @@ const Village = (props: { readonly page: GuestPage; readonly name: string }) => 
           isWaving={isWaving()}
           areOthersHidden={areOthersHidden()}
           offer={
-            <button type="button" disabled={feedback.busy()} onClick={() => void guest.keep()}>
-              {texts.keep}
-            </button>
+            // Whoever sees the app's preview already has a nara, which the guest would replace.
+            <Show when={props.name !== previewVillage}>
+              <button type="button" disabled={feedback.busy()} onClick={() => void guest.keep()}>
+                {texts.keep}
+              </button>
+            </Show>
           }
         >
           <button type="button" onClick={explain}>

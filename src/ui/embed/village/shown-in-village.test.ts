@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { village as villageTexts } from "../../../locales/en/embed.ts";
 import { scene as sceneTexts } from "../../../locales/en/scene.ts";
-import { realName } from "../../../shared/display-name.ts";
+import { asShownName } from "../../../shared/display-name.ts";
 import type { News } from "../../features/scene/scenes.ts";
 import { playedNews, quietView, sampleNames } from "../../testing/sample-news.ts";
 import { sampleNeighbour, sampleView } from "../../testing/sample-view.ts";
@@ -68,7 +68,14 @@ test("visitors are sorted before residents", () => {
 test("after a minute, a hint replaces the description of the last scene", () => {
   const textAfter = (ms: number, neighbours = [fox]): string =>
     String(
-      newsIn(villageTexts, sceneTexts, { ...view, neighbours }, afterHowdy, nowMs + ms, realName),
+      newsIn(
+        villageTexts,
+        sceneTexts,
+        { ...view, neighbours },
+        afterHowdy,
+        nowMs + ms,
+        asShownName,
+      ),
     );
   expect(textAfter(50_000)).toBe("calm-fox-042 says howdy");
   expect(textAfter(60_000)).toBe("Pick a nara to wave, tease or play");
@@ -77,7 +84,7 @@ test("after a minute, a hint replaces the description of the last scene", () => 
 
 test("a village does not call its naras neighbours", () => {
   const crowd = { ...afterHowdy, played: [howdy, { ...howdy, actor: "calm-owl" }] };
-  expect(String(newsIn(villageTexts, sceneTexts, view, crowd, nowMs, realName))).toBe(
+  expect(String(newsIn(villageTexts, sceneTexts, view, crowd, nowMs, asShownName))).toBe(
     "2 naras come over to say hi",
   );
 });

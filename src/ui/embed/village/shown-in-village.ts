@@ -10,7 +10,7 @@ import type { NaraView } from "../../../app/view/view-parts.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { ShownText } from "../../../locales/phrase.ts";
 import { isGeneratedName, isVillageResidentName } from "../../../nara/identity/names.ts";
-import type { ShowName } from "../../../shared/display-name.ts";
+import type { NameResolver } from "../../../shared/display-name.ts";
 import { outdatedAfterMs } from "../../features/scene/scene-queue.ts";
 import { type News, narasIn, sentenceOf } from "../../features/scene/scenes.ts";
 
@@ -75,7 +75,7 @@ export const sentenceIn = (
   scene: Catalogue["scene"],
   played: readonly News[],
   myName: string,
-  shownName: ShowName,
+  shownName: NameResolver,
 ): ShownText => {
   const crowds = { ...scene.crowds, ...texts.crowds };
   return sentenceOf({ ...scene, crowds }, played, myName, shownName) ?? "";
@@ -101,7 +101,7 @@ export const newsIn = (
   { me, neighbours }: Pick<NaraView, "me" | "neighbours">,
   { played, actionText }: VillageStatusInput,
   nowMs: number,
-  shownName: ShowName,
+  shownName: NameResolver,
 ): ShownText => {
   if (actionText !== undefined) return actionText;
   if (played.some(({ atMs }) => nowMs - atMs < outdatedAfterMs))

@@ -8,6 +8,7 @@ import { previewVillage } from "../../../shared/server-contract.ts";
 import { Segments } from "../../components/controls.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { CopyButton } from "../../components/share.tsx";
+import { isCutOff } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import {
@@ -68,7 +69,11 @@ const Choice = (props: { readonly name: string }) => {
         onChoose={setKind}
       />
       {/* Each preview gets a new iframe, because changing `src` would add a history entry. */}
-      <Show when={previewPath()} keyed>
+      <Show
+        when={!isCutOff(client.view) && previewPath()}
+        keyed
+        fallback={<p class="empty">{texts.offline}</p>}
+      >
         {(path) => <iframe src={withLanguage(path, catalogue.language)} title={texts.preview} />}
       </Show>
       <div class="field">

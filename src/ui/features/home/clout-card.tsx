@@ -2,9 +2,9 @@
 
 import { createMemo, Index, Show } from "solid-js";
 import { tenthsOf } from "../../../app/base/rounding.ts";
-import type { CloutOpinion } from "../../../app/view/view.ts";
+import type { CloutOpinion, OwnCloutView } from "../../../app/view/view.ts";
 import { formatPoints } from "../../../locales/formats.ts";
-import { maxBootstrapPeers } from "../../../worker/protocol.ts";
+import { listBlindSpots, maxBootstrapPeers } from "../../../worker/protocol.ts";
 import { Face } from "../../components/creature.tsx";
 import { Prose } from "../../components/nara-name.tsx";
 import { isCutOff } from "../../connection/connection-status.ts";
@@ -35,6 +35,10 @@ const OwnClout = () => {
   const { view } = usePage().client;
   const texts = useTexts("clout");
   const known = () => knownClout(view.clout, isCutOff(view));
+  const whoseOpinion = ({ cause, place, naras }: OwnCloutView): string => {
+    const [blindSpot] = cause === "ignored" ? listBlindSpots(view.me.personality) : [];
+    return blindSpot ? texts.ownObjection(blindSpot.trait) : texts.ownOpinion(place, naras);
+  };
   const note = () => {
     const { points = 0, cause } = view.clout ?? {};
     if (tenthsOf(points) === 0) return undefined;
@@ -50,9 +54,7 @@ const OwnClout = () => {
         {known() ? formatPoints(view.clout?.points ?? 0) : texts.notKnown}
       </span>{" "}
       <span class="clout-notes">
-        <Show when={known()}>
-          {(clout) => <span>{texts.ownOpinion(clout().place, clout().naras)}</span>}
-        </Show>{" "}
+        <Show when={known()}>{(clout) => <span>{whoseOpinion(clout())}</span>}</Show>{" "}
         <span class="clout-cause">
           <Prose text={note() ?? ""} />
         </span>
@@ -62,8 +64,8 @@ const OwnClout = () => {
 };
 
 /**
- * Shows who thinks most and least of the user's nara. While the nara gives itself no clout, a way to
- * earn some replaces all opinions but a clearly good one.
+ * Shows who thinks most and least of the user's nara, once somebody thinks well of it. While the nara
+ * gives itself no clout, a way to earn some replaces the lowest opinion.
  */
 export const ExtremeOpinions = () => {
   const { client, now } = usePage();
@@ -82,16 +84,15 @@ export const ExtremeOpinions = () => {
       return [changedAtMs, firstNaras, followUpDelaysMs.filter((delayMs) => quietMs > delayMs)];
     },
   });
-  const offersAction = (): boolean =>
-    !isCutOff(view) &&
-    !view.preferences.readOnly &&
-    tenthsOf(knownClout(view.clout, isCutOff(view))?.points ?? 1) <= 0;
+  const offersAction = (): boolean => {
+    const clout = isCutOff(view) ? undefined : knownClout(view.clout, false);
+    return clout !== undefined && tenthsOf(clout.points) <= 0 && !view.preferences.readOnly;
+  };
   const extremes = createMemo(() => {
     const opinions = query.error() || isCutOff(view) ? [] : findExtremes(query.value() ?? []);
     const telling = opinions.filter(({ cause }) => cause !== "nothing");
-    return offersAction()
-      ? telling.slice(0, 1).filter(({ points }) => points >= minEarnedPoints)
-      : telling;
+    if ((telling[0]?.points ?? 0) < minEarnedPoints) return [];
+    return offersAction() ? telling.slice(0, 1) : telling;
   });
   return (
     <div class="clout-opinions">

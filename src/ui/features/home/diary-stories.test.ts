@@ -3,7 +3,7 @@ import type { Activity } from "../../../app/activity/activity.ts";
 import { fromReturnedCard } from "../../../app/activity/journeys.ts";
 import { createGameItem, createPostcardItem } from "../../../app/view/album-items.ts";
 import { loadCatalogue } from "../../../locales/catalogue.ts";
-import { realName } from "../../../shared/display-name.ts";
+import { asShownName } from "../../../shared/display-name.ts";
 import { type NaraKind, namesOf } from "../../naras/names.ts";
 import { samplePostcard } from "../../testing/sample-postcard.ts";
 import { sampleView } from "../../testing/sample-view.ts";
@@ -29,7 +29,7 @@ const tease = (minutesAgo: number, actor: string, target: string, isOwnIdea = fa
   isMine: [actor, target].includes("mochi"),
 });
 
-const stories = (activities: readonly Activity[], shownName = realName) =>
+const stories = (activities: readonly Activity[], shownName = asShownName) =>
   sortByImportance(
     buildStories(activities, {
       catalogue,
@@ -168,7 +168,7 @@ test("treats a resident's postcard as about the user if it contains the user's n
   const isAboutMe = (message: string) => {
     const card = samplePostcard("owl", message);
     return stories([{ ...base(0, "owl"), type: "postcard-carried", card }], (name) =>
-      realName(name === "mochi" ? "Ana" : name),
+      asShownName(name === "mochi" ? "Ana" : name),
     )[0]?.isAboutMe;
   };
   expect([isAboutMe("welcome, Ana!"), isAboutMe("welcome, Ben!")]).toEqual([true, false]);

@@ -10,7 +10,7 @@ import { jokeOf } from "../../../locales/event-wording.ts";
 import type { Phrase, ShownText } from "../../../locales/phrase.ts";
 import { jokeKeyOf } from "../../../nara/events/quips.ts";
 import type { ViewName } from "../../../shared/addresses.ts";
-import type { ShowName } from "../../../shared/display-name.ts";
+import type { NameResolver } from "../../../shared/display-name.ts";
 import { subjectOf } from "../../contacts/friend-names.ts";
 import { dayOf } from "../../context/time.ts";
 import { isNotableOwnIdea, type NaraKind } from "../../naras/names.ts";
@@ -50,7 +50,7 @@ export interface Story {
 export interface StoryContext {
   readonly catalogue: Catalogue;
   readonly myName: string;
-  readonly shownName: ShowName;
+  readonly shownName: NameResolver;
   readonly startedAtMs: number;
   kindOf(name: string): NaraKind;
 }

@@ -13,6 +13,7 @@ import { Dialog } from "../../components/layout.tsx";
 import { NaraName, Prose } from "../../components/nara-name.tsx";
 import { OpinionReasons } from "../../components/opinion-reasons.tsx";
 import { OwnBlindSpots } from "../../components/own-blind-spots.tsx";
+import { isCutOff } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
@@ -31,7 +32,7 @@ export const Clout = () => {
   const hasClout = () => shown()?.steps.some(({ place }) => place > 0);
   const status = (): string => {
     const { clout } = client.view;
-    if (!clout?.isCurrent) return texts.catchingUp;
+    if (!clout?.isCurrent) return isCutOff(client.view) ? texts.offline : texts.catchingUp;
     const rank = clout.place > 0 ? texts.rank(clout.place, clout.naras) : texts.unranked;
     return ladder.error() ?? (hasClout() === false ? texts.nobodyHasClout : rank);
   };

@@ -14,7 +14,7 @@ test("the personality of a nara is described in one sentence", () => {
     "It's stubborn, shy and calm.",
   );
   expect(spanish.character({ agreeableness: 25, sociability: 25, chill: 25 })).toBe(
-    "Es terco, tímido e inquieto.",
+    "Es de ideas fijas, de pocas palabras e impaciente.",
   );
 });
 

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { firstCharacter } from "../../../app/activity/journeys.ts";
 import { common, common as commonTexts } from "../../../locales/en/common.ts";
 import { postcards as postcardTexts } from "../../../locales/en/post.ts";
-import { realName } from "../../../shared/display-name.ts";
+import { asShownName } from "../../../shared/display-name.ts";
 import {
   journeySummary,
   listStampReplies,
@@ -21,9 +21,9 @@ const underWay = {
 };
 
 test("the status of a postcard in transit states only what is known", () => {
-  expect(String(travelStatus(postcardTexts, underWay, "42 s", realName))).toBe("Sent 42 s ago.");
+  expect(String(travelStatus(postcardTexts, underWay, "42 s", asShownName))).toBe("Sent 42 s ago.");
   expect(
-    String(travelStatus(postcardTexts, { ...underWay, takenBy: "bob" }, "42 s", realName)),
+    String(travelStatus(postcardTexts, { ...underWay, takenBy: "bob" }, "42 s", asShownName)),
   ).toBe("Sent 42 s ago, picked up by bob.");
   expect(
     String(
@@ -31,12 +31,12 @@ test("the status of a postcard in transit states only what is known", () => {
         postcardTexts,
         { ...underWay, takenBy: "bob", seenBy: ["bob", "carol"] },
         "42 s",
-        realName,
+        asShownName,
       ),
     ),
   ).toBe("Sent 42 s ago, spotted by bob and carol.");
   expect(
-    String(travelStatus(postcardTexts, { ...underWay, isLost: true }, "10 min", realName)),
+    String(travelStatus(postcardTexts, { ...underWay, isLost: true }, "10 min", asShownName)),
   ).toBe("Gone for 10 min. It may be lost, but it could still turn up.");
 });
 
@@ -68,9 +68,9 @@ test("shows the duration of each hop, unless it is under a second or the timesta
 });
 
 test("a long list of names is shortened", () => {
-  expect(String(common.listNames(["a"].map(realName)))).toBe("a");
-  expect(String(common.listNames(["a", "b"].map(realName)))).toBe("a and b");
-  expect(String(common.listNames(["a", "b", "c", "d"].map(realName)))).toBe("a, b and 2 more");
+  expect(String(common.listNames(["a"].map(asShownName)))).toBe("a");
+  expect(String(common.listNames(["a", "b"].map(asShownName)))).toBe("a and b");
+  expect(String(common.listNames(["a", "b", "c", "d"].map(asShownName)))).toBe("a, b and 2 more");
 });
 
 test("a stamp is one character, and a long name is shortened for its postmark", () => {

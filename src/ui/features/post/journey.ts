@@ -10,7 +10,7 @@ import type { CompletedPostcard, PendingPostcard, PostcardHop } from "../../../a
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { ShownText } from "../../../locales/phrase.ts";
 import { charactersOf, cleanText } from "../../../nara/codec/written-text.ts";
-import type { ShowName } from "../../../shared/display-name.ts";
+import type { NameResolver } from "../../../shared/display-name.ts";
 
 /**
  * Returns the status text of one of the user's postcards that has not returned yet.
@@ -21,7 +21,7 @@ export const travelStatus = (
   texts: Catalogue["postcards"],
   { takenBy, seenBy, isLost }: PendingPostcard,
   since: string,
-  shownName: ShowName,
+  shownName: NameResolver,
 ): ShownText => {
   if (isLost) return texts.perhapsLost(since);
   if (seenBy.length > 0) return texts.seenBy(since, seenBy.map(shownName));

@@ -9,7 +9,7 @@ import type { ActivityOf } from "../../../app/activity/activity.ts";
 import type { Personality } from "../../../app/view/view.ts";
 import { type Jokes, jokeOf } from "../../../locales/event-wording.ts";
 import { type Mood, type Temper, temperOf } from "../../../shared/creature/face.ts";
-import type { ShowName } from "../../../shared/display-name.ts";
+import type { NameResolver } from "../../../shared/display-name.ts";
 import { handIcons } from "../../../worker/protocol.ts";
 import type { RecentLines } from "../../naras/spoken-lines.ts";
 import {
@@ -35,7 +35,7 @@ export interface PlayContext {
   readonly spoken: Spoken;
   readonly recentLines: RecentLines;
   readonly jokes: Jokes;
-  readonly shownName: ShowName;
+  readonly shownName: NameResolver;
   personalityOf(name: string): Personality | undefined;
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { scene as english } from "../../../locales/en/scene.ts";
 import { scene as spanish } from "../../../locales/es/scene.ts";
-import { realName } from "../../../shared/display-name.ts";
+import { asShownName } from "../../../shared/display-name.ts";
 import { playedNews, quietView, sampleNames } from "../../testing/sample-news.ts";
 import { samplePostcard } from "../../testing/sample-postcard.ts";
 import {
@@ -19,7 +19,9 @@ const view = quietView(1e12);
 const me = view.me.name;
 const base = { id: "", atMs: 0, isMine: true, actor: "fox" };
 const sentences = (news: News, isOpening = false) =>
-  [english, spanish].map((texts) => sentenceOf(texts, [news], me, realName, isOpening)?.toString());
+  [english, spanish].map((texts) =>
+    sentenceOf(texts, [news], me, asShownName, isOpening)?.toString(),
+  );
 
 test("every scene has a sample", () => {
   const sampled = sampleNames.map((name) => playedNews(name, view).news.type);
@@ -48,7 +50,7 @@ test("a postcard mentions the user's nara only if it contains the name as a whol
       english,
       [{ ...base, type: "postcard-carried", card }],
       "ann",
-      realName,
+      asShownName,
     )?.toString();
   };
   expect(sentence("welcome back, ann!")).toBe("fox's postcard mentions you");

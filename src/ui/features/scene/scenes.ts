@@ -8,7 +8,7 @@ import type { Activity, ActivityOf } from "../../../app/activity/activity.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Who } from "../../../locales/en/scene.ts";
 import type { ShownText } from "../../../locales/phrase.ts";
-import type { ShowName } from "../../../shared/display-name.ts";
+import type { NameResolver } from "../../../shared/display-name.ts";
 
 type SceneTexts = Catalogue["scene"];
 /** The lines that naras say in speech bubbles. */
@@ -97,7 +97,7 @@ export function sentenceOf(
   { sentences, crowds }: SceneTexts,
   crowd: readonly News[],
   myName: string,
-  shownName: ShowName,
+  shownName: NameResolver,
   isOpening = false,
 ): ShownText | undefined {
   const [news] = crowd;

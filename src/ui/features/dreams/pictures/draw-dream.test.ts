@@ -4,7 +4,7 @@ import { type Place, placeNames } from "../../../../app/services/dreams/places.t
 import * as english from "../../../../locales/en/dreams.ts";
 import * as spanish from "../../../../locales/es/dreams.ts";
 import { type CreatureAppearance, unknownAppearance } from "../../../../shared/creature/drawing.ts";
-import { realName } from "../../../../shared/display-name.ts";
+import { asShownName } from "../../../../shared/display-name.ts";
 import { sampleAppearance } from "../../../testing/sample-view.ts";
 import { drawDream } from "./draw-dream.ts";
 
@@ -68,7 +68,7 @@ test("creatures can be drawn without eyes", () => {
 test("no title or caption repeats in either language, and shared dreams name the companion", () => {
   const entries = [...Object.values(english.places), ...Object.values(spanish.places)];
   const named = entries.flatMap(({ together }) =>
-    together.map((caption) => caption(realName("Ben"))),
+    together.map((caption) => caption(asShownName("Ben"))),
   );
   const texts = [...entries.flatMap(({ title, alone }) => [title, ...alone]), ...named];
   expect(new Set(texts).size).toBe(texts.length);

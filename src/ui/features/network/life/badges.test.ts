@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { common } from "../../../../locales/en/common.ts";
 import { life } from "../../../../locales/en/network/life.ts";
-import { realName } from "../../../../shared/display-name.ts";
+import { asShownName } from "../../../../shared/display-name.ts";
 import { legendOf, shownFlair } from "./badges.ts";
 
 const meaningsIn = (flair: string, trend = "", trendEmoji = "") =>
-  legendOf(life.flair, common, { name: "ann", flair, trend, trendEmoji }, realName).map(
+  legendOf(life.flair, common, { name: "ann", flair, trend, trendEmoji }, asShownName).map(
     ({ mark, meaning }) => `${mark} ${meaning}`,
   );
 
@@ -42,7 +42,7 @@ test("an empty flair has no explanations, and a very long one has a limited numb
         trend: "",
         trendEmoji: "",
       },
-      realName,
+      asShownName,
     ).map(({ mark }) => mark),
   ).toEqual(["🍕", "🍔🍦"]);
 });

@@ -5,7 +5,7 @@ import type { Catalogue } from "../../../../locales/catalogue.ts";
 import { describeTrend } from "../../../../locales/event-wording.ts";
 import type { ShownText } from "../../../../locales/phrase.ts";
 import { charactersOf } from "../../../../nara/codec/written-text.ts";
-import type { ShowName } from "../../../../shared/display-name.ts";
+import type { NameResolver } from "../../../../shared/display-name.ts";
 import type { NetworkTexts } from "../base/network-texts.ts";
 
 export interface FlairMark {
@@ -33,7 +33,7 @@ export function legendOf(
     readonly trend: string;
     readonly trendEmoji: string;
   },
-  shownName: ShowName,
+  shownName: NameResolver,
 ): readonly FlairMark[] {
   const meanings = new Map(Object.entries(texts.marks));
   const marks = firstMarks(nara.flair, maxMarks);

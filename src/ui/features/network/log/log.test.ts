@@ -15,7 +15,7 @@ import { createLedger } from "../../../../nara/ledger/ledger.ts";
 import { addEvent } from "../../../../nara/testing/add-event.ts";
 import { createIgnoredEvents } from "../../../../nara/trust/ingestion.ts";
 import { findObjectingTrait } from "../../../../nara/trust/personality-filter.ts";
-import { realName } from "../../../../shared/display-name.ts";
+import { asShownName } from "../../../../shared/display-name.ts";
 import { sampleEvent } from "../../../testing/sample-event.ts";
 import { createLogFeed, emptyLog, maxLiveEvents } from "./log-feed.ts";
 import { groupItems, messagesKind } from "./log-items.ts";
@@ -34,7 +34,7 @@ const wording: LogWording = {
   texts,
   catalogue: await loadCatalogue("en"),
   names: {
-    shownName: (name) => realName(name === "ann" ? "Lumi" : String(name)),
+    shownName: (name) => asShownName(name === "ann" ? "Lumi" : String(name)),
     kindOf: () => "resident",
     namesMatching: (text) => (hasWords("Lumi", text) ? ["ann"] : []),
   },
@@ -348,7 +348,7 @@ describe("a search", () => {
             target: "bob",
             reason: "random",
           },
-          realName,
+          asShownName,
         ),
       ),
     );

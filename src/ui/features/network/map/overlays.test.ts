@@ -3,7 +3,7 @@ import type { BallotView } from "../../../../app/view/view.ts";
 import { errors } from "../../../../locales/en/errors.ts";
 import { map as texts } from "../../../../locales/en/network/map.ts";
 
-import { realName } from "../../../../shared/display-name.ts";
+import { asShownName } from "../../../../shared/display-name.ts";
 import {
   ballotOverlay,
   isOutdated,
@@ -12,7 +12,7 @@ import {
   stashOverlay,
 } from "./overlays.ts";
 
-const deps = { me: "me", texts, shownName: realName };
+const deps = { me: "me", texts, shownName: asShownName };
 const arrowsOf = ({ links }: Overlay) => links.map(({ from, to }) => `${from}>${to}`);
 
 const stats = { restarts: 7, uptimeS: 60, firstSeenAtMs: 1000 };

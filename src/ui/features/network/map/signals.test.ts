@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { TraceBatch } from "../../../../app/view/trace-view.ts";
 import { map as texts } from "../../../../locales/en/network/map.ts";
-import { realName } from "../../../../shared/display-name.ts";
+import { asShownName } from "../../../../shared/display-name.ts";
 import { sampleEvent } from "../../../testing/sample-event.ts";
 import { signalsOf } from "./signals.ts";
 
@@ -9,7 +9,7 @@ const atMs = 1_000_000;
 const origin = { path: "plaza" } as const;
 const tease = { ...sampleEvent(2, "lumi", atMs), target: "bram" };
 const signals = (...entries: TraceBatch["entries"]) =>
-  signalsOf(entries, { me: "me", texts, shownName: (name) => realName(name.toUpperCase()) });
+  signalsOf(entries, { me: "me", texts, shownName: (name) => asShownName(name.toUpperCase()) });
 
 test("a broadcast ripples from its sender, and a mesh message flies to its recipient", () => {
   expect(

@@ -2,7 +2,7 @@
 
 import type { TraceBatch, TracedEvent } from "../../../../app/view/trace-view.ts";
 import type { TracedMessage } from "../../../../nara/runtime/trace.ts";
-import type { ShowName } from "../../../../shared/display-name.ts";
+import type { NameResolver } from "../../../../shared/display-name.ts";
 import type { NetworkTexts } from "../base/network-texts.ts";
 import type { SkySignal, SkyTone } from "./sky/model.ts";
 
@@ -13,7 +13,7 @@ export interface SignalDeps {
   /** The name of the nara whose trace it is. */
   readonly me: string;
   readonly texts: MapTexts;
-  readonly shownName: ShowName;
+  readonly shownName: NameResolver;
 }
 
 /** By the first word of a message's kind. Other kinds are grey and routine, like pings. */

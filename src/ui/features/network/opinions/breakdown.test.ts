@@ -16,7 +16,7 @@ const opinionFrom = (values: readonly number[]): OpinionExplanation => ({
   basis: "own",
   cause: "news",
   ignores: undefined,
-  blindSpots: { giver: [], own: [] },
+  blindSpots: [],
   reasons: [],
   contrast: undefined,
   traits: undefined,

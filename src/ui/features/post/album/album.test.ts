@@ -13,7 +13,7 @@ import {
   postcardOf,
 } from "../../../../app/view/album-items.ts";
 import { loadCatalogue } from "../../../../locales/catalogue.ts";
-import { realName } from "../../../../shared/display-name.ts";
+import { asShownName } from "../../../../shared/display-name.ts";
 import { samplePostcard } from "../../../testing/sample-postcard.ts";
 import { sampleChain, sampleView } from "../../../testing/sample-view.ts";
 import { describeAlbumItem } from "./draw-album-item.ts";
@@ -50,7 +50,7 @@ test("a postcard survives the round trip through an album item", () => {
 
 test("the item of a game shows which hands were played", () => {
   const { marks } = game(1);
-  expect(describeAlbumItem(english, game(1), realName).text).toContain(
+  expect(describeAlbumItem(english, game(1), asShownName).text).toContain(
     "Your rock blunts bob's scissors",
   );
   expect(marks.map(({ stamp }) => stamp)).toEqual(["🪨", "✂️"]);
@@ -60,15 +60,14 @@ test("stored games and checkpoints are shown in the language of the page", () =>
   const [checkpoint] = sampleChain(["alice", "bob"], 1_800_000_000_000);
   const stats = { restarts: 1, uptimeS: 60, firstSeenAtMs: 0 };
   const items = [createCheckpointItem({ ...checkpoint!, stats }, view), game(1)];
-  expect(items.map((item) => describeAlbumItem(spanish, item, realName).text)).toEqual([
+  expect(items.map((item) => describeAlbumItem(spanish, item, asShownName).text)).toEqual([
     "Los vecinos confirman: 1 min en pie.",
     "Tu piedra aplasta la tijera de bob. Quiere la revancha.",
   ]);
-  expect(items.map((item) => describeAlbumItem(spanish, item, realName).title.toString())).toEqual([
-    "Diploma, firmado por 2 naras",
-    "Partida con bob",
-  ]);
-  expect(describeAlbumItem(spanish, postcard, realName).text).toBe(card.message);
+  expect(
+    items.map((item) => describeAlbumItem(spanish, item, asShownName).title.toString()),
+  ).toEqual(["Diploma, firmado por 2 naras", "Partida con bob"]);
+  expect(describeAlbumItem(spanish, postcard, asShownName).text).toBe(card.message);
 });
 
 test("a checkpoint has a postmark for each nara that signed it", () => {
@@ -104,8 +103,8 @@ const stampsOf = (received: readonly Activity[], answers: readonly (string | und
   return albumItemsFromActivities([...carried, ...received], [signedByBob], view);
 };
 const titleAndText = (item: AlbumItem) => [
-  describeAlbumItem(english, item, realName).title.toString(),
-  describeAlbumItem(english, item, realName).text,
+  describeAlbumItem(english, item, asShownName).title.toString(),
+  describeAlbumItem(english, item, asShownName).text,
 ];
 
 test("stores the user's stamp reply together with the text of the postcard", () => {

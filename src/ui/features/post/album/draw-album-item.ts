@@ -13,7 +13,7 @@ import type { Catalogue } from "../../../../locales/catalogue.ts";
 import type { ShownText } from "../../../../locales/phrase.ts";
 import { charactersOf, rightToLeft } from "../../../../nara/codec/written-text.ts";
 import { creatureSvg } from "../../../../shared/creature/drawing.ts";
-import type { ShowName } from "../../../../shared/display-name.ts";
+import type { NameResolver } from "../../../../shared/display-name.ts";
 import { type TokenName, type Tokens, tokensFromAura } from "../../../../shared/tokens.ts";
 import { gameResult } from "../../../activity/action-results.ts";
 import { wrapLines } from "../../../browser/downloads.ts";
@@ -230,7 +230,7 @@ export interface CardTexts {
   readonly title: ShownText;
   readonly text: string;
   readonly day: string;
-  readonly shownName: ShowName;
+  readonly shownName: NameResolver;
 }
 
 /** Returns the localised texts of an album item, using the naras' display names. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { letters } from "../../../../locales/en/post.ts";
-import { realName } from "../../../../shared/display-name.ts";
+import { asShownName } from "../../../../shared/display-name.ts";
 import { describeDelivery, findLinks } from "./letter-display.ts";
 
 test.each([
@@ -16,7 +16,7 @@ test.each([
   (state, mailboxState, text) => {
     expect(
       describeDelivery(letters, state, {
-        friendName: realName("Ana"),
+        friendName: asShownName("Ana"),
         isFriendAwake: false,
         mailbox: mailboxState,
       }),
