@@ -82,7 +82,7 @@ export const beliefsService = builtInService({
   viewIntervalMs: 1000,
   setup(nara, { coordinates, presence }) {
     const { clock, ledger, lives, projections } = nara;
-    const reports = createCloutReports(nara);
+    const cloutReports = createCloutReports(nara);
 
     const derivedBeliefs = (name: string) => {
       const { summary, uptimeMs, uncertainty } = foldInput(lives.inputOf(name));
@@ -158,8 +158,8 @@ export const beliefsService = builtInService({
               (given) => given !== nara.me.name && !presence.neighbour(given),
             );
             if (name !== undefined) return err({ code: "not-met", name });
-            await reports.refresh([giverName]);
-            const giver = giverOf(giverName, reports.of(giverName), nara);
+            await cloutReports.refresh([giverName]);
+            const giver = giverOf(giverName, cloutReports.of(giverName), nara);
             return ok<Opinion>({ basis: giver.basis, points: pointsFrom(giver, subject, nara) });
           },
         }),

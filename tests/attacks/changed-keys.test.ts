@@ -54,7 +54,7 @@ test("the reports of a key are purged when its name is pinned to another key", a
   const { ledger, lieAbout, sendAs, giveNameToOwner } = await createScene();
   const lies = [lieAbout(1000), withoutSignature(lieAbout(2000))];
   await sendAs("bob", lies);
-  expect(lies.map(({ id }) => ledger.reportersOf(id))).toEqual([["bob"], ["bob"]]);
+  expect(lies.map(({ id }) => ledger.attestersOf(id))).toEqual([["bob"], ["bob"]]);
   await giveNameToOwner();
   expect(lies.filter(({ id }) => ledger.has(id))).toEqual([]);
 });
@@ -64,7 +64,7 @@ test("hearsay retains its other vouchers when one voucher's name is pinned to an
   const report = withoutSignature(lieAbout(1000));
   for (const voucher of ["dave", "bob"]) await sendAs(voucher, [report]);
   await giveNameToOwner();
-  expect(ledger.reportersOf(report.id)).toEqual(["dave"]);
+  expect(ledger.attestersOf(report.id)).toEqual(["dave"]);
 });
 
 test("replayed hey_theres of an offline nara that bootstrap peers know do not purge its reports", async () => {

@@ -289,6 +289,6 @@ test("a copy of a restart report under another observer neither replaces nor blo
   for (const order of [arrivals, arrivals.toReversed()]) {
     const nara = createAttackedNara({ tierOf: trusting("bob") });
     for (const { event, from } of order) await nara.ingest([event], { path: "sync", from });
-    expect(nara.ledger.reportersOf(report.id)).toEqual(["bob"]);
+    expect(nara.ledger.attestersOf(report.id)).toEqual(["bob"]);
   }
 });

@@ -13,8 +13,8 @@ import {
   unknownLife,
 } from "../../src/nara/life/evidence.ts";
 import { foldLife, foldPrefix } from "../../src/nara/life/fold.ts";
+import { toLifeReports } from "../../src/nara/life/life-reports.ts";
 import type { Lives } from "../../src/nara/life/lives.ts";
-import { toReports } from "../../src/nara/life/read-reports.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { changeAt, checkpointAt, restartAt } from "../../src/nara/testing/reports-about-bob.ts";
 import { createWatchedLives } from "../../src/nara/testing/watched-lives.ts";
@@ -263,7 +263,7 @@ test("a prefix can be folded into the summary at any time, also between reports"
       anyCutMs,
       (evidence, events, offlineIntervals, cutMs) => {
         const rules = { name: "bob", firstSeenMs: Infinity, believesHeyThere: () => true };
-        const reports = toReports(events, rules).sort((a, b) => a.atMs - b.atMs);
+        const reports = toLifeReports(events, rules).sort((a, b) => a.atMs - b.atMs);
         const nowMs = Math.max(cutMs, endOf(evidence)) + 600_000;
         const context = { nowMs, offlineIntervals, timeoutMs, reports };
         const { summary, uncertainty } = foldPrefix(unknownLife, evidence, context, cutMs);

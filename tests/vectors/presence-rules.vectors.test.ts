@@ -7,8 +7,8 @@ import { nsOfMs } from "../../src/nara/base/nanoseconds.ts";
 import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { livenessTtlMs } from "../../src/nara/life/evidence.ts";
 import { foldLife } from "../../src/nara/life/fold.ts";
+import { startClaimsIn, toLifeReports } from "../../src/nara/life/life-reports.ts";
 import { foldInput } from "../../src/nara/life/lives.ts";
-import { startClaimsIn, toReports } from "../../src/nara/life/read-reports.ts";
 import { missingRestart, missingStart, reportsAbout } from "../../src/nara/life/reports.ts";
 import { buzzOf, newspaperIntervalS } from "../../src/nara/neighbours/buzz.ts";
 import { encodeStatus, mergeStatus } from "../../src/nara/neighbours/status.ts";
@@ -129,7 +129,11 @@ function checkObservationMerge(vector: ObservationMergeCase): void {
     nowMs: atMs + 2 * livenessTtlMs,
     offlineIntervals: [{ fromMs: undefined, toMs: undefined }],
     timeoutMs: livenessTtlMs,
-    reports: toReports(events, { name: "subject", firstSeenMs: 0, believesHeyThere: () => false }),
+    reports: toLifeReports(events, {
+      name: "subject",
+      firstSeenMs: 0,
+      believesHeyThere: () => false,
+    }),
     reportedStartMs: startClaimsIn("subject", events).agreedMs,
   });
   // A report cannot carry a negative value, or the time of a restart without its number.

@@ -103,7 +103,7 @@ coverSections("sampling.json", {
         const text = events.map((line) => `${line}\n`).join("");
         const reader = createDumpReader();
         const read = reader.push(text);
-        expect(reader.report()).toMatchObject({ lines: events.length, bad: {} });
+        expect(reader.stats()).toMatchObject({ lines: events.length, bad: {} });
         expect([...dumpLines(read)].join("")).toBe(text);
       }
     });

@@ -51,7 +51,7 @@ export type ServiceFacts = Participants &
   (
     | { readonly type: "howdy" | "note-recovered" | "new-friend" | "my-turn" }
     | {
-        /** The journey of the actor's postcard, as others report it. The observer vouches for `state`. */
+        /** The journey of the actor's postcard, as others tell it. The observer vouches for `state`. */
         readonly type: "postcard";
         /** The known carriers. Their order is not a route, because their clocks differ. */
         readonly carriers: readonly string[];

@@ -28,7 +28,7 @@ export const activityFeedService = service({
     /** The cached activities of each source. Undefined after a change. */
     const sources = new Map<Source, readonly Activity[] | undefined>();
     let isBlocked = (_name: string): boolean => false;
-    let reportCount = 0;
+    let recordCount = 0;
 
     const add = (activity: Activity): void => {
       if (retained.some((other) => isSameObservation(activity, other))) return;
@@ -50,10 +50,10 @@ export const activityFeedService = service({
       /** Adds an activity, or replaces the one with the same id. */
       add,
       /** Adds something that has just happened to this nara. */
-      report(facts: ServiceFacts): void {
-        reportCount += 1;
+      record(facts: ServiceFacts): void {
+        recordCount += 1;
         const atMs = msOf(nara.clock.nowNs());
-        add({ ...facts, id: `${facts.type} ${atMs} ${reportCount}`, atMs, isMine: true });
+        add({ ...facts, id: `${facts.type} ${atMs} ${recordCount}`, atMs, isMine: true });
       },
       /**
        * Includes activities that derive from a service's state.
@@ -94,9 +94,9 @@ const isSameObservation = (a: Activity, b: Activity): boolean =>
 
 /** Replaces the events of each journey with its summary, and omits what the nara saw for itself. */
 function group(all: readonly Activity[], myName: string): readonly Activity[] {
-  const repeatsArrival = (report: Activity): boolean =>
-    report.type === "restart" &&
-    all.some((other) => other.type === "arrival" && isNear(report, other, sameStartMs));
+  const repeatsArrival = (activity: Activity): boolean =>
+    activity.type === "restart" &&
+    all.some((other) => other.type === "arrival" && isNear(activity, other, sameStartMs));
   // Only the card itself proves that this nara's postcard is back.
   const isOwnReturn = ({ actor, state }: Journey["summary"]) =>
     actor === myName && state === "home";

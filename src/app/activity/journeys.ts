@@ -1,7 +1,7 @@
 /**
- * Groups the events about a postcard into one journey. Each carrier reports its hop, and later the
- * postcard's return or loss. These events carry no postcard id, so they are matched by author and
- * time.
+ * Groups the events about a postcard into one journey. Each carrier announces its hop, and later
+ * the postcard's return or loss. These events carry no postcard id, so they are matched by author
+ * and time.
  */
 
 import { charactersOf } from "../../nara/codec/written-text.ts";
@@ -27,8 +27,8 @@ export interface Journey {
 
 /** Most journeys take less than a second. The rest allows for clock skew. */
 const sameJourneyMs = 15_000;
-/** Carriers report a loss after five to six minutes. */
-const reportedLostWithinMs = 420_000;
+/** Carriers announce a loss after five to six minutes. */
+const lostWithinMs = 420_000;
 /** An event joins one of the author's latest journeys. The limit keeps a flood cheap. */
 const maxConcurrentJourneys = 5;
 
@@ -42,7 +42,7 @@ export function findJourneys(activities: readonly Activity[]): readonly Journey[
     const journeys = byAuthor.get(event.target) ?? [];
     byAuthor.set(event.target, journeys);
     const matches = journeys.slice(-maxConcurrentJourneys).filter((open) => belongsTo(open, event));
-    // A loss is reported minutes later, when other postcards of the author may have come home.
+    // A loss is announced minutes later, when other postcards of the author may have come home.
     const journey = (event.type === "postcard-lost" && matches.find(isAway)) || matches[0];
     if (journey === undefined) journeys.push([event]);
     else journey.push(event);
@@ -58,11 +58,11 @@ export function findJourneys(activities: readonly Activity[]): readonly Journey[
 const isAway = (journey: Events): boolean =>
   journey.every(({ type }) => type !== "postcard-return");
 
-/** A nara reports at most one hop and one outcome for each postcard. */
+/** A nara announces at most one hop and one outcome for each postcard. */
 function belongsTo(journey: Events, { type, actor, atMs }: JourneyEvent): boolean {
   const isRepeatedBy = (other: JourneyEvent): boolean =>
     other.actor === actor && (other.type === "postcard-hop") === (type === "postcard-hop");
-  const windowMs = type === "postcard-lost" ? reportedLostWithinMs : sameJourneyMs;
+  const windowMs = type === "postcard-lost" ? lostWithinMs : sameJourneyMs;
   return atMs - journey[0].atMs < windowMs && !journey.some(isRepeatedBy);
 }
 
@@ -70,11 +70,11 @@ function summarise(events: Events): Journey["summary"] {
   const [{ id, atMs, target: actor }] = events;
   const isHearsay = events.every((event) => event.isHearsay);
   // Hearsay must not change the outcome of a journey that signed events prove.
-  const reports = (type: JourneyEvent["type"]) =>
+  const eventsOf = (type: JourneyEvent["type"]) =>
     events.filter((event) => event.type === type && (isHearsay || !event.isHearsay));
-  const hops = reports("postcard-hop");
-  const [returned] = reports("postcard-return");
-  const [lost] = reports("postcard-lost");
+  const hops = eventsOf("postcard-hop");
+  const [returned] = eventsOf("postcard-return");
+  const [lost] = eventsOf("postcard-lost");
   return {
     type: "postcard",
     id: `journey ${id}`,

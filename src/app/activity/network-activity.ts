@@ -59,11 +59,11 @@ export const networkActivityService = builtInService({
       zineChanged();
     });
     nara.on(stashRecovered, ({ payload }) => {
-      if (payload.count > 0) feed.report({ type: "note-recovered", actor: me });
+      if (payload.count > 0) feed.record({ type: "note-recovered", actor: me });
     });
     postcards.onChange(cardsChanged);
-    presence.onGreeted((actor) => feed.report({ type: "howdy", actor }));
-    trends.onChange((change) => feed.report({ type: "trend", actor: me, ...change }));
+    presence.onGreeted((actor) => feed.record({ type: "howdy", actor }));
+    trends.onChange((change) => feed.record({ type: "trend", actor: me, ...change }));
     return {};
   },
 });

@@ -14,7 +14,7 @@ import { type UserData, userDataService } from "../user-data/user-data.ts";
 import { findFriend } from "./friends/contacts.ts";
 import { messageRecordId, messages } from "./friends/conversations.ts";
 
-type ReportParams = ApiParams<"report.send">;
+type AbuseReportParams = ApiParams<"report.send">;
 const { reported: reportedSchema, comment: commentSchema } =
   apiMethods["report.send"].params.entries;
 
@@ -24,15 +24,15 @@ const selectionSchema = v.variant("type", [
   v.object({ type: v.literal("postcard"), signedCard: v.string() }),
   v.object({ type: v.literal("profile") }),
 ]);
-export type ReportSelection = v.InferOutput<typeof selectionSchema>;
+export type AbuseReportSelection = v.InferOutput<typeof selectionSchema>;
 
 export const abuseReportsService = service({
   name: "abuse-reports",
   needs: { userData: userDataService, ports: appPorts },
   setup(nara, { userData, ports }) {
     const report = async (
-      reported: ReportParams["reported"],
-      selection: ReportSelection,
+      reported: AbuseReportParams["reported"],
+      selection: AbuseReportSelection,
       comment: string,
     ) => {
       const item = findItem(nara, userData, reported.key, selection);
@@ -62,8 +62,8 @@ function findItem(
   nara: PublicContext,
   userData: UserData,
   key: string,
-  selection: ReportSelection,
-): ReportParams["item"] | undefined {
+  selection: AbuseReportSelection,
+): AbuseReportParams["item"] | undefined {
   if (selection.type === "postcard") return selection;
   if (selection.type === "profile") {
     const neighbour = nara.neighbours().find(({ status }) => status.publicKey === key);

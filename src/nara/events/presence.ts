@@ -106,7 +106,7 @@ export const chauPayload = (me: Introducer) => ({
   Signature: "",
 });
 
-/** Reports that the observer has had contact with the subject. */
+/** Says that the observer has had contact with the subject. */
 export const seen = eventKind("seen", {
   payloadKey: "seen",
   payload: struct({

@@ -45,7 +45,7 @@ export interface EventTrust {
 }
 
 /** Returns the naras that attest to an event: the vouchers of hearsay, or otherwise the signer. */
-export const reportersOf = (event: SyncEvent, trust: EventTrust): readonly string[] =>
+export const attestersOf = (event: SyncEvent, trust: EventTrust): readonly string[] =>
   trust.proof === "vouched" ? trust.vouchers : [event.emitter];
 
 export const trustAll: TierOf = () => "trusted";

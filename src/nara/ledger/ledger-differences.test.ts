@@ -310,7 +310,7 @@ test("of two observations with the same id, the copy from a trusted nara wins", 
     const ledger = createLedger({ capacity: 10, ...allButMallory });
     for (const add of order) add(ledger);
     expect(ledger.events()).toEqual([restart(1n)]);
-    expect(ledger.reportersOf(copy.id)).toEqual(["carol"]);
+    expect(ledger.attestersOf(copy.id)).toEqual(["carol"]);
   }
 });
 
@@ -385,5 +385,5 @@ test("a trusted voucher is listed even after 64 others", () => {
   addEvent(ledger, change(1n), hearsay("dave"));
   for (const index of Array(100).keys()) addEvent(ledger, change(1n), hearsay(`peer-${index}`));
   addEvent(ledger, change(1n), hearsay("carol"));
-  expect(ledger.reportersOf(change(1n).id)).toContain("carol");
+  expect(ledger.attestersOf(change(1n).id)).toContain("carol");
 });

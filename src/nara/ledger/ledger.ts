@@ -44,10 +44,10 @@ import {
 } from "./event-store.ts";
 import {
   alreadyChecked,
+  attestersOf,
   type CheckedEvent,
   type EventTrust,
   isTrusted,
-  reportersOf,
   trustAll,
 } from "./event-trust.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
@@ -180,7 +180,7 @@ export interface Ledger {
    * Returns the vouchers of hearsay, or otherwise the signer. Empty if the event is not in the
    * ledger.
    */
-  reportersOf(id: string): readonly string[];
+  attestersOf(id: string): readonly string[];
   /** Returns whether the event is in the ledger and has a trusted signer or voucher. */
   isTrusted(id: string): boolean;
   /** Returns where an event now stands in the order of eviction. It need not be stored. */
@@ -442,7 +442,7 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     const slot = store.find(id);
     return slot === undefined ? undefined : read(slot);
   };
-  const reportersAt = (slot: number) => reportersOf(store.eventAt(slot), store.trustAt(slot));
+  const attestersAt = (slot: number) => attestersOf(store.eventAt(slot), store.trustAt(slot));
   const isTrustedAt = (slot: number) => isTrusted(store.eventAt(slot), store.trustAt(slot), tierOf);
 
   return {
@@ -467,7 +467,7 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     has: (id) => store.find(id) !== undefined,
     get: (id) => readById(id, store.eventAt),
     trustOf: (id) => readById(id, store.trustAt),
-    reportersOf: (id) => readById(id, reportersAt) ?? [],
+    attestersOf: (id) => readById(id, attestersAt) ?? [],
     isTrusted: (id) => readById(id, isTrustedAt) ?? false,
     memoryTierOf: store.memoryTierOf,
     mayShare: ({ id }) => readById(id, store.mayShareAt) ?? false,

@@ -17,7 +17,7 @@ import {
   targetOf,
 } from "../events/sync-event.ts";
 import type { EventStore } from "./event-store.ts";
-import { isTrusted, reportersOf, trustAll } from "./event-trust.ts";
+import { attestersOf, isTrusted, trustAll } from "./event-trust.ts";
 import type { KnownNaras } from "./eviction-queue.ts";
 
 /**
@@ -70,17 +70,17 @@ export const eventsPerCheck = 200;
 const maxCountedNames = 100;
 /**
  * When there are too many events about a name, some events are protected: they are evicted last. An
- * event's "reporter" is its signer, or the first peer that vouched for it. This many of a
- * reporter's newest events are protected:
- * - `ofTheNameItself`: if the events are about the reporter itself.
- * - `ofNaraThatStayed`: if the reporter is untrusted, but has been online for ten minutes.
+ * event's "attester" is its signer, or the first peer that vouched for it. This many of an
+ * attester's newest events are protected:
+ * - `ofTheNameItself`: if the events are about the attester itself.
+ * - `ofNaraThatStayed`: if the attester is untrusted, but has been online for ten minutes.
  */
 const protectedCounts = { ofTheNameItself: 500, ofNaraThatStayed: 20 };
 
 /**
  * Creates the limit on untrusted events about one name.
  * @returns a function to call before an untrusted event is added. It returns the slots to evict.
- *   These are the oldest events of the most active reporters, so a flood mostly displaces itself
+ *   These are the oldest events of the most active attesters, so a flood mostly displaces itself
  */
 export function createNameLimit(
   store: EventStore,
@@ -96,15 +96,15 @@ export function createNameLimit(
       .filter(({ event, trust }) => !isTrusted(event, trust, tierOf))
       .sort((a, b) => compareTimes(b.event.tsNs, a.event.tsNs))
       .map(({ slot, event, trust }) => {
-        const [reporter = ""] = reportersOf(event, trust);
+        const [attester = ""] = attestersOf(event, trust);
         const protectedByTier =
-          tierOf(reporter) === "stayed" ? protectedCounts.ofNaraThatStayed : 0;
+          tierOf(attester) === "stayed" ? protectedCounts.ofNaraThatStayed : 0;
         const protectedCount =
-          reporter === name ? protectedCounts.ofTheNameItself : protectedByTier;
-        // Rank each reporter's events from newest to oldest; the highest ranks are evicted.
+          attester === name ? protectedCounts.ofTheNameItself : protectedByTier;
+        // Rank each attester's events from newest to oldest; the highest ranks are evicted.
         // Protected events get negative ranks.
-        const rank = counts.get(reporter) ?? -protectedCount;
-        counts.set(reporter, rank + 1);
+        const rank = counts.get(attester) ?? -protectedCount;
+        counts.set(attester, rank + 1);
         return { slot, rank };
       })
       .sort((a, b) => a.rank - b.rank)

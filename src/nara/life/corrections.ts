@@ -15,7 +15,7 @@ import {
   type Stretch,
 } from "./evidence.ts";
 import type { LifeChange } from "./fold.ts";
-import { isRefuted, toStatusChange } from "./read-reports.ts";
+import { isRefuted, toStatusChange } from "./life-reports.ts";
 import { type MissingReport, nextWholeSecondMs, statusChange } from "./reports.ts";
 
 /** What the observer has seen itself. */

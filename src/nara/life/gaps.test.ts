@@ -7,7 +7,7 @@ import { changeAt, checkpointAt, restartAt, saidAt } from "../testing/reports-ab
 import { missingCorrection } from "./corrections.ts";
 import { type LivenessEvidence, unknownLife, witnessedStretches } from "./evidence.ts";
 import { type FoldContext, foldLife } from "./fold.ts";
-import { toReports } from "./read-reports.ts";
+import { toLifeReports } from "./life-reports.ts";
 
 const timeoutMs = 330_000;
 const at = (atS: number, kind: LivenessEvidence["kind"]): LivenessEvidence => ({
@@ -35,7 +35,7 @@ function observe(
     firstSeenMs: evidence[0]?.atMs ?? Infinity,
     believesHeyThere: () => true,
   };
-  const reports = toReports(events, rules).sort((a, b) => a.atMs - b.atMs);
+  const reports = toLifeReports(events, rules).sort((a, b) => a.atMs - b.atMs);
   const { summary, uptimeMs, uncertainty, changes } = foldLife(unknownLife, evidence, {
     nowMs: evidence.at(-1)?.atMs ?? 0,
     offlineIntervals: [{ fromMs: undefined, toMs: rules.firstSeenMs }],

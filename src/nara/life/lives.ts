@@ -50,17 +50,17 @@ import {
   type Uncertainty,
 } from "./fold.ts";
 import { firstHeartbeatWithinMs, isHeartbeatEvent, isRunningGoNara } from "./go-naras.ts";
-import { isWithin, type OfflineTracker } from "./offline-tracker.ts";
 import {
   earliest,
   isRefuted,
   isSignedBySubject,
   type StartClaims,
   startClaimsIn,
-  toReports,
+  toLifeReports,
   toStatusChange,
-} from "./read-reports.ts";
-import { byTime, mergeReports, replacedUntilMs, rewindSummary } from "./replaced-past.ts";
+} from "./life-reports.ts";
+import { isWithin, type OfflineTracker } from "./offline-tracker.ts";
+import { byTime, mergeLifeReports, replacedUntilMs, rewindSummary } from "./replaced-past.ts";
 
 /**
  * A life in the protocol's units. Times are Unix seconds, and 0 means unknown or never.
@@ -397,7 +397,7 @@ export function createLives(deps: LivesDeps): Lives {
     if (tracked.get(name) === undefined) refold(name, entry);
     if (entry.goNaraSinceMs === undefined || msOf(tsNs) <= entry.summary.lastSeenMs) return;
     if (entry.goGreetings.some(({ id }) => id === event.id)) return;
-    const added = toReports([event], { name, firstSeenMs: 0, believesHeyThere: () => true });
+    const added = toLifeReports([event], { name, firstSeenMs: 0, believesHeyThere: () => true });
     entry.goGreetings = [...entry.goGreetings, ...added].sort(byTime).slice(-maxEvidence);
     dirty.add(name);
   };
@@ -466,13 +466,13 @@ export function createLives(deps: LivesDeps): Lives {
     const seenIds = new Set(evidence.filter(isLivenessEvidence).map(({ id }) => id));
     const isOurs = entry.goNaraSinceMs === undefined;
     entry.replacedUntilMs = replacedUntilMs(events);
-    const inLedger = toReports(events, { name, firstSeenMs, isOurs, believesHeyThere });
+    const inLedger = toLifeReports(events, { name, firstSeenMs, isOurs, believesHeyThere });
     const isUsable = ({ id, atMs }: LifeReport): boolean =>
       !seenIds.has(id) && atMs > summary.lastSeenMs && (isStandalone || atMs < firstSeenMs);
     const greetings = replacedGreetings(entry, events).filter(
       ({ type, atMs }) => type === "chau" || believesHeyThere(atMs),
     );
-    entry.reports = mergeReports(entry.reports, [...inLedger, ...greetings], {
+    entry.reports = mergeLifeReports(entry.reports, [...inLedger, ...greetings], {
       untilMs: greetings.length > 0 ? 0 : entry.replacedUntilMs,
       maxOwnWords: evidence.length > 0 ? maxEvidence : 2,
       isUsable,

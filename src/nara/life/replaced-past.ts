@@ -21,7 +21,7 @@ import {
   unknownLife,
 } from "./evidence.ts";
 import { type FoldContext, foldLife } from "./fold.ts";
-import { isRefuted } from "./read-reports.ts";
+import { isRefuted } from "./life-reports.ts";
 import { type UptimePeriod, uptimePeriods } from "./reports.ts";
 
 /**
@@ -80,7 +80,7 @@ interface MergeRules {
 }
 
 /** Merges the known reports with those just read. Returns the ones that count, oldest first. */
-export function mergeReports(
+export function mergeLifeReports(
   known: readonly LifeReport[],
   read: readonly LifeReport[],
   { untilMs, maxOwnWords, isUsable }: MergeRules,

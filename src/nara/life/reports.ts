@@ -5,7 +5,7 @@
  * report in which a Go nara records the start time and restart count that it already knew.
  *
  * The module has two uses:
- * - Reading the start time and restarts of a nara from before this nara met it (read-reports.ts).
+ * - Reading the start time and restarts of a nara from before this nara met it (life-reports.ts).
  * - Finding the reports that Go naras still need to compute the same life as this nara
  *   (`MissingReport`).
  */
@@ -68,8 +68,8 @@ function presenceIn(name: string, { kind, payload }: SyncEvent): OnlineState | u
 export const onlineState = (text: string): OnlineState | undefined =>
   text === "ONLINE" || text === "OFFLINE" || text === "MISSING" ? text : undefined;
 
-/** The reports about one nara. */
-export interface Reports {
+/** The reports about one nara, as the events that carry them. */
+export interface ReportEvents {
   /** The latest checkpoint. */
   readonly checkpoint: SyncEventOf<"checkpoint"> | undefined;
   /** The start time in the first backfill that arrived, in Unix seconds, or 0 if there is none. */
@@ -83,7 +83,7 @@ export interface Reports {
  *
  * @param events In order of arrival.
  */
-export function reportsAbout(name: string, events: readonly SyncEvent[]): Reports {
+export function reportsAbout(name: string, events: readonly SyncEvent[]): ReportEvents {
   const checkpoints = events.flatMap((event) =>
     event.kind === "checkpoint" && event.payload.subject === name ? event : [],
   );
@@ -108,7 +108,7 @@ export const reportsInLedger = (
   ledger: Pick<Ledger, "targeting">,
   name: string,
   untilMs = Infinity,
-): Reports =>
+): ReportEvents =>
   reportsAbout(name, [
     ...ledger.targeting("observation", name),
     ...ledger
@@ -147,7 +147,7 @@ const nothingCounted: CountedUptime = { atMs: 0, uptimeMs: 0, isUp: false };
  * @returns The counter at the last change.
  */
 export function reportedUptime(
-  { checkpoint, backfillStartS, observations }: Reports,
+  { checkpoint, backfillStartS, observations }: ReportEvents,
   untilMs = Infinity,
 ): CountedUptime {
   let count = nothingCounted;
@@ -177,7 +177,7 @@ export const uptimeAt = ({ atMs, uptimeMs, isUp }: CountedUptime, untilMs: numbe
  * Returns the uptime that Go naras compute for one of their own, in seconds. Signed reports are by
  * our naras, and do not reach them (go-naras.ts).
  */
-export function uptimeAmongGoNarasS(reports: Reports, nowMs: number): number {
+export function uptimeAmongGoNarasS(reports: ReportEvents, nowMs: number): number {
   const observations = reports.observations.filter((event) => !isSigned(event));
   return uptimeAt(reportedUptime({ ...reports, observations }), nowMs) / 1000;
 }
@@ -189,7 +189,7 @@ export function uptimeAmongGoNarasS(reports: Reports, nowMs: number): number {
  *
  * @returns Unix seconds, or 0 if no report has a start time.
  */
-export function reportedStartS({ checkpoint, observations }: Reports): number {
+export function reportedStartS({ checkpoint, observations }: ReportEvents): number {
   const earliest = new Map<string, number>();
   for (const { payload } of observations) {
     const startS = Number(payload.start_time);
@@ -210,7 +210,7 @@ export interface CountedRestarts {
  * come from Go naras, which often count a restart twice, so they contribute only the median of each
  * observer's latest count.
  */
-export function reportedRestarts({ checkpoint, observations }: Reports): CountedRestarts {
+export function reportedRestarts({ checkpoint, observations }: ReportEvents): CountedRestarts {
   let restarts = Number(checkpoint?.payload.observation.restarts ?? 0n);
   let lastRestartS = 0;
   const unsigned = new Map<string, number>();
@@ -291,7 +291,7 @@ const certainlyOnlineMs = 60_000;
  */
 export function missingChange(
   { summary, changes }: FoldedLife,
-  reports: Reports,
+  reports: ReportEvents,
   isBootstrapPeer: boolean,
   unknownTimes: readonly OfflineInterval[] = [],
 ): MissingReport | undefined {
@@ -341,7 +341,7 @@ export const statusChange = (online: OnlineState, atMs: number): MissingReport =
  */
 export function missingRestart(
   { summary, changes }: FoldedLife,
-  { observations }: Reports,
+  { observations }: ReportEvents,
 ): MissingReport | undefined {
   const last = changes.findLast(({ restart }) => restart > 0);
   if (last === undefined || summary.startMs === 0) return undefined;
@@ -367,7 +367,7 @@ export function missingRestart(
  */
 export function missingStart(
   { summary }: FoldedLife,
-  reports: Reports,
+  reports: ReportEvents,
   firstSeenMs?: number,
 ): MissingReport | undefined {
   const { startMs, lastSeenMs, online } = summary;

@@ -17,7 +17,7 @@ function readAll(...chunks: readonly string[]) {
   const reader = createDumpReader();
   const events = chunks.flatMap((chunk) => [...reader.push(chunk)]);
   events.push(...reader.end());
-  return { ...reader.report(), count: reader.report().events, events };
+  return { ...reader.stats(), count: reader.stats().events, events };
 }
 
 test("a dump has one event per line, and survives a round trip", () => {
@@ -70,19 +70,19 @@ test("a very long line is not stored, and does not affect the others", () => {
   const reader = createDumpReader();
   for (let chunk = 0; chunk < 50; chunk++) reader.push("x".repeat(100_000));
   expect(reader.push(`\n${textOf([tease(0)])}`)).toEqual([tease(0)]);
-  expect(reader.report()).toMatchObject({ lines: 2, bad: { too_large: 1 } });
+  expect(reader.stats()).toMatchObject({ lines: 2, bad: { too_large: 1 } });
   reader.push("y".repeat(300_000));
   expect(reader.end()).toEqual([]);
-  expect(reader.report().firstBad).toEqual([
+  expect(reader.stats().firstBad).toEqual([
     { line: 1, reason: "too_large" },
     { line: 3, reason: "too_large" },
   ]);
 });
 
 test("all bad lines are counted, and the first ones are reported", () => {
-  const report = readAll("?\n".repeat(100_000));
-  expect(report.bad).toEqual({ malformed: 100_000 });
-  expect(report.firstBad).toHaveLength(20);
+  const stats = readAll("?\n".repeat(100_000));
+  expect(stats.bad).toEqual({ malformed: 100_000 });
+  expect(stats.firstBad).toHaveLength(20);
 });
 
 test("the reader never throws, whatever a file contains", () => {
@@ -115,12 +115,12 @@ function createFakeIngestion() {
 
 test("events that contain keys come first, whatever the order in the file", async () => {
   const { batches, ingest } = createFakeIngestion();
-  const report = await restoreDump(dumpOf([tease(0), heyThere("alice"), tease(1), chau]), ingest);
+  const stats = await restoreDump(dumpOf([tease(0), heyThere("alice"), tease(1), chau]), ingest);
   expect(batches).toEqual([
     [heyThere("alice"), chau],
     [tease(0), tease(1)],
   ]);
-  expect(report).toEqual({
+  expect(stats).toEqual({
     lines: 4,
     events: 4,
     bad: {},

@@ -27,7 +27,7 @@ export interface EventArchive {
   restoreEvents(events: readonly SyncEvent[]): Promise<IngestionResult>;
 }
 
-export interface RestoreReport extends DumpReport {
+export interface RestoreStats extends DumpStats {
   /** Number of events that were added to the ledger. */
   readonly stored: number;
   /** The number of dropped events by reason, including duplicates. */
@@ -49,7 +49,7 @@ const eventsPerBatch = 2000;
 export async function restoreDump(
   open: () => AsyncIterable<string>,
   importBatch: EventArchive["restoreEvents"],
-): Promise<RestoreReport> {
+): Promise<RestoreStats> {
   let stored = 0;
   const dropped: Partial<Record<DropReason, number>> = {};
 
@@ -59,7 +59,7 @@ export async function restoreDump(
     for (const [reason, count] of result.dropped) dropped[reason] = (dropped[reason] ?? 0) + count;
   };
 
-  const read = async (isWanted: (event: SyncEvent) => boolean): Promise<DumpReport> => {
+  const read = async (isWanted: (event: SyncEvent) => boolean): Promise<DumpStats> => {
     const reader = createDumpReader();
     const waiting: SyncEvent[] = [];
     const collect = async (events: readonly SyncEvent[]): Promise<void> => {
@@ -69,15 +69,15 @@ export async function restoreDump(
     for await (const chunk of open()) await collect(reader.push(chunk));
     await collect(reader.end());
     if (waiting.length > 0) await flush(waiting);
-    return reader.report();
+    return reader.stats();
   };
 
   await read(embedsKey);
-  const report = await read((event) => !embedsKey(event));
-  return { ...report, stored, dropped };
+  const stats = await read((event) => !embedsKey(event));
+  return { ...stats, stored, dropped };
 }
 
-export interface DumpReport {
+export interface DumpStats {
   /** The number of non-empty lines. */
   readonly lines: number;
   /** Number of lines that contain an event. */
@@ -159,6 +159,6 @@ export function createDumpReader() {
       }),
     /** Ends the input, and returns the event of a final line that has no line feed. */
     end: finishLine,
-    report: (): DumpReport => ({ lines, events, bad: { ...bad }, firstBad: [...firstBad] }),
+    stats: (): DumpStats => ({ lines, events, bad: { ...bad }, firstBad: [...firstBad] }),
   };
 }

@@ -6,7 +6,7 @@ import { newSyncEvent } from "../events/sync-event.ts";
 import { createIdentity } from "../identity/identity.ts";
 import { bindSoul } from "../identity/soul.ts";
 import { createNara, type Nara } from "../nara.ts";
-import { dumpLines, type RestoreReport, restoreDump } from "./dump.ts";
+import { dumpLines, type RestoreStats, restoreDump } from "./dump.ts";
 
 const realCrypto = await chooseCrypto(globalThis.crypto.subtle);
 
@@ -36,7 +36,7 @@ async function runNetwork() {
   return { nowNs: clock.nowNs(), dump: [...dumpLines(alice.dumpEvents())], createNamedNara };
 }
 
-const restore = (nara: Nara, lines: readonly string[]): Promise<RestoreReport> =>
+const restore = (nara: Nara, lines: readonly string[]): Promise<RestoreStats> =>
   restoreDump(async function* () {
     yield* lines;
   }, nara.restoreEvents);

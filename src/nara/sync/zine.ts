@@ -216,7 +216,7 @@ export interface ZineReceiver {
   readonly ingest: Ingestion["ingest"];
   countDrop(reason: DropReason, count: number): void;
   /**
-   * Reports that the author of a zine is online.
+   * Records that the author of a zine is online.
    * @param atS when the zine was created, in Unix seconds
    */
   onLivenessEvidence(name: string, atS: number): void;

@@ -179,7 +179,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
    */
   const mayReplaceReport = ({ id, kind, emitter }: SyncEvent): boolean =>
     kind === "observation" &&
-    ledger.reportersOf(id).every((name) => name !== emitter && !isTrusted(name));
+    ledger.attestersOf(id).every((name) => name !== emitter && !isTrusted(name));
 
   const isAboutErased = (event: SyncEvent): boolean =>
     erasures !== undefined && namesIn(event).some((name) => erasures.has(name));
@@ -242,7 +242,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
   const exceedsLimits = (verified: AcceptedEvent, source: EventOrigin): boolean => {
     const { event } = verified;
     if (event.kind !== "observation" || !isLive(source) || ledger.has(event.id)) return false;
-    if (isTrusted(reporterOf(verified))) return false;
+    if (isTrusted(attesterOf(verified))) return false;
     return !limiter.allow(event.payload.subject, secondsOf(event.tsNs));
   };
 
@@ -447,7 +447,7 @@ type AcceptedEvent = Exclude<VerificationResult, DropError>;
 type RejectedEvent = Extract<VerificationResult, DropError>;
 type ProvenEvent = Extract<VerificationResult, { proof: "proven" }>;
 
-const reporterOf = (verified: AcceptedEvent): string =>
+const attesterOf = (verified: AcceptedEvent): string =>
   verified.proof === "vouched" ? verified.voucher : verified.event.emitter;
 
 /**
@@ -501,7 +501,7 @@ export function createSubjectLimiter(
 
 /**
  * Holds the events that the personality has filtered out (personality-filter.ts), but that the user
- * must still see: teases from or to this nara, and its own report that its postcard came home. They
+ * must still see: teases from or to this nara, and its own notice that its postcard came home. They
  * are not in the ledger or in zines, and do not affect the clout that this nara gives.
  */
 export interface IgnoredEvents {

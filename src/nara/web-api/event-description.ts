@@ -19,7 +19,7 @@ export function describeEvent(event: SyncEvent) {
   const { actor, target = "" } = facts;
   const line = (icon: string, text: string, detail = "") => ({ icon, text, detail });
   const witness = actorOf(event) === targetOf(event) ? "" : `spotted by ${actorOf(event)}`;
-  const report = (icon: string, text: string) =>
+  const sighting = (icon: string, text: string) =>
     line(event.kind === "social" ? "💬" : icon, text, witness);
   const jokeFor = (reason: string): string => quip(reason, target, actor) || reason;
   switch (facts.type) {
@@ -30,15 +30,15 @@ export function describeEvent(event: SyncEvent) {
     case "heartbeat":
       return line("💬", `${actor} is still here`);
     case "online":
-      return report("🟢", `${actor} is here`);
+      return sighting("🟢", `${actor} is here`);
     case "offline":
-      return report("🔴", `${actor} has left`);
+      return sighting("🔴", `${actor} has left`);
     case "missing":
-      return report("❓", `${actor} has gone quiet`);
+      return sighting("❓", `${actor} has gone quiet`);
     case "first-seen":
-      return report("✨", `${actor} is new around here`);
+      return sighting("✨", `${actor} is new around here`);
     case "backfill":
-      return report("📜", `someone remembers ${actor}`);
+      return sighting("📜", `someone remembers ${actor}`);
     case "restart":
       return line("🔄", `${actor} woke up again`, `restart number ${facts.restarts}`);
     case "checkpoint": {
@@ -60,9 +60,9 @@ export function describeEvent(event: SyncEvent) {
     case "postcard-hop":
       return line("💬", `${actor} passed on a postcard for ${target}`);
     case "postcard-return":
-      return report("💬", `A postcard came home to ${target}`);
+      return sighting("💬", `A postcard came home to ${target}`);
     case "postcard-lost":
-      return report("💬", `A postcard for ${target} got lost`);
+      return sighting("💬", `A postcard for ${target} got lost`);
     case "ping":
       return line("🏓", `${actor} pinged ${target}`, `${goFixed(facts.rttMs, 1)} ms`);
     case "seen":

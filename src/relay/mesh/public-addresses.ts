@@ -10,7 +10,7 @@ export type TunnelEnd = "closed" | "silent";
 /** The hook through which the relays of a cluster share their few addresses. */
 export interface SharedAddresses {
   /** Tells the other relays who holds an address here. It expires unless it is repeated. */
-  reportHolders(holders: readonly AddressClaim[]): void;
+  publishHolders(holders: readonly AddressClaim[]): void;
   holdersElsewhere(): readonly AddressClaim[];
 }
 
@@ -46,7 +46,7 @@ export function createPublicAddresses(deps: PublicAddressesDeps) {
     const granted = waiting.filter((claim) => chosen.includes(claim));
     for (const { name } of lost) holders.delete(name);
     for (const claim of granted) holders.set(claim.name, { ...claim, sinceMs: nowMs });
-    otherRelays?.reportHolders([...holders.values()]);
+    otherRelays?.publishHolders([...holders.values()]);
     cancelReview?.();
     if (connected.size + holders.size > 0) cancelReview = clock.after(addressReviewMs, review);
     for (const { name } of [...lost, ...granted]) deps.onChange(name);

@@ -15,7 +15,7 @@ import {
   formatName,
   withoutNamePrefix,
 } from "../access/blocklist.ts";
-import { type AbuseReport, reportSchema } from "../api/reports.ts";
+import { type AbuseReport, abuseReportSchema } from "../api/abuse-reports.ts";
 import { readAppearance, readOwnerKey } from "../store/records.ts";
 import { decodeJson, encodeJson, type Table } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
@@ -29,7 +29,7 @@ export const reportsCommand: AdminCommand = {
     const table = store.table(tables.reports);
     const read = async (key: string) => {
       const stored = await table.get(key);
-      return stored && (decodeJson(reportSchema, stored) ?? "damaged");
+      return stored && (decodeJson(abuseReportSchema, stored) ?? "damaged");
     };
     if (id === undefined) {
       if (switches.has("dismiss")) return err("usage: `nara-tab reports ID --dismiss`");

@@ -23,6 +23,7 @@ import type { Bus } from "../cluster/bus.ts";
 import type { Erasures } from "../erasure/erasures.ts";
 import { onStoreError, retryOnStoreError } from "../store/failures.ts";
 import { StoreError } from "../store/store.ts";
+import { type AbuseReportDeps, createAbuseReportHandlers } from "./abuse-reports.ts";
 import {
   type ApiCaller,
   type ApiHandlers,
@@ -37,13 +38,12 @@ import {
   type MailNotifications,
 } from "./mail.ts";
 import { createRegistrar, type RegistrarDeps } from "./registrations.ts";
-import { createReportHandlers, type ReportDeps } from "./reports.ts";
 import { createRecoveryHandlers, createSyncHandlers, deleteSyncedData } from "./sync.ts";
 
 export interface ApiDeps
   extends LookUpDeps,
     Omit<MailDeps, "notifications" | "renewRegistration">,
-    Pick<ReportDeps, "crypto" | "log">,
+    Pick<AbuseReportDeps, "crypto" | "log">,
     Pick<RegistrarDeps, "villageOf"> {
   readonly bus: Bus;
   readonly clock: Clock;
@@ -78,7 +78,7 @@ export function createApi(deps: ApiDeps): Api {
   const handlers: Partial<ApiHandlers> = {
     ...createMailHandlers({ ...deps, notifications, renewRegistration }),
     ...createDirectoryHandlers(deps),
-    ...(capabilities.has("reports") && createReportHandlers(deps)),
+    ...(capabilities.has("reports") && createAbuseReportHandlers(deps)),
     ...(isSyncEnabled && createSyncHandlers({ ...deps, renewRegistration })),
     ...(isSyncEnabled && createRecoveryHandlers({ ...deps, renewRegistration })),
     "pats.take": async (_params, { key }) => ok(await deps.takePats(key)),

@@ -25,48 +25,48 @@ export interface Occupancy {
 }
 
 const subject = "census";
-const reportSchema = v.object({
+const countsSchema = v.object({
   server: v.string(),
   counts: v.array(v.tuple([v.string(), v.number()])),
 });
-/** The delay before the next report. Changes are coalesced, so that a burst causes few reports. */
-const reportDelayMs = { changed: 100, unchanged: 5000 };
-/** A server's counts are discarded if it has not reported for this long. */
-const ttlMs = 3 * reportDelayMs.unchanged;
+/** The delay before the counts are published. A burst of changes is coalesced into few messages. */
+const publishDelayMs = { changed: 100, unchanged: 5000 };
+/** A server's counts are discarded if it has not published them for this long. */
+const ttlMs = 3 * publishDelayMs.unchanged;
 
 export function createOccupancy(clock: Pick<Clock, "after" | "monotonicMs">, bus: Bus): Occupancy {
   const serverId = randomUUID();
   const own = new Map<string, number>();
-  const others = new Map<string, { counts: ReadonlyMap<string, number>; reportedAtMs: number }>();
+  const others = new Map<string, { counts: ReadonlyMap<string, number>; receivedAtMs: number }>();
   let next: { readonly inMs: number; readonly cancel: Cancel } | undefined;
 
-  const reportIn = (inMs: number): void => {
+  const publishIn = (inMs: number): void => {
     if (next !== undefined && next.inMs <= inMs) return;
     next?.cancel();
-    next = { inMs, cancel: clock.after(inMs, report) };
+    next = { inMs, cancel: clock.after(inMs, publish) };
   };
-  const report = (): void => {
+  const publish = (): void => {
     bus.publish(subject, encodeJson({ server: serverId, counts: [...own] }));
-    for (const [server, { reportedAtMs }] of others)
-      if (clock.monotonicMs() - reportedAtMs > ttlMs) others.delete(server);
+    for (const [server, { receivedAtMs }] of others)
+      if (clock.monotonicMs() - receivedAtMs > ttlMs) others.delete(server);
     next = undefined;
-    reportIn(reportDelayMs.unchanged);
+    publishIn(publishDelayMs.unchanged);
   };
   const change = (village: string, by: number): void => {
     own.set(village, (own.get(village) ?? 0) + by);
     if (own.get(village) === 0) own.delete(village);
-    reportIn(reportDelayMs.changed);
+    publishIn(publishDelayMs.changed);
   };
 
   const subscription = bus.subscribe(subject, (message) => {
-    const { server = serverId, counts } = decodeJson(reportSchema, message) ?? {};
+    const { server = serverId, counts } = decodeJson(countsSchema, message) ?? {};
     if (server === serverId) return undefined;
     // The sender has probably just started, so send it this server's counts soon.
-    if (!others.has(server)) reportIn(reportDelayMs.changed);
-    others.set(server, { counts: new Map(counts), reportedAtMs: clock.monotonicMs() });
+    if (!others.has(server)) publishIn(publishDelayMs.changed);
+    others.set(server, { counts: new Map(counts), receivedAtMs: clock.monotonicMs() });
     return undefined;
   });
-  report();
+  publish();
 
   return {
     add(village: string): Cancel {

@@ -9,7 +9,7 @@ import { decodeJson, encodeJson } from "../store/store.ts";
 import type { Bus } from "./bus.ts";
 
 const subject = "public addresses";
-const reportSchema = v.object({
+const holdersSchema = v.object({
   server: v.string(),
   holders: v.array(
     v.object({
@@ -26,14 +26,14 @@ export function shareAddresses(clock: Pick<Clock, "after">, bus: Bus): SharedAdd
   const serverId = randomUUID();
   const others = new Map<string, { holders: readonly AddressClaim[]; cancelExpiry: Cancel }>();
   bus.subscribe(subject, (message) => {
-    const { server = serverId, holders = [] } = decodeJson(reportSchema, message) ?? {};
+    const { server = serverId, holders = [] } = decodeJson(holdersSchema, message) ?? {};
     if (server === serverId) return undefined;
     others.get(server)?.cancelExpiry();
     others.set(server, { holders, cancelExpiry: clock.after(ttlMs, () => others.delete(server)) });
     return undefined;
   });
   return {
-    reportHolders: (holders) => bus.publish(subject, encodeJson({ server: serverId, holders })),
+    publishHolders: (holders) => bus.publish(subject, encodeJson({ server: serverId, holders })),
     holdersElsewhere: () => [...others.values()].flatMap(({ holders }) => holders),
   };
 }

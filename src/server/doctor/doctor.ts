@@ -70,19 +70,20 @@ export async function runDoctor(
   }
   const { url, headers, isQuick } = parsed.value;
   let exitCode = 0;
-  const report = (name: string, { status, text }: Verdict): void => {
+  const printVerdict = (name: string, { status, text }: Verdict): void => {
     if (status === "FAIL") exitCode = 1;
     // The text quotes the remote side, which must not control the terminal.
     print(`${status.padEnd(6)}${name.padEnd(12)}${text.replace(/[\p{C}\s]+/gu, " ")}`);
   };
 
   const { https, server, deployment } = await contactDeployment(url, headers, clock);
-  report("HTTPS", https);
-  report("server", server);
+  printVerdict("HTTPS", https);
+  printVerdict("server", server);
   for (const [name, check] of Object.entries(checks)) {
-    if (deployment === undefined) report(name, skip("Not checked."));
-    else if (isQuick && check === checkIdleTimeout) report(name, skip("Not checked (--quick)."));
-    else report(name, await check(deployment));
+    if (deployment === undefined) printVerdict(name, skip("Not checked."));
+    else if (isQuick && check === checkIdleTimeout)
+      printVerdict(name, skip("Not checked (--quick)."));
+    else printVerdict(name, await check(deployment));
   }
   return exitCode;
 }

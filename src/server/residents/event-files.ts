@@ -18,7 +18,7 @@ import { decodeSyncEvent, isSigned, type SyncEvent } from "../../nara/events/syn
 import {
   dumpLines,
   type EventArchive,
-  type RestoreReport,
+  type RestoreStats,
   restoreDump,
 } from "../../nara/sync/dump.ts";
 import { countUnprovedCheckpoints } from "../../nara/trust/checkpoint-proof.ts";
@@ -59,9 +59,9 @@ export function createEventFiles({ options, log, residentCount }: EventFilesDeps
     ): Promise<void> {
       if (source === undefined) return;
       try {
-        const report = await restoreDump(() => createReadStream(source, "utf8"), restoreEvents);
-        logFor("info", name, summary(report));
-        for (const text of warningsAbout(source, report)) logFor("warn", name, text);
+        const stats = await restoreDump(() => createReadStream(source, "utf8"), restoreEvents);
+        logFor("info", name, summary(stats));
+        for (const text of warningsAbout(source, stats)) logFor("warn", name, text);
         notRestored -= 1;
       } catch (error) {
         const text = `import file ${source} could not be read completely${reasonInBrackets(error)}`;
@@ -133,7 +133,7 @@ function mergeEvents(events: readonly SyncEvent[]): readonly SyncEvent[] {
   return [...byId.values()];
 }
 
-function summary({ events, stored, dropped }: RestoreReport): string {
+function summary({ events, stored, dropped }: RestoreStats): string {
   const { duplicate = 0, ...others } = dropped;
   const reasons = Object.entries(others).map(([reason, count]) => `${count} ${reason}`);
   const known = duplicate === 0 ? "" : `, skipped ${duplicate} duplicates`;
@@ -141,7 +141,7 @@ function summary({ events, stored, dropped }: RestoreReport): string {
   return `imported ${stored} of ${events} events${known}${rejections}`;
 }
 
-function* warningsAbout(file: string, { lines, events, firstBad, dropped }: RestoreReport) {
+function* warningsAbout(file: string, { lines, events, firstBad, dropped }: RestoreStats) {
   const [first] = firstBad;
   if (first !== undefined)
     yield `${file} has invalid lines (${lines - events}), line ${first.line}: ${dropTexts.meanings[first.reason]}`;

@@ -10,7 +10,7 @@ import { EmbedSheet } from "../features/embedding/embed-sheet.tsx";
 import { Accept, Invite } from "../features/friends/invitations.tsx";
 import { Game } from "../features/game/game.tsx";
 import { About, Me } from "../features/me/me.tsx";
-import { ReportSheet } from "../features/moderation/moderation.tsx";
+import { AbuseReportSheet } from "../features/moderation/moderation.tsx";
 import { Clout } from "../features/neighbours/clout.tsx";
 import { Neighbours } from "../features/neighbours/neighbours.tsx";
 import { Profile } from "../features/neighbours/profile.tsx";
@@ -36,7 +36,7 @@ export const views: Readonly<
   me: Me,
   nara: Profile,
   game: Game,
-  report: (props) => <ReportSheet name={props.subject} />,
+  report: (props) => <AbuseReportSheet name={props.subject} />,
   embed: EmbedSheet,
   invite: Invite,
   accept: Accept,

@@ -31,7 +31,7 @@ import { followNotifications } from "../contacts/notifications.ts";
 import { useTexts } from "../context/display-context.ts";
 import { usePage } from "../context/page-context.ts";
 import { dayOf } from "../context/time.ts";
-import { reportVisits } from "../features/dreams/load-dreams.tsx";
+import { recordVisits } from "../features/dreams/load-dreams.tsx";
 import { AuraSheet, Home } from "../features/home/home.tsx";
 import { WithNetworkPage } from "../features/network/load-network.ts";
 import {
@@ -235,7 +235,7 @@ export const Announcements = () => {
   const [absence, setAbsence] = page.absence;
   watchHiddenTime(document, setAbsence, client.nowMs);
   waveOnReturn(client, absence);
-  reportVisits();
+  recordVisits();
   followNotifications();
   const today = createMemo(() => dayOf(page.now()));
   recordMeetings(today);

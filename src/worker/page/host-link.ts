@@ -113,7 +113,7 @@ export function createHostLink(deps: HostLinkDeps): HostLink {
     state = next;
   };
 
-  const report = (type: HostError["type"] | undefined): void => {
+  const setHostError = (type: HostError["type"] | undefined): void => {
     if (type === hostError) return;
     hostError = type;
     errorListeners.notify(type && { type });
@@ -163,7 +163,7 @@ export function createHostLink(deps: HostLinkDeps): HostLink {
   };
 
   const onTimeout = (): void => {
-    if (hostError !== "unreachable") report("silent");
+    if (hostError !== "unreachable") setHostError("silent");
     failures.timeouts += 1;
     // Only a visible page may blame the worker, because timers in hidden pages are unreliable.
     openWorker(deps.isVisible());
@@ -180,13 +180,13 @@ export function createHostLink(deps: HostLinkDeps): HostLink {
       if (state.type === "replacing") return;
       failures.timeouts = 0;
       enterConnected(worker);
-      report(undefined);
+      setHostError(undefined);
       listeners.notify(welcome);
     } else if (welcome.protocol === hostIsEnding) {
-      report("outdated");
+      setHostError("outdated");
       replaceAfter(oldHostStopMs, worker);
     } else {
-      report("outdated");
+      setHostError("outdated");
       enter({ type: "outdated", worker });
       deps.reload();
     }
@@ -208,12 +208,12 @@ export function createHostLink(deps: HostLinkDeps): HostLink {
           replaceAfter(oldHostStopMs, worker);
         break;
       case "aborted":
-        report("unreachable");
+        setHostError("unreachable");
         replaceAfter(backoffMs(abortBackoff, failures.aborts), worker);
         failures.aborts += 1;
         break;
       case "failed":
-        report("unreachable");
+        setHostError("unreachable");
         break;
       case "copy":
         copy = event.copy;

@@ -11,15 +11,15 @@ import type { ServiceContext } from "../../../nara/runtime/service.ts";
 export type CloutReport = ReadonlyMap<string, number> | "silent";
 
 export interface CloutReports {
-  /** Updates the reports of the online bootstrap peers among `names`. */
+  /** Updates the clout reports of the online bootstrap peers among `names`. */
   refresh(names: readonly string[]): Promise<void>;
-  /** Returns the cached report, or undefined if the nara is not a bootstrap peer. */
+  /** Returns the cached clout report, or undefined if the nara is not a bootstrap peer. */
   of(name: string): CloutReport | undefined;
 }
 
 /** How long a response or a failure is reused. */
 const ttlMs = 10_000;
-/** While the next response is pending, a report is still used up to this age. */
+/** While the next response is pending, a clout report is still used up to this age. */
 const maxStaleMs = 30_000;
 /** A short timeout, because the user is waiting. Late responses are cached for the next call. */
 const maxWaitMs = 1500;

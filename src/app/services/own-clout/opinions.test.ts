@@ -55,7 +55,7 @@ function createAnn(sociability = 50, chill = 50) {
   };
 }
 
-test("a report replaces the estimate, and a reserved neighbour ignores postcards", () => {
+test("a clout report replaces the estimate, and a reserved neighbour ignores postcards", () => {
   const { nara, giver, add } = createAnn();
   add(postcard);
   const own = pointsFrom(giver("ann"), "ann", nara)!;
@@ -74,7 +74,7 @@ test("an opinion has no value unless it is reported or can be estimated", () => 
   expect(opinionsOfMe(givers, nara)).toEqual([]);
 });
 
-test("a nara that is missing from a report has no clout, unless the report may be truncated", () => {
+test("a nara that is missing from a clout report has no clout, unless the report may be truncated", () => {
   const { nara, giver } = createAnn();
   const full = new Map(Array.from({ length: maxScores }, (_, index) => [`nara-${index}`, 1]));
   expect(pointsFrom(giver("twin", new Map()), "new", nara)).toBe(0);
@@ -134,7 +134,7 @@ test("a reserved Go nara is expected to count postcards", () => {
   expect(pointsFrom(giver("go"), "ann", nara)).toBeGreaterThan(0);
 });
 
-test("a nara that ignores postcards estimates opinions, but does not rank them among reports", () => {
+test("a nara that ignores postcards estimates opinions, but does not rank them among exact scores", () => {
   const { nara, giver, add } = createAnn(29);
   add(tease);
   expect(pointsFrom(giver("twin"), "ann", nara)).toBeGreaterThan(0);
@@ -142,7 +142,7 @@ test("a nara that ignores postcards estimates opinions, but does not rank them a
   expect(opinionsOfMe(givers, nara)).toMatchObject([{ name: "reserved" }]);
 });
 
-test("reasons count postcards instead of their reports, and include what cannot be seen", () => {
+test("reasons count postcards instead of their events, and include what cannot be seen", () => {
   const { nara, giver, add } = createAnn();
   for (const ageS of [0, 600])
     for (const actor of ["twin", "go", "new"]) add({ ...postcard, actor }, ageS);

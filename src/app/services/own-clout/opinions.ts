@@ -92,7 +92,7 @@ const minContrastPoints = 0.5;
 
 export function giverOf(
   name: string,
-  report: CloutReport | undefined,
+  cloutReport: CloutReport | undefined,
   nara: OpinionDeps,
 ): Exclude<OpinionGiver, { basis: "catching-up" }> {
   const own = nara.personality;
@@ -101,8 +101,8 @@ export function giverOf(
   const personality =
     neighbour && hasSentStatus(neighbour) ? neighbour.status.personality : undefined;
   if (!neighbour || !isOnline(neighbour)) return { name, personality, basis: "away" };
-  if (report === "silent") return { name, personality, basis: "silent" };
-  if (report) return { name, personality, basis: "reported", scores: report };
+  if (cloutReport === "silent") return { name, personality, basis: "silent" };
+  if (cloutReport) return { name, personality, basis: "reported", scores: cloutReport };
   if (personality === undefined) return { name, personality, basis: "unknown" };
   return { name, personality, basis: "estimated", isGoNara: looksLikeGoNara(nara, neighbour) };
 }
@@ -119,7 +119,7 @@ export function pointsFrom(
     case "own":
       return clout.scoreOf(subject, nowS);
     case "reported": {
-      // A long report is truncated, except for the score of the requester.
+      // A long clout report is truncated, except for the score of the requester.
       const isComplete = giver.scores.size < maxScores || subject === nara.me.name;
       return giver.scores.get(subject) ?? (isComplete ? 0 : undefined);
     }
@@ -178,15 +178,15 @@ function listReasons(
   const teases = all.filter((group) => topicOf(group) === "tease");
   const [least, most] = [estimate(teases, giver, nowS, 0), estimate(teases, giver, nowS, 1)];
   const difference = total - sumPoints(known);
-  // A nara that ignores postcards knows only of their return, and not of the carriers' reports.
-  const lacksReports =
+  // A nara that ignores postcards knows only of their return, and not of the carriers' events.
+  const lacksCarrierEvents =
     difference > 0 &&
     !storesPostcards(nara.personality) &&
     known.some(({ topic, objection }) => topic === "postcard" && !objection);
   const inferred = known.map((reason) => {
-    if (reason.topic !== (lacksReports ? "postcard" : "tease")) return reason;
+    if (reason.topic !== (lacksCarrierEvents ? "postcard" : "tease")) return reason;
     const points = reason.points + difference;
-    return { ...reason, points: lacksReports ? points : clamp(points, least, most) };
+    return { ...reason, points: lacksCarrierEvents ? points : clamp(points, least, most) };
   });
   const points = total - sumPoints(inferred);
   const [blindSpot] = listBlindSpots(
@@ -231,7 +231,7 @@ export function opinionsOfMe(
   givers: readonly OpinionGiver[],
   nara: OpinionDeps,
 ): readonly CloutOpinion[] {
-  // Without the carriers' events about postcards, estimates are far too low to rank among reports.
+  // Without the carriers' events about postcards, estimates are far too low beside exact scores.
   const ranksEstimates =
     storesPostcards(nara.personality) || givers.every(({ basis }) => basis !== "reported");
   return givers
@@ -322,15 +322,15 @@ export function explainOpinion(
 const countEvents = (groups: readonly CloutGroup[]): number =>
   groups.reduce((sum, { timesS }) => sum + timesS.length, 0);
 
-/** Counts the events behind a reason. All reports about one postcard count as one. */
+/** Counts the events behind a reason. All events about one postcard count as one. */
 function countOccasions({ topic }: CloutReason, subject: string, nara: OpinionDeps): number {
   if (topic !== "postcard" && topic !== "lost-postcard")
     return countEvents(groupsAbout(subject, nara).filter((group) => topicOf(group) === topic));
-  const reports = [
+  const postcardEvents = [
     ...nara.ledger.targeting("social", subject),
     ...ignoredAbout(subject, nara),
   ].filter(({ payload }) => topicOf(payload) === topic);
-  return findJourneys(reports.map((event) => activityOf(event, nara))).length;
+  return findJourneys(postcardEvents.map((event) => activityOf(event, nara))).length;
 }
 
 const findObjection = ({ personality, isGoNara }: OpinionGiver, event: TypeAndReason) =>

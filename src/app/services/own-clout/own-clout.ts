@@ -49,7 +49,7 @@ const lookBackNs = 600_000_000_000n;
  * The delay before fetching related events. When a postcard returns, the naras that forwarded it
  * need this long to emit their own events about it.
  */
-const reportsReadyMs = 1500;
+const cloutReportsReadyMs = 1500;
 /** The timeout for fetching related events. Late responses still count when they arrive. */
 const exchangeTimeoutMs = 3000;
 /** Events that arrive within this time are coalesced into one view update. */
@@ -85,7 +85,7 @@ export const ownCloutService = builtInService({
       );
 
     const order = () => orderWith(view?.points ?? pointsNow());
-    const reports = createCloutReports(nara);
+    const cloutReports = createCloutReports(nara);
     /**
      * Returns the time of the view's count, in Unix seconds, if it still stands: no event about this
      * nara's clout has come or gone since, and the decay is not visible yet.
@@ -97,7 +97,7 @@ export const ownCloutService = builtInService({
     };
     /** Every query counts this nara's own clout as of the view's time, so all screens agree. */
     const giverNamed = (name: string): OpinionGiver => {
-      if (name !== me.name) return giverOf(name, reports.of(name), nara);
+      if (name !== me.name) return giverOf(name, cloutReports.of(name), nara);
       const { personality } = nara;
       return state === "alone" || state === "fetching"
         ? { name, personality, basis: "catching-up" }
@@ -148,7 +148,7 @@ export const ownCloutService = builtInService({
      */
     const exchangeSoon = (ownEvent: SyncEvent): void => {
       openExchanges += 1;
-      nara.after(reportsReadyMs, async () => {
+      nara.after(cloutReportsReadyMs, async () => {
         await waitAtMost(nara, exchangeTimeoutMs, exchangeEvents(ownEvent));
         openExchanges -= 1;
         updateSoon();
@@ -202,7 +202,7 @@ export const ownCloutService = builtInService({
           takes: [],
           sends: false,
           async run() {
-            await reports.refresh(onlineNames());
+            await cloutReports.refresh(onlineNames());
             return ok(opinionsOfMe(onlineNames().map(giverNamed), nara));
           },
         }),
@@ -211,7 +211,7 @@ export const ownCloutService = builtInService({
           takes: [gridNames, gridNames],
           sends: false,
           async run(givers: string[], subjects: string[]) {
-            await reports.refresh(givers);
+            await cloutReports.refresh(givers);
             updateSoon();
             const rows = givers.map(giverNamed).map((giver) => ({
               name: giver.name,
@@ -238,7 +238,7 @@ export const ownCloutService = builtInService({
        * if there is one, and otherwise an estimate, or 0.
        */
       async opinionOf(name: string): Promise<number> {
-        await reports.refresh([name]);
+        await cloutReports.refresh([name]);
         return opinionsOfMe([giverNamed(name)], nara)[0]?.points ?? 0;
       },
       stop() {

@@ -18,8 +18,8 @@ import {
 import type { OnlineState } from "../../../nara/identity/appearance.ts";
 import { isLivenessEvidence, livenessTtlMs, unknownLife } from "../../../nara/life/evidence.ts";
 import { foldLife } from "../../../nara/life/fold.ts";
+import { startClaimsIn, toLifeReports } from "../../../nara/life/life-reports.ts";
 import { foldInput, type Life, type LifeInput, lifeFrom } from "../../../nara/life/lives.ts";
-import { startClaimsIn, toReports } from "../../../nara/life/read-reports.ts";
 import {
   replacedUntilMs,
   retainedPeriods,
@@ -150,7 +150,7 @@ function earlierInput(name: string, nowMs: number, { lives, clock }: Explanation
     ? uptimeBeforeS(retainedPeriods(name, all), totalUptimeS, secondsOf(clock.nowNs()))
     : 0;
   const events = all.filter(({ tsNs }) => msOf(tsNs) < nowMs);
-  const reports = toReports(events, {
+  const reports = toLifeReports(events, {
     name,
     firstSeenMs: nowMs,
     isOurs: !lives.mayBeGoNara(name),

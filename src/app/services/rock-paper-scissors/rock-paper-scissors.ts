@@ -97,7 +97,7 @@ export const rockPaperScissorsService = service({
       if (isChallenger) score[outcome === "forfeited" ? "won" : outcome] += 1;
       const played: GameResult = { name, mine, theirs, outcome };
       nara.viewChanged();
-      feed.report({ type: "game", actor: name, game: played, isPlayedByUser: isChallenger });
+      feed.record({ type: "game", actor: name, game: played, isPlayedByUser: isChallenger });
       return played;
     };
 

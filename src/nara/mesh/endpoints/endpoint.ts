@@ -147,7 +147,7 @@ export interface EndpointDeps extends Pick<Ports, "sharing" | "onRequestError"> 
   /** Returns all naras that this nara knows, the most trusted first. */
   acquaintances(): readonly Acquaintance[];
   /**
-   * Reports that a peer has sent a zine or event of its own, which shows that the peer is online.
+   * Records that a peer has sent a zine or event of its own, which shows that the peer is online.
    *
    * @param atS when the zine or event was created, in Unix seconds by the sender's clock; at most
    *   60 s in the future

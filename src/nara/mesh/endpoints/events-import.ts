@@ -136,7 +136,7 @@ function createImportHandler(deps: EndpointDeps): PublicEndpoint["handle"] {
       if (reason === "unknown_sender" || isSuspicious(reason)) warnings += count;
     }
     const unproved = countUnprovedCheckpoints((reason) => dropped.get(reason));
-    return reportResponse(200, {
+    return resultResponse(200, {
       success: true,
       imported: added,
       duplicates: dropped.get("duplicate") ?? 0,
@@ -160,13 +160,13 @@ const batchUnitsPerMinute = (2 * maxBatchBytes) / maxFrameBytes;
  */
 const maxOwnersRequests = 1_000;
 
-type Report = Parameters<(typeof importResponse)["print"]>[0];
+type ImportResult = Parameters<(typeof importResponse)["print"]>[0];
 
 const errorResponse = (status: 400 | 403, error: string): MeshResponse =>
-  reportResponse(status, { success: false, imported: 0, duplicates: 0, warnings: 0, error });
+  resultResponse(status, { success: false, imported: 0, duplicates: 0, warnings: 0, error });
 
-const reportResponse = (status: number, report: Report): MeshResponse =>
-  goJsonResponse(importResponse, report, { status, contentType: "application/json" });
+const resultResponse = (status: number, result: ImportResult): MeshResponse =>
+  goJsonResponse(importResponse, result, { status, contentType: "application/json" });
 
 /**
  * The parsed body of `POST /api/events/import`: saved events, signed with the key that is derived

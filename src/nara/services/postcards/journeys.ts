@@ -68,7 +68,7 @@ export interface Journeys {
   start(card: Postcard, sentAtMs: number): void;
   markTaken(id: string, takenBy: string): void;
   /**
-   * Records that the nara `by` has reported forwarding a postcard of this nara. Such a report
+   * Records that the nara `by` has reported forwarding a postcard of this nara. Such a notice
    * does not identify the postcard, so it is used only while exactly one postcard is in transit.
    * Returns whether anything changed.
    */

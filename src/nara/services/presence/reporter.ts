@@ -16,15 +16,15 @@ import { newSyncEvent, type SyncEvent, targetOf } from "../../events/sync-event.
 import { missingConfirmation, missingCorrection } from "../../life/corrections.ts";
 import { livenessTtlMs, type Stretch, witnessedStretches } from "../../life/evidence.ts";
 import type { LifeChange } from "../../life/fold.ts";
+import { isRefuted, toStatusChange } from "../../life/life-reports.ts";
 import { foldInput, settleMs } from "../../life/lives.ts";
 import { isWithin, type OfflineInterval } from "../../life/offline-tracker.ts";
-import { isRefuted, toStatusChange } from "../../life/read-reports.ts";
 import {
   type MissingReport,
   missingChange,
   missingRestart,
   missingStart,
-  type Reports,
+  type ReportEvents,
   reportsAbout,
   reportsInLedger,
 } from "../../life/reports.ts";
@@ -166,7 +166,7 @@ export function createReporter(nara: ServiceContext) {
         missingConfirmation(record, reports.observations, me.name)
       );
     };
-    const change = (known: Reports): MissingReport | undefined => {
+    const change = (known: ReportEvents): MissingReport | undefined => {
       const found = missingChange(life, known, reportsOutages, unknownTimes);
       if (found === undefined || isOutdated(found)) return undefined;
       if (!isStandalone || isGoNara) return found;

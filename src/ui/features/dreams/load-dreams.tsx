@@ -33,7 +33,7 @@ const recordNeighboursIntervalMs = 15_000;
  * the nara to record its neighbours. Runs until the calling component is unmounted. Request errors
  * are ignored, because the page has a general notice for storage failures.
  */
-export function reportVisits(): void {
+export function recordVisits(): void {
   const { client, now } = usePage();
   const isVisible = createPageVisibility(document);
   // A visit begins when the page becomes visible or the nara restarts. Passing midnight with the

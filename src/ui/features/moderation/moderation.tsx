@@ -4,14 +4,14 @@
  */
 import { useLocation } from "@solidjs/router";
 import { createResource, createSignal, Match, type ParentProps, Show, Switch } from "solid-js";
-import type { ReportSelection } from "../../../app/services/abuse-reports.ts";
+import type { AbuseReportSelection } from "../../../app/services/abuse-reports.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { findBlocked, relationTo } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { Link, LinkButton } from "../../navigation/navigation.tsx";
-import { isReportable, type ReportSubject } from "./reportable.ts";
+import { type AbuseReportSubject, isReportable } from "./reportable.ts";
 import "./moderation.css";
 
 /**
@@ -75,14 +75,14 @@ export const UnreachableNotice = (props: { readonly nara: NamedKey }) => {
   );
 };
 
-function useReportable(): (subject: ReportSubject) => boolean {
+function useReportable(): (subject: AbuseReportSubject) => boolean {
   const { client, distantResident } = usePage();
   return (subject) =>
     isReportable(subject, [client.view.neighbours, distantResident() ?? []].flat());
 }
 
 /** A link to the report dialog. Renders nothing for a resident, or if the server takes no reports. */
-export const ReportProfileLink = (props: { readonly nara: NamedKey }) => {
+export const AbuseReportProfileLink = (props: { readonly nara: NamedKey }) => {
   const { client, catalogue } = usePage();
   const canReport = useReportable();
   return (
@@ -100,7 +100,7 @@ export const ReportProfileLink = (props: { readonly nara: NamedKey }) => {
  * @param props.item identifies the letter or the postcard
  */
 export const FlagLink = (props: {
-  readonly nara: ReportSubject;
+  readonly nara: AbuseReportSubject;
   readonly item:
     | { readonly letter: string }
     | { readonly postcard: string; readonly folded?: "yes" };
@@ -131,7 +131,7 @@ const toSearch = ({ key }: NamedKey, item?: Record<string, string>): string =>
   `?${new URLSearchParams({ key, ...item })}`;
 
 interface ReportableItem {
-  readonly selection: ReportSelection;
+  readonly selection: AbuseReportSelection;
   /** The text to quote in the form, if any. */
   readonly text?: string | undefined;
 }
@@ -144,7 +144,7 @@ interface ReportableItem {
  * - `folded`: present if the postcard is a stranger's and its text is collapsed. The form then does
  *   not quote the text.
  */
-export const ReportSheet = (props: { readonly name: string }) => {
+export const AbuseReportSheet = (props: { readonly name: string }) => {
   const { client, names } = usePage();
   const texts = useTexts("moderation");
   const query = new URLSearchParams(useLocation().search);
@@ -188,7 +188,7 @@ export const ReportSheet = (props: { readonly name: string }) => {
           </Show>
           <Show when={hasForm() && item.state === "ready"}>
             <Show when={item()} fallback={<p>{texts.gone}</p>}>
-              {(found) => <ReportForm nara={nara} item={found()} />}
+              {(found) => <AbuseReportForm nara={nara} item={found()} />}
             </Show>
           </Show>
           <section class="stack">
@@ -202,7 +202,7 @@ export const ReportSheet = (props: { readonly name: string }) => {
   );
 };
 
-const ReportForm = (props: { readonly nara: NamedKey; readonly item: ReportableItem }) => {
+const AbuseReportForm = (props: { readonly nara: NamedKey; readonly item: ReportableItem }) => {
   const { client } = usePage();
   const texts = useTexts("moderation");
   const feedback = createFeedback();

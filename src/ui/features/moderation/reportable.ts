@@ -3,7 +3,7 @@ import type { NeighbourView, PostcardSigner } from "../../../app/view/view.ts";
 import { isResident } from "../../naras/names.ts";
 
 /** The owner of a profile, the author of a letter, or the signer of a postcard. */
-export type ReportSubject = Pick<PostcardSigner, "name" | "key"> &
+export type AbuseReportSubject = Pick<PostcardSigner, "name" | "key"> &
   Partial<Pick<PostcardSigner, "role">>;
 
 interface PossibleResident extends Partial<Pick<NeighbourView, "character" | "isBootstrapPeer">> {
@@ -16,7 +16,7 @@ interface PossibleResident extends Partial<Pick<NeighbourView, "character" | "is
  * merely forwarded was written by someone else, and can therefore be reported.
  */
 export const isReportable = (
-  { name, key, role }: ReportSubject,
+  { name, key, role }: AbuseReportSubject,
   naras: readonly PossibleResident[],
 ): boolean =>
   role === "forwarder" ||

@@ -18,7 +18,7 @@ import { usePage } from "../../context/page-context.ts";
 import { minutesUntil } from "../../context/time.ts";
 import { iframePathOf } from "../../navigation/embedding.ts";
 import { Link } from "../../navigation/navigation.tsx";
-import { BlockButton, ReportProfileLink } from "../moderation/moderation.tsx";
+import { AbuseReportProfileLink, BlockButton } from "../moderation/moderation.tsx";
 
 interface NeighbourActionsProps {
   readonly name: string;
@@ -187,7 +187,7 @@ export const BlockAndRemove = (props: {
         }
       >
         <BlockButton nara={nara()}>
-          <ReportProfileLink nara={nara()} />
+          <AbuseReportProfileLink nara={nara()} />
           <Show when={props.friend}>
             <RemoveButton />
           </Show>

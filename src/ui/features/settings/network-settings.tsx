@@ -265,10 +265,8 @@ const EventsFile = () => {
     feedback.show(texts.imported(stored, dropped.duplicate ?? 0, rejected));
   };
   const rejections = () => {
-    const report = imported();
-    return report
-      ? countImportRejections(report).filter(({ reason }) => reason !== "duplicate")
-      : [];
+    const stats = imported();
+    return stats ? countImportRejections(stats).filter(({ reason }) => reason !== "duplicate") : [];
   };
   return (
     <Section title={texts.title} help={texts.introduction}>

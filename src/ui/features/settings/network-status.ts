@@ -2,7 +2,7 @@
 import type { DropCount, MeshView } from "../../../app/view/view.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { DropReason } from "../../../nara/base/drops.ts";
-import type { RestoreReport } from "../../../nara/sync/dump.ts";
+import type { RestoreStats } from "../../../nara/sync/dump.ts";
 import { narasPath } from "../../../shared/server-contract.ts";
 
 /**
@@ -33,7 +33,7 @@ export const webApiUrl = (address: string, origin: string): string =>
  * Counts the invalid lines and rejected events of an import by reason, the most frequent reason
  * first.
  */
-export function countImportRejections({ bad, dropped }: RestoreReport): readonly DropCount[] {
+export function countImportRejections({ bad, dropped }: RestoreStats): readonly DropCount[] {
   const counts = new Map<DropReason, number>();
   for (const [reason, count] of [...Object.entries(bad), ...Object.entries(dropped)]) {
     counts.set(reason as DropReason, (counts.get(reason as DropReason) ?? 0) + count);

@@ -14,7 +14,7 @@ import { useDisplay, useTexts } from "../../context/display-context.ts";
 import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
 import { categoryOf } from "../../features/network/log/log-items.ts";
 import { LogLine } from "../../features/network/log/log-list.tsx";
-import { describeReason, describeReport } from "../../features/network/log/log-wording.ts";
+import { describeReason, describeWithObserver } from "../../features/network/log/log-wording.ts";
 import { useLab } from "../base/lab-context.ts";
 import { formatRunTime } from "../base/run-time.ts";
 
@@ -57,7 +57,7 @@ export function useWording() {
 
   const describeEvent = (event: TracedEvent): Phrase => {
     // The log would call an unsigned event hearsay, but here it may be a forgery.
-    const sentence = describeReport(event, { texts, catalogue, names });
+    const sentence = describeWithObserver(event, { texts, catalogue, names });
     return event.isHearsay ? texts.claim(sentence) : sentence;
   };
   const describeEntry = (entry: JournalEntry): Line => {

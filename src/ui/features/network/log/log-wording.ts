@@ -34,13 +34,13 @@ export function describeItem(item: LogItem, wording: LogWording): Phrase {
       peer === undefined ? undefined : names.shownName(peer),
     );
   }
-  const sentence = describeReport(item.event, wording);
+  const sentence = describeWithObserver(item.event, wording);
   const doubts = { stored: texts.hearsay, ignored: texts.overheard, rejected: texts.claim };
   return item.event.isHearsay ? doubts[item.outcome](sentence) : sentence;
 }
 
 /** Describes an event, and names its observer unless a nara reports on itself. */
-export const describeReport = (
+export const describeWithObserver = (
   facts: EventFacts,
   { texts, catalogue: { events }, names }: Pick<LogWording, "texts" | "catalogue" | "names">,
 ): Phrase =>

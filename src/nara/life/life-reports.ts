@@ -9,7 +9,7 @@ import { isSigned, type SyncEvent, type SyncEventOf } from "../events/sync-event
 import { type LifeReport, livenessTtlMs, maxSkewMs } from "./evidence.ts";
 import { onlineState, reportedRestarts, reportedStartS, reportsAbout } from "./reports.ts";
 
-export interface ReportRules {
+export interface LifeReportRules {
   /** The name of the nara that the events are about. */
   readonly name: string;
   /** The time of the observer's first evidence about the nara, in Unix milliseconds. */
@@ -21,15 +21,18 @@ export interface ReportRules {
 }
 
 /**
- * Converts events to reports, in no particular order.
+ * Converts events to life reports, in no particular order.
  *
  * @param events The nara's own events, and the trusted events about it, in order of arrival.
  */
-export function toReports(events: readonly SyncEvent[], rules: ReportRules): LifeReport[] {
-  return [...events.flatMap((event) => toReport(event, rules) ?? []), ...goReports(events, rules)];
+export function toLifeReports(events: readonly SyncEvent[], rules: LifeReportRules): LifeReport[] {
+  return [
+    ...events.flatMap((event) => toLifeReport(event, rules) ?? []),
+    ...goLifeReports(events, rules),
+  ];
 }
 
-function toReport(event: SyncEvent, rules: ReportRules): LifeReport | undefined {
+function toLifeReport(event: SyncEvent, rules: LifeReportRules): LifeReport | undefined {
   const { id, kind, payload, tsNs } = event;
   const atMs = msOf(tsNs);
   const report = { kind: "report", id, atMs } as const;
@@ -42,7 +45,7 @@ function toReport(event: SyncEvent, rules: ReportRules): LifeReport | undefined 
       if (payload.From !== rules.name || isReconnect(tsNs) || !rules.believesHeyThere(atMs)) return;
       return { ...report, type: kind, online: "ONLINE", isOwnWord: true };
     case "checkpoint":
-      return checkpointReport(event, rules);
+      return checkpointLifeReport(event, rules);
     case "observation":
       if (payload.type !== "restart") return toStatusChange(event);
       if (!isSigned(event)) return undefined;
@@ -58,7 +61,7 @@ function toReport(event: SyncEvent, rules: ReportRules): LifeReport | undefined 
   }
 }
 
-/** Converts an observation to a report. Returns undefined unless it is a status change. */
+/** Converts an observation to a life report. Returns undefined unless it is a status change. */
 export function toStatusChange({
   id,
   tsNs,
@@ -81,9 +84,9 @@ export function toStatusChange({
 export const isSignedBySubject = ({ payload }: SyncEventOf<"checkpoint">): boolean =>
   signersOf(payload).has(payload.subject_id);
 
-function checkpointReport(
+function checkpointLifeReport(
   event: SyncEventOf<"checkpoint">,
-  rules: ReportRules,
+  rules: LifeReportRules,
 ): LifeReport | undefined {
   const { subject, as_of_time, observation } = event.payload;
   // A checkpoint's time has a resolution of one second, and it covers that whole second.
@@ -106,7 +109,7 @@ function checkpointReport(
  * also take every return from MISSING for a restart, so their count is ignored for one of our naras,
  * whose hey_theres tell a start from a reconnect.
  */
-function goReports(events: readonly SyncEvent[], rules: ReportRules): LifeReport[] {
+function goLifeReports(events: readonly SyncEvent[], rules: LifeReportRules): LifeReport[] {
   const { name, firstSeenMs, isOurs = false } = rules;
   const unsigned = reportsAbout(
     name,

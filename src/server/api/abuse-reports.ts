@@ -26,7 +26,7 @@ import { encodeJson, type Store } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
 import { type ApiHandlers, toWriteResponse } from "./handler.ts";
 
-export interface ReportDeps
+export interface AbuseReportDeps
   extends Pick<NameRegistry, "ownerOf">,
     Pick<ServerContext, "clock" | "log"> {
   readonly store: Store;
@@ -34,7 +34,7 @@ export interface ReportDeps
 }
 
 const naraSchema = v.object({ name: v.string(), key: v.string() });
-export const reportSchema = v.object({
+export const abuseReportSchema = v.object({
   atMs: v.number(),
   type: v.picklist(["letter", "postcard", "profile"]),
   reporter: naraSchema,
@@ -53,12 +53,12 @@ export const reportSchema = v.object({
   text: v.string(),
   comment: v.string(),
 });
-export type AbuseReport = v.InferOutput<typeof reportSchema>;
+export type AbuseReport = v.InferOutput<typeof abuseReportSchema>;
 
-type ReportRequest = ApiParams<"report.send">;
+type AbuseReportRequest = ApiParams<"report.send">;
 type VerifiedItem = Pick<AbuseReport, "text" | "proof">;
 
-export function createReportHandlers(deps: ReportDeps): ApiHandlers<"report.send"> {
+export function createAbuseReportHandlers(deps: AbuseReportDeps): ApiHandlers<"report.send"> {
   const table = deps.store.table(tables.reports);
   return {
     async "report.send"(request, { name, key, quota, mayRequest }) {
@@ -100,9 +100,9 @@ export function createReportHandlers(deps: ReportDeps): ApiHandlers<"report.send
  * malformed.
  */
 async function verifyItem(
-  { reported, item }: ReportRequest,
+  { reported, item }: AbuseReportRequest,
   reporterKey: string,
-  crypto: ReportDeps["crypto"],
+  crypto: AbuseReportDeps["crypto"],
 ): Promise<VerifiedItem | undefined> {
   if (item.type === "profile") return { text: item.nickname, proof: "none" };
   if (item.type === "letter") {
