@@ -12,7 +12,7 @@ const globalSetup = ["tests/e2e/support/build-if-needed.ts"];
 
 /** Tests that simulate whole networks, in virtual time. */
 const networkTests = [
-  "{tests/attacks,tests/networks,src/lab/run}/*.test.ts",
+  "{tests/attacks,tests/networks,src/lab/run}/**/*.test.ts",
   "src/lab/experiments.test.ts",
   "src/library/{custom-services,nara-events,stored-events,testing}.test.ts",
   "tests/properties/consistent-life.test.ts",
@@ -20,9 +20,9 @@ const networkTests = [
 ];
 const slowNetworkTests = `{tests/attacks,tests/networks,tests/sim,src/lab}/${slowTests}`;
 /** Network tests that measure the heap, and therefore need a process of their own. */
-const heapTests = "tests/*/{full-stores,hostile-plaza,mesh-memory}.slow.test.ts";
+const heapTests = "tests/**/{full-stores,hostile-plaza,mesh-memory}.slow.test.ts";
 const importRulesTest = "tests/import-rules.test.ts";
-const serverTests = "tests/server/*.test.ts";
+const serverTests = "tests/server/**/*.test.ts";
 const smokeTest = "tests/server/smoke.test.ts";
 
 const workerOptions = {

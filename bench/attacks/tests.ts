@@ -12,7 +12,7 @@ import { printMeasurement } from "../support/report.ts";
 export const maxPageLoadMs = 2_000;
 
 export async function reportAttackTests(isSmall: boolean): Promise<void> {
-  const files = readdirSync("tests/server")
+  const files = readdirSync("tests/server", { recursive: true, encoding: "utf8" })
     .filter((name) => name.endsWith(".test.ts"))
     .map((name) => `tests/server/${name}`)
     .filter((file) => readFileSync(file, "utf8").includes("support/bystander.ts"));

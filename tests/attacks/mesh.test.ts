@@ -1,6 +1,6 @@
 /**
  * Tests hostile responses from a known neighbour. Hostile requests are tested in
- * hostile-mesh.slow.test.ts, and attacks on the relay in tests/server/relay-attacks.slow.test.ts.
+ * hostile-mesh.slow.test.ts, and attacks on the relay in tests/server/relay/relay-attacks.slow.test.ts.
  */
 import { expect, test } from "vitest";
 import type { AppNara } from "../../src/app/app-nara.ts";

@@ -1,8 +1,8 @@
 /** Dreams and linked devices in Firefox and WebKit, which take too long for journeys.spec.ts. */
 import { expect } from "@playwright/test";
-import { startChromium } from "./engines/chromium.ts";
-import type { Tab } from "./engines/engine.ts";
-import { startFirefox } from "./engines/firefox.ts";
+import { startChromium } from "./support/engines/chromium.ts";
+import type { Tab } from "./support/engines/engine.ts";
+import { startFirefox } from "./support/engines/firefox.ts";
 import {
   click,
   expectInDialog,
@@ -14,8 +14,8 @@ import {
   saveScreenshot,
   sendLetter,
   textOf,
-} from "./engines/tab-actions.ts";
-import { startWebKit } from "./engines/webkit.ts";
+} from "./support/engines/tab-actions.ts";
+import { startWebKit } from "./support/engines/webkit.ts";
 import { startServer } from "./support/server.ts";
 import { test } from "./support/test.ts";
 

@@ -2,9 +2,9 @@
 
 import { expect } from "@playwright/test";
 import { naraSnippet, villageSnippet } from "../../src/ui/navigation/embedding.ts";
-import { embedFrame, type Tab } from "./engines/engine.ts";
-import { engineNames, test } from "./engines/journey.ts";
-import { expectNoOverflow } from "./engines/overflow.ts";
+import { embedFrame, type Tab } from "./support/engines/engine.ts";
+import { engineNames, test } from "./support/engines/journey.ts";
+import { expectNoOverflow } from "./support/engines/overflow.ts";
 import {
   click,
   expectInDialog,
@@ -16,7 +16,7 @@ import {
   read,
   sendLetter,
   textOf,
-} from "./engines/tab-actions.ts";
+} from "./support/engines/tab-actions.ts";
 import { readyStepButton } from "./support/lab-page.ts";
 
 for (const engineName of engineNames) {

@@ -1,0 +1,133 @@
+/** What Home shows to a user who returns after an absence. */
+import { expect, type Page } from "@playwright/test";
+import { scene as sceneTexts } from "../../../src/locales/en/scene.ts";
+import { axeViolationsOf } from "../support/axe.ts";
+import { skipNamePrompt, visit } from "../support/nara-page.ts";
+import { startServer, type TestServer } from "../support/server.ts";
+import { findSoul, storeSoul } from "../support/souls.ts";
+import { test } from "../support/test.ts";
+import { doubleTextSize } from "../support/text-size.ts";
+
+/** Each test has its own server, so that its nara does not meet the nara of another test. */
+let server: TestServer;
+
+// Use a soul with low chill, because a very chill nara does not store every tease.
+const soul = findSoul("guest-1", ({ chill }) => chill < 50);
+
+test.beforeEach(async ({ page }) => {
+  server = await startServer("--residents", "3", "--passive-residents");
+  await storeSoul(page, server.url, soul);
+});
+
+test.afterEach(() => server.stop());
+
+/**
+ * Runs in the page. Sets the clock six minutes back while the page is hidden, so that a brief
+ * hiding looks like a six-minute absence.
+ */
+const prepareClock = (): void => {
+  const { now } = Date;
+  Date.now = () => now() - (document.visibilityState === "hidden" ? 360_000 : 0);
+};
+
+/**
+ * Runs in the page. Sets `data-watches-absence` once the lazily loaded code that detects absences
+ * is ready. That code is recognised by its `visibilitychange` listener, the only one in the capture
+ * phase.
+ */
+const markWhenAbsenceIsWatched = (): void => {
+  const add = document.addEventListener.bind(document);
+  document.addEventListener = (...[type, listener, options]: Parameters<typeof add>): void => {
+    add(type, listener, options);
+    if (type === "visibilitychange" && typeof options === "object" && options.capture)
+      document.documentElement.dataset.watchesAbsence = "";
+  };
+};
+
+const returnAfterHiding = (page: Page): Promise<void> =>
+  page.evaluate(() => {
+    const show = (value: DocumentVisibilityState): void => {
+      Object.defineProperty(document, "visibilityState", { value, configurable: true });
+      document.dispatchEvent(new Event("visibilitychange"));
+    };
+    show("hidden");
+    show("visible");
+  });
+
+/** Starts recording speech bubbles, and returns a function that resolves to their texts so far. */
+async function recordSpeech(page: Page): Promise<() => Promise<string[]>> {
+  const speech = await page.locator(".things").evaluateHandle((things) => {
+    const words: string[] = [];
+    new MutationObserver((changes) => {
+      for (const { addedNodes } of changes)
+        for (const node of addedNodes) words.push(node.textContent ?? "");
+    }).observe(things, { childList: true });
+    return words;
+  });
+  return () => speech.jsonValue();
+}
+
+test("a returning user is greeted, and sees on Home what happened during the absence", async ({
+  page,
+}) => {
+  await page.addInitScript(prepareClock);
+  await page.addInitScript(markWhenAbsenceIsWatched);
+  await visit(page, server.url);
+  await skipNamePrompt(page);
+  // A resident teases every newcomer.
+  const tease = page
+    .getByRole("region", { name: "Diary" })
+    .getByRole("link", { name: "teases you" })
+    .first();
+  await expect(tease).toBeVisible({ timeout: 40_000 });
+  await expect(tease).not.toContainText("while you were away");
+  await expect(page.locator("html")).toHaveAttribute("data-watches-absence");
+  const speech = await recordSpeech(page);
+  await returnAfterHiding(page);
+  await expect(tease).toContainText("while you were away");
+  for (const size of [
+    { width: 1280, height: 800 },
+    { width: 390, height: 844 },
+  ]) {
+    await page.setViewportSize(size);
+    await expect(tease).toBeInViewport({ ratio: 1 });
+    expect(await page.evaluate(() => window.scrollY)).toBe(0);
+  }
+  const greetings = Object.values(sceneTexts.spoken.return).flat();
+  await expect
+    .poll(async () => (await speech()).some((text) => greetings.includes(text)))
+    .toBe(true);
+  await expect(page.getByRole("region", { name: "Diary" })).toContainText("you wave at");
+  expect(await axeViolationsOf(page)).toEqual([]);
+});
+
+test("Home promises a sprout for tomorrow, and shows it on the next day", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const noon = new Date().setHours(12);
+  await page.clock.setFixedTime(noon);
+  await visit(page, server.url);
+  await expect(page.getByText("This is your nara.")).toBeVisible();
+  await page.getByRole("button", { name: /^Pat / }).click();
+  await expect(page.getByText("It sprouts tomorrow.")).toBeInViewport({ ratio: 1 });
+  expect(await axeViolationsOf(page)).toEqual([]);
+  await page.clock.setFixedTime(noon + 86_400_000);
+  await expect(page.getByText("A sprout!")).toBeInViewport({ ratio: 1 });
+});
+
+test("at 200 % text size, a phone shows the joke of a tease, and the stamp button above the navigation", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await doubleTextSize(page);
+  await visit(page, server.url);
+  // A resident teases every newcomer.
+  const joke = page.locator(".diary li", { hasText: "teases you" }).first();
+  await expect(joke.getByText(/“.+”/)).toBeVisible({ timeout: 60_000 });
+  // The button appears because a resident sends a postcard to every new nara.
+  const button = await page
+    .getByRole("link", { name: "Send a stamp" })
+    .boundingBox({ timeout: 60_000 });
+  const tab = await page.getByRole("link", { name: "Home", exact: true }).boundingBox();
+  expect(button!.y + button!.height).toBeLessThanOrEqual(tab!.y);
+  expect(await axeViolationsOf(page)).toEqual([]);
+});

@@ -1,0 +1,59 @@
+/** Two friends exchange letters and challenges, and the page announces each of them. */
+import { expect } from "@playwright/test";
+import { newPhone, sendCommand } from "../support/commands.ts";
+import { naraNameOn, navigateTo, openView, timeline } from "../support/nara-page.ts";
+import { serverForAllTests } from "../support/shared-server.ts";
+import { test } from "../support/test.ts";
+
+const server = serverForAllTests("--residents", "1", "--passive-residents");
+
+test("a letter reaches a friend, and its draft survives a failed save", { tag: "@smoke" }, async ({
+  browser,
+}) => {
+  const [ana, ben] = [await newPhone(browser), await newPhone(browser)];
+  await ana.goto(`${server.url}/invite`);
+  await ben.goto(await ana.locator("input[readonly]").inputValue());
+  await ben.getByRole("button", { name: "Accept" }).click();
+  const letterField = ben.getByLabel("Your letter");
+  await letterField.fill("Dear Ana");
+  await ana.keyboard.press("Escape");
+
+  const cdp = await ben.context().newCDPSession(ben);
+  await cdp.send("Storage.clearDataForOrigin", { origin: server.url, storageTypes: "indexeddb" });
+  await ben.getByRole("button", { name: "Send letter" }).click();
+  await expect(ben.getByText("Couldn't save that")).toBeVisible();
+  await expect(letterField).toHaveValue("Dear Ana");
+
+  await sendCommand(ben, "storeAgain", []);
+  await ben.getByRole("button", { name: "Send letter" }).click();
+  await ana.getByRole("link", { name: "A letter from" }).click();
+  await ana.getByRole("button", { name: "Tap to open" }).click();
+  await expect(ana.locator(".letter-text")).toHaveText(["Dear Ana"]);
+  await expect(ben.locator(".letter")).toHaveText([/Dear Ana.*Delivered/]);
+});
+
+test("a friend's challenge has a card, a badge and a row in the inbox, until it is answered", async ({
+  browser,
+}) => {
+  const [ana, ben] = [await newPhone(browser), await newPhone(browser)];
+  await ana.goto(`${server.url}/invite`);
+  await ben.goto(await ana.locator("input[readonly]").inputValue());
+  await ben.getByRole("button", { name: "Accept" }).click();
+  await ben.getByLabel("Your letter").waitFor();
+  await ana.keyboard.press("Escape");
+  await openView(ben, `/nara/${await naraNameOn(ana)}/game`);
+  await ben.getByRole("button", { name: "Rock" }).click();
+
+  const card = ana.getByRole("link", { name: "A challenge from" });
+  await expect(card).toBeInViewport();
+  await expect(timeline(ana).filter({ hasText: "made a move" })).toHaveCount(0);
+  await expect(ana.locator("html")).toHaveAttribute("data-badge", "1");
+  await ana.getByRole("link", { name: "Post 1 challenge" }).click();
+  await expect(ana.locator(".pen-friends")).toContainText("A challenge: your turn");
+
+  await navigateTo(ana, "Home");
+  await card.click();
+  await ana.getByRole("button", { name: "Paper" }).click();
+  await expect(ana.locator("html")).toHaveAttribute("data-badge", "0");
+  await expect(ana.locator(".letter-card")).toHaveCount(0);
+});

@@ -1,0 +1,81 @@
+import { expect, type Page } from "@playwright/test";
+import { axeViolationsOf } from "../support/axe.ts";
+import { meshIsJoined } from "../support/joined-mesh.ts";
+import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
+import { listenToPlaza } from "../support/plaza-listener.ts";
+import { startServer } from "../support/server.ts";
+import { findSoul, storeSoul } from "../support/souls.ts";
+import { test } from "../support/test.ts";
+
+const residents = 5;
+
+/** Starts recording each distinct content of the clout card, in order. */
+const recordCard = (page: Page) =>
+  page.evaluateHandle(() => {
+    const samples: { points: string; note: string }[] = [];
+    const textOf = (part: string) => document.querySelector(`.clout-card ${part}`)?.textContent;
+    const sample = () => {
+      const [points, note] = [textOf("[data-clout]") ?? "", textOf(".clout-cause") ?? ""];
+      const last = samples.at(-1);
+      const isKnown = /\d/.test(points) || last !== undefined;
+      if (isKnown && (last?.points !== points || last.note !== note))
+        samples.push({ points, note });
+    };
+    sample();
+    new MutationObserver(sample).observe(document, {
+      subtree: true,
+      childList: true,
+      characterData: true,
+    });
+    return samples;
+  });
+
+test("clout survives closing the page, and the clout sheet shows the rank", async ({ page }) => {
+  const server = await startServer("--residents", String(residents), "--passive-residents");
+  const plaza = await listenToPlaza(server.plazaUrl);
+  try {
+    // Use a sociable soul, because a reserved nara awards no clout for postcards.
+    const soul = findSoul("guest-1", ({ sociability, chill }) => sociability > 50 && chill < 50);
+    await storeSoul(page, server.url, soul);
+    const name = await visitAfterBirth(page, server.url);
+    const card = page.getByRole("link", { name: /^Clout/ });
+    await expect(card).toContainText("0 so far, says your nara");
+    await meshIsJoined(server.url, plaza.messages, name);
+    await openView(page, "/post?text=hello");
+    await page.getByRole("button", { name: "Send" }).click();
+    await navigateTo(page, "Home");
+    await expect(card).toContainText("thanks to postcards");
+    const before = (await card.locator("[data-clout]").textContent()) ?? "";
+
+    await page.reload();
+    await expect(card.locator("[data-clout]")).toHaveText(before);
+    // In Chromium, the worker survives a quick reload. Leave the page until the nara has sent its
+    // chau, so that it restarts with an empty ledger.
+    await page.goto("about:blank");
+    await expect
+      .poll(() => plaza.messages().some(({ topic }) => topic.endsWith("/chau")))
+      .toBe(true);
+    await page.goto(server.url);
+    const samples = await recordCard(page);
+    // The card is busy while it shows the cached value.
+    await expect(card.locator("[aria-busy=false]")).toBeVisible({ timeout: 90_000 });
+    expect(await samples.jsonValue()).toEqual([
+      { points: before, note: expect.stringContaining("thanks to postcards") },
+    ]);
+
+    await card.click();
+    const ladder = page.getByRole("dialog", { name: "Clout" });
+    const rank = await ladder.getByText(/^You're \d+/).textContent();
+    const [, position = "", naras] = /(\d+)\w\w of (\d+)/.exec(rank ?? "") ?? [];
+    await expect(ladder.locator(".step")).toHaveCount(Number(naras));
+    const myStep = ladder.locator(".step").filter({ hasText: "(you)" });
+    await expect(myStep.locator(".step-place")).toHaveText(position);
+    await expect(myStep.locator("summary strong")).toHaveText(before);
+    await myStep.locator("summary").click();
+    await expect(myStep).toContainText(/thanks to postcards.*1 postcard/);
+    expect(await axeViolationsOf(page)).toEqual([]);
+  } finally {
+    await plaza.close();
+    await server.stop();
+  }
+});

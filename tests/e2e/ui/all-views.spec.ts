@@ -1,0 +1,16 @@
+/** Checks the main pages with axe. */
+import { expectNoAxeViolations } from "../support/axe.ts";
+import { firstNeighbourName, navigateTo, visit } from "../support/nara-page.ts";
+import { serverForAllTests } from "../support/shared-server.ts";
+import { test } from "../support/test.ts";
+
+const server = serverForAllTests("--residents", "3", "--passive-residents");
+
+test("axe finds no violation in any page", async ({ page }) => {
+  await visit(page, server.url);
+  await firstNeighbourName(page);
+  for (const name of ["Home", "Post", "Me", "Neighbours"]) {
+    await navigateTo(page, name);
+    await expectNoAxeViolations(page, name);
+  }
+});

@@ -1,0 +1,35 @@
+/** The lab without a server (docs/how-to/hosting.md). */
+import { expect } from "@playwright/test";
+import { finishFirstExperiment } from "../support/lab-page.ts";
+import { startStaticHost } from "../support/static-host.ts";
+import { test } from "../support/test.ts";
+
+test("an experiment runs under a subpath of a file server, without connections, and stores only its tick", async ({
+  page,
+  context,
+}) => {
+  const host = await startStaticHost("dist/page/lab", "/some/folder/");
+  const problems: string[] = [];
+  page.on("pageerror", ({ message }) => problems.push(message));
+  page.on("console", (line) => line.type() === "error" && problems.push(line.text()));
+  page.on("websocket", (socket) => problems.push(socket.url()));
+  page.on("request", (request) => {
+    if (request.url().replace(/assets\/[\w.-]+$/, "") !== host.url) problems.push(request.url());
+  });
+  await page.addInitScript(() => {
+    for (const name of ["SharedWorker", "sessionStorage", "caches"])
+      Object.defineProperty(window, name, { get: () => reportError(new Error(`used ${name}`)) });
+  });
+
+  await page.goto(host.url);
+  await finishFirstExperiment(page);
+  await page.goto(host.url);
+  await expect(page.getByRole("button", { name: "completed A rumour spreads" })).toBeVisible();
+
+  expect(problems).toEqual([]);
+  expect(await page.evaluate(() => Object.values(localStorage))).toEqual(["rumour"]);
+  expect(await context.cookies()).toEqual([]);
+  expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
+  await expect(page.evaluate(() => fetch("."))).rejects.toThrow("Failed to fetch");
+  host.stop();
+});

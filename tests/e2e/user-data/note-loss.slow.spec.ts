@@ -1,0 +1,72 @@
+/**
+ * The device stores the user's note even without confidants, and the page warns before a draft is
+ * lost (docs/explanation/events.md).
+ */
+import { type Browser, expect, type Page } from "@playwright/test";
+import { expectUnloadPrompt, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
+import { startServer, type TestServer } from "../support/server.ts";
+import { test } from "../support/test.ts";
+
+let server: TestServer;
+let name: string;
+
+test.beforeEach(async ({ page }) => {
+  server = await startServer("--residents", "0");
+  name = await visitAfterBirth(page, server.url);
+  await openView(page, "/notebook");
+  await page.getByLabel("Your note").fill("milk");
+});
+
+test.afterEach(() => server.stop());
+
+async function save(page: Page): Promise<void> {
+  await page.getByRole("button", { name: "Save" }).click();
+  await expect(page.getByText("Saved.", { exact: true })).toBeVisible();
+  await expect(page.getByText("Saved on this device")).toBeVisible();
+}
+
+async function moveToPhone(page: Page, browser: Browser): Promise<Page> {
+  const code = await page.locator(".link-code code").textContent();
+  const phone = await browser.newPage();
+  await phone.goto(`${server.url}/sign-in#${code?.replaceAll(" ", "")}`);
+  await phone.getByRole("button", { name: `Continue as ${shortName(name)}` }).click();
+  return phone;
+}
+
+async function openMove(page: Page): Promise<void> {
+  await page.keyboard.press("Escape");
+  await openView(page, "/settings");
+  await page.getByText("Add a device", { exact: true }).click();
+}
+
+test("a note without confidants persists until the next visit, and is then sent to new confidants", async ({
+  page,
+  browser,
+}) => {
+  await save(page);
+  const storageState = await page.context().storageState({ indexedDB: true });
+  await page.context().close();
+  await server.stop();
+  const port = new URL(server.url).port;
+  server = await startServer("--port", port, "--residents", "3");
+
+  const nextVisit = await browser.newPage({ storageState });
+  await nextVisit.goto(`${server.url}/notebook`);
+  await expect(nextVisit.getByLabel("Your note")).toHaveValue("milk");
+  await expect(nextVisit.getByText("Your note is safe")).toBeVisible({ timeout: 120_000 });
+});
+
+test("a note without confidants moves to another device, and a draft that stays behind can be copied", async ({
+  page,
+  browser,
+}) => {
+  await save(page);
+  await page.getByLabel("Your note").fill("milk and eggs");
+  await openMove(page);
+  const phone = await moveToPhone(page, browser);
+  await expect(phone.getByRole("heading", { name: shortName(name), level: 1 })).toBeVisible();
+  await openView(phone, "/notebook");
+  await expect(phone.getByLabel("Your note")).toHaveValue("milk");
+  await expect(page.getByLabel("Unsaved text from your notebook")).toHaveValue("milk and eggs");
+  await expectUnloadPrompt(page);
+});

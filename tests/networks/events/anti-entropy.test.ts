@@ -1,0 +1,164 @@
+/** Tests that events which no zine has delivered still reach everybody (promise 11). */
+import { expect, test } from "vitest";
+import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
+import { encodeBase64 } from "../../../src/nara/codec/base64.ts";
+import { fromUtf8 } from "../../../src/nara/codec/utf8.ts";
+import { heyTherePayload } from "../../../src/nara/events/presence.ts";
+import {
+  newSyncEvent,
+  type SyncEvent,
+  signSyncEvent,
+} from "../../../src/nara/events/sync-event.ts";
+import { createIdentity } from "../../../src/nara/identity/identity.ts";
+import { defaultPreferences } from "../../../src/nara/identity/preferences.ts";
+import { bindSoul } from "../../../src/nara/identity/soul.ts";
+import type { Nara } from "../../../src/nara/nara.ts";
+import { maxChanges } from "../../../src/nara/sync/changes.ts";
+import { testIdentityNamed } from "../../../src/nara/testing/mesh-nara.ts";
+import { storesSocial } from "../../../src/nara/trust/personality-filter.ts";
+import { createSimulatedCrypto } from "../../../src/simulation/simulated-crypto.ts";
+import { createNetwork, seedOf } from "../../support/network.ts";
+
+const crypto = createSimulatedCrypto();
+const hourMs = 3_600_000;
+
+/** Finds a soul that stores random teases, or one that ignores them if the name says "chill". */
+function soulOf(name: string) {
+  for (let index = 0; ; index++) {
+    const seed = `${index} ${name}`;
+    const { personality, soul } = createIdentity(bindSoul(seedOf(seed), name), name);
+    if (storesSocial(personality, "tease", "random") !== name.startsWith("chill"))
+      return { name, seed, publicKey: encodeBase64(crypto.keyPair(soul.seed).publicKey) };
+  }
+}
+
+async function startScene(residentNames: readonly string[], otherNames: readonly string[]) {
+  const network = createNetwork({ crypto, meshLatencyMs: 10, plazaLatencyMs: 10 });
+  const { clock } = network;
+  let devices = 0;
+  const join = (name: string): Nara =>
+    network.join(name, {
+      seed: soulOf(name).seed,
+      meshIp: `100.64.0.${++devices}`,
+      bootstrapPeers: residentNames.map(soulOf),
+      preferences: { ...defaultPreferences, teasesOthers: false },
+    });
+  const residents = residentNames.map(join);
+  const others = otherNames.map(join);
+  await clock.pass({ minutes: 3 });
+
+  /** Returns the hey_there and the teases of a nara that left before anybody else came. */
+  const eventsOf = (name: string, count = 1, ageMs = hourMs) => {
+    const author = testIdentityNamed(name, crypto);
+    const sign = (event: SyncEvent) => signSyncEvent(event, name, author.keyPair);
+    const atNs = clock.nowNs() - nsOfMs(ageMs);
+    const payload = { type: "tease", actor: name, target: otherNames[0]!, reason: "random" };
+    return {
+      author,
+      greeting: sign(newSyncEvent("hey-there", atNs, heyTherePayload({ ...author, meshIp: "" }))),
+      teases: Array.from({ length: count }, (_, index) =>
+        sign(newSyncEvent("social", atNs + nsOfMs(index), payload)),
+      ),
+    };
+  };
+  const add = (nara: Nara, events: readonly SyncEvent[]) =>
+    nara.runtime.ingestion.ingest(events, { path: "import", from: nara.name });
+  /** Gives one nara teases that are too old for any zine. */
+  const plant = async (holder: Nara, ...options: Parameters<typeof eventsOf>) => {
+    const { greeting, teases } = eventsOf(...options);
+    expect((await add(holder, [greeting, ...teases])).added).toBe(1 + teases.length);
+    return teases;
+  };
+  /** Returns the requests for events by id that are sent in the given time. */
+  const fetchesDuring = async (minutes: number) => {
+    const before = network.mesh.traffic.length;
+    await clock.pass({ minutes });
+    return network.mesh.traffic
+      .slice(before)
+      .map(({ request }) => fromUtf8(request.body))
+      .filter((body) => body.includes('"mode":"ids"'));
+  };
+  return { ...network, residents, others, join, eventsOf, add, plant, fetchesDuring };
+}
+
+const heldBy = ({ runtime }: Nara, events: readonly SyncEvent[]) =>
+  events.filter(({ id }) => runtime.ledger.has(id));
+
+test.each([
+  ["equal peers", []],
+  ["a village", ["chill-rita", "rosa", "ruth"]],
+  ["a village whose residents ignore them", ["chill-rita", "chill-rosa"]],
+])("in %s, old teases reach all who want them, and are then left alone", async (_, residents) => {
+  const scene = await startScene(residents, ["ana", "bob", "chill-cleo"]);
+  const all = [...scene.residents, ...scene.others];
+  const attentive = all.filter(({ name }) => !name.startsWith("chill"));
+  const teases: SyncEvent[] = [];
+  for (const nara of attentive) teases.push(...(await scene.plant(nara, `guest-of-${nara.name}`)));
+  await scene.clock.pass({ minutes: 25 });
+  for (const nara of all)
+    expect(heldBy(nara, teases), nara.name).toEqual(attentive.includes(nara) ? teases : []);
+  expect(await scene.fetchesDuring(12)).toEqual([]);
+  expect(scene.errors).toEqual([]);
+});
+
+test("a feed is read to its end, and again from its start after the peer has restarted", async () => {
+  const scene = await startScene([], ["ana", "bob"]);
+  const [ana, bob] = scene.others as [Nara, Nara];
+  const many = await scene.plant(bob, "guest", 2 * maxChanges + 1);
+  await scene.clock.pass({ minutes: 3 });
+  expect(heldBy(ana, many)).toHaveLength(many.length);
+  await Promise.all([bob.stop(), scene.clock.pass({ seconds: 10 })]);
+  const first = await scene.plant(scene.join("bob"), "other-guest");
+  await scene.clock.pass({ minutes: 5 });
+  expect(heldBy(ana, first)).toEqual(first);
+});
+
+test("a tease whose author's key arrives much later is not skipped", async () => {
+  const scene = await startScene([], ["ana", "bob"]);
+  const [ana, bob] = scene.others as [Nara, Nara];
+  const { author, greeting, teases } = scene.eventsOf("guest");
+  bob.runtime.keyring.pin(author.name, author.id, author.publicKey);
+  await scene.add(bob, teases);
+  await scene.clock.pass({ minutes: 10 });
+  expect(await scene.fetchesDuring(6)).toEqual([]);
+  expect(heldBy(ana, teases)).toEqual([]);
+  await scene.add(ana, [greeting]);
+  await scene.clock.pass({ minutes: 3 });
+  expect(heldBy(ana, teases)).toEqual(teases);
+});
+
+test("the events of an expired nara are not passed around", async () => {
+  const scene = await startScene([], ["ana", "bob"]);
+  const [ana, bob] = scene.others as [Nara, Nara];
+  const teases = await scene.plant(bob, "guest", 1, 100 * 24 * hourMs);
+  await scene.clock.pass({ minutes: 3 });
+  expect(heldBy(bob, teases)).toEqual(teases);
+  expect(heldBy(ana, teases)).toEqual([]);
+});
+
+test("a page starts from a window of the latest teases, however many authors they have", async () => {
+  const scene = await startScene(["rosa"], ["ana"]);
+  const teases: SyncEvent[] = [];
+  for (let index = 0; index < 150; index++)
+    teases.push(
+      ...(await scene.plant(scene.residents[0]!, `guest-${index}`, 4, hourMs - 10 * index)),
+    );
+  const page = scene.join("page");
+  await scene.clock.pass({ minutes: 10 });
+  expect(heldBy(page, teases).length).toBeLessThanOrEqual(maxChanges);
+  // The window also holds a few events about the naras that have just arrived.
+  expect(heldBy(page, teases.slice(-490))).toHaveLength(490);
+});
+
+test.each([
+  ["an equal peer", [], 5],
+  ["a page", ["rosa"], 3],
+])("%s has old events within seconds of its hey_there", async (_, residents, seconds) => {
+  const scene = await startScene(residents, ["ana"]);
+  const teases = await scene.plant(scene.residents[0] ?? scene.others[0]!, "guest");
+  const newcomer = scene.join("newcomer");
+  while (scene.published("nara/plaza/hey_there", "newcomer").length === 0)
+    await scene.clock.pass({ ms: 100 });
+  await scene.clock.pass({ seconds });
+  expect(heldBy(newcomer, teases)).toEqual(teases);
+});

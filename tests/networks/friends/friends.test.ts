@@ -1,0 +1,198 @@
+/**
+ * Tests how two users become friends, write letters and play, even if they are never online
+ * together (docs/explanation/friends.md).
+ */
+import { expect, test, vi } from "vitest";
+import type { AppNara } from "../../../src/app/app-nara.ts";
+import { createMemoryDevice } from "../../../src/app/testing/memory-device.ts";
+import { err } from "../../../src/nara/base/result.ts";
+import { unknownHost } from "../../../src/nara/identity/host.ts";
+import { startPostNetwork } from "../../support/post-network.ts";
+
+const friendOf = (nara: AppNara) => nara.view().friends.all[0];
+
+async function invitedAndAccepted() {
+  const network = await startPostNetwork();
+  const { open, close, done } = network;
+  const ana = await open("ana");
+  const { code } = await done(ana.invite());
+  await close(ana);
+  const ben = await open("ben");
+  await done(ben.acceptInvitation(code));
+  return {
+    ...network,
+    ben,
+    code,
+    anaKey: ana.runtime.me.publicKey,
+    benKey: ben.runtime.me.publicKey,
+  };
+}
+
+test("a letter is stored on the server, is delivered once, and gets a receipt", async () => {
+  const { open, close, done, ben, anaKey, benKey, errors } = await invitedAndAccepted();
+  await done(ben.writeLetter(anaKey, "Hello, Ana!"));
+  expect(friendOf(ben)).toMatchObject({
+    name: "ana",
+    standing: "invited",
+    lastLetter: { state: "sent" },
+  });
+  await close(ben);
+
+  const ana = await open("ana");
+  expect(ana.view().friends.unreadLetters).toBe(1);
+  expect(await done(ana.historyWith(benKey))).toMatchObject([
+    { type: "accept" },
+    { type: "letter", text: "Hello, Ana!", isMine: false },
+  ]);
+  await close(ana);
+
+  expect(friendOf(await open("ben"))).toMatchObject({
+    standing: "friend",
+    lastLetter: { state: "delivered" },
+  });
+  expect(errors).toEqual([]);
+});
+
+test("a conversation is paginated from its end, but always includes the first unread letter", async () => {
+  const { open, done, ben, anaKey, benKey } = await invitedAndAccepted();
+  const ana = await open("ana");
+  for (const text of ["1", "2", "3"]) await done(ben.writeLetter(anaKey, text));
+  await done(ben.playWithFriend(anaKey, "rock"));
+  expect(await done(ana.conversationWith(benKey, 2))).toMatchObject({
+    entries: [{ text: "1" }, { text: "2" }, { text: "3" }, { game: { state: "my turn" } }],
+    hasEarlier: false,
+  });
+  await done(ana.markRead(benKey, "letters"));
+  await done(ana.writeLetter(benKey, "4"));
+  await done(ana.playWithFriend(benKey, "paper"));
+  expect(await done(ana.conversationWith(benKey, 2))).toMatchObject({
+    entries: [{ text: "4" }, { game: { outcome: "won" }, score: { won: 1 } }],
+    hasEarlier: true,
+  });
+});
+
+test("a friend who is online gets a letter within seconds", async () => {
+  const { open, done, ben, anaKey } = await invitedAndAccepted();
+  const ana = await open("ana");
+  await done(ben.writeLetter(anaKey, "Are you there?"));
+  expect(friendOf(ana)?.unreadLetters).toBe(1);
+  expect(friendOf(ben)?.lastLetter?.state).toBe("delivered");
+});
+
+test("a short code shows the inviter's latest nickname, and a full code works too", async () => {
+  const { open, close, done, code } = await invitedAndAccepted();
+  expect(code).toMatch(/^ana\.[a-z0-9]{25}$/);
+  const ana = await open("ana");
+  await done(ana.setPreferences({ nickname: "Anita" }));
+  await close(ana);
+  const carl = await open("carl");
+  const full = await done(carl.inspectInvitation(code));
+  expect(full.from.nickname).toBe("Anita");
+  expect(await done(carl.acceptInvitation(full.code))).toMatchObject({ name: "ana" });
+});
+
+test("a withdrawn invitation is rejected, and creates no friendship", async () => {
+  const { open, done, during, code } = await invitedAndAccepted();
+  const carl = await open("carl");
+  const full = await done(carl.inspectInvitation(code));
+  await done((await open("ana")).dismissInvitation(code));
+  for (const [withdrawn, expected] of [
+    [code, "unknown-invitation"],
+    [full.code, "withdrawn-invitation"],
+  ] as const)
+    expect(await during(carl.acceptInvitation(withdrawn))).toMatchObject({
+      error: { code: expected },
+    });
+  expect(carl.view().friends.all).toEqual([]);
+});
+
+test("two neighbours can send and accept a friend request without a mail server", async () => {
+  const { open, done } = await startPostNetwork();
+  const inBrowser = {
+    bootstrapPeers: [],
+    server: undefined,
+    host: { ...unknownHost, badges: { ...unknownHost.badges, browser: true } },
+  };
+  const [ana, ben] = [await open("ana", inBrowser), await open("ben", inBrowser)];
+  await done(ana.sendFriendRequest("ben"));
+  await done(ben.acceptInvitation(ben.view().friends.requests[0]?.code ?? ""));
+  await done(ana.greetFriend(ben.runtime.me.publicKey, "wave"));
+  expect(ben.view().friends).toMatchObject({
+    mailbox: "none",
+    requests: [],
+    news: [{ type: "wave" }],
+  });
+  expect(friendOf(ben)?.standing).toBe("friend");
+  await expect(done(ana.sendFriendRequest("resident-0"))).rejects.toThrow("not-a-user");
+});
+
+test("the order of a conversation does not depend on clock skew", async () => {
+  const { open, done, connectionOf, clock, ben, anaKey, benKey } = await invitedAndAccepted();
+  const ana = await open("ana", { clockSkewMs: 3_600_000 });
+  for (const number of [1, 3, 5]) {
+    if (number === 3) connectionOf(ana).disconnect();
+    await done(ana.writeLetter(benKey, String(number)));
+    await connectionOf(ana).connect();
+    await clock.pass({ seconds: 2 });
+    await done(ben.writeLetter(anaKey, String(number + 1)));
+  }
+  for (const letters of [ana.historyWith(benKey), ben.historyWith(anaKey)])
+    expect((await done(letters)).map(({ text }) => text).join("")).toBe("123456");
+});
+
+test("after a friendship is renewed, new letters sort last for the friend who still has the old ones", async () => {
+  const { open, done, connectionOf, clock, ben, anaKey, benKey } = await invitedAndAccepted();
+  const ana = await open("ana");
+  for (const text of ["1", "2", "3"]) await done(ben.writeLetter(anaKey, text));
+  await done(ana.removeFriend(benKey));
+  const { code } = await done(ben.invite());
+  connectionOf(ben).disconnect();
+  await done(ana.acceptInvitation(code));
+  await done(ana.writeLetter(benKey, "4"));
+  await connectionOf(ben).connect();
+  await clock.pass({ seconds: 2 });
+  expect(friendOf(ben)?.lastLetter?.text).toBe("4");
+});
+
+test("a rejected letter is not resent until the friendship is renewed", async () => {
+  const { open, done, connectionOf, clock, ben, anaKey, benKey } = await invitedAndAccepted();
+  const ana = await open("ana");
+  await done(ana.removeFriend(benKey));
+  await done(ben.writeLetter(anaKey, "Hello?"));
+  const requests = vi.spyOn(connectionOf(ben), "request");
+  await clock.sleep({ hours: 2 });
+  await clock.pass({ minutes: 1 });
+  expect(requests).not.toHaveBeenCalledWith("mail.send", expect.anything());
+  await done(ana.acceptInvitation((await done(ben.invite())).code));
+  expect(friendOf(ben)?.lastLetter?.state).toBe("delivered");
+});
+
+test("a mailbox update that exceeds the quota is reported", async () => {
+  const { open, done } = await startPostNetwork();
+  const ana = await open("ana", {
+    wrapServer: (server) => ({
+      ...server,
+      request: async (method, params) =>
+        method === "mailbox.update" ? err("quota") : server.request(method, params),
+    }),
+  });
+  await expect(done(ana.invite())).rejects.toThrow("server-full");
+  expect(ana.view().friends).toMatchObject({ mailbox: "full", invitations: [] });
+});
+
+test("contacts that are temporarily unreadable are not overwritten, and reappear", async () => {
+  const { open, close, done, during, code } = await invitedAndAccepted();
+  const device = createMemoryDevice();
+  const carl = await open("carl", { deviceStore: device });
+  await done(carl.acceptInvitation(code));
+  await close(carl);
+  let isBroken = true;
+  const list = (prefix: string) => (isBroken ? Promise.reject("broken") : device.list(prefix));
+  const reopened = await open("carl", { deviceStore: { ...device, list } });
+  expect(await during(reopened.invite())).toMatchObject({
+    error: expect.objectContaining({ code: "read-failed" }),
+  });
+  isBroken = false;
+  await done(reopened.invite());
+  expect(friendOf(reopened)?.name).toBe("ana");
+});

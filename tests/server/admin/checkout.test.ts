@@ -1,0 +1,103 @@
+/** Tests the README's commands in checkouts that were made with other tools and settings. */
+import { execFileSync, spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { delimiter, dirname, join, resolve } from "node:path";
+import { expect, test } from "vitest";
+import { foldersForFile } from "../support/fixtures.ts";
+
+const newFolder = foldersForFile();
+
+function copyToNewFolder(...paths: readonly string[]): string {
+  const folder = join(newFolder(), "my projects");
+  for (const path of paths) cpSync(path, join(folder, path), { recursive: true });
+  return folder;
+}
+
+test("core.autocrlf changes no source, script, fixture or image", () => {
+  const files = [
+    "src/server/main.ts",
+    ".ci/run",
+    "tests/fixtures/v0/passkey.json",
+    "public/install/icon-192.png",
+  ];
+  const cwd = copyToNewFolder(".gitattributes", ...files);
+  // In a Git hook, the inherited environment would select this project's repository.
+  const env = { PATH: process.env.PATH };
+  const git = (...args: string[]) =>
+    execFileSync("git", ["-c", "core.autocrlf=true", ...args], { cwd, env, stdio: "pipe" });
+  git("init");
+  git("add", ".");
+  for (const file of files) rmSync(join(cwd, file));
+  git("checkout", ".");
+  const isChanged = (file: string) => !readFileSync(join(cwd, file)).equals(readFileSync(file));
+  expect(files.filter(isChanged)).toEqual([]);
+});
+
+test.for(["start", "test", "build"])(
+  "without the development dependencies, npm run %s says how to install them",
+  (script) => {
+    const cwd = copyToNewFolder("package.json", "scripts", "public");
+    mkdirSync(join(cwd, "src"));
+    const { status, stderr } = spawnSync("npm", ["run", script], { cwd, encoding: "utf8" });
+    expect(stderr).toContain('Run "npm install --include=dev"');
+    expect(status).toBe(1);
+  },
+);
+
+function writeFiles(folder: string, files: Readonly<Record<string, string>>): void {
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text, { mode: 0o755 });
+  }
+}
+
+test("the style check covers the project's files, but not those of the user or their editor", () => {
+  const cwd = copyToNewFolder("biome.json", "package.json");
+  symlinkSync(resolve("node_modules"), join(cwd, "node_modules"));
+  const check = () => spawnSync("node_modules/.bin/biome", ["check"], { cwd }).status;
+  writeFiles(cwd, {
+    "try.mjs": "let a=1",
+    "nara.json": '{"port":1}',
+    ".vscode/settings.json": '{"a":1}',
+    "examples/.nara/identity.json": '{"a":1}',
+    "another-project/biome.json": "{}",
+  });
+  expect(check()).toBe(0);
+  writeFiles(cwd, { "src/new.ts": "let a=1" });
+  expect(check()).toBe(1);
+});
+
+test("if a check fails, npm test still runs the tests, and then fails", () => {
+  const cwd = copyToNewFolder("scripts");
+  writeFiles(cwd, {
+    "node_modules/vite/package.json": "{}",
+    "scripts/build-if-needed.mjs": "",
+    "bin/npm": "exit 1",
+    "bin/vitest": 'test -z "$NARA_TAB_PLAZA"',
+    "bin/playwright": "exit 0",
+  });
+  const env = { PATH: `bin${delimiter}${process.env.PATH}`, NARA_TAB_PLAZA: "mqtt://mine" };
+  const { status, stdout } = spawnSync(process.execPath, ["scripts/test.mjs"], { cwd, env });
+  expect(String(stdout)).toMatch(/Checks +FAILED.*server +passed.*Browser tests +passed/s);
+  expect(status).toBe(1);
+});
+
+test("Biome has an exact version, because its rules change and pnpm ignores package-lock.json", () => {
+  const { devDependencies } = JSON.parse(readFileSync("package.json", "utf8"));
+  expect(devDependencies["@biomejs/biome"]).toMatch(/^\d+\.\d+\.\d+$/);
+});
+
+test("mqtt has an exact version, because a newer one may call a method that our stream lacks", () => {
+  const { dependencies } = JSON.parse(readFileSync("package.json", "utf8"));
+  expect(dependencies.mqtt).toMatch(/^\d+\.\d+\.\d+$/);
+});
+
+test("npm and pnpm have a policy for each install script", () => {
+  const readJson = (path: string) => JSON.parse(readFileSync(path, "utf8"));
+  const names = Object.entries<object>(readJson("package-lock.json").packages)
+    .filter(([, entry]) => "hasInstallScript" in entry)
+    .map(([path]) => path.replace(/.*node_modules\//, ""));
+  const declared = Object.keys(readJson("package.json").allowScripts);
+  expect(declared).toEqual(expect.arrayContaining(names));
+  for (const name of declared) expect(readFileSync("pnpm-workspace.yaml", "utf8")).toContain(name);
+});
