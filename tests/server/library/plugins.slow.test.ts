@@ -51,7 +51,7 @@ writeModule(
 /** Broadcasts to the residents, and then sends a request to the first one that echoes. */
 writeModule(
   "caller",
-  `import { call, echo, request } from "../echo.mjs";
+  `import { call, echo, request } from "./echo.mjs";
   export async function callResident(server) {
     let finish;
     const finished = new Promise((resolve) => { finish = resolve; });
@@ -76,7 +76,7 @@ test("residents of a later village run a plugin, and survive its exceptions", as
   const empty = writeModule("empty", "export default [];");
   writeFileSync(config, JSON.stringify({ plugin: [empty, "echo.mjs"] }));
   const server = await serverForTest(`--config ${config} --residents 1 --village-size 1`);
-  const program = `import { callResident } from "../caller.mjs";
+  const program = `import { callResident } from "./caller.mjs";
     const first = await createNara({ server: "${server.url}" });
     await first.start();
     const { nara, ...result } = await callResident("${server.url}");
@@ -134,8 +134,8 @@ test("startServer runs services, ignores the environment, and leaves nothing beh
   const program = `import { once } from "node:events";
     import { readdirSync } from "node:fs";
     import { connect } from "node:net";
-    import { callResident } from "../caller.mjs";
-    import echo from "../echo.mjs";
+    import { callResident } from "./caller.mjs";
+    import echo from "./echo.mjs";
     const listeners = () => process.eventNames().flatMap((name) => process.listeners(name)).length;
     const before = listeners();
     const server = await startServer({ port: 0, residents: 1, services: [echo], log() {} });
