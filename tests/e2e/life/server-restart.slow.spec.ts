@@ -6,6 +6,8 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, type Page } from "@playwright/test";
+import { tables } from "../../../src/server/store/tables.ts";
+import { entriesIn } from "../../support/stored-entries.ts";
 import { meshIsJoined } from "../support/joined-mesh.ts";
 import {
   navigateTo,
@@ -38,8 +40,8 @@ const start = async (...options: string[]): Promise<void> => {
   );
 };
 
-const restart = async (...options: string[]): Promise<void> => {
-  await server.stop();
+const restart = async (signal: NodeJS.Signals, ...options: string[]): Promise<void> => {
+  await server.stopBy(signal);
   await start("--port", new URL(server.url).port, ...options);
 };
 
@@ -81,33 +83,50 @@ async function close(page: Page) {
   return storageState;
 }
 
-test("clout, offline neighbours and the note survive a restart", async ({ page, browser }) => {
-  await start();
-  const clout = await earnClout(page);
-  expect(clout).toBeGreaterThan(2 * maxCostOfLeaving);
-  const neighbour = await browser.newPage();
-  const neighbourName = await visitAfterBirth(neighbour, server.url);
-  await navigateTo(page, "Neighbours");
-  await expect(page.getByRole("region", { name: "People" })).toContainText(
-    shortName(neighbourName),
-  );
-  await close(neighbour);
-  await openView(page, "/notebook");
-  await page.getByLabel("Your note").fill("milk");
-  await page.getByRole("button", { name: "Save" }).click();
-  await expect(page.getByText("Saved.", { exact: true })).toBeVisible();
-  const storageState = await close(page);
+/**
+ * Waits until the residents' periodic write has stored a nara's chau, and with it all earlier events.
+ * The relay may publish the chau only after 30 s, and the residents write once a minute.
+ */
+async function chauIsStored(name: string): Promise<void> {
+  const isStored = async () =>
+    Object.values(await entriesIn(folder, tables.backup))
+      .flatMap((chunk) => chunk.split("\n"))
+      .some((line) => line.includes('"svc":"chau"') && line.includes(`"From":"${name}"`));
+  await expect.poll(isStored, { timeout: 150_000 }).toBe(true);
+}
 
-  await restart();
+for (const signal of ["SIGTERM", "SIGKILL"] as const)
+  test(`clout, offline neighbours and the note survive ${signal}`, {
+    tag: signal === "SIGKILL" ? "@waiting" : [],
+  }, async ({ page, browser }) => {
+    test.setTimeout(480_000);
+    await start();
+    const clout = await earnClout(page);
+    expect(clout).toBeGreaterThan(2 * maxCostOfLeaving);
+    const neighbour = await browser.newPage();
+    const neighbourName = await visitAfterBirth(neighbour, server.url);
+    await navigateTo(page, "Neighbours");
+    await expect(page.getByRole("region", { name: "People" })).toContainText(
+      shortName(neighbourName),
+    );
+    await close(neighbour);
+    await openView(page, "/notebook");
+    await page.getByLabel("Your note").fill("milk");
+    await page.getByRole("button", { name: "Save" }).click();
+    await expect(page.getByText("Saved.", { exact: true })).toBeVisible();
+    const storageState = await close(page);
 
-  const nextVisit = await browser.newPage({ storageState });
-  await nextVisit.goto(server.url);
-  expect(await cloutOn(nextVisit)).toBeGreaterThan(clout - maxCostOfLeaving);
-  await navigateTo(nextVisit, "Neighbours");
-  await expect(neighbourLink(nextVisit, neighbourName)).toBeVisible();
-  await openView(nextVisit, "/notebook");
-  await expect(nextVisit.getByLabel("Your note")).toHaveValue("milk");
-});
+    if (signal === "SIGKILL") await chauIsStored(neighbourName);
+    await restart(signal);
+
+    const nextVisit = await browser.newPage({ storageState });
+    await nextVisit.goto(server.url);
+    expect(await cloutOn(nextVisit)).toBeGreaterThan(clout - maxCostOfLeaving);
+    await navigateTo(nextVisit, "Neighbours");
+    await expect(neighbourLink(nextVisit, neighbourName)).toBeVisible();
+    await openView(nextVisit, "/notebook");
+    await expect(nextVisit.getByLabel("Your note")).toHaveValue("milk");
+  });
 
 test("with --persist-residents off, a nara's clout survives its own restart, but not the server's", async ({
   page,
@@ -123,7 +142,7 @@ test("with --persist-residents off, a nara's clout survives its own restart, but
   expect(await cloutOn(nextVisit)).toBeGreaterThan(clout - maxCostOfLeaving);
   await close(nextVisit);
 
-  await restart("--persist-residents", "off");
+  await restart("SIGTERM", "--persist-residents", "off");
   const afterRestart = await browser.newPage({ storageState });
   await afterRestart.goto(server.url);
   expect(await cloutOn(afterRestart)).toBe(0);

@@ -110,3 +110,45 @@ test.each([1e308, -1e308, maxCoordinateMs])(
     expect(network.errors).toEqual([]);
   },
 );
+
+/**
+ * Lets alice ping bob, who publishes no coordinates, and answers `/coordinates` with this JSON text.
+ * Returns alice's position before and afterwards.
+ */
+async function pingWithResponse(coordinates: string) {
+  const { network, alice, bob } = await startTwoNaras(0);
+  bob.runtime.apiOf(presenceService).contributeToStatus({ coordinates: () => undefined });
+  const body = utf8(`{"coordinates":${coordinates},"name":"bob"}`);
+  network.mesh.tamper((response) =>
+    /^{"coordinates":.*"name":"bob"/.test(fromUtf8(response.body))
+      ? { ...response, body }
+      : response,
+  );
+  const before = await fetchCoordinates(network, "100.64.0.1");
+  await network.clock.pass({ minutes: 5 });
+  expect(network.mesh.traffic.some(({ response }) => response.body === body)).toBe(true);
+  expect(pingsOf(alice)).toContainEqual(expect.objectContaining({ observer: "alice" }));
+  expect(network.errors).toEqual([]);
+  return { before, after: await fetchCoordinates(network, "100.64.0.1") };
+}
+
+test("a nara moves by the /coordinates response of a neighbour that publishes none", async () => {
+  const { before, after } = await pingWithResponse('{"x":100,"y":0,"height":1,"error":1}');
+  expect(after?.x).toBeGreaterThan((before?.x ?? Number.NaN) + 10);
+});
+
+test.each([
+  '{"x":1e308,"y":1e308,"height":1,"error":1}',
+  '{"x":-1e308,"y":0,"height":1,"error":1}',
+  `{"x":0,"y":${maxCoordinateMs + 1},"height":1,"error":1}`,
+  '{"x":1,"y":1,"height":-1,"error":1}',
+  '{"x":1,"y":1,"height":1,"error":-1}',
+  '{"x":1e999,"y":1,"height":1,"error":1}',
+  '{"x":NaN,"y":1,"height":1,"error":1}',
+  '{"x":"1","y":1,"height":1,"error":1}',
+  "null",
+])("a /coordinates response of %s does not move a nara", async (coordinates) => {
+  const { before, after } = await pingWithResponse(coordinates);
+  expect(before).not.toBeNull();
+  expect(after).toEqual(before);
+});

@@ -4,11 +4,6 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { buffer, text } from "node:stream/consumers";
 import { expect } from "vitest";
-import { createSystemClock } from "../../../src/adapters/clock.ts";
-import { fromUtf8 } from "../../../src/nara/codec/utf8.ts";
-import { unwrap } from "../../../src/nara/testing/unwrap.ts";
-import { shareDataFolder } from "../../../src/server/store/data-folder.ts";
-import { defaultMaxUsers, type TableSpec } from "../../../src/server/store/tables.ts";
 import { buildFolder } from "./server.ts";
 
 export async function runAdmin(
@@ -39,14 +34,4 @@ export async function adminError(...args: readonly string[]): Promise<string> {
   const { code, stderr } = await runAdmin(args);
   expect(code, stderr).toBe(1);
   return stderr;
-}
-
-/** Reads a table in a data folder as text, by key. A server may be using the folder. */
-export async function entriesIn(folder: string, spec: TableSpec): Promise<Record<string, string>> {
-  const deps = { folder, clock: createSystemClock(), log() {}, maxUsers: defaultMaxUsers };
-  const store = await unwrap(shareDataFolder(deps));
-  const entries: Record<string, string> = {};
-  for await (const { key, value } of store.table(spec).scan()) entries[key] = fromUtf8(value);
-  await store.close();
-  return entries;
 }

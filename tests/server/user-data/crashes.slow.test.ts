@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { pathsIn } from "../../../src/server/store/data-folder.ts";
 import { openDatabase } from "../../../src/server/store/sqlite-file.ts";
 import { tables } from "../../../src/server/store/tables.ts";
-import { entriesIn } from "../support/admin.ts";
+import { entriesIn } from "../../support/stored-entries.ts";
 import { append } from "../support/api.ts";
 import { foldersForFile } from "../support/fixtures.ts";
 import { keyOf, startRelay } from "../support/relay.ts";
