@@ -21,7 +21,8 @@ const networkTests = [
 const slowNetworkTests = `{tests/attacks,tests/networks,tests/sim,src/lab}/${slowTests}`;
 /** Network tests that measure the heap, and therefore need a process of their own. */
 const heapTests = "tests/**/{full-stores,hostile-plaza,mesh-memory}.slow.test.ts";
-const importRulesTest = "tests/import-rules.test.ts";
+/** Tests of the repository itself, which run other tools for several seconds. */
+const repositoryTests = "tests/{import-rules,ci-coverage}.test.ts";
 const serverTests = "tests/server/**/*.test.ts";
 const smokeTest = "tests/server/smoke.test.ts";
 
@@ -44,13 +45,13 @@ const projects = {
   // npm test
   unit: {
     include: ["{src,tests}/**/*.test.ts"],
-    exclude: [slowTests, ...networkTests, serverTests, importRulesTest],
+    exclude: [slowTests, ...networkTests, serverTests, repositoryTests],
     ...workerOptions,
     ...quickTimeouts,
   },
   smoke: { include: [smokeTest], globalSetup, ...quickTimeouts },
   // npm run test:integration
-  imports: { include: [importRulesTest], ...workerOptions },
+  repository: { include: [repositoryTests], ...workerOptions },
   networks: { include: networkTests, exclude: [slowTests], ...workerOptions },
   server: {
     include: [serverTests],

@@ -1,17 +1,21 @@
-/** `npm test`: runs all steps of the quick suite, and prints a summary. */
+/**
+ * `npm test` and `npm run test:slow`: runs all steps of the suite that the argument names, even if one
+ * fails, and prints a summary.
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import "./require-dev-dependencies.mjs";
+import { suites } from "./test-suites.mjs";
 
-/** Commands by step name. The steps of a stage run in parallel, because each uses only one core. */
-const stages = [
-  { Checks: "npm run --silent check", Build: "node scripts/build-if-needed.mjs" },
-  { "Unit tests, vectors and server": "vitest run --project unit --project smoke" },
-  { "Browser tests": "playwright test --project smoke" },
-];
+const [suiteName = "", ...extraArguments] = process.argv.slice(2);
+const suite = suites[suiteName];
+if (suite === undefined) throw new Error(`Name a suite: ${Object.keys(suites).join(" or ")}.`);
+const { stages, hint = "" } = suite;
 
-if (process.argv.length > 2) {
-  console.error('"npm test" takes no arguments. To select tests, run "npx vitest run FILE".');
+if (extraArguments.length > 0) {
+  console.error(
+    `"${suite.command}" takes no arguments. To select tests, run "npx vitest run FILE".`,
+  );
   process.exit(1);
 }
 
@@ -48,5 +52,5 @@ for (const [name, result] of summary) console.log(`  ${name.padEnd(32)}${result}
 console.log(
   process.exitCode
     ? "\n  Failed. The errors are above.\n"
-    : `\n  Passed in ${timeSince(0)}. "npm run test:integration" runs the longer tests.\n`,
+    : `\n  Passed in ${timeSince(0)}. ${hint}\n`,
 );

@@ -19,7 +19,7 @@ jobs:
         node: [20, 24, 26]
     # On Debian, .ci/run and the tests install the browsers themselves.
     container: node:${{ matrix.node }}-bookworm
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
       - run: .ci/run
@@ -42,7 +42,7 @@ jobs:
       matrix:
         os: [macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 20
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5

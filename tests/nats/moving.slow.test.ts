@@ -10,9 +10,10 @@ import { openNatsLink } from "../../src/server/cluster/nats-link.ts";
 import { createNatsStore } from "../../src/server/cluster/nats-store.ts";
 import { currentFormat, writeFormat } from "../../src/server/store/format.ts";
 import { tables } from "../../src/server/store/tables.ts";
-import { admin, adminError, entriesIn } from "../server/support/admin.ts";
+import { admin, adminError } from "../server/support/admin.ts";
 import { foldersForFile, residentsOf, startupErrorOf } from "../server/support/fixtures.ts";
 import { type RunningRelay, startRelay } from "../server/support/relay.ts";
+import { entriesIn } from "../support/stored-entries.ts";
 import { startNatsCluster, startNatsServer } from "./nats-server.ts";
 
 const newFolder = foldersForFile();

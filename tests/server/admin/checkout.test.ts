@@ -77,8 +77,28 @@ test("if a check fails, npm test still runs the tests, and then fails", () => {
     "bin/playwright": "exit 0",
   });
   const env = { PATH: `bin${delimiter}${process.env.PATH}`, NARA_TAB_PLAZA: "mqtt://mine" };
-  const { status, stdout } = spawnSync(process.execPath, ["scripts/test.mjs"], { cwd, env });
+  const { status, stdout } = spawnSync(process.execPath, ["scripts/test.mjs", "quick"], {
+    cwd,
+    env,
+  });
   expect(String(stdout)).toMatch(/Checks +FAILED.*server +passed.*Browser tests +passed/s);
+  expect(status).toBe(1);
+});
+
+test("if a browser test fails, npm run test:slow still runs the other parts, and then fails", () => {
+  const cwd = copyToNewFolder("scripts");
+  writeFiles(cwd, {
+    "node_modules/vite/package.json": "{}",
+    "bin/npm": "exit 0",
+    "bin/vitest": "exit 0",
+    "bin/playwright": "exit 1",
+  });
+  const env = { PATH: `bin${delimiter}${process.env.PATH}` };
+  const { status, stdout } = spawnSync(process.execPath, ["scripts/test.mjs", "slow"], {
+    cwd,
+    env,
+  });
+  expect(String(stdout)).toMatch(/Browser tests +FAILED.*servers +passed.*Benchmarks +passed/s);
   expect(status).toBe(1);
 });
 
