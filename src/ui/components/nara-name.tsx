@@ -1,5 +1,5 @@
 /**
- * Components that render the display names of naras (base/names.ts). Nicknames are preferred, and
+ * Components that render the display names of naras (naras/names.ts). Nicknames are preferred, and
  * the naras of other users are styled differently from residents.
  */
 
