@@ -1,9 +1,9 @@
 /**
  * The owner's side of the stash. Stores this nara's note (a text that the user writes) on the
  * device and with three confidants, and recovers the note after a restart.
- * This module holds the state: the note, the recovery phase, and what each neighbour holds. It
- * works as a reconciliation loop: after each state change, `step` sends the requests that
- * `planRequests` (note-plan.ts) returns.
+ * This module holds the note and the recovery phase. It works as a reconciliation loop: after each
+ * state change, `step` sends the requests that `planRequests` (note-plan.ts) returns. What each
+ * neighbour holds is in note-peers.ts, and the timing of the search is in note-search.ts.
  * Invariant: the newest version wins. Every copy is merged by `selectCurrent` (note.ts), whatever
  * its source.
  */
@@ -14,7 +14,6 @@ import { maxNoteBytes } from "../../base/limits.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { err, ok, type Result } from "../../base/result.ts";
-import { backoffMs } from "../../base/retry.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import { looksLikeGoNara } from "../../life/go-naras.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -29,12 +28,12 @@ import {
   parseNote,
   selectCurrent,
 } from "./note.ts";
+import { createNotePeers } from "./note-peers.ts";
 import {
   type Candidate,
   confidantsAmong,
   hasSearchQuorum,
   isFullyReplicated,
-  type NotePeer,
   type NotePhase,
   type NoteRequest,
   type NoteSituation,
@@ -44,6 +43,7 @@ import {
   upToDateConfidants,
   wantedConfidants,
 } from "./note-plan.ts";
+import { createNoteSearch } from "./note-search.ts";
 
 interface OwnNoteDeps {
   readonly nara: ServiceContext;
@@ -111,12 +111,6 @@ type MeshLink = "lost" | "new" | "ready";
  * the howdys follow within 3 s. The remaining 0.5 s is a margin.
  */
 const knownAfterMs = 8500;
-/**
- * The duration of each search for the note. The first search lasts 45 s, which is how long
- * confidants keep trying to send a note back. Without enough responses, the search is repeated with
- * exponential backoff. Its limit lets a note return within 30 minutes of a partition's end.
- */
-const searchBackoff = { firstMs: 45_000, maxMs: 1_200_000 };
 /** The retry delay for a neighbour that rejected the note, and for one that did not respond. */
 const retryDelayMs = { rejected: 600_000, silent: 60_000 };
 /** The delay between a failure and trying the next neighbour. */
@@ -131,34 +125,28 @@ const firstConfidantTimeoutMs = 12_000;
 const maxRecipients = 1000;
 
 export function createOwnNote(deps: OwnNoteDeps): OwnNote {
-  const { nara, confidantClient } = deps;
+  const { nara } = deps;
   const { me, clock } = nara;
   let storage = createVolatileNoteStorage();
   let versions: CurrentVersions = [];
   let phase: NotePhase = deps.mayHaveNote ? "searching" : "settled";
   let link: MeshLink = "new";
-  /** The candidates by name. Ids are not used as keys, because anyone can claim an id. */
-  let peers = new Map<string, NotePeer>();
-  /** The naras that sent a copy of the note before this nara knew them as neighbours. */
-  const earlySenders = new Set<string>();
+  const peers = createNotePeers(nara.random);
   /**
    * When all peer states were last invalidated. A hey_there from before this time has no effect.
    */
   let invalidatedAtMs = clock.monotonicMs();
   /** Whether a version of the note may come from an earlier run or from another device. */
   let hasOtherWriters = deps.mayHaveNote;
-  const recipients = new BoundedMap<string, true>(maxRecipients);
   let hasReportedRecovery = false;
   let onReplicated = (): void => {};
   let cancelReady: Cancel | undefined;
-  let cancelSearch: Cancel | undefined;
 
   const situation = (): NoteSituation => ({
     phase,
     version: versions[0]?.savedAtMs,
-    peers: [...peers.values()],
+    peers: peers.all(),
   });
-  const sealed = (note: Note) => nara.seal(notePlaintext(note, me.id));
   /** Whether the search has ended without a note. Nobody who has responded is asked again. */
   const hasFoundNothing = (): boolean => versions[0] === undefined && phase === "settled";
 
@@ -185,23 +173,6 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
   // ── The neighbours ─────────────────────────────────────────────────────────────────────────
 
   /**
-   * Sets a neighbour's state. The response to any request in flight no longer updates that state.
-   */
-  const setState = (name: string, state: PeerState): void => {
-    const peer = peers.get(name);
-    if (peer !== undefined) peers.set(name, { ...peer, state, pending: undefined });
-  };
-
-  const invalidate = ({ name, state }: NotePeer): void =>
-    setState(name, {
-      status: state.status === "holding" || state.status === "unsure" ? "unsure" : "unasked",
-    });
-
-  const invalidatePaused = (): void => {
-    for (const peer of peers.values()) if (peer.state.status === "paused") invalidate(peer);
-  };
-
-  /**
    * A Go nara logs a warning when it is asked for a note that it lacks, and returns one that it has
    * after every hey_there. So it is left alone until a note is known to exist.
    */
@@ -210,32 +181,9 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
     return versions.length > 0 || neighbour === undefined || !looksLikeGoNara(nara, neighbour);
   };
 
-  const updatePeers = (): void => {
-    const newPeer = (name: string): Omit<NotePeer, keyof Candidate> => ({
-      tieBreaker: nara.random.fraction(),
-      state: { status: earlySenders.delete(name) ? "unsure" : "unasked" },
-      pending: undefined,
-    });
-    const online = deps
-      .candidates()
-      .filter(isWorthAsking)
-      .map((candidate) => ({
-        ...(peers.get(candidate.name) ?? newPeer(candidate.name)),
-        ...candidate,
-      }));
-    peers = new Map(online.map((peer) => [peer.name, peer]));
-    // Ignore the copies that non-confidants hold. Anyone who has seen the encrypted note can send
-    // it back, and must not become a confidant that way.
-    const confidants = confidantsAmong(online);
-    for (const peer of online) {
-      if (peer.state.status === "holding" && !confidants.includes(peer))
-        setState(peer.name, { status: "empty", atMs: peer.state.atMs });
-    }
-  };
-
   const step = (): void => {
     if (hasFoundNothing() && !deps.mayHaveNote) return;
-    updatePeers();
+    peers.update(deps.candidates().filter(isWorthAsking));
     if (link === "ready")
       for (const request of planRequests(situation(), clock.monotonicMs())) void send(request);
     if (upToDateConfidants(situation()).length > 0) onReplicated();
@@ -243,42 +191,15 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
   };
 
   const send = async (request: NoteRequest): Promise<void> => {
-    const { name } = request.to;
-    const peer = peers.get(name);
-    if (peer !== undefined) peers.set(name, { ...peer, pending: request });
+    peers.markPending(request);
     const [note] = versions;
     const state = await (request.type === "store" && note
-      ? store(request.to, note)
-      : fetchCopy(request.to));
-    if (peers.get(name)?.pending === request) setState(name, state);
+      ? requests.store(request.to, note)
+      : requests.fetchCopy(request.to));
+    peers.recordResponse(request, state);
     if (state.status === "paused") nara.after(nextTryMs, step);
     else step();
   };
-
-  const fetchCopy = async (to: Candidate): Promise<PeerState> => {
-    // Skip the request if the neighbour cannot have a copy and runs the Go reference
-    // implementation, which would log a warning.
-    const mayHaveCopy = hasOtherWriters || recipients.has(to.name);
-    if (!mayHaveCopy && nara.lives.mayBeGoNara(to.name))
-      return { status: "empty", atMs: clock.monotonicMs() };
-    const response = await confidantClient.requestFrom(to);
-    if (response.ok) return openCopy(response.value, to.name);
-    return response.isDeclined ? { status: "empty", atMs: clock.monotonicMs() } : paused("silent");
-  };
-
-  const store = async (to: Candidate, note: Note): Promise<PeerState> => {
-    const stored = await confidantClient.storeWith(to, sealed(note));
-    // Without a response, the neighbour may still have stored the note.
-    if (stored.ok || !stored.isDeclined) recipients.set(to.name, true);
-    if (stored.ok) return { status: "holding", version: note.savedAtMs, atMs: clock.monotonicMs() };
-    nara.log.info(`failed to store the note with ${to.name}: ${stored.error}`);
-    return paused(stored.isDeclined ? "rejected" : "silent");
-  };
-
-  const paused = (cause: keyof typeof retryDelayMs): PeerState => ({
-    status: "paused",
-    untilMs: clock.monotonicMs() + retryDelayMs[cause],
-  });
 
   /** Any neighbour can send an undecryptable copy, so a count of 0 is only ever the first report. */
   const reportRecovery = (count: 0 | 1): void => {
@@ -306,47 +227,45 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
     return { status: "holding", version: copy.value.savedAtMs, atMs };
   };
 
+  const requests = createNoteRequests(deps, {
+    hasOtherWriters: () => hasOtherWriters,
+    open: openCopy,
+  });
+
+  // ── The search ─────────────────────────────────────────────────────────────────────────────
+
   const isSearchConclusive = (): boolean =>
     link === "ready" && hasSearchQuorum(situation()) && !deps.needsPublicAddress();
 
-  const search = (retries: number): void => {
-    if (phase !== "settled" && !isFullyReplicated(situation())) deps.broadcastRequest();
-    cancelSearch = nara.after(backoffMs(searchBackoff, retries), () => {
-      if (phase === "searching" && !isSearchConclusive()) {
-        invalidatePaused();
-        search(retries + 1);
-      } else {
-        if (phase === "searching")
-          nara.log.info(
-            peers.size === 0 ? "no confidants configured" : "no confidant had our stash",
-          );
-        phase = "settled";
-        earlySenders.clear();
-        reportRecovery(0);
-        deps.onChange();
-        if (deps.mayHaveNote) askSilentPeersAgain(retries + 1);
-      }
-      step();
-    });
-  };
-
-  /** Continues a search that has found nothing, because a silent neighbour may have the note. */
-  const askSilentPeersAgain = (retries: number): void => {
-    nara.after(backoffMs(searchBackoff, retries), () => {
-      if (!hasFoundNothing()) return;
-      invalidatePaused();
-      step();
-      askSilentPeersAgain(retries + 1);
-    });
-  };
+  const search = createNoteSearch({
+    nara,
+    peers,
+    step,
+    mayHaveNote: deps.mayHaveNote,
+    hasFoundNothing,
+    needsAnotherRound: () => phase === "searching" && !isSearchConclusive(),
+    onRound() {
+      if (phase !== "settled" && !isFullyReplicated(situation())) deps.broadcastRequest();
+    },
+    onEnd() {
+      if (phase === "searching")
+        nara.log.info(
+          peers.count() === 0 ? "no confidants configured" : "no confidant had our stash",
+        );
+      phase = "settled";
+      peers.forgetEarlySenders();
+      reportRecovery(0);
+      deps.onChange();
+    },
+  });
 
   /**
    * Waits until at least one confidant holds the current version. Details are worded as in the Go
    * reference implementation.
    */
   const waitForConfidant = async () => {
-    if (peers.size < wantedConfidants && confidantsAmong(situation().peers).length === 0) {
-      const reason = `need at least ${wantedConfidants} online peers, only found ${peers.size}`;
+    if (peers.count() < wantedConfidants && confidantsAmong(situation().peers).length === 0) {
+      const reason = `need at least ${wantedConfidants} online peers, only found ${peers.count()}`;
       return err({
         code: "note-not-replicated",
         detail: `failed to auto-select confidants: ${reason}`,
@@ -387,24 +306,20 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
     },
 
     refresh(): void {
-      for (const peer of upToDateConfidants(situation())) invalidate(peer);
+      for (const { name } of upToDateConfidants(situation())) peers.invalidate(name);
       step();
     },
 
     receiveCopy(returned: ReturnedNote, from: string): void {
       const state = openCopy(returned, from);
-      if (phase === "recovering" && state.status === "holding") {
-        if (peers.has(from)) setState(from, state);
-        else earlySenders.add(from);
-      }
+      if (phase === "recovering" && state.status === "holding") peers.recordCopy(from, state);
       step();
     },
 
     handleHeyThere(name: string, ageMs: number): void {
       if (hasFoundNothing() || clock.monotonicMs() - ageMs < invalidatedAtMs) return;
       nara.after(keysKnownMs, () => {
-        const peer = peers.get(name);
-        if (peer !== undefined) invalidate(peer);
+        peers.invalidate(name);
         step();
       });
     },
@@ -415,23 +330,17 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
       if (link === "new") {
         cancelReady = nara.after(knownAfterMs, () => {
           link = "ready";
-          if (cancelSearch === undefined) search(0);
+          search.start();
           step();
         });
       }
-      if (!hasFoundNothing()) for (const peer of peers.values()) invalidate(peer);
+      if (!hasFoundNothing()) for (const { name } of peers.all()) peers.invalidate(name);
       invalidatedAtMs = clock.monotonicMs();
       deps.onChange();
     },
 
     addressGained(): void {
-      if (phase !== "searching" || cancelSearch === undefined) return;
-      cancelSearch();
-      cancelSearch = nara.after(knownAfterMs, () => {
-        invalidatePaused();
-        search(0);
-        step();
-      });
+      if (phase === "searching") search.restartAfter(knownAfterMs);
     },
 
     stop(): void {
@@ -439,7 +348,52 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
       const [note] = versions;
       if (note === undefined) return;
       for (const to of planAtStop(situation(), clock.monotonicMs()))
-        void confidantClient.storeWith(to, sealed(note));
+        requests.storeWithoutWaiting(to, note);
     },
+  };
+}
+
+/** What the requests need to know about the copies of the note. */
+interface NoteCopies {
+  hasOtherWriters(): boolean;
+  open(returned: ReturnedNote, from: string): PeerState;
+}
+
+/** Creates the requests to a neighbour, which resolve with that neighbour's new state. */
+function createNoteRequests({ nara, confidantClient }: OwnNoteDeps, copies: NoteCopies) {
+  const { me, clock } = nara;
+  const recipients = new BoundedMap<string, true>(maxRecipients);
+  const sealed = (note: Note) => nara.seal(notePlaintext(note, me.id));
+
+  const fetchCopy = async (to: Candidate): Promise<PeerState> => {
+    // Skip the request if the neighbour cannot have a copy and runs the Go reference
+    // implementation, which would log a warning.
+    const mayHaveCopy = copies.hasOtherWriters() || recipients.has(to.name);
+    if (!mayHaveCopy && nara.lives.mayBeGoNara(to.name))
+      return { status: "empty", atMs: clock.monotonicMs() };
+    const response = await confidantClient.requestFrom(to);
+    if (response.ok) return copies.open(response.value, to.name);
+    return response.isDeclined ? { status: "empty", atMs: clock.monotonicMs() } : paused("silent");
+  };
+
+  const store = async (to: Candidate, note: Note): Promise<PeerState> => {
+    const stored = await confidantClient.storeWith(to, sealed(note));
+    // Without a response, the neighbour may still have stored the note.
+    if (stored.ok || !stored.isDeclined) recipients.set(to.name, true);
+    if (stored.ok) return { status: "holding", version: note.savedAtMs, atMs: clock.monotonicMs() };
+    nara.log.info(`failed to store the note with ${to.name}: ${stored.error}`);
+    return paused(stored.isDeclined ? "rejected" : "silent");
+  };
+
+  const paused = (cause: keyof typeof retryDelayMs): PeerState => ({
+    status: "paused",
+    untilMs: clock.monotonicMs() + retryDelayMs[cause],
+  });
+
+  return {
+    fetchCopy,
+    store,
+    storeWithoutWaiting: (to: Candidate, note: Note): void =>
+      void confidantClient.storeWith(to, sealed(note)),
   };
 }
