@@ -24,7 +24,7 @@ export type {
   VoterView,
 } from "../../nara/services/checkpoints/checkpoints-view.ts";
 export type { ZineCounts } from "../../nara/services/gossip/gossip.ts";
-export type { RecoveryView } from "../../nara/services/history/history.ts";
+export type { RecoveryView } from "../../nara/services/history/recovery.ts";
 export type { PostcardSigner } from "../../nara/services/postcards/chain.ts";
 export type {
   CarriedPostcard,

@@ -119,6 +119,8 @@ export function createPlazaExchange(nara: ServiceContext) {
   return { requestEvents };
 }
 
+export type PlazaExchange = ReturnType<typeof createPlazaExchange>;
+
 /** A response: JSON text when it is sent, and parsed events when it is received. */
 export type LedgerResponsePayload = { readonly text: string } | LegacyResponse;
 

@@ -1,0 +1,86 @@
+/** Fetches the events that determine clout, on demand. */
+
+import { secondsOf } from "../../base/nanoseconds.ts";
+import { retry, waitAtMost } from "../../base/retry.ts";
+import type { ServiceContext } from "../../runtime/service.ts";
+import type { AntiEntropy } from "./anti-entropy.ts";
+import type { Fetcher } from "./fetcher.ts";
+import type { PlazaExchange } from "./plaza-exchange.ts";
+import { jobs } from "./policy.ts";
+import { type PullHooks, respondingPeers } from "./pull.ts";
+
+interface CloutFetcherDeps {
+  readonly nara: ServiceContext;
+  readonly fetcher: Fetcher;
+  readonly plaza: PlazaExchange;
+  readonly antiEntropy: AntiEntropy;
+}
+
+/** Retries until a neighbour has responded. */
+const backoff = { firstMs: 5000, maxMs: 60_000 };
+/** How many neighbours are queried over the plaza. */
+const peersOnPlaza = 12;
+/**
+ * How long to wait on the plaza for the first response, and then for the rest. Later responses are
+ * still ingested.
+ */
+const plazaTimeoutsMs = { first: 60_000, others: 3000 };
+
+export function createCloutFetcher({ nara, fetcher, plaza, antiEntropy }: CloutFetcherDeps) {
+  const { me, settings } = nara;
+  const { run, withKeys, onlineNames, rankPeers, needsWholeHistory } = fetcher;
+
+  /** Selects the events that affect any nara's clout. */
+  const cloutHooks: PullHooks = {
+    select(events, peer) {
+      const nowS = secondsOf(nara.clock.nowNs());
+      const counted = events.filter((event) => nara.projections.clout.contributionOf(event, nowS));
+      return withKeys(counted, peer);
+    },
+  };
+
+  /** Requests clout events over the plaza. Returns whether any neighbour responded. */
+  const fetchCloutOnPlaza = async (): Promise<boolean> => {
+    if (settings.preferences.readOnly) return false;
+    const responses = onlineNames()
+      .slice(0, peersOnPlaza)
+      .map(
+        (name) =>
+          new Promise<void>((resolve) => plaza.requestEvents([name], [me.name, name], resolve)),
+      );
+    let hasResponse = false;
+    const first = Promise.race(responses).then(() => (hasResponse = true));
+    await waitAtMost(nara, plazaTimeoutsMs.first, first);
+    await waitAtMost(nara, plazaTimeoutsMs.others, Promise.all(responses));
+    return hasResponse;
+  };
+
+  /**
+   * Fetches the events that affect this nara's clout, and then those that affect any nara's
+   * clout. Returns whether any neighbour responded to the first request.
+   */
+  const fetchClout = async (): Promise<boolean> => {
+    const peers = rankPeers();
+    // Without reachable peers, fall back to the plaza. A nara that relies on bootstrap peers
+    // waits for its mesh connection instead.
+    if (peers.length === 0 && needsWholeHistory()) return fetchCloutOnPlaza();
+    const responders = respondingPeers(await run(jobs.interactions([me.name]), peers, cloutHooks));
+    if (needsWholeHistory()) await run(jobs.interactions([]), responders, cloutHooks);
+    else await antiEntropy.pollNow();
+    return responders.length > 0;
+  };
+
+  return {
+    /**
+     * Fetches all events that affect this nara's clout, and the latest events that affect the
+     * clout of other naras. Retries until a peer responds.
+     */
+    fetchOwnClout: () => retry(fetchClout, { ...backoff, clock: nara }),
+    /**
+     * Fetches the events that affect this nara's clout since `sinceNs` (Unix nanoseconds),
+     * without retries.
+     */
+    fetchCloutNews: (sinceNs: bigint) =>
+      run(jobs.interactions([me.name], sinceNs), rankPeers(), cloutHooks),
+  };
+}
