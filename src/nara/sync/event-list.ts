@@ -169,13 +169,7 @@ export function* readListMessage<Head>(
     members.set(foldKey(key), [key, type]);
     head[key] = type.zero();
   }
-  let events: WireEvent[] | null = null;
-  let ids: string[] = [];
-  /**
-   * The total number of events in the message. It is not reset for a repeated `events` key, so that
-   * repeating the key cannot bypass the limits.
-   */
-  let count = 0;
+  let list: ParsedEvents = { events: null, ids: [], count: 0 };
 
   const isNull = readNull(reader);
   if (!isNull && jsonKindOf(peek(reader)) !== "object") {
@@ -185,27 +179,7 @@ export function* readListMessage<Head>(
     const key = foldKey(readKey(reader));
     const member = members.get(key);
     if (key === "events") {
-      const previous: readonly WireEvent[] | null = events;
-      events = null;
-      ids = [];
-      if (!readNull(reader)) {
-        if (jsonKindOf(peek(reader)) !== "array") failJson(reader, "mistyped");
-        events = [];
-        for (let position = 0; nextElement(reader, position); position++) {
-          if (++count > maxCountedEvents) failJson(reader, "too_many_entries");
-          if (count <= maxBatchEvents) {
-            const event = readInto(wireEvent, reader, previous?.[position] ?? wireEvent.zero());
-            events.push(event);
-            ids.push(event.id);
-          } else {
-            ids.push(readInto(idOnly, reader, idOnly.zero()).id);
-          }
-          if (chunks.isDone(count)) {
-            yield;
-            chunks.next();
-          }
-        }
-      }
+      list = yield* readEvents(chunks, list);
     } else if (member === undefined) {
       skipValue(reader);
     } else {
@@ -217,9 +191,46 @@ export function* readListMessage<Head>(
       chunks.next();
     }
   }
+  const { events, ids } = list;
   if (reader.error === undefined) return ok({ head: head as Head, events, ids });
   // A value that is longer than its chunk looks truncated to the parser, so report it as too large.
   return err(chunks.isLast() ? reader.error : "too_large");
+}
+
+interface ParsedEvents extends Omit<ListMessage<unknown>, "head"> {
+  /**
+   * The total number of events in the message. It is not reset for a repeated `events` key, so that
+   * repeating the key cannot bypass the limits.
+   */
+  readonly count: number;
+}
+
+/** Parses the value of an `events` key. As in Go, a repeated key decodes into the `previous` events. */
+function* readEvents(
+  chunks: ReturnType<typeof createChunks>,
+  previous: ParsedEvents,
+): Coroutine<ParsedEvents> {
+  const { reader } = chunks;
+  let { count } = previous;
+  if (readNull(reader)) return { events: null, ids: [], count };
+  if (jsonKindOf(peek(reader)) !== "array") failJson(reader, "mistyped");
+  const events: WireEvent[] = [];
+  const ids: string[] = [];
+  for (let position = 0; nextElement(reader, position); position++) {
+    if (++count > maxCountedEvents) failJson(reader, "too_many_entries");
+    if (count <= maxBatchEvents) {
+      const event = readInto(wireEvent, reader, previous.events?.[position] ?? wireEvent.zero());
+      events.push(event);
+      ids.push(event.id);
+    } else {
+      ids.push(readInto(idOnly, reader, idOnly.zero()).id);
+    }
+    if (chunks.isDone(count)) {
+      yield;
+      chunks.next();
+    }
+  }
+  return { events, ids, count };
 }
 
 /**
