@@ -71,9 +71,7 @@ export function votesToVerify(
   checkpoint: CheckpointPayload,
   deps: CheckpointProofDeps,
 ): Result<CheckpointVotes, DropError> {
-  const { keyring, tierOf, keyBytes } = deps;
-  const isTrusted = (name: string | undefined): boolean =>
-    name !== undefined && isTrustedTier(tierOf(name));
+  const { keyring } = deps;
   if (checkpoint.as_of_time < cutoffS) return err({ reason: "stale" });
   const voterIds = checkpoint.voter_ids ?? [];
   if (voterIds.length < minCheckpointVotes) return err({ reason: "too_few_voters" });
@@ -81,43 +79,68 @@ export function votesToVerify(
   if (subjectError !== undefined) return err(subjectError);
 
   const certainKeys = new Set<string>();
-  const claims: VoteClaim[] = [];
-  const untrusted: VoteClaim[] = [];
+  const allClaims: VoteClaim[] = [];
   let missingId: string | undefined;
   for (const [index, voterId] of voterIds.entries()) {
-    const owners = keyring.ownersOfId(voterId);
-    if (owners.length === 0) missingId ??= voterId;
-    const knownKey = keyring.keyOfId(voterId);
-    const isSubject = voterId === checkpoint.subject_id;
-    const isCertain = knownKey !== undefined && (isSubject || isTrusted(keyring.nameOfId(voterId)));
-    // Detect repeated voters by key, because one key could vote under several ids.
-    if (isCertain && certainKeys.has(knownKey)) return err({ reason: "repeated_voter" });
-    if (isCertain) certainKeys.add(knownKey);
-    const signature = decodeBase64(checkpoint.signatures?.[index] ?? "");
-    const message = utf8(attestationText(checkpoint, voterId));
-    for (const voter of isCertain ? owners.slice(0, 1) : owners) {
-      // Anybody can claim an id, and the vote would be attributed to the nara that it is pinned to.
-      if ((knownKey ?? voter.publicKey) !== voter.publicKey && !isTrusted(voter.name)) continue;
-      const publicKey = keyBytes(voter.publicKey);
-      if (publicKey !== undefined && signature?.length === 64) {
-        (isSubject || isTrusted(voter.name) ? claims : untrusted).push({
-          publicKey,
-          signature,
-          message,
-          voterId,
-          voter,
-          index,
-          isTrusted: isTrusted(voter.name),
-        });
-      } else if (isCertain) return err({ reason: "invalid_signature" });
+    const { voters, certainKey, isUnknown } = identifyVoter(voterId, checkpoint, deps);
+    if (isUnknown) missingId ??= voterId;
+    const voteClaims = claimsOfVote(checkpoint, { index, voterId, voters }, deps);
+    if (certainKey !== undefined) {
+      // Detect repeated voters by key, because one key could vote under several ids.
+      if (certainKeys.has(certainKey)) return err({ reason: "repeated_voter" });
+      if (voteClaims.length < voters.length) return err({ reason: "invalid_signature" });
+      certainKeys.add(certainKey);
     }
+    allClaims.push(...voteClaims);
   }
+  const isCounted = ({ voterId, isTrusted }: VoteClaim): boolean =>
+    isTrusted || voterId === checkpoint.subject_id;
+  const claims = allClaims.filter(isCounted);
+  const untrusted = allClaims.filter((claim) => !isCounted(claim));
   const error: DropError = provesCheckpoint(claims)
     ? { reason: "invalid_signature" }
     : { reason: missingId === undefined ? "untrusted_voters" : "unknown_voter", missingId };
   claims.push(...untrusted.slice(0, Math.max(0, maxVerifiedVotes - claims.length)));
   const unpinnedIds = voterIds.filter((id) => keyring.keyOfId(id) === undefined);
   return hasEnoughVoters(claims) ? ok({ claims, unpinnedIds, error }) : err(error);
+}
+
+/**
+ * Returns the naras that may have cast the vote with this id. `certainKey` is the id's pinned key,
+ * if it belongs to the subject or to a trusted nara.
+ */
+function identifyVoter(
+  voterId: string,
+  checkpoint: CheckpointPayload,
+  { keyring, tierOf }: CheckpointProofDeps,
+) {
+  const isTrusted = (name: string | undefined): boolean =>
+    name !== undefined && isTrustedTier(tierOf(name));
+  const owners = keyring.ownersOfId(voterId);
+  const knownKey = keyring.keyOfId(voterId);
+  const isSubject = voterId === checkpoint.subject_id;
+  const isCertain = knownKey !== undefined && (isSubject || isTrusted(keyring.nameOfId(voterId)));
+  // Anybody can claim an id, and the vote would be attributed to the nara that it is pinned to.
+  const voters = (isCertain ? owners.slice(0, 1) : owners).filter(
+    ({ name, publicKey }) => (knownKey ?? publicKey) === publicKey || isTrusted(name),
+  );
+  return { voters, certainKey: isCertain ? knownKey : undefined, isUnknown: owners.length === 0 };
+}
+
+/** Returns a claim for each possible voter, unless its key or the vote's signature is malformed. */
+function claimsOfVote(
+  checkpoint: CheckpointPayload,
+  { index, voterId, voters }: { index: number; voterId: string; voters: readonly IdOwner[] },
+  { tierOf, keyBytes }: CheckpointProofDeps,
+): readonly VoteClaim[] {
+  const signature = decodeBase64(checkpoint.signatures?.[index] ?? "");
+  const message = utf8(attestationText(checkpoint, voterId));
+  return voters.flatMap((voter) => {
+    const publicKey = keyBytes(voter.publicKey);
+    if (publicKey === undefined || signature?.length !== 64) return [];
+    const isTrusted = isTrustedTier(tierOf(voter.name));
+    return { publicKey, signature, message, voterId, voter, index, isTrusted };
+  });
 }
 
 /**
