@@ -286,6 +286,53 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
   };
 
   /**
+   * Pins the keys that a verified event proves. Returns a drop reason if the event conflicts with
+   * the keyring or with the validator of its kind.
+   */
+  const authenticate = (
+    verified: AcceptedEvent,
+    source: EventOrigin,
+    list?: SignedList,
+  ): DropReason | undefined => {
+    // Check again, because the operator may have erased the nara during verification.
+    if (isAboutErased(verified.event)) return "unknown_subject";
+    // The ledger records a voucher only by name, so make sure that the name still belongs to the
+    // key that signed the list.
+    if (verified.proof === "vouched" && list?.senderKey !== keyring.keyOf(verified.voucher))
+      return "key_conflict";
+    return (
+      (verified.proof === "proven" ? pinProven(verified) : undefined) ??
+      // The cast is safe, because rules are looked up by the event's kind.
+      rules.get(verified.event.kind)?.(verified.event as never, source)
+    );
+  };
+
+  /** Returns a drop reason if an authentic event may be part of a flood. */
+  const floodReason = (verified: AcceptedEvent, source: EventOrigin): DropReason | undefined => {
+    if (repeatsCheckpoint(verified)) return "repeated_checkpoint";
+    if (mayBeSybil(verified, source)) return "unknown_subject";
+    return exceedsLimits(verified, source) ? "rate_limited" : undefined;
+  };
+
+  /** Records how a stored event arrived, and notifies the services. */
+  const announce = (
+    event: SyncEvent,
+    verified: AcceptedEvent,
+    source: EventOrigin,
+    list?: SignedList,
+  ): void => {
+    arrivals.set(event.id, source);
+    // Older events cannot enter a zine, and a long history would displace those that can.
+    if (list !== undefined && list.from !== event.emitter && event.tsNs >= list.zineStartNs)
+      secondHand.set(event.id, true);
+    // Use the unsigned id only if the event came from the plaza, because a peer that forwards an
+    // event could have changed the id.
+    const claimedId =
+      verified.proof === "proven" && source.path === "plaza" ? verified.claimedId : undefined;
+    deps.onIngested?.({ event, source, claimedId });
+  };
+
+  /**
    * Stores a verified event, or returns the reason for dropping it.
    * @param list the signed list that contains the event, if any
    */
@@ -298,16 +345,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
       storeHearsay(verified, source);
       return verified.reason;
     }
-    // Check again, because the operator may have erased the nara during verification.
-    if (isAboutErased(verified.event)) return "unknown_subject";
-    // The ledger records a voucher only by name, so make sure that the name still belongs to the
-    // key that signed the list.
-    if (verified.proof === "vouched" && list?.senderKey !== keyring.keyOf(verified.voucher))
-      return "key_conflict";
-    const error =
-      (verified.proof === "proven" ? pinProven(verified) : undefined) ??
-      // The cast is safe, because rules are looked up by the event's kind.
-      rules.get(verified.event.kind)?.(verified.event as never, source);
+    const error = authenticate(verified, source, list);
     if (error !== undefined) return error;
     // Skip this nara's own events. They date from before its last restart, and the nara takes its
     // history for that time from the observations of peers.
@@ -320,23 +358,14 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
       }
       return "filtered";
     }
-    if (repeatsCheckpoint(verified)) return "repeated_checkpoint";
-    if (mayBeSybil(verified, source)) return "unknown_subject";
-    if (exceedsLimits(verified, source)) return "rate_limited";
+    const flood = floodReason(verified, source);
+    if (flood !== undefined) return flood;
     const options: AddOptions =
       verified.proof === "vouched" ? { proof: "vouched", voucher: verified.voucher } : proven;
     const event = sharing.internEvent(verified.event);
     const added = store(event, source, options);
     if (!added.ok) return added.error satisfies AddError;
-    arrivals.set(event.id, source);
-    // Older events cannot enter a zine, and a long history would displace those that can.
-    if (list !== undefined && list.from !== event.emitter && event.tsNs >= list.zineStartNs)
-      secondHand.set(event.id, true);
-    // Use the unsigned id only if the event came from the plaza, because a peer that forwards an
-    // event could have changed the id.
-    const claimedId =
-      verified.proof === "proven" && source.path === "plaza" ? verified.claimedId : undefined;
-    deps.onIngested?.({ event, source, claimedId });
+    announce(event, verified, source, list);
     return undefined;
   };
 
