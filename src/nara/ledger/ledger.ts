@@ -271,6 +271,9 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
   const removeSlot = (slot: number, reason: RemovedEvent["reason"]): RemovedEvent | undefined =>
     removeAll([slot], reason)[0];
 
+  const removeEvent = ({ id }: Pick<SyncEvent, "id">, reason: RemovalReason) =>
+    readById(id, (slot) => removeSlot(slot, reason));
+
   const insert = (
     event: SyncEvent,
     trust: EventTrust,
@@ -377,6 +380,29 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
 
   const countAndPickSurplus = createNameLimit(store, naras);
 
+  /**
+   * Removes the event that a new one displaces from a full series, quota or ledger, if any. Fails if
+   * the new event is the one to give way.
+   */
+  const freeSlotFor = (
+    event: CheckedEvent,
+    trust: EventTrust,
+  ): Result<RemovedEvent | undefined, AddError> => {
+    const loser = loserInSeries(event, trust);
+    if (loser === event) return err("outdated");
+    const oldCheckpoint = isCheckpointAboutUntrusted(event) && checkpointLimits[trust.proof](event);
+    if (oldCheckpoint) return ok(removeEvent(oldCheckpoint, "capacity"));
+    if (loser !== undefined) return ok(removeEvent(loser, "replaced"));
+    if (event.kind === "service" && store.serviceShare.size() >= maxServiceEvents(capacity)) {
+      const evicted = store.serviceShare.selectLoser(event) ?? event;
+      return evicted === event ? err("ledger_full") : ok(removeEvent(evicted, "capacity"));
+    }
+    if (store.size() < capacity) return ok(undefined);
+    const isWeakest = event.kind !== "service" && store.wouldBeEvictedFirst(event, trust);
+    const evicted = isWeakest ? undefined : store.nextToEvict();
+    return evicted === undefined ? err("ledger_full") : ok(removeSlot(evicted, "capacity"));
+  };
+
   const add = (event: CheckedEvent, options = noOptions): AddResult => {
     if (event.kind === "checkpoint") removeAndNotify(supersededHearsay(store, event), "replaced");
     const slot = store.find(event.id);
@@ -386,28 +412,8 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     if (slot !== undefined) return addCopy(slot, event, trust, exceedsLargeLimit);
     if (exceedsLargeLimit) return err("ledger_full");
     if (isUntrusted) removeAndNotify(countAndPickSurplus(event, capacity), "capacity");
-    const loser = loserInSeries(event, trust);
-    if (loser === event) return err("outdated");
-    const oldCheckpoint = isCheckpointAboutUntrusted(event) && checkpointLimits[trust.proof](event);
-    let removed: RemovedEvent | undefined;
-    if (oldCheckpoint) {
-      removed = readById(oldCheckpoint.id, (oldSlot) => removeSlot(oldSlot, "capacity"));
-    } else if (loser !== undefined) {
-      removed = readById(loser.id, (oldSlot) => removeSlot(oldSlot, "replaced"));
-    } else if (
-      event.kind === "service" &&
-      store.serviceShare.size() >= maxServiceEvents(capacity)
-    ) {
-      const evicted = store.serviceShare.selectLoser(event) ?? event;
-      if (evicted === event) return err("ledger_full");
-      removed = readById(evicted.id, (oldSlot) => removeSlot(oldSlot, "capacity"));
-    } else if (store.size() >= capacity) {
-      const isWeakest = event.kind !== "service" && store.wouldBeEvictedFirst(event, trust);
-      const evicted = isWeakest ? undefined : store.nextToEvict();
-      if (evicted === undefined) return err("ledger_full");
-      removed = removeSlot(evicted, "capacity");
-    }
-    return insert(event, trust, removed);
+    const displaced = freeSlotFor(event, trust);
+    return displaced.ok ? insert(event, trust, displaced.value) : displaced;
   };
 
   const trim = (): boolean => {
