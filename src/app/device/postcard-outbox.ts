@@ -13,7 +13,7 @@
 
 import * as v from "valibot";
 import { type Failure, withDetail } from "../../nara/base/failure.ts";
-import { err, ok } from "../../nara/base/result.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import { backoffMs, sleep } from "../../nara/base/retry.ts";
 import { cleanText, validatePostcardMessage } from "../../nara/codec/written-text.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
@@ -43,6 +43,8 @@ export interface QueuedPostcard {
   /** The postcard's id, which is assigned when it is sent. */
   readonly cardId?: string;
 }
+
+type SendResult = Result<{ readonly id: string }, NonNullable<QueuedPostcard["error"]>>;
 
 const maxQueued = 10;
 const offlineDelayMs = 3000;
@@ -111,6 +113,23 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
         }
       };
 
+      /** Moves a postcard to its next state after an attempt to send it. */
+      const recordAttempt = (
+        message: string,
+        sent: SendResult,
+        retries: number,
+      ): "retry" | "done" => {
+        if (sent.ok) {
+          update({ message, state: "travelling", cardId: sent.value.id });
+          return "done";
+        }
+        const { error } = sent;
+        nara.log.info(`failed to send a postcard: ${withDetail(error.code, error)}`);
+        const isLast = retries === backoff.maxRetries;
+        update(isLast ? { message, state: "failed", error } : { message, state: "waiting" });
+        return isLast ? "done" : "retry";
+      };
+
       /** Sends the waiting postcards sequentially until none is left. */
       const sendWaiting = async (): Promise<void> => {
         if (isSending) return;
@@ -130,13 +149,7 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
             ? err({ code: "read-only" })
             : await postcards.send(message);
           if (isStopped) return;
-          if (!sent.ok)
-            nara.log.info(`failed to send a postcard: ${withDetail(sent.error.code, sent.error)}`);
-          if (sent.ok) update({ message, state: "travelling", cardId: sent.value.id });
-          else if (retries === backoff.maxRetries)
-            update({ message, state: "failed", error: sent.error });
-          else {
-            update({ message, state: "waiting" });
+          if (recordAttempt(message, sent, retries) === "retry") {
             await sleep(nara, backoffMs(backoff, retries++));
             continue;
           }
