@@ -225,10 +225,30 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
     void task.run();
   };
 
-  const noteDirectFailure = (key: string): void => {
+  const recordDirectResult = (key: string, mail: Outgoing, isDelivered: boolean): void => {
+    if (isDelivered) {
+      directFailures.delete(key);
+      if (mail.content.type !== "receipt") recordAttempt(key, mail.id, "sent-directly");
+      return;
+    }
     const failures = (directFailures.get(key) ?? 0) + 1;
     directFailures.set(key, failures);
     if (failures < promptAttempts.max) nara.after(promptAttempts.delayMs, () => sendWaiting(key));
+  };
+
+  /**
+   * A receipt is sent only once. If it is lost, the friend resends the message, which triggers a
+   * new receipt.
+   */
+  const clearOwedReceipts = (key: string, { content }: Outgoing): void => {
+    if (content.type === "receipt") for (const id of content.ids) owedReceipts.get(key)?.delete(id);
+  };
+
+  /** Groups mail into requests. Mail whose last request failed comes last, and goes alone. */
+  const toBatches = (due: readonly Outgoing[]): Outgoing[][] => {
+    const others = due.filter(({ id }) => !failed.has(id));
+    const retried = due.filter(({ id }) => failed.has(id));
+    return [...chunks(others, apiLimits.mailsPerRequest), ...chunks(retried, 1)];
   };
 
   /** Sends all due mail to one friend. Returns false if a request to the server failed. */
@@ -246,32 +266,15 @@ export function createOutbox(nara: FriendsContext, deps: OutboxDeps): MailOutbox
         if (results[index] === "no-mailbox") {
           if (!isResponding || !acceptsDirectMail(card)) continue;
           isResponding = await sendDirectly(card, mail, secret);
-          if (isResponding) directFailures.delete(card.key);
-          else noteDirectFailure(card.key);
-          if (isResponding && mail.content.type !== "receipt")
-            recordAttempt(card.key, mail.id, "sent-directly");
+          recordDirectResult(card.key, mail, isResponding);
         }
-        // A receipt is sent only once. If it is lost, the friend resends the message, which
-        // triggers a new receipt.
-        if (mail.content.type === "receipt")
-          for (const id of mail.content.ids) owedReceipts.get(card.key)?.delete(id);
+        clearOwedReceipts(card.key, mail);
       }
       return response;
     };
 
-    const due = dueMailFor(friend);
-    const batches = [
-      ...chunks(
-        due.filter(({ id }) => !failed.has(id)),
-        apiLimits.mailsPerRequest,
-      ),
-      ...chunks(
-        due.filter(({ id }) => failed.has(id)),
-        1,
-      ),
-    ];
     let isComplete = true;
-    for (const batch of batches) {
+    for (const batch of toBatches(dueMailFor(friend))) {
       if (awaitsConnection(server.state())) return false;
       const ids = batch.filter(({ content }) => content.type !== "receipt").map(({ id }) => id);
       const isSent = await guard.attempt(ids[0] ?? card.key, () => sendBatch(batch));
