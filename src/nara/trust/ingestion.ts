@@ -162,7 +162,6 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
     personality,
     ignoredEvents,
     clock,
-    countDrop,
     erasures,
     sharing = noSharing,
   } = deps;
@@ -195,13 +194,6 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
     const isWanted = storesEvent(personality, event) || ignoredEvents?.isWanted(event) === true;
     return isWanted ? undefined : "filtered";
   };
-
-  /**
-   * Records the nara id that a duplicate hey_there or chau claims for its author. The stored copy
-   * may lack the id, which is needed to verify the author's checkpoint votes.
-   */
-  const noteClaimedId = (event: SyncEvent): void =>
-    keyring.claimId(kindOf(event).claimedId?.(event.payload), event.emitter);
 
   /**
    * Records in the keyring what the verification has proved. Returns a drop reason if the author's
@@ -398,66 +390,90 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
         return reason === undefined ? undefined : { reason };
       };
     },
-    async ingest(events, source, measure = <Output>(work: () => Output): Output => work()) {
-      const dropped = new Map<DropReason, number>();
-      const zineStartNs = (clock?.nowNs() ?? 0n) - zineSpanNs;
-      const list =
-        "from" in source
-          ? { from: source.from, senderKey: keyring.keyOf(source.from), zineStartNs }
-          : undefined;
-      let added = 0;
-      const drop = (reason: DropReason, event: SyncEvent): void => {
-        dropped.set(reason, (dropped.get(reason) ?? 0) + 1);
-        countDrop(reason, event, source);
-      };
-      /**
-       * Drops unwanted events just before their slice is verified, so that events that have been
-       * stored in the meantime are not verified again.
-       */
-      const withoutUnwanted = (slice: readonly SyncEvent[]): readonly SyncEvent[] =>
-        slice.filter((event) => {
-          const reason = unwantedReason(event);
-          if (reason !== undefined) drop(reason, event);
-          if (reason === "duplicate") noteClaimedId(event);
-          return reason === undefined;
-        });
-      const ingestInSlices = async (wanted: readonly SyncEvent[]): Promise<void> => {
-        let slice: readonly SyncEvent[] = [];
-        let pending: Promise<readonly VerificationResult[]> | undefined;
-        const finish = async (): Promise<void> => {
-          const results = await pending;
-          for (const [index, event] of slice.entries()) {
-            const verified = results?.[index] ?? { reason: "invalid" };
-            if ((index + 1) % addedAtOnce === 0) await clock?.yieldToEventLoop();
-            const reason = measure(() => addToLedger(verified, source, list));
-            if (reason === undefined) added++;
-            else drop(reason, event);
-          }
-        };
-        for (let start = 0; start < wanted.length; start += sliceLength) {
-          await clock?.yieldToEventLoop();
-          const nextSlice = withoutUnwanted(wanted.slice(start, start + sliceLength));
-          const next = verifier.verify(nextSlice, source);
-          await finish();
-          slice = nextSlice;
-          pending = next;
-        }
-        await finish();
-      };
+    ingest: createListIngestion(deps, { unwantedReason, addToLedger }),
+  };
+}
 
-      const keyEvents: SyncEvent[] = [];
-      const others: SyncEvent[] = [];
-      let count = 0;
-      for (const event of events) {
-        if (count++ >= maxBatchEvents) drop("too_many_entries", event);
-        else (embedsKey(event) ? keyEvents : others).push(event);
+/** The steps that each event of a list passes, before and after its verification. */
+interface EventSteps extends Pick<Ingestion, "unwantedReason"> {
+  addToLedger(
+    verified: VerificationResult,
+    source: EventOrigin,
+    list?: SignedList,
+  ): DropReason | undefined;
+}
+
+/** Creates the function that orders a list, verifies it in pipelined slices, and counts its drops. */
+function createListIngestion(
+  { verifier, keyring, clock, countDrop }: IngestionDeps,
+  { unwantedReason, addToLedger }: EventSteps,
+): Ingestion["ingest"] {
+  /**
+   * Records the nara id that a duplicate hey_there or chau claims for its author. The stored copy
+   * may lack the id, which is needed to verify the author's checkpoint votes.
+   */
+  const noteClaimedId = (event: SyncEvent): void =>
+    keyring.claimId(kindOf(event).claimedId?.(event.payload), event.emitter);
+
+  return async (events, source, measure = <Output>(work: () => Output): Output => work()) => {
+    const dropped = new Map<DropReason, number>();
+    const zineStartNs = (clock?.nowNs() ?? 0n) - zineSpanNs;
+    const list =
+      "from" in source
+        ? { from: source.from, senderKey: keyring.keyOf(source.from), zineStartNs }
+        : undefined;
+    let added = 0;
+    const drop = (reason: DropReason, event: SyncEvent): void => {
+      dropped.set(reason, (dropped.get(reason) ?? 0) + 1);
+      countDrop(reason, event, source);
+    };
+    /**
+     * Drops unwanted events just before their slice is verified, so that events that have been
+     * stored in the meantime are not verified again.
+     */
+    const withoutUnwanted = (slice: readonly SyncEvent[]): readonly SyncEvent[] =>
+      slice.filter((event) => {
+        const reason = unwantedReason(event);
+        if (reason !== undefined) drop(reason, event);
+        if (reason === "duplicate") noteClaimedId(event);
+        return reason === undefined;
+      });
+    const ingestInSlices = async (wanted: readonly SyncEvent[]): Promise<void> => {
+      let slice: readonly SyncEvent[] = [];
+      let pending: Promise<readonly VerificationResult[]> | undefined;
+      const finish = async (): Promise<void> => {
+        const results = await pending;
+        for (const [index, event] of slice.entries()) {
+          const verified = results?.[index] ?? { reason: "invalid" };
+          if ((index + 1) % addedAtOnce === 0) await clock?.yieldToEventLoop();
+          const reason = measure(() => addToLedger(verified, source, list));
+          if (reason === undefined) added++;
+          else drop(reason, event);
+        }
+      };
+      for (let start = 0; start < wanted.length; start += sliceLength) {
+        await clock?.yieldToEventLoop();
+        const nextSlice = withoutUnwanted(wanted.slice(start, start + sliceLength));
+        const next = verifier.verify(nextSlice, source);
+        await finish();
+        slice = nextSlice;
+        pending = next;
       }
-      // Ingest hey_theres and chaus first, because they contain the keys that are needed to verify
-      // the other events.
-      await ingestInSlices(keyEvents);
-      await ingestInSlices(others);
-      return { added, dropped };
-    },
+      await finish();
+    };
+
+    const keyEvents: SyncEvent[] = [];
+    const others: SyncEvent[] = [];
+    let count = 0;
+    for (const event of events) {
+      if (count++ >= maxBatchEvents) drop("too_many_entries", event);
+      else (embedsKey(event) ? keyEvents : others).push(event);
+    }
+    // Ingest hey_theres and chaus first, because they contain the keys that are needed to verify
+    // the other events.
+    await ingestInSlices(keyEvents);
+    await ingestInSlices(others);
+    return { added, dropped };
   };
 }
 
