@@ -85,35 +85,10 @@ function kindErrors(topic: string, message: JsonFields, from: string): string[] 
     mustBe(isSignature(message.Signature), "unsigned");
     mustBe((message.Status as JsonFields)?.Observations === null, "Observations in a newspaper");
     errors.push(...statusErrors(message.Status));
-  } else if (/^nara\/ledger\/[^/]+\/request$/.test(topic)) {
-    const { From, Subjects } = message;
-    mustBe(From === from, `From ${From}`);
-    mustBe(Array.isArray(Subjects) && Subjects.length > 0, "Subjects");
-    mustBe(
-      [Subjects].flat().every((name) => typeof name === "string" && name !== ""),
-      "a subject",
-    );
-  } else if (/^nara\/ledger\/[^/]+\/response$/.test(topic)) {
-    const { From, Events } = message;
-    mustBe(From === from, `From ${From}`);
-    mustBe(Events === null || (Array.isArray(Events) && Events.length > 0), "Events");
-    mustBe([Events ?? []].flat().every(isLegacyEvent), "an event");
-  } else if (topic === "nara/checkpoint/propose" || topic === "nara/checkpoint/vote") {
-    mustBe(message.attester === from && message.version === 2, "attester or version");
-    mustBe(message.round === 1 || message.round === 2, `round ${message.round}`);
-    mustBe(isObject(message.observation), "no observation");
-    mustBe(isSignature(message.signature), "unsigned");
-    if (topic.endsWith("propose")) mustBe(message.subject === from, "proposed for another");
-    else mustBe(message.proposal_ts === message.as_of_time, "proposal_ts");
-  } else if (topic === "nara/checkpoint/final") {
-    const { id, svc, checkpoint, emitter, sig } = message;
-    mustBe(/^[0-9a-f]{32}$/.test(String(id)) && svc === "checkpoint", `id ${id}`);
-    mustBe(emitter === undefined && sig === undefined, "signed as a whole");
-    const { subject, voter_ids, signatures } = isObject(checkpoint) ? checkpoint : {};
-    mustBe(subject === from, `about ${subject}`);
-    const count = [voter_ids ?? []].flat().length;
-    mustBe(count >= 5 && count <= 10, `${count} voters`);
-    mustBe(count === [signatures ?? []].flat().filter(isSignature).length, "signatures");
+  } else if (/^nara\/ledger\/[^/]+\/(request|response)$/.test(topic)) {
+    checkLedgerMessage(topic, message, from, mustBe);
+  } else if (/^nara\/checkpoint\/(propose|vote|final)$/.test(topic)) {
+    checkCheckpointMessage(topic, message, from, mustBe);
   } else if (topic === "nara/plaza/stash_refresh") {
     const { id, kind, version, timestamp, payload, signature } = message;
     mustBe(kind === "stash-refresh" && version === 1, `${kind}, version ${version}`);
@@ -128,6 +103,55 @@ function kindErrors(topic: string, message: JsonFields, from: string): string[] 
     errors.push(`unknown topic ${topic}`);
   }
   return errors;
+}
+
+type MustBe = (condition: boolean, what: string) => void;
+
+function checkLedgerMessage(
+  topic: string,
+  message: JsonFields,
+  from: string,
+  mustBe: MustBe,
+): void {
+  if (topic.endsWith("request")) {
+    const { From, Subjects } = message;
+    mustBe(From === from, `From ${From}`);
+    mustBe(Array.isArray(Subjects) && Subjects.length > 0, "Subjects");
+    mustBe(
+      [Subjects].flat().every((name) => typeof name === "string" && name !== ""),
+      "a subject",
+    );
+  } else {
+    const { From, Events } = message;
+    mustBe(From === from, `From ${From}`);
+    mustBe(Events === null || (Array.isArray(Events) && Events.length > 0), "Events");
+    mustBe([Events ?? []].flat().every(isLegacyEvent), "an event");
+  }
+}
+
+function checkCheckpointMessage(
+  topic: string,
+  message: JsonFields,
+  from: string,
+  mustBe: MustBe,
+): void {
+  if (topic !== "nara/checkpoint/final") {
+    mustBe(message.attester === from && message.version === 2, "attester or version");
+    mustBe(message.round === 1 || message.round === 2, `round ${message.round}`);
+    mustBe(isObject(message.observation), "no observation");
+    mustBe(isSignature(message.signature), "unsigned");
+    if (topic.endsWith("propose")) mustBe(message.subject === from, "proposed for another");
+    else mustBe(message.proposal_ts === message.as_of_time, "proposal_ts");
+  } else {
+    const { id, svc, checkpoint, emitter, sig } = message;
+    mustBe(/^[0-9a-f]{32}$/.test(String(id)) && svc === "checkpoint", `id ${id}`);
+    mustBe(emitter === undefined && sig === undefined, "signed as a whole");
+    const { subject, voter_ids, signatures } = isObject(checkpoint) ? checkpoint : {};
+    mustBe(subject === from, `about ${subject}`);
+    const count = [voter_ids ?? []].flat().length;
+    mustBe(count >= 5 && count <= 10, `${count} voters`);
+    mustBe(count === [signatures ?? []].flat().filter(isSignature).length, "signatures");
+  }
 }
 
 function statusErrors(status: unknown): string[] {

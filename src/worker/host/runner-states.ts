@@ -149,6 +149,7 @@ const withoutNara = ["no-nara", "soul-unreadable"] as const;
 const withStoppedNara = ["suspended", "on-other-device", "erased"] as const;
 
 /** Returns the state after an event, or `state` itself if it ignores the event. */
+// biome-ignore lint/complexity/noExcessiveCognitiveComplexity: a flat table of transitions
 export function nextState(state: RunnerState, event: RunnerEvent): RunnerState {
   switch (event.type) {
     case "start":

@@ -74,6 +74,10 @@ test("hundreds of letters appear exactly once and in the same order on all devic
   const written: string[][] = [];
   let rollbacks = 0;
   let snapshot = await store.snapshot();
+  const maybeRollBack = async (): Promise<void> => {
+    if (randomBelow(50) === 0) await store.restore(++rollbacks % 2 === 0 ? [] : snapshot);
+    if (randomBelow(50) === 0) snapshot = await store.snapshot();
+  };
   for (let session = 0; session < sessions; session++) {
     if (randomBelow(3) === 0) await close(await start(devices[randomBelow(6)]!, randomBelow(25)));
     const index = randomBelow(6);
@@ -86,8 +90,7 @@ test("hundreds of letters appear exactly once and in the same order on all devic
       // A letter whose save has failed must never appear.
       if ((await writer.writeLetter(writer.view().friends.all[0]!.key, text)).ok) texts.push(text);
       await clock.pass({ ms: randomBelow(500) });
-      if (randomBelow(50) === 0) await store.restore(++rollbacks % 2 === 0 ? [] : snapshot);
-      if (randomBelow(50) === 0) snapshot = await store.snapshot();
+      await maybeRollBack();
     }
     written.push(texts);
     for (const nara of friend ? [writer, friend] : [writer]) {
