@@ -44,7 +44,7 @@ export interface QueuedPostcard {
   readonly cardId?: string;
 }
 
-type SendResult = Result<{ readonly id: string }, NonNullable<QueuedPostcard["error"]>>;
+type PostcardAttempt = Result<{ readonly id: string }, NonNullable<QueuedPostcard["error"]>>;
 
 const maxQueued = 10;
 const offlineDelayMs = 3000;
@@ -116,7 +116,7 @@ export const outboxService = (values: KeyValueStore, canReachPeers: () => Promis
       /** Moves a postcard to its next state after an attempt to send it. */
       const recordAttempt = (
         message: string,
-        sent: SendResult,
+        sent: PostcardAttempt,
         retries: number,
       ): "retry" | "done" => {
         if (sent.ok) {
