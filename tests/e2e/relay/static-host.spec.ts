@@ -11,6 +11,8 @@ import { test } from "../support/test.ts";
 test("two pages on a static host meet on the broker, and deep links and invitations work", async ({
   browser,
 }) => {
+  // The test builds the page first.
+  test.slow();
   const broker = await startBroker();
   const folder = "dist/static";
   const base = "/village/";
