@@ -64,8 +64,10 @@ export function filterDelta(delta: NaraViewDelta, strangers: Rules): NaraViewDel
 }
 
 export function filterResult(command: string, result: unknown, strangers: Rules): unknown {
-  if (strangers.policy() !== "hidden") return result;
-  const filter = (resultFilters as Partial<Record<string, AnyFilter>>)[command];
+  if (strangers.policy() === "shown") return result;
+  const { listAlbumItems } = resultFilters;
+  const applied = strangers.policy() === "folded" ? { listAlbumItems } : resultFilters;
+  const filter = (applied as Partial<Record<string, AnyFilter>>)[command];
   return filter === undefined ? result : apply(filter, result, strangers);
 }
 
@@ -463,8 +465,10 @@ function filterExplained<Item extends { readonly facts: EventFacts | undefined }
  */
 function filterAlbumItem(item: AlbumItem, strangers: Rules): AlbumItem {
   const { kind, authorKey, nara } = item;
-  const quotesStranger =
-    kind === "stamp" && (authorKey === undefined || strangers.isStrangerKey(authorKey));
+  const hidesQuote =
+    strangers.policy() === "hidden" &&
+    kind === "stamp" &&
+    (authorKey === undefined || strangers.isStrangerKey(authorKey));
   // Never mask `nara.name`. It is the name that the user's own nara had at the time, which may look
   // like a stranger's after a rename.
   const marks = item.marks
@@ -472,7 +476,7 @@ function filterAlbumItem(item: AlbumItem, strangers: Rules): AlbumItem {
       mark.nara === nara.name ? mark : { ...mark, nara: masked(mark.nara, strangers) },
     )
     .map((mark) => (kind === "postcard" ? withKnownStamp(mark) : mark));
-  return { ...item, marks, text: quotesStranger ? "" : item.text };
+  return { ...item, marks, text: hidesQuote ? "" : item.text };
 }
 
 /**

@@ -5,8 +5,10 @@
 
 import { beforeAll, expect, test } from "vitest";
 import type { AppNara } from "../../../src/app/app-nara.ts";
+import { createPostcardItem } from "../../../src/app/view/album-items.ts";
 import { type TraceBatch, watchTrace } from "../../../src/app/view/trace-view.ts";
 import { type NaraViewDelta, withDelta } from "../../../src/app/view/view-parts.ts";
+import { stamps } from "../../../src/nara/events/gestures.ts";
 import { social } from "../../../src/nara/events/social.ts";
 import { newSyncEvent, signSyncEvent } from "../../../src/nara/events/sync-event.ts";
 import { generateName } from "../../../src/nara/identity/names.ts";
@@ -118,6 +120,19 @@ test.each(["shown", "folded", "hidden"] as const)(
     expect(new Set(cards)).toEqual(new Set([...postcards.home, ...postcards.carriedCards]));
   },
 );
+
+test.each([
+  ["shown", "🧨"],
+  ["folded", stamps[0]],
+  ["hidden", stamps[0]],
+] as const)("under the policy %s, the album shows an undefined stamp as %s", (policy, shown) => {
+  const view = village.ana.view();
+  const [card] = view.postcards.home;
+  const item = createPostcardItem({ ...card!, hops: [{ ...card!.hops[0]!, stamp: "🧨" }] }, view);
+  expect(filterResult("listAlbumItems", [item], strangersOf(village.ana, policy))).toMatchObject([
+    { marks: [{ stamp: shown }] },
+  ]);
+});
 
 test("no free text of a hidden stranger reaches a page", async () => {
   const { ana, firstView, deltas, during } = village;
