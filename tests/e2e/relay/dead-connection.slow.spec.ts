@@ -67,13 +67,13 @@ test("a postcard returns exactly once, even if sent before connecting or into a 
 test("an undeliverable postcard stays in the outbox, and can be resent or deleted", {
   tag: "@waiting",
 }, async ({ page }) => {
-  await open("0", await publicMesh());
-  const plazaUrl = `${server.url.replace("http", "ws")}/mqtt`;
-  const plaza = await listenToPlaza(plazaUrl);
+  await open("0", [...(await publicMesh()), "--plaza-tcp", "0"]);
+  const plaza = await listenToPlaza(server.plazaUrl);
   await visitAfterBirth(page, proxy.url);
   await plaza.waitFor(({ topic }) => topic === heyThereTopic).finally(plaza.close);
-  // The only neighbour announces an address at which nobody responds.
-  const ghost = await connectAsync(plazaUrl);
+  // The only neighbour announces an address at which nobody responds. Only an outside nara, which
+  // uses the MQTT port, may choose its own address.
+  const ghost = await connectAsync(/mqtt:\/\/[\d.:]+/.exec(server.output())![0]);
   const heyThere = createScriptedNara("ghost", createNobleCrypto()).heyThere(
     nsOfMs(Date.now()),
     "100.64.0.9",

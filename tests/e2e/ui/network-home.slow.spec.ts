@@ -147,7 +147,7 @@ test("letters open beside the inbox, and resizing loses nothing", async ({ page,
   await test.step("a reload, or closing a sheet, returns to the conversation", async () => {
     await page.reload();
     await heading.click();
-    await expect(modal).toBeVisible();
+    await expect(page.locator("dialog.profile")).toBeVisible();
     await page.keyboard.press("Escape");
     await expect(field).toHaveValue("Dear Ben");
   });
