@@ -79,7 +79,7 @@ test("Home and the grid show what the residents really think", async ({ page }) 
       expect(await axeViolationsOf(page)).toEqual([]);
       await tabStop.press("ArrowDown");
       await page.keyboard.press("Enter");
-      await expect(details).toContainText("What we cannot see");
+      await expect(details).toContainText("told us the figure, but not why");
       const reasons = await details
         .locator(".opinion-figure, .opinion-reasons")
         .locator("strong")
