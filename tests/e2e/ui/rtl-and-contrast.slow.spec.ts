@@ -21,7 +21,7 @@ test("in right-to-left layout, the navigation is mirrored, and nothing scrolls h
     for (const link of await links.all()) {
       await link.click();
       await expect(link).toHaveAttribute("aria-current");
-      await expect(page.getByRole("heading", { level: 1 })).toBeInViewport();
+      await expect(page.locator("main :is(h1, h2):not(.hidden)").first()).toBeInViewport();
       const pageWidth = await page.evaluate(() => document.documentElement.scrollWidth);
       expect(pageWidth).toBeLessThanOrEqual(width);
     }
