@@ -28,7 +28,6 @@ test("opening a link updates all tabs, which keep their URLs, drafts and events"
   const other = await context.newPage();
   await other.goto(`${gateway.url}/about#fragment`);
   await reloaded;
-  expect(await naraNameOn(page)).toBe(name);
   await expect(page.getByLabel("Your note")).toHaveValue("milk");
   await page.getByRole("button", { name: "Discard changes" }).click();
   await page.keyboard.press("Escape");
@@ -41,4 +40,6 @@ test("opening a link updates all tabs, which keep their URLs, drafts and events"
     "says hey there",
   );
   await expect(other).toHaveURL(`${gateway.url}/about#fragment`);
+  await openView(page, "/");
+  expect(await naraNameOn(page)).toBe(name);
 });
