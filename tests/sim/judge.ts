@@ -31,7 +31,7 @@ import { calm, checkConvergence } from "./convergence.ts";
 import { forgedTrend } from "./mallory.ts";
 import { createMemoryJudge, type MemoryJudge } from "./memory.ts";
 import type { Rule, RuleCounts, RuleLog } from "./rules.ts";
-import type { Truth } from "./truth.ts";
+import { hasKeyOf, type Truth } from "./truth.ts";
 
 export interface Finding {
   readonly rule: Rule;
@@ -172,7 +172,7 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
     const [observerSinceMs, subjectSinceMs] = [observer.presentSinceMs, subject.presentSinceMs];
     if (!subject.isUp || observerSinceMs === undefined || subjectSinceMs === undefined)
       return undefined;
-    return network.isImpaired(subject.name, observer.name)
+    return network.isImpaired(subject.name, observer.name) || !hasKeyOf(observer.nara, subject.nara)
       ? undefined
       : Math.max(observerSinceMs, subjectSinceMs);
   };
@@ -357,6 +357,7 @@ const shareOf = ({ pairs, agreed }: { readonly pairs: number; readonly agreed: n
 
 /** The true state of a nara at the moment of a check. */
 interface ActualState {
+  readonly nara: SimulatedNara;
   readonly name: string;
   readonly isUp: boolean;
   readonly presentSinceMs: number | undefined;
@@ -364,6 +365,7 @@ interface ActualState {
 }
 
 const actualStateOf = (nara: SimulatedNara): ActualState => ({
+  nara,
   name: nara.name,
   isUp: nara.state() === "up",
   presentSinceMs: nara.presentSinceMs(),
