@@ -1,9 +1,9 @@
 /**
  * The owner's side of the stash. Stores this nara's note (a text that the user writes) on the
  * device and with three confidants, and recovers the note after a restart.
- * This module holds the note and the recovery phase. It works as a reconciliation loop: after each
+ * This module holds the versions of the note. It works as a reconciliation loop: after each
  * state change, `step` sends the requests that `planRequests` (note-plan.ts) returns. What each
- * neighbour holds is in note-peers.ts, and the timing of the search is in note-search.ts.
+ * neighbour holds is in note-peers.ts, and the search after a start is in note-search.ts.
  * Invariant: the newest version wins. Every copy is merged by `selectCurrent` (note.ts), whatever
  * its source.
  */
@@ -32,9 +32,6 @@ import { createNotePeers } from "./note-peers.ts";
 import {
   type Candidate,
   confidantsAmong,
-  hasSearchQuorum,
-  isFullyReplicated,
-  type NotePhase,
   type NoteRequest,
   type NoteSituation,
   type PeerState,
@@ -129,7 +126,6 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
   const { me, clock } = nara;
   let storage = createVolatileNoteStorage();
   let versions: CurrentVersions = [];
-  let phase: NotePhase = deps.mayHaveNote ? "searching" : "settled";
   let link: MeshLink = "new";
   const peers = createNotePeers(nara.random);
   /**
@@ -138,17 +134,15 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
   let invalidatedAtMs = clock.monotonicMs();
   /** Whether a version of the note may come from an earlier run or from another device. */
   let hasOtherWriters = deps.mayHaveNote;
-  let hasReportedRecovery = false;
+  let hasEmittedRecovery = false;
   let onReplicated = (): void => {};
   let cancelReady: Cancel | undefined;
 
   const situation = (): NoteSituation => ({
-    phase,
+    phase: search.phase(),
     version: versions[0]?.savedAtMs,
     peers: peers.all(),
   });
-  /** Whether the search has ended without a note. Nobody who has responded is asked again. */
-  const hasFoundNothing = (): boolean => versions[0] === undefined && phase === "settled";
 
   // ── The note and the device ────────────────────────────────────────────────────────────────
 
@@ -157,7 +151,7 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
     const before = versions;
     versions = selectCurrent([...copies, ...before], storage.hasTombstone);
     const hasNew = versions.some((version) => !before.includes(version));
-    if (hasNew && before.length === 0 && phase === "searching") phase = "recovering";
+    if (hasNew && before.length === 0) search.recordFirstCopy();
     hasOtherWriters ||= hasNew;
     return hasNew;
   };
@@ -182,7 +176,7 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
   };
 
   const step = (): void => {
-    if (hasFoundNothing() && !deps.mayHaveNote) return;
+    if (search.hasFoundNothing() && !deps.mayHaveNote) return;
     peers.update(deps.candidates().filter(isWorthAsking));
     if (link === "ready")
       for (const request of planRequests(situation(), clock.monotonicMs())) void send(request);
@@ -201,10 +195,10 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
     else step();
   };
 
-  /** Any neighbour can send an undecryptable copy, so a count of 0 is only ever the first report. */
-  const reportRecovery = (count: 0 | 1): void => {
-    if (count === 0 && hasReportedRecovery) return;
-    hasReportedRecovery = true;
+  /** Any neighbour can send an undecryptable copy, so only the first event may have a count of 0. */
+  const emitRecovery = (count: 0 | 1): void => {
+    if (count === 0 && hasEmittedRecovery) return;
+    hasEmittedRecovery = true;
     nara.emit(stashRecovered, { count });
   };
 
@@ -216,13 +210,13 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
     if (!copy.ok) {
       if (copy.error !== "probe") {
         nara.log.error(`failed to decrypt the note returned by ${from}: ${copy.error}`);
-        reportRecovery(0);
+        emitRecovery(0);
       }
       return { status: "empty", atMs };
     }
     if (mergeCopies([copy.value])) {
       void storage.store(versions);
-      reportRecovery(1);
+      emitRecovery(1);
     }
     return { status: "holding", version: copy.value.savedAtMs, atMs };
   };
@@ -234,27 +228,14 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
 
   // ── The search ─────────────────────────────────────────────────────────────────────────────
 
-  const isSearchConclusive = (): boolean =>
-    link === "ready" && hasSearchQuorum(situation()) && !deps.needsPublicAddress();
-
   const search = createNoteSearch({
-    nara,
+    ...deps,
     peers,
+    situation,
     step,
-    mayHaveNote: deps.mayHaveNote,
-    hasFoundNothing,
-    needsAnotherRound: () => phase === "searching" && !isSearchConclusive(),
-    onRound() {
-      if (phase !== "settled" && !isFullyReplicated(situation())) deps.broadcastRequest();
-    },
+    canBeReached: () => link === "ready" && !deps.needsPublicAddress(),
     onEnd() {
-      if (phase === "searching")
-        nara.log.info(
-          peers.count() === 0 ? "no confidants configured" : "no confidant had our stash",
-        );
-      phase = "settled";
-      peers.forgetEarlySenders();
-      reportRecovery(0);
+      emitRecovery(0);
       deps.onChange();
     },
   });
@@ -285,7 +266,7 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
   return {
     note: () => versions[0],
     earlier: () => versions[1],
-    isSearching: () => phase === "searching" && link !== "lost",
+    isSearching: () => search.phase() === "searching" && link !== "lost",
     situation,
     step,
     useStorage,
@@ -296,7 +277,7 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
       }
       const known = [createVersion(versions, text, msOf(clock.nowNs())), ...versions];
       versions = selectCurrent(known, storage.hasTombstone);
-      if (phase === "recovering") phase = "settled";
+      search.recordWrite();
       const stored = storage.store(known);
       step();
       const isWithConfidant = waitForConfidant();
@@ -312,12 +293,13 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
 
     receiveCopy(returned: ReturnedNote, from: string): void {
       const state = openCopy(returned, from);
-      if (phase === "recovering" && state.status === "holding") peers.recordCopy(from, state);
+      if (search.phase() === "recovering" && state.status === "holding")
+        peers.recordCopy(from, state);
       step();
     },
 
     handleHeyThere(name: string, ageMs: number): void {
-      if (hasFoundNothing() || clock.monotonicMs() - ageMs < invalidatedAtMs) return;
+      if (search.hasFoundNothing() || clock.monotonicMs() - ageMs < invalidatedAtMs) return;
       nara.after(keysKnownMs, () => {
         peers.invalidate(name);
         step();
@@ -334,14 +316,12 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
           step();
         });
       }
-      if (!hasFoundNothing()) for (const { name } of peers.all()) peers.invalidate(name);
+      if (!search.hasFoundNothing()) for (const { name } of peers.all()) peers.invalidate(name);
       invalidatedAtMs = clock.monotonicMs();
       deps.onChange();
     },
 
-    addressGained(): void {
-      if (phase === "searching") search.restartAfter(knownAfterMs);
-    },
+    addressGained: () => search.restartAfter(knownAfterMs),
 
     stop(): void {
       link = "lost";
