@@ -10,7 +10,7 @@ import { alreadyChecked } from "../../src/nara/ledger/event-trust.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
 import { exportableEvents } from "../../src/nara/ledger/queries.ts";
 import { maxCheckpointsAboutUntrusted } from "../../src/nara/ledger/untrusted-limits.ts";
-import { reportedUptime, reportsInLedger, uptimeAt } from "../../src/nara/life/reports.ts";
+import { reportedUptime, reportsInLedger, uptimeAt } from "../../src/nara/life/go-accounting.ts";
 import { maxVerifiedVotes, votesToVerify } from "../../src/nara/trust/checkpoint-proof.ts";
 import { observationLimits } from "../../src/nara/trust/ingestion.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";

@@ -16,7 +16,7 @@ import {
   reportedStartS,
   reportedUptime,
   reportsAbout,
-} from "../../src/nara/life/reports.ts";
+} from "../../src/nara/life/go-accounting.ts";
 import {
   agedWeight,
   type CloutGiver,

@@ -14,7 +14,7 @@ import {
 import type { OnlineState, Personality } from "../../src/nara/identity/appearance.ts";
 import { livenessTtlMs, unknownLife } from "../../src/nara/life/evidence.ts";
 import { foldLife } from "../../src/nara/life/fold.ts";
-import { missingChange, missingRestart, reportsAbout } from "../../src/nara/life/reports.ts";
+import { missingChange, missingRestart, reportsAbout } from "../../src/nara/life/go-accounting.ts";
 import {
   createTeaseCooldown,
   isComeback,

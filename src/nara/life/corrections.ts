@@ -3,7 +3,7 @@
  * wrongly. After a partition, each side has reported the other as MISSING, and only the other side
  * can refute that.
  *
- * Unlike `missingChange` (reports.ts), these rules cover all retained evidence. They only respond to
+ * Unlike `missingChange` (go-accounting.ts), these rules cover all retained evidence. They only respond to
  * reports, so they do not bring back a history that the ledgers have forgotten.
  */
 import type { SyncEventOf } from "../events/sync-event.ts";
@@ -15,8 +15,8 @@ import {
   type Stretch,
 } from "./evidence.ts";
 import type { LifeChange } from "./fold.ts";
+import { type MissingReport, nextWholeSecondMs, statusChange } from "./go-accounting.ts";
 import { isRefuted, toStatusChange } from "./life-reports.ts";
-import { type MissingReport, nextWholeSecondMs, statusChange } from "./reports.ts";
 
 /** What the observer has seen itself. */
 export interface OwnRecord {

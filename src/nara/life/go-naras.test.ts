@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { newSyncEvent } from "../events/sync-event.ts";
 import { changeAt, checkpointAt, restartAt, saidAt } from "../testing/reports-about-bob.ts";
+import { reportsAbout, uptimeAmongGoNarasS } from "./go-accounting.ts";
 import { approveOrAbstain, maySendToGo } from "./go-naras.ts";
-import { reportsAbout, uptimeAmongGoNarasS } from "./reports.ts";
 
 const bobRunsGo = { mayBeGoNara: (name: string) => name === "bob" };
 const nobodyRunsGo = { mayBeGoNara: () => false };

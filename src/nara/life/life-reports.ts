@@ -7,7 +7,7 @@ import { signersOf } from "../events/checkpoint.ts";
 import { isReconnect } from "../events/presence.ts";
 import { isSigned, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
 import { type LifeReport, livenessTtlMs, maxSkewMs } from "./evidence.ts";
-import { onlineState, reportedRestarts, reportedStartS, reportsAbout } from "./reports.ts";
+import { onlineState, reportedRestarts, reportedStartS, reportsAbout } from "./go-accounting.ts";
 
 export interface LifeReportRules {
   /** The name of the nara that the events are about. */

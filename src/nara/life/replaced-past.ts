@@ -21,8 +21,8 @@ import {
   unknownLife,
 } from "./evidence.ts";
 import { type FoldContext, foldLife } from "./fold.ts";
+import { type UptimePeriod, uptimePeriods } from "./go-accounting.ts";
 import { isRefuted } from "./life-reports.ts";
-import { type UptimePeriod, uptimePeriods } from "./reports.ts";
 
 /**
  * Returns the time before which a nara's arrivals or departures may have been replaced, or 0 if

@@ -15,7 +15,7 @@ import {
   text,
 } from "../codec/go-types.ts";
 import type { OnlineState } from "../identity/appearance.ts";
-import { onlineState } from "../life/reports.ts";
+import { onlineState } from "../life/go-accounting.ts";
 
 /**
  * What an observer knows about one nara. The protocol calls this record an observation, but it is

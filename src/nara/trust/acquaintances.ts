@@ -9,8 +9,8 @@ import { isTrustedTier } from "../base/tiers.ts";
 import { canonicalBase64 } from "../codec/base64.ts";
 import { bool, convertedType, omitEmpty, safeInt, struct, text } from "../codec/go-types.ts";
 import type { LifeSummary } from "../life/evidence.ts";
+import { onlineState } from "../life/go-accounting.ts";
 import type { Lives } from "../life/lives.ts";
-import { onlineState } from "../life/reports.ts";
 import type { IdOwner, Keyring } from "./keyring.ts";
 import type { Trust } from "./trust.ts";
 

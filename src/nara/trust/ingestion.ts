@@ -262,7 +262,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
 
   /**
    * Stores a rejected checkpoint as unproven if the reference would accept it. The nara needs such
-   * checkpoints to predict what the reference concludes from the ledger (life/reports.ts). The
+   * checkpoints to predict what the reference concludes from the ledger (life/go-accounting.ts). The
    * checkpoint still counts as dropped: no service is notified, and the checkpoint is verified
    * again when more voters are known.
    */
@@ -271,7 +271,7 @@ export function createIngestion(deps: IngestionDeps): Ingestion {
     const { subject, as_of_time } = hearsay.payload;
     if (as_of_time <= (latestCheckpointOf(ledger, subject)?.payload.as_of_time ?? 0n)) return;
     // Rate limit these checkpoints, because this nara may react to each with a signed observation
-    // (life/reports.ts).
+    // (life/go-accounting.ts).
     const nowS = secondsOf(clock?.nowNs() ?? hearsay.tsNs);
     if (isLive(source) && !checkpointLimiter.allow(subject, nowS)) return;
     store(sharing.internEvent(hearsay), source, { proof: "vouched" });

@@ -16,8 +16,8 @@ import {
   withKnownId,
 } from "../events/sync-event.ts";
 import { latestCheckpointOf, provenOnly } from "../ledger/queries.ts";
+import { reportedPresence, type UptimePeriod } from "../life/go-accounting.ts";
 import { retainedPeriods, uptimeBeforeS } from "../life/replaced-past.ts";
-import { reportedPresence, type UptimePeriod } from "../life/reports.ts";
 import { queryValue, rawJsonResponse, textResponse } from "../mesh/wire/http.ts";
 import { isCountedVoter } from "../trust/checkpoint-proof.ts";
 import { describeEvent } from "./event-description.ts";

@@ -8,7 +8,7 @@ import { goMap } from "../codec/go-format.ts";
 import { encodeGo } from "../codec/go-types.ts";
 import { oldestFirst } from "../events/sync-event.ts";
 import type { Barrio } from "../identity/appearance.ts";
-import { onlineState } from "../life/reports.ts";
+import { onlineState } from "../life/go-accounting.ts";
 import { notFound, rawJsonResponse } from "../mesh/wire/http.ts";
 import {
   encodeLifeRecord,

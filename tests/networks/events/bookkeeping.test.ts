@@ -5,8 +5,8 @@ import { explainBeliefs } from "../../../src/app/services/recall/explanations.ts
 import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
 import { observation } from "../../../src/nara/events/observation.ts";
 import { heartbeatPayload, social } from "../../../src/nara/events/social.ts";
+import { statusChange } from "../../../src/nara/life/go-accounting.ts";
 import { isHeartbeatEvent } from "../../../src/nara/life/go-naras.ts";
-import { statusChange } from "../../../src/nara/life/reports.ts";
 import { builtInService } from "../../../src/nara/runtime/service.ts";
 import { createNetwork } from "../../support/network.ts";
 import {

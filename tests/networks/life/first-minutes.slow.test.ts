@@ -11,7 +11,11 @@ import { heyThereTopic } from "../../../src/nara/events/presence.ts";
 import { decodeSyncEvent } from "../../../src/nara/events/sync-event.ts";
 import { unknownHost } from "../../../src/nara/identity/host.ts";
 import { defaultPreferences } from "../../../src/nara/identity/preferences.ts";
-import { reportedPresence, reportedUptime, reportsAbout } from "../../../src/nara/life/reports.ts";
+import {
+  reportedPresence,
+  reportedUptime,
+  reportsAbout,
+} from "../../../src/nara/life/go-accounting.ts";
 import { listCheckpointsAbout } from "../../../src/nara/services/checkpoints/checkpoints-view.ts";
 import { createAppNetwork } from "../../support/app-network.ts";
 import { onlineStates, realCrypto, seedOf } from "../../support/network.ts";

@@ -13,7 +13,7 @@ import {
   reportedUptime,
   reportsAbout,
   uptimeAt,
-} from "../../../src/nara/life/reports.ts";
+} from "../../../src/nara/life/go-accounting.ts";
 import { readZine } from "../../../src/nara/sync/zine.ts";
 import { startWatchedNetwork, type WatchedNetwork } from "../../support/watched-network.ts";
 

@@ -8,7 +8,7 @@
 import { expect, test } from "vitest";
 import { secondsOf } from "../../../src/nara/base/nanoseconds.ts";
 import { fromUtf8 } from "../../../src/nara/codec/utf8.ts";
-import { reportedPresence } from "../../../src/nara/life/reports.ts";
+import { reportedPresence } from "../../../src/nara/life/go-accounting.ts";
 import { meshUrl } from "../../../src/nara/mesh/wire/protocol.ts";
 import { createSimulatedCrypto } from "../../../src/simulation/simulated-crypto.ts";
 import { type AppNetwork, createAppNetwork } from "../../support/app-network.ts";

@@ -1,5 +1,5 @@
 import type { BootstrapPeer } from "../../../src/nara/base/ports.ts";
-import { reportedPresence } from "../../../src/nara/life/reports.ts";
+import { reportedPresence } from "../../../src/nara/life/go-accounting.ts";
 import { listCheckpointsAbout } from "../../../src/nara/services/checkpoints/checkpoints-view.ts";
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import { scenario } from "../scenario.ts";

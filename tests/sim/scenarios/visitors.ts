@@ -1,6 +1,6 @@
 import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
 import { embedsKey } from "../../../src/nara/events/sync-event.ts";
-import { reportedPresence } from "../../../src/nara/life/reports.ts";
+import { reportedPresence } from "../../../src/nara/life/go-accounting.ts";
 import { listCheckpointsAbout } from "../../../src/nara/services/checkpoints/checkpoints-view.ts";
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import { type ScenarioSpec, scenario } from "../scenario.ts";

@@ -18,6 +18,7 @@ import {
 import type { OnlineState } from "../../../nara/identity/appearance.ts";
 import { isLivenessEvidence, livenessTtlMs, unknownLife } from "../../../nara/life/evidence.ts";
 import { foldLife } from "../../../nara/life/fold.ts";
+import { reportedUptime, reportsAbout } from "../../../nara/life/go-accounting.ts";
 import { startClaimsIn, toLifeReports } from "../../../nara/life/life-reports.ts";
 import { foldInput, type Life, type LifeInput, lifeFrom } from "../../../nara/life/lives.ts";
 import {
@@ -26,7 +27,6 @@ import {
   uptimeBeforeS,
   withoutReplacedPast,
 } from "../../../nara/life/replaced-past.ts";
-import { reportedUptime, reportsAbout } from "../../../nara/life/reports.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import type { Ingestion } from "../../../nara/trust/ingestion.ts";
 import { activityOf } from "../../activity/event-activity.ts";

@@ -8,10 +8,6 @@ import { newSyncEvent } from "../../events/sync-event.ts";
 import { missingConfirmation, missingCorrection, type OwnRecord } from "../../life/corrections.ts";
 import { livenessTtlMs, type Stretch, witnessedStretches } from "../../life/evidence.ts";
 import type { FoldedLife, LifeChange } from "../../life/fold.ts";
-import { isRefuted, toStatusChange } from "../../life/life-reports.ts";
-import { settleMs } from "../../life/life-store.ts";
-import { foldInput, type LifeInput } from "../../life/lives.ts";
-import { isWithin, type OfflineInterval } from "../../life/offline-tracker.ts";
 import {
   type MissingReport,
   missingChange,
@@ -20,7 +16,11 @@ import {
   type ReportEvents,
   reportsAbout,
   reportsInLedger,
-} from "../../life/reports.ts";
+} from "../../life/go-accounting.ts";
+import { isRefuted, toStatusChange } from "../../life/life-reports.ts";
+import { settleMs } from "../../life/life-store.ts";
+import { foldInput, type LifeInput } from "../../life/lives.ts";
+import { isWithin, type OfflineInterval } from "../../life/offline-tracker.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Liaison } from "./go-liaison.ts";
 
@@ -39,12 +39,12 @@ interface Knowledge {
   readonly input: LifeInput;
   readonly folded: FoldedLife;
   /** The folded life, with only the changes that this nara may report. */
-  readonly life: FoldedLife;
+  readonly reportable: FoldedLife;
   readonly record: OwnRecord;
   /** The trusted reports. */
   readonly reports: ReportEvents;
   /** The reports that a Go nara would use, which include the untrusted ones. */
-  readonly goReports: ReportEvents;
+  readonly allReports: ReportEvents;
 }
 
 type Rule = (known: Knowledge) => MissingReport | undefined;
@@ -83,25 +83,34 @@ const changeMissingFromTrusted: Rule = (known) => changeMissingFrom(known.report
  * without it.
  */
 const changeMissingFromAll: Rule = (known) =>
-  known.mayCorrect ? changeMissingFrom(known.goReports, known) : undefined;
+  known.mayCorrect ? changeMissingFrom(known.allReports, known) : undefined;
 
 /** Go naras have only their own reports and the liaison's, whatever else the ledger holds. */
 const reportUnsentToGo: Rule = (known) => {
-  const { liaison, life, isInformed } = known;
+  const { liaison, reportable, isInformed } = known;
   if (known.isGoNara || !liaison.reportsOn(known.subject)) return undefined;
-  const reports = known.mayCorrect ? known.goReports : known.reports;
+  const reports = known.mayCorrect ? known.allReports : known.reports;
   const observations = reports.observations.filter(
     (event) => event.emitter === "" || liaison.maySend(event),
   );
   const sent = { ...reports, observations };
-  return changeMissingFrom(sent, known) ?? (isInformed ? missingStart(life, sent) : undefined);
+  return (
+    changeMissingFrom(sent, known) ?? (isInformed ? missingStart(reportable, sent) : undefined)
+  );
 };
 
 /** Corrects the reports that contradict what this nara has witnessed, the trusted ones first. */
-const correctionOfOthers: Rule = ({ nara, isStandalone, mayCorrect, input, record, goReports }) => {
+const correctionOfOthers: Rule = ({
+  nara,
+  isStandalone,
+  mayCorrect,
+  input,
+  record,
+  allReports,
+}) => {
   if (!isStandalone) return undefined;
   const { reports: trusted = [] } = input.context;
-  const untrusted = goReports.observations
+  const untrusted = allReports.observations
     .filter(({ id }) => mayCorrect && !nara.ledger.isTrusted(id))
     .flatMap((event) => toStatusChange(event) ?? []);
   const unrefuted = untrusted.filter((report) => !isRefuted(report, trusted));
@@ -115,12 +124,12 @@ const confirmationOfOthers: Rule = ({ nara, isStandalone, record, reports }) =>
 const unreportedRestart: Rule = ({ isInformed, folded, reports }) =>
   isInformed ? missingRestart(folded, reports) : undefined;
 
-const unreportedStart: Rule = ({ isInformed, life, reports, input }) =>
-  isInformed ? missingStart(life, reports, input.evidence[0]?.atMs) : undefined;
+const unreportedStart: Rule = ({ isInformed, reportable, reports, input }) =>
+  isInformed ? missingStart(reportable, reports, input.evidence[0]?.atMs) : undefined;
 
 /** Returns the oldest status change that `reports` lack, if this nara may sign it. */
 function changeMissingFrom(reports: ReportEvents, known: Knowledge): MissingReport | undefined {
-  const { subject, isGoNara, isStandalone, life, record } = known;
+  const { subject, isGoNara, isStandalone, reportable, record } = known;
   const { me, trust, offlineTracker } = known.nara;
   // An outage of the server takes the naras of this implementation offline, but not Go naras. And
   // a gap in this nara's own life is a suspension, which nobody else may have seen.
@@ -129,7 +138,7 @@ function changeMissingFrom(reports: ReportEvents, known: Knowledge): MissingRepo
   const unknownTimes = isGoNara
     ? offlineTracker.intervals().filter(({ toMs }) => toMs !== undefined)
     : [];
-  const found = missingChange(life, reports, reportsOutages, unknownTimes);
+  const found = missingChange(reportable, reports, reportsOutages, unknownTimes);
   if (found === undefined || record.isOutdated(found)) return undefined;
   if (!isStandalone || isGoNara) return found;
   // Equal peers fill their gaps with this report, so it must not overrule a real witness.
@@ -152,11 +161,11 @@ function gatherKnowledge(
     ({ online, isFirstHand }) =>
       subject !== me.name || !isFirstHand || online === "ONLINE" || (isStandalone && !online),
   );
-  const life = { ...folded, changes };
+  const reportable = { ...folded, changes };
   const reports = reportsAbout(subject, lives.trustedEventsAbout(subject));
   // Anybody can create an unverified checkpoint with any date. Ignore such a checkpoint if it is
   // dated after the subject was last seen.
-  const goReports = reportsInLedger(ledger, subject, life.summary.lastSeenMs);
+  const allReports = reportsInLedger(ledger, subject, reportable.summary.lastSeenMs);
   const checkpointNs = nsOfS(reports.checkpoint?.payload.as_of_time ?? 0n);
   const own = reports.observations.filter(
     ({ emitter, tsNs }) => emitter === me.name && tsNs > checkpointNs,
@@ -171,10 +180,10 @@ function gatherKnowledge(
     mayCorrect: own.length < maxReportsWithCorrections,
     input,
     folded,
-    life,
+    reportable,
     record: { stretches, changes: folded.changes, hasCertainStarts: !isGoNara, isOutdated },
     reports,
-    goReports,
+    allReports,
   };
 }
 

@@ -11,7 +11,7 @@ import {
   reportedUptime,
   reportsAbout,
   uptimeAt,
-} from "./reports.ts";
+} from "./go-accounting.ts";
 
 const evidenceAt = (atS: number, kind: LivenessEvidence["kind"]): LivenessEvidence => ({
   kind,
