@@ -3,8 +3,8 @@
  * wrongly. After a partition, each side has reported the other as MISSING, and only the other side
  * can refute that.
  *
- * Unlike `missingChange` (go-accounting.ts), these rules cover all retained evidence. They only respond to
- * reports, so they do not bring back a history that the ledgers have forgotten.
+ * Unlike `missingChange` (go-accounting.ts), these rules cover all retained evidence. They only
+ * respond to reports, so they do not bring back a history that the ledgers have forgotten.
  */
 import type { SyncEventOf } from "../events/sync-event.ts";
 import {
