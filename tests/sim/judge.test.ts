@@ -48,6 +48,18 @@ test("an unreachable nara may be believed MISSING", async () => {
   expect(world.judge.verdict().falseMissing).toBe(0);
 });
 
+test.each([
+  { name: "a wrong key excuses a false MISSING", key: "another key", falseMissing: 0 },
+  { name: "a lost key does not excuse a false MISSING", key: undefined, falseMissing: 1 },
+])("$name", async ({ key, falseMissing }) => {
+  const world = await twoNaras();
+  const { keyring } = world.naras[0]!.instance().runtime;
+  keyring.keyOf = () => key;
+  overrideBeliefs(world, { online: "MISSING" });
+  world.judge.checkBeliefs();
+  expect(world.judge.verdict().falseMissing).toBe(falseMissing);
+});
+
 test("believed restarts that never happened are counted, real ones are not", async () => {
   const world = await twoNaras();
   world.naras[1]!.crash();

@@ -31,7 +31,7 @@ import { calm, checkConvergence } from "./convergence.ts";
 import { forgedTrend } from "./mallory.ts";
 import { createMemoryJudge, type MemoryJudge } from "./memory.ts";
 import type { Rule, RuleCounts, RuleLog } from "./rules.ts";
-import { hasKeyOf, type Truth } from "./truth.ts";
+import type { Truth } from "./truth.ts";
 
 export interface Finding {
   readonly rule: Rule;
@@ -172,7 +172,8 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
     const [observerSinceMs, subjectSinceMs] = [observer.presentSinceMs, subject.presentSinceMs];
     if (!subject.isUp || observerSinceMs === undefined || subjectSinceMs === undefined)
       return undefined;
-    return network.isImpaired(subject.name, observer.name) || !hasKeyOf(observer.nara, subject.nara)
+    return network.isImpaired(subject.name, observer.name) ||
+      hasWrongKey(observer.nara, subject.nara)
       ? undefined
       : Math.max(observerSinceMs, subjectSinceMs);
   };
@@ -351,6 +352,13 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
     }),
   };
 }
+
+/**
+ * A newspaper's signature does not cover the name. After a replay, an observer may therefore have
+ * pinned a name provisionally to another nara's key, and cannot verify the real nara's heartbeats.
+ */
+const hasWrongKey = (observer: SimulatedNara, { name, publicKey }: SimulatedNara): boolean =>
+  (observer.instance().runtime.keyring.keyOf(name) ?? publicKey) !== publicKey;
 
 const shareOf = ({ pairs, agreed }: { readonly pairs: number; readonly agreed: number }): number =>
   pairs === 0 ? 1 : agreed / pairs;

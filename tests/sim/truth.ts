@@ -160,19 +160,12 @@ export function createTruth({ clock, plaza }: Pick<Simulation, "clock" | "plaza"
       // A nara that is shutting down still receives messages, but will not remember them.
       if (observer.awake.at(-1)?.toMs !== Infinity) return;
       // A heartbeat does not carry the key that is needed to verify it.
-      if (sighting.kind === "heartbeat" && !hasKeyOf(observer.nara, recordOf(sent.from).nara))
-        return;
-      addSighting(observer, sent.from, sighting);
+      const { keyring } = observer.nara.instance().runtime;
+      const hasKey = keyring.keyOf(sent.from) === recordOf(sent.from).nara.publicKey;
+      if (hasKey || sighting.kind !== "heartbeat") addSighting(observer, sent.from, sighting);
     },
   };
 }
-
-/**
- * Returns whether an observer can verify a nara's heartbeats. A newspaper's signature does not cover
- * the name, so after a replay, the name may be provisionally pinned to another nara's key.
- */
-export const hasKeyOf = (observer: SimulatedNara, { name, publicKey }: SimulatedNara): boolean =>
-  observer.instance().runtime.keyring.keyOf(name) === publicKey;
 
 function kindOf({ topic, payload }: PlazaTraffic): Sighting["kind"] | undefined {
   if (topic === "nara/plaza/hey_there") return "hey-there";
