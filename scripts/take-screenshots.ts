@@ -48,6 +48,13 @@ try {
   await mochi.getByRole("link", { name: "Ana, on the hill" }).waitFor();
   const bubble = mochi.locator(".thing[data-kind=words]", { hasText: "a letter" });
   await Promise.all([writeLetter(ben, "Are we still on for Friday?"), bubble.waitFor()]);
+  // Reduced motion pauses the nara in the middle of its hop, where the bubble covers its head.
+  await mochi.evaluate(() => {
+    for (const animation of document.getAnimations()) {
+      const { target } = animation.effect as KeyframeEffect;
+      if (animation.playState === "paused" && !target?.closest(".thing")) animation.cancel();
+    }
+  });
   const home = await capture(mochi, "png", 2);
   writeFileSync("public/install/narrow.webp", await capture(mochi, "webp", 1));
   await saveSideBySide("docs/screenshots.webp", home, network);
