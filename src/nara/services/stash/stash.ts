@@ -139,9 +139,10 @@ export const stashService = builtInService({
 
     nara.on(heyThere, ({ payload, tsNs }) => {
       const { From: name } = payload;
-      if (clock.nowNs() - tsNs > maxHeyThereAgeNs) return;
-      returns.pushAfterRestart(name);
-      own.handleHeyThere(name, msOf(clock.nowNs() - tsNs));
+      const ageNs = clock.nowNs() - tsNs;
+      if (ageNs <= maxHeyThereAgeNs) returns.pushAfterRestart(name);
+      // A confidant has lost its copy, however late this nara learns of its restart.
+      own.handleHeyThere(name, msOf(ageNs));
     });
 
     // ── The note of this nara ────────────────────────────────────────────────────────────────
