@@ -4,8 +4,8 @@
 
 import { alreadyChecked, type CheckedEvent } from "../../src/nara/ledger/event-trust.ts";
 import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
-import { addAll } from "../support/add-all.ts";
 import { decodeAgain, mixWithFakeSignatures } from "../support/event-mix.ts";
+import { addAll, countToFill } from "../support/fill-ledger.ts";
 import { median } from "../support/report.ts";
 import { durationMs, measureParsing, type ParseBaseline } from "./parse-baseline.ts";
 
@@ -45,15 +45,11 @@ export interface FullLedger {
 }
 
 const shortLength = 1000;
-/**
- * Filling a ledger takes more events than its capacity, because it stores only five pings per nara.
- */
-const surplus = 1.05;
 const timedAdditions = 10_000;
 const rounds = 9;
 
 export function measureLedger({ capacity, merged }: LedgerSizes): LedgerMeasurements {
-  const count = Math.ceil(capacity * surplus) + timedAdditions;
+  const count = countToFill(capacity) + timedAdditions;
   const mix = mixWithFakeSignatures({ seed: "ledger", count });
   const events = mix.events.map(alreadyChecked);
   return {
@@ -129,5 +125,5 @@ function fill(ledger: Ledger, events: readonly CheckedEvent[]): number {
     ledger.add(event);
     return ledger.count() >= ledger.capacity;
   });
-  return full + 1;
+  return full === -1 ? events.length : full + 1;
 }

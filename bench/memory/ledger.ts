@@ -2,8 +2,8 @@
 import { setTimeout } from "node:timers/promises";
 import { alreadyChecked } from "../../src/nara/ledger/event-trust.ts";
 import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
-import { addAll } from "../support/add-all.ts";
 import { mixWithFakeSignatures } from "../support/event-mix.ts";
+import { countToFill, fillLedger } from "../support/fill-ledger.ts";
 import { printMeasurement } from "../support/report.ts";
 import type { LedgerMeasurements } from "./ledger-measurements.ts";
 
@@ -22,10 +22,6 @@ const maxBytesPerEvent = 600;
  * does not count towards the result.
  */
 const warmUpEvents = 1000;
-/**
- * Filling a ledger takes more events than its capacity, because it stores only five pings per nara.
- */
-const surplus = 1.05;
 
 export function reportLedger(
   where: string,
@@ -89,8 +85,8 @@ async function reportHeapAt(capacity: number): Promise<void> {
 
 function createFilledLedger(capacity: number): Ledger {
   const ledger = createLedger({ capacity });
-  const { events } = mixWithFakeSignatures({ seed: "heap", count: Math.ceil(capacity * surplus) });
-  addAll(ledger, events.map(alreadyChecked));
+  const { events } = mixWithFakeSignatures({ seed: "heap", count: countToFill(capacity) });
+  fillLedger(ledger, events.map(alreadyChecked));
   return ledger;
 }
 

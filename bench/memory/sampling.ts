@@ -7,8 +7,8 @@ import { isAlwaysSampled, type SyncEvent } from "../../src/nara/events/sync-even
 import { alreadyChecked } from "../../src/nara/ledger/event-trust.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
 import { sampleEvents } from "../../src/nara/sync/sample.ts";
-import { addAll } from "../support/add-all.ts";
 import { mixWithFakeSignatures } from "../support/event-mix.ts";
+import { countToFill, fillLedger } from "../support/fill-ledger.ts";
 import { median, printMeasurement } from "../support/report.ts";
 import { measureParsing } from "./parse-baseline.ts";
 
@@ -16,16 +16,11 @@ const sampleSize = 5000;
 /** Budget relative to parsing a page, which has as many events as the sample. */
 const maxRatio = 4.6;
 const runs = 9;
-/**
- * Generate extra events, so that the ledger is still full after pings and always-sampled events are
- * filtered out.
- */
-const surplus = 1.19;
 
 export function reportSampling(capacity: number, nowNs: bigint): void {
   const { events } = mixWithFakeSignatures({
     seed: "sampling",
-    count: Math.ceil(capacity * surplus),
+    count: countToFill(capacity),
     untilNs: nowNs,
   });
   report("many of them always sampled", events, capacity, nowNs);
@@ -41,7 +36,7 @@ function report(
 ): void {
   const random = createSystemRandom();
   const ledger = createLedger({ capacity });
-  addAll(ledger, events.map(alreadyChecked));
+  fillLedger(ledger, events.map(alreadyChecked));
   const sampler = { me: "nara-0001", nowNs, random };
   const sampleMs = median(
     Array.from({ length: runs }, () => {

@@ -48,8 +48,7 @@ export function createMergeRun(port: Crypto, known: readonly MixedNara[]): Merge
     clock,
     personality: { agreeableness: 50, sociability: 50, chill: 50 },
     countDrop(reason) {
-      // "outdated" is expected, because the ledger stores only five pings per target, and twenty
-      // observations per observer and subject.
+      // "outdated" is expected, because the ledger retains only the newest bookkeeping.
       if (reason !== "outdated") rejected++;
     },
   });

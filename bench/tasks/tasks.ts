@@ -8,8 +8,8 @@ import { alreadyChecked } from "../../src/nara/ledger/event-trust.ts";
 import { createLedger } from "../../src/nara/ledger/ledger.ts";
 import { type Clout, createClout } from "../../src/nara/projections/clout.ts";
 import { sampleEvents } from "../../src/nara/sync/sample.ts";
-import { addAll } from "../support/add-all.ts";
 import { mixWithFakeSignatures, mixWithRealSignatures } from "../support/event-mix.ts";
+import { addAll, countToFill, fillLedger } from "../support/fill-ledger.ts";
 import { clock, createMergeRun, pagesOf } from "../support/merge-run.ts";
 
 /** Numbers of events. */
@@ -24,8 +24,6 @@ export interface TaskSizes {
 export type TaskTimes = Readonly<Record<string, number>>;
 
 const runs = 3;
-/** A ledger stores only five pings per nara, so filling it takes more events than its capacity. */
-const surplus = 1.06;
 const additionsPerRun = 1000;
 /** The length of the soul determines the cost of hashing a tease. */
 const giver = {
@@ -62,11 +60,11 @@ async function measureHistory({ shortHistory, history, capacity }: TaskSizes): P
 }
 
 async function measureFullLedger({ capacity }: TaskSizes): Promise<TaskTimes> {
-  const count = Math.ceil(capacity * surplus) + runs * additionsPerRun;
+  const count = countToFill(capacity) + runs * additionsPerRun;
   const events = mixWithFakeSignatures({ seed: "tasks", count }).events.map(alreadyChecked);
   const additions = events.splice(-runs * additionsPerRun);
   const ledger = createLedger({ capacity });
-  addAll(ledger, events);
+  fillLedger(ledger, events);
   const sampler = { me: "nara-0001", nowNs: clock.nowNs(), random: createSystemRandom() };
 
   const latest = events.slice(-capacity);
