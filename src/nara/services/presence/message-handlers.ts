@@ -91,6 +91,15 @@ export function handleMessages(
     return { ...checked, observations: null };
   };
 
+  /**
+   * Returns whether a howdy or a newspaper shows that its author is online. They can be replayed, so
+   * for a nara that sends heartbeats, they count only while its state is unknown. A bootstrap peer
+   * waits for a heartbeat even then, because nobody would correct its mistake.
+   */
+  const acceptsReplayableEvidence = (name: string): boolean =>
+    lives.mayBeGoNara(name) ||
+    (lives.lifeOf(name).online === undefined && nara.trust.tierOf(me.name) !== "bootstrap");
+
   const onHeyThere = (event: SyncEventOf<"hey-there">, arrival: EventArrival): void => {
     const { From: from, MeshIP: meshIp } = event.payload;
     if (from === me.name || latestHeyThere(from)?.id !== event.id) return;
@@ -139,7 +148,8 @@ export function handleMessages(
     if (result === "stale" && life.online === "ONLINE") return "redundant";
     if (isAbsent(life)) return "stale";
     if (result !== "counted") return result;
-    if (life.online === undefined) lives.recordContact(from, nowMs());
+    if (life.online === undefined && acceptsReplayableEvidence(from))
+      lives.recordContact(from, nowMs());
     own.addBuzz(buzzOf.howdy);
     const known = neighbourhood.get(from);
     if (known === undefined || !hasSentStatus(known))
@@ -170,18 +180,11 @@ export function handleMessages(
     howdys.introduceMyself(from);
   };
 
-  /**
-   * Returns whether a nara is known to send heartbeats. Newspapers can be replayed, so they count
-   * as evidence of being online only for naras without heartbeats.
-   */
-  const sendsHeartbeats = (name: string): boolean =>
-    lives.lifeOf(name).online !== undefined && !lives.mayBeGoNara(name);
-
   const onNewspaper = (message: Message<Newspaper>): void => {
     const { from, status } = message.payload;
     const { uptimeS } = status.hostStats;
     const isLatest = replayDetector.isLatest(from, uptimeS, clock.monotonicMs() / 1000);
-    if (isLatest && !sendsHeartbeats(from)) lives.recordContact(from, nowMs());
+    if (isLatest && acceptsReplayableEvidence(from)) lives.recordContact(from, nowMs());
     if (lives.lifeOf(from).online !== "ONLINE") {
       if (neighbourhood.get(from) === undefined) replayDetector.forget(from);
       nara.drop(message, "stale");
