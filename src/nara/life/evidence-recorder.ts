@@ -9,7 +9,7 @@ import {
   type LivenessEvidence,
   livenessTtlMs,
   withEvidence,
-  withoutEarlyContacts,
+  withoutEarlyEvidence,
 } from "./evidence.ts";
 import { isHeartbeatEvent } from "./go-naras.ts";
 import { isSignedBySubject, toLifeReports } from "./life-reports.ts";
@@ -68,7 +68,7 @@ export function createEvidenceRecorder(
     const aheadMs = datedMs - (kind === "chau" ? atMs : nowMs());
     entry.evidence = withEvidence(entry.evidence, aheadMs > 0 ? { ...item, aheadMs } : item);
     // A Go nara's hey_there may be a mere reconnect.
-    if (entry.goNaraSinceMs === undefined) entry.evidence = withoutEarlyContacts(entry.evidence);
+    if (entry.goNaraSinceMs === undefined) entry.evidence = withoutEarlyEvidence(entry.evidence);
     const surplus = entry.evidence.at(-maxEvidence);
     if (surplus !== undefined) compact(name, entry, surplus.atMs + 1);
     const wasEvident = isEvidentGoNara(entry);

@@ -268,16 +268,16 @@ export function withEvidence(evidence: readonly Evidence[], item: LivenessEviden
 }
 
 /**
- * Drops the contacts just before a start. A nara responds on the mesh some seconds before its
- * hey_there, so they may belong to the new run, and would make the old one seem to have lasted.
+ * Drops the contacts and events just before a start. A nara is active some seconds before its
+ * hey_there, so unless a chau follows them, they may belong to the new run, and would hide the restart.
  */
-export function withoutEarlyContacts(evidence: readonly Evidence[]): Evidence[] {
-  const startsMs = evidence.filter(isStart).map(({ atMs }) => atMs);
-  return evidence.filter(
-    ({ kind, atMs }) =>
-      kind !== "contact" ||
-      !startsMs.some((startMs) => atMs < startMs && startMs - atMs <= maxSkewMs),
-  );
+export function withoutEarlyEvidence(evidence: readonly Evidence[]): Evidence[] {
+  const boundaries = evidence.filter((item) => isStart(item) || item.kind === "chau");
+  return evidence.filter(({ kind, atMs }) => {
+    if (kind !== "contact" && kind !== "event") return true;
+    const next = boundaries.find((boundary) => boundary.atMs > atMs);
+    return next === undefined || !isStart(next) || next.atMs - atMs > maxSkewMs;
+  });
 }
 
 /**
