@@ -53,7 +53,7 @@ const enoughWitnesses = 3;
  * Returns a report of a run that too few others have signed. Naras differ in whom they trust, so a
  * report that convinces this witness may not convince the nara that needs it.
  *
- * @param observations The trusted ones, oldest first.
+ * @param observations Oldest first. Only trusted ones may say that the nara was online.
  * @param me The name of the witness.
  */
 export function missingConfirmation(

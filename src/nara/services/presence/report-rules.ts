@@ -4,7 +4,7 @@
  */
 
 import { msOf, nsOfS } from "../../base/nanoseconds.ts";
-import { newSyncEvent } from "../../events/sync-event.ts";
+import { newSyncEvent, oldestFirst } from "../../events/sync-event.ts";
 import { missingConfirmation, missingCorrection, type OwnRecord } from "../../life/corrections.ts";
 import { livenessTtlMs, type Stretch, witnessedStretches } from "../../life/evidence.ts";
 import type { FoldedLife, LifeChange } from "../../life/fold.ts";
@@ -118,8 +118,17 @@ const correctionOfOthers: Rule = ({
   return missingCorrection(record, trusted) ?? missingCorrection(record, all);
 };
 
-const confirmationOfOthers: Rule = ({ nara, isStandalone, record, reports }) =>
-  isStandalone ? missingConfirmation(record, reports.observations, nara.me.name) : undefined;
+/** An untrusted nara believes its own report of an absence, so that needs several witnesses too. */
+const confirmationOfOthers: Rule = (known) => {
+  const { nara, record, reports, allReports } = known;
+  if (!known.isStandalone) return undefined;
+  const untrustedAbsences = allReports.observations.filter(
+    ({ id, payload }) =>
+      known.mayCorrect && payload.online_state === "MISSING" && !nara.ledger.isTrusted(id),
+  );
+  const observations = oldestFirst([...reports.observations, ...untrustedAbsences]);
+  return missingConfirmation(record, observations, nara.me.name);
+};
 
 const unreportedRestart: Rule = ({ isInformed, folded, reports }) =>
   isInformed ? missingRestart(folded, reports) : undefined;
