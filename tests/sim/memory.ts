@@ -14,7 +14,12 @@
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { isReconnect } from "../../src/nara/events/presence.ts";
 import { isHeartbeat, type SocialPayload } from "../../src/nara/events/social.ts";
-import { oldestFirst, type SyncEvent, type SyncEventOf } from "../../src/nara/events/sync-event.ts";
+import {
+  isSigned,
+  oldestFirst,
+  type SyncEvent,
+  type SyncEventOf,
+} from "../../src/nara/events/sync-event.ts";
 import type { Ledger } from "../../src/nara/ledger/ledger.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createClout } from "../../src/nara/projections/clout.ts";
@@ -47,7 +52,15 @@ interface CapacityLosses {
 }
 
 // The documented figures are repeated here, so that a change to the product cannot move them.
-const bounds = { heartbeats: 3, starts: 11, chaus: 10, reconnects: 2, pings: 5, reports: 20 };
+const bounds = {
+  heartbeats: 3,
+  starts: 11,
+  chaus: 10,
+  reconnects: 2,
+  pings: 5,
+  reports: 20,
+  "Go restarts": 1000,
+};
 const serviceShare = 1 / 4;
 const pageWindowEvents = 500;
 const wantedConfidants = 3;
@@ -241,7 +254,10 @@ function bookkeepingGroupOf(event: SyncEvent): readonly [keyof typeof bounds, st
     case "ping":
       return ["pings", `to ${payload.target}`];
     case "observation":
-      return ["reports", `(${payload.type}) by ${payload.observer} on ${payload.subject}`];
+      return [
+        payload.type === "restart" && !isSigned(event) ? "Go restarts" : "reports",
+        `(${payload.type}) by ${payload.observer} on ${payload.subject}`,
+      ];
     default:
       return undefined;
   }
