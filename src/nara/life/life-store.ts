@@ -114,7 +114,7 @@ export interface LifeStore {
 
 /**
  * After this time, no more evidence arrives about a moment, and a nara's start time is settled: if
- * nobody has reported one, it is presumed to be the first evidence.
+ * nobody has reported one, it is presumed to be the first evidence or report that the nara was online.
  */
 export const settleMs = 600_000;
 /** How long reports can still fill a gap, without bootstrap peers. */
@@ -206,7 +206,8 @@ export function createLifeStore(deps: LivesDeps, capacity: number): LifeStore {
     const { summary, evidence, reports } = entry;
     // A nara that cannot fetch reports knows nothing about the age of a Go nara.
     const mayPresume = deps.canFetchReports() || entry.goNaraSinceMs === undefined;
-    const presumedMs = mayPresume ? firstSeenIn(summary, evidence) : 0;
+    const firstReportedMs = reports.find(({ online }) => online === "ONLINE")?.atMs ?? Infinity;
+    const presumedMs = mayPresume ? Math.min(firstSeenIn(summary, evidence), firstReportedMs) : 0;
     const startMs = summary.startMs || entry.folded.startMs || presumedMs;
     if (startMs !== summary.startMs) entry.summary = { ...summary, startMs };
     entry.evidence = withoutRoutineBefore(evidence, atMs - settleMs);

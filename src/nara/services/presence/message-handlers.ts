@@ -94,7 +94,7 @@ export function handleMessages(
   /**
    * Returns whether a howdy or a newspaper shows that its author is online. They can be replayed, so
    * for a nara that sends heartbeats, they count only while its state is unknown. A bootstrap peer
-   * waits for a heartbeat even then, because nobody would correct its mistake.
+   * ignores them even then, because nobody would correct its mistake.
    */
   const acceptsReplayableEvidence = (name: string): boolean =>
     lives.mayBeGoNara(name) ||
