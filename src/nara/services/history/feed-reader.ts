@@ -4,7 +4,7 @@
  * Invariants:
  * - The cursor passes an event only after it has been received. Each event is thus offered once, and
  *   what this nara ignores or forgets is not fetched again.
- * - The exception is an event that was dropped for want of a key. When that key becomes known, the
+ * - The exception is an event that was dropped for want of a key. When that key is proven, the
  *   cursor returns to it.
  * - A poll takes bounded time and work, whatever the peer sends.
  */
@@ -54,6 +54,11 @@ export function createFeedReader(
   let hasMore = false;
   let activePoll: Promise<boolean> | undefined;
 
+  /** A replayed newspaper can pin a name provisionally to a wrong key, which verifies nothing. */
+  const provenKeys = {
+    keyOf: (name: string) => (keyring.isProven(name) ? keyring.keyOf(name) : undefined),
+  };
+
   /** Several naras can sign the same observation, and the peer's copy may be better attested. */
   const isWanted = (id: string): boolean =>
     ledger.trustOf(id)?.proof !== "proven" ||
@@ -75,16 +80,17 @@ export function createFeedReader(
       },
     });
     const dropped = received.filter(({ id }) => isWanted(id));
-    if (findMissingKeys(keyring, dropped).length > 0) {
+    const unproven = findMissingKeys(provenKeys, dropped);
+    if (unproven.length > 0) {
       // Include the keys that have just been fetched, so that the next poll asks for the rest.
-      const names = [...new Set([...missingKeys, ...(skipped?.names ?? [])])];
+      const names = [...new Set([...missingKeys, ...unproven, ...(skipped?.names ?? [])])];
       skipped = { cursor: skipped?.cursor ?? cursor, names: names.slice(0, maxMissingKeys) };
     }
     return hasFetchedKeys && respondingPeers(pulled).length > 0;
   };
 
   const readPages = async (): Promise<boolean> => {
-    if (skipped?.names.some((name) => keyring.keyOf(name) !== undefined))
+    if (skipped?.names.some((name) => keyring.isProven(name)))
       [cursor, skipped] = [skipped.cursor, undefined];
     const deadlineMs = clock.monotonicMs() + maxPollMs;
     let budget = isTrustedTier(nara.trust.tierOf(peer)) ? pollBudget.trusted : pollBudget.untrusted;
