@@ -36,6 +36,17 @@ const estimatedRowPx = 42;
 const maxReservedPx = 4_000_000;
 const prefetchedRows = 10;
 
+/**
+ * Scrolls at once for Home and End. The browser would animate that, and stop halfway when the
+ * virtualiser corrects the position for a row that it has just measured.
+ */
+const jumpToEdge: JSX.EventHandler<HTMLElement, KeyboardEvent> = (event) => {
+  const { key, altKey, shiftKey, currentTarget: scroller } = event;
+  if ((key !== "Home" && key !== "End") || altKey || shiftKey) return;
+  event.preventDefault();
+  scroller.scrollTop = key === "Home" ? 0 : scroller.scrollHeight;
+};
+
 export const LogList = <Row extends { readonly key: string }>(props: LogListProps<Row>) => {
   const [scroller, setScroller] = createSignal<HTMLElement | null>(null);
   const [isScrolled, setScrolled] = createSignal(false);
@@ -144,7 +155,10 @@ export const LogList = <Row extends { readonly key: string }>(props: LogListProp
         onMount(() => setScroller(element));
       }}
       onScroll={({ currentTarget }) => setScrolled(currentTarget.scrollTop >= 1)}
-      onKeyDown={moveFocus}
+      onKeyDown={(event) => {
+        moveFocus(event);
+        jumpToEdge(event);
+      }}
       onPointerMove={() => setHovered(true)}
       onPointerLeave={() => setHovered(false)}
       onFocusIn={({ target }) =>
