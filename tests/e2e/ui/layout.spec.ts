@@ -56,6 +56,11 @@ for (const viewport of [smallLaptop, phone]) {
     await navigateTo(page, "Home");
     await sendCommand(page, "takeNap", []);
     await expectOnScreen(button(page, "Wake up"));
+    // The caption is random, and the longest ones take three lines.
+    await page
+      .locator(".dream-caption")
+      .evaluate(({ style }) => style.setProperty("height", "3lh"));
+    await expectOnScreen(button(page, "Wake up"));
     const brand = await boxOf(page.locator(".brand"));
     for (const plant of await page.locator(".landscape use").all())
       expect((await boxOf(plant)).y).toBeGreaterThan(brand.y + brand.height);
