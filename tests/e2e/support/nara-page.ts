@@ -31,13 +31,18 @@ export async function visitAfterBirth(page: Page, url: string): Promise<string> 
 }
 
 /**
+ * Waits for a pending history navigation, which would undo the next one. A closed sheet leaves the
+ * DOM only once the browser has gone back.
+ */
+export const historyIsSettled = (page: Page): Promise<void> =>
+  expect(page.locator("dialog:not([open])")).toHaveCount(0);
+
+/**
  * Opens a view by its path (src/shared/addresses.ts) without reloading the page, as the browser's
  * Forward button does.
  */
 export async function openView(page: Page, address: string): Promise<void> {
-  // Wait for a pending history navigation: a closed sheet leaves the DOM only once the browser has
-  // gone back.
-  await expect(page.locator("dialog:not([open])")).toHaveCount(0);
+  await historyIsSettled(page);
   const isSheet = !isPage(viewAt(address.replace(/[?#].*/, ""))?.name ?? "home");
   await page.evaluate(
     (view) => {
@@ -52,6 +57,7 @@ export async function openView(page: Page, address: string): Promise<void> {
 /** Clicks a navigation link, and waits until its page is shown. */
 export async function navigateTo(page: Page, name: string): Promise<void> {
   const link = page.getByRole("link", { name, exact: true });
+  await historyIsSettled(page);
   await link.click();
   await expect(link).toHaveAttribute("aria-current", "page");
   await expect(page.getByRole("heading", { level: 1 })).toBeVisible();

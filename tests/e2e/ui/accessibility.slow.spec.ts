@@ -2,6 +2,7 @@ import { expect, type Page } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import {
   firstNeighbourName,
+  historyIsSettled,
   navigateTo,
   neighbourLink,
   neighbours,
@@ -141,6 +142,7 @@ test("the keyboard reaches every control, and closing a dialog restores the focu
   await expect(page.getByRole("dialog")).toBeVisible();
   await page.keyboard.press("Escape");
   await expect(link).toBeFocused();
+  await historyIsSettled(page);
 
   // The hill renders a link anew when its nara moves.
   await page.keyboard.press("Enter");
