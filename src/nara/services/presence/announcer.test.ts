@@ -2,21 +2,25 @@ import { describe, expect, test, vi } from "vitest";
 import { createSimulatedCrypto } from "../../../simulation/simulated-crypto.ts";
 import { heyTherePayload } from "../../events/presence.ts";
 import { newSyncEvent } from "../../events/sync-event.ts";
-import { builtInService } from "../../runtime/service.ts";
+import { builtInService, type ServiceContext } from "../../runtime/service.ts";
 import { addEvent } from "../../testing/add-event.ts";
 import { createMockRuntime } from "../../testing/mock-runtime.ts";
 import { presenceService } from "./presence.ts";
 
 /** Starts a nara with a second service, which tries to send after the presence has stopped. */
 async function startNara() {
+  let contact!: ServiceContext["contact"];
   const straggler = builtInService({
     name: "straggler",
-    setup: (nara) => ({
-      stop() {
-        nara.customEmits.notify();
-        nara.contact("bob");
-      },
-    }),
+    setup(nara) {
+      contact = nara.contact;
+      return {
+        stop() {
+          nara.customEmits.notify();
+          nara.contact("bob");
+        },
+      };
+    },
   });
   const { runtime, clock, plaza } = createMockRuntime({
     services: [straggler, presenceService],
@@ -27,6 +31,7 @@ async function startNara() {
   return {
     runtime,
     clock,
+    contact,
     topics: () => plaza.traffic.map(({ topic }) => topic.replace("nara/plaza/", "")),
     async connect(forMs: number) {
       runtime.setPlazaEnabled(false);
@@ -49,6 +54,15 @@ test("a nara that restarts without its address repeats newspapers while zines ca
   expect((await countNewspapers("alice@100.64.0.8")) - (await countNewspapers(""))).toBeGreaterThan(
     15,
   );
+});
+
+test("a nara that contacts a neighbour and stops at once says hey_there and chau", async () => {
+  const { runtime, clock, topics, connect, contact } = await startNara();
+  await connect(1);
+  expect(topics()).toEqual([]);
+  contact("bob");
+  await Promise.all([runtime.stop(), clock.pass({ minutes: 1 })]);
+  expect(topics()).toEqual(["hey_there", `nara/newspaper/${runtime.me.name}`, "chau"]);
 });
 
 // `greeting` is left synchronously, so no stop can arrive in it.

@@ -305,6 +305,8 @@ export function createAnnouncer(
   // newspaper, which contains the key.
   nara.onContact((name) => {
     if (state.status === "stopped" || nara.settings.preferences.readOnly) return;
+    // The contact shows this nara online, and only after a hey_there can a chau undo that.
+    if (lastHeyThere === undefined) dispatch({ type: "key-needed" });
     if (nara.mesh.announcedAddress() === undefined && mayPublishKey(name, 1)) newspapers.publish();
   });
   // Neighbours drop a message unless they have its author's key, so send a pending hey_there first.
