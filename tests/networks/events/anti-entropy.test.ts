@@ -113,19 +113,23 @@ test("a feed is read to its end, and again from its start after the peer has res
   expect(heldBy(ana, first)).toEqual(first);
 });
 
-test("a tease whose author's key arrives much later is not skipped", async () => {
-  const scene = await startScene([], ["ana", "bob"]);
-  const [ana, bob] = scene.others as [Nara, Nara];
-  const { author, greeting, teases } = scene.eventsOf("guest");
-  bob.runtime.keyring.pin(author.name, author.id, author.publicKey);
-  await scene.add(bob, teases);
-  await scene.clock.pass({ minutes: 10 });
-  expect(await scene.fetchesDuring(6)).toEqual([]);
-  expect(heldBy(ana, teases)).toEqual([]);
-  await scene.add(ana, [greeting]);
-  await scene.clock.pass({ minutes: 3 });
-  expect(heldBy(ana, teases)).toEqual(teases);
-});
+test.each(["proven", "provisional"])(
+  "a tease is not skipped if its %s key is late",
+  async (key) => {
+    const scene = await startScene([], ["ana", "bob"]);
+    const [ana, bob] = scene.others as [Nara, Nara];
+    const { author, greeting, teases } = scene.eventsOf("guest");
+    bob.runtime.keyring.pin(author.name, author.id, author.publicKey);
+    await scene.add(bob, teases);
+    await scene.clock.pass({ minutes: 10 });
+    expect(await scene.fetchesDuring(6)).toEqual([]);
+    expect(heldBy(ana, teases)).toEqual([]);
+    if (key === "proven") await scene.add(ana, [greeting]);
+    else ana.runtime.keyring.pin(author.name, author.id, author.publicKey, false);
+    await scene.clock.pass({ minutes: 3 });
+    expect(heldBy(ana, teases)).toEqual(teases);
+  },
+);
 
 test("the events of an expired nara are not passed around", async () => {
   const scene = await startScene([], ["ana", "bob"]);

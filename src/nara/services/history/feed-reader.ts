@@ -4,8 +4,8 @@
  * Invariants:
  * - The cursor passes an event only after it has been received. Each event is thus offered once, and
  *   what this nara ignores or forgets is not fetched again.
- * - The exception is an event that was dropped for want of a key. When that key is proven, the
- *   cursor returns to it.
+ * - The exception is an event that was dropped for want of a key. When that key arrives, and again
+ *   when it is proven, the cursor returns to the event.
  * - A poll takes bounded time and work, whatever the peer sends.
  */
 import { isTrustedTier } from "../../base/tiers.ts";
@@ -51,6 +51,8 @@ export function createFeedReader(
   let cursor = initialCursor;
   /** The first page with events that were dropped for want of keys, and the owners of those keys. */
   let skipped: { readonly cursor: FeedCursor; readonly names: readonly string[] } | undefined;
+  /** Those of the owners who had no key at all, so that even a provisional one is worth a try. */
+  let keyless: readonly string[] = [];
   let hasMore = false;
   let activePoll: Promise<boolean> | undefined;
 
@@ -58,6 +60,9 @@ export function createFeedReader(
   const provenKeys = {
     keyOf: (name: string) => (keyring.isProven(name) ? keyring.keyOf(name) : undefined),
   };
+
+  const hasBetterKey = (name: string): boolean =>
+    keyless.includes(name) ? keyring.keyOf(name) !== undefined : keyring.isProven(name);
 
   /** Several naras can sign the same observation, and the peer's copy may be better attested. */
   const isWanted = (id: string): boolean =>
@@ -85,13 +90,15 @@ export function createFeedReader(
       // Include the keys that have just been fetched, so that the next poll asks for the rest.
       const names = [...new Set([...missingKeys, ...unproven, ...(skipped?.names ?? [])])];
       skipped = { cursor: skipped?.cursor ?? cursor, names: names.slice(0, maxMissingKeys) };
+      const hadNoKey = new Set([...missingKeys, ...keyless]);
+      keyless = skipped.names.filter((name) => hadNoKey.has(name));
     }
     return hasFetchedKeys && respondingPeers(pulled).length > 0;
   };
 
   const readPages = async (): Promise<boolean> => {
-    if (skipped?.names.some((name) => keyring.isProven(name)))
-      [cursor, skipped] = [skipped.cursor, undefined];
+    if (skipped?.names.some(hasBetterKey))
+      [cursor, skipped, keyless] = [skipped.cursor, undefined, []];
     const deadlineMs = clock.monotonicMs() + maxPollMs;
     let budget = isTrustedTier(nara.trust.tierOf(peer)) ? pollBudget.trusted : pollBudget.untrusted;
     while (budget > 0 && clock.monotonicMs() < deadlineMs) {
