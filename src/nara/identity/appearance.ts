@@ -42,6 +42,10 @@ export interface Barrio {
  */
 export type OnlineState = "ONLINE" | "OFFLINE" | "MISSING";
 
+/** Parses an online state. Returns undefined for any other text. */
+export const parseOnlineState = (text: string): OnlineState | undefined =>
+  text === "ONLINE" || text === "OFFLINE" || text === "MISSING" ? text : undefined;
+
 /**
  * Returns the name of the trend (a fashion that other naras can join) that `founder` started
  * (docs/reference/protocol/tables/trends.json).

@@ -13,7 +13,7 @@
 import { msOf, nsOfMs, secondsOf } from "../base/nanoseconds.ts";
 import type { ObservationPayload } from "../events/observation.ts";
 import { isSigned, oldestFirst, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
-import type { OnlineState } from "../identity/appearance.ts";
+import { type OnlineState, parseOnlineState } from "../identity/appearance.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import { latestCheckpoint } from "../ledger/queries.ts";
 import { maxSkewMs } from "./evidence.ts";
@@ -58,15 +58,11 @@ function presenceIn(name: string, { kind, payload }: SyncEvent): OnlineState | u
       return onlineIf(payload.observer === name || payload.target === name);
     case "observation":
       if (payload.subject !== name) return undefined;
-      return payload.type === "status-change" ? onlineState(payload.online_state) : "ONLINE";
+      return payload.type === "status-change" ? parseOnlineState(payload.online_state) : "ONLINE";
     default:
       return undefined;
   }
 }
-
-/** Parses an online state. Returns undefined for any other text. */
-export const onlineState = (text: string): OnlineState | undefined =>
-  text === "ONLINE" || text === "OFFLINE" || text === "MISSING" ? text : undefined;
 
 /** The reports about one nara, as the events that carry them. */
 export interface ReportEvents {

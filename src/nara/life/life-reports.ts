@@ -6,8 +6,9 @@ import { msOf } from "../base/nanoseconds.ts";
 import { signersOf } from "../events/checkpoint.ts";
 import { isReconnect } from "../events/presence.ts";
 import { isSigned, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
+import { parseOnlineState } from "../identity/appearance.ts";
 import { type LifeReport, livenessTtlMs, maxSkewMs } from "./evidence.ts";
-import { onlineState, reportedRestarts, reportedStartS, reportsAbout } from "./go-accounting.ts";
+import { reportedRestarts, reportedStartS, reportsAbout } from "./go-accounting.ts";
 
 export interface LifeReportRules {
   /** The name of the nara that the events are about. */
@@ -73,7 +74,7 @@ export function toStatusChange({
     type: payload.type,
     id,
     atMs: msOf(tsNs),
-    online: onlineState(payload.online_state),
+    online: parseOnlineState(payload.online_state),
   };
 }
 

@@ -15,7 +15,7 @@ import {
   text,
 } from "../codec/go-types.ts";
 import type { OnlineState } from "../identity/appearance.ts";
-import { onlineState } from "../life/go-accounting.ts";
+import { parseOnlineState } from "../identity/appearance.ts";
 
 /**
  * What an observer knows about one nara. The protocol calls this record an observation, but it is
@@ -107,7 +107,7 @@ export const lifeRecordType: GoType<LifeRecord> = convertedType(
     restarts: wire.restarts,
     totalUptimeS: wire.total_uptime,
     startTimeS: wire.start_time,
-    online: onlineState(wire.online),
+    online: parseOnlineState(wire.online),
     lastSeenS: wire.last_seen,
     lastRestartS: wire.last_restart,
     clusterName: wire.cluster_name,

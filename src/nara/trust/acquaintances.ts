@@ -8,8 +8,8 @@
 import { isTrustedTier } from "../base/tiers.ts";
 import { canonicalBase64 } from "../codec/base64.ts";
 import { bool, convertedType, omitEmpty, safeInt, struct, text } from "../codec/go-types.ts";
+import { parseOnlineState } from "../identity/appearance.ts";
 import type { LifeSummary } from "../life/evidence.ts";
-import { onlineState } from "../life/go-accounting.ts";
 import type { Lives } from "../life/lives.ts";
 import type { IdOwner, Keyring } from "./keyring.ts";
 import type { Trust } from "./trust.ts";
@@ -76,7 +76,7 @@ export const acquaintanceType = convertedType(
     id: wire.id || undefined,
     isTrusted: wire.trusted,
     life: {
-      online: onlineState(wire.online),
+      online: parseOnlineState(wire.online),
       startMs: wire.start_ms,
       restarts: wire.restarts,
       lastRestartMs: wire.last_restart_ms,

@@ -8,7 +8,7 @@ import { goMap } from "../codec/go-format.ts";
 import { encodeGo } from "../codec/go-types.ts";
 import { oldestFirst } from "../events/sync-event.ts";
 import type { Barrio } from "../identity/appearance.ts";
-import { onlineState } from "../life/go-accounting.ts";
+import { parseOnlineState } from "../identity/appearance.ts";
 import { notFound, rawJsonResponse } from "../mesh/wire/http.ts";
 import {
   encodeLifeRecord,
@@ -218,7 +218,7 @@ function recordsOf({ name, status }: ListedNara, deps: WebApiDeps): Records {
     const before = records.get(subject) ?? recordWithBarrio(subject, deps);
     records.set(subject, {
       ...before,
-      online: onlineState(online_state) ?? "ONLINE",
+      online: parseOnlineState(online_state) ?? "ONLINE",
       startTimeS: Number(start_time) || before.startTimeS,
       restarts: Number(restart_num) || before.restarts,
       lastRestartS: Number(last_restart) || before.lastRestartS,

@@ -38,6 +38,16 @@ export interface FeedReaderDeps extends Required<Pick<PullHooks, "onIngested">> 
   filter(): Omit<ChangesRequest, "cursor">;
 }
 
+/** The events that were dropped for want of keys. */
+interface SkippedEvents {
+  /** The first page with such an event. */
+  readonly cursor: FeedCursor;
+  /** The owners of the keys. */
+  readonly names: readonly string[];
+  /** The owners who had no key at all, so that even a provisional one is worth a try. */
+  readonly keyless: readonly string[];
+}
+
 /** A poll ends after this time or at the end of its budget, and the next continues from there. */
 const maxPollMs = 30_000;
 /** The budget counts pages of ids. Fetching their events can cost as much as many such pages. */
@@ -49,10 +59,7 @@ export function createFeedReader(
 ): FeedReader {
   const { clock, keyring, ledger } = nara;
   let cursor = initialCursor;
-  /** The first page with events that were dropped for want of keys, and the owners of those keys. */
-  let skipped: { readonly cursor: FeedCursor; readonly names: readonly string[] } | undefined;
-  /** Those of the owners who had no key at all, so that even a provisional one is worth a try. */
-  let keyless: readonly string[] = [];
+  let skipped: SkippedEvents | undefined;
   let hasMore = false;
   let activePoll: Promise<boolean> | undefined;
 
@@ -62,7 +69,7 @@ export function createFeedReader(
   };
 
   const hasBetterKey = (name: string): boolean =>
-    keyless.includes(name) ? keyring.keyOf(name) !== undefined : keyring.isProven(name);
+    skipped?.keyless.includes(name) ? keyring.keyOf(name) !== undefined : keyring.isProven(name);
 
   /** Several naras can sign the same observation, and the peer's copy may be better attested. */
   const isWanted = (id: string): boolean =>
@@ -88,17 +95,17 @@ export function createFeedReader(
     const unproven = findMissingKeys(provenKeys, dropped);
     if (unproven.length > 0) {
       // Include the keys that have just been fetched, so that the next poll asks for the rest.
-      const names = [...new Set([...missingKeys, ...unproven, ...(skipped?.names ?? [])])];
-      skipped = { cursor: skipped?.cursor ?? cursor, names: names.slice(0, maxMissingKeys) };
-      const hadNoKey = new Set([...missingKeys, ...keyless]);
-      keyless = skipped.names.filter((name) => hadNoKey.has(name));
+      const owners = new Set([...missingKeys, ...unproven, ...(skipped?.names ?? [])]);
+      const names = [...owners].slice(0, maxMissingKeys);
+      const hadNoKey = new Set([...missingKeys, ...(skipped?.keyless ?? [])]);
+      const keyless = names.filter((name) => hadNoKey.has(name));
+      skipped = { cursor: skipped?.cursor ?? cursor, names, keyless };
     }
     return hasFetchedKeys && respondingPeers(pulled).length > 0;
   };
 
   const readPages = async (): Promise<boolean> => {
-    if (skipped?.names.some(hasBetterKey))
-      [cursor, skipped, keyless] = [skipped.cursor, undefined, []];
+    if (skipped?.names.some(hasBetterKey)) [cursor, skipped] = [skipped.cursor, undefined];
     const deadlineMs = clock.monotonicMs() + maxPollMs;
     let budget = isTrustedTier(nara.trust.tierOf(peer)) ? pollBudget.trusted : pollBudget.untrusted;
     while (budget > 0 && clock.monotonicMs() < deadlineMs) {

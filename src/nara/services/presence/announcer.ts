@@ -10,7 +10,7 @@
  * | `awaiting-go` | Go naras to reconnect; no heartbeat goes to the plaza meanwhile | `timeout` → `greeting` |
  * | `greeting` | the heartbeats that must precede it | `greeted` → `holding` if messages are held, or else `jitter` |
  * | `holding` | the heartbeats to take effect, and its random delay | `timeout` → `announced` |
- * | `jitter` | only its random delay | `timeout`, `key-needed` → `announced` |
+ * | `jitter` | only its random delay | `timeout`, `skip-jitter` → `announced` |
  * | `announced` | nothing; newspapers follow | |
  * | `stopped` | | none |
  *
@@ -89,7 +89,7 @@ type AnnouncerState =
 type AnnouncerEvent =
   | { readonly type: "connected"; readonly mustAwaitGoNaras: boolean }
   | { readonly type: "greeted"; readonly holdMs: number }
-  | { readonly type: "timeout" | "key-needed" | "stop" };
+  | { readonly type: "timeout" | "skip-jitter" | "stop" };
 
 /**
  * The maximum random delay between joining the plaza and the hey_there (presence-and-life.md §3).
@@ -117,7 +117,7 @@ function nextState(state: AnnouncerState, event: AnnouncerEvent): AnnouncerState
       return state.status === "holding" || state.status === "jitter"
         ? { status: "announced" }
         : state;
-    case "key-needed":
+    case "skip-jitter":
       return state.status === "jitter" ? { status: "announced" } : state;
     case "stop":
       return { status: "stopped" };
@@ -305,12 +305,13 @@ export function createAnnouncer(
   // newspaper, which contains the key.
   nara.onContact((name) => {
     if (state.status === "stopped" || nara.settings.preferences.readOnly) return;
-    // The contact shows this nara online, and only after a hey_there can a chau undo that.
-    if (lastHeyThere === undefined) dispatch({ type: "key-needed" });
+    // The contact shows this nara online, and only after a hey_there can a chau undo that. The other
+    // delays before a hey_there protect Go naras, so only the jitter is skipped.
+    if (lastHeyThere === undefined) dispatch({ type: "skip-jitter" });
     if (nara.mesh.announcedAddress() === undefined && mayPublishKey(name, 1)) newspapers.publish();
   });
   // Neighbours drop a message unless they have its author's key, so send a pending hey_there first.
-  nara.customEmits.add(() => dispatch({ type: "key-needed" }));
+  nara.customEmits.add(() => dispatch({ type: "skip-jitter" }));
   nara.plaza.onOpen(join);
   const stopWatchingMesh = nara.mesh.onChange(announceAddress);
 

@@ -118,7 +118,10 @@ const correctionOfOthers: Rule = ({
   return missingCorrection(record, trusted) ?? missingCorrection(record, all);
 };
 
-/** An untrusted nara believes its own report of an absence, so that needs several witnesses too. */
+/**
+ * Adds this witness's signature to a run that too few others have reported. That includes refuting an
+ * untrusted MISSING report, because its author believes it, and may trust only some witnesses.
+ */
 const confirmationOfOthers: Rule = (known) => {
   const { nara, record, reports, allReports } = known;
   if (!known.isStandalone) return undefined;

@@ -229,8 +229,10 @@ export function createOwnNote(deps: OwnNoteDeps): OwnNote {
   // ── The search ─────────────────────────────────────────────────────────────────────────────
 
   const search = createNoteSearch({
-    ...deps,
+    nara: deps.nara,
     peers,
+    mayHaveNote: deps.mayHaveNote,
+    broadcastRequest: deps.broadcastRequest,
     situation,
     step,
     canBeReached: () => link === "ready" && !deps.needsPublicAddress(),

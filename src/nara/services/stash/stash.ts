@@ -141,7 +141,7 @@ export const stashService = builtInService({
       const { From: name } = payload;
       const ageNs = clock.nowNs() - tsNs;
       if (ageNs <= maxHeyThereAgeNs) returns.pushAfterRestart(name);
-      // A confidant has lost its copy, however late this nara learns of its restart.
+      // A restart erases a confidant's copy, so even an old hey_there shows that the copy is lost.
       own.handleHeyThere(name, msOf(ageNs));
     });
 
