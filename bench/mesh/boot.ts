@@ -28,13 +28,13 @@ import { waitUntil } from "../support/wait-until.ts";
 import { serveParent, startProcess, startServerWith } from "./processes.ts";
 
 /**
- * `mixed` events are generated and signed by `authors` naras. About a third of the events are
+ * `mixed` events are generated and signed by `authors` naras. Over a quarter of the events are
  * shareable (`isShareable`) and are distributed over the residents, which gives twice the
  * `required` number.
  */
 const sizes = {
-  full: { required: 50_000, mixed: 300_000, authors: 400 },
-  small: { required: 2_000, mixed: 12_000, authors: 50 },
+  full: { required: 50_000, mixed: 370_000, authors: 400 },
+  small: { required: 2_000, mixed: 15_000, authors: 50 },
 };
 /** Maximum ratio between the recovery time and the time of signature verification alone. */
 const maxRatio = 2;
@@ -53,7 +53,8 @@ const residentMemory = { ...memoryProfile("short"), maxEvents: 50_000 };
 export async function serveResidents(isSmall: boolean): Promise<void> {
   const untilNs = createSystemClock().nowNs() - 600n * nsPerS;
   const { mixed, authors } = isSmall ? sizes.small : sizes.full;
-  const mix = { seed: "boot", count: mixed, naras: authors, untilNs, only: isShareable };
+  const only = (event: SyncEvent): boolean => event.kind === "hey-there" || isShareable(event);
+  const mix = { seed: "boot", count: mixed, naras: authors, untilNs, only };
   const { events } = await mixWithRealSignatures(mix);
   const naras: Nara[] = [];
   const options = [`--residents=${residents}`];
@@ -73,10 +74,10 @@ export async function serveResidents(isSmall: boolean): Promise<void> {
   };
   // Every resident gets the keys of the authors, and two of them get each other event. A nara pages
   // through the history of only two peers, so any two residents must know enough events.
-  const keys = new Set(events.filter(isFirstHeyThere));
-  const others = events.filter((event) => !keys.has(event));
+  const keys = events.filter(isFirstHeyThere);
+  const others = events.filter(isShareable);
   for (const [residentIndex, nara] of naras.entries()) {
-    await nara.restoreEvents([...keys]);
+    await nara.restoreEvents(keys);
     fill(
       nara,
       others.filter((_, index) => (index + residentIndex) % residents < 2),
@@ -107,12 +108,12 @@ export async function reportBoot(isSmall: boolean): Promise<void> {
 /**
  * Returns whether every nara stores the event and shares it with others. This excludes:
  * - observations, which are not shared if their author is untrusted (ledger/event-store.ts);
- * - pings, because a ledger stores only five per target;
+ * - pings, hey_theres and chaus, because a ledger retains only the newest of each nara;
  * - social events that some personalities ignore, because the residents' personalities are random.
  */
 function isShareable(event: SyncEvent): boolean {
   const pickiest = { agreeableness: 100, sociability: 0, chill: 100 };
-  return event.kind !== "observation" && event.kind !== "ping" && storesEvent(pickiest, event);
+  return (event.kind === "social" || event.kind === "seen") && storesEvent(pickiest, event);
 }
 
 /**
