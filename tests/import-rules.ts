@@ -324,10 +324,10 @@ export const importRules: Rule[] = [
   {
     name: "the protocol's tests run without the app",
     severity: "error",
-    // The simulator's command lazily imports the lab, and the random faults with their village.
+    // The simulator's command lazily imports the lab, the random faults and the ageing village.
     from: {
       path: "^tests/(?:vectors|sim|specification)/",
-      pathNot: "^tests/sim/(?:fuzz/|main.ts)",
+      pathNot: "^tests/sim/(?:fuzz/|ageing/|main.ts)",
     },
     to: { path: sources("app/", "locales/"), reachable: true },
   },

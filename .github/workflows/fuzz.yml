@@ -46,9 +46,9 @@ jobs:
   ageing:
     runs-on: ubuntu-latest
     container: node:24-bookworm
-    timeout-minutes: 45
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v5
       - run: npm ci
       # The seed is fresh. The first line of the output has the options that repeat the run.
-      - run: npm run sim -- --days 10
+      - run: npm run sim -- --days 7 --village busy

@@ -13,8 +13,9 @@ import { type Log, noMesh, type Plaza, type Ports } from "../nara/base/ports.ts"
 import type { Result } from "../nara/base/result.ts";
 import type { HostInfo } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
+import { mintSuitableIdentity, withNextSuitableName } from "../nara/identity/identity.ts";
 import type { Service } from "../nara/runtime/service.ts";
-import { mintSuitableIdentity, validatePersonality, withNextSuitableName } from "./attentive.ts";
+import { suitsWish, validatePersonality } from "./attentive.ts";
 import { ConnectionError, findConnectionFailure, findPlazaFailure } from "./connection-error.ts";
 import { createLibraryNara, type LibraryNara, type LibraryNaraDeps } from "./library-nara.ts";
 import { codeIn, type NaraOptions, parseIdentity, validateNaraOptions } from "./options.ts";
@@ -112,7 +113,9 @@ export async function createNaraOn<Custom extends Service>(
       acceptNewName ??
       (ownedName !== undefined ||
         (options.soul === undefined && (await isProvisional(userData, identity.name))));
-    const renamed = isAllowed ? withNextSuitableName(options, identity, ownedName) : undefined;
+    const renamed = isAllowed
+      ? withNextSuitableName(identity, ownedName, suitsWish(options))
+      : undefined;
     if (renamed === undefined) return undefined;
     await storage.saveIdentity?.(renamed).catch(throwPersistenceError);
     const nara = await replaceAs(renamed);
@@ -204,7 +207,7 @@ function openStorage(
   given: Identity | undefined,
 ): Promise<NaraStorage> {
   const { dataDir, database, device } = options;
-  const mint = () => mintSuitableIdentity(options, createSystemRandom());
+  const mint = () => mintSuitableIdentity(createSystemRandom(), suitsWish(options));
   if (dataDir !== undefined) {
     if (openDataDir !== undefined) return openDataDir(dataDir, { given, mint });
     throw new TypeError('The option "dataDir" requires Node. In a browser, use "database".');

@@ -14,6 +14,7 @@ export const blankFacts = {
   actor: nobody,
   target: nobody,
   observer: nobody,
+  isOwnIdea: false,
   signers: 0,
   serviceKind: "",
 };

@@ -18,7 +18,7 @@ else if (parsed.type === "error") {
   const { fuzz } = await import("./fuzz/fuzz.ts");
   process.exitCode = (await fuzz(parsed)) ? 0 : 1;
 } else if (parsed.type === "ageing") {
-  const { runAgeing } = await import("./ageing.ts");
+  const { runAgeing } = await import("./ageing/ageing.ts");
   process.exitCode = (await runAgeing(parsed)).findings.length === 0 ? 0 : 1;
 } else if (parsed.type === "replay" && /^\s*{|\.json$/.test(parsed.source)) {
   const { replaySchedule } = await import("./fuzz/fuzz.ts");

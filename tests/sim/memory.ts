@@ -11,6 +11,7 @@
  * | `confidants` | a note has fewer confidants than it could have |
  * | `bookkeeping` | a ledger has too many events of one type for one nara, or for one pair |
  */
+import { isDeepStrictEqual } from "node:util";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
 import { isReconnect } from "../../src/nara/events/presence.ts";
 import { isHeartbeat, type SocialPayload } from "../../src/nara/events/social.ts";
@@ -20,6 +21,7 @@ import {
   type SyncEvent,
   type SyncEventOf,
 } from "../../src/nara/events/sync-event.ts";
+import type { Personality } from "../../src/nara/identity/appearance.ts";
 import type { Ledger } from "../../src/nara/ledger/ledger.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createClout } from "../../src/nara/projections/clout.ts";
@@ -37,18 +39,20 @@ export interface MemoryJudge {
   /** Returns whether an instance holds a social event, or has lost it only for lack of capacity. */
   hasReceived(instance: Nara, id: string): boolean;
   checkOwnTease(author: Nara, tease: TeaseDelivery): void;
-  /** Checks the bounds on heartbeats, greetings, pings and reports, which hold at all times. */
+  /** Checks the bounds on heartbeats, greetings, pings, reports and chatter, which hold at all times. */
   checkBookkeeping(nara: SimulatedNara): void;
   /** Checks the running naras at the end of a calm that began at `calmNs`, in Unix nanoseconds. */
   checkAfterCalm(running: readonly SimulatedNara[], calmNs: bigint): void;
 }
 
-/** What a ledger has lost because it was full. */
+/** What a ledger has lost because it was full, or has never been offered. */
 interface CapacityLosses {
   /** The social and service events that it has evicted or refused. */
   readonly ids: Set<string>;
   /** During a poll, all its interactions were at least this new, so it need not fetch older ones. */
   horizonNs: bigint;
+  /** For a page, the latest time at which a window that a resident has sent it began. */
+  windowNs: bigint;
 }
 
 // The documented figures are repeated here, so that a change to the product cannot move them.
@@ -58,6 +62,7 @@ const bounds = {
   chaus: 10,
   reconnects: 2,
   pings: 5,
+  chatter: 2,
   reports: 20,
   "Go restarts": 1000,
 };
@@ -67,6 +72,7 @@ const wantedConfidants = 3;
 
 export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): MemoryJudge {
   const losses = new WeakMap<Ledger, CapacityLosses>();
+  const ledgersByName = new Map<string, Ledger>();
   const hasReceived: MemoryJudge["hasReceived"] = ({ runtime: { ledger } }, id) =>
     ledger.has(id) || losses.get(ledger)?.ids.has(id) === true;
 
@@ -81,7 +87,7 @@ export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): Mem
       const ledger = ledgerOf(nara);
       const peers = nara.instance().runtime.mesh.bootstrapPeers();
       const residents = naras.filter(({ name }) => peers.some((peer) => peer.name === name));
-      const windowNs = windowStartNs(nara, residents);
+      const windowNs = losses.get(ledger)?.windowNs ?? 0n;
       // In a village, events travel through the residents, so their capacity is a limit too.
       const lossesOnPath = [nara, ...residents].flatMap((hop) => losses.get(ledgerOf(hop)) ?? []);
       for (const [id, { event, rule, holder }] of held) {
@@ -89,6 +95,7 @@ export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): Mem
         const atMs = truth.toVirtualMs(secondsOf(event.tsNs));
         const isExcused =
           !wants(nara, event.payload) ||
+          isReplacedIn(ledger, event) ||
           lossesOnPath.some(({ ids, horizonNs }) => ids.has(id) || event.tsNs < horizonNs) ||
           (event.tsNs <= windowNs && atMs < (nara.presentSinceMs() ?? 0));
         if (isExcused || holder === nara.name) continue;
@@ -167,9 +174,10 @@ export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): Mem
   };
 
   return {
-    watch({ runtime: { ledger, mesh } }) {
+    watch({ name, personality, runtime: { ledger, mesh } }) {
+      ledgersByName.set(name, ledger);
       const ids = new Set<string>();
-      const lost = { ids, horizonNs: 0n };
+      const lost = { ids, horizonNs: 0n, windowNs: 0n };
       losses.set(ledger, lost);
       ledger.onRemove(({ event, reason }) => {
         if (reason === "capacity" && isJudged(event)) ids.add(event.id);
@@ -182,10 +190,15 @@ export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): Mem
         return added;
       };
       const { fetchChanges } = mesh.client;
-      mesh.client.fetchChanges = (...args) => {
+      mesh.client.fetchChanges = async (peer, request) => {
         const [oldest] = isFull(ledger) ? ledger.since(0n, 1, isInteraction) : [];
         if (oldest && oldest.tsNs > lost.horizonNs) lost.horizonNs = oldest.tsNs;
-        return fetchChanges(...args);
+        const response = await fetchChanges(peer, request);
+        const isWindow =
+          request.window && response.ok && response.value.cursor.epoch !== request.cursor.epoch;
+        const startNs = isWindow ? windowStartNs(ledgersByName.get(peer), personality) : 0n;
+        if (startNs > lost.windowNs) lost.windowNs = startNs;
+        return response;
       };
     },
     hasReceived,
@@ -225,20 +238,30 @@ function spreadRuleOf({ type, reason }: SocialPayload): Rule | undefined {
   return reason.startsWith("journey-") ? "postcard-spread" : undefined;
 }
 
+/** Residents mark their teases and scripted gestures with the target as `witness`. */
+const isChatter = ({ witness, target }: SocialPayload): boolean => witness === target;
+
 const isInteraction = (event: SyncEvent): event is SyncEventOf<"social"> =>
-  event.kind === "social" && !isHeartbeat(event.payload);
+  event.kind === "social" &&
+  !isHeartbeat(event.payload) &&
+  (event.payload.type === "tease" || !isChatter(event.payload));
+
+/** Returns whether a resident's tease has given way to later ones with the same target and reason. */
+const isReplacedIn = (ledger: Ledger, { payload, tsNs }: SyncEventOf<"social">): boolean =>
+  isChatter(payload) &&
+  ledger
+    .targeting("social", payload.target)
+    .filter((other) => other.tsNs > tsNs && isDeepStrictEqual(other.payload, payload)).length >=
+    bounds.chatter;
 
 const wants = ({ identity }: SimulatedNara, { type, reason }: SocialPayload): boolean =>
   storesSocial(identity.personality, type, reason);
 
-/** For a page, returns where the shortest window of its residents begins. Otherwise returns 0. */
-function windowStartNs(nara: SimulatedNara, residents: readonly SimulatedNara[]): bigint {
-  if (residents.includes(nara)) return 0n;
-  const isWanted = (event: SyncEvent) => isInteraction(event) && wants(nara, event.payload);
-  const startsNs = residents
-    .map((resident) => ledgerOf(resident).newest(pageWindowEvents, isWanted))
-    .map((window) => window[pageWindowEvents - 1]?.tsNs ?? 0n);
-  return startsNs.sort((a, b) => Number(b - a))[0] ?? 0n;
+/** Returns where a page's window on a ledger begins, or 0 if it holds all that the page wants. */
+function windowStartNs(ledger: Ledger | undefined, personality: Personality): bigint {
+  const isWanted = (event: SyncEvent) =>
+    isInteraction(event) && storesSocial(personality, event.payload.type, event.payload.reason);
+  return ledger?.newest(pageWindowEvents, isWanted)[pageWindowEvents - 1]?.tsNs ?? 0n;
 }
 
 /** Returns the bound that an event counts against, and whose events share it. */
@@ -246,7 +269,12 @@ function bookkeepingGroupOf(event: SyncEvent): readonly [keyof typeof bounds, st
   const { kind, payload, emitter, tsNs } = event;
   switch (kind) {
     case "social":
-      return isHeartbeat(payload) ? ["heartbeats", `of ${emitter}`] : undefined;
+      if (isHeartbeat(payload)) return ["heartbeats", `of ${emitter}`];
+      if (!isChatter(payload)) return undefined;
+      return [
+        "chatter",
+        `(${payload.type === "tease" ? payload.reason : "gestures"}) by ${emitter} to ${payload.target}`,
+      ];
     case "hey-there":
       return [isReconnect(tsNs) ? "reconnects" : "starts", `of ${emitter}`];
     case "chau":

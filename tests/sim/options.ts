@@ -1,8 +1,9 @@
 /** The command-line options of `npm run sim`. */
+import { existsSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { type NetworkKind, networkKinds } from "../../src/lab/faults/schedule.ts";
 import { errorMessage } from "../../src/nara/base/result.ts";
-import { minMemoryEvents } from "../../src/nara/identity/host.ts";
+import { memoryProfile, minMemoryEvents } from "../../src/nara/identity/host.ts";
 import type { Scenario, ScenarioSize } from "./scenario.ts";
 
 export interface FuzzOptions {
@@ -15,6 +16,24 @@ export interface FuzzOptions {
   readonly maxMs: number;
   /** If false, the first failure is shrunk and ends the fuzzing. If true, failures are only listed. */
   readonly keepsGoing: boolean;
+}
+
+export interface AgeingOptions {
+  readonly seed: number | string;
+  readonly days: number;
+  /** In a busy village, one more page is always open, so the residents never rest. */
+  readonly village: "quiet" | "busy";
+  readonly regulars: number;
+  /** The capacity of every ledger. */
+  readonly maxEvents: number;
+  /** Default: 7. */
+  readonly residents?: number;
+  /** Each regular visits once in this many minutes, at least 15. Default: twice a day. */
+  readonly roundMinutes?: number;
+  /** The regulars must find their events of this many hours. Default: a week. */
+  readonly rememberedHours?: number;
+  /** If given, the run uses real signatures, ends in the present, and is saved in this folder. */
+  readonly dataDir?: string | undefined;
 }
 
 export interface SimulationOptions {
@@ -34,7 +53,7 @@ export interface SimulationOptions {
 export type ParsedOptions =
   | SimulationOptions
   | ({ readonly type: "fuzz" } & FuzzOptions)
-  | { readonly type: "ageing"; readonly days: number; readonly seed: string }
+  | ({ readonly type: "ageing" } & AgeingOptions)
   | { readonly type: "help" }
   /** `source` is a link from the lab, a schedule as JSON, or the path of a schedule. */
   | { readonly type: "replay"; readonly source: string }
@@ -57,8 +76,12 @@ Random faults:
   --keep-going      lists all failing seeds, instead of shrinking the first
 
 Ageing:
-  --days D          runs three residents with small ledgers and five hourly visitors for this many
-                    virtual days, and prints each day's CPU time per hour
+  --days D          runs a server's village for this many virtual days, and prints each day's CPU
+                    time per hour, and at the end everybody's clout and a ledger by type
+  --village KIND    quiet, or busy: one page is always open (default: quiet)
+  --regulars N      the number of people who visit twice a day (default: 25)
+  --events N        the capacity of each ledger (default: 20000)
+  --data-dir FOLDER saves the village in a new data folder, which a server can open
   --seed SEED       a number or any text (default: random)
 
 Replays:
@@ -94,7 +117,14 @@ const optionsByMode = {
     seed: value,
     "keep-going": flag,
   },
-  days: { days: value, seed: value },
+  days: {
+    days: value,
+    village: value,
+    regulars: value,
+    events: value,
+    "data-dir": value,
+    seed: value,
+  },
   replay: { replay: value },
   scenario: {
     scenario: value,
@@ -130,13 +160,14 @@ export function parseOptions(
     const mode = (["fuzz", "replay", "days"] as const).find((name) => name in values) ?? "scenario";
     const misplaced = Object.keys(values).find((name) => !(name in optionsByMode[mode]));
     if (misplaced !== undefined) {
-      const problem = mode === "scenario" ? "needs --fuzz" : `cannot be combined with --${mode}`;
+      const needed = misplaced in fuzz ? "fuzz" : "days";
+      const problem =
+        mode === "scenario" ? `needs --${needed}` : `cannot be combined with --${mode}`;
       throw new Error(`--${misplaced} ${problem}`);
     }
     if (values.replay !== undefined) return { type: "replay", source: values.replay };
     const seeded = { seed: randomSeed, ...values };
-    const dayCount = parseNumber("days", values.days, "a number", 0.25, 366);
-    if (dayCount !== undefined) return { type: "ageing", days: dayCount, seed: seeded.seed };
+    if (mode === "days") return parseAgeingOptions(seeded);
     return mode === "fuzz" ? parseFuzzOptions(seeded) : parseScenarioOptions(seeded, allScenarios);
   } catch (error) {
     return { type: "error", reason: errorMessage(error) };
@@ -157,6 +188,24 @@ function parseFuzzOptions(values: Values & { readonly seed: string }): ParsedOpt
     keepsGoing: values["keep-going"] === true,
   };
 }
+
+function parseAgeingOptions(values: Values & { readonly seed: string }): ParsedOptions {
+  const dataDir = values["data-dir"];
+  if (dataDir !== undefined && (dataDir === "" || existsSync(dataDir)))
+    throw new Error(`--data-dir must be a new folder, not ${JSON.stringify(dataDir)}`);
+  return {
+    type: "ageing",
+    seed: values.seed,
+    days: parseNumber("days", values.days, "a number", 0.25, 366) ?? 0,
+    village: parseChoice("village", values.village ?? "quiet", ["quiet", "busy"]),
+    regulars: parseNumber("regulars", values.regulars, "a whole number", 1, 100) ?? 25,
+    maxEvents: parseCapacity(values.events) ?? memoryProfile("short").maxEvents,
+    dataDir,
+  };
+}
+
+const parseCapacity = (text: string | undefined): number | undefined =>
+  parseNumber("events", text, "a whole number", minMemoryEvents, 10_000_000);
 
 function parseScenarioOptions(
   values: Values & { readonly seed: string },
@@ -184,7 +233,7 @@ function parseScenarioOptions(
     seed: values.seed,
     naras,
     hours,
-    maxEvents: parseNumber("events", values.events, "a whole number", minMemoryEvents, 10_000_000),
+    maxEvents: parseCapacity(values.events),
     small: values.small === true,
     realKeys: parseChoice("keys", values.keys ?? "simulated", ["simulated", "real"]) === "real",
     twice: values.twice === true,

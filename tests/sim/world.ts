@@ -5,6 +5,7 @@
 
 import type { BootstrapPeer, Crypto, Plaza } from "../../src/nara/base/ports.ts";
 import { type MemoryMode, memoryProfile } from "../../src/nara/identity/host.ts";
+import type { Identity } from "../../src/nara/identity/identity.ts";
 import { residentEndpoints } from "../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import { createNara, type Nara, type NaraDeps } from "../../src/nara/nara.ts";
 import type { Service } from "../../src/nara/runtime/service.ts";
@@ -25,6 +26,8 @@ import { createTruth, type Truth } from "./truth.ts";
 
 export interface WorldSettings {
   readonly seed: number | string;
+  /** The initial time in Unix nanoseconds. */
+  readonly startNs?: bigint;
   readonly linkQuality?: Partial<LinkQuality>;
   /** Replaces the fast simulated signatures, for example with real Ed25519. */
   readonly crypto?: Crypto;
@@ -73,6 +76,8 @@ export interface World extends Simulation {
 export type CreateInstance = (deps: NaraDeps) => Nara;
 
 export interface SimulatedNaraOptions {
+  /** By default, the simulation's seed and the name determine the soul. */
+  readonly identity?: Identity | undefined;
   readonly hasMeshAddress?: boolean;
   /** Whether that address is private, so that others must look it up at the relay. */
   readonly isPrivate?: boolean;
@@ -106,6 +111,7 @@ const usualLinkQuality: LinkQuality = {
 export function createWorld(settings: WorldSettings): World {
   const simulation = createSimulation({
     seed: settings.seed,
+    ...(settings.startNs && { startNs: settings.startNs }),
     crypto: settings.crypto ?? createSimulatedCrypto(),
     linkQuality: settings.linkQuality ?? usualLinkQuality,
     onPublished(sent) {
@@ -167,6 +173,7 @@ export function createWorld(settings: WorldSettings): World {
     const memory = memoryProfile(options.memory ?? (hasMeshAddress ? "medium" : "short"));
     const nara = createSimulatedNara(simulation, {
       name,
+      ...(options.identity && { identity: options.identity }),
       meshIp,
       onChange(change) {
         note(`${name} ${change}`);

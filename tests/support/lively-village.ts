@@ -6,7 +6,9 @@
 import type { AppNara } from "../../src/app/app-nara.ts";
 import { msOf } from "../../src/nara/base/nanoseconds.ts";
 import { encodeBase64 } from "../../src/nara/codec/base64.ts";
+import { factsOf } from "../../src/nara/events/event-facts.ts";
 import { unknownHost } from "../../src/nara/identity/host.ts";
+import { postcardsService } from "../../src/nara/services/postcards/postcards.ts";
 import {
   createEntertainers,
   createWelcome,
@@ -23,10 +25,7 @@ export interface ResidentAction {
   readonly atMs: number;
   readonly actor: string;
   readonly type: "wave" | "tease" | "postcard" | "stamp";
-  /**
-   * The target's name for a wave or tease, the message for a postcard, or the postcard's id for a
-   * stamp.
-   */
+  /** The message of a postcard, and otherwise the target's name. */
   readonly subject: string;
   /** The reason of a tease. */
   readonly topic: unknown;
@@ -61,27 +60,8 @@ export async function openLivelyVillage(options: LivelyVillageOptions = {}) {
   };
 
   const actions: ResidentAction[] = [];
-  const residents = bootstrapPeers.map(({ name: actor }) => {
-    const nara = join(actor, transport && { transport });
-    const record =
-      <Rest extends unknown[], Output extends { ok: boolean }>(
-        type: ResidentAction["type"],
-        act: (subject: string, ...rest: Rest) => Promise<Output>,
-      ) =>
-      async (subject: string, ...rest: Rest): Promise<Output> => {
-        const result = await act(subject, ...rest);
-        const atMs = msOf(clock.nowNs());
-        if (result.ok) actions.push({ atMs, actor, type, subject, topic: rest[0] });
-        return result;
-      };
-    return {
-      ...nara,
-      wave: record("wave", nara.wave),
-      tease: record("tease", nara.tease),
-      sendPostcard: record("postcard", nara.sendPostcard),
-      answerPostcard: record("stamp", nara.answerPostcard),
-    };
-  });
+  const residents = bootstrapPeers.map(({ name }) => join(name, transport && { transport }));
+  for (const resident of residents) recordActions(resident, actions);
   const entertainers = createEntertainers({
     clock,
     random: createSeededRandom(1),
@@ -105,4 +85,30 @@ export async function openLivelyVillage(options: LivelyVillageOptions = {}) {
     stopDailyLife,
     stopWelcome: welcome.stop,
   };
+}
+
+/** Records a resident's postcards and gestures, but not the teases of the protocol. */
+function recordActions({ name: actor, runtime }: AppNara, actions: ResidentAction[]): void {
+  runtime.ledger.onAdd(({ event }) => {
+    if (event.emitter !== actor || event.kind !== "social" || event.payload.type === "tease")
+      return;
+    const facts = factsOf(event);
+    if (facts.type !== "wave" && facts.type !== "tease" && facts.type !== "stamp") return;
+    const topic = facts.type === "tease" ? facts.reason : undefined;
+    actions.push({ atMs: msOf(event.tsNs), actor, type: facts.type, subject: facts.target, topic });
+  });
+  const postcards = runtime.apiOf(postcardsService);
+  let latestId: string | undefined;
+  postcards.onChange(() => {
+    const [card] = postcards.views.postcards().home;
+    if (card === undefined || card.id === latestId) return;
+    latestId = card.id;
+    actions.push({
+      atMs: card.sentAtMs,
+      actor,
+      type: "postcard",
+      subject: card.message,
+      topic: undefined,
+    });
+  });
 }

@@ -14,7 +14,8 @@ export const events: EventSentences = {
   backfill: ({ actor }) => phrase`someone remembers ${actor}`,
   restart: ({ actor }) => phrase`${actor} woke up again`,
   checkpoint: ({ actor, signers }) => phrase`${signers} naras agreed on ${actor}'s uptime`,
-  tease: ({ actor, target }) => phrase`${actor} teases ${target}`,
+  tease: ({ actor, target, isOwnIdea }) =>
+    phrase`${actor} teases ${target}${plain(isOwnIdea ? " (automatic)" : "")}`,
   gossip: ({ actor, target }) => phrase`${actor} talks about ${target}`,
   wave: ({ actor, target }) => phrase`${actor} waves at ${target}`,
   stamp: ({ actor, target }) => phrase`${actor} answers ${target}'s postcard`,

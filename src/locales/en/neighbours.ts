@@ -172,6 +172,7 @@ const cloutTopics = {
   "kept-note": "favours",
   news: "village news",
   unseen: "the rest",
+  excused: "the rest",
 };
 
 const cloutCauses = {
@@ -183,6 +184,7 @@ const cloutCauses = {
   news: "thanks to village news",
   "bad-news": "because of absences",
   unseen: "for reasons we can't see",
+  excused: "because mishaps aren't held against you",
   balanced: "as good and bad cancel out",
   nothing: "because nothing stands out yet",
 };
@@ -205,9 +207,8 @@ export const clout = {
   /** Follows the title. */
   meaning: "is reputation.",
   subjective: "Each nara has its own opinion.",
-  /** Says whose opinion the figure is. `place` is 0 without clout. */
-  ownOpinion: (place: number, naras: number) =>
-    `${place > 0 ? `${ordinal(place)} of ${naras}` : "so far"}, says your nara`,
+  /** Says whose opinion the figure is. */
+  ownOpinion: "so far, says your nara",
   /** Replaces `ownOpinion` if the nara has ignored all that would have counted. */
   ownObjection: (trait: BlindSpot["trait"]) =>
     `says your nara, who's ${traits[trait]} to keep count`,
@@ -228,8 +229,12 @@ export const clout = {
       `Your neighbours will count it, though your own nara is ${traits[trait]} to care.`,
   },
   rank: (place: number, naras: number) =>
-    `You're ${ordinal(place)} of ${naras} in your nara's own eyes.`,
-  unranked: "You're not on the ladder yet.",
+    `You're ${ordinal(place)} of ${naras} people, in your nara's own eyes.`,
+  unranked: "You get a place once you have more clout than someone else.",
+  away: "asleep",
+  programs: "Residents and other naras",
+  programsHelp:
+    "They never sleep, so they don't compete. The residents' jokes and postcards for visitors earn nothing.",
   explanation:
     "Good teases and postcards earn clout. Everyone's clout fades over a few days, awake or asleep.",
   explanationWithoutMesh:
@@ -277,7 +282,8 @@ export const clout = {
       return phrase`because nothing stands out, and it's ${forgetful(blindSpot)}`;
     if (cause === "unseen" && blindSpot)
       return phrase`perhaps because of ${plain(listTopics(blindSpot))}, which ${me ?? plain("your nara")} is ${plain(traits[blindSpot.trait])} to remember`;
-    return `${isInferred && cause !== "unseen" && cause !== "nothing" ? "probably " : ""}${cloutCauses[cause]}`;
+    const isCertain = ["unseen", "nothing", "excused"].includes(cause);
+    return `${isInferred && !isCertain ? "probably " : ""}${cloutCauses[cause]}`;
   },
   topics: {
     postcard: (count: number) => (count === 1 ? "1 postcard" : `${count} postcards`),
@@ -287,6 +293,7 @@ export const clout = {
     "kept-note": (count: number) => (count === 1 ? "1 favour" : `${count} favours`),
     news: () => "Village news",
     unseen: () => "What we cannot see",
+    excused: () => "Not held against you",
   },
   /** The difference between a reported opinion and its estimate. */
   tasteAndUnseen: "Taste, and what we cannot see",
@@ -300,6 +307,7 @@ export const clout = {
     "kept-note": () => "keeping a neighbour's note safe",
     news: () => "gossip, and being seen to come or go",
     unseen: (giver: ShownName) => phrase`${giver} may remember different events`,
+    excused: () => "your clout never drops below zero on this page",
   },
   objections: {
     chill: (giver: ShownName) => phrase`${giver} is too chill to care`,

@@ -13,7 +13,8 @@ export const events: typeof english.events = {
   restart: ({ actor }) => phrase`${actor} volvió a despertarse`,
   checkpoint: ({ actor, signers }) =>
     phrase`${signers} naras confirmaron el tiempo en línea de ${actor}`,
-  tease: ({ actor, target }) => phrase`${actor} le hace una broma a ${target}`,
+  tease: ({ actor, target, isOwnIdea }) =>
+    phrase`${actor} le hace una broma ${plain(isOwnIdea ? "automática " : "")}a ${target}`,
   gossip: ({ actor, target }) => phrase`${actor} habla de ${target}`,
   wave: ({ actor, target }) => phrase`${actor} saluda a ${target}`,
   stamp: ({ actor, target }) => phrase`${actor} responde a la postal de ${target}`,

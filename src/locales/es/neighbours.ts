@@ -145,6 +145,7 @@ const cloutTopics = {
   "kept-note": "los favores",
   news: "las novedades",
   unseen: "lo demás",
+  excused: "lo demás",
 };
 
 const cloutCauses = {
@@ -156,6 +157,7 @@ const cloutCauses = {
   news: "por las novedades",
   "bad-news": "por las ausencias",
   unseen: "por motivos que no vemos",
+  excused: "porque los tropiezos no cuentan en tu contra",
   balanced: "porque lo bueno y lo malo se anulan",
   nothing: "porque aún no hay nada que destacar",
 };
@@ -178,7 +180,7 @@ export const clout: typeof english.clout = {
   title: "Fama",
   meaning: "es reputación.",
   subjective: "Cada nara tiene su opinión.",
-  ownOpinion: (place, naras) => `${place > 0 ? `n.º ${place} de ${naras}, ` : ""}según tu nara`,
+  ownOpinion: "según tu nara",
   ownObjection: (trait) => `según tu nara, que no lleva la cuenta ${traits[trait]}`,
   notKnown: "no se sabe",
   lastCount: (points) => `${points} en el último recuento`,
@@ -194,8 +196,12 @@ export const clout: typeof english.clout = {
     others: (trait) =>
       `Contará para tus vecinos, aunque tu propio nara la olvide ${traits[trait]}.`,
   },
-  rank: (place, naras) => `Vas en el puesto ${place} de ${naras}, según tu propio nara.`,
-  unranked: "Aún no estás en la clasificación.",
+  rank: (place, naras) => `Vas en el puesto ${place} de ${naras} personas, según tu propio nara.`,
+  unranked: "Tendrás un puesto cuando tengas más fama que otra persona.",
+  away: "duerme",
+  programs: "Residentes y otros naras",
+  programsHelp:
+    "Nunca duermen, así que no compiten. Las bromas y postales de los residentes para las visitas no dan fama.",
   explanation:
     "Las buenas bromas y las postales dan fama. La de todos se va apagando con los días, duerman o no.",
   explanationWithoutMesh:
@@ -226,7 +232,8 @@ export const clout: typeof english.clout = {
     if (cause === "nothing" && blindSpot) return `porque nada destaca, y no ${forgets(blindSpot)}`;
     if (cause === "unseen" && blindSpot)
       return phrase`quizá por ${plain(listTopics(blindSpot).join(" o "))}, que ${me ?? plain("tu nara")} no recuerda ${plain(traits[blindSpot.trait])}`;
-    return `${isInferred && cause !== "unseen" && cause !== "nothing" ? "al parecer " : ""}${cloutCauses[cause]}`;
+    const isCertain = ["unseen", "nothing", "excused"].includes(cause);
+    return `${isInferred && !isCertain ? "al parecer " : ""}${cloutCauses[cause]}`;
   },
   topics: {
     postcard: (count) => (count === 1 ? "1 postal" : `${count} postales`),
@@ -236,6 +243,7 @@ export const clout: typeof english.clout = {
     "kept-note": (count) => (count === 1 ? "1 favor" : `${count} favores`),
     news: () => "Novedades",
     unseen: () => "Lo que no podemos ver",
+    excused: () => "No cuenta en tu contra",
   },
   tasteAndUnseen: "Sus gustos y lo que no podemos ver",
   notes: {
@@ -246,6 +254,7 @@ export const clout: typeof english.clout = {
     "kept-note": () => "guardar la nota de un vecino",
     news: () => "chismes, llegadas y despedidas",
     unseen: (giver) => phrase`${giver} quizá recuerde otros eventos`,
+    excused: () => "en esta página, tu fama nunca baja de cero",
   },
   objections: {
     chill: (giver) => phrase`a ${giver} le da igual: tiene mucha calma`,

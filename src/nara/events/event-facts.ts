@@ -6,7 +6,7 @@ import { signersOf } from "./checkpoint.ts";
 import { stamps } from "./gestures.ts";
 import type { ObservationPayload } from "./observation.ts";
 import { isServiceKindName } from "./service-event.ts";
-import { isHeartbeat, type SocialPayload, waves } from "./social.ts";
+import { isHeartbeat, isUserTease, type SocialPayload, waves } from "./social.ts";
 import type { SyncEvent } from "./sync-event.ts";
 
 /**
@@ -45,6 +45,7 @@ export type EventFacts = Participants &
         readonly uptimeS: number;
       }
     | {
+        /** A resident's scripted joke counts as a tease too, although it changes no clout. */
         readonly type: "tease";
         readonly target: string;
         /** Selects the joke. The sender can choose any text. */
@@ -136,8 +137,8 @@ export function factsOf({ kind, payload }: SyncEvent): EventFacts {
 
 /** Source: docs/reference/protocol/events-and-ledger.md §2, Actually emitted. */
 function socialFacts(payload: SocialPayload): EventFacts {
-  const { type, actor, target, reason, witness } = payload;
-  if (type === "tease") return { type, actor, target, reason, isOwnIdea: witness !== actor };
+  const { type, actor, target, reason } = payload;
+  if (type === "tease") return { type, actor, target, reason, isOwnIdea: !isUserTease(payload) };
   if (isHeartbeat(payload)) return { type: "heartbeat", actor };
   if (reason === "online" || reason === "offline")
     return { type: reason, actor: target, observer: actor };
@@ -147,6 +148,9 @@ function socialFacts(payload: SocialPayload): EventFacts {
   if (reason === "stash-stored") return { type: "note-kept", actor, target };
   if (type === "observation") {
     if (waves.some((wave) => wave === reason)) return { type: "wave", actor, target };
+    const topic = /^joke (.+)/.exec(reason)?.[1];
+    if (topic !== undefined)
+      return { type: "tease", actor, target, reason: topic, isOwnIdea: true };
     const stamp = stamps.find((known) => reason === `stamp ${known}`);
     if (stamp !== undefined) return { type: "stamp", actor, target, stamp };
   }

@@ -4,7 +4,7 @@
  */
 
 import { omitEmpty, struct, text, type ValueOf } from "../codec/go-types.ts";
-import { distinctNames, eventKind, regular } from "./event-kind.ts";
+import { distinctNames, eventKind, type Retention, regular } from "./event-kind.ts";
 import type { Stamp } from "./gestures.ts";
 
 const payload = struct({
@@ -72,13 +72,51 @@ export const waveOrStampPayload = (myName: string, target: string, action: WaveO
  * `witness` to the actor. The field is signed, and Go naras preserve but ignore it, so they treat
  * the tease like any other.
  */
-export const userTeasePayload = (myName: string, target: string) => ({
+export const userTeasePayload = (myName: string, target: string, reason = "random") => ({
   type: "tease",
   actor: myName,
   target,
-  reason: "random",
+  reason,
   witness: myName,
 });
+
+export const isUserTease = ({ type, actor, witness }: SocialPayload): boolean =>
+  type === "tease" && witness === actor;
+
+/**
+ * Returns whether an event is marked as chatter, by setting `witness` to the target. Residents mark
+ * their teases and gestures in this way. They never sleep, so these events would otherwise crowd out
+ * those of people. A ledger retains only the latest.
+ */
+const isChatter = ({ witness, target }: SocialPayload): boolean => witness === target;
+
+/** What a resident can do to entertain visitors. A joke has a topic, and is shown as a tease. */
+export type ScriptedGesture = WaveOrStamp | `joke ${string}`;
+
+/** Returns the payload of a scripted gesture. Like any wave, it changes nobody's clout. */
+export const scriptedPayload = (myName: string, target: string, gesture: ScriptedGesture) => ({
+  type: "observation",
+  actor: myName,
+  target,
+  reason: gesture,
+  witness: target,
+});
+
+/**
+ * Returns whether a social event matters only while it is fresh: a heartbeat or a scripted gesture.
+ * Changes feeds omit such events, and Go naras, which would store all of them, are spared them.
+ */
+export const isTransient = (payload: SocialPayload): boolean =>
+  isHeartbeat(payload) || (payload.type === "observation" && isChatter(payload));
+
+function retentionOf(payload: SocialPayload): Retention {
+  // Three heartbeats cover the five minutes for which they count as liveness evidence.
+  if (isHeartbeat(payload)) return { class: "replaceable", series: "heartbeat", limit: 3 };
+  if (!isChatter(payload)) return regular;
+  // A personality may ignore some reasons. With a series for each, all ledgers retain the same teases.
+  const sort = payload.type === "tease" ? payload.reason : "gesture";
+  return { class: "replaceable", series: `chatter ${payload.actor} ${sort}`, limit: 2 };
+}
 
 export const social = eventKind("social", {
   /**
@@ -106,8 +144,6 @@ export const social = eventKind("social", {
   mentions: (p) => distinctNames(p.actor, p.target, p.witness),
   freeTexts: (p) => [p.reason],
   priority: () => 2,
-  // Three heartbeats cover the five minutes for which they count as liveness evidence.
-  retention: (p) =>
-    isHeartbeat(p) ? { class: "replaceable", series: "heartbeat", limit: 3 } : regular,
+  retention: retentionOf,
   determinesLives: false,
 });

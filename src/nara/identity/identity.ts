@@ -4,6 +4,7 @@
  */
 
 import { sha256 } from "#sha256";
+import type { Random } from "../base/ports.ts";
 import { err, ok, type Result } from "../base/result.ts";
 import { hash64 } from "../codec/hash-id.ts";
 import { utf8 } from "../codec/utf8.ts";
@@ -75,6 +76,15 @@ export function mintIdentity(fingerprint: Uint8Array): Identity {
   return { ...createIdentity(soul, nameFromSeed(soul.seed)), isNewborn: true };
 }
 
+/** Creates a new nara whose personality `suits`. A personality cannot be set, so this tries souls. */
+export function mintSuitableIdentity(
+  random: Pick<Random, "bytes">,
+  suits: (personality: Personality) => boolean,
+): Identity {
+  const identity = mintIdentity(random.bytes(32));
+  return suits(identity.personality) ? identity : mintSuitableIdentity(random, suits);
+}
+
 /**
  * Returns the identity for a soul and a user-supplied name, or undefined if the name is not
  * allowed. An empty name or a generic host name such as "localhost" is replaced by a generated name
@@ -144,6 +154,20 @@ export function withNextName(identity: Identity, ownedName?: string): Identity |
   const { seed } = identity.soul;
   const next = ownedName ?? nextNamesOf(identity)[0];
   return next === undefined ? undefined : createIdentity(bindSoul(seed, next), next);
+}
+
+/**
+ * Like `withNextName`. A new name changes the soul, and with it the personality, so this skips the
+ * names that do not suit.
+ */
+export function withNextSuitableName(
+  identity: Identity,
+  ownedName: string | undefined,
+  suits: (personality: Personality) => boolean,
+): Identity | undefined {
+  return (ownedName === undefined ? nextNamesOf(identity) : [ownedName])
+    .flatMap((name) => withNextName(identity, name) ?? [])
+    .find(({ personality }) => suits(personality));
 }
 
 function soulError(text: string, error: SoulError): IdentityError {

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { scriptedPayload } from "../events/social.ts";
 import { newSyncEvent } from "../events/sync-event.ts";
 import { changeAt, checkpointAt, restartAt, saidAt } from "../testing/reports-about-bob.ts";
 import { reportsAbout, uptimeAmongGoNarasS } from "./go-accounting.ts";
@@ -26,6 +27,11 @@ test("Go naras receive checkpoints and teases about each other", () => {
   const tease = newSyncEvent("social", 1n, { type: "tease", actor: "carol", target: "bob" });
   expect(maySendToGo({ ...tease, emitter: "carol" }, bobRunsGo)).toBe(true);
   expect(maySendToGo(checkpointAt(100, 50, 0), bobRunsGo)).toBe(true);
+});
+
+test("Go naras are spared the residents' scripted gestures", () => {
+  const joke = newSyncEvent("social", 1n, scriptedPayload("carol", "bob", "joke random"));
+  expect(maySendToGo({ ...joke, emitter: "carol" }, nobodyRunsGo)).toBe(false);
 });
 
 test.each([

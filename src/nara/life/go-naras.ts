@@ -20,7 +20,7 @@ import { nsOfS } from "../base/nanoseconds.ts";
 import type { MeshTransport } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { voterTolerance } from "../events/checkpoint.ts";
-import { isHeartbeat } from "../events/social.ts";
+import { isHeartbeat, isTransient } from "../events/social.ts";
 import { isSigned, oldestFirst, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 import { browserBadge } from "../identity/flair.ts";
@@ -134,8 +134,8 @@ export const actualTransportMode = ({
 /**
  * Returns whether an event may be sent to a Go nara, in a zine or in a sync response. Events by a
  * Go nara are withheld, because a late copy can count as its restart. So are reports and pings
- * about a Go nara, and heartbeats, which would fill its ledger. Checkpoints are safe, because the
- * plaza has delivered them to all Go naras.
+ * about a Go nara, and heartbeats and scripted gestures, which would fill its ledger. Checkpoints are
+ * safe, because the plaza has delivered them to all Go naras.
  *
  * Ledger responses on the plaza need no such filter, because they hold only interactions, and Go
  * does not mark their authors as seen.
@@ -146,7 +146,7 @@ export function maySendToGo(
 ): boolean {
   if (event.kind === "checkpoint") return true;
   if (mayBeGoNara(event.emitter)) return false;
-  return event.kind === "social" ? !isHeartbeat(event.payload) : !mayBeGoNara(targetOf(event));
+  return event.kind === "social" ? !isTransient(event.payload) : !mayBeGoNara(targetOf(event));
 }
 
 /**

@@ -310,6 +310,7 @@ export interface ServiceContext extends PublicContext, SharedNetworkState {
   publish<Kind extends EventKindName>(
     behaviour: EventBehaviour<Kind>,
     event: SyncEventOf<Kind>,
+    options?: Pick<EmitEventOptions, "audience">,
   ): void;
   /**
    * Calls `listener` with a neighbour's name whenever a service calls `contact` for that neighbour.

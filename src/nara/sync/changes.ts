@@ -20,7 +20,7 @@ import {
 } from "../codec/go-types.ts";
 import { utf8Length } from "../codec/utf8.ts";
 import { labelOf } from "../events/service-event.ts";
-import { isHeartbeat } from "../events/social.ts";
+import { isTransient } from "../events/social.ts";
 import { encodeSyncEvent, namesIn, type SyncEvent } from "../events/sync-event.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import { storesEvent } from "../trust/personality-filter.ts";
@@ -49,7 +49,7 @@ export const initialCursor: FeedCursor = feedCursor.zero();
 
 export const changesRequest = struct({
   cursor: feedCursor,
-  /** The kinds of events to list. Heartbeats are never listed. */
+  /** The kinds of events to list. Heartbeats and scripted gestures are never listed. */
   kinds: list(text),
   /** The events that this personality ignores are not listed. */
   personality: struct({ agreeableness: safeInt, sociability: safeInt, chill: safeInt }),
@@ -80,9 +80,9 @@ export interface ChangesSource {
   hasExpired(name: string): boolean;
 }
 
-/** Returns whether an event is a social event other than a heartbeat, such as a tease. */
+/** Returns whether an event is a social event that is worth remembering, such as a tease. */
 export const isInteraction = ({ kind, payload }: SyncEvent): boolean =>
-  kind === "social" && !isHeartbeat(payload);
+  kind === "social" && !isTransient(payload);
 
 export function listChanges(
   request: ChangesRequest,

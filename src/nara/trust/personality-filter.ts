@@ -29,6 +29,10 @@ export const isAttentive = ({ chill, agreeableness, sociability }: Personality):
   agreeableness <= highestAgreeableness &&
   sociability >= lowestSociability.journeys;
 
+/** Returns whether a nara stores the teases of users or the events of postcards, and so counts their clout. */
+export const noticesClout = (personality: Personality): boolean =>
+  storesSocial(personality, "tease", "random") || storesPostcards(personality);
+
 const averagePersonality: Personality = { chill: 50, agreeableness: 50, sociability: 50 };
 
 /** Returns a trait that alone makes a nara fail the filter `stores`, if there is one. */

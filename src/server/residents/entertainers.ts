@@ -1,11 +1,13 @@
 /**
  * Makes the residents of a village, the naras that the server runs itself, entertain its users with
- * waves, teases and postcards (docs/explanation/interface.md). `createWelcome` scripts a visitor's
+ * waves, jokes and postcards (docs/explanation/interface.md). `createWelcome` scripts a visitor's
  * first minute, and `startDailyLife` provides the activity after that. Both follow these rules:
  *
  * - Only visitors are entertained. A visitor is a browser nara that uses this server.
  * - Each resident plays a character, and says only that character's lines.
  * - No listener gets the same line twice within half an hour.
+ * - Residents are hosts. What they do here earns no clout, and ledgers retain little of it
+ *   (nara/events/social.ts).
  *
  * Each action resolves with false if it did not happen, for example in read-only mode.
  *
@@ -24,7 +26,7 @@ import { pick, shuffled } from "../../nara/base/random.ts";
 import { createRateLimit } from "../../nara/base/token-bucket.ts";
 import { stamps } from "../../nara/events/gestures.ts";
 import { withTarget } from "../../nara/events/quips.ts";
-import { newestFirst } from "../../nara/events/sync-event.ts";
+import type { ScriptedGesture } from "../../nara/events/social.ts";
 import { browserBadge } from "../../nara/identity/flair.ts";
 import type { Nara } from "../../nara/nara.ts";
 import {
@@ -33,11 +35,10 @@ import {
   isOnline,
   type Neighbour,
 } from "../../nara/neighbours/neighbour.ts";
+import { postcardsService } from "../../nara/services/postcards/postcards.ts";
+import { socialService } from "../../nara/services/social/social.ts";
 
-export type Entertainer = Pick<
-  Nara,
-  "name" | "runtime" | "neighbours" | "view" | "wave" | "tease" | "sendPostcard" | "answerPostcard"
->;
+export type Entertainer = Pick<Nara, "name" | "runtime" | "neighbours" | "view" | "answerPostcard">;
 
 export interface EntertainersDeps {
   readonly clock: Pick<Clock, "after" | "nowNs" | "monotonicMs">;
@@ -89,7 +90,7 @@ export function createEntertainers(deps: EntertainersDeps) {
 
   /**
    * Makes a resident say the least recently used line that no listener has received recently. If
-   * `send` fails, for example because that resident has teased too recently, another resident is
+   * `send` fails, for example because that resident has no target, another resident is
    * tried.
    */
   const say = async <Line extends string>(
@@ -121,7 +122,7 @@ export function createEntertainers(deps: EntertainersDeps) {
     return false;
   };
 
-  const tease = (
+  const joke = (
     chooseTarget: (speaker: Entertainer) => string | undefined,
     witnesses: readonly string[],
   ): Promise<boolean> =>
@@ -130,9 +131,7 @@ export function createEntertainers(deps: EntertainersDeps) {
       witnesses,
       async (speaker, topic) => {
         const target = chooseTarget(speaker);
-        if (target === undefined || !(await speaker.tease(target, topic)).ok) return false;
-        await notifyWitnesses(speaker, target, witnesses);
-        return true;
+        return target !== undefined && perform(speaker, `joke ${topic}`, target, witnesses);
       },
     );
 
@@ -146,7 +145,8 @@ export function createEntertainers(deps: EntertainersDeps) {
     const wouldReachOutsider = writer
       .neighbours()
       .some((nara) => isOnline(nara) && isOutsider(nara) && canReach(writer.runtime, nara.name));
-    return !wouldReachOutsider && (await writer.sendPostcard(message)).ok;
+    if (wouldReachOutsider) return false;
+    return (await writer.runtime.apiOf(postcardsService).send(message, "script")).ok;
   };
 
   return {
@@ -156,22 +156,10 @@ export function createEntertainers(deps: EntertainersDeps) {
     available,
     /** Returns the names of the visitors that are online. */
     visitors,
-    /**
-     * Makes a resident wave at a nara.
-     *
-     * @param witnesses visitors to whom the event is sent directly. Gossip would deliver it too
-     *   late for their pages to animate it
-     */
-    async wave(actor: Entertainer, target: string, witnesses: readonly string[]) {
-      if (!(await actor.wave(target)).ok) return false;
-      await notifyWitnesses(actor, target, witnesses);
-      return true;
-    },
     /** Makes a resident tease a visitor, who must be one of the witnesses. */
-    teaseVisitor: (visitor: string, witnesses: readonly string[]) =>
-      tease(() => visitor, witnesses),
+    teaseVisitor: (visitor: string, witnesses: readonly string[]) => joke(() => visitor, witnesses),
     teaseResident: (witnesses: readonly string[]) =>
-      tease((speaker) => available().find((resident) => resident !== speaker)?.name, witnesses),
+      joke((speaker) => available().find((resident) => resident !== speaker)?.name, witnesses),
     sendGreeting: (occasion: WelcomeKind, visitor: string) =>
       say(
         (character) => postcards[character][occasion],
@@ -183,24 +171,23 @@ export function createEntertainers(deps: EntertainersDeps) {
 }
 
 /**
- * Sends the actor's latest social event for `target` to the witnesses, because the actor itself
- * sends the event only to the target.
+ * Makes a resident send a gesture to a nara.
+ *
+ * @param witnesses visitors to whom the event is sent too. Gossip would deliver it too late for
+ *   their pages to animate it
  */
-async function notifyWitnesses(
-  { name, runtime }: Entertainer,
+export async function perform(
+  actor: Entertainer,
+  gesture: ScriptedGesture,
   target: string,
-  witnesses: readonly string[],
-): Promise<void> {
+  witnesses: readonly string[] = [],
+): Promise<boolean> {
+  const { runtime } = actor;
+  const sent = await runtime.apiOf(socialService).perform(target, gesture);
+  const event = sent.ok ? runtime.ledger.get(sent.value.id) : undefined;
   const others = witnesses.filter((witness) => witness !== target);
-  if (others.length === 0) return;
-  const latest = newestFirst([
-    ...runtime.ledger.about(target),
-    ...runtime.ignoredEvents.all(),
-  ]).find(
-    ({ kind, payload }) => kind === "social" && payload.actor === name && payload.target === target,
-  );
-  if (latest === undefined) return;
-  await Promise.all(others.map((witness) => runtime.mesh.client.sendEvent(witness, latest)));
+  if (event) await Promise.all(others.map((name) => runtime.mesh.client.sendEvent(name, event)));
+  return sent.ok;
 }
 
 export type Welcomer = ReturnType<typeof createWelcome>;
@@ -269,7 +256,10 @@ export function createWelcome(entertainers: Entertainers) {
       postcard: async () =>
         (await entertainers.sendGreeting(occasion, visitor)) ||
         entertainers.teaseResident([visitor]),
-      wave: () => nextGreeter()?.wave(visitor),
+      wave() {
+        const greeter = nextGreeter();
+        return greeter && perform(greeter, "wave", visitor);
+      },
       banter: () => entertainers.teaseResident([visitor]),
     };
     for (const [afterMs, action] of scripts[occasion]) {
@@ -343,21 +333,28 @@ interface Turn {
  */
 type TurnAction = (entertainers: Entertainers, turn: Turn) => Promise<boolean>;
 
-const waveAtResident: TurnAction = async (entertainers, { residents: [actor, other], witnesses }) =>
-  other !== undefined && entertainers.wave(actor, other.name, witnesses);
+const waveAtResident: TurnAction = async (_, { residents: [actor, other], witnesses }) =>
+  other !== undefined && perform(actor, "wave", other.name, witnesses);
+
+const stampResidentsPostcard: TurnAction = async (entertainers, { residents, witnesses }) => {
+  const card = findUnansweredPostcard(
+    entertainers,
+    residents,
+    residents.map(({ name }) => name),
+  );
+  return (
+    card !== undefined && perform(card.carrier, `stamp ${card.stamp}`, card.from.name, witnesses)
+  );
+};
 
 const routine: readonly TurnAction[] = [
   (entertainers, { visitor, witnesses }) => entertainers.teaseVisitor(visitor, witnesses),
   waveAtResident,
   async (entertainers) =>
     entertainers.visitors().length <= maxPostcardReaders && entertainers.sendNews(),
-  (entertainers, turn) =>
-    answerPostcard(entertainers, turn, (writer) =>
-      turn.residents.some(({ name }) => name === writer),
-    ),
+  stampResidentsPostcard,
   (entertainers, { witnesses }) => entertainers.teaseResident(witnesses),
-  (entertainers, { residents: [actor], visitor, witnesses }) =>
-    entertainers.wave(actor, visitor, witnesses),
+  (_, { residents: [actor], visitor, witnesses }) => perform(actor, "wave", visitor, witnesses),
 ];
 
 /**
@@ -383,7 +380,8 @@ export function startDailyLife(
     if (actor === undefined || visitor === undefined) return;
     const turn: Turn = { residents: [actor, ...others], visitor, witnesses };
     // Replying to a visitor's postcard takes priority over the regular sequence of actions.
-    if (await answerPostcard(entertainers, turn, (writer) => audience.includes(writer))) return;
+    const card = findUnansweredPostcard(entertainers, turn.residents, audience);
+    if (card && (await card.carrier.answerPostcard(card.id, card.stamp)).ok) return;
     const action = routine[turnCount++ % routine.length];
     if ((await action?.(entertainers, turn)) || (await entertainers.teaseResident(witnesses)))
       return;
@@ -399,12 +397,15 @@ export function startDailyLife(
   return () => cancel();
 }
 
-/** Replies with a stamp (an emoji) to a recent postcard to which no resident has replied yet. */
-async function answerPostcard(
+/**
+ * Returns a recent postcard by one of `writers` to which no resident has replied yet, with a resident
+ * that has carried it, and a stamp (an emoji) for the reply.
+ */
+function findUnansweredPostcard(
   { clock, random }: Entertainers,
-  { residents, witnesses }: Turn,
-  isEligible: (writer: string) => boolean,
-): Promise<boolean> {
+  residents: readonly Entertainer[],
+  writers: readonly string[],
+) {
   const cards = residents.flatMap((carrier) =>
     carrier.view().postcards.carriedCards.map((card) => ({ ...card, carrier })),
   );
@@ -414,12 +415,9 @@ async function answerPostcard(
   const card = cards.find(
     ({ id, from, atMs }) =>
       from.role === "author" &&
-      isEligible(from.name) &&
+      writers.includes(from.name) &&
       !repliedIds.has(id) &&
       msOf(clock.nowNs()) - atMs < maxPostcardAgeMs,
   );
-  if (card === undefined) return false;
-  if (!(await card.carrier.answerPostcard(card.id, pick(stamps, random) ?? "🌸")).ok) return false;
-  await notifyWitnesses(card.carrier, card.from.name, witnesses);
-  return true;
+  return card && { ...card, stamp: pick(stamps, random) ?? "🌸" };
 }

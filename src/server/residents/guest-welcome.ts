@@ -6,11 +6,12 @@
  */
 import type { Cancel, Ports } from "../../nara/base/ports.ts";
 import { shuffled } from "../../nara/base/random.ts";
-import type { Result } from "../../nara/base/result.ts";
+import type { ScriptedGesture } from "../../nara/events/social.ts";
 import { newestFirst } from "../../nara/events/sync-event.ts";
 import { isGeneratedName } from "../../nara/identity/names.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { isOnline } from "../../nara/neighbours/neighbour.ts";
+import { perform } from "./entertainers.ts";
 
 interface Guest {
   readonly name: string;
@@ -18,10 +19,7 @@ interface Guest {
   readonly arrivedAtNs: bigint | undefined;
 }
 
-type WelcomeStep = (
-  actor: Nara,
-  names: { guest: string; partner: string },
-) => Promise<Result<unknown, unknown>>;
+type WelcomeStep = readonly [gesture: ScriptedGesture, target: "guest" | "partner"];
 
 const pollIntervalMs = 3000;
 /**
@@ -32,10 +30,10 @@ const maxGuests = 3;
 
 /** The actions by their delay, a multiple of the poll interval. The page plays the howdys first. */
 const script: ReadonlyMap<number, WelcomeStep> = new Map<number, WelcomeStep>([
-  [3000, (actor, { guest }) => actor.wave(guest)],
-  [15_000, (actor, { guest }) => actor.tease(guest, "random")],
-  [30_000, (actor, { partner }) => actor.tease(partner, "random")],
-  [45_000, (actor, { partner }) => actor.wave(partner)],
+  [3000, ["wave", "guest"]],
+  [15_000, ["joke random", "guest"]],
+  [30_000, ["joke random", "partner"]],
+  [45_000, ["wave", "partner"]],
 ]);
 
 export interface GuestWelcomeDeps extends Pick<Ports, "clock" | "random"> {
@@ -54,13 +52,9 @@ export function startGuestWelcome(
   let welcomed: Guest | undefined;
   let elapsedMs = 0;
 
-  /** Tries one resident after the other, because each has its own cooldowns. */
-  const perform = async (action: WelcomeStep, guest: string): Promise<void> => {
-    const actors = shuffled(residents(), random);
-    for (const actor of actors) {
-      const partner = actors.find((other) => other !== actor)?.name ?? guest;
-      if ((await action(actor, { guest, partner })).ok) return;
-    }
+  const play = ([gesture, target]: WelcomeStep, guest: string): void => {
+    const [actor, partner] = shuffled(residents(), random);
+    if (actor) void perform(actor, gesture, (target === "partner" && partner?.name) || guest);
   };
 
   const poll = (): void => {
@@ -73,7 +67,7 @@ export function startGuestWelcome(
     elapsedMs = isSameSession ? elapsedMs + pollIntervalMs : 0;
     welcomed = guest;
     const action = script.get(elapsedMs);
-    if (guest !== undefined && action !== undefined) void perform(action, guest.name);
+    if (guest !== undefined && action !== undefined) play(action, guest.name);
   };
   let cancel = clock.after(pollIntervalMs, poll);
   return () => cancel();

@@ -318,8 +318,6 @@ export const sampleView = (count: number, nowMs: number, mine = 5): PageView => 
     clout: {
       points: 11.4,
       countedAtMs: nowMs,
-      place: 3,
-      naras: count + 1,
       cause: "postcard",
       isCurrent: true,
     },

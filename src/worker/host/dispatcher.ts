@@ -2,7 +2,7 @@
 import { wrapSoul } from "../../app/base/ciphers.ts";
 import type { Failure } from "../../nara/base/failure.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { mintIdentity } from "../../nara/identity/identity.ts";
+import { mintSuitableIdentity } from "../../nara/identity/identity.ts";
 import {
   type CommandError,
   checkedCommands,
@@ -11,6 +11,7 @@ import {
   type ServiceApi,
   shortText,
 } from "../../nara/runtime/service-api.ts";
+import { noticesClout } from "../../nara/trust/personality-filter.ts";
 import type { HostedNara } from "../hosted-nara/hosted-nara.ts";
 import type { NaraRunner } from "./nara-runner.ts";
 import type { NaraRunnerDeps } from "./runner-startup.ts";
@@ -77,7 +78,7 @@ export function createCommonCommands(
   const queued = queuedCommandsOf(runner);
   return {
     /** Replaces the stored soul with a newly minted one. */
-    startAnew: queued([], () => runner.changeIdentity(mintIdentity(random.bytes(32)))),
+    startAnew: queued([], () => runner.changeIdentity(mintSuitableIdentity(random, noticesClout))),
     /**
      * Encrypts the soul for transfer to another device. `key` is the link code that the user enters
      * there.

@@ -47,6 +47,17 @@ test("the first run creates and stores a soul, and the next run uses it", async 
   });
 });
 
+test("a new soul never ignores both people's teases and postcards", async () => {
+  for (let round = 0; round < 20; round++) {
+    const host = createTestHost();
+    await runCommand(host, await openPage(host), "startAnew", []);
+    for (const { identity } of [host.naras.first(), ...host.naras.running()]) {
+      const { chill, sociability } = identity.personality;
+      expect(sociability >= 30 || (sociability >= 20 && chill <= 70)).toBe(true);
+    }
+  }
+});
+
 test("two hosts that start for the first time concurrently share one soul and run one nara", async () => {
   const profile = createProfile();
   const [hostA, hostB] = [createTestHost(profile), createTestHost(profile)];

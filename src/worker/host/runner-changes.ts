@@ -11,9 +11,15 @@ import type { Failure } from "../../nara/base/failure.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { waitAtMost } from "../../nara/base/retry.ts";
-import { type Identity, identityOf, withNextName } from "../../nara/identity/identity.ts";
+import {
+  type Identity,
+  identityOf,
+  withNextName,
+  withNextSuitableName,
+} from "../../nara/identity/identity.ts";
 import { isGeneratedName } from "../../nara/identity/names.ts";
 import type { CommandError } from "../../nara/runtime/service-api.ts";
+import { noticesClout } from "../../nara/trust/personality-filter.ts";
 import { villageOf } from "../base/worker-names.ts";
 import {
   type HostedNara,
@@ -112,7 +118,9 @@ export async function takeNextName(
   old: Running,
   ownedName?: string,
 ): Promise<ChangeResult> {
-  const identity = withNextName(old.identity, ownedName);
+  const identity =
+    withNextSuitableName(old.identity, ownedName, noticesClout) ??
+    withNextName(old.identity, ownedName);
   if (identity === undefined) return err({ code: "name-taken", name: old.identity.name });
   await suspend(context);
   await context.store.write(namedSoulOf(identity));

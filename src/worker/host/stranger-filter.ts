@@ -321,7 +321,7 @@ const resultFilters: {
     fields: { reasons: activityFields },
   },
   describeClout: {
-    clean: ({ steps }, strangers) => ({ steps: dropHidden(steps, strangers) }),
+    clean: ({ steps, ...rest }, strangers) => ({ ...rest, steps: dropHidden(steps, strangers) }),
     fields: { steps: { name: "name" } },
   },
   listOpinionsOfMe: { clean: dropHidden, fields: { name: "name" } },

@@ -13,8 +13,9 @@ import {
   type Identity,
   type IdentityError,
   identityOf,
-  mintIdentity,
+  mintSuitableIdentity,
 } from "../../nara/identity/identity.ts";
+import { noticesClout } from "../../nara/trust/personality-filter.ts";
 import { parseSettings, type Settings } from "./settings.ts";
 import { type HostStorage, namedSoul, soulKey } from "./storage.ts";
 
@@ -143,7 +144,7 @@ export async function loadIdentity(store: SoulStore, random: Random): Promise<Lo
   let read = await store.read();
   let minted: Identity | undefined;
   if (read.status === "none") {
-    minted = mintIdentity(random.bytes(32));
+    minted = mintSuitableIdentity(random, noticesClout);
     await store.writeIfNone(namedSoulOf(minted));
     // Read again, because another tab may have won the race to store its soul.
     read = await store.read();

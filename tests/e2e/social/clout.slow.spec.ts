@@ -30,7 +30,10 @@ const recordCard = (page: Page) =>
     return samples;
   });
 
-test("clout survives closing the page, and the clout sheet shows the rank", async ({ page }) => {
+test("clout survives closing the page, and the clout sheet ranks only people", async ({
+  page,
+  browser,
+}) => {
   const server = await startServer("--residents", String(residents), "--passive-residents");
   const plaza = await listenToPlaza(server.plazaUrl);
   try {
@@ -65,11 +68,13 @@ test("clout survives closing the page, and the clout sheet shows the rank", asyn
 
     await card.click();
     const ladder = page.getByRole("dialog", { name: "Clout" });
-    const rank = await ladder.getByText(/^You're \d+/).textContent();
-    const [, position = "", naras] = /(\d+)\w\w of (\d+)/.exec(rank ?? "") ?? [];
-    await expect(ladder.locator(".step")).toHaveCount(Number(naras));
+    await expect(ladder).toContainText("You get a place once");
+    const other = await browser.newPage();
+    await visitAfterBirth(other, server.url);
+    await expect(ladder).toContainText("You're 1st of 2 people");
+    await other.close();
+    await expect(ladder.locator(".ladder").last().locator(".step")).toHaveCount(residents);
     const myStep = ladder.locator(".step").filter({ hasText: "(you)" });
-    await expect(myStep.locator(".step-place")).toHaveText(position);
     await expect(myStep.locator("summary strong")).toHaveText(before);
     await myStep.locator("summary").click();
     await expect(myStep).toContainText(/thanks to postcards.*1 postcard/);

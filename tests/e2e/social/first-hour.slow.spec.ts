@@ -15,7 +15,7 @@ interface Character {
   /** The notes that the log puts on the user's tease and postcard. */
   readonly notes: { readonly tease: string; readonly postcard: string };
   readonly blindSpot?: string;
-  /** What Home says about the nara's own figure after the postcard, unless that is its rank. */
+  /** What Home says about the nara's own figure after the postcard, unless it names the cause. */
   readonly ownOpinion?: RegExp;
 }
 
@@ -51,13 +51,7 @@ async function findInLog(page: Page, words: string, sentence: string) {
   return page.getByRole("log").getByRole("listitem").filter({ hasText: sentence });
 }
 
-for (const {
-  name,
-  matches,
-  notes,
-  blindSpot,
-  ownOpinion = /of \d+, says your nara/,
-} of characters) {
+for (const { name, matches, notes, blindSpot, ownOpinion = /^thanks to postcards/ } of characters) {
   test(`the first hour of the ${name} nara`, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 650 });
     await storeSoul(page, server.url, findSoul(name, matches));

@@ -145,17 +145,3 @@ test.each([
     expect(remarks().includes("journey-timeout")).toBe(isReported);
   },
 );
-
-test("a service that teases a browser nara about a comeback sends a random tease", async () => {
-  const { clock, open, resident, remarks } = await createVillage("browser");
-  await resident.setPreferences({ ...defaultPreferences, teasesOthers: false });
-  const ana = open();
-  await clock.pass({ seconds: 10 });
-  const [sent] = await Promise.all([resident.tease("ana", "comeback"), clock.pass({ seconds: 5 })]);
-  expect(sent.ok).toBe(true);
-  const teases = ana.view().activities.filter(({ type }) => type === "tease");
-  expect(teases).toContainEqual(
-    expect.objectContaining({ actor: resident.name, reason: "random" }),
-  );
-  expect(remarks()).toEqual([]);
-});

@@ -1,6 +1,8 @@
 /** Tests how a page learns the opinions of its residents. */
 import { expect, test } from "vitest";
+import { ownCloutService } from "../../../src/app/services/own-clout/own-clout.ts";
 import { secondsOf } from "../../../src/nara/base/nanoseconds.ts";
+import { social } from "../../../src/nara/events/social.ts";
 import { newSyncEvent } from "../../../src/nara/events/sync-event.ts";
 import { residentEndpoints } from "../../../src/nara/mesh/endpoints/resident-endpoints.ts";
 import { addEvent } from "../../../src/nara/testing/add-event.ts";
@@ -53,4 +55,105 @@ test("a resident that stops responding has an empty row, and is not asked again 
   expect(await readRow()).toMatchObject({ basis: "silent", points: [undefined, undefined] });
   await readRow();
   expect(link.requests).toBe(2);
+});
+
+test("the user's nara is not shown below zero, but others are", async () => {
+  const { clock, lumi, page } = await openVillage();
+  page.runtime.apiOf(ownCloutService).follow(undefined);
+  for (const target of ["page", "bob"]) {
+    const lost = { type: "observation", actor: "lumi", target, reason: "journey-timeout" };
+    for (const { runtime } of [lumi, page])
+      addEvent(runtime.ledger, newSyncEvent("social", clock.nowNs(), lost));
+  }
+  await clock.pass({ seconds: 20 });
+  const table = unwrap(page.compareOpinions(["lumi", "page"], ["page", "bob"]));
+  await clock.pass({ seconds: 2 });
+  const signs = (await table).rows.map(({ points }) =>
+    points.map((value = NaN) => Math.sign(value)),
+  );
+  expect(signs).toEqual([
+    [0, -1],
+    [0, -1],
+  ]);
+  expect(page.view().clout).toMatchObject({ points: 0, cause: "excused" });
+});
+
+/** Opens a page in a village where bob has earned clout before the page's window. */
+async function openOldVillage() {
+  const { clock, join } = createAppNetwork({ meshLatencyMs: 5, crypto: createSimulatedCrypto() });
+  const lumi = join("lumi", { meshIp: "100.64.0.1", extraEndpoints: residentEndpoints });
+  const report = (target: string, reason: string) =>
+    lumi.runtime.emit(social, { type: "observation", actor: "lumi", target, reason });
+  for (let count = 0; count < 600; count++) {
+    await clock.pass({ seconds: 5 });
+    if (count < 20) report("bob", "online");
+    else report("carol", count < 590 ? "wave" : "online");
+  }
+  const link = { allowedPages: Infinity, requests: 0 };
+  const page = join("page", {
+    meshIp: "100.64.0.2",
+    bootstrapPeers: [lumi.runtime.me],
+    wrapMesh: (mesh) => ({
+      ...mesh,
+      send(address, request, ...rest) {
+        const isBroken =
+          request.target === "/events/changes" && ++link.requests > link.allowedPages;
+        return mesh.send(address, isBroken ? { ...request, target: "/broken" } : request, ...rest);
+      },
+    }),
+  });
+  await clock.pass({ minutes: 1 });
+  const readLadder = async () =>
+    (await Promise.all([page.describeClout(), clock.pass({ seconds: 5 })]))[0];
+  return { page, link, readLadder };
+}
+
+test("nobody has a place until the clout from before a page's window has been fetched", async () => {
+  const { page, readLadder } = await openOldVillage();
+  expect(await unwrap(page.describeLife("carol"))).toMatchObject({ place: 0 });
+  const { steps } = await unwrap(readLadder());
+  expect(steps.slice(0, 2)).toMatchObject([
+    { name: "bob", place: 1 },
+    { name: "carol", place: 2 },
+  ]);
+  expect(await unwrap(page.describeLife("carol"))).toMatchObject({ place: 2 });
+});
+
+test("a feed that breaks off yields no ladder, and is not asked again until the next query", async () => {
+  const { link, readLadder } = await openOldVillage();
+  Object.assign(link, { requests: 0, allowedPages: 1 });
+  expect(await readLadder()).toMatchObject({ ok: false });
+  expect(link.requests).toBeLessThan(4);
+  link.allowedPages = Infinity;
+  expect((await unwrap(readLadder())).steps[0]).toMatchObject({ name: "bob" });
+});
+
+test("a nara that has left is no person if it never slept, although its Status is unknown", async () => {
+  const { clock, join } = createAppNetwork({ meshLatencyMs: 5, crypto: createSimulatedCrypto() });
+  const lumi = join("lumi", { meshIp: "100.64.0.1", extraEndpoints: residentEndpoints });
+  const bootstrapPeers = [lumi.runtime.me];
+  const visit = async (name: string, hours: number) => {
+    const nara = join(name, { bootstrapPeers });
+    await clock.pass({ hours });
+    for (let count = 0; count < 10; count++) {
+      lumi.runtime.emit(social, {
+        type: "observation",
+        actor: "lumi",
+        target: name,
+        reason: "online",
+      });
+      await clock.pass({ seconds: 1 });
+    }
+    await Promise.all([nara.stop(), clock.pass({ seconds: 10 })]);
+  };
+  await visit("bot", 25);
+  await visit("ben", 0.1);
+  const page = join("page", { meshIp: "100.64.0.2", bootstrapPeers });
+  await clock.pass({ minutes: 1 });
+  const { steps } = await unwrap(page.describeClout());
+  const others = steps.filter(({ name }) => name === "bot" || name === "ben");
+  expect(others).toMatchObject([
+    { name: "ben", isPerson: true },
+    { name: "bot", isPerson: false },
+  ]);
 });

@@ -8,6 +8,7 @@ import { defaultPreferences } from "../../../src/nara/identity/preferences.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { createSimulatedCrypto } from "../../../src/simulation/simulated-crypto.ts";
 import { type AppNetwork, createAppNetwork } from "../../support/app-network.ts";
+import { browserHost } from "../../support/lively-village.ts";
 
 /** With this seed, ana's personality awards clout for postcards. */
 const seed = "sociable";
@@ -38,7 +39,7 @@ async function close({ clock }: AppNetwork, nara: AppNara): Promise<void> {
 async function afterPostcard() {
   const network = createAppNetwork({ meshLatencyMs: 20, crypto: createSimulatedCrypto() });
   const neighbours = neighbourNames.map((name, index) =>
-    network.join(name, { meshIp: `100.64.0.${index + 1}` }),
+    network.join(name, { meshIp: `100.64.0.${index + 1}`, host: browserHost }),
   );
   await network.clock.pass({ minutes: 3 });
   const { ana, shown } = openPage(network);
@@ -54,8 +55,8 @@ const numbersOf = (shown: readonly OwnCloutView[]) => [
 
 test("a new nara shows 0 immediately, and all reports about its postcard are applied in one step", async () => {
   const { network, shown, last } = await afterPostcard();
-  expect(shown[0]).toMatchObject({ points: 0, place: 0, isCurrent: true });
-  expect(last).toMatchObject({ place: 1, naras: 7, cause: "postcard" });
+  expect(shown[0]).toMatchObject({ points: 0, isCurrent: true });
+  expect(last).toMatchObject({ cause: "postcard" });
   expect(last.points).toBeGreaterThan(3);
   await network.clock.pass({ minutes: 10 });
   expect(numbersOf(shown)).toEqual([0, last.points]);
@@ -80,16 +81,19 @@ test("after a reload, the cached value is shown until it is recomputed", async (
   expect(shown).toEqual([{ ...last, isCurrent: false }]);
   await network.clock.pass({ seconds: 15 });
   const current = ana.view().clout!;
-  expect(current).toMatchObject({ isCurrent: true, place: 1, cause: "postcard" });
+  expect(current).toMatchObject({ isCurrent: true, cause: "postcard" });
   expect(last.points - current.points).toBeLessThan(0.04 * neighbourNames.length);
   await network.clock.pass({ minutes: 10 });
   expect(numbersOf(shown)).toEqual([last.points, current.points]);
 
   const ladder = unwrap(ana.describeClout());
   await network.clock.pass({ seconds: 2 });
-  const { points, place, naras } = ana.view().clout!;
-  expect((await ladder).steps).toHaveLength(naras);
-  expect((await ladder).steps.find(({ name }) => name === "ana")).toMatchObject({ points, place });
+  const { points } = ana.view().clout!;
+  expect((await ladder).steps).toHaveLength(7);
+  expect((await ladder).steps.find(({ name }) => name === "ana")).toMatchObject({
+    points,
+    place: 1,
+  });
 });
 
 test("reports still count after their authors have left", async () => {

@@ -58,7 +58,7 @@ test("naras tease each other rarely, and each target at most once in five minute
     }
   }
   for (const nara of naras) {
-    expect(teases.filter(({ actor }) => actor === nara.name).length).toBeLessThanOrEqual(30);
+    expect(teases.filter(({ actor }) => actor === nara.name).length).toBeLessThanOrEqual(3);
   }
   expect(errors).toEqual([]);
 });
@@ -75,22 +75,53 @@ test("a nara with automatic teases disabled still teases on its user's command",
   expect((await waitFor(clock, naras[0]!.tease("bob"))).ok).toBe(true);
 });
 
+/** Starts naras, and lets time pass until one of them has teased another by itself. */
+async function awaitAutoTease() {
+  const { clock, naras } = startNaras();
+  for (let seconds = 0; seconds < 3600; seconds += 10) {
+    await clock.pass({ seconds: 10 });
+    for (const actor of naras) {
+      const tease = teasesIn(actor).find((tease) => tease.actor === actor.name);
+      if (tease) return { clock, naras, actor, target: tease.target };
+    }
+  }
+  throw new Error("Nobody has teased anybody");
+}
+
+test("commonplace teases stay within the budget, and leave one for a neighbour's comeback", async () => {
+  const { clock, join, broker } = createAppNetwork({ crypto: createSimulatedCrypto() });
+  const naras = names.map((name) => join(name, { transport: "mqtt" }));
+  const zoe = join("zoe", { transport: "mqtt" });
+  await clock.pass({ hours: 6 });
+  const counts = naras.map(
+    (nara) => teasesIn(nara).filter(({ actor }) => actor === nara.name).length,
+  );
+  expect(Math.max(...counts)).toBeGreaterThan(3);
+  expect(Math.max(...counts)).toBeLessThanOrEqual(3 + 6 / 2);
+
+  // Zoe's chau reaches nobody, so she goes missing.
+  broker.cut("zoe");
+  await waitFor(clock, zoe.stop());
+  await clock.pass({ minutes: 15 });
+  join("zoe", { transport: "mqtt" });
+  await clock.pass({ minutes: 1 });
+  expect(naras.flatMap(teasesIn)).toContainEqual(
+    expect.objectContaining({ target: "zoe", reason: "comeback" }),
+  );
+});
+
 test("an automatic tease does not start the user's cooldown, and a rejection states the remaining time", async () => {
-  const { clock, naras } = startNaras(["ana", "bob"]);
-  const ana = naras[0]!;
-  await ana.setPreferences({ ...defaultPreferences, teasesOthers: false });
-  await clock.pass({ minutes: 3 });
-  expect((await waitFor(clock, ana.tease("bob", "comeback"))).ok).toBe(true);
+  const { clock, actor: ana, target } = await awaitAutoTease();
   const deadlinesMs: (number | undefined)[] = [];
-  ana.watch(({ neighbours }) => deadlinesMs.push(neighbours?.get("bob")?.userMayTeaseAtMs));
+  ana.watch(({ neighbours }) => deadlinesMs.push(neighbours?.get(target)?.userMayTeaseAtMs));
   const deadlineMs = Number(clock.nowNs() / 1_000_000n) + 300_000;
-  const doubleClick = await waitFor(clock, Promise.all([ana.tease("bob"), ana.tease("bob")]));
+  const doubleClick = await waitFor(clock, Promise.all([ana.tease(target), ana.tease(target)]));
   expect(doubleClick.map(({ ok }) => ok)).toEqual([true, false]);
   expect(deadlinesMs).toContain(deadlineMs);
   await clock.pass({ seconds: 190 });
-  expect(await waitFor(clock, ana.tease("bob"))).toEqual({
+  expect(await waitFor(clock, ana.tease(target))).toEqual({
     ok: false,
-    error: { code: "tease-cooldown", name: "bob", remainingMin: 2 },
+    error: { code: "tease-cooldown", name: target, remainingMin: 2 },
   });
 });
 
@@ -111,14 +142,10 @@ test("a plain tease has the same joke in the command's result and in the target'
 });
 
 test("both naras know whether a tease was automatic or manual", async () => {
-  const { clock, naras } = startNaras(["ana", "bob"]);
-  const ana = naras[0]!;
-  await ana.setPreferences({ ...defaultPreferences, teasesOthers: false });
-  await clock.pass({ minutes: 3 });
-  await waitFor(clock, ana.tease("bob", "random"));
-  await waitFor(clock, ana.tease("bob"));
-  for (const nara of naras) {
-    const teases = shownTeases(nara, "ana", "bob");
+  const { clock, naras, actor, target } = await awaitAutoTease();
+  await waitFor(clock, actor.tease(target));
+  for (const nara of [actor, ...naras.filter(({ name }) => name === target)]) {
+    const teases = shownTeases(nara, actor.name, target);
     expect(teases.map(({ isOwnIdea }) => isOwnIdea)).toEqual([true, false]);
   }
 });

@@ -9,7 +9,8 @@ import { events, jokes } from "../../../src/locales/en/index.ts";
 import { log } from "../../../src/locales/en/network/log.ts";
 import * as englishLines from "../../../src/locales/en/resident-lines.ts";
 import * as spanishLines from "../../../src/locales/es/resident-lines.ts";
-import { msOf } from "../../../src/nara/base/nanoseconds.ts";
+import { msOf, secondsOf } from "../../../src/nara/base/nanoseconds.ts";
+import { factsOf } from "../../../src/nara/events/event-facts.ts";
 import type { Personality } from "../../../src/nara/identity/appearance.ts";
 import { createIdentity } from "../../../src/nara/identity/identity.ts";
 import { defaultPreferences } from "../../../src/nara/identity/preferences.ts";
@@ -55,6 +56,27 @@ test.each([3, 7])(
     expect(errors).toEqual([]);
   },
 );
+
+test("the residents' jokes and postcards earn no clout, and take bounded room", async () => {
+  const { clock, openPage, residents, actions } = await openLivelyVillage();
+  for (const resident of residents)
+    await resident.setPreferences({ ...defaultPreferences, teasesOthers: false });
+  openPage("vera");
+  await clock.pass({ hours: 2 });
+  expect(actions.length).toBeGreaterThan(200);
+  const names = residents.map(({ name }) => name);
+  for (const { runtime } of residents) {
+    const events = runtime.ledger.events().filter(({ emitter }) => names.includes(emitter));
+    const facts = events.filter(({ kind }) => kind === "social").map(factsOf);
+    const gestures = facts.filter(
+      ({ type }) => !["heartbeat", "online", "offline", "note-kept"].includes(type),
+    );
+    // Two for each of three actors and three targets.
+    expect(gestures.length).toBeLessThanOrEqual(18);
+    const nowS = secondsOf(clock.nowNs());
+    for (const name of names) expect(runtime.projections.clout.scoreOf(name, nowS)).toBeLessThan(1);
+  }
+});
 
 test("residents are idle before a visitor arrives and after it has left", async () => {
   const { clock, openPage, actions } = await openLivelyVillage();

@@ -77,6 +77,8 @@ test.each([
   ["--fuzz --hours 2", "--hours cannot be combined with --fuzz"],
   ["--fuzz --network moon", '--network must be one of peers, village, go, not "moon"'],
   ["--days 2 --hours 2", "--hours cannot be combined with --days"],
+  ["--days 2 --village noisy", '--village must be one of quiet, busy, not "noisy"'],
+  ["--days 2 --data-dir src", '--data-dir must be a new folder, not "src"'],
   ["--fuzz --seed abc", "--seed must be a whole number"],
 ])("the options %s are rejected", (args, reason) => {
   expect(parseOptions(args.split(" "), [], "1")).toEqual({

@@ -3,12 +3,19 @@
  * and the residents' persisted state. Only the sockets are simulated.
  */
 import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
-import type { BootstrapPeer, Cancel } from "../../../src/nara/base/ports.ts";
+import type { BootstrapPeer, Cancel, Clock } from "../../../src/nara/base/ports.ts";
 import { scopeClock } from "../../../src/nara/base/scoped-clock.ts";
 import { chauTopic } from "../../../src/nara/events/presence.ts";
+import type { Identity } from "../../../src/nara/identity/identity.ts";
 import { createNara, type Nara } from "../../../src/nara/nara.ts";
 import { createLastWills } from "../../../src/relay/plaza/last-wills.ts";
+import {
+  createEntertainers,
+  createWelcome,
+  startDailyLife,
+} from "../../../src/server/residents/entertainers.ts";
 import { openResidentState, scheduleWrites } from "../../../src/server/residents/resident-state.ts";
+import { mintResidents } from "../../../src/server/residents/souls.ts";
 import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import { tunnelGraceMs } from "../../../src/tunnel/handshake.ts";
@@ -34,6 +41,8 @@ export interface ServerSettings {
   readonly residentCount: number;
   /** With its own plaza, the residents are bootstrap peers. Otherwise, the mesh is a tailnet. */
   readonly plaza: "own" | "external";
+  /** Whether the residents get souls as on a server, and entertain the naras with a browser's host. */
+  readonly entertains?: boolean;
 }
 
 /** Creates a server that is down. */
@@ -64,8 +73,14 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
     return cancelAll([plaza.block(name), () => count(-1)]);
   };
 
-  const add = (name: string, role: "resident" | "page", create: CreateInstance) => {
+  const add = (
+    name: string,
+    role: "resident" | "page",
+    create: CreateInstance,
+    identity?: Identity,
+  ) => {
     const nara: SimulatedNara = world.addNara(name, {
+      identity,
       isPrivate: true,
       isPersisted: role === "resident",
       memory: "medium",
@@ -84,18 +99,35 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
 
   /** The residents whose state has been restored, and which may therefore be written. */
   const joined = new Set<Nara>();
+  const createResident: CreateInstance = (deps) => {
+    const resident = createNara({ ...deps, checkpointSchedule: "early" });
+    const start = async () => {
+      await run?.state.restore(resident);
+      joined.add(resident);
+      run?.welcome?.add(resident);
+      return resident.start();
+    };
+    return { ...resident, start };
+  };
+  const random = world.random.fork("residents");
+  const souls = settings.entertains ? mintResidents(settings.residentCount, random) : [];
   const residents = Array.from({ length: settings.residentCount }, (_, index) =>
-    add(`resident-${index + 1}`, "resident", (deps) => {
-      const resident = createNara({ ...deps, checkpointSchedule: "early" });
-      const start = async () => {
-        await run?.state.restore(resident);
-        joined.add(resident);
-        return resident.start();
-      };
-      return { ...resident, start };
-    }),
+    add(souls[index]?.name ?? `resident-${index + 1}`, "resident", createResident, souls[index]),
   );
   if (hasOwnPlaza) bootstrapPeers.push(...residents);
+
+  function startEntertaining(runClock: Clock) {
+    const entertainers = createEntertainers({
+      clock: runClock,
+      random,
+      roster: residents,
+      residents: () => [...joined],
+      isQuiet: () => false,
+    });
+    const welcome = createWelcome(entertainers);
+    startDailyLife(entertainers, welcome);
+    return welcome;
+  }
 
   function startRun() {
     const runClock = scopeClock(clock);
@@ -109,7 +141,8 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
     const lastWills = createLastWills({ clock: runClock, crypto, publish });
     joined.clear();
     scheduleWrites(runClock, write);
-    return { state, write, lastWills, close: runClock.close };
+    const welcome = settings.entertains ? startEntertaining(runClock) : undefined;
+    return { state, write, lastWills, welcome, close: runClock.close };
   }
 
   plaza.onConnection(({ clientId: name, isOpen }) => {

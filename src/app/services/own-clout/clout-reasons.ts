@@ -11,8 +11,11 @@ export type CloutTopic = (typeof cloutTopics)[number];
 
 /** One term of an opinion. */
 export interface CloutReason {
-  /** `unseen` is the part of a reported opinion that this nara's events do not account for. */
-  readonly topic: CloutTopic | "unseen";
+  /**
+   * `unseen` is the part of a reported opinion that this nara's events do not account for. `excused`
+   * lifts the clout of the user's nara to zero.
+   */
+  readonly topic: CloutTopic | "unseen" | "excused";
   readonly points: number;
   /** The trait because of which the giver discards all of these events. */
   readonly objection?: keyof Personality | undefined;
@@ -25,6 +28,7 @@ export const cloutCauses = [
   "bad-tease",
   "bad-news",
   "unseen",
+  "excused",
   "ignored",
   "balanced",
   "nothing",
@@ -51,6 +55,7 @@ export function findMainCause(reasons: readonly CloutReason[]): CloutCause {
   const counted = reasons.filter(({ points }) => tenthsOf(points) !== 0).map(({ topic }) => topic);
   if (main === undefined || tenthsOf(total) === 0) {
     if (reasons.some(({ objection }) => objection) && counted.length === 0) return "ignored";
+    if (counted.includes("excused")) return "excused";
     // The giver may simply not have heard of the events, which is no balance of good and bad.
     if (counted.includes("unseen")) return "unseen";
     return counted.length > 1 ? "balanced" : "nothing";

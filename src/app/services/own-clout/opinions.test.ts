@@ -252,7 +252,7 @@ test("a shy nara puts a high opinion down to its postcard rather than to its tea
 });
 
 test("the stored view of version 0 loads", () => {
-  const view = { points: 2, countedAtMs: 1, place: 1, naras: 3, isCurrent: true };
+  const view = { points: 2, countedAtMs: 1, isCurrent: true };
   expect(parse(ownCloutView, { ...view, gain: { points: 2, cause: "tease", atMs: 1 } })).toEqual(
     view,
   );

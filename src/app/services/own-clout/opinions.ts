@@ -26,6 +26,7 @@ import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import { storesPostcards } from "../../../nara/trust/personality-filter.ts";
 import { activityOf } from "../../activity/event-activity.ts";
 import { findJourneys } from "../../activity/journeys.ts";
+import { tenthsOf } from "../../base/rounding.ts";
 import { type BlindSpot, findIgnoringTrait, listBlindSpots } from "./blind-spots.ts";
 import {
   type CloutCause,
@@ -58,6 +59,8 @@ export type OpinionGiver = {
   readonly personality: Personality | undefined;
   /** A Go nara stores the events of zines and syncs whatever its personality. */
   readonly isGoNara?: boolean;
+  /** The user's nara. Most of what costs it clout is automatic, so it is never shown below zero. */
+  readonly excusedName?: string | undefined;
 } & (
   | { readonly basis: "reported"; readonly scores: ReadonlyMap<string, number> }
   | {
@@ -113,6 +116,16 @@ export function pointsFrom(
   subject: string,
   nara: OpinionDeps,
 ): number | undefined {
+  const points = formulaPointsFrom(giver, subject, nara);
+  return points !== undefined && subject === giver.excusedName ? Math.max(0, points) : points;
+}
+
+/** Like `pointsFrom`, but by the protocol's formula alone. */
+function formulaPointsFrom(
+  giver: OpinionGiver,
+  subject: string,
+  nara: OpinionDeps,
+): number | undefined {
   const { clout } = nara.projections;
   const nowS = countedAtS(giver, subject, nara);
   switch (giver.basis) {
@@ -158,7 +171,18 @@ function listReasons(
   subject: string,
   nara: OpinionDeps,
 ): readonly CloutReason[] {
-  const total = pointsFrom(giver, subject, nara);
+  const reasons = listFormulaReasons(giver, subject, nara);
+  const points =
+    (pointsFrom(giver, subject, nara) ?? 0) - (formulaPointsFrom(giver, subject, nara) ?? 0);
+  return tenthsOf(points) > 0 ? [...reasons, { topic: "excused", points }] : reasons;
+}
+
+function listFormulaReasons(
+  giver: OpinionGiver,
+  subject: string,
+  nara: OpinionDeps,
+): readonly CloutReason[] {
+  const total = formulaPointsFrom(giver, subject, nara);
   if (total === undefined) return [];
   const nowS = countedAtS(giver, subject, nara);
   const all = groupsAbout(subject, nara);
@@ -301,7 +325,10 @@ export function explainOpinion(
     ...summariseReasons(reasons, giver, nara),
     /** What this nara ignores. The giver's blind spots appear as the objections of the reasons. */
     blindSpots: listBlindSpots(nara.personality),
-    reasons: reasons.map((reason) => ({ ...reason, count: countOccasions(reason, subject, nara) })),
+    reasons: reasons.map((reason) => ({
+      ...reason,
+      count: countOccasions(reason, giver, subject, nara),
+    })),
     /** The opinion of the same subject that differs most. */
     contrast: others
       .flatMap((other) => summariseOpinion(other, subject, nara) ?? [])
@@ -323,9 +350,16 @@ const countEvents = (groups: readonly CloutGroup[]): number =>
   groups.reduce((sum, { timesS }) => sum + timesS.length, 0);
 
 /** Counts the events behind a reason. All events about one postcard count as one. */
-function countOccasions({ topic }: CloutReason, subject: string, nara: OpinionDeps): number {
+function countOccasions(
+  { topic, objection }: CloutReason,
+  giver: OpinionGiver,
+  subject: string,
+  nara: OpinionDeps,
+): number {
+  const isCounted = (group: TypeAndReason): boolean =>
+    topicOf(group) === topic && (objection !== undefined || !findObjection(giver, group));
   if (topic !== "postcard" && topic !== "lost-postcard")
-    return countEvents(groupsAbout(subject, nara).filter((group) => topicOf(group) === topic));
+    return countEvents(groupsAbout(subject, nara).filter(isCounted));
   const postcardEvents = [
     ...nara.ledger.targeting("social", subject),
     ...ignoredAbout(subject, nara),

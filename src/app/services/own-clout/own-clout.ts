@@ -1,6 +1,6 @@
 /**
- * Provides the `clout` view: the clout that this nara gives itself, and its rank among the other
- * naras (docs/explanation/events.md, Clout).
+ * Provides the `clout` view: the clout that this nara gives itself (docs/explanation/events.md,
+ * Clout).
  * The clout projection counts only the events currently in the ledger, which is empty after a
  * start. To avoid showing too low a value, the view follows the projection only after the missed
  * events have been fetched from a neighbour (services/history).
@@ -14,10 +14,14 @@
 
 import * as v from "valibot";
 import { msOf, secondsOf } from "../../../nara/base/nanoseconds.ts";
-import { ok } from "../../../nara/base/result.ts";
+import { err, ok } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
 import type { SyncEvent } from "../../../nara/events/sync-event.ts";
-import { isOnline } from "../../../nara/neighbours/neighbour.ts";
+import {
+  hasSentStatus,
+  isExpectedToStayOnline,
+  isOnline,
+} from "../../../nara/neighbours/neighbour.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { command, query, shortText } from "../../../nara/runtime/service-api.ts";
 import { historyService } from "../../../nara/services/history/history.ts";
@@ -59,6 +63,7 @@ const updateDelayMs = 500;
  * many points.
  */
 const minVisibleDecay = 0.1;
+const dayS = 86_400;
 /** The rows or the columns of one grid of opinions. */
 const gridNames = v.pipe(v.array(shortText), v.maxLength(32));
 
@@ -70,21 +75,45 @@ export const ownCloutService = builtInService({
   setup(nara, { presence, history }) {
     const { me, clock, projections } = nara;
     const nowS = (): number => secondsOf(clock.nowNs());
-    const pointsNow = (): number => projections.clout.scoreOf(me.name, nowS());
     let state: "off" | "alone" | "fetching" | "following" = "off";
     let view: OwnCloutView | null = null;
     let isUpdateScheduled = false;
     let openExchanges = 0;
     const startedAtNs = clock.nowNs();
 
-    const orderWith = (points: number) =>
-      cloutOrder(
-        { name: me.name, points },
-        presence.neighbours(),
-        projections.clout.scores(nowS()),
-      );
+    /** Only a nara with a user is excused. */
+    const excusedName = (): string | undefined => (state === "off" ? undefined : me.name);
+    const ownGiver = (selfCountedAtS?: number): OpinionGiver => ({
+      name: me.name,
+      personality: nara.personality,
+      basis: "own",
+      selfCountedAtS,
+      excusedName: excusedName(),
+    });
+    const pointsAt = (atS: number): number => pointsFrom(ownGiver(atS), me.name, nara) ?? 0;
+    const pointsNow = (): number => pointsAt(nowS());
 
-    const order = () => orderWith(view?.points ?? pointsNow());
+    /** The Status of a nara that is away may be unknown, but its uptime shows if it ever slept. */
+    const isProgram = (name: string): boolean => {
+      if (nara.trust.tierOf(name) === "bootstrap") return true;
+      const neighbour = presence.neighbour(name);
+      if (neighbour && hasSentStatus(neighbour)) return isExpectedToStayOnline(neighbour);
+      const { totalUptimeS, startTimeS, lastSeenS } = nara.lives.lifeOf(name);
+      return name !== me.name && totalUptimeS > Math.max(dayS, (lastSeenS - startTimeS) / 2);
+    };
+
+    const order = () => {
+      const steps = cloutOrder({
+        me: { name: me.name, points: view?.points ?? pointsNow() },
+        online: onlineNames(),
+        scores: projections.clout.scores(nowS()),
+        isProgram,
+      });
+      // A page knows all of its own clout, but perhaps only the latest of others, and would flatter
+      // itself. It fetches the rest when its user opens the ladder or the grid.
+      return history.hasAllClout() ? steps : steps.map((step) => ({ ...step, place: 0 }));
+    };
+
     const cloutReports = createCloutReports(nara);
     /**
      * Returns the time of the view's count, in Unix seconds, if it still stands: no event about this
@@ -93,15 +122,15 @@ export const ownCloutService = builtInService({
     const validCountAtS = (): number | undefined => {
       if (view === null || Math.abs(pointsNow() - view.points) >= minVisibleDecay) return undefined;
       const atS = Math.floor(view.countedAtMs / 1000);
-      return projections.clout.scoreOf(me.name, atS) === view.points ? atS : undefined;
+      return pointsAt(atS) === view.points ? atS : undefined;
     };
     /** Every query counts this nara's own clout as of the view's time, so all screens agree. */
     const giverNamed = (name: string): OpinionGiver => {
-      if (name !== me.name) return giverOf(name, cloutReports.of(name), nara);
-      const { personality } = nara;
+      if (name !== me.name)
+        return { ...giverOf(name, cloutReports.of(name), nara), excusedName: excusedName() };
       return state === "alone" || state === "fetching"
-        ? { name, personality, basis: "catching-up" }
-        : { name, personality, basis: "own", selfCountedAtS: validCountAtS() };
+        ? { name, personality: nara.personality, basis: "catching-up" }
+        : ownGiver(validCountAtS());
     };
     const onlineNames = () =>
       presence
@@ -113,9 +142,7 @@ export const ownCloutService = builtInService({
       const { points = 0, cause } = summariseOpinion(giverNamed(me.name), me.name, nara) ?? {};
       const countedAtMs =
         view === null || validCountAtS() === undefined ? msOf(clock.nowNs()) : view.countedAtMs;
-      const ladder = orderWith(points);
-      const place = ladder.find(({ name }) => name === me.name)?.place ?? 0;
-      const next = { points, countedAtMs, cause, place, naras: ladder.length, isCurrent: true };
+      const next = { points, countedAtMs, cause, isCurrent: true };
       if (JSON.stringify(next) === JSON.stringify(view)) return;
       view = next;
       nara.viewChanged();
@@ -196,7 +223,15 @@ export const ownCloutService = builtInService({
       /** The clout that this nara gives itself, or null while it is unknown. */
       views: { clout: () => view },
       commands: {
-        describeClout: query([], () => cloutLadder(order(), me.name)),
+        /** Returns the ladder, and the number of people whom it ranks. */
+        describeClout: command({
+          takes: [],
+          sends: false,
+          run: async () =>
+            (await history.fetchAllClout())
+              ? ok(cloutLadder(order(), me.name))
+              : err({ code: "not-connected" }),
+        }),
         /** Returns the clout that the online neighbours give this nara, highest first. */
         listOpinionsOfMe: command({
           takes: [],
@@ -256,10 +291,6 @@ export const ownCloutService = builtInService({
 export const ownCloutView = v.object({
   points: v.number(),
   countedAtMs: v.number(),
-  /** The rank, starting at 1, or 0 without clout. */
-  place: v.number(),
-  /** The number of naras on the ladder. */
-  naras: v.number(),
   /** The main reason for the points, if there is one. */
   cause: v.optional(v.picklist(cloutCauses)),
   /** False while the values are from the previous run, because no neighbour has responded yet. */

@@ -40,7 +40,12 @@ function meetingOf(events: EventSpecs, ignored: EventSpecs = []) {
   };
   const view = describeRelationship("bob", 0, { me: { name: "ann" }, ledger, ignoredEvents });
   const scores = projections.clout.scores(secondsOf(nowNs));
-  const order = cloutOrder({ name: "ann", points: scores.get("ann") ?? 0 }, [], scores);
+  const order = cloutOrder({
+    me: { name: "ann", points: scores.get("ann") ?? 0 },
+    online: [],
+    isProgram: () => false,
+    scores,
+  });
   const lifeOfNara = (name: string) => lifeViewOf(name, order, { projections });
   return {
     view,
@@ -108,6 +113,7 @@ test("naras whose points are equal after rounding share a rank", () => {
     reason: "journey-complete",
   });
   const { life, ownLife } = meetingOf([
+    ["social", 9000n, returned("carol")],
     ["social", 6n, returned("bob")],
     ["social", 5n, returned("ann")],
   ]);

@@ -3,6 +3,7 @@
  * distances.
  */
 import { msOf } from "../../../nara/base/nanoseconds.ts";
+import { factsOf } from "../../../nara/events/event-facts.ts";
 import { mentionsOf, type SyncEvent } from "../../../nara/events/sync-event.ts";
 import { type Coordinate, distanceMs, isFiniteCoordinate } from "../../../nara/identity/barrio.ts";
 import { provenOnly } from "../../../nara/ledger/queries.ts";
@@ -22,9 +23,7 @@ export function describeRelationship(
   const shared = [...provenOnly(ledger).about(name), ...ignored].filter(
     (event) => event.emitter === me.name || mentionsOf(event).includes(me.name),
   );
-  const teases = shared.flatMap((event) =>
-    event.kind === "social" && event.payload.type === "tease" ? [event.payload] : [],
-  );
+  const teases = shared.map(factsOf).filter(({ type }) => type === "tease");
   // Exclude observations. Their timestamp is that of the observed fact, which can be long before
   // the two naras met.
   const meetings = shared.filter(({ kind }) => kind !== "observation");
@@ -69,7 +68,7 @@ export const lifeViewOf = (
    * does not qualify.
    */
   bestFriends: projections.teases.clearTopPartnersOf(name),
-  /** The rank by clout, or 0 without clout. */
+  /** The rank by clout among people, or 0 if the nara has none. */
   place: cloutOrder.find((step) => step.name === name)?.place ?? 0,
 });
 

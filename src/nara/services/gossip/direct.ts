@@ -6,7 +6,7 @@
  */
 
 import { err, ok, type Result } from "../../base/result.ts";
-import { type SocialPayload, social } from "../../events/social.ts";
+import { isTransient, type SocialPayload, social } from "../../events/social.ts";
 import { canReach } from "../../neighbours/neighbour.ts";
 import { builtInService } from "../../runtime/service.ts";
 
@@ -79,7 +79,8 @@ export const directService = builtInService({
       const sent = isReachable ? await nara.mesh.client.sendEvent(name, emitted.value) : undefined;
       if (sent?.ok) return ok({ id, route: "direct", isStored: sent.value });
       if (nara.plaza.isOpen()) {
-        nara.publish(social, emitted.value);
+        const audience = isTransient(emitted.value.payload) ? "ours" : "all";
+        nara.publish(social, emitted.value, { audience });
         return ok({ id, route: "plaza", isStored: false });
       }
       // Zines are built from the ledger, so check that the event is there. Depending on its

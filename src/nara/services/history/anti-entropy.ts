@@ -20,6 +20,8 @@ export interface AntiEntropy {
   start(): void;
   /** Polls the best few peers now, and resolves with whether any of them responded. */
   pollNow(): Promise<boolean>;
+  /** Reads the feeds of those peers to their ends, and resolves with whether all of that succeeded. */
+  readAll(): Promise<boolean>;
   /** Returns whether one of those peers had more events than its last poll could fetch. */
   isBehind(): boolean;
   /** Resolves when the first poll has succeeded. */
@@ -110,6 +112,14 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
       // One at a time, because the peers offer mostly the same events.
       for (const peer of bestPeers()) if (await poll(peer)) hasResponse = true;
       return hasResponse;
+    },
+    async readAll() {
+      const peers = bestPeers();
+      for (const peer of peers) {
+        do if (!(await poll(peer))) return false;
+        while (readers.get(peer)?.isBehind());
+      }
+      return peers.length > 0;
     },
   };
 }

@@ -3,6 +3,7 @@
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { retry, waitAtMost } from "../../base/retry.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
+import { isInteraction, maxChanges } from "../../sync/changes.ts";
 import type { AntiEntropy } from "./anti-entropy.ts";
 import type { Fetcher } from "./fetcher.ts";
 import type { PlazaExchange } from "./plaza-exchange.ts";
@@ -14,6 +15,8 @@ interface CloutFetcherDeps {
   readonly fetcher: Fetcher;
   readonly plaza: PlazaExchange;
   readonly antiEntropy: AntiEntropy;
+  /** Reads the interactions of the bootstrap peers from the beginning, without a window. */
+  readonly wholeFeed: AntiEntropy;
 }
 
 /** Retries until a neighbour has responded. */
@@ -26,7 +29,8 @@ const peersOnPlaza = 12;
  */
 const plazaTimeoutsMs = { first: 60_000, others: 3000 };
 
-export function createCloutFetcher({ nara, fetcher, plaza, antiEntropy }: CloutFetcherDeps) {
+export function createCloutFetcher(deps: CloutFetcherDeps) {
+  const { nara, fetcher, plaza, antiEntropy, wholeFeed } = deps;
   const { me, settings } = nara;
   const { run, withKeys, onlineNames, rankPeers, needsWholeHistory } = fetcher;
 
@@ -70,7 +74,25 @@ export function createCloutFetcher({ nara, fetcher, plaza, antiEntropy }: CloutF
     return responders.length > 0;
   };
 
+  let hasReadWholeFeed = false;
+  /** A window that has cut something off was full, but some of its events may have been dropped. */
+  const minCutWindow = maxChanges / 2;
+  const hasAllClout = (): boolean =>
+    hasReadWholeFeed ||
+    needsWholeHistory() ||
+    nara.ledger.newest(minCutWindow, isInteraction).length < minCutWindow;
+
   return {
+    /** Returns false if a page's window may have cut off the older clout of other naras. */
+    hasAllClout,
+    /**
+     * Fetches the interactions from before the window, and resolves with whether that has succeeded.
+     * In an old village they take a few megabytes, so call it only to compare naras.
+     */
+    async fetchAllClout(): Promise<boolean> {
+      if (!hasAllClout() && (await wholeFeed.readAll())) hasReadWholeFeed = true;
+      return hasAllClout();
+    },
     /**
      * Fetches all events that affect this nara's clout, and the latest events that affect the
      * clout of other naras. Retries until a peer responds.

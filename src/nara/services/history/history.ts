@@ -14,7 +14,7 @@
  * | a timer with exponential backoff | the keys and lives that the bootstrap peers know (bootstrap-client.ts) |
  * | a silent nara does not respond to a ping | its chau |
  * | meeting a nara whose early greetings or reports were replaced | its summary, from equal peers (peer-summaries.ts) |
- * | on demand | the events that determine this nara's clout (clout-events.ts) |
+ * | on demand | the events that determine clout (clout-events.ts) |
  *
  * Bootstrap peers are residents of this nara's server, which it trusts by configuration. A life is
  * a nara's online state, start time, restarts and uptime. Go naras run the reference
@@ -82,7 +82,13 @@ export const historyService = builtInService({
     });
     const serviceEvents = createServiceEventSync(feedDeps);
     const recovery = createRecovery({ nara, presence, fetcher, plaza, antiEntropy, serviceEvents });
-    const clout = createCloutFetcher({ nara, fetcher, plaza, antiEntropy });
+    const wholeFeed = createAntiEntropy({
+      ...feedDeps,
+      peers: () => feedDeps.peers().filter((name) => nara.trust.tierOf(name) === "bootstrap"),
+      filter: () => ({ ...builtInFilterOf(nara), kinds: ["social"], window: false }),
+      findInterests: (name) => findBuiltInInterests(nara, name),
+    });
+    const clout = createCloutFetcher({ nara, fetcher, plaza, antiEntropy, wholeFeed });
 
     /** The catch-up in progress. A later catch-up cancels it, and covers its time range too. */
     let activeCatchUp: { readonly sinceNs: bigint } | undefined;

@@ -37,6 +37,17 @@ export function newPostcard(originator: string, message: string, tsNs: bigint): 
   return { id: encodeBase64(digest.subarray(0, idBytes)), message, originator, hops: [] };
 }
 
+/** Replaces the beginning of an id. It is valid base64, and the author's signature covers it. */
+const scriptedPrefix = "scripted";
+
+/** Marks a new postcard as part of a resident's script. Its journey causes no events, and so no clout. */
+export const asScripted = (card: Postcard): Postcard => ({
+  ...card,
+  id: scriptedPrefix + card.id.slice(scriptedPrefix.length),
+});
+
+export const isScripted = ({ id }: Postcard): boolean => id.startsWith(scriptedPrefix);
+
 /** Returns a postcard's hops. Some naras encode an empty list as `null`, or omit it. */
 export const hopsOf = (card: Postcard): readonly Hop[] => card.hops ?? [];
 

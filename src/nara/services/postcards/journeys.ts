@@ -53,7 +53,7 @@ export const buzzOfHomecoming = 10;
 
 export interface PendingJourney {
   readonly id: string;
-  /** The originator's name, or undefined if it is unverified. */
+  /** The nara that earns the postcard's clout, if any. */
   readonly author: string | undefined;
   /** When this nara forwarded the postcard, in monotonic milliseconds. */
   readonly sinceMs: number;
@@ -95,7 +95,7 @@ export interface Journeys {
   complete(card: Postcard, homeAtMs: number): void;
   /**
    * Ends a pending journey, after its originator has announced the postcard's return. Returns the
-   * postcard's author, or undefined if the author is unverified or the journey is unknown.
+   * journey's `author`, or undefined if the journey is unknown.
    */
   endPending(notice: JourneyNotice): string | undefined;
   /** Removes the expired pending journeys, and returns them. */
@@ -245,7 +245,7 @@ export interface ReceivedPostcard {
  * The error text is meant for the response to the sender.
  *
  * @param sender The nara whose request delivered the postcard.
- * @param author The originator, if verified.
+ * @param author The nara that earns the postcard's clout, if any.
  */
 export async function receivePostcard(
   deps: ReceivePostcardDeps,

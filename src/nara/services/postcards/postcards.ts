@@ -42,7 +42,15 @@ import { command, shortText } from "../../runtime/service-api.ts";
 import { coordinatesService } from "../coordinates/coordinates.ts";
 import { presenceService } from "../presence/presence.ts";
 import { socialService } from "../social/social.ts";
-import { findSigner, hopsOf, newPostcard, type PostcardSigner, signAsAuthor } from "./chain.ts";
+import {
+  asScripted,
+  findSigner,
+  hopsOf,
+  isScripted,
+  newPostcard,
+  type PostcardSigner,
+  signAsAuthor,
+} from "./chain.ts";
 import {
   buzzOfHomecoming,
   buzzOfPassing,
@@ -96,8 +104,9 @@ export const postcardsService = builtInService({
     const notice = nara.register(journeyComplete(journeys.isPending));
 
     /**
-     * Emits an event about a postcard's journey. The event changes the author's clout, so it is
-     * emitted only if the author is verified.
+     * Emits an event about a postcard's journey, which changes the author's clout.
+     *
+     * @param author the result of `creditedAuthor`
      */
     const emitJourneyEvent = (author: string | undefined, reason: JourneyReason): void => {
       if (author !== undefined) nara.emit(social, journeyPayload(me, author, reason));
@@ -150,7 +159,7 @@ export const postcardsService = builtInService({
       };
 
     const completeOwn = (card: Postcard): Result<void> => {
-      emitJourneyEvent(me, "journey-complete");
+      emitJourneyEvent(isScripted(card) ? undefined : me, "journey-complete");
       nara.emit(notice, noticeOf(card, me));
       presence.own.addBuzz(buzzOfHomecoming);
       changes.notify();
@@ -161,7 +170,7 @@ export const postcardsService = builtInService({
       card: Postcard,
       from: PostcardSigner | undefined,
     ): Promise<Result<void>> => {
-      emitJourneyEvent(authorName(from), "journey-pass");
+      emitJourneyEvent(creditedAuthor(card, from), "journey-pass");
       presence.own.addBuzz(buzzOfPassing);
       carriedCount += 1;
       // A postcard that cannot be attributed to any nara is counted, but not shown.
@@ -235,7 +244,7 @@ export const postcardsService = builtInService({
           );
         },
       });
-      const arrived = await receive(card, sender, authorName(from));
+      const arrived = await receive(card, sender, creditedAuthor(card, from));
       if (!arrived.ok) return arrived;
       const signed = arrived.value.card;
       return arrived.value.isHome ? completeOwn(signed) : forward(signed, from);
@@ -245,14 +254,18 @@ export const postcardsService = builtInService({
      * Creates a postcard and sends it to its first carrier. The postcard may return before the
      * promise resolves. An error means that the postcard is not in transit.
      */
-    const send = async (text: string): Promise<Result<Postcard, PostcardError>> => {
+    const send = async (
+      text: string,
+      origin: "user" | "script" = "user",
+    ): Promise<Result<Postcard, PostcardError>> => {
       const message = cleanText(text);
       const error = validatePostcardMessage(message);
       if (error !== undefined) return err(error);
       if (mesh.address() === undefined) {
         return err({ code: "no-way-home", detail: mesh.unreachableReason() });
       }
-      const card = signAsAuthor(newPostcard(me, message, clock.nowNs()), keyPair);
+      const draft = newPostcard(me, message, clock.nowNs());
+      const card = signAsAuthor(origin === "script" ? asScripted(draft) : draft, keyPair);
       const next = nextCarriers(card);
       if (next.length === 0) return err({ code: "no-carrier" });
       // Register before sending, because the postcard may return before the first carrier responds.
@@ -358,7 +371,8 @@ const mayTravelAfter: Record<PeerRequestError["type"], boolean> = {
   untrusted: true,
 };
 
-const authorName = (from: PostcardSigner | undefined): string | undefined =>
-  from?.role === "author" ? from.name : undefined;
+/** Returns the nara that earns a postcard's clout: its verified author, unless it is scripted. */
+const creditedAuthor = (card: Postcard, from: PostcardSigner | undefined): string | undefined =>
+  from?.role === "author" && !isScripted(card) ? from.name : undefined;
 
 const nowMs = ({ clock }: Pick<ServiceContext, "clock">): number => msOf(clock.nowNs());

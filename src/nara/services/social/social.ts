@@ -2,10 +2,11 @@
  * Sends teases, waves and postcard stamps to neighbours
  * (docs/reference/protocol/presence-and-life.md §7). The reasons for teasing are in teases.ts, and
  * the texts in events/quips.ts.
- * When this nara has a reason to tease a neighbour, it waits briefly, and then teases unless
- * another nara already has. The user can also send a tease. Automatic teases and the user's teases
- * have separate five-minute cooldowns per neighbour. A nara that runs in a browser is never teased
- * about restarts or absence.
+ *
+ * When this nara has a reason to tease a neighbour, and its budget allows, it waits briefly, and then
+ * teases unless another nara already has. The user can also send a tease, which needs no budget.
+ * Automatic teases and the user's teases have separate five-minute cooldowns per neighbour. A nara
+ * that runs in a browser is never teased about restarts or absence.
  */
 
 import * as v from "valibot";
@@ -14,10 +15,12 @@ import { teaseCooldownS } from "../../base/limits.ts";
 import { createListeners, detach } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { err, ok } from "../../base/result.ts";
-import { createRateLimit, perMinute, TokenBucket } from "../../base/token-bucket.ts";
+import { createRateLimit, perMinute, type Rate, TokenBucket } from "../../base/token-bucket.ts";
 import type { TeaseReason } from "../../events/quips.ts";
 import {
+  type ScriptedGesture,
   type SocialPayload,
+  scriptedPayload,
   userTeasePayload,
   type Wave,
   type WaveOrStamp,
@@ -38,6 +41,7 @@ import { presenceService } from "../presence/presence.ts";
 import {
   createTeaseCooldown,
   isAboutUptime,
+  isCommonplace,
   randomTeaseReason,
   teaseReason,
   waitsForOthers,
@@ -64,10 +68,10 @@ const wavesAndStampsPerMinute = { perNeighbour: 2, total: 10 };
 /** The maximum number of neighbours tracked for the user's rate limits and cooldowns. */
 const maxReceivers = 100;
 /**
- * The minimum interval between automatic teases, which limits traffic in a large network. The Go
- * reference implementation has no such limit.
+ * The budget for automatic teases: three, and one more every two hours. Without it, naras that never
+ * sleep would earn all the clout (docs/reference/differences.md, Social life).
  */
-const minAutoTeaseIntervalMs = 120_000;
+const autoTeaseRate: Rate = { burst: 3, perSecond: 1 / 7200 };
 /** The maximum number of entries in `remarks`. */
 const maxRemarks = 2_000;
 
@@ -85,9 +89,9 @@ export const socialService = builtInService({
       nara.settings.preferences.teasesOthers && presence.maySocialise();
     const nowS = (): number => secondsOf(clock.nowNs());
     const cooldown = createTeaseCooldown(nowS);
-    const teaseBudget = new TokenBucket(perMinute(teasesPerMinute), clock);
+    const teaseLimit = new TokenBucket(perMinute(teasesPerMinute), clock);
     const mayWaveOrStamp = createRateLimit(clock, maxReceivers);
-    let lastTeaseMs: number | undefined;
+    const autoTeaseBudget = new TokenBucket(autoTeaseRate, clock);
     /** The names of the neighbours for which a tease is scheduled or in flight. */
     const teasing = new Set<string>();
     /**
@@ -122,10 +126,10 @@ export const socialService = builtInService({
     });
 
     const sendTease = async (
-      payload: Pick<SocialPayload, "type" | "actor" | "target" | "reason">,
+      payload: Pick<SocialPayload, "type" | "actor" | "target" | "reason" | "witness">,
     ) => {
       const { target, reason } = payload;
-      if (!teaseBudget.take()) {
+      if (!teaseLimit.take()) {
         nara.drops.count("rate_limited");
         return err({ code: "too-many-teases" });
       }
@@ -139,8 +143,11 @@ export const socialService = builtInService({
       return ok<TeaseDelivery>({ ...delivery.value, actor: me.name, target, reason });
     };
 
-    const sendAutoTease = (target: string, reason: string) =>
-      sendTease({ type: "tease", actor: me.name, target, reason });
+    const sendAutoTease = (target: string, reason: TeaseReason) => {
+      // A resident marks its teases as chatter (events/social.ts).
+      const witness = nara.trust.tierOf(me.name) === "bootstrap" ? target : "";
+      return sendTease({ type: "tease", actor: me.name, target, reason, witness });
+    };
 
     const mayTease = (target: string): boolean =>
       !teasing.has(target) && cooldown.mayTease(me.name, target);
@@ -153,27 +160,24 @@ export const socialService = builtInService({
       return false;
     };
 
-    const isUnfair = (target: string, reason: string): boolean =>
-      isAboutUptime(reason) && !isExpectedToStayOnline(presence.neighbour(target));
-
     const teaseUnlessDuplicate = (target: string, reason: TeaseReason): void => {
       teasing.delete(target);
-      if (isUnfair(target, reason)) return;
+      const isUnfair = isAboutUptime(reason) && !isExpectedToStayOnline(presence.neighbour(target));
       const isDuplicate = wasTeasedByAnother(
         ledger.about(target),
         { me: me.name, target, reason },
         clock.nowNs(),
       );
-      if (!isDuplicate && mayTease(target) && mayTeaseNow())
-        detach(sendAutoTease(target, reason), nara.log);
+      // A tease that is called off goes back into the budget.
+      if (isUnfair || isDuplicate || !mayTease(target) || !mayTeaseNow())
+        autoTeaseBudget.charge(-1);
+      else detach(sendAutoTease(target, reason), nara.log);
     };
 
     const considerTease = ({ before, after }: NeighbourChange): void => {
       const target = after.name;
       if (before === undefined || target === me.name) return;
-      const nowMs = clock.monotonicMs();
-      if (lastTeaseMs !== undefined && nowMs - lastTeaseMs < minAutoTeaseIntervalMs) return;
-      if (!mayTease(target) || !mayTeaseNow()) return;
+      if (autoTeaseBudget.available() < 1 || !mayTease(target) || !mayTeaseNow()) return;
       // Browser naras are exempt from teases about uptime, and only the target's newspaper shows
       // whether it runs in a browser. Such a tease therefore waits for the first newspaper.
       const isIdentified = hasSentStatus(after);
@@ -182,33 +186,28 @@ export const socialService = builtInService({
       const chooseReason = isBrowserNara ? randomTeaseReason : teaseReason;
       const reason = chooseReason(nara.identity, occasionFor(before, after));
       if (reason === undefined || isRepeatedRemark(reason, after)) return;
-      lastTeaseMs = nowMs;
+      // Commonplace reasons leave the last tease of the budget, or the others would never get one.
+      if (isCommonplace(reason) && autoTeaseBudget.available() < 2) return;
+      autoTeaseBudget.charge(1);
       teasing.add(target);
       const delayMs = waitsForOthers(reason) ? random.fraction() * maxDelayMs : 0;
       const waitMs = !isIdentified && isAboutUptime(reason) ? justRestartedS * 1000 : 0;
       nara.after(waitMs + delayMs, () => teaseUnlessDuplicate(target, reason));
     };
 
-    const sendUserTease = async (name: string) => {
+    const tease = async (name: string, reason?: string) => {
+      nara.contact(name);
+      if (name === me.name) return err({ code: "self-tease" });
+      if (presence.neighbour(name) === undefined) return err({ code: "not-met", name });
       const nowMs = msOf(clock.nowNs());
       const minutesLeft = Math.ceil((userMayTeaseAtMs(name) - nowMs) / 60_000);
       if (minutesLeft > 0) return err({ code: "tease-cooldown", name, remainingMin: minutesLeft });
       // Start the cooldown before sending, so that a double click sends only one tease.
       userCooldownEndsMs.set(name, nowMs + teaseCooldownS * 1000);
-      const sent = await sendTease(userTeasePayload(me.name, name));
+      const sent = await sendTease(userTeasePayload(me.name, name, reason));
       if (!sent.ok) userCooldownEndsMs.delete(name);
       userTeases.notify(name);
       return sent;
-    };
-
-    const tease = async (name: string, reason?: string) => {
-      nara.contact(name);
-      if (name === me.name) return err({ code: "self-tease" });
-      if (presence.neighbour(name) === undefined) return err({ code: "not-met", name });
-      if (reason === undefined) return sendUserTease(name);
-      if (mayTease(name)) return sendAutoTease(name, isUnfair(name, reason) ? "random" : reason);
-      const remainingMin = cooldown.minutesLeft(me.name, name);
-      return err({ code: "tease-cooldown", name, remainingMin });
     };
 
     /** Waves at a neighbour, or sends a stamp in reply to its postcard. */
@@ -236,11 +235,13 @@ export const socialService = builtInService({
        */
       onUserTeased: userTeases.add,
       waveOrStamp,
+      /** Sends a resident's scripted gesture. The script must limit its own rate. */
+      perform(name: string, gesture: ScriptedGesture) {
+        nara.contact(name);
+        return direct.deliver(name, scriptedPayload(me.name, name, gesture));
+      },
       commands: {
-        /**
-         * Teases a neighbour. Without a reason, the tease counts as the user's, and the nara
-         * chooses the text.
-         */
+        /** Teases a neighbour on behalf of the user. The reason selects the joke. */
         tease: command({ takes: [shortText, v.optional(teaseReasons)], sends: true, run: tease }),
         wave: command({
           takes: [shortText, v.optional(v.picklist(waves))],

@@ -71,6 +71,10 @@ export function randomTeaseReason(me: Teaser, seen: TeaseOccasion): "random" | u
 export const isAboutUptime = (reason: string): boolean =>
   ["high-restarts", "nice-number", "comeback", "trend-abandon"].includes(reason);
 
+/** Returns whether occasions for a reason arise all the time, unlike a restart or a comeback. */
+export const isCommonplace = (reason: TeaseReason): boolean =>
+  reason === "random" || reason === "trend-abandon";
+
 /**
  * Returns whether a tease is delayed, so that it can be suppressed if another nara is faster.
  * Random teases are not delayed.
@@ -193,9 +197,6 @@ export function createTeaseCooldown(nowS: () => number) {
       const left = leftS(actor, target);
       return left === undefined || left < 0;
     },
-    /** Returns the minutes until the next tease is allowed, rounded up to at least 1. */
-    minutesLeft: (actor: string, target: string): number =>
-      Math.max(1, Math.ceil((leftS(actor, target) ?? 0) / 60)),
     record: (actor: string, target: string): void =>
       void teasedAtS.set(keyOf(actor, target), nowS()),
     /** Removes expired entries. */

@@ -30,14 +30,14 @@ export const CloutCard = () => (
   </div>
 );
 
-/** Shows the clout that the nara gives itself, its rank and its main cause. Links to the ladder. */
+/** Shows the clout that the nara gives itself, and its main cause. Links to the ladder. */
 const OwnClout = () => {
   const { view } = usePage().client;
   const texts = useTexts("clout");
   const known = () => knownClout(view.clout, isCutOff(view));
-  const whoseOpinion = ({ cause, place, naras }: OwnCloutView): string => {
+  const whoseOpinion = ({ cause }: OwnCloutView): string => {
     const [blindSpot] = cause === "ignored" ? listBlindSpots(view.me.personality) : [];
-    return blindSpot ? texts.ownObjection(blindSpot.trait) : texts.ownOpinion(place, naras);
+    return blindSpot ? texts.ownObjection(blindSpot.trait) : texts.ownOpinion;
   };
   const note = () => {
     const { points = 0, cause } = view.clout ?? {};
@@ -55,9 +55,13 @@ const OwnClout = () => {
       </span>{" "}
       <span class="clout-notes">
         <Show when={known()}>{(clout) => <span>{whoseOpinion(clout())}</span>}</Show>{" "}
-        <span class="clout-cause">
-          <Prose text={note() ?? ""} />
-        </span>
+        <Show when={note()}>
+          {(text) => (
+            <span class="clout-cause">
+              <Prose text={text()} />
+            </span>
+          )}
+        </Show>
       </span>
     </Link>
   );
@@ -75,12 +79,12 @@ export const ExtremeOpinions = () => {
   const query = createQuery("listOpinionsOfMe", () => [], {
     key: "name",
     refetchOn() {
-      const { countedAtMs = 0, naras = 0 } = view.clout ?? {};
+      const { countedAtMs = 0 } = view.clout ?? {};
       const actedAtMs = view.activities.findLast(({ actor }) => actor === view.me.name)?.atMs ?? 0;
       const changedAtMs = Math.max(countedAtMs, actedAtMs);
       const quietMs = now() - Math.max(openedAtMs, changedAtMs);
       // Follow the arrival of the first neighbours, but not the coming and going of a crowd.
-      const firstNaras = Math.min(naras, maxBootstrapPeers);
+      const firstNaras = Math.min(view.neighbours.length, maxBootstrapPeers);
       return [changedAtMs, firstNaras, followUpDelaysMs.filter((delayMs) => quietMs > delayMs)];
     },
   });

@@ -35,7 +35,7 @@ test.each([
   [0, "current", "offline", false],
   [0, "cached", "online", false],
 ])("whether %d points that are %s are known while %s is %s", (points, age, link, isKnown) => {
-  const clout = { points, countedAtMs: 1, place: 1, naras: 2, isCurrent: age === "current" };
+  const clout = { points, countedAtMs: 1, isCurrent: age === "current" };
   expect(knownClout(clout, link === "offline")).toBe(isKnown ? clout : undefined);
 });
 

@@ -4,6 +4,7 @@
  */
 
 import { createSignal, Show } from "solid-js";
+import { tenthsOf } from "../../../app/base/rounding.ts";
 import type { CloutPlace } from "../../../app/view/view.ts";
 import { formatPoints } from "../../../locales/formats.ts";
 import { Rows } from "../../components/boundary.tsx";
@@ -29,12 +30,17 @@ export const Clout = () => {
   // Hide the leaderboard until the nara has fetched missed events from its neighbours, because it
   // would be based on incomplete data.
   const shown = () => (client.view.clout?.isCurrent ? ladder.value() : undefined);
-  const hasClout = () => shown()?.steps.some(({ place }) => place > 0);
+  const hasClout = () => shown()?.steps.some(({ points }) => tenthsOf(points) !== 0);
+  const stepsOf = (arePeople: boolean) =>
+    shown()?.steps.filter(({ isPerson }) => isPerson === arePeople) ?? [];
   const status = (): string => {
     const { clout } = client.view;
     if (!clout?.isCurrent) return isCutOff(client.view) ? texts.offline : texts.catchingUp;
-    const rank = clout.place > 0 ? texts.rank(clout.place, clout.naras) : texts.unranked;
-    return ladder.error() ?? (hasClout() === false ? texts.nobodyHasClout : rank);
+    const { steps, peopleCount = 0 } = shown() ?? {};
+    if (!steps) return ladder.error() ?? texts.catchingUp;
+    const place = steps.find(({ name }) => name === client.view.me.name)?.place;
+    const rank = place ? texts.rank(place, peopleCount) : texts.unranked;
+    return ladder.error() ?? (hasClout() ? rank : texts.nobodyHasClout);
   };
   return (
     <Dialog id="clout" class="clout" title={texts.title}>
@@ -47,23 +53,33 @@ export const Clout = () => {
         {texts.ownTaste} <OwnBlindSpots />
       </p>
       <Show when={hasClout()}>
-        <ol class="ladder">
-          <Rows each={shown()?.steps}>
-            {(step) => <Step step={step} highest={shown()?.steps[0]?.points ?? 0} />}
-          </Rows>
-        </ol>
+        <Ladder steps={stepsOf(true)} />
+        <Show when={stepsOf(false).length > 0}>
+          <h3>{texts.programs}</h3>
+          <p class="help">{texts.programsHelp}</p>
+          <Ladder steps={stepsOf(false)} />
+        </Show>
       </Show>
     </Dialog>
   );
 };
 
+const Ladder = (props: { readonly steps: readonly CloutPlace[] }) => (
+  <ol class="ladder">
+    <Rows each={props.steps}>{(step) => <Step step={step} steps={props.steps} />}</Rows>
+  </ol>
+);
+
 /** One row of the leaderboard. It expands to explain the score. */
-const Step = (props: { readonly step: CloutPlace; readonly highest: number }) => {
+const Step = (props: { readonly step: CloutPlace; readonly steps: readonly CloutPlace[] }) => {
   const { client } = usePage();
   const { shownName } = usePage().names;
   const texts = useTexts("clout");
   const [isOpen, setOpen] = createSignal(false);
   const isMine = (): boolean => props.step.name === client.view.me.name;
+  // The page tells apart only the naras that it has met.
+  const hasNamesake = (): boolean =>
+    props.steps.filter(({ name }) => shownName(name) === shownName(props.step.name)).length > 1;
   return (
     <li class="step" data-mine={isMine() ? "" : undefined}>
       <span class="step-place">{props.step.place || "–"}</span>
@@ -72,8 +88,11 @@ const Step = (props: { readonly step: CloutPlace; readonly highest: number }) =>
           <Face name={props.step.name} size={44} />
           <span class="step-name">
             <NaraName name={props.step.name} /> {isMine() && texts.you}
+            <Show when={!props.step.isOnline}>
+              <small>{hasNamesake() ? props.step.name : texts.away}</small>
+            </Show>
             <Show when={props.step.points > 0}>
-              <Bar percent={(100 * props.step.points) / props.highest} />
+              <Bar percent={(100 * props.step.points) / (props.steps[0]?.points ?? 0)} />
             </Show>
           </span>
           <strong>{formatPoints(props.step.points)}</strong>

@@ -11,13 +11,12 @@ import type { EventFacts } from "../../../../nara/events/event-facts.ts";
 import type { TracedOrigin } from "../../../../nara/runtime/trace.ts";
 import type { ShownName } from "../../../../shared/display-name.ts";
 import type { NaraNames } from "../../../naras/names.ts";
-import { isNotableOwnIdea } from "../../../naras/names.ts";
 import type { NetworkTexts } from "../base/network-texts.ts";
 import type { DroppedItem, Group, LoggedEvent, LogItem } from "./log-items.ts";
 
 export interface LogWording {
   readonly texts: NetworkTexts["log"];
-  readonly catalogue: Pick<Catalogue, "common" | "dates" | "diary" | "drops" | "events" | "jokes">;
+  readonly catalogue: Pick<Catalogue, "common" | "dates" | "drops" | "events" | "jokes">;
   readonly names: Pick<NaraNames, "shownName" | "namesMatching" | "kindOf">;
   /** The nara whose log this is. */
   readonly me: { readonly name: string; readonly personality: Personality };
@@ -74,11 +73,8 @@ export function remarkOn(
   { texts, catalogue, names }: LogWording,
 ): ShownText | undefined {
   switch (event.type) {
-    case "tease": {
-      const joke = texts.quote(jokeOf(catalogue.jokes, event, names.shownName));
-      const isOwnIdea = !event.isHearsay && isNotableOwnIdea(event, names.kindOf);
-      return isOwnIdea ? catalogue.diary.ownIdea(joke) : joke;
-    }
+    case "tease":
+      return texts.quote(jokeOf(catalogue.jokes, event, names.shownName));
     case "gossip":
       return jokeOf(catalogue.jokes, event, names.shownName);
     case "stamp":

@@ -44,7 +44,7 @@ const zine = { path: "zine", from: "pim" } as const;
 const nowMs = 1_000_000;
 
 const social = (atMs: number, actor = "ann", reason = "random", type = "tease"): SyncEvent =>
-  newSyncEvent("social", nsOfMs(atMs), { type, actor, target: "bob", reason });
+  newSyncEvent("social", nsOfMs(atMs), { type, actor, target: "bob", reason, witness: actor });
 const teases = (count: number, fromMs = 1) =>
   Array.from({ length: count }, (_, index) => social(fromMs + index));
 
@@ -111,6 +111,12 @@ describe("the feed", () => {
     expect((await openLog([vote])).lines()).toEqual([
       expect.stringMatching(/^Lumi records poll:vote/),
     ]);
+  });
+
+  test("marks a tease as automatic unless a user has sent it", async () => {
+    const automatic = newSyncEvent("social", 1n, { type: "tease", actor: "ann", target: "bob" });
+    const log = await openLog([automatic, social(2)]);
+    expect(log.lines().map((line) => line.includes("(automatic)"))).toEqual([false, true]);
   });
 
   test("merges the trace into the history by time, and removes what is forgotten", async () => {

@@ -53,6 +53,7 @@ test("unlisted events and the unknown part of a report are terms of their own", 
     amounts: [100],
     unlisted: { count: 3, amount: 200 },
     unexplained: -50,
+    excused: 0,
     total: 250,
   });
 });

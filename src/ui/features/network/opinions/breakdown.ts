@@ -6,9 +6,16 @@ import type { OpinionExplanation } from "../../../../app/view/view.ts";
 export type WeighedEvent = OpinionExplanation["events"][number];
 
 /** All amounts are in whole hundredths of a point. */
-export function breakDown({ events, eventCount, eventPoints, points }: OpinionExplanation) {
+export function breakDown({
+  events,
+  eventCount,
+  eventPoints,
+  points,
+  reasons,
+}: OpinionExplanation) {
   const amounts = roundTerms(events.map((event) => 100 * event.points));
   const total = hundredthsOf(points ?? eventPoints);
+  const excused = hundredthsOf(reasons.find(({ topic }) => topic === "excused")?.points ?? 0);
   return {
     /** One for each listed event. */
     amounts,
@@ -17,7 +24,8 @@ export function breakDown({ events, eventCount, eventPoints, points }: OpinionEx
       amount: amounts.reduce((rest, amount) => rest - amount, hundredthsOf(eventPoints)),
     },
     /** The part of a reported opinion that the known events do not account for. */
-    unexplained: total - hundredthsOf(eventPoints),
+    unexplained: total - excused - hundredthsOf(eventPoints),
+    excused,
     total,
   };
 }

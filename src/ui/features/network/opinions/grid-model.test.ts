@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import {
   findDisagreement,
   formatCell,
+  heatOf,
   moveInGrid,
   type OpinionTable,
   selectAxes,
@@ -33,6 +34,15 @@ test("people who are online come before the residents, in rows and in columns", 
   const { givers, subjects } = selectAxes("me", naras, undefined, 0, isPerson);
   expect(givers).toEqual(["me", "nara-50", ...residents]);
   expect(subjects).toEqual(givers.slice(0, 8));
+});
+
+test("leading people who are away get a column before the residents, but no row", () => {
+  const { givers, subjects } = selectAxes("me", crowd.slice(93), undefined, 0, nobody, [
+    "zoe",
+    "me",
+  ]);
+  expect(subjects).toEqual(["me", "zoe", ...residents.slice(0, 6)]);
+  expect(givers).toEqual(["me", ...residents]);
 });
 
 test("an unknown selection and a page that no longer exists are ignored", () => {
@@ -72,4 +82,9 @@ test.each([
   expect(
     moveInGrid({ row: 0, column: 1 }, { row: 7, column: 7 }, { key, ctrlKey: false }, direction),
   ).toEqual(target);
+});
+
+test("a first postcard shows in the colours beside a nara with much clout", () => {
+  expect(heatOf(5, 200) - heatOf(0, 200)).toBeGreaterThan(0.3);
+  expect([heatOf(0, 200), heatOf(-200, 200)]).toEqual([0, 1]);
 });

@@ -22,9 +22,11 @@ const columnsPerPage = 8;
 
 /**
  * Chooses the naras of one page. The selected nara and the watched nara are on every page, and so
- * are the residents' rows, because they are real. People who are online come first, and then the
- * residents. The order does not depend on clout, so that cells stay in place while their values
- * change.
+ * are the residents' rows, because they are real. People who are online come first, then the
+ * leaders, and then the residents. The order does not otherwise depend on clout, so that cells stay
+ * in place while their values change.
+ *
+ * @param leaders people with much clout, who need not be neighbours
  */
 export function selectAxes(
   me: string,
@@ -32,9 +34,13 @@ export function selectAxes(
   selected: string | undefined,
   wantedPage: number,
   isPerson: (name: string) => boolean,
+  leaders: readonly string[] = [],
 ) {
   const pinned = [...neighbours.map(({ name }) => name).filter((name) => name === selected), me];
-  const others = neighbours
+  const strangers = leaders
+    .filter((name) => !neighbours.some((neighbour) => neighbour.name === name))
+    .map((name) => ({ name, online: "OFFLINE", isBootstrapPeer: false }));
+  const others = [...neighbours, ...strangers]
     .filter(({ name }) => !pinned.includes(name))
     .map(({ name, online, isBootstrapPeer }) => ({
       name,
@@ -44,6 +50,7 @@ export function selectAxes(
     .sort(
       (a, b) =>
         Number(b.isOnline && isPerson(b.name)) - Number(a.isOnline && isPerson(a.name)) ||
+        Number(leaders.includes(b.name)) - Number(leaders.includes(a.name)) ||
         Number(b.isBootstrapPeer) - Number(a.isBootstrapPeer) ||
         Number(b.isOnline) - Number(a.isOnline) ||
         (a.name < b.name ? -1 : 1),
@@ -86,6 +93,13 @@ export function formatCell(points: number): string {
   const text = formatPoints(Math.abs(points) >= 100 ? Math.round(points) : points);
   return /^−?[1-9]\d?$/.test(text) ? `${text}.0` : text;
 }
+
+/**
+ * Returns how strongly a cell is coloured, from 0 to 1. The scale is logarithmic, so that newcomers
+ * differ visibly beside a nara with weeks of clout.
+ */
+export const heatOf = (points: number, maxPoints: number): number =>
+  Math.log1p(Math.abs(points)) / Math.log1p(maxPoints);
 
 /** Returns where a key moves the focus (WAI-ARIA grid pattern), or undefined for other keys. */
 export function moveInGrid(

@@ -1,6 +1,7 @@
 /** Draws opinions as a heat map: a table with one tab stop, in which the arrow keys move. */
 
 import { createMemo, createSignal, For, Index } from "solid-js";
+import { tenthsOf } from "../../../../app/base/rounding.ts";
 import { Face } from "../../../components/creature.tsx";
 import { useDisplay } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
@@ -9,6 +10,7 @@ import {
   clampToGrid,
   formatCell,
   type GridPosition,
+  heatOf,
   moveInGrid,
   type OpinionPair,
   type OpinionTable,
@@ -60,10 +62,10 @@ export const OpinionGrid = (props: OpinionGridProps) => {
           cell.giver === props.explained.giver && cell.subject === props.explained.subject
         }
         classList={{
-          negative: (cell.points ?? 0) < 0,
+          negative: tenthsOf(cell.points ?? 0) < 0,
           unrelated: ![undefined, cell.giver, cell.subject].includes(props.selected),
         }}
-        style={{ "--heat": (Math.abs(cell.points ?? 0) / scale()).toFixed(2) }}
+        style={{ "--heat": heatOf(cell.points ?? 0, scale()).toFixed(2) }}
         onFocus={() => setFocused({ row: cell.row, column: cell.column })}
         onClick={({ currentTarget }) => {
           // Safari does not focus a button on a click.

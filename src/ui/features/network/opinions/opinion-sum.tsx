@@ -15,7 +15,7 @@ interface OpinionSumProps {
 
 export const OpinionSum = (props: OpinionSumProps) => {
   const texts = useNetworkTexts("opinions");
-  const { tasteAndUnseen } = useTexts("clout");
+  const { tasteAndUnseen, topics } = useTexts("clout");
   const common = useTexts("common");
   const { names, now } = useDisplay();
   const sum = createMemo(() => breakDown(props.opinion));
@@ -71,6 +71,9 @@ export const OpinionSum = (props: OpinionSumProps) => {
           </Show>
           <Show when={sum().unexplained !== 0}>
             <Term label={tasteAndUnseen} value={formatDecimal(sum().unexplained / 100)} />
+          </Show>
+          <Show when={sum().excused !== 0}>
+            <Term label={topics.excused()} value={formatDecimal(sum().excused / 100)} />
           </Show>
         </tbody>
 

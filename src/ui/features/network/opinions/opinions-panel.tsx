@@ -13,14 +13,25 @@ import { OpinionGrid } from "./opinion-grid.tsx";
 import "./opinions.css";
 
 export const pollIntervalMs = 5000;
+const ladderIntervalMs = 60_000;
+/** A user who is alone can compare with this many leading people. */
+const maxLeaders = 3;
 
 export const OpinionsPanel = (props: PanelProps) => {
   const texts = useNetworkTexts("opinions");
   const { shownName, isPerson } = useDisplay().names;
   const { view } = props.source;
   const [page, setPage] = createSignal(0);
+  const ladder = createQueryWith(props.source, "describeClout", () => [], {
+    pollIntervalMs: ladderIntervalMs,
+  });
+  const leaders = () =>
+    (ladder.value()?.steps ?? [])
+      .filter(({ place }) => place > 0)
+      .slice(0, maxLeaders)
+      .map(({ name }) => name);
   const axes = createMemo(() =>
-    selectAxes(view.me.name, view.neighbours, props.selection.nara, page(), isPerson),
+    selectAxes(view.me.name, view.neighbours, props.selection.nara, page(), isPerson, leaders()),
   );
   const selected = createMemo(() => axes().subjects.find((name) => name === props.selection.nara));
   // The query's store reconciles its result in place, so it must not share arrays with `axes`.
