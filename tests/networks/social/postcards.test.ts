@@ -122,6 +122,18 @@ test("a postcard travels through four naras and returns with signed and stamped 
   expect(network.errors).toEqual([]);
 });
 
+test("a newcomer's postcard does not overtake its hey_there", async () => {
+  const { clock, join, published } = createAppNetwork({ meshLatencyMs: 5 });
+  const naras = names.map((name, index) => join(name, { meshIp: `100.64.0.${index + 1}` }));
+  while (published("nara/plaza/hey_there").length < 2) await clock.pass({ ms: 10 });
+  await clock.pass({ ms: 10 });
+  const author = naras.find(({ name }) => published("nara/plaza/hey_there", name).length === 0)!;
+  void author.sendPostcard("hello");
+  await clock.pass({ ms: 100 });
+  expect(published("nara/plaza/hey_there", author.name)).toHaveLength(1);
+  expect(author.view().postcards.home).toHaveLength(1);
+});
+
 test("watchers are notified about postcards in transit and postcards that have returned", async () => {
   const { network, of } = await startNaras("alice", "bob");
   const views: PostcardsView[] = [];

@@ -267,7 +267,9 @@ export const postcardsService = builtInService({
       const draft = newPostcard(me, message, clock.nowNs());
       const card = signAsAuthor(origin === "script" ? asScripted(draft) : draft, keyPair);
       const next = nextCarriers(card);
-      if (next.length === 0) return err({ code: "no-carrier" });
+      if (next[0] === undefined) return err({ code: "no-carrier" });
+      // This sends a pending hey_there, without which the last carrier would not find the way back.
+      nara.contact(next[0]);
       // Register before sending, because the postcard may return before the first carrier responds.
       journeys.start(card, nowMs(nara));
       changes.notify();
