@@ -26,3 +26,10 @@ test("an action that throws is part of the link, and throws again in a replay", 
   await expect(replay.proceed(1)).rejects.toThrow("a bug");
   expect(replay.moment()).toEqual(original.moment());
 });
+
+test("an impossible action is rejected, and so is any action after the 200th", async () => {
+  const { record } = await createRecording(script, createWorkingRun);
+  expect(await record({ type: "nextStep" })).toEqual({ ok: false, error: "notApplicable" });
+  for (let count = 0; count < 200; count++) expect((await record(tease)).ok).toBe(true);
+  expect(await record(tease)).toEqual({ ok: false, error: "tooManyActions" });
+});

@@ -13,7 +13,10 @@ import { formatAttestation } from "../../src/nara/events/checkpoint.ts";
 import { encodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import { unknownLife } from "../../src/nara/life/evidence.ts";
 import type { Runtime } from "../../src/nara/runtime/runtime.ts";
-import { listCheckpointsAbout } from "../../src/nara/services/checkpoints/checkpoints-view.ts";
+import {
+  type BallotOutcome,
+  listCheckpointsAbout,
+} from "../../src/nara/services/checkpoints/checkpoints-view.ts";
 import {
   type Attestation,
   type CheckpointVote,
@@ -35,6 +38,8 @@ export interface VotingNara {
   requestCheckpoint(): Promise<Result<void, Failure>>;
   /** Returns the number of accepted votes in the current ballot. */
   countedVotes(): number;
+  /** Returns the outcome of the current ballot. */
+  outcome(): BallotOutcome | null | undefined;
   chain(name: string): readonly CheckpointView[];
   /** Returns the checkpoints about alice. */
   checkpoints(): readonly CheckpointView[];
@@ -92,6 +97,7 @@ export async function createVotingNara(
     learnKeyOf,
     requestCheckpoint: async () => checkpoints.commands.proposeCheckpoint.run(),
     countedVotes: () => checkpoints.views.checkpoints().ballot?.votes.length ?? 0,
+    outcome: () => checkpoints.views.checkpoints().ballot?.outcome,
     chain: (name) => listCheckpointsAbout(runtime, name),
     checkpoints: () => listCheckpointsAbout(runtime, alice.name),
     ownCheckpoint: () => runtime.ledger.targeting("checkpoint", alice.name).at(-1)!,

@@ -59,6 +59,13 @@ test.each([
   expect(describeWebSocketClose({ code, reason }, true, "ws://x/")).toEqual(expected);
 });
 
+test("a socket that closes without ever opening is classified as no response", () => {
+  expect(describeWebSocketClose({ code: 1006, reason: "" }, false, "ws://x/")).toEqual({
+    code: "no-response",
+    address: "ws://x/",
+  });
+});
+
 function reasonAt(plaza: ReturnType<typeof createWebSocketPlaza>): Promise<string> {
   return new Promise((resolve) => {
     plaza.connect({

@@ -95,7 +95,8 @@ test("invalid postcards and those above the limit are rejected, but a failed wri
   await clock.advance(0);
   values.failWith("no space");
   expect((await outbox.send(" ")).ok).toBe(false);
-  for (let number = 0; number < 11; number++) await outbox.send(`postcard ${number}`);
+  for (let number = 0; number < 10; number++) await outbox.send(`postcard ${number}`);
+  expect(await outbox.send("one more")).toEqual(err({ code: "outbox-full", max: 10 }));
   expect(outbox.postcards()).toHaveLength(10);
 });
 

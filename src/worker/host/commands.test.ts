@@ -65,6 +65,33 @@ test("the souls that version 0 pinned never expire, even after switching between
   }
 });
 
+test.each([
+  ["rename", ["localhost"], { code: "generic-name", name: "localhost" }],
+  ["bringBackReplaced", ["no such id"], { code: "already-removed" }],
+  ["unwrapSoul", ["a key", "no wrapped soul"], { code: "invalid-wrapped-soul" }],
+] as const)("%s fails for %j, and the nara keeps running", async (command, input, error) => {
+  const host = createTestHost();
+  expect(await runCommand(host, await openPage(host), command, [...input])).toEqual(err(error));
+  expect(host.naras.running()).toEqual([host.naras.first()]);
+});
+
+test("a nara that is open in another tab cannot be imported", async () => {
+  const profile = createProfile({ soul: { soul, name } });
+  await openPage(createTestHost(profile));
+  const host = createTestHost({ ...profile, values: createMemoryValues() });
+  const result = await runCommand(host, await openPage(host), "importSoul", [{ soul, name }]);
+  expect(result).toEqual(err({ code: "close-other-tab", name }));
+  expect(host.naras.running()).toEqual([host.naras.first()]);
+});
+
+test("starting anew does not overwrite a soul that another tab has stored meanwhile", async () => {
+  const host = createTestHost(createProfile({ soul: "unreadable" }));
+  const page = await openPage(host);
+  host.values.stored.set("soul", { soul, name });
+  expect(await runCommand(host, page, "startAnew", [])).toEqual(err({ code: "stored-meanwhile" }));
+  expect(await runCommand(host, page, "exportSoul", [])).toMatchObject(ok({ soul, name }));
+});
+
 test("a command that throws returns an error result", async () => {
   const host = createTestHost();
   const result = await runCommand(host, await openPage(host), "play", ["defect", "rock"]);

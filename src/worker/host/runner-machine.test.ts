@@ -159,6 +159,7 @@ async function expectCleanStop({ runner, naras, states, errors, clock, unblock, 
   await Promise.all([stopping, clock.advance(60_000)]);
   expect([naras.all.length, states.length]).toEqual(before);
   expect(runner.state()).toEqual({ status: "starting" });
+  expect(runner.nara()).toEqual(err({ code: "starting" }));
   for (const { calls } of naras.all)
     expect(calls.filter((call) => /stop|erase/.test(call))).toHaveLength(1);
   for (const identity of [alice, bob]) expect(await tryLock(identity)).toBeDefined();

@@ -18,23 +18,21 @@ test("wss is always allowed, and ws only from an http page or to a loopback addr
 });
 
 test.each([
-  ["http://broker.example", plain],
-  ["mqtt://broker.example:1883", plain],
-  ["broker.example:9001", plain],
-  ["not an address", plain],
-  ["ws://broker.example/mqtt", secure],
-  ["ws://127.evil.example/mqtt", secure],
-  ["ws://10.0.0.1/mqtt", secure],
-])("%s is rejected on a page at %s", (url, origin) => {
-  const checked = validatePlazaUrl(url, origin);
-  expect(checked).toMatchObject({
-    ok: false,
-    error: { code: expect.stringMatching(/^(invalid|insecure)-address$/) },
-  });
+  ["http://broker.example", plain, "invalid-address"],
+  ["mqtt://broker.example:1883", plain, "invalid-address"],
+  ["broker.example:9001", plain, "invalid-address"],
+  ["not an address", plain, "invalid-address"],
+  ["ws://broker.example/mqtt", secure, "insecure-address"],
+  ["ws://127.evil.example/mqtt", secure, "insecure-address"],
+  ["ws://10.0.0.1/mqtt", secure, "insecure-address"],
+])("%s is rejected on a page at %s", (url, origin, code) => {
+  expect(validatePlazaUrl(url, origin)).toMatchObject({ ok: false, error: { code } });
 });
 
 test("an address with a fragment is rejected", () => {
-  expect(validatePlazaUrl("wss://broker.example/mqtt#x", secure).ok).toBe(false);
+  expect(validatePlazaUrl("wss://broker.example/mqtt#x", secure)).toMatchObject({
+    error: { code: "hash-in-address" },
+  });
 });
 
 test("the plaza defaults to the page's server", () => {

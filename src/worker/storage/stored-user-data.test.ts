@@ -213,5 +213,8 @@ test("a replaced nara with unreadable data is reported neither as empty nor as r
   expect((await unwrap(runCommand(host, page, "exportBackup", [nara!.id]))).userData.ok).toBe(
     false,
   );
-  expect((await runCommand(host, page, "removeReplaced", [nara!.id])).ok).toBe(false);
+  expect(await runCommand(host, page, "removeReplaced", [nara!.id])).toEqual({
+    ok: false,
+    error: { code: "remove-failed" },
+  });
 });

@@ -225,6 +225,26 @@ test("a tease without plaza and mesh is rejected with a reason", async () => {
   });
 });
 
+test("a nara cannot tease itself, or more than ten neighbours at once", async () => {
+  const network = createAppNetwork();
+  const alice = network.join("alice");
+  const names = Array.from({ length: 11 }, (_, index) => network.join(`target-${index}`).name);
+  await network.clock.pass({ seconds: 15 });
+  expect(await alice.tease("alice")).toEqual({ ok: false, error: { code: "self-tease" } });
+  const results = await Promise.all(names.map((name) => alice.tease(name)));
+  expect(results.flatMap((result) => (result.ok ? [] : result.error))).toEqual([
+    { code: "too-many-teases" },
+  ]);
+});
+
+test("the same wave twice at the same instant is a duplicate", async () => {
+  const network = createAppNetwork();
+  const [alice, bob] = [network.join("alice"), network.join("bob")];
+  await network.clock.pass({ seconds: 15 });
+  expect((await alice.wave(bob.name)).ok).toBe(true);
+  expect(await alice.wave(bob.name)).toEqual({ ok: false, error: { code: "duplicate" } });
+});
+
 test("the view shows the last tease that arrived in a zine, and its sender", async () => {
   const network = createAppNetwork();
   const [alice, , carol] = joinAll(network, ["alice", "bob", "carol"]);

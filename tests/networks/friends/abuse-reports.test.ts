@@ -5,7 +5,7 @@
 import { expect, test } from "vitest";
 import type { AppNara } from "../../../src/app/app-nara.ts";
 import type { ApiParams } from "../../../src/app/base/server-api.ts";
-import type { Result } from "../../../src/nara/base/result.ts";
+import { err, type Result } from "../../../src/nara/base/result.ts";
 import { encodeGo } from "../../../src/nara/codec/go-types.ts";
 import { type Postcard, postcard } from "../../../src/nara/mesh/wire/protocol.ts";
 import { newPostcard, signAsAuthor, withHop } from "../../../src/nara/services/postcards/chain.ts";
@@ -155,4 +155,18 @@ test("reports have a daily quota per client IP", async () => {
   expect(results.flatMap((result) => (result.ok ? [] : result.error))).toEqual([
     { code: "report-quota" },
   ]);
+});
+
+test("a report fails for the reporter's own letter, without a connection, and without a server", async () => {
+  const { ana, eve, open, done, during, connectionOf, reports } = await start();
+  const { id } = await done(ana.writeLetter(named(eve).key, "Stop it"));
+  expect(await during(ana.report(named(eve), { type: "letter", id }, ""))).toEqual(
+    err({ code: "report-invalid" }),
+  );
+  const reportProfile = (by: AppNara) => during(by.report(named(eve), { type: "profile" }, ""));
+  connectionOf(ana).disconnect();
+  expect(await reportProfile(ana)).toEqual(err({ code: "report-unavailable" }));
+  const bob = await open("bob", { server: undefined });
+  expect(await reportProfile(bob)).toEqual(err({ code: "report-unsupported" }));
+  expect(await reports()).toBe("There are no reports.");
 });

@@ -4,12 +4,17 @@
  */
 import { expect, test, vi } from "vitest";
 import type { AppNara } from "../../../src/app/app-nara.ts";
+import { friendships } from "../../../src/app/services/friends/contacts.ts";
 import { createMemoryDevice } from "../../../src/app/testing/memory-device.ts";
+import { userDataService } from "../../../src/app/user-data/user-data.ts";
 import { err } from "../../../src/nara/base/result.ts";
+import { encodeBase64 } from "../../../src/nara/codec/base64.ts";
 import { unknownHost } from "../../../src/nara/identity/host.ts";
+import { seedOf } from "../../support/network.ts";
 import { startPostNetwork } from "../../support/post-network.ts";
 
 const friendOf = (nara: AppNara) => nara.view().friends.all[0];
+const strangerKey = (number: number) => encodeBase64(seedOf(`stranger ${number}`));
 
 async function invitedAndAccepted() {
   const network = await startPostNetwork();
@@ -104,6 +109,106 @@ test("a withdrawn invitation is rejected, and creates no friendship", async () =
       error: { code: expected },
     });
   expect(carl.view().friends.all).toEqual([]);
+});
+
+test("an invitation expires after seven days, and then creates no friendship", async () => {
+  const { open, close, done, during, clock, ben, code } = await invitedAndAccepted();
+  const full = await done(ben.inspectInvitation(code));
+  await close(ben);
+  await clock.sleep({ hours: 7 * 24 - 1 });
+  const carl = await open("carl");
+  for (const valid of [code, full.code]) await done(carl.inspectInvitation(valid));
+  await clock.sleep({ hours: 1 });
+  expect(await during(carl.acceptInvitation(full.code))).toEqual(
+    err({ code: "expired-invitation" }),
+  );
+  expect(await during(carl.acceptInvitation(code))).toEqual(err({ code: "unknown-invitation" }));
+  expect(carl.view().friends.all).toEqual([]);
+});
+
+test("a truncated invitation and the user's own are rejected", async () => {
+  const { done, during, ben, code } = await invitedAndAccepted();
+  const damaged = err({ code: "damaged-invitation" });
+  expect(await during(ben.acceptInvitation(code.slice(0, -1)))).toEqual(damaged);
+  expect(await during(ben.dismissInvitation(code.slice(0, -1)))).toEqual(damaged);
+  const own = await done(ben.invite());
+  expect(await during(ben.acceptInvitation(own.code))).toEqual(err({ code: "own-invitation" }));
+});
+
+test("an invitation is rejected unless the server knows its sender by that name and key", async () => {
+  const { open, done, during } = await startPostNetwork();
+  const ben = await open("ben");
+  const { code } = await done((await open("ana", { server: undefined })).invite());
+  expect(await during(ben.acceptInvitation(code))).toEqual(
+    err({ code: "unknown-inviter", name: "ana" }),
+  );
+  await open("ana", { seed: "another ana", deviceStore: createMemoryDevice() });
+  expect(await during(ben.acceptInvitation(code))).toEqual(
+    err({ code: "false-invitation", name: "ana" }),
+  );
+  expect(ben.view().friends.all).toEqual([]);
+});
+
+test("a user can have 20 open invitations, and withdrawing one frees its slot", async () => {
+  const { open, done, during } = await startPostNetwork();
+  const ana = await open("ana");
+  const { code } = await done(ana.invite());
+  for (let count = 1; count < 20; count++) await done(ana.invite());
+  expect(await during(ana.invite())).toEqual(err({ code: "too-many-invitations", max: 20 }));
+  await done(ana.dismissInvitation(code));
+  await done(ana.invite());
+});
+
+test("a user with 100 friends can neither invite nor accept another", async () => {
+  const { open, done, during, ben, anaKey } = await invitedAndAccepted();
+  const { code } = await done((await open("carl")).invite());
+  const userData = ben.runtime.apiOf(userDataService);
+  const { card } = userData.get(friendships, anaKey)!;
+  await done(
+    userData.update((transaction) => {
+      for (let number = 1; number < 100; number++) {
+        const key = strangerKey(number);
+        transaction.set(friendships, key, { card: { ...card, key }, sinceMs: 1 });
+      }
+    }),
+  );
+  const full = err({ code: "too-many-friends", max: 100 });
+  expect(await during(ben.invite())).toEqual(full);
+  expect(await during(ben.acceptInvitation(code))).toEqual(full);
+  await done(ben.removeFriend(strangerKey(1)));
+  await done(ben.acceptInvitation(code));
+});
+
+test("a user can block 500 naras, and unblocking one frees its slot", async () => {
+  const { open, done, during } = await startPostNetwork();
+  const ana = await open("ana");
+  const block = (number: number, shouldBlock = true) =>
+    ana.block(strangerKey(number), `stranger-${number}`, shouldBlock);
+  await during(Promise.all(Array.from({ length: 500 }, (_, number) => block(number))));
+  expect(await during(block(500))).toEqual(err({ code: "too-many-blocked", max: 500 }));
+  await done(block(499, false));
+  await done(block(500));
+});
+
+test("a letter must have 1 to 1,000 characters, and go to a friend", async () => {
+  const { done, during, ben, anaKey } = await invitedAndAccepted();
+  for (const [key, text, error] of [
+    [anaKey, " \n", { code: "empty-letter" }],
+    [anaKey, "é".repeat(1003), { code: "long-letter", max: 1000, excess: 3 }],
+    [strangerKey(1), "Hello", { code: "not-a-friend" }],
+  ] as const)
+    expect(await during(ben.writeLetter(key, text))).toEqual(err(error));
+  await done(ben.writeLetter(anaKey, "é".repeat(1000)));
+});
+
+test("a second wave must wait for the delivery of the first, and a second move for the friend's", async () => {
+  const { open, done, during, ben, anaKey } = await invitedAndAccepted();
+  await done(ben.greetFriend(anaKey, "wave"));
+  expect(await during(ben.greetFriend(anaKey, "wave"))).toEqual(err({ code: "still-on-its-way" }));
+  await done(ben.playWithFriend(anaKey, "rock"));
+  await open("ana");
+  await done(ben.greetFriend(anaKey, "wave"));
+  expect(await during(ben.playWithFriend(anaKey, "paper"))).toEqual(err({ code: "their-turn" }));
 });
 
 test("two neighbours can send and accept a friend request without a mail server", async () => {

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { newSyncEvent } from "../../../src/nara/events/sync-event.ts";
 import type { Proposal } from "../../../src/nara/services/checkpoints/messages.ts";
 import { bob, checkpointOf, nowS, signingNara } from "../../attacks/attacked-nara.ts";
-import { createVotingNara, proposalIn, voteBy } from "../../attacks/voting-nara.ts";
+import { createVotingNara, openVote, proposalIn, voteBy } from "../../attacks/voting-nara.ts";
 
 const voters = ["carol", "dave", "erin", "frank", "grace", "heidi"].map(signingNara);
 const dayS = 86_400;
@@ -24,6 +24,8 @@ test("a nara proposes a day after it started, and retries at each check until it
   expect(proposals(nara)).toHaveLength(1);
   await nara.pass(checkIntervalS);
   expect(proposals(nara).map(({ round }) => round)).toEqual([1n, 1n]);
+  await nara.pass(300);
+  expect(nara.outcome()).toEqual({ status: "failed", error: { code: "no-votes" } });
 });
 
 test("a checkpoint received from a peer schedules the next proposal a day after its as_of_time", async () => {
@@ -55,8 +57,34 @@ test("after two rounds without agreement, a nara waits a day before it retries",
     await nara.pass(1);
   }
   expect(proposals(nara)).toHaveLength(2);
+  expect(nara.outcome()).toEqual({
+    status: "failed",
+    error: { code: "no-agreement", votes: 6, needed: 5 },
+  });
   await nara.pass(dayS - checkIntervalS);
   expect(proposals(nara)).toHaveLength(2);
   await nara.pass(checkIntervalS);
   expect(proposals(nara)).toHaveLength(3);
+});
+
+test("a nara does not propose while its own start time is unknown", async () => {
+  const nara = await createVotingNara(voters);
+  nara.forgetLifeOf("alice");
+  expect(await nara.requestCheckpoint()).toEqual({
+    ok: false,
+    error: { code: "not-reported-yet" },
+  });
+  expect(proposals(nara)).toEqual([]);
+});
+
+test("an agreed checkpoint is not published if a later one has arrived during the vote", async () => {
+  const { nara, proposal } = await openVote(voters);
+  await nara.pass(2);
+  const about = { name: "alice", id: "alice-id-0000" };
+  const later = checkpointOf({ ...bob, ...about }, voters, { as_of_time: nowS + 1n });
+  await nara.ingestFromSync(newSyncEvent("checkpoint", (nowS + 2n) * 1_000_000_000n, later));
+  for (const voter of voters) await nara.receive("vote", voteBy(voter, proposal));
+  await nara.pass(1);
+  expect(nara.outcome()).toEqual({ status: "failed", error: { code: "invalid-checkpoint" } });
+  expect(nara.published("final")).toEqual([]);
 });

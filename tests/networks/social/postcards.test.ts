@@ -232,7 +232,10 @@ test.each([
   for (const carrier of [scene.of("dave"), scene.of("heidi")]) {
     const [card] = carrier.view().postcards.carriedCards;
     expect(card?.from).toEqual({ name: "mallory", key, role: "forwarder" });
-    expect((await carrier.answerPostcard(card!.id, "🌸")).ok).toBe(false);
+    expect(await carrier.answerPostcard(card!.id, "🌸")).toEqual({
+      ok: false,
+      error: { code: "forgotten-postcard" },
+    });
     expect(journeysIn(carrier)).toEqual([]);
   }
 });
@@ -393,7 +396,7 @@ test("a postcard that cannot be sent is rejected with a reason", async () => {
   });
   const bob = network.join("bob");
   await network.clock.advance(30_000);
-  expect((await bob.sendPostcard("hello")).ok).toBe(false);
+  expect(await bob.sendPostcard("hello")).toMatchObject({ error: { code: "no-way-home" } });
   for (const nara of [alone, bob]) expect(nara.view().postcards.underWay).toEqual([]);
 });
 
@@ -423,4 +426,13 @@ test("a completion notice is accepted only with a valid last hop by the originat
     "dave: journey-complete of alice",
     "dave: journey-pass of alice",
   ]);
+});
+
+test("a postcard that reaches no carrier is an error, and is not under way", async () => {
+  const { network, of, addressOf } = await startNaras("alice", "bob");
+  network.mesh.cut(addressOf("bob"));
+  const sending = of("alice").sendPostcard("hello?");
+  await network.clock.pass({ seconds: 30 });
+  expect(await sending).toMatchObject({ error: { code: "postcard-not-taken" } });
+  expect(of("alice").view().postcards.underWay).toEqual([]);
 });

@@ -217,9 +217,15 @@ test("a rejected recovery key is an error, but does not block mail", async () =>
   const { phone, ben, faults, done, during, write } = await startFriends();
   faults.recovery = "quota";
   await done(phone.addLinkKey());
-  expect((await during(phone.syncNow())).ok).toBe(false);
+  expect(await during(phone.syncNow())).toEqual(err({ code: "sync-quota" }));
   await write(ben, "Hello");
   expect(friendOf(ben).lastLetter?.state).toBe("delivered");
+});
+
+test("syncing with a server that has no sync reports that the data is only on the device", async () => {
+  const { open, during } = await startServer({ capabilities: new Set(["mailboxes"]) });
+  const ana = await open("ana");
+  expect(await during(ana.syncNow())).toEqual(err({ code: "only-on-device" }));
 });
 
 test("mail that is only in memory is not acknowledged", async () => {

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { createServer } from "node:net";
 import { format, inspect } from "node:util";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { WebSocketServer } from "ws";
 import { createMemoryDevice } from "../../../src/app/testing/memory-device.ts";
 import {
   ConnectionError,
@@ -13,6 +14,7 @@ import {
   type NaraOptions,
   service,
 } from "../../../src/library/node.ts";
+import { startServer } from "../../../src/library/server.ts";
 import { type Identity, mintIdentity, withNextName } from "../../../src/nara/identity/identity.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { isAttentive } from "../../../src/nara/trust/personality-filter.ts";
@@ -213,6 +215,34 @@ test("start rejects if the server is silent for too long, or if the nara is stop
   const finished = await naraForTest();
   await finished.start().then(finished.stop);
   await expect(finished.start()).rejects.toMatchObject({ code: "stopped" });
+});
+
+test.each([
+  ["the relay speaks another version", "incompatible"],
+  ["this nara has been erased", "erased"],
+  ["no naras today", "rejected"],
+])("start rejects if the server closes the tunnel with “%s”", async (reason, code) => {
+  const closing = new WebSocketServer({ port: 0, host: "127.0.0.1" });
+  onTestFinished(() => closing.close());
+  closing.on("connection", (socket, { url }) => {
+    if (url?.startsWith("/tunnel")) socket.close(1008, reason);
+  });
+  await once(closing, "listening");
+  const nara = await naraForTest({ server: `http://127.0.0.1:${Object(closing.address()).port}` });
+  await expect(nara.start()).rejects.toMatchObject({ code });
+});
+
+test("startServer rejects if the setup of a service throws", async () => {
+  const broken = service({
+    name: "broken",
+    setup() {
+      throw new Error("boom");
+    },
+  });
+  await expect(startServer({ services: [broken] })).rejects.toMatchObject({
+    code: "start-failed",
+    message: expect.stringContaining("boom"),
+  });
 });
 
 test("start rejects if another key owns the name of a given soul", async () => {

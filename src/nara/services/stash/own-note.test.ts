@@ -9,7 +9,7 @@ import type { Sealed } from "../../identity/seal.ts";
 import { builtInService } from "../../runtime/service.ts";
 import { createMockRuntime } from "../../testing/mock-runtime.ts";
 import type { ConfidantClient, ReturnedNote } from "./messages.ts";
-import { notePlaintext } from "./note.ts";
+import { notePlaintext, parseNote } from "./note.ts";
 import { type Candidate, upToDateConfidants } from "./note-plan.ts";
 import { createOwnNote } from "./own-note.ts";
 
@@ -327,4 +327,9 @@ test("a confidant's concurrent version is offered, however many saves have follo
   for (let save = 0; save < 100; save++) void own.write(`version ${save}`);
   own.receiveCopy(copyOf("offline", 1), "bob");
   expect(own.earlier()?.text).toBe("offline");
+});
+
+test("a note with the id of another owner is rejected", () => {
+  const plaintext = notePlaintext({ text: "milk", savedAtMs: 1 }, "bob-id");
+  expect(parseNote(plaintext, "alice-id", 1)).toEqual(err("wrong-owner"));
 });
