@@ -4,7 +4,8 @@
  * types.
  */
 
-import { resolve } from "node:path";
+import { readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { build, defineConfig, type EnvironmentOptions, type Plugin } from "vite";
 import { VitePWA } from "vite-plugin-pwa";
 import solid from "vite-plugin-solid";
@@ -24,7 +25,8 @@ import { privacyFile } from "./src/shared/privacy-file.ts";
 /** Injects the build id into src/shared/build-id.ts. */
 const define = { injectedBuildId: computeBuildId(process.env.VITE_PLAZA_URL) };
 
-/** Builds the service worker, and injects the URLs and hashes of the files that it precaches. */
+let builtPage = "";
+/** Builds the service worker, and injects the page, and the URLs and hashes of all files. */
 const serviceWorker = VitePWA({
   strategies: "injectManifest",
   srcDir: "src/worker/service-worker",
@@ -42,6 +44,7 @@ const serviceWorker = VitePWA({
   },
   integration: {
     beforeBuildServiceWorker: ({ injectManifest, outDir }) => {
+      builtPage = readFileSync(join(outDir, "index.html"), "utf8");
       injectManifest.manifestTransforms = [
         (files) => ({
           // Intermediaries rewrite HTML, so the service worker checks its build marker instead.
@@ -55,7 +58,7 @@ const serviceWorker = VitePWA({
     },
     configureCustomSWViteBuild: (build) => {
       build.logLevel = "warn";
-      build.define = { ...build.define, ...define };
+      build.define = { ...build.define, ...define, injectedPage: JSON.stringify(builtPage) };
     },
   },
 }).map((plugin): Plugin => ({ ...plugin, applyToEnvironment: ({ name }) => name === "client" }));

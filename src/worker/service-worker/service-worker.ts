@@ -29,6 +29,9 @@ declare const self: ServiceWorkerGlobalScope & {
   readonly __WB_MANIFEST: readonly PrecacheEntry[];
 };
 
+/** The text of index.html, injected at build time. */
+declare const injectedPage: string;
+
 /** The app's base path. */
 const basePath = new URL(".", location.href).pathname;
 
@@ -73,15 +76,26 @@ precacheAndRoute(files, {
 cleanupOutdatedCaches();
 showNotifications(self);
 
-/** Returns whether a download may be cached. `fetch` has checked the hash of all files but HTML. */
-const belongsToBuild = async (path: string, response: Response): Promise<boolean> =>
-  response.ok &&
-  (!path.endsWith(".html") || readBuildMarker(await response.clone().text()) === buildId);
+/**
+ * Returns what to cache for a download, if anything. `fetch` has checked the hash of all files but the
+ * page, to which intermediaries may add something. If they have changed how it loads its files, it may
+ * depend on a loader that will not last, so the build's own text replaces it.
+ */
+async function toCacheable(path: string, response: Response): Promise<Response | undefined> {
+  if (!response.ok) return undefined;
+  if (!path.endsWith(".html")) return response;
+  const html = await response.clone().text();
+  if (readBuildMarker(html) !== buildId) return undefined;
+  const loadingTags = injectedPage.match(/<script[^>]*>|<link rel="stylesheet"[^>]*>/g) ?? [];
+  return loadingTags.every((tag) => html.includes(tag))
+    ? response
+    : new Response(injectedPage, { headers: response.headers });
+}
 
 addPlugins([
   {
-    cacheWillUpdate: async ({ request, response }) =>
-      (await belongsToBuild(new URL(request.url).pathname, response)) ? response : undefined,
+    cacheWillUpdate: ({ request, response }) =>
+      toCacheable(new URL(request.url).pathname, response),
     // Called when a download fails, or fails its integrity check.
     async handlerDidError({ request, event }) {
       // Bypass the HTTP cache, which also replaces a bad response in it.
@@ -103,7 +117,8 @@ async function storeMissing(): Promise<void> {
     const key = getCacheKeyForURL(url) ?? url;
     if (await cache.match(key)) continue;
     const file = await fetch(url, { integrity }).catch(() => undefined);
-    if (file && (await belongsToBuild(url, file))) await cache.put(key, file);
+    const cacheable = file && (await toCacheable(url, file));
+    if (cacheable) await cache.put(key, cacheable);
   }
 }
 

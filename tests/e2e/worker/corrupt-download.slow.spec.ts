@@ -41,6 +41,23 @@ for (const [file, fault] of [
   });
 }
 
+test("a page that a script optimiser has rewritten starts after the optimiser has gone", async ({
+  page,
+}) => {
+  const html = await (await fetch(`${server.url}/index.html`)).text();
+  const optimised = html
+    .replace('type="module"', 'type="a1b2-module"')
+    .replace("</head>", '<script src="/cdn/loader.js"></script></head>');
+  gateway.injectFault(/index\.html/, (response) =>
+    response.writeHead(200, { "content-type": "text/html" }).end(optimised),
+  );
+  const name = await visit(page, gateway.url);
+  await appIsCached(page);
+  expect(gateway.faultCount()).toBe(1);
+  gateway.clearFault();
+  expect(await visit(page, gateway.url)).toBe(name);
+});
+
 test("files that the browser has evicted are fetched from the server and cached again", async ({
   page,
 }) => {
