@@ -131,6 +131,23 @@ test.each(["proven", "provisional"])(
   },
 );
 
+test("a page of events that only one of two peers can verify does not block their feed", async () => {
+  const scene = await startScene([], ["alice", "bob"]);
+  const [alice, bob] = scene.others as [Nara, Nara];
+  // A stranger gives them different keys for one name.
+  bob.runtime.keyring.pin("twin", undefined, testIdentityNamed("other twin", crypto).publicKey);
+  const disputed = await scene.plant(alice, "twin", maxChanges + 100);
+  const later = await scene.plant(alice, "guest");
+  await scene.clock.pass({ minutes: 10 });
+  expect(heldBy(bob, [...disputed, ...later])).toEqual(later);
+  expect(await scene.fetchesDuring(12)).toEqual([]);
+
+  // The server vouches for Alice's key.
+  bob.runtime.keyring.pinFromServer(testIdentityNamed("twin", crypto));
+  await scene.clock.pass({ minutes: 10 });
+  expect(heldBy(bob, disputed)).toHaveLength(disputed.length);
+});
+
 test("the events of an expired nara are not passed around", async () => {
   const scene = await startScene([], ["ana", "bob"]);
   const [ana, bob] = scene.others as [Nara, Nara];

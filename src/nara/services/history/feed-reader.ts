@@ -2,14 +2,14 @@
  * Reads one peer's changes feed (sync/changes.ts), and fetches the events that this nara lacks.
  *
  * Invariants:
- * - The cursor passes an event only after it has been received. Each event is thus offered once, and
- *   what this nara ignores or forgets is not fetched again.
- * - The exception is an event that was dropped for want of a key. When that key arrives, and again
- *   when it is proven, the cursor returns to the event.
+ * - The cursor passes an event once it has been received. Each event is thus offered once, and what
+ *   this nara rejects, ignores or forgets is not fetched again.
+ * - The exception is an event for which this nara had no key, or one that does not verify it. When
+ *   that name gets another key, the cursor returns to the event.
  * - A poll takes bounded time and work, whatever the peer sends.
  */
 import { isTrustedTier } from "../../base/tiers.ts";
-import type { SyncEvent } from "../../events/sync-event.ts";
+import { namesIn, type SyncEvent } from "../../events/sync-event.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import {
   type ChangesRequest,
@@ -42,10 +42,8 @@ export interface FeedReaderDeps extends Required<Pick<PullHooks, "onIngested">> 
 interface SkippedEvents {
   /** The first page with such an event. */
   readonly cursor: FeedCursor;
-  /** The owners of the keys. */
-  readonly names: readonly string[];
-  /** The owners who had no key at all, so that even a provisional one is worth a try. */
-  readonly keyless: readonly string[];
+  /** The keys that this nara had for those names. */
+  readonly keys: readonly { readonly name: string; readonly key: string | undefined }[];
 }
 
 /** A poll ends after this time or at the end of its budget, and the next continues from there. */
@@ -63,14 +61,6 @@ export function createFeedReader(
   let hasMore = false;
   let activePoll: Promise<boolean> | undefined;
 
-  /** A replayed newspaper can pin a name provisionally to a wrong key, which verifies nothing. */
-  const provenKeys = {
-    keyOf: (name: string) => (keyring.isProven(name) ? keyring.keyOf(name) : undefined),
-  };
-
-  const hasBetterKey = (name: string): boolean =>
-    skipped?.keyless.includes(name) ? keyring.keyOf(name) !== undefined : keyring.isProven(name);
-
   /** Several naras can sign the same observation, and the peer's copy may be better attested. */
   const isWanted = (id: string): boolean =>
     ledger.trustOf(id)?.proof !== "proven" ||
@@ -80,32 +70,42 @@ export function createFeedReader(
   const fetchListed = async (ids: readonly string[]): Promise<boolean> => {
     let received: readonly SyncEvent[] = [];
     let missingKeys: readonly string[] = [];
-    let hasFetchedKeys = false;
+    let usedKeys: ReadonlyMap<string, string | undefined> = new Map();
+    let [hasFetchedKeys, hasInvalidSignatures] = [false, false];
     const pulled = await run(jobs.listed(ids), [peer], {
-      onIngested,
       async select(events) {
         if (!(await pinAuthors(nara, events, peer))) return [];
         received = events;
         missingKeys = findMissingKeys(keyring, events);
         hasFetchedKeys = await fetchKeys(run, missingKeys, peer);
+        usedKeys = new Map(events.flatMap(namesIn).map((name) => [name, keyring.keyOf(name)]));
         return events;
+      },
+      onIngested(result) {
+        hasInvalidSignatures = result.dropped.has("invalid_signature");
+        onIngested(result, peer);
       },
     });
     const dropped = received.filter(({ id }) => isWanted(id));
-    const unproven = findMissingKeys(provenKeys, dropped);
-    if (unproven.length > 0) {
-      // Include the keys that have just been fetched, so that the next poll asks for the rest.
-      const owners = new Set([...missingKeys, ...unproven, ...(skipped?.names ?? [])]);
-      const names = [...owners].slice(0, maxMissingKeys);
-      const hadNoKey = new Set([...missingKeys, ...(skipped?.keyless ?? [])]);
-      const keyless = names.filter((name) => hadNoKey.has(name));
-      skipped = { cursor: skipped?.cursor ?? cursor, names, keyless };
+    const suspects = [
+      ...findMissingKeys(keyring, dropped),
+      ...(hasInvalidSignatures ? dropped.map(({ emitter }) => emitter) : []),
+    ];
+    if (suspects.length > 0) {
+      const keys = [
+        // Keys that have just been fetched count as new, so that the next poll asks for the rest.
+        ...missingKeys.map((name) => ({ name, key: undefined })),
+        ...[...new Set(suspects)].map((name) => ({ name, key: usedKeys.get(name) })),
+        ...(skipped?.keys ?? []),
+      ];
+      skipped = { cursor: skipped?.cursor ?? cursor, keys: keys.slice(0, maxMissingKeys) };
     }
     return hasFetchedKeys && respondingPeers(pulled).length > 0;
   };
 
   const readPages = async (): Promise<boolean> => {
-    if (skipped?.names.some(hasBetterKey)) [cursor, skipped] = [skipped.cursor, undefined];
+    if (skipped?.keys.some(({ name, key }) => (keyring.keyOf(name) ?? key) !== key))
+      [cursor, skipped] = [skipped.cursor, undefined];
     const deadlineMs = clock.monotonicMs() + maxPollMs;
     let budget = isTrustedTier(nara.trust.tierOf(peer)) ? pollBudget.trusted : pollBudget.untrusted;
     while (budget > 0 && clock.monotonicMs() < deadlineMs) {

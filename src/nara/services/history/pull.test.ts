@@ -104,7 +104,6 @@ test.for<[string, FetchResult, string]>([
   ["is overloaded", err({ type: "rejected", message: "", status: 429 }), "silent"],
   ["rejects the request", err({ type: "rejected", message: "", status: 404 }), "failed"],
   ["sends too many events", list(timesFrom(1, 21)), "failed"],
-  ["sends forged events", list(timesFrom(-20, 10)), "failed"],
 ])("a spare replaces a peer that %s", async ([, response, outcome]) => {
   const { known, outcomes } = await pulled(
     { mode: "latest", size: 20 },

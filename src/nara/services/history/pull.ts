@@ -8,13 +8,13 @@
  * Invariants:
  * - A pull terminates whatever the peers send, because the budget limits the number and size of the
  *   requests.
+ * - Rejected events do not count against a peer. It may be honest, and know their author by another key.
  * - Each peer has at most one request in flight.
  * - Responses are ingested one at a time. Peers send mostly the same events, so this avoids
  *   verifying an event twice.
  */
 
 import pLimit from "p-limit";
-import type { DropReason } from "../../base/drops.ts";
 import { maxSyncEvents } from "../../base/limits.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { isOverloaded, type SyncOptions } from "../../mesh/client.ts";
@@ -103,12 +103,6 @@ interface PullStep {
 }
 
 /**
- * A response counts as failed if it has at least this many forged events, and more forged than new
- * events.
- */
-const minForged = 10;
-
-/**
  * Runs a job, and ingests the fetched events.
  *
  * @param peers The peers' names, in order of preference.
@@ -148,9 +142,8 @@ export async function pull(
     const result = await ingestMutex(() =>
       nara.ingestion.ingest(chosen, { path: "sync", from: peer }),
     );
-    const step = stepAfter(query, request, response.value, result);
-    if (step.outcome !== "failed") hooks.onIngested?.(result, peer);
-    return step;
+    hooks.onIngested?.(result, peer);
+    return stepAfter(query, request, response.value, result);
   };
 
   const work = async (): Promise<void> => {
@@ -195,11 +188,8 @@ function stepAfter(
   { mode, size }: PullQuery,
   request: PullRequest,
   response: SyncResponse,
-  { added, dropped }: IngestionResult,
+  { dropped }: IngestionResult,
 ): PullStep {
-  const countOf = (reason: DropReason): number => dropped.get(reason) ?? 0;
-  const forged = countOf("id_mismatch") + countOf("invalid_signature");
-  if (forged >= minForged && forged > added) return { outcome: "failed" };
   const cursorNs = mode === "page" ? cursorAfter(response, request.cursorNs) : undefined;
   if (cursorNs !== undefined) return { outcome: "partial", next: { ...request, cursorNs } };
   // A sample with fewer than `size` events is still full if the peer truncated it at its byte
@@ -207,6 +197,6 @@ function stepAfter(
   const isFullSample =
     mode === "sample" && (response.ids.length === size || response.nextCursor !== undefined);
   if (!isFullSample) return { outcome: "complete" };
-  const isMostlyNew = 2 * countOf("duplicate") < response.ids.length;
+  const isMostlyNew = 2 * (dropped.get("duplicate") ?? 0) < response.ids.length;
   return isMostlyNew ? { outcome: "partial", next: request } : { outcome: "partial" };
 }
