@@ -8,7 +8,7 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { naraObservation } from "../../src/nara/events/checkpoint.ts";
 import type { ObservationPayload } from "../../src/nara/events/observation.ts";
-import { heartbeatPayload } from "../../src/nara/events/social.ts";
+import { heartbeatPayload, type SocialPayload } from "../../src/nara/events/social.ts";
 import {
   encodeSyncEvent,
   newSyncEvent,
@@ -32,6 +32,8 @@ export interface ScriptedNara {
   heyThere(nowNs: bigint, meshIp?: string): Uint8Array;
   chau(nowNs: bigint): Uint8Array;
   heartbeat(nowNs: bigint): Uint8Array;
+  /** Returns a signed social event, of which this nara is the actor. */
+  social(fields: Partial<SocialPayload>, nowNs: bigint): SyncEvent;
   /** Returns a signed observation about another nara. */
   observation(fields: Partial<ObservationPayload>, nowNs: bigint): SyncEvent;
   howdyTo(name: string, neighbours?: Howdy["neighbours"]): Uint8Array;
@@ -64,6 +66,7 @@ export function createScriptedNara(
       signedText(newSyncEvent("hey-there", nowNs, { ...payload, MeshIP: meshIp })),
     chau: (nowNs) => signedText(newSyncEvent("chau", nowNs, payload)),
     heartbeat: (nowNs) => signedText(newSyncEvent("social", nowNs, heartbeatPayload(name))),
+    social: (fields, nowNs) => sign(newSyncEvent("social", nowNs, { actor: name, ...fields })),
     observation: (fields, nowNs) =>
       sign(newSyncEvent("observation", nowNs, { observer: name, ...fields })),
     howdyTo(to, neighbours = []) {

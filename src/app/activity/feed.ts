@@ -49,6 +49,13 @@ export const activityFeedService = service({
     return {
       /** Adds an activity, or replaces the one with the same id. */
       add,
+      /** Removes the activities of which the nara `name` is the source. */
+      removeFrom(name: string): void {
+        const others = retained.filter(({ observer, actor }) => (observer ?? actor) !== name);
+        if (others.length === retained.length) return;
+        retained = others;
+        nara.viewChanged();
+      },
       /** Adds something that has just happened to this nara. */
       record(facts: ServiceFacts): void {
         recordCount += 1;

@@ -9,7 +9,7 @@ import { presenceService } from "../../nara/services/presence/presence.ts";
 import { stashRecovered } from "../../nara/services/stash/messages.ts";
 import { trendsService } from "../../nara/services/trends.ts";
 import type { Activity, EventActivity } from "./activity.ts";
-import { isOneOf } from "./activity.ts";
+import { isOneOf, namesOf } from "./activity.ts";
 import { activityOf } from "./event-activity.ts";
 import { activityFeedService, isPersonal } from "./feed.ts";
 import { isJourneyEvent, listSeenCards } from "./journeys.ts";
@@ -56,6 +56,12 @@ export const networkActivityService = builtInService({
       const { id, atMs, actor, target } = tease;
       const base = { id: `zine ${id}`, atMs, actor: source.from, isMine: true };
       latestZine = [{ ...base, type: "zine", rumour: { actor, target } }];
+      zineChanged();
+    });
+    nara.keyring.onKeyForgotten((name) => {
+      feed.removeFrom(name);
+      if (!latestZine.flatMap(namesOf).includes(name)) return;
+      latestZine = [];
       zineChanged();
     });
     nara.on(stashRecovered, ({ payload }) => {

@@ -164,8 +164,8 @@ export interface Ledger {
    * a previous key. Removes:
    * - All observations that the named nara signed or vouched for. An observation stays if another
    *   nara also vouches for it.
-   * - All other events that the named nara signed, but only if one of its events contains a
-   *   different key.
+   * - All other events that the named nara signed, unless one of them carries this key. Since every
+   *   pin is followed by this call, the events in one name are all signed with the same key.
    */
   purgeOnNewKey(name: string, publicKey: string): void;
   /** Returns the service events that a base64 key has signed, oldest first. */
@@ -422,14 +422,11 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
   };
 
   const purgeOnNewKey = (name: string, publicKey: string): void => {
-    const slots = [...store.byActor(name)];
-    const hadOtherKey = eventsAt(slots).some(
-      (event) => (carriedKeyOf(event) ?? publicKey) !== publicKey,
+    const signed = [...store.byActor(name)].filter((slot) => store.eventAt(slot).emitter === name);
+    const isSameKey = eventsAt(signed).some((event) => carriedKeyOf(event) === publicKey);
+    const outdated = signed.filter(
+      (slot) => !isSameKey || store.eventAt(slot).kind === "observation",
     );
-    const outdated = slots.filter((slot) => {
-      const { kind, emitter } = store.eventAt(slot);
-      return emitter === name && (hadOtherKey || kind === "observation");
-    });
     for (const removed of removeAll([...outdated, ...store.vouchedBy(name)], "removed")) {
       const others = removed.vouchers.filter((voucher) => voucher !== name);
       removeListeners.notify(others.length > 0 ? { ...removed, reason: "exchanged" } : removed);

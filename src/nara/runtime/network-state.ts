@@ -83,8 +83,6 @@ export interface NetworkState {
    * later erasure.
    */
   followErasures(): Cancel | undefined;
-  /** Calls `listener` with the name of each nara that is erased. */
-  onErased(listener: (name: string) => void): Cancel;
 }
 
 export function createNetworkState(
@@ -147,9 +145,8 @@ export function createNetworkState(
   });
   const eventListeners = createListeners<SyncEvent>(log);
   const ignoredEvents = createIgnoredEvents(me.name, eventListeners.notify);
-  const erasureListeners = createListeners<string>(log);
-  // When a name passes to another key, the new owner must not inherit the previous owner's life,
-  // addresses or observations.
+  // When a name passes to another key, the new owner must inherit nothing of the previous one. Whatever
+  // is held by name goes with the key. Only the ledger waits for the next key, which may be the same.
   keyring.onKeyForgotten(lives.forget);
   keyring.onKeyForgotten(peers.forget);
   keyring.onKeyPinned(({ name, publicKey }) => ledger.purgeOnNewKey(name, publicKey));
@@ -161,17 +158,18 @@ export function createNetworkState(
       tracer.record?.({ type: "forgotten", reason, event, isProven: proof === "proven" });
   });
 
+  keyring.onKeyForgotten((name) => {
+    for (const event of ignoredEvents.forget(name))
+      tracer.record?.({ type: "forgotten", reason: "removed", event, isProven: true });
+  });
+
   const forgetErased = (): void => {
     const known = new Set([...keyring.names(), ...ledger.events().flatMap(namesIn)]);
     const names = [...known].filter((name) =>
       erasures?.has(name, keyring.keyOf(name) ?? formerKeyOf(name)),
     );
     ledger.removeNaras(names);
-    for (const name of names) {
-      keyring.forget(name);
-      ignoredEvents.forget(name);
-      erasureListeners.notify(name);
-    }
+    names.forEach(keyring.forget);
   };
 
   return {
@@ -208,7 +206,6 @@ export function createNetworkState(
       if (erasures !== undefined) forgetErased();
       return erasures?.onChange(forgetErased);
     },
-    onErased: erasureListeners.add,
   };
 }
 

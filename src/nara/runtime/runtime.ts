@@ -247,7 +247,6 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
       },
       inboxHandled: receiver.handled,
       sendEcho: () => receiver.sendEcho(publishEcho),
-      onErased: networkState.onErased,
       onEvent: networkState.eventListeners.add,
       clockSkewMs: clockSkew.medianMs,
       extensions: () => [...extensions, ...networkState.serviceKinds.labels()],

@@ -265,7 +265,6 @@ type SharedNetworkState = Pick<
   | "neighbourStore"
   | "offlineTracker"
   | "drops"
-  | "onErased"
 >;
 
 /**

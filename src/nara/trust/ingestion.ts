@@ -555,8 +555,8 @@ export interface IgnoredEvents {
   /** Stores an event. It must be verified, and must pass `isWanted`. */
   add(event: SyncEvent): void;
   get(id: string): SyncEvent | undefined;
-  /** Deletes all events that involve the nara `name`. */
-  forget(name: string): void;
+  /** Deletes all events that involve the nara `name`, and returns them. */
+  forget(name: string): readonly SyncEvent[];
   /** Returns all events, in order of arrival. */
   all(): readonly SyncEvent[];
 }
@@ -580,7 +580,9 @@ export function createIgnoredEvents(
     },
     get: (id) => events.get(id),
     forget(name) {
-      for (const [id, event] of events) if (namesIn(event).includes(name)) events.delete(id);
+      const involved = [...events.values()].filter((event) => namesIn(event).includes(name));
+      for (const { id } of involved) events.delete(id);
+      return involved;
     },
     all: () => [...events.values()],
   };

@@ -39,6 +39,14 @@ test("an offline nara of another user keeps its latest nickname and its browser 
   expect(rememberedNaras(browser)).toMatchObject([{ name: asleep.name, nickname: "Ben" }]);
 });
 
+test("an impostor's nickname is forgotten once the name has another key", () => {
+  const browser = createInMemoryPageStorage();
+  const remember = createAppearanceCache(browser);
+  remember([{ ...fox, publicKey: "impostor", nickname: "Fake", flair: "🪟" }]);
+  remember([{ ...beforeNewspaper(fox), online: "OFFLINE" }]);
+  expect(rememberedNaras(browser)).toEqual([]);
+});
+
 test("a nara that this browser has never seen online is listed only if its appearance is known", () => {
   const withCachedAppearance = createAppearanceCache(createInMemoryPageStorage());
   withCachedAppearance([fox]);

@@ -72,8 +72,12 @@ export const createAppearanceCache = (pageStorage: PageStorage): WithCachedAppea
       .filter((nara) => isPersonalityKnown(nara) || !known.has(keyOf(nara)))
       .map((nara) => [keyOf(nara), serialiseAppearance(nara)] as const)
       .filter(([key, appearance]) => known.get(key) !== appearance);
-    if (added.length === 0) return;
-    known = new Map([...known, ...added].slice(-maxCachedAppearances));
+    // An entry under another key is an impostor's, or belongs to a former owner of the name.
+    const pinned = neighbours.filter(({ publicKey }) => publicKey !== "");
+    const [names, keys] = [new Set(pinned.map(({ name }) => name)), new Set(pinned.map(keyOf))];
+    const valid = [...known].filter(([key]) => keys.has(key) || !names.has(nameIn(key)));
+    if (added.length === 0 && valid.length === known.size) return;
+    known = new Map([...valid, ...added].slice(-maxCachedAppearances));
     pageStorage.write(storageKey, JSON.stringify([...known]));
   };
 

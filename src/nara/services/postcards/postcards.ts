@@ -102,6 +102,11 @@ export const postcardsService = builtInService({
     let carriedCount = 0;
     let carriedCards: readonly CarriedPostcard[] = [];
     const notice = nara.register(journeyComplete(journeys.isPending));
+    nara.keyring.onKeyForgotten((name) => {
+      if (!carriedCards.some(({ from }) => from.name === name)) return;
+      carriedCards = carriedCards.filter(({ from }) => from.name !== name);
+      changes.notify();
+    });
 
     /**
      * Emits an event about a postcard's journey, which changes the author's clout.

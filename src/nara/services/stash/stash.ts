@@ -89,7 +89,7 @@ export const stashService = builtInService({
 
     const nowS = (): number => secondsOf(clock.nowNs());
     const returns = createNoteReturns(nara, noteStore);
-    nara.onErased(noteStore.delete);
+    nara.keyring.onKeyForgotten(noteStore.delete);
     settings.onMemoryChange(nara.viewChanged);
     const own = createOwnNote({
       nara,

@@ -196,6 +196,11 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
     if (!stored.has(item.key)) newCount += 1;
   };
 
+  const recordRemoval = (id: string): void => {
+    changes.set(id, undefined);
+    drops.ignored.delete(id);
+  };
+
   return {
     search(newFilter) {
       filter = newFilter;
@@ -215,7 +220,7 @@ export function createLogFeed({ fetchPage, matches, isHeld, onChange }: LogFeedD
         if (entry.type === "dropped") recordDrop(entry);
         if (entry.type === "sent" || entry.type === "received")
           recordMessage(entry.type, entry.atMs, entry.message);
-        if (entry.type === "forgotten") changes.set(entry.event.id, undefined);
+        if (entry.type === "forgotten") recordRemoval(entry.event.id);
         if (entry.type === "stored")
           recordStored(toRecalledItem({ ...entry.event, arrival: entry.origin }));
       }

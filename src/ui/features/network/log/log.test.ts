@@ -236,6 +236,9 @@ describe("the rows", () => {
     log.trace({ type: "dropped", atMs: 1, origin: { path: "own" }, reason: "filtered", event });
     await log.settle();
     expect(log.lines()).toEqual(expected);
+    log.trace({ type: "forgotten", atMs: 2, reason: "removed", event });
+    await log.settle();
+    expect(log.lines()).toEqual([]);
   });
 
   test("the unsigned history of all Go naras is one row that is not a rejection", async () => {
