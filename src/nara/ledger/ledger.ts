@@ -159,6 +159,8 @@ export interface Ledger {
    * @param isSpared selects events that stay nevertheless
    */
   removeNaras(names: readonly string[], isSpared?: EventPredicate): number;
+  /** Removes the replaceable events that are later than `tsNs`, which would keep newer ones out. */
+  removeBookkeepingAfter(tsNs: bigint): void;
   /**
    * Call this when a key is pinned for a name, so that the new key does not inherit the events of
    * a previous key. Removes:
@@ -462,6 +464,10 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     removeNaras(names, isSpared = () => false) {
       const slots = slotsNaming(store, names).filter((slot) => !isSpared(store.eventAt(slot)));
       return removeAndNotify(slots, "removed");
+    },
+    removeBookkeepingAfter(tsNs) {
+      const isReplaceable = (slot: number) => retentionOf(store.eventAt(slot)).class !== "regular";
+      removeAndNotify([...store.since(tsNs)].filter(isReplaceable), "removed");
     },
     purgeOnNewKey,
     serviceEventsBy: store.serviceShare.by,

@@ -34,7 +34,10 @@ export interface LivesDeps {
   /** The name of this nara. */
   readonly me: string;
   readonly clock: Pick<Clock, "nowNs">;
-  readonly ledger: Pick<Ledger, "about" | "isTrusted" | "onAdd" | "targeting" | "trustOf">;
+  readonly ledger: Pick<
+    Ledger,
+    "about" | "isTrusted" | "onAdd" | "removeBookkeepingAfter" | "targeting" | "trustOf"
+  >;
   readonly offlineTracker: OfflineTracker;
   readonly tierOf: TierOf;
   /**

@@ -19,7 +19,8 @@
  * A Go nara runs the reference implementation, and sends no heartbeats (go-naras.ts).
  */
 
-import { msOf } from "../base/nanoseconds.ts";
+import { maxFutureNs } from "../base/limits.ts";
+import { msOf, nsOfMs } from "../base/nanoseconds.ts";
 import { embedsKey, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 import {
@@ -29,6 +30,7 @@ import {
   joinStretches,
   type LifeSummary,
   livenessTtlMs,
+  maxSkewMs,
   type Stretch,
   unknownLife,
   witnessedStretches,
@@ -129,6 +131,7 @@ export function createLives(deps: LivesDeps): Lives {
   const store = createLifeStore(deps, maxLives);
   const { tracked, changed, dirty, entryOf, contextFor, foldNow, refold } = store;
   const { witnessOwnRun, ...recorder } = createEvidenceRecorder(deps, store);
+  const adopter = createSummaryAdopter(deps, store);
   const reportReader = createReportReader(deps, store);
 
   const inputOf = (name: string): LifeInput => {
@@ -143,9 +146,49 @@ export function createLives(deps: LivesDeps): Lives {
     if (isAboutLife && tracked.get(name) !== undefined) dirty.add(name);
   });
 
+  const forget = (name: string): void => {
+    if (tracked.get(name) === undefined) return;
+    tracked.delete(name);
+    changed.add(name);
+  };
+
+  /**
+   * If the clock has been set back, lives are dated in the future, and would ignore new evidence. This
+   * nara then learns them again, as after a start. Nobody knows better than a bootstrap peer, so it
+   * keeps its totals, and moves their times back.
+   */
+  const followClock = (): void => {
+    const setbackMs = deps.offlineTracker.takeSetbackMs();
+    if (setbackMs === 0) return;
+    const nowMs = store.nowMs();
+    const moveBack = (atMs: number): number => (atMs > nowMs ? atMs - setbackMs : atMs);
+    const isBootstrapPeer = deps.tierOf(deps.me) === "bootstrap";
+    for (const [name, { folded, metAtMs, goNaraSinceMs }] of [...tracked.entries()]) {
+      forget(name);
+      if (!isBootstrapPeer && name !== deps.me) continue;
+      // A start time from before the meeting was not dated by this clock.
+      const isOwnDate = folded.startMs >= metAtMs - maxSkewMs;
+      adopter.restore(name, {
+        ...folded,
+        startMs: isOwnDate ? moveBack(folded.startMs) : folded.startMs,
+        lastRestartMs: moveBack(folded.lastRestartMs),
+        lastSeenMs: moveBack(folded.lastSeenMs),
+      });
+      if (goNaraSinceMs === undefined) entryOf(name).goNaraSinceMs = undefined;
+    }
+    ledger.removeBookkeepingAfter(nsOfMs(nowMs) + maxFutureNs);
+  };
+
   return {
-    ...recorder,
-    ...createSummaryAdopter(deps, store),
+    ...adopter,
+    recordEvent(event) {
+      followClock();
+      recorder.recordEvent(event);
+    },
+    recordContact(name, atMs) {
+      followClock();
+      recorder.recordContact(name, atMs);
+    },
     inputOf,
     stretchesOf(name) {
       const { pastStretches, summary, evidence } = entryOf(name);
@@ -183,12 +226,9 @@ export function createLives(deps: LivesDeps): Lives {
       entry.howdyStartMs = startMs;
       dirty.add(name);
     },
-    forget(name) {
-      if (tracked.get(name) === undefined) return;
-      tracked.delete(name);
-      changed.add(name);
-    },
+    forget,
     update() {
+      followClock();
       const atMs = store.nowMs();
       witnessOwnRun();
       for (const [name, entry] of tracked.entries()) {

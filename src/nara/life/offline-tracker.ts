@@ -72,6 +72,11 @@ export interface OfflineTracker {
    * time.
    */
   recordLoss(): void;
+  /**
+   * Returns by how much the clock has been set back since the last call, or 0. The earlier intervals
+   * were dated by the old clock, so all time until then counts as one offline interval.
+   */
+  takeSetbackMs(): number;
 }
 
 /**
@@ -97,6 +102,9 @@ const overloadWindowMs = livenessTtlMs;
  */
 const lossCoalesceMs = 5_000;
 
+/** A clock that is set back by less than this soon catches up, and naras tolerate the difference. */
+const minSetbackMs = 60_000;
+
 const beforeStart: OfflineInterval = { fromMs: undefined, toMs: undefined };
 
 /**
@@ -113,6 +121,7 @@ export function createOfflineTracker(
   let intervals: readonly OfflineInterval[] = [last];
   let overloads: readonly OfflineInterval[] = [];
   let lostAtMs: number | undefined;
+  let setbackMs = 0;
   let checkedAtMs = msOf(clock.nowNs());
   let checkedAtMonotonicMs = clock.monotonicMs();
 
@@ -126,6 +135,12 @@ export function createOfflineTracker(
     const elapsedMs = Math.max(nowMs - checkedAtMs, monotonicMs - checkedAtMonotonicMs);
     const isReceiving = canReceive();
     const before = last;
+    const lagMs = Math.round(monotonicMs - checkedAtMonotonicMs - (nowMs - checkedAtMs));
+    if (lagMs > minSetbackMs) {
+      setbackMs += lagMs;
+      [earlier, overloads] = [[{ fromMs: undefined, toMs: nowMs - lagMs }], []];
+      last = { fromMs: nowMs - lagMs, toMs: undefined };
+    }
     if (last.toMs !== undefined && (elapsedMs > suspendThresholdMs || !isReceiving)) {
       const extendsLast = !isReceiving && earlier.length > 0 && nowMs - last.toMs < lossDetectionMs;
       if (!extendsLast) earlier = withInterval(earlier, last);
@@ -153,6 +168,12 @@ export function createOfflineTracker(
     wasOfflineWithin(ms) {
       sample();
       return earlier.length > 0 && (last.toMs === undefined || last.toMs > checkedAtMs - ms);
+    },
+    takeSetbackMs() {
+      sample();
+      const takenMs = setbackMs;
+      setbackMs = 0;
+      return takenMs;
     },
     recordLoss() {
       const nowMs = msOf(clock.nowNs());
