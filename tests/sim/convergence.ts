@@ -5,7 +5,6 @@
  * lists the sentence of the threat model from which each tolerance follows.
  */
 
-import { isTrustedTier } from "../../src/nara/base/tiers.ts";
 import { stashService } from "../../src/nara/services/stash/stash.ts";
 import type { SimulatedNara } from "../../src/simulation/simulated-nara.ts";
 import type { Duration } from "../../src/simulation/virtual-clock.ts";
@@ -38,6 +37,8 @@ const heartbeatGapMs = 140_000;
 const reportedAfterMs = 600_000;
 /** A nara that can reach the plaza sends its hey_there within this time of its start. */
 const promptMs = 6000;
+/** An absent nara may be forgotten after a week. */
+const expiresAfterMs = 7 * 86_400_000;
 /** A checkpoint needs five votes, and its proposer needs six neighbours. */
 const quorum = { voters: 5, neighbours: 6 };
 /** More checkpoints would only make large simulations slow. */
@@ -54,9 +55,6 @@ export async function checkConvergence(deps: ConvergenceDeps): Promise<void> {
 }
 
 export const hasMesh = ({ meshIp }: SimulatedNara): boolean => meshIp !== undefined;
-
-const trusts = (observer: SimulatedNara, { name }: SimulatedNara): boolean =>
-  isTrustedTier(observer.instance().runtime.trust.tierOf(name));
 
 // ── Lives ─────────────────────────────────────────────────────────────────────────────────────
 
@@ -84,20 +82,26 @@ function checkLife(
   count("online");
   if (isUp !== (online === "ONLINE"))
     fail("online", `is ${online ?? "unknown"}`, `it is ${subject.state()}`);
-  if (!lives.has(subject.name)) return;
+  const { awake } = truth.historyOf(subject.name);
+  if (truth.nowMs() - (awake.at(-1)?.toMs ?? -Infinity) > expiresAfterMs) return;
   for (const rule of ["start-time", "restarts", "uptime"] as const) count(rule);
 
-  const bounds = weakest(
-    witnessGroups(observer, running, truth).map((witnesses) => boundsOf(subject, witnesses, truth)),
-  );
+  const groups = witnessGroups(observer, running, truth);
+  const bounds = weakest(groups.map((witnesses) => boundsOf(subject, witnesses, truth)));
   const skewMs = Math.max(...[subject, ...running].map((n) => truth.historyOf(n.name).maxSkewMs()));
   // Each start and each end of a run is dated by a clock that may be wrong.
   const toleranceMs = tolerances.figureMs + 2 * skewMs * subject.starts();
 
-  const trueStartMs = truth.historyOf(subject.name).awake[0]?.fromMs ?? Infinity;
+  const trueStartMs = awake[0]?.fromMs ?? Infinity;
   const startMs = life.startTimeS === 0 ? Infinity : truth.toVirtualMs(life.startTimeS);
   // A Go nara's start time is the median of the reports, even if one witness knows an earlier one.
-  const passesForGo = !isUp && lives.mayBeGoNara(subject.name);
+  const lacksHeartbeat = ({ name }: SimulatedNara): boolean =>
+    !truth
+      .historyOf(name)
+      .sightingsOf(subject.name)
+      .some(({ kind }) => kind === "heartbeat");
+  const isInVillage = truth.historyOf(observer.name).bootstrapPeers.length > 0;
+  const passesForGo = !isUp && (isInVillage ? groups.flat() : [observer]).some(lacksHeartbeat);
   const isLate = startMs > bounds.latestStartMs + toleranceMs && !passesForGo;
   if (startMs < trueStartMs - toleranceMs || isLate) {
     const witnessed = `was witnessed at ${seconds(bounds.latestStartMs)}`;
@@ -124,22 +128,15 @@ function witnessGroups(
   running: readonly SimulatedNara[],
   truth: Truth,
 ): readonly (readonly SimulatedNara[])[] {
-  const bootstrapNames = observer
-    .instance()
-    .runtime.mesh.bootstrapPeers()
-    .map(({ name }) => name);
+  const { bootstrapPeers, mustTrust } = truth.historyOf(observer.name);
+  const bootstrapNames = bootstrapPeers.map(({ name }) => name);
   // Everything that one nara tells another about a life travels over the mesh.
   if (!hasMesh(observer) || bootstrapNames.includes(observer.name)) return [[observer]];
   if (bootstrapNames.length > 0)
     return running.filter(({ name }) => bootstrapNames.includes(name)).map((peer) => [peer]);
   const remembers = (nara: SimulatedNara): boolean => !truth.hasForgotten(nara.name);
   if (!remembers(observer)) return [[observer]];
-  const isWitness = (peer: SimulatedNara): boolean =>
-    hasMesh(peer) &&
-    remembers(peer) &&
-    trusts(observer, peer) &&
-    peer.instance().runtime.trust.policy().signsReports;
-  return [running.filter(isWitness)];
+  return [running.filter((peer) => hasMesh(peer) && remembers(peer) && mustTrust(peer.name))];
 }
 
 const weakest = (all: readonly Bounds[]): Bounds => ({
@@ -166,7 +163,7 @@ function boundsOf(
     const { listening, lossy, sightingsOf } = truth.historyOf(name);
     return { listening, lossy, sightings: sightingsOf(subject.name) };
   });
-  const { awake } = truth.historyOf(subject.name);
+  const { awake, isPersisted, bootstrapPeers, lastWillsMs, lossy } = truth.historyOf(subject.name);
 
   /** A nara that reaches the mesh long before the plaza shows itself online before its hey_there. */
   const isPromptStart = ({ kind, isFirst, atMs }: Sighting): boolean =>
@@ -196,18 +193,29 @@ function boundsOf(
         (sighting) =>
           isPromptStart(sighting) && sighting.atMs - toMs <= promptMs && sighting.atMs >= toMs,
       );
-    if (lengthMs > tolerances.betweenHeartbeatsMs && accounts.some(hasSeenChau)) return 0;
+    const lastWillMs = accounts
+      .flatMap(({ sightings }) => sightings)
+      .find(({ kind, atMs }) => kind === "last will" && atMs >= fromMs && atMs < toMs)?.atMs;
+    // The residents stop together, and know that when they start again.
+    if (isPersisted) return Math.min(lengthMs, tolerances.crashMs);
+    if (lengthMs > tolerances.betweenHeartbeatsMs) {
+      if (accounts.some(hasSeenChau)) return 0;
+      if (lastWillMs !== undefined) return Math.min(lastWillMs - fromMs, tolerances.crashMs);
+    }
     const isKnown = accounts
       .filter(hasSeenHeartbeat)
       .some((account) => hasWatched(account) || hasSeenStart(account));
     return isKnown && lengthMs > tolerances.unseenMs ? tolerances.crashMs : lengthMs;
   };
 
-  /** Counts the restarts of which a witness has seen the start, and the chau or a long absence. */
+  /**
+   * Counts the restarts of which a witness has seen the start, and the chau or a long absence. For a
+   * resident, the start is enough.
+   */
   const restartsIn = ({ sightings }: Account): number =>
     pairsOf(sightings).filter(([a, b]) => {
       const stoppedMs = awake.findLast(({ toMs }) => toMs < b.atMs)?.toMs ?? Infinity;
-      const isNoticeable = a.kind === "chau" || b.atMs - stoppedMs > tolerances.unseenMs;
+      const isNoticeable = isPersisted || isFarewell(a) || b.atMs - stoppedMs > tolerances.unseenMs;
       return isPromptStart(b) && b.run > a.run && isNoticeable;
     }).length;
 
@@ -217,7 +225,27 @@ function boundsOf(
   const overcounts = awake
     .filter(({ toMs }) => toMs < nowMs)
     .map(({ toMs }, index) => overcountMs(toMs, awake[index + 1]?.fromMs ?? nowMs));
-  const witnessed = accounts.flatMap(({ sightings }) => witnessedIntervals(sightings));
+
+  /** Returns the time after a sighting that must count as uptime. */
+  const creditedAfter = (account: Account, { atMs, run }: Sighting, next?: Sighting): Interval => {
+    const isRunning = subject.state() === "up" && run === subject.starts();
+    const nextMs = next?.atMs ?? (isRunning ? nowMs : Infinity);
+    if (next?.kind !== "last will" && (next?.run ?? run) === run && nextMs - atMs <= heartbeatGapMs)
+      return { fromMs: atMs, toMs: nextMs };
+    // Residents grant five minutes, unless a last will or a report by one that lost messages ends them.
+    const graceEndMs = Math.min(nextMs, atMs + tolerances.crashMs);
+    const isDisturbed =
+      lastWillsMs.some((willMs) => willMs > atMs && willMs <= graceEndMs + tolerances.crashMs) ||
+      [...lossy, ...account.lossy].some(
+        ({ fromMs, toMs }) => fromMs < graceEndMs && toMs > atMs - tolerances.crashMs,
+      );
+    return { fromMs: atMs, toMs: bootstrapPeers.length > 0 && !isDisturbed ? graceEndMs : atMs };
+  };
+  const witnessed = accounts.flatMap((account) =>
+    account.sightings.flatMap((sighting, index) =>
+      isFarewell(sighting) ? [] : creditedAfter(account, sighting, account.sightings[index + 1]),
+    ),
+  );
   return {
     latestStartMs: Math.min(...accounts.map(({ sightings }) => sightings[0]?.atMs ?? Infinity)),
     minRestarts: Math.max(0, ...accounts.map(restartsIn)),
@@ -233,10 +261,7 @@ const pairsOf = (sightings: readonly Sighting[]): (readonly [Sighting, Sighting]
     return earlier === undefined ? [] : [[earlier, later] as const];
   });
 
-const witnessedIntervals = (sightings: readonly Sighting[]): Interval[] =>
-  pairsOf(sightings)
-    .filter(([a, b]) => a.run === b.run && b.atMs - a.atMs <= heartbeatGapMs)
-    .map(([a, b]) => ({ fromMs: a.atMs, toMs: b.atMs }));
+const isFarewell = ({ kind }: Sighting): boolean => kind === "chau" || kind === "last will";
 
 const intersect = (left: readonly Interval[], right: readonly Interval[]): Interval[] =>
   left.flatMap((a) =>
@@ -282,7 +307,9 @@ async function checkPostcardAndCheckpoints(
   const informed = running.filter((nara) => hasMesh(nara) && !truth.hasForgotten(nara.name));
   const hasEnoughVoters = (proposer: SimulatedNara): boolean =>
     running.length > quorum.neighbours &&
-    informed.filter((nara) => nara !== proposer && trusts(proposer, nara)).length >= quorum.voters;
+    informed.filter(
+      (nara) => nara !== proposer && truth.historyOf(proposer.name).mustTrust(nara.name),
+    ).length >= quorum.voters;
   // The naras that have restarted most have the most eventful lives.
   const proposers = running
     .filter(hasEnoughVoters)

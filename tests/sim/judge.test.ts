@@ -48,16 +48,12 @@ test("an unreachable nara may be believed MISSING", async () => {
   expect(world.judge.verdict().falseMissing).toBe(0);
 });
 
-test.each([
-  { name: "a wrong key excuses a false MISSING", key: "another key", falseMissing: 0 },
-  { name: "a lost key does not excuse a false MISSING", key: undefined, falseMissing: 1 },
-])("$name", async ({ key, falseMissing }) => {
+test("a nara's own keyring does not excuse a false MISSING", async () => {
   const world = await twoNaras();
-  const { keyring } = world.naras[0]!.instance().runtime;
-  keyring.keyOf = () => key;
+  world.naras[0]!.instance().runtime.keyring.keyOf = () => "another key";
   overrideBeliefs(world, { online: "MISSING" });
   world.judge.checkBeliefs();
-  expect(world.judge.verdict().falseMissing).toBe(falseMissing);
+  expect(world.judge.verdict().falseMissing).toBe(1);
 });
 
 test("believed restarts that never happened are counted, real ones are not", async () => {

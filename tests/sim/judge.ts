@@ -31,7 +31,7 @@ import { calm, checkConvergence } from "./convergence.ts";
 import { forgedTrend } from "./mallory.ts";
 import { createMemoryJudge, type MemoryJudge } from "./memory.ts";
 import type { Rule, RuleCounts, RuleLog } from "./rules.ts";
-import type { Truth } from "./truth.ts";
+import type { History, Truth } from "./truth.ts";
 
 export interface Finding {
   readonly rule: Rule;
@@ -50,7 +50,7 @@ export interface Judge extends RuleLog, Omit<MemoryJudge, "checkAfterCalm"> {
   ignoreBeliefsOf(name: string): void;
   /**
    * Exempts the events of these authors, such as Sybils, which are not simulated naras, from the
-   * forgery check.
+   * checks of forgeries and of memory.
    */
   ignoreEventsOf(names: Iterable<string>): void;
   /** Searches the ledgers and keyrings of all honest naras for accepted forgeries. */
@@ -172,8 +172,8 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
     const [observerSinceMs, subjectSinceMs] = [observer.presentSinceMs, subject.presentSinceMs];
     if (!subject.isUp || observerSinceMs === undefined || subjectSinceMs === undefined)
       return undefined;
-    return network.isImpaired(subject.name, observer.name) ||
-      hasWrongKey(observer.nara, subject.nara)
+    // With a wrong key, the observer cannot verify the subject's heartbeats.
+    return network.isImpaired(subject.name, observer.name) || observer.isDoubtful(subject.name)
       ? undefined
       : Math.max(observerSinceMs, subjectSinceMs);
   };
@@ -256,10 +256,10 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
     for (const { name, status } of neighbours()) {
       if (status.trend === forgedTrend) countForgery(observer, `an altered newspaper of ${name}`);
     }
-    const events = runtime.ledger
+    const stored = runtime.ledger
       .events()
-      .filter(({ id }) => runtime.ledger.trustOf(id)?.proof === "proven")
-      .filter(isOfKnownAuthor);
+      .filter(({ id }) => runtime.ledger.trustOf(id)?.proof === "proven");
+    const events = [...stored, ...runtime.ignoredEvents.all()].filter(isOfKnownAuthor);
     const proofs = events.map((event) => proofUnderTrueKeys(event, known));
     const results = await crypto.verify(proofs.flatMap(({ claims }) => claims));
     let offset = 0;
@@ -274,7 +274,7 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
     }
   };
 
-  const { checkAfterCalm, ...memory } = createMemoryJudge(truth, { count, report });
+  const { checkAfterCalm, ...memory } = createMemoryJudge(truth, { count, report }, exemptAuthors);
   const checkMemory = async (): Promise<void> => {
     // A lost or duplicated message is a fault too, and one can end a postcard's journey.
     network.setQuality({ loss: 0, duplicates: 0 });
@@ -287,9 +287,9 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
     ...memory,
     checkBeliefs() {
       // Read each nara's state only once, because the loop below visits every pair.
-      const all = new Map(naras().map((nara) => [nara.name, actualStateOf(nara)]));
+      const all = new Map(naras().map((nara) => [nara.name, actualStateOf(nara, truth)]));
       for (const nara of honestAndUp()) {
-        const observer = all.get(nara.name) ?? actualStateOf(nara);
+        const observer = all.get(nara.name) ?? actualStateOf(nara, truth);
         const beliefsByName = beliefsOf(nara);
         checkLedgerBound(nara);
         for (const { name, life } of nara.instance().neighbours()) {
@@ -353,27 +353,19 @@ export function createJudge({ naras, truth, network, clock, crypto, pass }: Judg
   };
 }
 
-/**
- * A newspaper's signature does not cover the name. After a replay, an observer may therefore have
- * pinned a name provisionally to another nara's key, and cannot verify the real nara's heartbeats.
- */
-const hasWrongKey = (observer: SimulatedNara, { name, publicKey }: SimulatedNara): boolean =>
-  (observer.instance().runtime.keyring.keyOf(name) ?? publicKey) !== publicKey;
-
 const shareOf = ({ pairs, agreed }: { readonly pairs: number; readonly agreed: number }): number =>
   pairs === 0 ? 1 : agreed / pairs;
 
 /** The true state of a nara at the moment of a check. */
-interface ActualState {
-  readonly nara: SimulatedNara;
+interface ActualState extends Pick<History, "isDoubtful"> {
   readonly name: string;
   readonly isUp: boolean;
   readonly presentSinceMs: number | undefined;
   readonly starts: number;
 }
 
-const actualStateOf = (nara: SimulatedNara): ActualState => ({
-  nara,
+const actualStateOf = (nara: SimulatedNara, truth: Truth): ActualState => ({
+  isDoubtful: truth.historyOf(nara.name).isDoubtful,
   name: nara.name,
   isUp: nara.state() === "up",
   presentSinceMs: nara.presentSinceMs(),

@@ -13,21 +13,17 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { secondsOf } from "../../src/nara/base/nanoseconds.ts";
+import type { Result } from "../../src/nara/base/result.ts";
 import { isReconnect } from "../../src/nara/events/presence.ts";
 import { isHeartbeat, type SocialPayload } from "../../src/nara/events/social.ts";
-import {
-  isSigned,
-  oldestFirst,
-  type SyncEvent,
-  type SyncEventOf,
-} from "../../src/nara/events/sync-event.ts";
+import { isSigned, type SyncEvent, type SyncEventOf } from "../../src/nara/events/sync-event.ts";
 import type { Personality } from "../../src/nara/identity/appearance.ts";
 import type { Ledger } from "../../src/nara/ledger/ledger.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createClout } from "../../src/nara/projections/clout.ts";
+import type { EmitError } from "../../src/nara/runtime/behaviour.ts";
 import type { TeaseDelivery } from "../../src/nara/services/gossip/direct.ts";
 import { stashService } from "../../src/nara/services/stash/stash.ts";
-import { storesSocial } from "../../src/nara/trust/personality-filter.ts";
 import type { SimulatedNara } from "../../src/simulation/simulated-nara.ts";
 import { hasMesh } from "./convergence.ts";
 import type { Rule, RuleLog } from "./rules.ts";
@@ -39,6 +35,12 @@ export interface MemoryJudge {
   /** Returns whether an instance holds a social event, or has lost it only for lack of capacity. */
   hasReceived(instance: Nara, id: string): boolean;
   checkOwnTease(author: Nara, tease: TeaseDelivery): void;
+  /** Checks that a nara has stored a service event, which replaces its earlier ones with that `key`. */
+  checkOwnServiceEvent(
+    author: Nara,
+    key: string,
+    emitted: Result<{ readonly id: string }, EmitError>,
+  ): void;
   /** Checks the bounds on heartbeats, greetings, pings, reports and chatter, which hold at all times. */
   checkBookkeeping(nara: SimulatedNara): void;
   /** Checks the running naras at the end of a calm that began at `calmNs`, in Unix nanoseconds. */
@@ -70,9 +72,20 @@ const serviceShare = 1 / 4;
 const pageWindowEvents = 500;
 const wantedConfidants = 3;
 
-export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): MemoryJudge {
+export function createMemoryJudge(
+  truth: Truth,
+  { count, report }: RuleLog,
+  exemptAuthors: ReadonlySet<string>,
+): MemoryJudge {
   const losses = new WeakMap<Ledger, CapacityLosses>();
   const ledgersByName = new Map<string, Ledger>();
+  /** The service events that naras have emitted, oldest first. */
+  const serviceEvents: { readonly id: string; readonly series: string; readonly author: Nara }[] =
+    [];
+  const residentsOf = (nara: SimulatedNara, naras: readonly SimulatedNara[]) =>
+    naras.filter(({ name }) =>
+      truth.historyOf(nara.name).bootstrapPeers.some((peer) => peer.name === name),
+    );
   const hasReceived: MemoryJudge["hasReceived"] = ({ runtime: { ledger } }, id) =>
     ledger.has(id) || losses.get(ledger)?.ids.has(id) === true;
 
@@ -81,12 +94,12 @@ export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): Mem
     for (const nara of naras)
       for (const event of ledgerOf(nara).ofKind("social")) {
         const rule = spreadRuleOf(event.payload);
-        if (rule && event.tsNs <= calmNs) held.set(event.id, { event, rule, holder: nara.name });
+        if (rule && event.tsNs <= calmNs && !exemptAuthors.has(event.emitter))
+          held.set(event.id, { event, rule, holder: nara.name });
       }
     for (const nara of naras) {
       const ledger = ledgerOf(nara);
-      const peers = nara.instance().runtime.mesh.bootstrapPeers();
-      const residents = naras.filter(({ name }) => peers.some((peer) => peer.name === name));
+      const residents = residentsOf(nara, naras);
       const windowNs = losses.get(ledger)?.windowNs ?? 0n;
       // In a village, events travel through the residents, so their capacity is a limit too.
       const lossesOnPath = [nara, ...residents].flatMap((hop) => losses.get(ledgerOf(hop)) ?? []);
@@ -108,27 +121,31 @@ export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): Mem
   };
 
   const checkStoredEvents = (naras: readonly SimulatedNara[]): void => {
-    const held = naras.flatMap((nara) => ledgerOf(nara).ofKind("service"));
-    const seriesOf = ({ payload }: SyncEventOf<"service">) =>
-      `${payload.author} ${payload.replaces}`;
-    const latest = new Map(oldestFirst(held).map((event) => [seriesOf(event), event]));
+    // An author that is still running must hold its event, whatever its ledger says.
+    const surviving = serviceEvents.filter(({ id, author }) =>
+      naras.some(
+        (nara) =>
+          ledgerOf(nara).has(id) ||
+          (nara.instance().runtime === author.runtime && !truth.hasForgotten(nara.name)),
+      ),
+    );
+    const latest = new Map(surviving.map(({ id, series }) => [series, id]));
     for (const nara of naras) {
-      const { ledger, serviceKinds, mesh } = nara.instance().runtime;
-      const own = ledger.ofKind("service");
-      if (serviceKinds.labels().length === 0) {
-        if (own.length > 0) report("stored-event", `${nara.name} stores events of an unknown kind`);
+      const ledger = ledgerOf(nara);
+      if (!truth.historyOf(nara.name).storesServiceEvents) {
+        if (ledger.ofKind("service").length > 0)
+          report("stored-event", `${nara.name} stores events of an unknown kind`);
         continue;
       }
-      if (new Set(own.map(seriesOf)).size < own.length)
+      const held = serviceEvents.filter(({ id }) => ledger.has(id));
+      if (new Set(held.map(({ series }) => series)).size < held.length)
         report("stored-event", `${nara.name} holds an event beside its replacement`);
-      const path = naras.filter(
-        (hop) => hop === nara || mesh.bootstrapPeers().some(({ name }) => name === hop.name),
-      );
-      for (const { id, emitter, payload } of latest.values()) {
+      const path = [nara, ...residentsOf(nara, naras)];
+      for (const [series, id] of latest) {
         if (path.some((hop) => losses.get(ledgerOf(hop))?.ids.has(id))) continue;
         count("stored-event");
         if (!ledger.has(id))
-          report("stored-event", `${nara.name} lacks ${emitter}'s ${payload.data}`);
+          report("stored-event", `${nara.name} lacks the latest event of ${series}`);
       }
     }
   };
@@ -180,7 +197,8 @@ export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): Mem
       const lost = { ids, horizonNs: 0n, windowNs: 0n };
       losses.set(ledger, lost);
       ledger.onRemove(({ event, reason }) => {
-        if (reason === "capacity" && isJudged(event)) ids.add(event.id);
+        if (reason === "capacity" && isJudged(event) && wasShortOfRoom(event, ledger))
+          ids.add(event.id);
       });
       const { add } = ledger;
       ledger.add = (event, options) => {
@@ -208,6 +226,12 @@ export function createMemoryJudge(truth: Truth, { count, report }: RuleLog): Mem
       if (!hasReceived(author, id))
         report("own-tease", `${author.name} has not stored its tease of ${target}`);
     },
+    checkOwnServiceEvent(author, key, emitted) {
+      const series = `${author.name} (${key})`;
+      if (emitted.ok) serviceEvents.push({ id: emitted.value.id, series, author });
+      else if (emitted.error.code === "not-stored" && !truth.hasForgotten(author.name))
+        report("stored-event", `${author.name} has not stored its event of ${series}`);
+    },
     checkBookkeeping,
     checkAfterCalm(running, calmNs) {
       const onMesh = running.filter(hasMesh);
@@ -226,6 +250,10 @@ const ledgerOf = (nara: SimulatedNara): Ledger => nara.instance().runtime.ledger
 const stashOf = (nara: SimulatedNara) => nara.instance().runtime.apiOf(stashService);
 const isFull = (ledger: Ledger): boolean => ledger.count() >= ledger.capacity;
 const isJudged = ({ kind }: SyncEvent): boolean => kind === "social" || kind === "service";
+
+/** Like `hasNoRoomFor`, just after an event has been evicted. */
+const wasShortOfRoom = ({ kind }: SyncEvent, ledger: Ledger): boolean =>
+  kind === "service" || ledger.count() + 1 >= ledger.capacity;
 
 const hasNoRoomFor = ({ kind }: SyncEvent, ledger: Ledger): boolean =>
   kind === "service"
@@ -253,6 +281,19 @@ const isReplacedIn = (ledger: Ledger, { payload, tsNs }: SyncEventOf<"social">):
     .targeting("social", payload.target)
     .filter((other) => other.tsNs > tsNs && isDeepStrictEqual(other.payload, payload)).length >=
     bounds.chatter;
+
+/** The personality filter of docs/reference/protocol/events-and-ledger.md §5, for interactions. */
+function storesSocial(
+  { agreeableness, sociability, chill }: Personality,
+  type: string,
+  reason: string,
+): boolean {
+  if (reason === "journey-pass" || reason === "journey-complete") return sociability >= 30;
+  if (type === "observation") return chill <= 85 || !["online", "offline"].includes(reason);
+  if (chill > 85) return reason === "comeback" || reason === "high-restarts";
+  if (reason === "random") return chill <= 70 && sociability >= 20;
+  return reason !== "trend-abandon" || agreeableness <= 80;
+}
 
 const wants = ({ identity }: SimulatedNara, { type, reason }: SocialPayload): boolean =>
   storesSocial(identity.personality, type, reason);

@@ -1,13 +1,19 @@
 /**
- * Records what really happens in a simulation: when each nara runs, and which of its hey_theres,
- * heartbeats and chaus reach which other nara on the plaza. It shares no code with src/nara/life. All times are
- * virtual milliseconds.
+ * Records what really happens in a simulation: how each nara is set up, when it runs, and which of its
+ * hey_theres, heartbeats and chaus reach which other nara on the plaza. It never asks a nara, so that
+ * a fault cannot excuse itself. All times are virtual milliseconds.
  */
 import { fromUtf8 } from "../../src/nara/codec/utf8.ts";
-import { writeIntervalMs } from "../../src/server/residents/resident-state.ts";
 import type { PlazaTraffic } from "../../src/simulation/in-memory-plaza.ts";
 import type { NaraChange, SimulatedNara } from "../../src/simulation/simulated-nara.ts";
 import type { Simulation } from "../../src/simulation/simulation.ts";
+import { createMeetings, type Meetings } from "./meetings.ts";
+
+// The documented figures are repeated here, so that a change to the product cannot move them.
+/** A server's crash loses this much of its residents' state. */
+const unsavedMs = 60_000;
+/** Without bootstrap peers, a nara trusts everybody whom it meets within this time of its first peer. */
+const initialTrustMs = 600_000;
 
 export interface Interval {
   readonly fromMs: number;
@@ -15,9 +21,9 @@ export interface Interval {
   toMs: number;
 }
 
-/** A hey_there, heartbeat or chau that an observer has received from its author. */
+/** A hey_there, heartbeat or chau that an observer has received from its author, or its last will. */
 export interface Sighting {
-  readonly kind: "hey-there" | "heartbeat" | "chau";
+  readonly kind: "hey-there" | "heartbeat" | "chau" | "last will";
   /** When it was sent. */
   readonly atMs: number;
   /** The number of the author's run, from 1. */
@@ -26,8 +32,18 @@ export interface Sighting {
   readonly isFirst: boolean;
 }
 
+/** How the simulation has set up a nara. */
+export interface Setup {
+  /** Whether it restores its beliefs when it starts, as a server's residents do. */
+  readonly isPersisted: boolean;
+  /** The naras that it trusts by configuration. */
+  readonly bootstrapPeers: readonly { readonly name: string }[];
+  /** Whether it runs a custom service with stored events. */
+  readonly storesServiceEvents: boolean;
+}
+
 /** The true history of one nara. */
-export interface History {
+export interface History extends Setup, Pick<Meetings, "isDoubtful"> {
   /** The intervals in which its process was running and not suspended. */
   readonly awake: readonly Interval[];
   /** The intervals in which it was awake and connected to the plaza. */
@@ -36,6 +52,10 @@ export interface History {
   readonly lossy: readonly Interval[];
   /** Returns what it has received from a nara and cannot have lost in a restart, oldest first. */
   sightingsOf(subject: string): readonly Sighting[];
+  /** When its relay has published its last will. */
+  readonly lastWillsMs: readonly number[];
+  /** Returns whether the documented rules make it trust a nara in its current run. */
+  mustTrust(name: string): boolean;
   /** Returns the largest error that its clock has ever had. */
   maxSkewMs(): number;
 }
@@ -47,7 +67,7 @@ export interface Truth {
   historyOf(name: string): History;
   /** Returns whether a nara's ledger has ever been so small that it may have forgotten reports. */
   hasForgotten(name: string): boolean;
-  add(nara: SimulatedNara, options: { readonly isPersisted?: boolean }): void;
+  add(nara: SimulatedNara, setup: Setup): void;
   recordChange(name: string, change: NaraChange): void;
   recordSmallLedger(name: string): void;
   /** Records that a nara, or everybody if `name` is undefined, begins to lose messages. */
@@ -59,10 +79,13 @@ export interface Truth {
 
 interface NaraRecord {
   readonly nara: SimulatedNara;
-  readonly isPersisted: boolean;
+  readonly setup: Setup;
+  readonly meetings: ReturnType<typeof createMeetings>;
+  readonly lastWillsMs: number[];
   readonly awake: Interval[];
   readonly listening: Interval[];
   readonly sightings: Map<string, Sighting[]>;
+  startedAtMs: number;
   hasSmallLedger: boolean;
   maxSkewMs: number;
 }
@@ -72,7 +95,8 @@ export function createTruth({ clock, plaza }: Pick<Simulation, "clock" | "plaza"
   const epochMs = Number(clock.nowNs() / 1_000_000n) - nowMs();
   const records = new Map<string, NaraRecord>();
   const losses: (Interval & { readonly name: string | undefined })[] = [];
-  const sightingIn = new WeakMap<PlazaTraffic, Sighting>();
+  const sightingIn = new WeakMap<PlazaTraffic, Sighting & { readonly subject: string }>();
+  const namesByKey = new Map<string, string>();
 
   const recordOf = (name: string): NaraRecord => {
     const record = records.get(name);
@@ -92,6 +116,27 @@ export function createTruth({ clock, plaza }: Pick<Simulation, "clock" | "plaza"
     sightings.splice(sightings.findLastIndex(({ atMs }) => atMs <= sighting.atMs) + 1, 0, sighting);
   };
 
+  const isBootstrapPeerOf = ({ setup }: NaraRecord, name: string): boolean =>
+    setup.bootstrapPeers.some((peer) => peer.name === name);
+
+  const mustTrust = (observer: NaraRecord, name: string): boolean => {
+    if (name === observer.nara.name || isBootstrapPeerOf(observer, name)) return true;
+    if (observer.setup.bootstrapPeers.length > 0) return false;
+    // It cannot have met its first peer before one had started.
+    const others = [...records.values()].filter((other) => other !== observer);
+    const firstPeerMs = Math.min(...others.map(({ awake }) => awake[0]?.fromMs ?? Infinity));
+    const windowEndMs = Math.max(observer.startedAtMs, firstPeerMs) + initialTrustMs;
+    return observer.meetings.metAtMs(name) < windowEndMs;
+  };
+
+  const recordLastWill = (sent: PlazaTraffic): void => {
+    const subject: string = JSON.parse(fromUtf8(sent.payload)).emitter;
+    const { sightings, lastWillsMs } = recordOf(subject);
+    const run = sightings.get(subject)?.at(-1)?.run ?? 0;
+    lastWillsMs.push(nowMs());
+    sightingIn.set(sent, { subject, kind: "last will", atMs: nowMs(), run, isFirst: false });
+  };
+
   plaza.onConnection(({ clientId, isOpen }) => {
     const record = records.get(clientId);
     if (record) setActive(record.listening, isOpen && record.nara.state() === "up");
@@ -103,6 +148,10 @@ export function createTruth({ clock, plaza }: Pick<Simulation, "clock" | "plaza"
     historyOf(name) {
       const record = recordOf(name);
       return {
+        ...record.setup,
+        isDoubtful: record.meetings.isDoubtful,
+        mustTrust: (other) => mustTrust(record, other),
+        lastWillsMs: record.lastWillsMs,
         awake: record.awake,
         listening: record.listening,
         lossy: losses.filter((loss) => (loss.name ?? name) === name),
@@ -111,10 +160,18 @@ export function createTruth({ clock, plaza }: Pick<Simulation, "clock" | "plaza"
       };
     },
     hasForgotten: (name) => recordOf(name).hasSmallLedger,
-    add(nara, { isPersisted = false }) {
+    add(nara, setup) {
+      namesByKey.set(nara.publicKey, nara.name);
       records.set(nara.name, {
         nara,
-        isPersisted,
+        setup,
+        meetings: createMeetings({
+          observer: nara.name,
+          nowMs,
+          ownerOf: (key) => namesByKey.get(key),
+        }),
+        lastWillsMs: [],
+        startedAtMs: Infinity,
         awake: [],
         listening: [],
         sightings: new Map(),
@@ -126,8 +183,15 @@ export function createTruth({ clock, plaza }: Pick<Simulation, "clock" | "plaza"
       const record = recordOf(name);
       setActive(record.awake, change === "starts" || change === "thaws");
       setActive(record.listening, change === "thaws" && plaza.clients().includes(name));
+      if (change === "starts") record.startedAtMs = nowMs();
       if (change !== "leaves" && change !== "crashes") return;
-      const savedUntilMs = record.isPersisted ? nowMs() - writeIntervalMs : -Infinity;
+      // A run cannot lose what an earlier one has saved.
+      const lostFromMs = Math.max(
+        record.startedAtMs,
+        nowMs() - (change === "leaves" ? 0 : unsavedMs),
+      );
+      const savedUntilMs = record.setup.isPersisted ? lostFromMs : -Infinity;
+      record.meetings.restart(savedUntilMs);
       for (const [subject, sightings] of record.sightings)
         record.sightings.set(
           subject,
@@ -145,24 +209,28 @@ export function createTruth({ clock, plaza }: Pick<Simulation, "clock" | "plaza"
       record.maxSkewMs = Math.max(record.maxSkewMs, Math.abs(skewMs));
     },
     recordPublished(sent) {
+      if (sent.from === "server" && kindOf(sent) === "chau") return recordLastWill(sent);
       const author = records.get(sent.from);
       const kind = author && kindOf(sent);
       if (author === undefined || kind === undefined) return;
       const run = author.nara.starts();
       const isFirst = author.sightings.get(sent.from)?.at(-1)?.run !== run;
       const sighting = { kind, atMs: nowMs(), run, isFirst };
-      sightingIn.set(sent, sighting);
+      sightingIn.set(sent, { ...sighting, subject: sent.from });
       if (kind !== "chau") addSighting(author, sent.from, sighting);
     },
     recordDelivered(to, sent) {
       const [observer, sighting] = [records.get(to), sightingIn.get(sent)];
-      if (observer?.nara.state() !== "up" || sighting === undefined || to === sent.from) return;
+      if (observer?.nara.state() !== "up" || to === (sighting?.subject ?? sent.from)) return;
       // A nara that is shutting down still receives messages, but will not remember them.
       if (observer.awake.at(-1)?.toMs !== Infinity) return;
+      observer.meetings.recordDelivered(sent, sighting?.kind);
+      if (sighting === undefined) return;
       // A heartbeat does not carry the key that is needed to verify it.
-      const { keyring } = observer.nara.instance().runtime;
-      const hasKey = keyring.keyOf(sent.from) === recordOf(sent.from).nara.publicKey;
-      if (hasKey || sighting.kind !== "heartbeat") addSighting(observer, sent.from, sighting);
+      const { subject, kind } = sighting;
+      const hasKey =
+        observer.meetings.metAtMs(subject) <= nowMs() || isBootstrapPeerOf(observer, subject);
+      if (hasKey || kind !== "heartbeat") addSighting(observer, subject, sighting);
     },
   };
 }

@@ -171,6 +171,7 @@ export function createWorld(settings: WorldSettings): World {
       : `100.64.${byName.size >> 8}.${byName.size & 255}`;
     const meshIp = hasMeshAddress ? address : undefined;
     const memory = memoryProfile(options.memory ?? (hasMeshAddress ? "medium" : "short"));
+    const services = settings.servicesOf?.(name) ?? [];
     const nara = createSimulatedNara(simulation, {
       name,
       ...(options.identity && { identity: options.identity }),
@@ -183,7 +184,7 @@ export function createWorld(settings: WorldSettings): World {
       create(ports, identity) {
         const instance = create({
           identity,
-          services: settings.servicesOf?.(name) ?? [],
+          services,
           memory: { ...memory, maxEvents: settings.maxEvents ?? memory.maxEvents },
           checkpointSchedule: options.checkpointSchedule ?? "daily",
           // Every nara serves the endpoints of a resident, because any may be a bootstrap peer.
@@ -204,7 +205,12 @@ export function createWorld(settings: WorldSettings): World {
     if (options.isPrivate && meshIp !== undefined)
       simulation.mesh.list({ name, meshIp, publicKey: nara.publicKey });
     byName.set(name, nara);
-    truth.add(nara, options);
+    const storesServiceEvents = services.length > 0;
+    truth.add(nara, {
+      isPersisted: options.isPersisted === true,
+      bootstrapPeers,
+      storesServiceEvents,
+    });
     return nara;
   };
 

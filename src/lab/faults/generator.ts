@@ -127,6 +127,7 @@ export function anySchedule(network: NetworkKind): fc.Arbitrary<Schedule> {
         residents,
         isSocial: true,
         hasPoll: true,
+        hasImpostor: network !== "go" && seed % 3 === 0,
         naras: [...goNaras, ...ours],
         faults,
       };

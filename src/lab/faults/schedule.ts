@@ -54,6 +54,8 @@ const scheduleSchema = v.strictObject({
   isSocial: v.optional(v.boolean()),
   /** Whether some naras run a custom service with stored events. The lab ignores it. */
   hasPoll: v.optional(v.boolean()),
+  /** Whether a stranger signs events in names that are not its own. The lab ignores it. */
+  hasImpostor: v.optional(v.boolean()),
   naras: v.array(
     v.strictObject({
       name,

@@ -5,6 +5,7 @@ import {
   isLivenessEvidence,
   type LifeSummary,
   livenessTtlMs,
+  maxSkewMs,
 } from "./evidence.ts";
 import { isAbsent, type Uncertainty } from "./fold.ts";
 import { type LifeStore, type LivesDeps, settleMs } from "./life-store.ts";
@@ -57,10 +58,20 @@ export function createSummaryAdopter(deps: LivesDeps, store: LifeStore): Summary
       const liveness = entry.evidence
         .filter(isLivenessEvidence)
         .filter(({ kind }) => kind !== "contact" || !isAbsent(summary));
+      // A nara sends its last requests just after its chau. A summary that ends with one of them has
+      // missed the chau, which therefore still applies.
+      const last = liveness.findLast(({ kind }) => kind !== "contact");
+      const hasMissedChau =
+        last?.kind === "chau" &&
+        summary.online !== "OFFLINE" &&
+        summary.lastRestartMs < last.atMs &&
+        atMs >= last.atMs &&
+        atMs - last.atMs <= maxSkewMs;
       entry.reports = [];
       entry.evidence = [
         ...liveness.filter((item) => item.atMs <= atMs),
         { kind: "bootstrapPeers", atMs, summary },
+        ...(hasMissedChau ? [{ ...last, atMs }] : []),
         ...liveness.filter((item) => item.atMs > atMs),
       ];
       refold(name, entry);

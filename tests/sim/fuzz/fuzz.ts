@@ -16,6 +16,8 @@ import { describeCounts, type RuleCounts } from "../rules.ts";
 import { labLinkOf } from "./lab-link.ts";
 import { runSchedule, type ScheduleResult } from "./run-schedule.ts";
 
+export { runSchedule };
+
 const progressIntervalMs = 10_000;
 /** Shrinking returns the smallest schedule that it has found by then. */
 const maxShrinkMs = 120_000;

@@ -7,6 +7,7 @@ import type { Nara } from "../../../src/nara/nara.ts";
 import { type Service, service } from "../../../src/nara/runtime/service.ts";
 import { storedEvent } from "../../../src/nara/runtime/stored-event.ts";
 import { createSeededRandom } from "../../../src/simulation/seeded-random.ts";
+import type { Judge } from "../judge.ts";
 
 const vote = storedEvent("poll:vote", struct({ poll: text, choice: text }), {
   replaces: ({ poll }) => poll,
@@ -25,7 +26,8 @@ export const pollServicesIn =
       : [];
 
 /** Fails harmlessly if the nara does not run the poll, or has no mesh. */
-export function castVote({ runtime }: Nara, random: Random): void {
+export function castVote(nara: Nara, random: Random, judge: Judge): void {
   const poll = `poll ${Math.floor(random.fraction() * pollCount)}`;
-  runtime.emit(vote, { poll, choice: random.fraction() < 0.5 ? "yes" : "no" });
+  const choice = random.fraction() < 0.5 ? "yes" : "no";
+  judge.checkOwnServiceEvent(nara, poll, nara.runtime.emit(vote, { poll, choice }));
 }

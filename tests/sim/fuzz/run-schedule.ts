@@ -15,6 +15,7 @@ import { errorMessage } from "../../../src/nara/base/result.ts";
 import type { Finding } from "../judge.ts";
 import type { RuleCounts } from "../rules.ts";
 import { createAmongGo } from "./among-go.ts";
+import { scheduleImpostor } from "./impostor.ts";
 import { castVote } from "./poll.ts";
 import { socialise } from "./socialise.ts";
 import { createPeers, type Member, type Process, type Testbed } from "./testbed.ts";
@@ -47,12 +48,13 @@ export async function runSchedule(
   process.on("unhandledRejection", onThrow);
   try {
     scheduleFaults(schedule, testbed);
+    if (schedule.hasImpostor) scheduleImpostor(testbed, lastChangeS(schedule));
     for (let atS = 0; atS <= lastChangeS(schedule); atS += 60) {
       testbed.act?.();
       if (schedule.isSocial) socialise(world, random);
       for (const nara of schedule.hasPoll ? world.naras : [])
         if (nara.state() === "up" && votes.fraction() < votesPerMinute)
-          castVote(nara.instance(), votes);
+          castVote(nara.instance(), votes, world.judge);
       await world.pass({ seconds: Math.min(60, lastChangeS(schedule) - atS) });
     }
     await testbed.check();

@@ -88,7 +88,11 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
       create(deps) {
         const transport = relay.connect({ name, publicKey: nara.publicKey }, deps.ports.mesh);
         const setLastWill = (will: string | undefined) => void registeredWills.set(name, will);
-        const mesh = { ...transport, ...(role === "page" && { setLastWill }) };
+        const findOwners = async (names: readonly string[]) =>
+          transport.unreachableReason() === undefined
+            ? ours.filter((owner) => names.includes(owner.name)).map(toHint)
+            : undefined;
+        const mesh = { ...transport, findOwners, ...(role === "page" && { setLastWill }) };
         return create({ ...deps, ports: { ...deps.ports, mesh } });
       },
     });
@@ -190,3 +194,5 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
     },
   };
 }
+
+const toHint = ({ name, publicKey, meshIp = "" }: SimulatedNara) => ({ name, publicKey, meshIp });

@@ -27,6 +27,8 @@ export interface Testbed {
   readonly world: World;
   readonly members: ReadonlyMap<string, Member>;
   readonly server?: Process;
+  /** A name that the server has reserved for a nara that never comes. */
+  readonly reservedName?: string;
   /** Makes the plaza unreachable for one nara, or else for all, until it is cancelled. */
   blockPlaza(name: string | undefined): Cancel;
   /** Does what the users do in a minute. */

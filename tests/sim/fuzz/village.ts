@@ -115,6 +115,7 @@ export function createVillage(schedule: Schedule): Testbed {
   return {
     world,
     server,
+    ...(schedule.hasImpostor && { reservedName: server.addPage("anna").name }),
     members: new Map(users.map(({ page }) => [page.name, memberOf(page, world)])),
     blockPlaza: (name) =>
       name === undefined
