@@ -37,7 +37,7 @@ function openPage(
   };
   const timers = createTimers(clock, console);
   const service = visitsService(values).setup(
-    { me: { id }, clock, keyring: { keyOf() {}, onKeyPinned() {} }, ...timers } as never,
+    { me: { id }, clock, ...timers } as never,
     { feed: { add }, history: { catchUp }, ownClout: { follow() {} } } as never,
   );
   service.record({ view: () => view, watch });

@@ -11,7 +11,7 @@ import { msOf, nsOfMs } from "../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { ok } from "../../nara/base/result.ts";
 import type { NaraCore } from "../../nara/nara.ts";
-import { builtInService } from "../../nara/runtime/service.ts";
+import { service } from "../../nara/runtime/service.ts";
 import { command } from "../../nara/runtime/service-api.ts";
 import { historyService } from "../../nara/services/history/history.ts";
 import { activityFeedService } from "../activity/feed.ts";
@@ -61,13 +61,11 @@ const lastVisit = v.object({
   neighbours: v.array(neighbour),
   /** The latest interactions of the user's nara, oldest first. */
   news: v.array(v.pipe(v.unknown(), v.transform(upgradeNewsItem), activity)),
-  /** The keys under which the authors of the news were known, as pairs of name and key. */
-  keys: v.optional(v.array(v.tuple([text, text])), []),
 });
-export type LastVisit = Omit<v.InferOutput<typeof lastVisit>, "news" | "keys">;
+export type LastVisit = Omit<v.InferOutput<typeof lastVisit>, "news">;
 
 export const visitsService = (values: KeyValueStore) =>
-  builtInService({
+  service({
     name: "visits",
     needs: { feed: activityFeedService, history: historyService, ownClout: ownCloutService },
     setup(nara, { feed, history, ownClout }) {
@@ -77,7 +75,6 @@ export const visitsService = (values: KeyValueStore) =>
       const startedAtMs = nowMs();
       let cancelSave: Cancel | undefined;
       let stopWatching: Cancel | undefined;
-      let storedKeys: ReadonlyMap<string, string> = new Map();
 
       // Storage errors are ignored. Their only effect is that every visit looks like the first.
       const read = async <Value>(key: string, schema: v.GenericSchema<unknown, Value>) => {
@@ -88,15 +85,8 @@ export const visitsService = (values: KeyValueStore) =>
 
       const last = read(visitKey, lastVisit).then((visit): LastVisit | null => {
         if (visit?.naraId !== naraId) return null;
-        const { news, keys, ...summary } = visit;
-        storedKeys = new Map(keys);
-        // The last visit may have ended before an impostor was found out.
-        const hasNewKey = (name: string): boolean => {
-          const [before, now] = [storedKeys.get(name), nara.keyring.keyOf(name)];
-          return before !== undefined && now !== undefined && before !== now;
-        };
-        news.filter(({ actor }) => !hasNewKey(actor)).forEach(feed.add);
-        nara.keyring.onKeyPinned(({ name }) => hasNewKey(name) && feed.removeFrom(name));
+        const { news, ...summary } = visit;
+        news.forEach(feed.add);
         return summary;
       });
 
@@ -115,22 +105,11 @@ export const visitsService = (values: KeyValueStore) =>
         let savedNews = "";
         const save = (): void => {
           const view = source.view();
-          const news = newsIn(view.activities);
-          savedNews = JSON.stringify(news);
-          const keys = news.flatMap(({ actor }) => {
-            const key = nara.keyring.keyOf(actor) ?? storedKeys.get(actor);
-            return key === undefined ? [] : [[actor, key]];
-          });
+          savedNews = JSON.stringify(newsIn(view.activities));
           // Do not overwrite the stored visit while offline, because an offline nara knows less
           // than the stored summary.
           if (isConnected(view) && view.neighbours.length > 0)
-            write(visitKey, {
-              naraId,
-              endedAtMs: nowMs(),
-              neighbours: summarise(view),
-              news,
-              keys,
-            });
+            write(visitKey, { naraId, endedAtMs: nowMs(), ...summarise(view) });
           cancelSave = nara.after(saveIntervalMs, save);
         };
         nara.after(firstSaveMs, save);
@@ -164,7 +143,7 @@ export const visitsService = (values: KeyValueStore) =>
 const newsIn = (activities: NaraView["activities"]) =>
   activities.filter((item) => item.isMine && !item.mail && v.is(activity, item)).slice(-maxNews);
 
-function summarise({ neighbours }: NaraView) {
+function summarise({ neighbours, activities }: NaraView) {
   // Skip offline naras without a known appearance, because the user's nara has never met them.
   const met = neighbours.filter(({ online, aura }) => online === "ONLINE" || aura.primary !== "");
   const known = met.map(({ name, id, aura, personality, online }) => ({
@@ -174,5 +153,10 @@ function summarise({ neighbours }: NaraView) {
     personality,
     isOnline: online === "ONLINE",
   }));
-  return known.sort((a, b) => Number(b.isOnline) - Number(a.isOnline)).slice(0, maxNeighbours);
+  return {
+    neighbours: known
+      .sort((a, b) => Number(b.isOnline) - Number(a.isOnline))
+      .slice(0, maxNeighbours),
+    news: newsIn(activities),
+  };
 }

@@ -160,7 +160,7 @@ export interface Ledger {
    */
   removeNaras(names: readonly string[], isSpared?: EventPredicate): number;
   /** Removes the replaceable events that are later than `tsNs`, which would keep newer ones out. */
-  removeBookkeepingAfter(tsNs: bigint): void;
+  removeReplaceableAfter(tsNs: bigint): void;
   /**
    * Call this when a key is pinned for a name, so that the new key does not inherit the events of
    * a previous key. Removes:
@@ -465,7 +465,7 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
       const slots = slotsNaming(store, names).filter((slot) => !isSpared(store.eventAt(slot)));
       return removeAndNotify(slots, "removed");
     },
-    removeBookkeepingAfter(tsNs) {
+    removeReplaceableAfter(tsNs) {
       const isReplaceable = (slot: number) => retentionOf(store.eventAt(slot)).class !== "regular";
       removeAndNotify([...store.since(tsNs)].filter(isReplaceable), "removed");
     },

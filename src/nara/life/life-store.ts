@@ -28,7 +28,7 @@ import {
   type Uncertainty,
 } from "./fold.ts";
 import { firstHeartbeatWithinMs } from "./go-naras.ts";
-import { isWithin, type OfflineTracker } from "./offline-tracker.ts";
+import { isWithin, type OfflineTracker, type Setback } from "./offline-tracker.ts";
 
 export interface LivesDeps {
   /** The name of this nara. */
@@ -36,7 +36,7 @@ export interface LivesDeps {
   readonly clock: Pick<Clock, "nowNs">;
   readonly ledger: Pick<
     Ledger,
-    "about" | "isTrusted" | "onAdd" | "removeBookkeepingAfter" | "targeting" | "trustOf"
+    "about" | "isTrusted" | "onAdd" | "removeReplaceableAfter" | "targeting" | "trustOf"
   >;
   readonly offlineTracker: OfflineTracker;
   readonly tierOf: TierOf;
@@ -79,7 +79,7 @@ export interface TrackedLife {
     | { readonly folded: FoldedLife; readonly offlineIntervals: FoldContext["offlineIntervals"] }
     | undefined;
   /** When this nara first met the other, in Unix milliseconds. */
-  readonly metAtMs: number;
+  metAtMs: number;
   /** The start time according to howdys, or 0 if unknown. */
   howdyStartMs: number;
   /** The start time according to all sources but the summary, or 0 if unknown. */
@@ -111,6 +111,8 @@ export interface LifeStore {
   refold(name: string, entry: TrackedLife): void;
   /** Folds the evidence and the reports from before `beforeMs` into the summary. */
   compact(name: string, entry: TrackedLife, beforeMs: number): void;
+  /** Corrects the times of an entry that a fast clock has dated. Its reports must be read again. */
+  moveBack(name: string, entry: TrackedLife, setback: Setback): void;
   /** Settles the start time, and keeps the evidence short. Does nothing in the first ten minutes. */
   compactIfDue(name: string, entry: TrackedLife): void;
 }
@@ -220,6 +222,32 @@ export function createLifeStore(deps: LivesDeps, capacity: number): LifeStore {
     if (entry.summary !== summary || entry.evidence.length < evidence.length) refold(name, entry);
   };
 
+  const moveBack = (name: string, entry: TrackedLife, { byMs, sinceMs }: Setback): void => {
+    const move = (atMs: number): number => (atMs >= sinceMs || atMs > nowMs() ? atMs - byMs : atMs);
+    const moveSummary = (summary: LifeSummary): LifeSummary => ({
+      ...summary,
+      // The new clock may be the wrong one, so it must not change a start time from an earlier run.
+      startMs: summary.startMs >= sinceMs ? summary.startMs - byMs : summary.startMs,
+      lastRestartMs: move(summary.lastRestartMs),
+      lastSeenMs: move(summary.lastSeenMs),
+    });
+    entry.summary = moveSummary(entry.summary);
+    entry.evidence = entry.evidence
+      .map(
+        (item): Evidence => ({
+          ...item,
+          atMs: move(item.atMs),
+          ...(item.kind === "bootstrapPeers" && { summary: moveSummary(item.summary) }),
+        }),
+      )
+      .filter(({ atMs }) => atMs >= entry.summary.lastSeenMs)
+      .sort((a, b) => a.atMs - b.atMs);
+    entry.metAtMs = move(entry.metAtMs);
+    entry.goNaraSinceMs &&= move(entry.goNaraSinceMs);
+    Object.assign(entry, { reports: [], pastStretches: [], reportedStartMs: 0, howdyStartMs: 0 });
+    refold(name, entry);
+  };
+
   const wasOfflineAt = (atMs: number): boolean =>
     offlineTracker.intervals().some((interval) => isWithin(interval, atMs));
 
@@ -235,6 +263,7 @@ export function createLifeStore(deps: LivesDeps, capacity: number): LifeStore {
     refold,
     compact,
     compactIfDue,
+    moveBack,
   };
 }
 

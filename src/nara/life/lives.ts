@@ -20,7 +20,7 @@
  */
 
 import { maxFutureNs } from "../base/limits.ts";
-import { msOf, nsOfMs } from "../base/nanoseconds.ts";
+import { msOf } from "../base/nanoseconds.ts";
 import { embedsKey, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 import {
@@ -30,7 +30,6 @@ import {
   joinStretches,
   type LifeSummary,
   livenessTtlMs,
-  maxSkewMs,
   type Stretch,
   unknownLife,
   witnessedStretches,
@@ -131,7 +130,6 @@ export function createLives(deps: LivesDeps): Lives {
   const store = createLifeStore(deps, maxLives);
   const { tracked, changed, dirty, entryOf, contextFor, foldNow, refold } = store;
   const { witnessOwnRun, ...recorder } = createEvidenceRecorder(deps, store);
-  const adopter = createSummaryAdopter(deps, store);
   const reportReader = createReportReader(deps, store);
 
   const inputOf = (name: string): LifeInput => {
@@ -146,47 +144,25 @@ export function createLives(deps: LivesDeps): Lives {
     if (isAboutLife && tracked.get(name) !== undefined) dirty.add(name);
   });
 
-  const forget = (name: string): void => {
-    if (tracked.get(name) === undefined) return;
-    tracked.delete(name);
-    changed.add(name);
-  };
-
-  /**
-   * If the clock has been set back, lives are dated in the future, and would ignore new evidence. This
-   * nara then learns them again, as after a start. Nobody knows better than a bootstrap peer, so it
-   * keeps its totals, and moves their times back.
-   */
-  const followClock = (): void => {
-    const setbackMs = deps.offlineTracker.takeSetbackMs();
-    if (setbackMs === 0) return;
-    const nowMs = store.nowMs();
-    const moveBack = (atMs: number): number => (atMs > nowMs ? atMs - setbackMs : atMs);
-    const isBootstrapPeer = deps.tierOf(deps.me) === "bootstrap";
-    for (const [name, { folded, metAtMs, goNaraSinceMs }] of [...tracked.entries()]) {
-      forget(name);
-      if (!isBootstrapPeer && name !== deps.me) continue;
-      // A start time from before the meeting was not dated by this clock.
-      const isOwnDate = folded.startMs >= metAtMs - maxSkewMs;
-      adopter.restore(name, {
-        ...folded,
-        startMs: isOwnDate ? moveBack(folded.startMs) : folded.startMs,
-        lastRestartMs: moveBack(folded.lastRestartMs),
-        lastSeenMs: moveBack(folded.lastSeenMs),
-      });
-      if (goNaraSinceMs === undefined) entryOf(name).goNaraSinceMs = undefined;
+  /** After a fast clock has been corrected, its times would outrank all new evidence. */
+  const applyClockSetback = (): void => {
+    const setback = deps.offlineTracker.takeSetback();
+    if (setback === undefined) return;
+    for (const [name, entry] of [...tracked.entries()]) {
+      store.moveBack(name, entry, setback);
+      dirty.add(name);
     }
-    ledger.removeBookkeepingAfter(nsOfMs(nowMs) + maxFutureNs);
+    ledger.removeReplaceableAfter(clock.nowNs() + maxFutureNs);
   };
 
   return {
-    ...adopter,
+    ...createSummaryAdopter(deps, store),
     recordEvent(event) {
-      followClock();
+      applyClockSetback();
       recorder.recordEvent(event);
     },
     recordContact(name, atMs) {
-      followClock();
+      applyClockSetback();
       recorder.recordContact(name, atMs);
     },
     inputOf,
@@ -226,9 +202,13 @@ export function createLives(deps: LivesDeps): Lives {
       entry.howdyStartMs = startMs;
       dirty.add(name);
     },
-    forget,
+    forget(name) {
+      if (tracked.get(name) === undefined) return;
+      tracked.delete(name);
+      changed.add(name);
+    },
     update() {
-      followClock();
+      applyClockSetback();
       const atMs = store.nowMs();
       witnessOwnRun();
       for (const [name, entry] of tracked.entries()) {

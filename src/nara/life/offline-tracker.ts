@@ -45,6 +45,13 @@ export function longestConnectedMs(
   return Math.max(longestMs, toMs - sinceMs);
 }
 
+/** A correction of a fast clock. */
+export interface Setback {
+  readonly byMs: number;
+  /** From this time on, by the old clock, all times are too late. */
+  readonly sinceMs: number;
+}
+
 /** The intervals in which this nara could not receive messages. */
 export interface OfflineTracker {
   /**
@@ -72,11 +79,8 @@ export interface OfflineTracker {
    * time.
    */
   recordLoss(): void;
-  /**
-   * Returns by how much the clock has been set back since the last call, or 0. The earlier intervals
-   * were dated by the old clock, so all time until then counts as one offline interval.
-   */
-  takeSetbackMs(): number;
+  /** Returns the clock's setback since the last call, if any. The intervals have been moved already. */
+  takeSetback(): Setback | undefined;
 }
 
 /**
@@ -102,8 +106,8 @@ const overloadWindowMs = livenessTtlMs;
  */
 const lossCoalesceMs = 5_000;
 
-/** A clock that is set back by less than this soon catches up, and naras tolerate the difference. */
-const minSetbackMs = 60_000;
+/** Naras tolerate a smaller step of the clock. */
+const minStepMs = 60_000;
 
 const beforeStart: OfflineInterval = { fromMs: undefined, toMs: undefined };
 
@@ -121,12 +125,28 @@ export function createOfflineTracker(
   let intervals: readonly OfflineInterval[] = [last];
   let overloads: readonly OfflineInterval[] = [];
   let lostAtMs: number | undefined;
-  let setbackMs = 0;
   let checkedAtMs = msOf(clock.nowNs());
+  let startedAtMs = checkedAtMs;
+  /** The latest jump forward. It was a sleep, unless a setback undoes it. */
+  let jump: Setback | undefined;
+  let setback: Setback | undefined;
   let checkedAtMonotonicMs = clock.monotonicMs();
 
   const allIntervals = (): readonly OfflineInterval[] =>
     [...earlier, last, ...overloads].sort((a, b) => (a.fromMs ?? 0) - (b.fromMs ?? 0));
+
+  const recordSetback = (byMs: number, nowMs: number): void => {
+    const sinceMs = jump && Math.abs(jump.byMs - byMs) < minStepMs ? jump.sinceMs : startedAtMs;
+    const moveBack = (atMs?: number) => (atMs === undefined || atMs < sinceMs ? atMs : atMs - byMs);
+    earlier = [...earlier, { ...last, toMs: last.toMs ?? checkedAtMs }].map(({ fromMs, toMs }) => ({
+      fromMs: moveBack(fromMs),
+      toMs: moveBack(toMs),
+    }));
+    // Peers have rejected what the wrong clock dated, so this nara resumes as after an outage.
+    last = { fromMs: nowMs - minStepMs, toMs: undefined };
+    startedAtMs = moveBack(startedAtMs) ?? startedAtMs;
+    [overloads, jump, setback] = [[], undefined, { byMs, sinceMs }];
+  };
 
   const sample = (): void => {
     const [nowMs, monotonicMs] = [msOf(clock.nowNs()), clock.monotonicMs()];
@@ -135,12 +155,9 @@ export function createOfflineTracker(
     const elapsedMs = Math.max(nowMs - checkedAtMs, monotonicMs - checkedAtMonotonicMs);
     const isReceiving = canReceive();
     const before = last;
-    const lagMs = Math.round(monotonicMs - checkedAtMonotonicMs - (nowMs - checkedAtMs));
-    if (lagMs > minSetbackMs) {
-      setbackMs += lagMs;
-      [earlier, overloads] = [[{ fromMs: undefined, toMs: nowMs - lagMs }], []];
-      last = { fromMs: nowMs - lagMs, toMs: undefined };
-    }
+    const stepMs = Math.round(nowMs - checkedAtMs - (monotonicMs - checkedAtMonotonicMs));
+    if (stepMs > minStepMs) jump = { byMs: stepMs, sinceMs: checkedAtMs + 1 };
+    if (stepMs < -minStepMs) recordSetback(-stepMs, nowMs);
     if (last.toMs !== undefined && (elapsedMs > suspendThresholdMs || !isReceiving)) {
       const extendsLast = !isReceiving && earlier.length > 0 && nowMs - last.toMs < lossDetectionMs;
       if (!extendsLast) earlier = withInterval(earlier, last);
@@ -169,11 +186,11 @@ export function createOfflineTracker(
       sample();
       return earlier.length > 0 && (last.toMs === undefined || last.toMs > checkedAtMs - ms);
     },
-    takeSetbackMs() {
+    takeSetback() {
       sample();
-      const takenMs = setbackMs;
-      setbackMs = 0;
-      return takenMs;
+      const taken = setback;
+      setback = undefined;
+      return taken;
     },
     recordLoss() {
       const nowMs = msOf(clock.nowNs());

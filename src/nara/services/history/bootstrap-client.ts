@@ -127,9 +127,7 @@ export function createBootstrapClient(nara: ServiceContext) {
     if (first === undefined) return;
     const query = queryForUnlisted();
     const nowMs = msOf(nara.clock.nowNs());
-    // After the clock has been set back, this nara has forgotten the lives (life/lives.ts).
-    if (syncedAtMs !== undefined && syncedAtMs > nowMs) syncedAtMs = undefined;
-    const since = `since=${(syncedAtMs ?? nowMs) - syncOverlapMs}`;
+    const since = `since=${Math.min(syncedAtMs ?? nowMs, nowMs) - syncOverlapMs}`;
     const recentQuery = query === undefined ? since : `${query}&${since}`;
     const response = await request(first, syncedAtMs === undefined ? query : recentQuery);
     if (response.length > 0) syncedAtMs = nowMs;
