@@ -19,12 +19,12 @@ const impostor = createScriptedNara("anna", crypto, "impostor");
 async function createScene(name: string) {
   const { clock, broker, join } = createAppNetwork({ crypto, meshLatencyMs: 10 });
   const visits = visitsService(createMemoryValues());
-  let answer = (): void => {};
-  const answered = new Promise<void>((resolve) => {
-    answer = resolve;
+  let respond = (): void => {};
+  const response = new Promise<void>((resolve) => {
+    respond = resolve;
   });
   const findOwners = (names: readonly string[]) =>
-    answered.then(() => (names.includes("anna") ? [anna] : []));
+    response.then(() => (names.includes("anna") ? [anna] : []));
   const open = () => {
     const page = join(name, {
       meshIp: "100.64.0.1",
@@ -51,14 +51,14 @@ async function createScene(name: string) {
     shown: view().activities.filter(({ id }) => forgeries.some((event) => event.id === id)).length,
   });
   expect(findForgeries()).toEqual({ held: 2, shown: 2 });
-  return { clock, broker, page, open, answer, findForgeries };
+  return { clock, broker, page, open, respond, findForgeries };
 }
 
 test.each(["dora", "bob"])(
   "when the server corrects a key, %s neither holds nor shows what the impostor has signed",
   async (name) => {
-    const { clock, page, answer, findForgeries } = await createScene(name);
-    answer();
+    const { clock, page, respond, findForgeries } = await createScene(name);
+    respond();
     await clock.pass({ seconds: 5 });
     expect(page.runtime.keyring.keyOf("anna")).toBe(anna.publicKey);
     expect(findForgeries()).toEqual({ held: 0, shown: 0 });
@@ -73,13 +73,10 @@ test("the same holds if the impostor's key was evicted before the owner came", a
   expect(findForgeries()).toEqual({ held: 0, shown: 0 });
 });
 
-test("a forgery from the last visit goes once the name's owner is known", async () => {
-  const { clock, broker, page, open, findForgeries } = await createScene("dora");
+test("a forgery is not saved for the next visit while the server's check is pending", async () => {
+  const { clock, page, open, findForgeries } = await createScene("dora");
   await Promise.all([page.stop(), clock.pass({ seconds: 10 })]);
   const reopened = open();
   await clock.pass({ seconds: 10 });
-  expect(findForgeries(reopened).shown).toBe(2);
-  broker.inject("nara/plaza/hey_there", anna.heyThere(clock.nowNs()));
-  await clock.pass({ seconds: 5 });
   expect(findForgeries(reopened).shown).toBe(0);
 });

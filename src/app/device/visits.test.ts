@@ -38,7 +38,11 @@ function openPage(
   const timers = createTimers(clock, console);
   const service = visitsService(values).setup(
     { me: { id }, clock, ...timers } as never,
-    { feed: { add }, history: { catchUp }, ownClout: { follow() {} } } as never,
+    {
+      feed: { add },
+      history: { catchUp, isChecked: () => true },
+      ownClout: { follow() {} },
+    } as never,
   );
   service.record({ view: () => view, watch });
   service.start();

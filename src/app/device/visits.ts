@@ -97,6 +97,16 @@ export const visitsService = (values: KeyValueStore) =>
       };
 
       /**
+       * Returns the news to save. Mail is stored with the user's data. An author whose key the server
+       * has not confirmed yet may be an impostor, and the next visit could not tell.
+       */
+      const newsIn = (activities: NaraView["activities"]) =>
+        activities
+          .filter((item) => item.isMine && !item.mail && v.is(activity, item))
+          .filter(({ actor }) => history.isChecked(actor))
+          .slice(-maxNews);
+
+      /**
        * Starts saving the current visit: first after ten seconds, then every minute and after each
        * interaction of this nara. Saving on exit is not possible, because a closing browser
        * leaves no time for it.
@@ -105,11 +115,12 @@ export const visitsService = (values: KeyValueStore) =>
         let savedNews = "";
         const save = (): void => {
           const view = source.view();
-          savedNews = JSON.stringify(newsIn(view.activities));
+          const news = newsIn(view.activities);
+          savedNews = JSON.stringify(news);
           // Do not overwrite the stored visit while offline, because an offline nara knows less
           // than the stored summary.
           if (isConnected(view) && view.neighbours.length > 0)
-            write(visitKey, { naraId, endedAtMs: nowMs(), ...summarise(view) });
+            write(visitKey, { naraId, endedAtMs: nowMs(), neighbours: summarise(view), news });
           cancelSave = nara.after(saveIntervalMs, save);
         };
         nara.after(firstSaveMs, save);
@@ -139,11 +150,7 @@ export const visitsService = (values: KeyValueStore) =>
     },
   });
 
-/** Mail is omitted, because it is stored with the user's data. */
-const newsIn = (activities: NaraView["activities"]) =>
-  activities.filter((item) => item.isMine && !item.mail && v.is(activity, item)).slice(-maxNews);
-
-function summarise({ neighbours, activities }: NaraView) {
+function summarise({ neighbours }: NaraView) {
   // Skip offline naras without a known appearance, because the user's nara has never met them.
   const met = neighbours.filter(({ online, aura }) => online === "ONLINE" || aura.primary !== "");
   const known = met.map(({ name, id, aura, personality, online }) => ({
@@ -153,10 +160,5 @@ function summarise({ neighbours, activities }: NaraView) {
     personality,
     isOnline: online === "ONLINE",
   }));
-  return {
-    neighbours: known
-      .sort((a, b) => Number(b.isOnline) - Number(a.isOnline))
-      .slice(0, maxNeighbours),
-    news: newsIn(activities),
-  };
+  return known.sort((a, b) => Number(b.isOnline) - Number(a.isOnline)).slice(0, maxNeighbours);
 }
