@@ -131,6 +131,25 @@ test.each(["proven", "provisional"])(
   },
 );
 
+test.each([50, 300])("a late key still counts after %i names without any", async (count) => {
+  const scene = await startScene([], ["ana", "bob"]);
+  const [ana, bob] = scene.others as [Nara, Nara];
+  const plantWithoutGreeting = async (name: string) => {
+    const events = scene.eventsOf(name);
+    bob.runtime.keyring.pin(name, undefined, events.author.publicKey);
+    await scene.add(bob, events.teases);
+    return events;
+  };
+  for (let index = 0; index < count; index++) await plantWithoutGreeting(`before-${index}`);
+  const { greeting, teases } = await plantWithoutGreeting("guest");
+  await scene.clock.pass({ minutes: 5 });
+  for (let index = 0; index < count; index++) await plantWithoutGreeting(`after-${index}`);
+  await scene.clock.pass({ minutes: 5 });
+  await scene.add(ana, [greeting]);
+  await scene.clock.pass({ minutes: 5 });
+  expect(heldBy(ana, teases)).toEqual(teases);
+});
+
 test("a page of events that only one of two peers can verify does not block their feed", async () => {
   const scene = await startScene([], ["alice", "bob"]);
   const [alice, bob] = scene.others as [Nara, Nara];

@@ -38,12 +38,14 @@ export interface FeedReaderDeps extends Required<Pick<PullHooks, "onIngested">> 
   filter(): Omit<ChangesRequest, "cursor">;
 }
 
-/** The events that were dropped for want of keys. */
+/** The events that this nara could not verify. */
 interface SkippedEvents {
   /** The first page with such an event. */
   readonly cursor: FeedCursor;
-  /** The keys that this nara had for those names. */
-  readonly keys: readonly { readonly name: string; readonly key: string | undefined }[];
+  /** The key that this nara had for each name concerned, up to `maxMissingKeys`. */
+  readonly keys: Map<string, string | undefined>;
+  /** Set if there were too many names, so that any new key is worth a try: the keyring's size. */
+  keyCount?: number;
 }
 
 /** A poll ends after this time or at the end of its budget, and the next continues from there. */
@@ -66,18 +68,21 @@ export function createFeedReader(
     ledger.trustOf(id)?.proof !== "proven" ||
     (ledger.get(id)?.kind === "observation" && !ledger.isTrusted(id));
 
+  const hasNewKey = ({ keys, keyCount = keyring.size }: SkippedEvents): boolean =>
+    keyCount !== keyring.size ||
+    [...keys].some(([name, key]) => (keyring.keyOf(name) ?? key) !== key);
+
   /** Fetches events and their keys. Returns false if a request failed. */
   const fetchListed = async (ids: readonly string[]): Promise<boolean> => {
+    const keyCount = keyring.size;
     let received: readonly SyncEvent[] = [];
-    let missingKeys: readonly string[] = [];
     let usedKeys: ReadonlyMap<string, string | undefined> = new Map();
     let [hasFetchedKeys, hasInvalidSignatures] = [false, false];
     const pulled = await run(jobs.listed(ids), [peer], {
       async select(events) {
         if (!(await pinAuthors(nara, events, peer))) return [];
         received = events;
-        missingKeys = findMissingKeys(keyring, events);
-        hasFetchedKeys = await fetchKeys(run, missingKeys, peer);
+        hasFetchedKeys = await fetchKeys(run, findMissingKeys(keyring, events), peer);
         usedKeys = new Map(events.flatMap(namesIn).map((name) => [name, keyring.keyOf(name)]));
         return events;
       },
@@ -87,25 +92,23 @@ export function createFeedReader(
       },
     });
     const dropped = received.filter(({ id }) => isWanted(id));
-    const suspects = [
+    const names = new Set([
       ...findMissingKeys(keyring, dropped),
       ...(hasInvalidSignatures ? dropped.map(({ emitter }) => emitter) : []),
-    ];
-    if (suspects.length > 0) {
-      const keys = [
-        // Keys that have just been fetched count as new, so that the next poll asks for the rest.
-        ...missingKeys.map((name) => ({ name, key: undefined })),
-        ...[...new Set(suspects)].map((name) => ({ name, key: usedKeys.get(name) })),
-        ...(skipped?.keys ?? []),
-      ];
-      skipped = { cursor: skipped?.cursor ?? cursor, keys: keys.slice(0, maxMissingKeys) };
+    ]);
+    for (const name of names) {
+      skipped ??= { cursor, keys: new Map() };
+      if (skipped.keys.size >= maxMissingKeys) skipped.keyCount ??= keyCount;
+      else if (!skipped.keys.has(name)) skipped.keys.set(name, usedKeys.get(name));
     }
+    // One request fetches a limited number of keys, so the next poll may have to ask for the rest.
+    if (skipped && usedKeys.size > maxMissingKeys && names.size > 0) skipped.keyCount ??= keyCount;
     return hasFetchedKeys && respondingPeers(pulled).length > 0;
   };
 
   const readPages = async (): Promise<boolean> => {
-    if (skipped?.keys.some(({ name, key }) => (keyring.keyOf(name) ?? key) !== key))
-      [cursor, skipped] = [skipped.cursor, undefined];
+    // Read to the end first, so that returning cannot keep this nara from the latest events.
+    if (skipped && !hasMore && hasNewKey(skipped)) [cursor, skipped] = [skipped.cursor, undefined];
     const deadlineMs = clock.monotonicMs() + maxPollMs;
     let budget = isTrustedTier(nara.trust.tierOf(peer)) ? pollBudget.trusted : pollBudget.untrusted;
     while (budget > 0 && clock.monotonicMs() < deadlineMs) {
