@@ -195,7 +195,7 @@ function boundsOf(
       );
     const lastWillMs = accounts
       .flatMap(({ sightings }) => sightings)
-      .find(({ kind, atMs }) => kind === "last will" && atMs >= fromMs && atMs < toMs)?.atMs;
+      .find(({ kind, atMs }) => kind === "last-will" && atMs >= fromMs && atMs < toMs)?.atMs;
     // The residents stop together, and know that when they start again.
     if (isPersisted) return Math.min(lengthMs, tolerances.crashMs);
     if (lengthMs > tolerances.betweenHeartbeatsMs) {
@@ -230,9 +230,10 @@ function boundsOf(
   const creditedAfter = (account: Account, { atMs, run }: Sighting, next?: Sighting): Interval => {
     const isRunning = subject.state() === "up" && run === subject.starts();
     const nextMs = next?.atMs ?? (isRunning ? nowMs : Infinity);
-    if (next?.kind !== "last will" && (next?.run ?? run) === run && nextMs - atMs <= heartbeatGapMs)
+    if (next?.kind !== "last-will" && (next?.run ?? run) === run && nextMs - atMs <= heartbeatGapMs)
       return { fromMs: atMs, toMs: nextMs };
-    // Residents grant five minutes, unless a last will or a report by one that lost messages ends them.
+    // Residents grant five minutes, unless a last will cuts that short, or a report from a
+    // resident that has lost messages.
     const graceEndMs = Math.min(nextMs, atMs + tolerances.crashMs);
     const isDisturbed =
       lastWillsMs.some((willMs) => willMs > atMs && willMs <= graceEndMs + tolerances.crashMs) ||
@@ -261,7 +262,7 @@ const pairsOf = (sightings: readonly Sighting[]): (readonly [Sighting, Sighting]
     return earlier === undefined ? [] : [[earlier, later] as const];
   });
 
-const isFarewell = ({ kind }: Sighting): boolean => kind === "chau" || kind === "last will";
+const isFarewell = ({ kind }: Sighting): boolean => kind === "chau" || kind === "last-will";
 
 const intersect = (left: readonly Interval[], right: readonly Interval[]): Interval[] =>
   left.flatMap((a) =>

@@ -10,8 +10,8 @@ import type { PlazaTraffic } from "../../src/simulation/in-memory-plaza.ts";
  * verifies. A name is `doubtful` after the attacker has published a newspaper under another name.
  */
 type Meeting =
-  | { readonly key: "provisional" | "proven"; readonly atMs: number }
-  | { readonly key: "doubtful" };
+  | { readonly status: "provisional" | "proven"; readonly atMs: number }
+  | { readonly status: "doubtful" };
 
 export interface Meetings {
   /** Returns since when the observer has had a nara's key, or Infinity. */
@@ -32,41 +32,43 @@ export function createMeetings({ observer, nowMs, ownerOf }: MeetingsDeps) {
 
   const metAtMs = (name: string): number => {
     const meeting = byName.get(name);
-    return meeting === undefined || meeting.key === "doubtful" ? Infinity : meeting.atMs;
+    return meeting === undefined || meeting.status === "doubtful" ? Infinity : meeting.atMs;
   };
   const prove = (name: string): void =>
-    void byName.set(name, { key: "proven", atMs: Math.min(metAtMs(name), nowMs()) });
+    void byName.set(name, { status: "proven", atMs: Math.min(metAtMs(name), nowMs()) });
 
   const recordNewspaper = (name: string, { from, payload }: PlazaTraffic): void => {
     if (from === name) {
-      if (!byName.has(name)) byName.set(name, { key: "provisional", atMs: nowMs() });
+      if (!byName.has(name)) byName.set(name, { status: "provisional", atMs: nowMs() });
       return;
     }
     const signer = ownerOf(/"PublicKey":"([^"]+)"/.exec(fromUtf8(payload))?.[1] ?? "");
     if (signer === name) return;
-    if (byName.get(name)?.key !== "proven") byName.set(name, { key: "doubtful" });
-    if (signer !== undefined && !byName.has(signer)) byName.set(signer, { key: "doubtful" });
+    if (byName.get(name)?.status !== "proven") byName.set(name, { status: "doubtful" });
+    if (signer !== undefined && !byName.has(signer)) byName.set(signer, { status: "doubtful" });
   };
 
   return {
     metAtMs,
-    isDoubtful: (name: string): boolean => byName.get(name)?.key === "doubtful",
-    /** @param kind that of the sighting, if the message is one */
-    recordDelivered(sent: PlazaTraffic, kind: string | undefined): void {
+    isDoubtful: (name: string): boolean => byName.get(name)?.status === "doubtful",
+    recordDelivered(
+      sent: PlazaTraffic,
+      kind: "hey-there" | "heartbeat" | "chau" | "last-will" | undefined,
+    ): void {
       const { from, topic, payload } = sent;
       if (topic.startsWith("nara/newspaper/"))
         recordNewspaper(topic.slice("nara/newspaper/".length), sent);
       else if (kind === "hey-there" || kind === "chau") prove(from);
-      else if (kind === "heartbeat" && byName.get(from)?.key === "provisional") prove(from);
-      else if (topic === "nara/plaza/howdy" && byName.get(from)?.key !== "proven") {
+      else if (kind === "heartbeat" && byName.get(from)?.status === "provisional") prove(from);
+      else if (topic === "nara/plaza/howdy" && byName.get(from)?.status !== "proven") {
         const header = `{"From":"${from}","To":"${observer}"`;
         if (fromUtf8(payload).startsWith(header)) prove(from);
       }
     },
     /** Forgets all but the proven keys from before `savedUntilMs`. */
     restart(savedUntilMs: number): void {
-      for (const [name, { key }] of byName)
-        if (key !== "proven" || metAtMs(name) >= savedUntilMs) byName.delete(name);
+      for (const [name, { status }] of byName)
+        if (status !== "proven" || metAtMs(name) >= savedUntilMs) byName.delete(name);
     },
   };
 }

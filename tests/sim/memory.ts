@@ -197,7 +197,7 @@ export function createMemoryJudge(
       const lost = { ids, horizonNs: 0n, windowNs: 0n };
       losses.set(ledger, lost);
       ledger.onRemove(({ event, reason }) => {
-        if (reason === "capacity" && isJudged(event) && wasShortOfRoom(event, ledger))
+        if (reason === "capacity" && isJudged(event) && hasNoRoomFor(event, ledger, 1))
           ids.add(event.id);
       });
       const { add } = ledger;
@@ -251,14 +251,11 @@ const stashOf = (nara: SimulatedNara) => nara.instance().runtime.apiOf(stashServ
 const isFull = (ledger: Ledger): boolean => ledger.count() >= ledger.capacity;
 const isJudged = ({ kind }: SyncEvent): boolean => kind === "social" || kind === "service";
 
-/** Like `hasNoRoomFor`, just after an event has been evicted. */
-const wasShortOfRoom = ({ kind }: SyncEvent, ledger: Ledger): boolean =>
-  kind === "service" || ledger.count() + 1 >= ledger.capacity;
-
-const hasNoRoomFor = ({ kind }: SyncEvent, ledger: Ledger): boolean =>
-  kind === "service"
-    ? ledger.ofKind(kind).length >= Math.floor(ledger.capacity * serviceShare)
-    : isFull(ledger);
+/** @param evicted the number of events that have just been evicted */
+const hasNoRoomFor = ({ kind }: SyncEvent, ledger: Ledger, evicted = 0): boolean =>
+  ledger.count() + evicted >= ledger.capacity ||
+  (kind === "service" &&
+    ledger.ofKind(kind).length + evicted >= Math.floor(ledger.capacity * serviceShare));
 
 function spreadRuleOf({ type, reason }: SocialPayload): Rule | undefined {
   if (type === "tease") return "tease-spread";

@@ -23,7 +23,7 @@ export interface Interval {
 
 /** A hey_there, heartbeat or chau that an observer has received from its author, or its last will. */
 export interface Sighting {
-  readonly kind: "hey-there" | "heartbeat" | "chau" | "last will";
+  readonly kind: "hey-there" | "heartbeat" | "chau" | "last-will";
   /** When it was sent. */
   readonly atMs: number;
   /** The number of the author's run, from 1. */
@@ -134,7 +134,7 @@ export function createTruth({ clock, plaza }: Pick<Simulation, "clock" | "plaza"
     const { sightings, lastWillsMs } = recordOf(subject);
     const run = sightings.get(subject)?.at(-1)?.run ?? 0;
     lastWillsMs.push(nowMs());
-    sightingIn.set(sent, { subject, kind: "last will", atMs: nowMs(), run, isFirst: false });
+    sightingIn.set(sent, { subject, kind: "last-will", atMs: nowMs(), run, isFirst: false });
   };
 
   plaza.onConnection(({ clientId, isOpen }) => {

@@ -78,8 +78,8 @@ showNotifications(self);
 
 /**
  * Returns what to cache for a download, if anything. `fetch` has checked the hash of all files but the
- * page, to which intermediaries may add something. If they have changed how it loads its files, it may
- * depend on a loader that will not last, so the build's own text replaces it.
+ * page, to which an operator's proxy may add something, such as analytics. If the page's own tags have
+ * changed too, it may depend on a loader that will not last, so the build's text replaces it.
  */
 async function toCacheable(path: string, response: Response): Promise<Response | undefined> {
   if (!response.ok) return undefined;
