@@ -87,6 +87,9 @@ interface NaraRecord {
   readonly sightings: Map<string, Sighting[]>;
   startedAtMs: number;
   hasSmallLedger: boolean;
+  skewMs: number;
+  /** Until then, its clock shows earlier times than it has shown before. */
+  behindUntilMs: number;
   maxSkewMs: number;
 }
 
@@ -176,6 +179,8 @@ export function createTruth({ clock, plaza }: Pick<Simulation, "clock" | "plaza"
         listening: [],
         sightings: new Map(),
         hasSmallLedger: false,
+        skewMs: 0,
+        behindUntilMs: 0,
         maxSkewMs: 0,
       });
     },
@@ -206,6 +211,8 @@ export function createTruth({ clock, plaza }: Pick<Simulation, "clock" | "plaza"
     },
     recordSkew(name, skewMs) {
       const record = recordOf(name);
+      if (skewMs < record.skewMs) record.behindUntilMs = nowMs() + record.skewMs - skewMs;
+      record.skewMs = skewMs;
       record.maxSkewMs = Math.max(record.maxSkewMs, Math.abs(skewMs));
     },
     recordPublished(sent) {
@@ -213,6 +220,8 @@ export function createTruth({ clock, plaza }: Pick<Simulation, "clock" | "plaza"
       const author = records.get(sent.from);
       const kind = author && kindOf(sent);
       if (author === undefined || kind === undefined) return;
+      // A chau has no effect if it is dated before another event of its author.
+      if (kind === "chau" && nowMs() < author.behindUntilMs) return;
       const run = author.nara.starts();
       const isFirst = author.sightings.get(sent.from)?.at(-1)?.run !== run;
       const sighting = { kind, atMs: nowMs(), run, isFirst };

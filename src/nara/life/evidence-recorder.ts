@@ -39,6 +39,7 @@ export function createEvidenceRecorder(
   const { me, offlineTracker, timeoutMsFor } = deps;
   const { tracked, dirty, nowMs, wasOfflineAt, entryOf, refold, compact } = store;
   const isRecent = (atMs: number): boolean => nowMs() - atMs <= livenessTtlMs;
+  let hasSaidHeyThere = false;
 
   /**
    * Adds liveness evidence about a nara, unless it is a duplicate or the summary already
@@ -136,6 +137,10 @@ export function createEvidenceRecorder(
       // of the reported change. But it has an author only if it is signed, which no Go nara's is.
       if (kind === "observation") return recordAsOurs(name);
       if (kind === "checkpoint") return recordCheckpoint(event);
+      // This nara's run begins with its first hey_there. If it reported an earlier time, others would
+      // take that hey_there for a restart.
+      hasSaidHeyThere ||= name === me && kind === "hey-there";
+      if (name === me && !hasSaidHeyThere) return;
       const atMs = msOf(tsNs);
       if (isRecent(atMs) || (embedsKey(event) && wasMissedAsBootstrapPeer(name, atMs))) {
         const isBoundary = kind === "chau" || (kind === "hey-there" && !isReconnect(tsNs));
