@@ -234,7 +234,8 @@ function boundsOf(
       return { fromMs: atMs, toMs: nextMs };
     // Residents grant five minutes, unless a last will cuts that short, or a report from a
     // resident that has lost messages.
-    const graceEndMs = Math.min(nextMs, atMs + tolerances.crashMs);
+    const stoppedMs = awake.findLast(({ fromMs }) => fromMs <= atMs)?.toMs ?? atMs;
+    const graceEndMs = Math.min(nextMs, stoppedMs, atMs + tolerances.crashMs);
     const isDisturbed =
       lastWillsMs.some((willMs) => willMs > atMs && willMs <= graceEndMs + tolerances.crashMs) ||
       [...lossy, ...account.lossy].some(
