@@ -37,6 +37,8 @@ const heartbeatGapMs = 140_000;
 const reportedAfterMs = 600_000;
 /** A nara that can reach the plaza sends its hey_there within this time of its start. */
 const promptMs = 6000;
+/** Only this many witnesses report the same run. */
+const maxReporters = 3;
 /** An absent nara may be forgotten after a week. */
 const expiresAfterMs = 7 * 86_400_000;
 /** A checkpoint needs five votes, and its proposer needs six neighbours. */
@@ -136,6 +138,13 @@ function witnessGroups(
     return running.filter(({ name }) => bootstrapNames.includes(name)).map((peer) => [peer]);
   const remembers = (nara: SimulatedNara): boolean => !truth.hasForgotten(nara.name);
   if (!remembers(observer)) return [[observer]];
+  // A witness adds no report to those of three others, although the observer may trust none of them.
+  const firstStartMs = ({ name }: SimulatedNara) =>
+    truth.historyOf(name).awake[0]?.fromMs ?? Infinity;
+  const unmet = running.filter(
+    (peer) => hasMesh(peer) && !mustTrust(peer.name) && firstStartMs(peer) < firstStartMs(observer),
+  );
+  if (unmet.length >= maxReporters) return [[observer]];
   return [running.filter((peer) => hasMesh(peer) && remembers(peer) && mustTrust(peer.name))];
 }
 
