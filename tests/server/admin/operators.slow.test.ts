@@ -269,7 +269,10 @@ test.concurrent("on an external broker, residents welcome their own server's vis
     () => {
       process.kill(server.pid, "SIGUSR2");
       expect(doneTo(visitor.name)).toEqual(
-        expect.arrayContaining([expect.toBeOneOf([...teaseTopics]), "wave"]),
+        expect.arrayContaining([
+          expect.toBeOneOf([...teaseTopics].map((topic) => `joke ${topic}`)),
+          "wave",
+        ]),
       );
       expect(visitor.view().activities.map(({ type }) => type)).toContain("wave");
     },

@@ -146,7 +146,8 @@ test.concurrent("a website village publishes the last will of a guest who has di
 /** Announces a new browser nara to the residents, and records what the residents do. */
 async function visit(target: StartedServer) {
   const carol = await joinPlaza(target, "carol", { at: "tcp", filter: "nara/plaza/hey_there" });
-  await carol.subscribe("nara/plaza/social");
+  // Scripted gestures go to the topic that Go naras do not read.
+  for (const topic of ["social", "heartbeat"]) await carol.subscribe(`nara/plaza/${topic}`);
   for (const resident of residentsOf(target)) await carol.waitForMessage("hey-there", resident);
   const streams = await Promise.all(apiPortsOf(target).map((port) => watch({ port }, "/events")));
   carol.publish("nara/plaza/hey_there", signerNamed("carol").heyThere(nowNs()));
@@ -169,7 +170,7 @@ test.concurrent("residents welcome a newcomer except in quiet hours, and wave at
     visit(quiet),
   ]);
   await Promise.all(
-    [atLively, atPassive].map((carol) => carol.waitForMessage('"tease"', '"target":"carol"')),
+    [atLively, atPassive].map((carol) => carol.waitForMessage('"joke ', '"target":"carol"')),
   );
   // The wave is the residents' second turn after the first minute, hence the long timeout.
   await vi.waitFor(() => expect(atLively.wavesOfResidents()).not.toEqual([]), {
