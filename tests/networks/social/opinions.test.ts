@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { ownCloutService } from "../../../src/app/services/own-clout/own-clout.ts";
 import { secondsOf } from "../../../src/nara/base/nanoseconds.ts";
+import type { MeshTransport } from "../../../src/nara/base/ports.ts";
 import { social } from "../../../src/nara/events/social.ts";
 import { newSyncEvent } from "../../../src/nara/events/sync-event.ts";
 import { residentEndpoints } from "../../../src/nara/mesh/endpoints/resident-endpoints.ts";
@@ -10,6 +11,19 @@ import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { createSimulatedCrypto } from "../../../src/simulation/simulated-crypto.ts";
 import { createAppNetwork } from "../../support/app-network.ts";
 
+/** Wraps a mesh, so that each request for `path` goes to the path that `choose` returns. */
+const redirect =
+  (path: string, choose: (path: string) => string) =>
+  (mesh: MeshTransport): MeshTransport => ({
+    ...mesh,
+    send: (address, request, ...rest) =>
+      mesh.send(
+        address,
+        request.target === path ? { ...request, target: choose(path) } : request,
+        ...rest,
+      ),
+  });
+
 async function openVillage() {
   const { clock, join } = createAppNetwork({ meshLatencyMs: 5, crypto: createSimulatedCrypto() });
   const lumi = join("lumi", { meshIp: "100.64.0.1", extraEndpoints: residentEndpoints });
@@ -17,13 +31,9 @@ async function openVillage() {
   const page = join("page", {
     meshIp: "100.64.0.2",
     bootstrapPeers: [lumi.runtime.me],
-    wrapMesh: (mesh) => ({
-      ...mesh,
-      send(address, request, ...rest) {
-        if (request.target !== "/clout") return mesh.send(address, request, ...rest);
-        link.requests += 1;
-        return mesh.send(address, { ...request, target: link.path }, ...rest);
-      },
+    wrapMesh: redirect("/clout", () => {
+      link.requests += 1;
+      return link.path;
     }),
   });
   await clock.pass({ minutes: 1 });
@@ -93,14 +103,9 @@ async function openOldVillage() {
   const page = join("page", {
     meshIp: "100.64.0.2",
     bootstrapPeers: [lumi.runtime.me],
-    wrapMesh: (mesh) => ({
-      ...mesh,
-      send(address, request, ...rest) {
-        const isBroken =
-          request.target === "/events/changes" && ++link.requests > link.allowedPages;
-        return mesh.send(address, isBroken ? { ...request, target: "/broken" } : request, ...rest);
-      },
-    }),
+    wrapMesh: redirect("/events/changes", (path) =>
+      ++link.requests > link.allowedPages ? "/broken" : path,
+    ),
   });
   await clock.pass({ minutes: 1 });
   const readLadder = async () =>
