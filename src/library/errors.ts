@@ -20,7 +20,7 @@ export type NaraError = (BuiltInError | { readonly code: "not-offered" }) & {
 };
 
 /**
- * Why `nara.waitForHistory` has failed: no neighbour has responded in time, the network has no mesh,
+ * Why `nara.waitForHistory` has failed: the history has not arrived in time, the network has no mesh,
  * or the nara has stopped.
  *
  * @category Nara
@@ -29,6 +29,38 @@ export interface HistoryError {
   readonly code: "timed-out" | "not-offered" | "stopped";
   readonly message: string;
 }
+
+/**
+ * Why `nara.waitForDelivery` has failed.
+ *
+ * | code | meaning |
+ * |---|---|
+ * | `not-stored` | The residents have refused the event, usually because the server lacks the plugin or this version of the kind |
+ * | `not-delivered` | There is no confirmation. The nara keeps trying while it runs and holds the event |
+ *
+ * @category Nara
+ */
+export interface DeliveryError {
+  readonly code: "not-stored" | "not-delivered";
+  readonly message: string;
+}
+
+export const deliveryErrors = {
+  "unknown-kind": {
+    code: "not-stored",
+    message:
+      "The server does not store this kind of event. It needs the service as a plugin, in this version.",
+  },
+  refused: {
+    code: "not-stored",
+    message: "The server has refused the event. Its memory may be full.",
+  },
+  forgotten: {
+    code: "not-delivered",
+    message: "The event was replaced or forgotten before its delivery.",
+  },
+  pending: { code: "not-delivered", message: "The event's delivery has not been confirmed yet." },
+} as const satisfies Record<string, DeliveryError>;
 
 /** The failure of a command that can never succeed on the nara's network. */
 export const notOffered = (feature: string) =>

@@ -44,6 +44,7 @@ import {
   type ServiceEventKind,
 } from "../nara/runtime/stored-event.ts";
 import { historyService } from "../nara/services/history/history.ts";
+import type { Delivery } from "../nara/services/history/service-events.ts";
 import type { ProtocolService } from "../nara/services/service-list.ts";
 import { listServices } from "../nara/services/service-list.ts";
 import { addressOf } from "../shared/addresses.ts";
@@ -52,6 +53,8 @@ import type { NaraCommands } from "./commands.ts";
 import { ConnectionError, type ConnectionFailure } from "./connection-error.ts";
 import {
   type BuiltInError,
+  type DeliveryError,
+  deliveryErrors,
   type HistoryError,
   notOffered,
   withCustomMessage,
@@ -128,8 +131,9 @@ export interface NaraControls<View = LibraryView> extends EventReader {
   /** Calls `stop`, for `await using`. */
   [Symbol.asyncDispose](): Promise<void>;
   /**
-   * Resolves when neighbours have supplied their history, which takes up to about ten seconds after `start`. Until
-   * then, `events` and projections know only a part of the past.
+   * Resolves when a resident has supplied the whole history, which takes about as long as the
+   * transfer. Without residents, or for a kind that they do not store, the neighbours supply it, after
+   * about ten seconds. Until then, `events` and projections know only a part of the past.
    *
    * @throws `TypeError` if an option is invalid
    */
@@ -145,13 +149,13 @@ export interface NaraControls<View = LibraryView> extends EventReader {
     payload: NoInfer<Payload>,
   ): Result<ServiceEvent<Payload>, EmitError>;
   /**
-   * Resolves when another nara has stored an event that `emit` has just returned. Fails if none has
-   * confirmed that within half a minute, or before the event was replaced or the nara stopped. Peers
-   * may still fetch the event later, while this nara runs.
+   * Resolves when an event that `emit` has just returned is stored where the next reader finds it: by a
+   * resident, or on a network without residents, by any peer. Waits for half a minute at most.
+   *
+   * The event then survives this nara, and an orderly restart of a server that persists its residents.
+   * A crash of the server can lose the last minute's events, unless a running nara still holds them.
    */
-  waitForDelivery(
-    event: ServiceEvent,
-  ): Promise<Result<void, { readonly code: "not-delivered"; readonly message: string }>>;
+  waitForDelivery(event: ServiceEvent): Promise<Result<void, DeliveryError>>;
   /** Returns the clout that this nara gives the nara `name`, and the events behind it. */
   explainClout(name: string): CloutExplanation;
   /** Adds a listener. Add it before `start`, so that it misses no event. */
@@ -399,9 +403,9 @@ export function createLibraryNara<Custom extends Service>(
       validateHistoryOptions(options);
       if (serverUrl === undefined) return notOffered("the history");
       const { timeoutMs = defaultTimeoutMs } = options;
-      const message = `No neighbour has supplied its history within ${timeoutMs} ms.`;
+      const message = `The history is still incomplete after ${timeoutMs} ms.`;
       let result: Result<void, HistoryError> = err({ code: "timed-out", message });
-      const loaded = history.loaded.then(() => (result = ok(undefined)));
+      const loaded = history.waitUntilLoaded().then(() => (result = ok(undefined)));
       await waitAtMost(ports.clock, timeoutMs, Promise.race([loaded, closed]));
       return result.ok || stopping === undefined
         ? result
@@ -414,9 +418,10 @@ export function createLibraryNara<Custom extends Service>(
     },
     async waitForDelivery({ id }) {
       if (typeof id !== "string") throw new TypeError("Expected the event that emit has returned.");
-      return (await Promise.race([history.deliveryOf(id), closed]))
-        ? ok(undefined)
-        : err({ code: "not-delivered", message: "No other nara has stored the event yet." });
+      let delivery: Delivery | undefined;
+      const ended = history.deliveryOf(id).then((result) => (delivery = result));
+      await waitAtMost(ports.clock, defaultTimeoutMs, Promise.race([ended, closed]));
+      return delivery?.ok ? delivery : err(deliveryErrors[delivery?.error ?? "pending"]);
     },
     events: runtime.events,
     follow: runtime.follow,

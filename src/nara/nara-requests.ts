@@ -61,6 +61,8 @@ export function createNaraRequests(
     isOnline: life.online === "ONLINE",
   });
 
+  let restorations = 0;
+
   const meshRouter = createMeshRouter({
     ...ports,
     workBudget,
@@ -72,8 +74,10 @@ export function createNaraRequests(
     clout: projections.clout,
     extraEndpoints,
     ingestion,
+    serviceKinds: runtime.serviceKinds,
     meshIp: mesh.announcedAddress,
     hasSaidChau: presence.hasLeft,
+    isRestoring: () => restorations > 0,
     coordinates: coordinates.place,
     neighbour(name) {
       const neighbour = presence.neighbour(name);
@@ -111,6 +115,12 @@ export function createNaraRequests(
       const caller = request.headers.get(nameHeader) ?? request.headers.get("x-nara-from");
       if (caller !== undefined) presence.noteCaller(caller);
       return (webApi?.handle ?? meshRouter)(request);
+    },
+    whileRestoring<Value>(restoration: Promise<Value>): Promise<Value> {
+      restorations += 1;
+      return restoration.finally(() => {
+        restorations -= 1;
+      });
     },
     /** Returns the web API, or undefined while it is disabled. */
     webApi: () => webApi,

@@ -210,5 +210,6 @@ function assembleNara(options: NaraDeps, timers: Timers, log: Logger): NaraCore<
       exportableEvents(runtime.ledger).map((event) => withKnownId(event, runtime.keyring.idOf)),
     restoreEvents: (events) =>
       runtime.ingestion.ingest(events, { path: "import", from: identity.name }),
+    whileRestoring: requests.whileRestoring,
   };
 }

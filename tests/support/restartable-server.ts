@@ -97,6 +97,7 @@ export function createServer(options: ServerOptions = {}) {
       joining = names.length,
       staggerMs = 400,
       services = noServices,
+      restoresAfter = undefined as Promise<void> | undefined,
     } = {}) {
       const keys = keysOf(souls);
       const log = ({ text }: { readonly text: string }) => void logged.push(text);
@@ -121,7 +122,13 @@ export function createServer(options: ServerOptions = {}) {
           },
           true,
         );
-        await advanceWhile(residentState.restore(resident).then(resident.start), staggerMs);
+        const restoreEvents: Nara["restoreEvents"] = async (events) => {
+          await restoresAfter;
+          return resident.restoreEvents(events);
+        };
+        const restored = residentState.restore({ ...resident, restoreEvents });
+        // A resident starts after two seconds, even if its restoration has not ended.
+        await advanceWhile(restored.then(resident.start), restoresAfter ? 2000 : staggerMs);
         residents.push(resident);
       }
       return residents as [Nara, ...Nara[]];

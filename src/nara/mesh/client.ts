@@ -168,7 +168,7 @@ export interface MeshClient {
   exchangeZine(name: string, mine: readonly PrintedEvent[]): PeerResult<Zine>;
   /**
    * Sends one event. The value is false if the peer has not stored it, for example because it is
-   * a duplicate.
+   * a duplicate. For a service's event, the value says whether the peer holds it now.
    */
   sendEvent(name: string, event: SyncEvent): PeerResult<boolean>;
   /**

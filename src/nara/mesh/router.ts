@@ -197,6 +197,8 @@ export function createMeshRouter(deps: EndpointDeps): MeshHandler {
     if (endpoint === undefined || target.segments.some((part) => part.includes("/"))) {
       return notFound();
     }
+    if (endpoint.servesHistory && deps.isRestoring?.())
+      return textResponse(503, "Still restoring the ledger");
     if (endpoint.isAuthenticated) return handleAuthenticated(endpoint, request, target);
     if (isTooLarge(endpoint, request.body)) return bodyTooLarge();
     if (readsList(endpoint)) await request.waitForReadPermit?.();

@@ -229,7 +229,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
       },
       supportOf: (name, { kind }) => findSupport(state, name, kind),
       onContact: contacts.add,
-      customEmits: createListeners<void>(log),
+      heyThereNeeded: createListeners<void>(log),
       ingestion: {
         ...ingestion,
         ingest(events, source) {

@@ -316,7 +316,7 @@ export interface ServiceContext extends PublicContext, SharedNetworkState {
    */
   onContact(listener: (name: string) => void): void;
   /** Notified just before a custom service emits a message to the network. */
-  readonly customEmits: Listeners<void>;
+  readonly heyThereNeeded: Listeners<void>;
   /**
    * Calls `listener` with each stored event of any kind, including this nara's own events. Teases
    * from or to this nara, and the return of its postcards, are always passed to `listener`, even if
@@ -561,7 +561,7 @@ function customMessaging(nara: ServiceContext): Messaging {
     ((behaviour: Declaration, ...rest: unknown[]) => {
       check(method, behaviour, rest[0]);
       if (method === "emit" && behaviour.type === "message" && !isLocal(behaviour))
-        nara.customEmits.notify();
+        nara.heyThereNeeded.notify();
       return Reflect.apply(nara[method], nara, [behaviour, ...rest]);
     }) as Messaging[Method];
   return {

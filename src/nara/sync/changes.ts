@@ -66,6 +66,8 @@ export const changesResponse = struct({
   ids: list(text, maxChanges),
   cursor: feedCursor,
   has_more: bool,
+  /** Whether the request lists a kind of service event that the responder does not store. */
+  lacks_kinds: omitEmpty(bool),
 });
 export type ChangesResponse = ValueOf<typeof changesResponse>;
 
@@ -87,7 +89,7 @@ export const isInteraction = ({ kind, payload }: SyncEvent): boolean =>
 export function listChanges(
   request: ChangesRequest,
   { ledger, epoch, hasExpired }: ChangesSource,
-): ChangesResponse {
+): Omit<ChangesResponse, "lacks_kinds"> {
   const kinds = new Set(request.kinds);
   const labels = new Set(request.service_kinds);
   const expiries = new Map<string, boolean>();

@@ -25,6 +25,11 @@ export interface EventArchive {
   dumpEvents(): readonly SyncEvent[];
   /** Verifies previously exported events, and adds them to the ledger. Never rejects. */
   restoreEvents(events: readonly SyncEvent[]): Promise<IngestionResult>;
+  /**
+   * Responds to requests for history with 503 until `restoration` has settled, so that no peer
+   * mistakes a part of the ledger for all of it.
+   */
+  whileRestoring<Value>(restoration: Promise<Value>): Promise<Value>;
 }
 
 export interface RestoreStats extends DumpStats {

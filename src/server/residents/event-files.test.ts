@@ -37,6 +37,7 @@ function resident(...events: readonly SyncEvent[]): EventArchive {
   const known = [...events];
   return {
     dumpEvents: () => known,
+    whileRestoring: (restoration) => restoration,
     restoreEvents: async (more) => {
       known.push(...more);
       return { added: more.length, dropped: new Map() };
@@ -79,6 +80,7 @@ test("a resident imports the events of a file, and invalid lines are logged", as
 test("a warning reports that checkpoints of unknown naras were rejected", async () => {
   const eventFiles = eventFilesWith({ importEvents: fileWith(textOf([tease(0)])) });
   await eventFiles.restore("alice", {
+    ...resident(),
     restoreEvents: async () => ({ added: 0, dropped: new Map([["unknown_subject", 1]]) }),
   });
   expect(logLines[1]).toMatch(/^warn alice: some checkpoints in .* need their old souls/);

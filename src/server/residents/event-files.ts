@@ -55,11 +55,13 @@ export function createEventFiles({ options, log, residentCount }: EventFilesDeps
     /** Imports the file into one resident, and logs the result. Never rejects. */
     async restore(
       name: string,
-      { restoreEvents }: Pick<EventArchive, "restoreEvents">,
+      { restoreEvents, whileRestoring }: Omit<EventArchive, "dumpEvents">,
     ): Promise<void> {
       if (source === undefined) return;
       try {
-        const stats = await restoreDump(() => createReadStream(source, "utf8"), restoreEvents);
+        const stats = await whileRestoring(
+          restoreDump(() => createReadStream(source, "utf8"), restoreEvents),
+        );
         logFor("info", name, summary(stats));
         for (const text of warningsAbout(source, stats)) logFor("warn", name, text);
         notRestored -= 1;

@@ -7,7 +7,7 @@
  * Invariants:
  * - Each village has one stored state, which holds each event once and one summary per nara.
  * - The summaries are never older than the events, so a restored event is not counted twice.
- * - Stored data is never overwritten before it has been restored. A failed read is retried.
+ * - A stored event stays stored until all residents have been restored. A failed read is retried.
  * - Nothing is restored with a time in the future, and a short run with a slow clock neither loses
  *   nor backdates stored data (future-state.ts).
  * - A run without a plugin does not lose that plugin's events.
@@ -32,6 +32,7 @@ import {
 } from "../../nara/events/sync-event.ts";
 import { type LifeSummary, livenessTtlMs } from "../../nara/life/evidence.ts";
 import type { Nara } from "../../nara/nara.ts";
+import type { EventArchive } from "../../nara/sync/dump.ts";
 import {
   type Acquaintance,
   acquaintanceType,
@@ -53,7 +54,7 @@ import {
   withStoredTimes,
 } from "./future-state.ts";
 
-type SavedResident = Pick<Nara, "name" | "runtime" | "dumpEvents" | "restoreEvents">;
+type SavedResident = Pick<Nara, "name" | "runtime"> & EventArchive;
 
 export interface ResidentStateDeps {
   /**
@@ -75,7 +76,8 @@ export interface ResidentStateDeps {
 export interface ResidentState {
   /**
    * Restores a resident. Await it before the resident starts: all keys and lives are restored by
-   * then. A large set of events continues to load in the background.
+   * then. A large set of events continues to load in the background, and the resident serves no
+   * history until it has all of them.
    */
   restore(resident: SavedResident): Promise<void>;
   /**
@@ -255,17 +257,18 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     (await retryOnStoreError(clock, read, signal)) ?? [];
 
   const summaries = readWithRetries(readSummaries);
-  /** Set to undefined when all residents are restored, to free the memory. */
-  let events: Promise<readonly SyncEvent[]> | undefined = summaries.then(() =>
-    readWithRetries(readEvents),
-  );
-  let notRestored = keys.length;
+  /**
+   * The stored events that the ledgers may lack: all of them until every resident is restored, and
+   * then the service events of the kinds that no resident declares. Undefined until they are read.
+   */
+  let unrestored: readonly SyncEvent[] | undefined;
+  const eventsRead = summaries.then(async () => {
+    unrestored = await readWithRetries(readEvents);
+  });
+  const restored: SavedResident[] = [];
   const writeMutex = pLimit(1);
 
-  /** The stored service events of the kinds that no resident declares. */
-  let undeclared: readonly SyncEvent[] = [];
-
-  const setAsideUndeclared = (all: readonly SyncEvent[], { runtime }: SavedResident): void => {
+  const findUndeclared = (all: readonly SyncEvent[], { runtime }: SavedResident) => {
     const declared = runtime.serviceKinds.labels();
     const found = all
       .filter((event) => event.kind === "service")
@@ -276,16 +279,16 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
         "warn",
         `no plugin declares ${labels}, so these events (${found.length}) stay stored, but are not served`,
       );
-    undeclared = found;
+    return found;
   };
 
   const restoreEvents = async (resident: SavedResident): Promise<void> => {
-    const all = (await events) ?? [];
+    await eventsRead;
+    const all = unrestored ?? [];
     await restoreInBatches(resident, all);
-    notRestored -= 1;
-    if (notRestored > 0) return;
-    events = undefined;
-    setAsideUndeclared(all, resident);
+    restored.push(resident);
+    if (restored.length < keys.length) return;
+    unrestored = findUndeclared(all, resident);
     log("info", `restored ${(await summaries).length} summaries and ${all.length} events`);
   };
 
@@ -294,18 +297,19 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
    * this omits events that they would share with no peer, such as unsigned events and
    * observations by untrusted naras.
    */
-  const sharedEvents = async (residents: readonly SavedResident[]): Promise<SyncEvent[]> => {
+  const sharedEvents = async (
+    residents: readonly SavedResident[],
+    stored: readonly SyncEvent[],
+  ) => {
     const byId = new Map<string, SyncEvent>();
-    for (const { dumpEvents, runtime } of residents) {
+    // A resident that was restored during a shutdown has not started, but holds stored events.
+    for (const { dumpEvents, runtime } of new Set([...residents, ...restored])) {
       for (const event of dumpEvents())
         if (!byId.has(event.id) && (event.kind === "service" || runtime.ledger.mayShare(event)))
           byId.set(event.id, event);
       await clock.yieldToEventLoop();
     }
-    undeclared = undeclared.filter(
-      (event) => !deps.erasures?.has(event.emitter, carriedKeyOf(event)),
-    );
-    for (const event of [...future.events, ...undeclared])
+    for (const event of [...future.events, ...stored])
       if (!byId.has(event.id)) byId.set(event.id, event);
     const futureIds = new Set(future.summaries.map(({ id }) => id));
     const isKnown = (id: string): boolean =>
@@ -331,10 +335,13 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
 
   const write = async (residents: readonly SavedResident[]): Promise<void> => {
     if (residents.length === 0) return;
-    const isComplete = notRestored === 0 && residents.length === keys.length;
+    const isComplete = restored.length === keys.length && residents.length === keys.length;
     if (future.summaries.length + future.events.length > 0)
       await reviewFuture(residents, isComplete);
-    const shared = isComplete ? await sharedEvents(residents) : undefined;
+    unrestored &&= unrestored.filter(
+      (event) => !deps.erasures?.has(event.emitter, carriedKeyOf(event)),
+    );
+    const shared = unrestored && (await sharedEvents(residents, unrestored));
     const isWritten =
       (await summaryList.write(await mergedSummaries(residents))) &&
       (shared === undefined || (await eventList.write(shared)));
@@ -349,7 +356,7 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
           lives.restore(entry.name, entry.life, entry.stoppedByMs);
       await new Promise<void>((resolve) => {
         const cancel = clock.after(maxRestoreWaitMs, resolve);
-        void restoreEvents(resident).then(cancel).then(resolve);
+        void resident.whileRestoring(restoreEvents(resident)).then(cancel).then(resolve);
       });
     },
     write(residents: readonly SavedResident[]): Promise<void> {

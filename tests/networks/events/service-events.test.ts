@@ -136,6 +136,116 @@ test("a page gets all entries, however many more they are than its window", asyn
   expect(await server.visit("gina")).toHaveLength(authors.length + 2);
 });
 
+const historyOf = ({ runtime }: Nara) => runtime.apiOf(historyService);
+
+/** Signs, and returns a function that reads the outcome of the delivery so far. */
+async function signAndWatch(page: Nara, message: string, pageId = "/") {
+  const { id } = await unwrap(page.runtime.emit(entry, { page: pageId, message }));
+  let outcome = "pending";
+  void historyOf(page)
+    .deliveryOf(id)
+    .then((result) => (outcome = result.ok ? "delivered" : result.error));
+  return () => outcome;
+}
+
+test("another page's copy is no confirmation, and the author persists until a resident has one", async () => {
+  const server = await startGuestbook();
+  const [gina, hugo] = [server.openPage("gina", services), server.openPage("hugo", services)];
+  await server.clock.pass({ minutes: 1 });
+  const addresses = server.residents().map(({ runtime }) => runtime.mesh.address() ?? "");
+  addresses.forEach(server.network.mesh.unplug);
+  const outcome = await signAndWatch(gina, "Hi");
+  await server.clock.pass({ minutes: 2 });
+  expect(outcome()).toBe("pending");
+  addresses.forEach(server.network.mesh.plugIn);
+  await server.clock.pass({ seconds: 5 });
+  expect(outcome()).toBe("delivered");
+  await Promise.all([gina, hugo].map(server.crashPage));
+  expect(await server.visit("ivan")).toContain("Hi");
+});
+
+test("a burst is confirmed, although several pages have frozen", async () => {
+  const server = await startGuestbook();
+  const others = ["a", "b", "c", "d"].map((name) => server.openPage(`page-${name}`, services));
+  const gina = server.openPage("gina", services);
+  await server.clock.pass({ minutes: 1 });
+  for (const { runtime } of others)
+    server.network.mesh.join(runtime.mesh.address() ?? "").serve(() => new Promise(() => {}));
+  const outcomes = await Promise.all(
+    Array.from({ length: 30 }, (_, index) => signAndWatch(gina, "Hi", `/${index}`)),
+  );
+  await server.clock.pass({ seconds: 3 });
+  expect(new Set(outcomes.map((read) => read()))).toEqual(new Set(["delivered"]));
+  await Promise.all([gina, ...others].map(server.crashPage));
+  expect(await server.visit("ivan")).toHaveLength(32);
+});
+
+const older = storedEvent("guestbook:entry", struct({ message: text }), { version: 2 });
+test.each([
+  ["no plugin", []],
+  ["another version", [service({ name: "guestbook", events: [older], setup: () => ({}) })]],
+])("a server with %s refuses an entry at once, although a page stores it", async (_, plugins) => {
+  const server = createServer({ names: ["rita", "rosa"] });
+  await server.start({ services: plugins });
+  const [erin, fred] = [server.openPage("erin", services), server.openPage("fred", services)];
+  await server.clock.pass({ minutes: 1 });
+  const outcome = await signAndWatch(erin, "Hello");
+  await server.clock.pass({ ms: 200 });
+  expect([outcome(), messagesAt(fred)]).toEqual(["unknown-kind", ["Hello"]]);
+});
+
+test("a page has the history within a second, without waiting for howdys", async () => {
+  const server = await startGuestbook();
+  const page = server.openPage("gina", services);
+  await server.clock.pass({ ms: 100 });
+  let found: string[] | undefined;
+  void historyOf(page)
+    .waitUntilLoaded()
+    .then(() => (found = messagesAt(page)));
+  await server.clock.pass({ seconds: 1 });
+  expect(found).toEqual(["Hello", "Hola"]);
+});
+
+/** Restarts the server with residents that restore their events only once `finish` is called. */
+async function restartSlowly(server: Awaited<ReturnType<typeof startGuestbook>>) {
+  let finish = (): void => {};
+  const restoresAfter = new Promise<void>((resolve) => {
+    finish = resolve;
+  });
+  await server.stop();
+  await server.start({ services, restoresAfter });
+  return finish;
+}
+
+test("the history is not loaded while the residents are restoring theirs", async () => {
+  const server = await startGuestbook();
+  const finish = await restartSlowly(server);
+  const [page] = [server.openPage("gina", services), server.openPage("hugo", services)];
+  let found: string[] | undefined;
+  void historyOf(page)
+    .waitUntilLoaded()
+    .then(() => (found = messagesAt(page)));
+  await server.clock.pass({ seconds: 20 });
+  expect(found).toBeUndefined();
+  finish();
+  await server.clock.pass({ seconds: 20 });
+  expect(found).toEqual(["Hello", "Hola"]);
+});
+
+test("an entry that is confirmed during a restoration survives a stop before its end", async () => {
+  const server = await startGuestbook();
+  await restartSlowly(server);
+  const page = server.openPage("gina", services);
+  await server.clock.pass({ seconds: 1 });
+  const outcome = await signAndWatch(page, "Hi");
+  await server.clock.pass({ seconds: 1 });
+  expect(outcome()).toBe("delivered");
+  await server.crashPage(page);
+  await server.stop();
+  await server.start({ services });
+  expect(await server.visit("hugo")).toEqual(["Hello", "Hola", "Hi"]);
+});
+
 test("pages exchange entries that no resident stores", async () => {
   const server = createServer({ names: ["rita", "rosa"] });
   await server.start();
@@ -284,7 +394,10 @@ test("the history is not loaded while a peer has more entries than one poll can 
   );
   await Promise.all([holder.restoreEvents(entries), server.clock.pass({ minutes: 1 })]);
   const reader = server.openPage("fred", services);
-  const counted = reader.runtime.apiOf(historyService).loaded.then(() => messagesAt(reader).length);
+  const counted = reader.runtime
+    .apiOf(historyService)
+    .waitUntilLoaded()
+    .then(() => messagesAt(reader).length);
   await server.clock.pass({ minutes: 2 });
   expect(await counted).toBe(entries.length);
 });
@@ -313,7 +426,10 @@ test("the history counts as loaded once a peer responds, however late that is", 
   for (const address of ["100.64.0.1", "100.64.0.2"]) mesh.unplug(address);
   let isLoaded = false;
   const { runtime } = join("cleo", { meshIp: "100.64.0.9" });
-  void runtime.apiOf(historyService).loaded.then(() => (isLoaded = true));
+  void runtime
+    .apiOf(historyService)
+    .waitUntilLoaded()
+    .then(() => (isLoaded = true));
   await clock.pass({ minutes: 4 });
   expect(isLoaded).toBe(false);
   for (const address of ["100.64.0.1", "100.64.0.2"]) mesh.plugIn(address);

@@ -22,6 +22,7 @@ import {
   successResponse,
   textResponse,
   tooManyRequests,
+  unknownKindStatus,
 } from "../wire/http.ts";
 import { postcard, readWireMessage } from "../wire/protocol.ts";
 import { tracedRequest } from "../wire/traced-requests.ts";
@@ -121,7 +122,7 @@ const wrongSignatureReasons: ReadonlySet<DropReason> = new Set([
  * (docs/reference/protocol/events-and-ledger.md §7).
  */
 export function dmEndpoint(deps: EndpointDeps): Endpoint {
-  const { me, keyring, ingestion, tracer } = deps;
+  const { me, keyring, ledger, ingestion, tracer } = deps;
 
   return {
     path: "/dm",
@@ -164,7 +165,11 @@ export function dmEndpoint(deps: EndpointDeps): Endpoint {
       // that the sender is online.
       if (isProven && kind !== "chau" && kind !== "checkpoint")
         deps.onLivenessEvidence(sender, secondsOf(tsNs));
-      return successResponse(me.name, error === undefined);
+      if (kind !== "service") return successResponse(me.name, error === undefined);
+      // The author retries until it has a definite response, so a duplicate is a success.
+      if (error === "rate_limited") return tooManyRequests(1);
+      if (error === "no_handler") return textResponse(unknownKindStatus, "Unknown kind of event");
+      return successResponse(me.name, ledger.has(eventId));
     },
   };
 }

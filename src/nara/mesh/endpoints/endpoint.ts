@@ -64,6 +64,8 @@ interface EndpointOptions {
   readonly cost: RequestCost;
   /** True if the request is traced once its body has been read, and not by the router. */
   readonly tracesItself?: true;
+  /** True if the response describes the whole ledger, and is thus wrong during a restoration. */
+  readonly servesHistory?: true;
 }
 
 /**
@@ -136,11 +138,15 @@ export interface EndpointDeps extends Pick<Ports, "sharing" | "onRequestError"> 
   /** Additional endpoints, such as those that only residents serve. */
   readonly extraEndpoints?: readonly CreateEndpoint[] | undefined;
   readonly ingestion: Ingestion;
+  /** The kinds of events that this nara's services store. If undefined, there are none. */
+  readonly serviceKinds?: { labels(): readonly string[] };
   readonly workBudget: WorkBudget;
   /** Returns this nara's mesh address (`MeshIP`), if it has one. */
   meshIp(): string | undefined;
   /** Returns whether this nara has said chau and is shutting down. */
   hasSaidChau?(): boolean;
+  /** Returns whether stored events are still being loaded into the ledger. */
+  isRestoring?(): boolean;
   coordinates(): Coordinate | undefined;
   neighbour(name: string): MeshNeighbour | undefined;
   neighbours(): Iterable<MeshNeighbour>;

@@ -70,6 +70,7 @@ export function eventsSyncEndpoint(deps: EndpointDeps): Endpoint {
     onlyReads: true,
     maxBodyBytes: maxFrameBytes,
     cost: "measured",
+    servesHistory: true,
     handle({ method, body, sender, drop }) {
       if (method !== "POST") return methodNotAllowed();
       const request = readSyncRequest(body);
@@ -88,7 +89,8 @@ export function eventsSyncEndpoint(deps: EndpointDeps): Endpoint {
 }
 
 /** Creates `/events/changes`, which lists the ids of events in their order of arrival. */
-export function eventsChangesEndpoint({ clock, ledger, lives }: EndpointDeps): Endpoint {
+export function eventsChangesEndpoint(deps: EndpointDeps): Endpoint {
+  const { clock, ledger, lives, serviceKinds } = deps;
   const source = { ledger, epoch: clock.nowNs(), hasExpired: lives.hasExpired };
   return {
     path: "/events/changes",
@@ -96,11 +98,16 @@ export function eventsChangesEndpoint({ clock, ledger, lives }: EndpointDeps): E
     onlyReads: true,
     maxBodyBytes: maxFrameBytes,
     cost: "measured",
+    servesHistory: true,
     handle({ method, body }) {
       if (method !== "POST") return methodNotAllowed();
       const request = decodeGo(changesRequest, body);
       if (!request.ok) return textResponse(400, "Invalid JSON");
-      return goJsonResponse(changesResponse, listChanges(request.value, source));
+      const stored = serviceKinds?.labels() ?? [];
+      return goJsonResponse(changesResponse, {
+        ...listChanges(request.value, source),
+        lacks_kinds: request.value.service_kinds?.some((it) => !stored.includes(it)) ?? false,
+      });
     },
   };
 }
@@ -149,6 +156,7 @@ export function checkpointsAllEndpoint(deps: EndpointDeps): Endpoint {
     onlyReads: true,
     maxBodyBytes: 0,
     cost: "measured",
+    servesHistory: true,
     handle({ rawQuery }) {
       const requested = parseInt64(queryValue(rawQuery, "limit"), 1n, defaultLimit);
       const limit = requested > maxLimit ? maxLimit : requested;

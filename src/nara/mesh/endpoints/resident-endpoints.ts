@@ -28,6 +28,7 @@ const cloutEndpoint = ({ clock, clout }: EndpointDeps): Endpoint => ({
   onlyReads: true,
   maxBodyBytes: 0,
   cost: "measured",
+  servesHistory: true,
   handle: ({ sender }) =>
     goJsonResponse(cloutResponse, {
       naras: [...clout.scores(secondsOf(clock.nowNs()))]

@@ -179,6 +179,10 @@ export function tooManyRequests(retryAfterS: number): MeshResponse {
     headers: new Map([...response.headers, ["retry-after", `${retryAfterS}`]]),
   };
 }
+
+/** The status with which `/dm` refuses an event of a kind that no service has declared. */
+export const unknownKindStatus = 422;
+
 /**
  * Returns a 413 response. The reference accepts bodies of any size (docs/reference/differences.md,
  * HTTP between naras).

@@ -18,14 +18,18 @@ import { createFeedReader, type FeedReader, type FeedReaderDeps } from "./feed-r
 export interface AntiEntropy {
   /** Starts polling periodically. */
   start(): void;
-  /** Polls the best few peers now, and resolves with whether any of them responded. */
+  /**
+   * Polls the best few peers now. Resolves with whether the primary resident and the other residents
+   * among them have responded, or without residents, with whether any peer has.
+   */
   pollNow(): Promise<boolean>;
-  /** Reads the feeds of those peers to their ends, and resolves with whether all of that succeeded. */
-  readAll(): Promise<boolean>;
-  /** Returns whether one of those peers had more events than its last poll could fetch. */
-  isBehind(): boolean;
-  /** Resolves when the first poll has succeeded. */
-  readonly firstSuccess: Promise<void>;
+  /**
+   * Reads feeds to their ends, and resolves with whether all of that succeeded.
+   * @param peers by default, the best few peers
+   */
+  readAll(peers?: readonly string[]): Promise<boolean>;
+  /** Returns whether a peer has said that it does not store all requested kinds. */
+  lacksKinds(peer: string): boolean;
 }
 
 export interface AntiEntropyDeps extends FeedReaderDeps, Pick<PeerInterests, "findInterests"> {
@@ -74,19 +78,11 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
     return reader;
   };
 
-  let markSuccess = (): void => {};
-  const firstSuccess = new Promise<void>((resolve) => {
-    markSuccess = resolve;
-  });
-
-  const poll = async (peer: string): Promise<boolean> => {
-    const hasSucceeded = await enqueue(peer).poll();
-    if (hasSucceeded) markSuccess();
-    return hasSucceeded;
-  };
+  const poll = (peer: string): Promise<boolean> => enqueue(peer).poll();
+  const isBootstrapPeer = (name: string): boolean => trust.tierOf(name) === "bootstrap";
 
   const periodMsFor = (peerCount: number): number => {
-    const role = trust.tierOf(me.name) === "bootstrap" ? "bootstrapPeer" : "bootstrapped";
+    const role = isBootstrapPeer(me.name) ? "bootstrapPeer" : "bootstrapped";
     const { min, max } = periodsMs[trust.policy().reconstructsLives ? "equalPeer" : role];
     return clamp(Math.floor(cycleMs / peerCount), min, Math.min(max, maxPeriodMs));
   };
@@ -104,24 +100,34 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
   };
 
   return {
-    firstSuccess,
-    isBehind: () => bestPeers().some((peer) => readers.get(peer)?.isBehind()),
+    lacksKinds: (peer) => readers.get(peer)?.lacksKinds() ?? false,
     start: () => void nara.after(periodMsFor(followedPeers().length), pollNext),
     async pollNow() {
-      let hasResponse = false;
+      const primary = findPrimaryResident(nara);
+      const peers = new Set(primary === undefined ? bestPeers() : [primary, ...bestPeers()]);
+      const silent: string[] = [];
       // One at a time, because the peers offer mostly the same events.
-      for (const peer of bestPeers()) if (await poll(peer)) hasResponse = true;
-      return hasResponse;
+      for (const peer of peers) if (!(await poll(peer))) silent.push(peer);
+      return primary === undefined ? silent.length < peers.size : !silent.some(isBootstrapPeer);
     },
-    async readAll() {
-      const peers = bestPeers();
+    async readAll(peers = bestPeers()) {
       for (const peer of peers) {
+        // Any other peer gets a single poll, because its feed may be endless.
         do if (!(await poll(peer))) return false;
-        while (readers.get(peer)?.isBehind());
+        while (readers.get(peer)?.isBehind() && isBootstrapPeer(peer));
       }
-      return peers.length > 0;
+      return peers.length > 0 && !peers.some((peer) => readers.get(peer)?.isBehind());
     },
   };
+}
+
+/**
+ * Returns the first hub, which confirms new service events and supplies the history. Writers and
+ * readers thus meet at one ledger, whatever each believes about who is online. Returns undefined
+ * among equal peers, and for a resident.
+ */
+export function findPrimaryResident({ me, mesh, trust }: ServiceContext): string | undefined {
+  return trust.tierOf(me.name) === "bootstrap" ? undefined : mesh.bootstrapPeers()[0]?.name;
 }
 
 interface PeerInterests {

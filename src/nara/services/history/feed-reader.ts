@@ -29,6 +29,8 @@ export interface FeedReader {
   poll(): Promise<boolean>;
   /** Returns whether the peer had more events when the last poll ended. */
   isBehind(): boolean;
+  /** Returns whether the peer has said that it does not store all requested kinds. */
+  lacksKinds(): boolean;
 }
 
 export interface FeedReaderDeps extends Required<Pick<PullHooks, "onIngested">> {
@@ -61,6 +63,7 @@ export function createFeedReader(
   let cursor = initialCursor;
   let skipped: SkippedEvents | undefined;
   let hasMore = false;
+  let lacksKinds = false;
   let activePoll: Promise<boolean> | undefined;
 
   /** Several naras can sign the same observation, and the peer's copy may be better attested. */
@@ -72,8 +75,8 @@ export function createFeedReader(
     keyCount !== keyring.size ||
     [...keys].some(([name, key]) => (keyring.keyOf(name) ?? key) !== key);
 
-  /** Fetches events and their keys. Returns false if a request failed. */
-  const fetchListed = async (ids: readonly string[]): Promise<boolean> => {
+  /** Fetches events and their keys. Returns the number of events, or undefined if a request failed. */
+  const fetchListed = async (ids: readonly string[]): Promise<number | undefined> => {
     const keyCount = keyring.size;
     let received: readonly SyncEvent[] = [];
     let usedKeys: ReadonlyMap<string, string | undefined> = new Map();
@@ -103,7 +106,7 @@ export function createFeedReader(
     }
     // One request fetches a limited number of keys, so the next poll may have to ask for the rest.
     if (skipped && usedKeys.size > maxMissingKeys && names.size > 0) skipped.keyCount ??= keyCount;
-    return hasFetchedKeys && respondingPeers(pulled).length > 0;
+    return hasFetchedKeys && respondingPeers(pulled).length > 0 ? received.length : undefined;
   };
 
   const readPages = async (): Promise<boolean> => {
@@ -115,9 +118,11 @@ export function createFeedReader(
       const changes = await nara.mesh.client.fetchChanges(peer, { ...filter(), cursor });
       if (!changes.ok) return false;
       const ids = changes.value.ids?.filter(isWanted) ?? [];
-      if (ids.length > 0 && !(await fetchListed(ids))) return false;
-      cursor = changes.value.cursor;
-      hasMore = changes.value.has_more;
+      const fetched = ids.length > 0 ? await fetchListed(ids) : 0;
+      if (fetched === undefined) return false;
+      ({ cursor, lacks_kinds: lacksKinds } = changes.value);
+      // If a listed event has just been replaced, its successor is on the next page.
+      hasMore = changes.value.has_more || fetched < ids.length;
       if (!hasMore) break;
       budget -= ids.length > 0 ? pollBudget.costOfFetch : 1;
     }
@@ -126,6 +131,7 @@ export function createFeedReader(
 
   return {
     isBehind: () => hasMore,
+    lacksKinds: () => lacksKinds,
     poll() {
       activePoll ??= readPages().finally(() => {
         activePoll = undefined;

@@ -118,7 +118,7 @@ export const historyService = builtInService({
         fetch(jobs.interactions([], sinceNs), hooks, goNaras),
         fetch(jobs.missed(fetcher.sizes(), sinceNs), hooks, goNaras),
         recovery.isDone() && retry(antiEntropy.pollNow, { ...feedBackoff, clock: nara }),
-        recovery.isDone() && retry(serviceEvents.pollNow, { ...feedBackoff, clock: nara }),
+        recovery.isDone() && retry(serviceEvents.readAll, { ...feedBackoff, clock: nara }),
       ]);
       if (activeCatchUp === thisCatchUp) activeCatchUp = undefined;
     };
@@ -171,7 +171,10 @@ export const historyService = builtInService({
       rankPeers,
       isChecked: bootstrapClient.isChecked,
       /** Resolves when peers have supplied the initial history, apart from checkpoints. */
-      loaded: recovery.loaded,
+      waitUntilLoaded(): Promise<void> {
+        nara.heyThereNeeded.notify();
+        return recovery.loaded;
+      },
       deliveryOf: serviceEvents.deliveryOf,
       flushServiceEvents: serviceEvents.flush,
       /** Fetches the events that this nara has missed since `sinceNs` (Unix nanoseconds). */

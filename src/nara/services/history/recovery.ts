@@ -5,8 +5,8 @@ import { retry, sleep, waitAtMost } from "../../base/retry.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { countUnprovedCheckpoints } from "../../trust/checkpoint-proof.ts";
 import type { Presence } from "../presence/presence.ts";
-import type { AntiEntropy } from "./anti-entropy.ts";
-import { type Fetcher, feedBackoff } from "./fetcher.ts";
+import { type AntiEntropy, findPrimaryResident } from "./anti-entropy.ts";
+import type { Fetcher } from "./fetcher.ts";
 import type { PlazaExchange } from "./plaza-exchange.ts";
 import { fetchWholeHistory, fromOnePeer, jobs } from "./policy.ts";
 import type { PullHooks } from "./pull.ts";
@@ -34,6 +34,8 @@ interface RecoveryDeps {
 const backoffs = {
   /** Polls at startup until a neighbour is reachable. */
   search: { firstMs: 250, maxMs: 2000 },
+  /** Reads the feeds until that succeeds. At first, peers may not know this nara's key yet. */
+  feeds: { firstMs: 250, maxMs: 60_000 },
   /** Fetches checkpoints again while the ids of some voters are unknown. */
   checkpoints: { firstMs: 60_000, maxRetries: 5 },
 };
@@ -41,7 +43,7 @@ const startupMs = {
   /** The longest wait for this nara's hey_there, which cannot be sent while the plaza is down. */
   heyThere: 30_000,
   /** The time that peers need to learn this nara's key from its hey_there. */
-  keySpread: 1000,
+  keySpread: { amongPeers: 1000, toResidents: 250 },
   /** The time in which all howdys arrive, and with them the best sources of history. */
   howdys: 6000,
   /** The wait for a reachable peer, after which events are requested over the plaza. */
@@ -87,7 +89,8 @@ export function createRecovery(deps: RecoveryDeps) {
         hasQueriedPlaza = plaza.requestEvents(online.slice(0, max), [...online, me.name]) > 0;
       return false;
     };
-    await sleep(nara, startupMs.keySpread);
+    const { amongPeers, toResidents } = startupMs.keySpread;
+    await sleep(nara, findPrimaryResident(nara) === undefined ? amongPeers : toResidents);
     await retry(attempt, { ...backoffs.search, clock: nara });
   };
 
@@ -131,7 +134,11 @@ export function createRecovery(deps: RecoveryDeps) {
    * Resolves with whether a peer has supplied its window.
    */
   const recoverLatestEvents = async (): Promise<boolean> => {
-    const hasWindow = await retry(antiEntropy.pollNow, { ...feedBackoff, clock: nara });
+    const hasWindow = await retry(antiEntropy.pollNow, {
+      ...backoffs.feeds,
+      maxRetries: 7,
+      clock: nara,
+    });
     await fetch(fromOnePeer(jobs.recent()), { onIngested: countIngested, select: withKeys });
     await fetchGreetings(reachableNames());
     return hasWindow;
@@ -151,10 +158,14 @@ export function createRecovery(deps: RecoveryDeps) {
   const recover = async (): Promise<void> => {
     await searchForPeers();
     enter("fetching");
-    const serviceEventsLoaded = serviceEvents.recover(startupMs.howdys);
+    const untilRead = (read: () => Promise<boolean>) =>
+      retry(read, { ...backoffs.feeds, clock: nara });
+    const howdysArrived = sleep(nara, startupMs.howdys);
+    serviceEvents.start();
+    const serviceEventsLoaded = untilRead(() => serviceEvents.readAll(howdysArrived));
     const [isWhole, metFirst] = [needsWholeHistory(), reachableNames()];
     const hasHistory = await (isWhole ? recoverWholeHistory() : recoverLatestEvents());
-    const builtInLoaded = hasHistory ? undefined : antiEntropy.firstSuccess;
+    const builtInLoaded = hasHistory || untilRead(antiEntropy.pollNow);
     detach(Promise.all([serviceEventsLoaded, builtInLoaded]).then(markLoaded), nara.log);
     if (!isWhole) {
       await sleep(nara, startupMs.neighbours);

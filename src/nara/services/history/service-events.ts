@@ -3,39 +3,54 @@
  * zine, or in the specification's sync modes. Any other peer counts as interested until its Status lists
  * the kinds that it stores.
  *
- * - The author sends a new event directly to a few interested peers, bootstrap peers first.
+ * - The author sends a new event to the primary resident, or among equal peers to a few interested
+ *   ones, until it is confirmed. After the resident, a few other interested peers get it once.
  * - Anti-entropy reaches all others. It runs separately from that of the built-in kinds, because few
  *   peers may share a kind, and because a page needs all of these events and not only a window.
  */
+import pLimit, { type LimitFunction } from "p-limit";
 import { BoundedMap } from "../../base/bounded-map.ts";
 import { detach } from "../../base/listeners.ts";
-import { retry, sleep } from "../../base/retry.ts";
+import { err, ok, type Result } from "../../base/result.ts";
+import { retry } from "../../base/retry.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { labelOf, serviceEvent } from "../../events/service-event.ts";
 import type { SyncEventOf } from "../../events/sync-event.ts";
+import { unknownKindStatus } from "../../mesh/wire/http.ts";
 import { serviceEventsPerMinute } from "../../runtime/emitter.ts";
 import { changesRequest } from "../../sync/changes.ts";
-import { type AntiEntropyDeps, createAntiEntropy } from "./anti-entropy.ts";
+import { type AntiEntropyDeps, createAntiEntropy, findPrimaryResident } from "./anti-entropy.ts";
 
 export interface ServiceEventSync {
+  /** Starts polling periodically. */
+  start(): void;
   /**
-   * Fetches the events that peers hold, and starts polling. Resolves once that has succeeded.
+   * Fetches what is new, and resolves with whether all of it has arrived.
    *
-   * @param howdysMs the time within which the peers that share a kind introduce themselves
+   * @param peersKnown resolves when the peers that share a kind have introduced themselves. It is
+   *   awaited only if a kind is not stored by residents
    */
-  recover(howdysMs: number): Promise<void>;
-  /** Fetches what is new, and resolves with whether all of it has arrived. */
-  pollNow(): Promise<boolean>;
-  /** Resolves with whether a peer has confirmed that it stores a recent event of this nara. */
-  deliveryOf(id: string): Promise<boolean>;
-  /** Resolves when each new event has reached a peer, or the attempts have ended. */
+  readAll(peersKnown?: Promise<void>): Promise<boolean>;
+  /** Resolves when the delivery of a recent event of this nara has ended, which may be never. */
+  deliveryOf(id: string): Promise<Delivery>;
+  /** Resolves when the deliveries of all new events have ended. */
   flush(): Promise<unknown>;
 }
 
+/**
+ * | error | meaning |
+ * |---|---|
+ * | `unknown-kind` | the residents do not store this kind or version |
+ * | `refused` | they do, but have dropped this event, for example because their memory is full |
+ * | `forgotten` | this nara no longer holds the event, for example because it was replaced |
+ */
+export type Delivery = Result<void, "unknown-kind" | "refused" | "forgotten">;
+
+type OwnEvent = SyncEventOf<"service">;
+
 const maxReceivers = 16;
-/** Lasts about half a minute. A nara that has just started is not known to its peers yet. */
-const sendBackoff = { firstMs: 250, maxMs: 4000, maxRetries: 10 };
-const recoveryBackoff = { firstMs: 2000, maxMs: 60_000 };
+/** A nara that has just started is not known to its peers yet, so the first retry is quick. */
+const sendBackoff = { firstMs: 250, maxMs: 4000 };
 /** The longest time between two polls, and thus about the longest delay within a village. */
 const maxPeriodMs = 60_000;
 /** The number of this nara's latest events whose delivery is remembered. */
@@ -48,7 +63,8 @@ export function createServiceEventSync(
 ): ServiceEventSync {
   const { nara } = deps;
   const { me, ingestion, serviceKinds } = nara;
-  const deliveries = new BoundedMap<string, Promise<boolean>>(maxDeliveries);
+  const { client } = nara.mesh;
+  const deliveries = new BoundedMap<string, Promise<Delivery>>(maxDeliveries);
 
   /** Returns undefined until the nara's Status is known. */
   const findLabels = (name: string): readonly string[] | undefined =>
@@ -67,36 +83,70 @@ export function createServiceEventSync(
     filter: () => ({ ...changesRequest.zero(), service_kinds: serviceKinds.labels() }),
     maxPeriodMs,
   });
-  const pollNow = async (): Promise<boolean> =>
-    peers().length === 0 || ((await antiEntropy.pollNow()) && !antiEntropy.isBehind());
 
-  /** Resolves with true as soon as one peer has stored the event. */
-  const send = (event: SyncEventOf<"service">): Promise<boolean> =>
+  const readAll: ServiceEventSync["readAll"] = async (peersKnown) => {
+    if (serviceKinds.labels().length === 0) return true;
+    const primary = findPrimaryResident(nara);
+    if (primary !== undefined) {
+      if (!(await antiEntropy.readAll([primary]))) return false;
+      if (!antiEntropy.lacksKinds(primary)) return true;
+    }
+    // The peers that are known already supply their events in the meantime.
+    if (peersKnown !== undefined) await Promise.all([antiEntropy.pollNow(), peersKnown]);
+    return peers().length === 0 || antiEntropy.readAll();
+  };
+
+  const receiversOf = ({ payload }: OwnEvent): readonly string[] =>
+    peersFor([labelOf(payload)]).slice(0, maxReceivers);
+
+  /** Resolves as soon as one peer has stored the event, and with undefined if none has. */
+  const sendToPeers = (event: OwnEvent): Promise<Delivery | undefined> =>
     new Promise((resolve) => {
-      const receivers = peersFor([labelOf(event.payload)]).slice(0, maxReceivers);
-      const requests = receivers.map(async (name) => {
-        const sent = await nara.mesh.client.sendEvent(name, event);
-        if (sent.ok && sent.value) resolve(true);
+      const requests = receiversOf(event).map(async (name) => {
+        const sent = await client.sendEvent(name, event);
+        if (sent.ok && sent.value) resolve(ok(undefined));
       });
-      void Promise.allSettled(requests).then(() => resolve(false));
+      void Promise.allSettled(requests).then(() => resolve(undefined));
     });
 
-  /** Retries until a peer has stored the event, or a newer one has replaced it. */
-  const deliver = async (event: SyncEventOf<"service">): Promise<boolean> => {
-    let isStored = false;
+  /** Bounded, so that silent peers leave requests free for the resident. */
+  const spreading = pLimit(maxReceivers);
+
+  /** Resolves with undefined if a retry may succeed. */
+  const sendToResident = async (name: string, event: OwnEvent): Promise<Delivery | undefined> => {
+    const sent = await client.sendEvent(name, event);
+    if (!sent.ok && sent.error.status !== unknownKindStatus) return undefined;
+    for (const other of receiversOf(event))
+      if (other !== name) detach(spreading(client.sendEvent, other, event), nara.log);
+    if (!sent.ok) return err("unknown-kind");
+    return sent.value ? ok(undefined) : err("refused");
+  };
+
+  const deliver = async (event: OwnEvent): Promise<Delivery> => {
+    let delivery: Delivery | undefined;
     const attempt = async (): Promise<boolean> => {
       if (!nara.ledger.has(event.id)) return true;
-      isStored = await send(event);
-      return isStored;
+      const primary = findPrimaryResident(nara);
+      delivery = await (primary === undefined
+        ? sendToPeers(event)
+        : sendToResident(primary, event));
+      return delivery !== undefined;
     };
     await retry(attempt, { ...sendBackoff, clock: nara });
-    return isStored;
+    return delivery ?? err("forgotten");
   };
+
+  /** Each kind has a serial queue, so that a burst or an outage has one retry loop, not hundreds. */
+  const outboxes = new Map<string, LimitFunction>();
 
   nara.onEvent((event) => {
     const isNew = event.emitter === me.name && ingestion.arrivalOf(event.id) === undefined;
     if (event.kind !== "service" || !isNew) return;
-    const delivery = deliver(event);
+    nara.heyThereNeeded.notify();
+    const label = labelOf(event.payload);
+    const outbox = outboxes.get(label) ?? pLimit(1);
+    outboxes.set(label, outbox);
+    const delivery = outbox(deliver, event);
     deliveries.set(event.id, delivery);
     detach(delivery, nara.log);
   });
@@ -110,14 +160,11 @@ export function createServiceEventSync(
   });
 
   return {
-    async recover(howdysMs) {
-      if (serviceKinds.labels().length === 0) return;
-      antiEntropy.start();
-      await Promise.all([pollNow(), sleep(nara, howdysMs)]);
-      await retry(pollNow, { ...recoveryBackoff, clock: nara });
+    start() {
+      if (serviceKinds.labels().length > 0) antiEntropy.start();
     },
-    pollNow,
-    deliveryOf: async (id) => deliveries.get(id) ?? false,
+    readAll,
+    deliveryOf: async (id) => deliveries.get(id) ?? err("forgotten"),
     flush: () => Promise.all(deliveries.values()),
   };
 }

@@ -16,7 +16,7 @@ async function startNara() {
       contact = nara.contact;
       return {
         stop() {
-          nara.customEmits.notify();
+          nara.heyThereNeeded.notify();
           nara.contact("bob");
         },
       };

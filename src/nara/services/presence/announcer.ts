@@ -311,7 +311,7 @@ export function createAnnouncer(
     if (nara.mesh.announcedAddress() === undefined && mayPublishKey(name, 1)) newspapers.publish();
   });
   // Neighbours drop a message unless they have its author's key, so send a pending hey_there first.
-  nara.customEmits.add(() => dispatch({ type: "skip-jitter" }));
+  nara.heyThereNeeded.add(() => dispatch({ type: "skip-jitter" }));
   nara.plaza.onOpen(join);
   const stopWatchingMesh = nara.mesh.onChange(announceAddress);
 
