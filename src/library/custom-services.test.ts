@@ -6,12 +6,16 @@ import {
   command,
   ephemeral,
   err,
+  list,
   local,
   meshRequest,
   type Service,
   type ServiceContext,
   service,
+  shortText,
   stashRecovered,
+  storedEvent,
+  struct,
   text,
   type UserData,
   userDataService,
@@ -102,6 +106,16 @@ test("a custom service and the feed learn that the note is back", async () => {
   expect(reopened.view().activities.filter(({ type }) => type === "note-recovered")).toHaveLength(
     1,
   );
+});
+
+test("a schema in place of a codec causes one type error, and a TypeError that names the field", () => {
+  const declare = () => {
+    // @ts-expect-error: a schema is not a codec
+    const payload = struct({ name: shortText });
+    return storedEvent("a", payload, { replaces: ({ name }) => name });
+  };
+  expect(declare).toThrow(/the field "name" must be a codec, such as text/);
+  expect(() => list(shortText as never)).toThrow("the element of a list must be a codec");
 });
 
 test("mistakes that only plain JavaScript allows have clear errors", async () => {

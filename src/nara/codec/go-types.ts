@@ -8,6 +8,7 @@
  * json-reader.ts adds size limits. See docs/reference/protocol/identity.md §11 and
  * docs/reference/protocol/events-and-ledger.md, section "Traps".
  */
+import type { GenericSchema } from "valibot";
 import { err, ok, type Result } from "../base/result.ts";
 import { decodeBase64, encodeBase64 } from "./base64.ts";
 import { goFloat, goMap as printMap, goString as printString } from "./go-format.ts";
@@ -88,6 +89,14 @@ export interface GoType<Value> {
  * @category Service messages
  */
 export type ValueOf<Type> = Type extends GoType<infer Value> ? Value : never;
+
+/** Throws a `TypeError` if a value from a plain JavaScript program is not a codec. */
+export function assertCodec(value: unknown, subject: string): void {
+  if (typeof Object(value).print !== "function")
+    throw new TypeError(
+      `${subject} must be a codec, such as text or struct({ name: text }). A schema, such as shortText, is only for commands`,
+    );
+}
 
 /** Decodes `source`, which must contain exactly one JSON value. Never throws. */
 export function decodeGo<Value>(
@@ -218,33 +227,38 @@ export const pointer = <Value>(type: GoType<Value>): GoType<Value | undefined> =
 });
 
 /**
- * Returns the codec for a Go slice, which is null if absent or null. Go encodes a nil slice and an
- * empty slice differently.
+ * Returns the codec for a list (a Go slice). Its value is `null` if the sender has omitted the list
+ * or sent `null`, so read it with `?? []`. Go encodes a nil slice and an empty slice differently,
+ * and a signature covers the difference.
  *
  * @param maxLength the longest list that the caller accepts. A longer list is truncated to
  *   `maxLength + 1` elements, which bounds memory use and still lets the caller reject it
+ * @throws `TypeError` if `type` is not a codec
  * @category Service messages
  */
 export const list = <Value>(
   type: GoType<Value>,
   maxLength = Number.POSITIVE_INFINITY,
-): GoType<readonly Value[] | null> => ({
-  readsNull: true,
-  zero: () => null,
-  read: (reader, previous) => {
-    if (readNull(reader)) return null;
-    if (jsonKindOf(peek(reader)) !== "array") return wrongType(reader, null);
-    const values: Value[] = [];
-    for (let index = 0; nextElement(reader, index); index++) {
-      if (index > maxLength) skipValue(reader);
-      else values.push(readInto(type, reader, previous?.[index] ?? type.zero()));
-    }
-    return values;
-  },
-  isEmpty: (value) => value === null || value.length === 0,
-  print: (value) =>
-    value === null ? "null" : `[${value.map((item) => type.print(item)).join(",")}]`,
-});
+): GoType<readonly Value[] | null> => {
+  assertCodec(type, "the element of a list");
+  return {
+    readsNull: true,
+    zero: () => null,
+    read: (reader, previous) => {
+      if (readNull(reader)) return null;
+      if (jsonKindOf(peek(reader)) !== "array") return wrongType(reader, null);
+      const values: Value[] = [];
+      for (let index = 0; nextElement(reader, index); index++) {
+        if (index > maxLength) skipValue(reader);
+        else values.push(readInto(type, reader, previous?.[index] ?? type.zero()));
+      }
+      return values;
+    },
+    isEmpty: (value) => value === null || value.length === 0,
+    print: (value) =>
+      value === null ? "null" : `[${value.map((item) => type.print(item)).join(",")}]`,
+  };
+};
 
 /**
  * Returns the codec for a Go map with string keys, which is null if absent or null. If a map key is
@@ -267,25 +281,37 @@ export const map = <Value>(type: GoType<Value>): GoType<ReadonlyMap<string, Valu
 });
 
 /**
- * The codecs of the fields of a struct, by name.
+ * The codecs of the fields of a struct, by name. A valibot schema, such as `shortText`, is not a
+ * codec. Its `kind` is "schema", so the `kind` here makes the compiler name the remedy.
  *
  * @category Service messages
  */
-export type StructFields = Readonly<Record<string, GoType<unknown>>>;
+export type StructFields = Readonly<
+  Record<string, { readonly kind?: "a codec, such as text" } & GoType<unknown>>
+>;
 /**
- * The type of the values of a struct.
+ * The type of the values of a struct. `struct` rejects a schema, but its field still gets a type, so
+ * that the mistake causes only one error.
  *
  * @category Service messages
  */
-export type StructOf<F extends StructFields> = { readonly [Name in keyof F]: ValueOf<F[Name]> };
+export type StructOf<F> = {
+  readonly [Name in keyof F]: F[Name] extends GenericSchema<unknown, infer Output>
+    ? Output
+    : ValueOf<F[Name]>;
+};
 
 /**
  * Returns the codec for a Go struct. The keys of `fields` are the names on the wire, and fields are
  * encoded in declaration order.
  *
+ * @throws `TypeError` if a field is not a codec. Use `text` for a string, and not `shortText`
  * @category Service messages
  */
-export function struct<const F extends StructFields>(fields: F): GoType<StructOf<F>> {
+export function struct<const F extends Readonly<Record<string, unknown>>>(
+  fields: F & StructFields,
+): GoType<StructOf<F>> {
+  for (const [name, type] of Object.entries(fields)) assertCodec(type, `the field "${name}"`);
   const members = Object.entries(fields).map(([name, type], position) => ({
     name,
     type,

@@ -20,7 +20,7 @@ import { err, ok, type Result } from "../base/result.ts";
 import { decodeBase64, encodeBase64 } from "../codec/base64.ts";
 import { goString } from "../codec/go-format.ts";
 import { formatRfc3339, parseRfc3339 } from "../codec/go-time.ts";
-import { decodeGo, type GoType } from "../codec/go-types.ts";
+import { assertCodec, decodeGo, type GoType } from "../codec/go-types.ts";
 import { type JsonLimits, plazaLimits } from "../codec/json-reader.ts";
 import { utf8 } from "../codec/utf8.ts";
 import { readWireMessage, wireMessage } from "../mesh/wire/protocol.ts";
@@ -232,8 +232,7 @@ function versionedEnvelope<Payload>(
 export function validateDeclaration(kind: string, payload: unknown, version: number): void {
   if (typeof kind !== "string" || kind === "")
     throw new TypeError("the kind of a message must be a non-empty string");
-  if (typeof Object(payload).print !== "function")
-    throw new TypeError(`the payload of ${kind} must be a codec, such as struct({ name: text })`);
+  assertCodec(payload, `the payload of ${kind}`);
   if (!Number.isSafeInteger(version) || version < 1)
     throw new TypeError(`the version of ${kind} must be a positive integer`);
 }

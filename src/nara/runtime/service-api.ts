@@ -96,7 +96,8 @@ export const query = <Args extends readonly unknown[], Output>(
   });
 
 /**
- * The valibot schema of a name, an id or a short message, for the `takes` of a command.
+ * The valibot schema of a name, an id or a short message, for the `takes` of a command. It is not a
+ * codec: in a `struct` or a `list`, use `text`.
  *
  * @category Services
  */
