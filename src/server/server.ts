@@ -62,7 +62,7 @@ import { createTunnelHooks } from "./tunnel-hooks.ts";
 import { openBridge } from "./villages/bridge.ts";
 import { createTcpServer, labelOf } from "./villages/village-plaza.ts";
 import { createVillageAssignments, createVillages } from "./villages/villages.ts";
-import { findDomains } from "./web/domains.ts";
+import { findDomains, withoutWww } from "./web/domains.ts";
 import { openPatCounter } from "./web/embed-routes.ts";
 import { createServerPages } from "./web/server-pages.ts";
 import { createServerRoutes } from "./web/server-routes.ts";
@@ -158,7 +158,7 @@ async function startComponents(
     holdsAddress: (name, address): boolean => relay.connected.holdsAddress(name, address),
     leases,
     occupancy,
-    websites: embedOn.map((website) => new URL(website).hostname),
+    websites: embedOn.map((website) => withoutWww(new URL(website).hostname)),
     uplinkOf: (village) =>
       (village === firstVillage ? uplink : undefined) ??
       (isInCluster ? openBridge(bus, labelOf(village)) : undefined),
@@ -261,6 +261,7 @@ async function startComponents(
     }),
     pages: createServerPages(builtPage, {
       clock,
+      warn: context.warn,
       publicUrl: publicUrl[0],
       embedOn,
       findNara: async (name) => (blocklist.hasNara(name) ? undefined : embeddedNaras.lookUp(name)),

@@ -111,7 +111,7 @@ export const optionTable = {
     value: "URL",
     defaultValue: "",
     isList: true,
-    help: "origins that may embed naras, comma-separated, such as https://blog.example; by default, any origin",
+    help: "origins that may embed naras, comma-separated, such as https://blog.example, each with and without www; by default, any origin",
     schema: origins,
   },
   "plaza-tcp": {

@@ -1,4 +1,7 @@
-/** Determines which `--public-url` values are secondary domains (docs/how-to/hosting.md). */
+/**
+ * Determines which domains belong together: the secondary domains of `--public-url`, and the two
+ * spellings of an embedding website (docs/how-to/hosting.md).
+ */
 import { isIP } from "node:net";
 import { hostOfUrl, isPublic } from "../../relay/base/network-address.ts";
 import type { Domains } from "../../shared/server-contract.ts";
@@ -23,4 +26,19 @@ const isHttps = (origin: string): boolean => origin.startsWith("https:");
 export function isPublicOrigin(origin: string): boolean {
   const host = hostOfUrl(new URL(origin));
   return isIP(host) === 0 ? !privateName.test(host) : isPublic(host);
+}
+
+/** Returns a host name without `www.`, because both spellings are the same website. */
+export const withoutWww = (hostname: string): string => hostname.replace(/^www\.(?=.)/, "");
+
+/** Returns each origin with and without `www.`. Its scheme and port stay the same. */
+export function withBothSpellings(origins: readonly string[]): readonly string[] {
+  const spellings = origins.flatMap((origin) => {
+    const other = new URL(origin);
+    const bare = withoutWww(other.hostname);
+    // The setter ignores an invalid host name, such as `www.` before an IP address.
+    other.hostname = bare === other.hostname ? `www.${bare}` : bare;
+    return [origin, other.origin];
+  });
+  return [...new Set(spellings)];
 }

@@ -4,6 +4,7 @@ import { type Context, Hono, type HonoRequest, type MiddlewareHandler } from "ho
 import { secureHeaders } from "hono/secure-headers";
 import { LRUCache } from "lru-cache";
 import type { Clock } from "../../nara/base/ports.ts";
+import type { Warn } from "../../relay/base/context.ts";
 import {
   type BuiltPage,
   commonPolicy,
@@ -22,6 +23,7 @@ import {
   type ShownName,
 } from "../../shared/display-name.ts";
 import { ignoreStoreError } from "../store/failures.ts";
+import { withBothSpellings } from "./domains.ts";
 import { handleOembed, viewInPreview, withLinkPreview } from "./link-preview.ts";
 
 /** Returns whether a path belongs to embedded naras, which any website may load. */
@@ -31,9 +33,10 @@ export const isForEmbeds = (path: string): boolean =>
 
 interface ServerPagesDeps {
   readonly clock: Pick<Clock, "after">;
+  readonly warn: Warn;
   /** The server's public origin. The default is the origin of each request. */
   readonly publicUrl: string | undefined;
-  /** The origins that may embed a nara. An empty list allows all. */
+  /** The origins that may embed a nara, with or without `www.`. An empty list allows all. */
   readonly embedOn: readonly string[];
   findNara(name: string): Promise<NamedNara | undefined>;
 }
@@ -43,9 +46,10 @@ const lookUpTimeoutMs = 300;
 
 export function createServerPages(
   built: BuiltPage,
-  { clock, publicUrl, embedOn, findNara }: ServerPagesDeps,
+  { clock, warn, publicUrl, embedOn, findNara }: ServerPagesDeps,
 ): Hono {
-  const headers = iframeHeaders(built, embedOn, publicUrl);
+  const embedders = withBothSpellings(embedOn);
+  const headers = iframeHeaders(built, embedders, publicUrl);
   const originOf = (request: HonoRequest): string => publicUrl ?? requestedOrigin(request);
 
   const findShownName = async (name: string): Promise<ShownName> => {
@@ -78,6 +82,12 @@ export function createServerPages(
     filesByRoute: { "/embed/:name": "embed.html", "/village/:name": "village.html" },
   });
   return new Hono()
+    .on("GET", ["/embed/:name", "/village/:name"], ({ req }, next) => {
+      const refused = findRefusedEmbedder(req, embedders);
+      if (refused !== undefined)
+        warn("web", `refused an embed on ${refused}. To allow it, add that origin to --embed-on`);
+      return next();
+    })
     .get("/oembed", ({ req }) =>
       handleOembed(new URL(req.url).searchParams, originOf(req), findShownName),
     )
@@ -91,17 +101,38 @@ function requestedOrigin(request: HonoRequest): string {
   return url.origin;
 }
 
+/** The longest scheme, DNS name and port. Anybody can send a longer `Referer`. */
+const maxOriginLength = 267;
+
+/**
+ * Returns the origin of the page that requests an iframe, if it may not embed it. The browser
+ * enforces `frame-ancestors` without telling the server, so `Referer` is the only evidence. It serves
+ * only the log, because a page can withhold it.
+ */
+function findRefusedEmbedder(
+  request: HonoRequest,
+  embedders: readonly string[],
+): string | undefined {
+  const referrer = request.header("referer") ?? "";
+  // Browsers send `Sec-Fetch-Dest` only over HTTPS and to loopback addresses.
+  const isForIframe = (request.header("sec-fetch-dest") ?? "iframe") === "iframe";
+  if (embedders.length === 0 || !isForIframe || !URL.canParse(referrer)) return undefined;
+  const { origin } = new URL(referrer);
+  const isAllowed = origin === requestedOrigin(request) || embedders.includes(origin);
+  return isAllowed ? undefined : origin.slice(0, maxOriginLength);
+}
+
 /** Creates the security headers for the two iframes: a single nara, and a website's village. */
 function iframeHeaders(
   { scriptSrc }: BuiltPage,
-  embedOn: readonly string[],
+  embedders: readonly string[],
   publicUrl: string | undefined,
 ): Readonly<Record<"nara" | "village", MiddlewareHandler>> {
   const popups = ["allow-popups", "allow-popups-to-escape-sandbox"];
   // To allow all embedders, omit `frame-ancestors`: `*` would exclude `file:` pages.
   const iframePolicy = {
     ...commonPolicy,
-    ...(embedOn.length > 0 && { frameAncestors: [self, ...embedOn] }),
+    ...(embedders.length > 0 && { frameAncestors: [self, ...embedders] }),
   };
   // In WebKit, `'self'` matches nothing if a `sandbox` attribute has made the origin opaque, so name
   // the server too. The public URL covers proxies that rewrite `Host`.

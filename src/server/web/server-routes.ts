@@ -14,6 +14,7 @@ import type { VillageId } from "../villages/village-plaza.ts";
 import type { Villages } from "../villages/villages.ts";
 import { createCards } from "./cards.ts";
 import { createRecoveryRoutes, createRendezvous } from "./device-routes.ts";
+import { withoutWww } from "./domains.ts";
 import { createEmbedNews, createPatRoute, type PatCounter } from "./embed-routes.ts";
 import { isForEmbeds } from "./server-pages.ts";
 
@@ -68,11 +69,12 @@ function validateRequest(rules: RequestRules, request: IncomingMessage): AccessE
 
 /**
  * Returns the village that a WebSocket URL selects: `/mqtt` is the first village, `/mqtt?village=2`
- * the second, and `/mqtt/NAME` the village of an embedding website.
+ * the second, and `/mqtt/NAME` the village of an embedding website, with or without `www.`.
  */
 function villageAt(request: IncomingMessage): VillageId | undefined {
   const [isPlaza, website] = /^\/mqtt(?:\/([^/]+))?$/.exec(pathOf(request)) ?? [];
-  if (isPlaza === undefined || website !== undefined) return website && copyText(website);
+  if (isPlaza === undefined || website !== undefined)
+    return website && copyText(withoutWww(website));
   const [, number = firstVillage] =
     /[?&]village=([1-9]\d{0,5})(?:&|$)/.exec(request.url ?? "") ?? [];
   return Number(number);

@@ -20,7 +20,12 @@ import {
   startupErrorOf,
 } from "../support/fixtures.ts";
 import { inProcess } from "../support/in-process.ts";
-import { type ConnectOptions, joinPlaza, openWebSocket } from "../support/plaza-client.ts";
+import {
+  type ConnectOptions,
+  chatTopic,
+  joinPlaza,
+  openWebSocket,
+} from "../support/plaza-client.ts";
 import { fetchPath, statusAt } from "../support/web-client.ts";
 
 const newFolder = foldersForFile();
@@ -159,12 +164,52 @@ test("link previews use the first --public-url", async () => {
 test("with --embed-on, only the listed websites get iframes and a village", async () => {
   for (const path of ["/embed/alice", "/village/blog.example"]) {
     const policy = String((await fetchPath(server, path)).headers["content-security-policy"]);
-    expect(policy.split(/; */)).toContain("frame-ancestors 'self' https://blog.example");
+    expect(policy.split(/; */)).toContain(
+      "frame-ancestors 'self' https://blog.example https://www.blog.example",
+    );
   }
   await joinPlaza(server, "alice", { at: "/mqtt/blog.example" });
   const other = openWebSocket(server, { at: "/mqtt/evil.example" });
   expect(await other.closed).toMatchObject({ code: 1008 });
   await eventually(() => expect(server.stderr()).toContain("--embed-on"));
+});
+
+test.each([
+  ["", undefined],
+  [
+    "--embed-on https://www.shop.example:8443,http://127.0.0.1:81",
+    "frame-ancestors 'self' https://www.shop.example:8443 https://shop.example:8443 http://127.0.0.1:81",
+  ],
+])("with the options %j, readers with and without www meet", async (line, ancestors) => {
+  const shop = await serverForTest(line, inProcess);
+  const policy = String(
+    (await fetchPath(shop, "/village/shop.example")).headers["content-security-policy"],
+  );
+  expect(/frame-ancestors[^;]*/.exec(policy)?.[0]).toBe(ancestors);
+  const alice = await joinPlaza(shop, "alice", { at: "/mqtt/shop.example", filter: chatTopic });
+  const bob = await joinPlaza(shop, "bob", { at: "/mqtt/www.shop.example", filter: chatTopic });
+  bob.publish(chatTopic, "hello");
+  await bob.waitForMessage("hello");
+  await alice.ping();
+  expect(alice.texts()).toContain("hello");
+});
+
+test("a website that --embed-on refuses is logged once, with the remedy", async () => {
+  const listing = await serverForTest("--embed-on https://blog.example", inProcess);
+  const load = (path: string, referer: string, dest = "iframe") =>
+    fetchPath(listing, path, { headers: { referer, "sec-fetch-dest": dest } });
+  await load("/village/www.blog.example", "https://www.blog.example/");
+  await load("/embed/alice", listing.url);
+  await load("/embed/alice", "https://links.example/", "document");
+  await load("/embed/alice", "https://shop.example/private/path");
+  await load("/embed/bob", "https://shop.example/");
+  await load("/village/blog.example", "http://blog.example/");
+  await listing.stop();
+  expect(listing.stderr().match(/refused an embed.*/g)).toEqual(
+    ["https://shop.example", "http://blog.example"].map(
+      (origin) => `refused an embed on ${origin}. To allow it, add that origin to --embed-on`,
+    ),
+  );
 });
 
 test("with --embed-on, the embed dialog still gets the village for its preview", async () => {
