@@ -10,7 +10,7 @@ import type { Service } from "../nara/runtime/service.ts";
 import { builtPageFolder } from "../relay/web/static-pages.ts";
 import type { Options } from "./options/options.ts";
 import { createNodeHost, createResidentNara } from "./residents/node-host.ts";
-import { loadServices } from "./residents/plugins.ts";
+import { loadServices, withVillagesFor } from "./residents/plugins.ts";
 import { type RunningServer, type ServerDeps, startServer } from "./server.ts";
 
 interface LaunchOptions extends Pick<ServerDeps, "cluster"> {
@@ -29,7 +29,7 @@ export async function launchServer(
   if (!extraServices.ok) return extraServices;
   const host = createNodeHost();
   return startServer({
-    options,
+    options: withVillagesFor(extraServices.value, options, log),
     log,
     pageFolder,
     cluster,

@@ -142,7 +142,7 @@ export const optionTable = {
   "village-size": {
     value: "N|off",
     defaultValue: "25",
-    help: "capacity of a village in online naras; when it is full, new users join another; off: a single village",
+    help: "capacity of a village in online naras; when it is full, new users join another; off: a single village, which is the default if a plugin stores events",
     schema: v.union(
       [off, wholeNumber(1, limits.plaza.clients, ", or off")],
       `must be an integer from 1 to ${limits.plaza.clients}, or off`,

@@ -46,6 +46,8 @@ interface DerivedOptions {
   readonly isPlazaTcpRequired: boolean;
   /** Undefined if all naras share one village. */
   readonly villageSize: number | undefined;
+  /** Whether the operator has chosen the village size, so that plugins must not change it. */
+  readonly isVillageSizeExplicit: boolean;
   /** Undefined if the server stores nothing on its local disk. */
   readonly dataDir: string | undefined;
   /** The file of `--souls`, whose souls override the stored ones. Undefined in a cluster. */
@@ -134,6 +136,7 @@ function optionsFrom(given: GivenOptions, values: Values & RelayOptions): Option
     // Villages require the built-in broker, because this server cannot partition an external
     // broker.
     villageSize: values.plaza.length === 0 ? values.villageSize : undefined,
+    isVillageSizeExplicit: given.has("village-size"),
     residents: souls !== undefined && !given.has("residents") ? undefined : values.residents,
     preferences: {
       ...defaultPreferences,

@@ -6,13 +6,14 @@ import { pathToFileURL } from "node:url";
 import { createSystemClock } from "../../adapters/clock.ts";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
-import { noMesh } from "../../nara/base/ports.ts";
+import { type Log, noMesh } from "../../nara/base/ports.ts";
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { mintIdentity } from "../../nara/identity/identity.ts";
 import type { Nara } from "../../nara/nara.ts";
 import { validateCustomTopics } from "../../nara/runtime/custom-topics.ts";
 import { isService, type Service } from "../../nara/runtime/service.ts";
 import { errorCode, readTextFile } from "../../relay/base/text-file.ts";
+import type { Options } from "../options/options.ts";
 import { createResidentNara } from "./node-host.ts";
 
 const trialTimeoutMs = 30_000;
@@ -37,6 +38,22 @@ export async function loadServices(
     if (!checked.ok) return err(`plugin ${file} has an invalid service: ${checked.error}`);
   }
   return ok([...new Set(services)]);
+}
+
+const storesEvents = ({ events = [], needs = {} }: Service): boolean =>
+  events.length > 0 || Object.values(needs).some(storesEvents);
+
+/**
+ * Events do not leave their village, so this makes a single village the default if a service stores
+ * events. If the operator has chosen a village size, it only logs a warning.
+ */
+export function withVillagesFor(services: readonly Service[], options: Options, log: Log): Options {
+  const storing = services.find(storesEvents);
+  if (storing === undefined || options.villageSize === undefined) return options;
+  if (!options.isVillageSizeExplicit) return { ...options, villageSize: undefined };
+  const text = `the service “${storing.name}” stores events, but --village-size ${options.villageSize} divides users into villages. They will not see the events of other villages. For one shared history, remove that option`;
+  log({ level: "warn", service: "residents", text });
+  return options;
 }
 
 /** An error is the part of a sentence that follows the file's name. */

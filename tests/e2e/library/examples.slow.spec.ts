@@ -216,7 +216,7 @@ test.describe("the examples and the tutorials", () => {
     const startWithPlugin = () =>
       startServerOf(
         join(installed, "dist"),
-        ...["--residents", "2", "--village-size", "off", "--origin", website.url],
+        ...["--residents", "2", "--origin", website.url],
         ...["--plugin", join(example, "guestbook.js"), "--data-dir", join(folder, "guestbook")],
       );
     const openAt = async ({ url }: TestServer, opener: Pick<Browser, "newPage"> = browser) => {

@@ -3,6 +3,8 @@
  * websites, see websites.test.ts.
  */
 
+import { writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { expect, type TestContext, test } from "vitest";
 import { createNara } from "../../../src/library/node.ts";
 import { heyThereTopic } from "../../../src/nara/events/presence.ts";
@@ -71,6 +73,38 @@ test.concurrent("with --village-size off, all naras are in the first village", a
   expect(
     await villagesOf(relay, ["alice"], { villagePreference: { village: 7, near: "" } }),
   ).toEqual([1]);
+});
+
+/** Writes a plugin whose service stores events only through a service that it needs. */
+function writeStoringPlugin(): string {
+  const file = join(newFolder(), "plugin.mjs");
+  const library = JSON.stringify(resolve("src/library/index.ts"));
+  writeFileSync(
+    file,
+    `import { service, storedEvent, text } from ${library};
+    const entries = service({ name: "entries", events: [storedEvent("entry", text)], setup: () => ({}) });
+    export default service({ name: "guestbook", needs: { entries }, setup: () => ({}) });`,
+  );
+  return file;
+}
+
+test.concurrent("a plugin that stores events gets a single village, unless the operator chooses a size", async (context) => {
+  const line = `--plugin ${writeStoringPlugin()} --data-dir ${newFolder()}`;
+  const divided = await relayFor(context, `${line} --village-size 1`);
+  expect(await villagesOf(divided, ["alice", "bob"])).toEqual([1, 2]);
+  await divided.stop();
+
+  const single = await relayFor(context, line);
+  const claiming = { villagePreference: { village: 7, near: "" } };
+  const invited = { villagePreference: { village: 0, near: "bob" } };
+  expect(await villagesOf(single, ["bob"])).toEqual([1]);
+  expect(await villagesOf(single, ["carol"], claiming)).toEqual([1]);
+  expect(await villagesOf(single, ["dave"], invited)).toEqual([1]);
+  const crowd = Array.from({ length: 26 }, (_, index) => `reader-${index}`);
+  expect(new Set(await villagesOf(single, crowd))).toEqual(new Set([1]));
+
+  expect(divided.server.stderr()).toMatch(/“guestbook” stores events.*will not see the events/);
+  expect(single.server.stderr()).not.toContain("--village-size");
 });
 
 test.concurrent("naras that can only join the first village do not use up its slots for visitors", async (context) => {
