@@ -315,7 +315,7 @@ export interface ServiceContext extends PublicContext, SharedNetworkState {
    * Calls `listener` with a neighbour's name whenever a service calls `contact` for that neighbour.
    */
   onContact(listener: (name: string) => void): void;
-  /** Notified just before a custom service emits a message to the network. */
+  /** Notified when work depends on peers knowing this nara, so that its hey_there skips the jitter. */
   readonly heyThereNeeded: Listeners<void>;
   /**
    * Calls `listener` with each stored event of any kind, including this nara's own events. Teases

@@ -32,7 +32,11 @@ async function createGuestbook(plugin = "--plugin examples/guestbook/guestbook.j
     async sign(messages: readonly string[]) {
       const reader = await arrive();
       const deliver = async (message: string) =>
-        unwrap(reader.waitForDelivery(await unwrap(reader.emit(entry, { message }))));
+        unwrap(
+          reader.waitForDelivery(
+            await unwrap(reader.emit(entry, { page: message, name: "", message })),
+          ),
+        );
       await Promise.all(messages.map(deliver));
       await reader.stop();
     },
@@ -65,10 +69,10 @@ test("overlapping readers and bursts lose no confirmed entry, also across a rest
 });
 
 test("a server without the plugin says so, although another reader is online", async () => {
-  const guestbook = await createGuestbook([]);
+  const guestbook = await createGuestbook("");
   const [author] = [await guestbook.arrive(), await guestbook.arrive()];
   await unwrap(author.waitForHistory());
-  const signed = await unwrap(author.emit(entry, { message: "Hello" }));
+  const signed = await unwrap(author.emit(entry, { page: "/", name: "", message: "Hello" }));
   expect(await author.waitForDelivery(signed)).toMatchObject({
     error: { code: "not-stored", message: expect.stringContaining("plugin") },
   });
