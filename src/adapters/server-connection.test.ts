@@ -83,6 +83,7 @@ test("without a welcome, the plaza opens after a timeout, and closes if another 
 
 test.for([
   ["lost", []],
+  ["refused", []],
   ["overloaded", ["closed"]],
   ["rejected", ["open"]],
 ] as const)(

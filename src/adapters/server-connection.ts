@@ -170,7 +170,10 @@ export function plazaAfterWelcome(
     let stopListening!: Cancel;
     const changed = new Promise<void>((resolve) => {
       stopListening = mesh.onChange(() => {
-        if (mesh.address() !== undefined || mesh.lastCloseReason() !== "lost") resolve();
+        // After any other failure, the next attempt may succeed, for example with a corrected clock.
+        const reason = mesh.lastCloseReason();
+        const hasDecided = reason === "busy" || reason === "overloaded" || reason === "rejected";
+        if (mesh.address() !== undefined || hasDecided) resolve();
       });
     });
     await waitAtMost(clock, maxWaitForWelcomeMs, changed);

@@ -14,11 +14,11 @@ import { connectionErrors } from "../shared/connection-errors.ts";
  * | `unreachable` | No server or broker accepted the connection at this URL |
  * | `timeout` | The server did not complete the handshake in time |
  * | `busy` | The server is busy, and the nara's turn did not come within `timeoutMs` |
- * | `rejected` | The server or broker rejected the nara, for example because it is full or the password is wrong. The message says why |
+ * | `rejected` | One side refused the handshake, for example because the server is full, the password is wrong, or the server is not a nara server. The message says why |
  * | `name-taken` | Another nara owns the name. See {@link StartOptions.acceptNewName} |
  * | `incompatible` | The server uses another version of the protocol |
  * | `erased` | This nara has been deleted from the server |
- * | `stopped` | `stop` was called before the nara had connected |
+ * | `stopped` | Before the nara had connected, `stop` was called, or another tab or device took it over |
  *
  * @category Nara
  */
@@ -61,13 +61,15 @@ export function findConnectionFailure(
   plaza: PlazaView,
   tunnel: TunnelClient,
 ): ConnectionFailure | undefined {
-  if (tunnel.lastCloseReason() === "busy") return undefined;
-  const reason = tunnel.unreachableReason();
-  if (reason !== undefined) {
+  const [closeReason, reason] = [tunnel.lastCloseReason(), tunnel.unreachableReason()];
+  if (closeReason === "busy") return undefined;
+  if (closeReason !== undefined && reason !== undefined) {
     if (tunnel.isErased()) return { code: "erased", reason };
     if (tunnel.nameRefusal() === "taken") return { code: "name-taken", reason };
     if (tunnel.needsUpdate()) return { code: "incompatible", reason };
-    if (tunnel.lastCloseReason() !== "lost") return { code: "rejected", reason };
+    if (closeReason !== "lost") return { code: "rejected", reason };
+    // A nara has an address from its first welcome on.
+    if (tunnel.address() === undefined) return { code: "unreachable", reason };
   }
   return findPlazaFailure(plaza);
 }

@@ -94,12 +94,13 @@ const maxInFlightBytes = 16 * tunnelLimits.requestBodyBytes;
  *
  * | reason | meaning |
  * |---|---|
- * | lost | the connection failed without a close code from the relay, so a retry may succeed |
+ * | lost | the connection failed, or the relay stopped or had an error, so a retry may succeed |
+ * | refused | this client ended the handshake, for example because its clock differs from the relay's |
  * | busy | the nara waits for its turn, and retries at the time that the relay has named |
  * | overloaded | a limit was reached, or the store has failed |
  * | rejected | the relay does not serve this nara, which must work without a tunnel |
  */
-export type TunnelCloseReason = "lost" | "busy" | "overloaded" | "rejected";
+export type TunnelCloseReason = "lost" | "refused" | "busy" | "overloaded" | "rejected";
 /** Maps WebSocket close codes to reasons (docs/reference/tunnel.md §1). */
 const closeReasonByCode: Readonly<Record<number, TunnelCloseReason>> = {
   1013: "overloaded",
@@ -132,8 +133,8 @@ export interface TunnelClient extends MeshTransport {
    * Returns the number of the assigned village, or `firstVillage` before the first welcome message.
    */
   readonly village: () => number;
-  /** Returns why the tunnel is closed. Defaults to `lost`. */
-  lastCloseReason(): TunnelCloseReason;
+  /** Returns why the tunnel is closed. Undefined while it is open, or opening for the first time. */
+  lastCloseReason(): TunnelCloseReason | undefined;
   /**
    * Returns whether the relay closed the tunnel because another device connected with the same key.
    */
@@ -173,7 +174,7 @@ export function createTunnelClient(
   const changes = createListeners<void>();
   const serving = createHandlerSlot();
   const api = createTunnelApi(clock, settings.seed);
-  let lastCloseReason: TunnelCloseReason = "lost";
+  let lastCloseReason: TunnelCloseReason | undefined;
   let isStopped = false;
   let failures = 0;
   let openedAtMs: number | undefined;
@@ -214,7 +215,7 @@ export function createTunnelClient(
         welcomeHints = new Map(welcome.hints?.map((hint) => [hint.name, hint]));
         status = welcome;
         lastError = undefined;
-        lastCloseReason = "lost";
+        lastCloseReason = undefined;
         api.onOpen(opened, welcome.sessionKey);
         changes.notify();
       },
@@ -222,13 +223,13 @@ export function createTunnelClient(
         status = next;
         changes.notify();
       },
-      onClosed: (reason, code = 0) => {
+      onClosed: (reason, closeReason) => {
         if (tunnel !== undefined && status?.relay.mesh === "public")
           cancelExpiry = clock.after(tunnelGraceMs, expireAddress);
         tunnel = undefined;
         const retryAfterMs = parseBusyReason(reason);
         if (retryAfterMs !== undefined) return waitForTurn(retryAfterMs);
-        [lastError, lastCloseReason] = [reason, closeReasonByCode[code] ?? "lost"];
+        [lastError, lastCloseReason] = [reason, closeReason];
         api.onClosed("disconnected");
         changes.notify();
         if (isStopped || reason === erasedReason) return;
@@ -310,11 +311,8 @@ interface TunnelAttempt {
   readonly serve: SendRequest;
   onOpen(tunnel: Tunnel, welcome: Welcome): void;
   onStatus(status: TunnelStatus): void;
-  /**
-   * Called exactly once.
-   * @param code the WebSocket close code, if the relay sent one
-   */
-  onClosed(reason: string, code?: number): void;
+  /** Called exactly once. */
+  onClosed(reason: string, closeReason: TunnelCloseReason): void;
 }
 
 /**
@@ -331,11 +329,11 @@ function openTunnel(
   let step: "challenge" | "welcome" | "open" = "challenge";
   let tunnel: Tunnel | undefined;
   let isClosed = false;
-  const onEnded = (reason: string, code?: number): void => {
+  const onEnded = (reason: string, closeReason: TunnelCloseReason = "lost"): void => {
     if (isClosed) return;
     isClosed = true;
     tunnel?.dispose();
-    attempt.onClosed(reason, code);
+    attempt.onClosed(reason, closeReason);
   };
   let socket: WebSocket;
   try {
@@ -345,9 +343,9 @@ function openTunnel(
     return onEnded;
   }
   socket.binaryType = "arraybuffer";
-  const close = (reason: string) => {
+  const close = (reason: string, closeReason?: TunnelCloseReason) => {
     socket.close(1000);
-    onEnded(reason);
+    onEnded(reason, closeReason);
   };
   const onWelcome = (welcome: Welcome): void => {
     step = "open";
@@ -375,7 +373,7 @@ function openTunnel(
         nowMs,
         attempt.villagePreference,
       );
-      if (!response.ok) return close(response.error);
+      if (!response.ok) return close(response.error, "refused");
       step = "welcome";
       return socket.send(response.value);
     }
@@ -384,7 +382,7 @@ function openTunnel(
       return status ? attempt.onStatus(status) : close("the relay sent an invalid status");
     }
     const welcome = parseWelcome(text);
-    if (!welcome.ok) return close("the relay sent an invalid welcome");
+    if (!welcome.ok) return close(welcome.error, "refused");
     onWelcome(welcome.value);
   };
   socket.addEventListener("message", ({ data }: MessageEvent<unknown>) => {
@@ -392,11 +390,14 @@ function openTunnel(
     if (typeof data === "string") onText(data);
     else if (data instanceof ArrayBuffer && tunnel !== undefined) {
       tunnel.receive(new Uint8Array(data));
-    } else close("the server at this address is not a relay");
+    } else close("the server at this address is not a relay", "refused");
   });
   socket.addEventListener("error", () => {});
   socket.addEventListener("close", ({ reason, code }) => {
-    onEnded(reason === "" ? "the connection to the relay was lost" : reason, code);
+    onEnded(
+      reason === "" ? "the connection to the relay was lost" : reason,
+      closeReasonByCode[code],
+    );
   });
   return close;
 }
