@@ -5,11 +5,14 @@ import { createServerTime } from "./server-time.ts";
 function openDevice(aheadMs: number) {
   const clock = createVirtualClock();
   const trueMs = (): number => 1e12 + clock.monotonicMs();
-  const world = { aheadMs, isOnline: true };
+  const world = { aheadMs, isOnline: true, requests: 0 };
   const time = createServerTime({
     after: clock.after,
     device: { wallMs: () => trueMs() + world.aheadMs, monotonicMs: clock.monotonicMs },
-    fetchServerTime: async () => (world.isOnline ? trueMs() : undefined),
+    fetchServerTime: async () => {
+      world.requests += 1;
+      return world.isOnline ? trueMs() : undefined;
+    },
   });
   const changes: boolean[] = [];
   time.onChange(({ isFirstResponse }) => changes.push(isFirstResponse));
@@ -37,4 +40,19 @@ test("the time is corrected once the server responds, and again after each clock
     expect(errorMs()).toBe(0);
   }
   expect(changes).toEqual([true, false, false]);
+});
+
+test("no request is sent before the first check or after stop, even if the clock jumps", async () => {
+  const { clock, time, world } = openDevice(0);
+  const jump = async (): Promise<void> => {
+    world.aheadMs += 60_000;
+    time.wallMs();
+    await clock.advance(60_000);
+  };
+  world.isOnline = false;
+  await jump();
+  await time.check();
+  time.stop();
+  await jump();
+  expect(world.requests).toBe(1);
 });

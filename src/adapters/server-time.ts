@@ -14,10 +14,12 @@ export interface ServerTime extends TimeSource {
   /** Returns the correction that is added to the device's time. */
   offsetMs(): number;
   /**
-   * Measures the offset, and retries until the server responds. Also runs automatically when the
-   * device's clock jumps. Never rejects.
+   * Measures the offset, and retries until the server responds. From then on, it also runs
+   * automatically when the device's clock jumps. Resolves after the first attempt, and never rejects.
    */
   check(): Promise<void>;
+  /** Ends all requests and timers until the next call of `check`. The offset remains. */
+  stop(): void;
   /** Resolves after the server's first response. */
   readonly known: Promise<void>;
   /** Adds a listener that is called when the offset changes. */
@@ -30,7 +32,7 @@ export interface ServerTimeDeps extends Pick<Clock, "after"> {
    * Resolves to the server's time in Unix milliseconds, or to undefined if the request fails. Never
    * rejects.
    */
-  fetchServerTime(): Promise<number | undefined>;
+  fetchServerTime(signal: AbortSignal): Promise<number | undefined>;
 }
 
 /**
@@ -50,7 +52,8 @@ export function createServerTime({ device, fetchServerTime, after }: ServerTimeD
   let checkedOriginMs = originMs();
   let offsetMs = 0;
   let responses = 0;
-  let requests = 0;
+  /** The latest request. Undefined before the first check, and after `stop`. */
+  let request: AbortController | undefined;
   let cancelRetry: Cancel = () => {};
   let markKnown = (): void => {};
   const known = new Promise<void>((resolve) => {
@@ -58,13 +61,20 @@ export function createServerTime({ device, fetchServerTime, after }: ServerTimeD
   });
   const hasJumped = (): boolean => Math.abs(originMs() - checkedOriginMs) > toleranceMs;
 
-  const check = async (): Promise<void> => {
+  const stop = (): void => {
     cancelRetry();
+    request?.abort();
+    request = undefined;
+  };
+
+  const check = async (): Promise<void> => {
+    stop();
     checkedOriginMs = originMs();
-    const request = ++requests;
+    request = new AbortController();
+    const { signal } = request;
     const sentAtMs = device.monotonicMs();
-    const serverMs = await fetchServerTime();
-    if (request !== requests) return;
+    const serverMs = await fetchServerTime(signal);
+    if (signal.aborted) return;
     if (hasJumped()) return check();
     if (serverMs === undefined) {
       cancelRetry = after(retryDelayMs, () => void check());
@@ -83,14 +93,40 @@ export function createServerTime({ device, fetchServerTime, after }: ServerTimeD
 
   return {
     wallMs() {
-      if (hasJumped()) void check();
+      if (request !== undefined && hasJumped()) void check();
       return device.wallMs() + offsetMs;
     },
     monotonicMs: device.monotonicMs,
     offsetMs: () => offsetMs,
     check,
+    stop,
     known,
     onChange: changes.add,
+  };
+}
+
+/** A nara, as far as it reports changes of its connection to the plaza. */
+export interface PlazaWatchable {
+  readonly runtime: { plaza(): { readonly state: string } };
+  watch(listener: (changed: { readonly plaza?: unknown }) => void): Cancel;
+}
+
+/**
+ * Checks the time whenever a nara connects to the plaza. A handshake with a skewed clock fails, so
+ * the tunnel retries as soon as the clock is corrected.
+ */
+export function followServerTime(
+  time: ServerTime,
+  nara: PlazaWatchable,
+  tunnel: { reconnectNow(): void },
+): Cancel {
+  const stopReconnecting = time.onChange(tunnel.reconnectNow);
+  const stopChecking = nara.watch(({ plaza }) => {
+    if (plaza && nara.runtime.plaza().state === "open") void time.check();
+  });
+  return () => {
+    stopReconnecting();
+    stopChecking();
   };
 }
 

@@ -7,16 +7,31 @@ import { type IdentityOptions, identitySlotIn, loadIdentity } from "./stored-ide
 
 /** Keeps the library away from the website's own databases and locks. */
 const namespace = "nara-tab:";
-/** A page that was closed or reloaded releases its lock a moment later. */
-const lockTimeoutMs = 1000;
+/** The prefix of the lock that a tab holds while it opens a database. */
+const openingNamespace = "nara-tab opening:";
 
 /**
- * Opens a database, and creates it if necessary.
+ * Opens a database, and creates it if necessary. Takes it over from the nara that is using it.
  *
- * @throws if the database is in use, unreadable or corrupt, or belongs to another nara
+ * @throws if the database is unreadable or corrupt, or belongs to another nara
  */
 export async function openDatabase(name: string, options: IdentityOptions): Promise<NaraStorage> {
-  const release = await lockDatabase(name);
+  const locks = globalThis.navigator?.locks;
+  if (locks === undefined)
+    throw new PersistenceError(
+      "storage-unavailable",
+      'The option "database" requires a page on HTTPS or localhost.',
+    );
+  // Tabs open in turn, because each could otherwise store its own soul in an empty database.
+  return locks.request(openingNamespace + name, () => takeDatabase(locks, name, options));
+}
+
+async function takeDatabase(
+  locks: LockManager,
+  name: string,
+  options: IdentityOptions,
+): Promise<NaraStorage> {
+  const { release, stolen } = await stealLock(locks, namespace + name);
   let isClosed = false;
   // After a deletion, a write would create a database that has user data but no soul.
   const database = createIndexedDbStore(namespace + name, () => {
@@ -36,28 +51,20 @@ export async function openDatabase(name: string, options: IdentityOptions): Prom
   };
   try {
     const slot = identitySlotIn(device, `the database "${name}"`);
-    return { ...(await loadIdentity(slot, { ...options, ownData: device })), device, close };
+    const identity = await loadIdentity(slot, { ...options, ownData: device });
+    return { ...identity, device, takenOver: stolen.then(close), close };
   } catch (error) {
     await close();
     throw error;
   }
 }
 
-/** Resolves with a function that releases the lock. */
-function lockDatabase(name: string): Promise<() => void> {
-  const locks = globalThis.navigator?.locks;
-  if (locks === undefined)
-    throw new PersistenceError(
-      "storage-unavailable",
-      'The option "database" requires a page on HTTPS or localhost.',
-    );
-  const signal = AbortSignal.timeout(lockTimeoutMs);
-  const inUse = `The database "${name}" is in use by another nara, probably in another tab.`;
-  return new Promise((resolve, reject) => {
-    locks
-      .request(namespace + name, { signal }, () => new Promise<void>((release) => resolve(release)))
-      .catch((error: unknown) =>
-        reject(signal.aborted ? new PersistenceError("storage-in-use", inUse) : error),
-      );
+/** Takes a lock from its holder, if it has one. `stolen` resolves if another tab does the same. */
+const stealLock = (locks: LockManager, name: string) =>
+  new Promise<{ release(): void; stolen: Promise<void> }>((resolve, reject) => {
+    const hold = () => new Promise<void>((release) => resolve({ release, stolen }));
+    const request = locks.request(name, { steal: true }, hold);
+    // The request rejects if the lock cannot be granted, or when it is stolen.
+    const stolen = new Promise<void>((markStolen) => void request.catch(() => markStolen()));
+    request.catch(reject);
   });
-}

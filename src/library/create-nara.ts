@@ -1,15 +1,21 @@
 /** Creates a nara that connects to a server or a broker. Runs on every platform that has WebSockets. */
 
-import { createSystemClock } from "../adapters/clock.ts";
+import { after, createSystemClock, systemTime } from "../adapters/clock.ts";
 import { chooseCrypto } from "../adapters/crypto/web-crypto.ts";
 import { withNewClientIds } from "../adapters/plaza/mqtt-plaza.ts";
 import { socketUrl } from "../adapters/plaza/plaza-url.ts";
 import { createSystemRandom } from "../adapters/random.ts";
 import { connectToServer } from "../adapters/server-connection.ts";
+import {
+  createServerTime,
+  followServerTime,
+  parseDateHeader,
+  type ServerTime,
+} from "../adapters/server-time.ts";
 import type { DeviceStore } from "../app/base/app-ports.ts";
 import { isProvisional } from "../app/services/established-name.ts";
 import { inviterIn } from "../app/services/friends/invitation.ts";
-import { type Log, noMesh, type Plaza, type Ports } from "../nara/base/ports.ts";
+import { type Cancel, type Log, noMesh, type Plaza, type Ports } from "../nara/base/ports.ts";
 import type { Result } from "../nara/base/result.ts";
 import type { HostInfo } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
@@ -41,6 +47,8 @@ export interface NaraStorage {
   readonly device: DeviceStore | undefined;
   /** Replaces the stored identity. Absent if the identity is not stored. */
   saveIdentity?(identity: Identity): Promise<void>;
+  /** Resolves if another nara takes the storage over. Writes fail from then on. */
+  readonly takenOver?: Promise<void>;
   close?(): Promise<void>;
 }
 
@@ -49,7 +57,13 @@ export async function createNaraOn<Custom extends Service>(
   options: NaraOptions<Custom>,
 ): Promise<LibraryNara<Custom>> {
   validateNaraOptions(options);
-  const clock = createSystemClock();
+  // On a plain broker, nothing checks this time, so it remains that of the device.
+  const time = createServerTime({
+    device: systemTime,
+    after,
+    fetchServerTime: (signal) => fetchServerTime(String(options.server), signal),
+  });
+  const clock = createSystemClock(time);
   const crypto = await chooseCrypto(globalThis.crypto.subtle, clock);
   const ports = { clock, crypto, random: createSystemRandom(), log: options.log ?? printProblems };
   const broker = options.plaza === undefined ? undefined : brokerNetwork(platform, options.plaza);
@@ -63,11 +77,12 @@ export async function createNaraOn<Custom extends Service>(
   };
   const createAs = (identity: Identity, isReplacement = false) => {
     validatePersonality(options, identity);
-    const network = broker ?? serverNetwork(platform, options, ports, identity);
+    const network = broker ?? serverNetwork(platform, options, { ...ports, time }, identity);
     const created = createLibraryNara<Custom>({
       identity,
       isReplacement,
       device: storage.device,
+      takenOver: storage.takenOver,
       host: platform.host,
       nickname: options.nickname,
       services: options.services,
@@ -78,8 +93,8 @@ export async function createNaraOn<Custom extends Service>(
         ...network.transport,
         async close() {
           await network.transport.close();
-          // A nara with another name may take over the storage.
-          if (!network.isNameTaken?.()) await close();
+          // A replacement may need the storage.
+          if (!network.isNameTaken?.() && !network.wasClockWrong?.()) await close();
         },
       },
     });
@@ -104,8 +119,12 @@ export async function createNaraOn<Custom extends Service>(
     return replaceAs(storage.identity);
   };
 
-  /** Creates the nara again under its next name, if its name is taken and may be replaced. */
+  /**
+   * Creates the nara again if its services were set up with a wrong clock, or under its next name
+   * if its name is taken and may be replaced.
+   */
   const next: Replacements<Custom>["next"] = async (error, { acceptNewName }) => {
+    if (current.network.wasClockWrong?.()) return replaceAs(current.identity);
     if (!(error instanceof ConnectionError) || error.code !== "name-taken") return undefined;
     const { identity, userData } = current;
     const ownedName = current.network.ownedName?.();
@@ -138,6 +157,8 @@ interface LibraryNetwork
   extends Pick<Ports, "plaza" | "mesh">,
     Pick<LibraryNaraDeps, "server" | "serverUrl" | "transport"> {
   isNameTaken?(): boolean;
+  /** Returns whether the start has ended because the server's time has corrected the clock. */
+  wasClockWrong?(): boolean;
   /** Returns the other name that the server has reserved for the nara's key, if any. */
   ownedName?(): string | undefined;
 }
@@ -157,7 +178,12 @@ function brokerNetwork(platform: LibraryPlatform, url: string | URL): LibraryNet
 function serverNetwork(
   platform: LibraryPlatform,
   options: NaraOptions<Service>,
-  { clock, random, crypto }: Pick<Ports, "clock" | "random" | "crypto">,
+  {
+    clock,
+    random,
+    crypto,
+    time,
+  }: Pick<Ports, "clock" | "random" | "crypto"> & { time: ServerTime },
   identity: Identity,
 ): LibraryNetwork {
   const serverUrl = new URL(String(options.server)).origin;
@@ -185,20 +211,51 @@ function serverNetwork(
     isNameTaken ||= connection.mesh.nameRefusal() === "taken";
     ownedName ??= connection.mesh.ownedName();
   });
+  let wasClockWrong = false;
+  let stopFollowingTime: Cancel | undefined;
   return {
     ...connection,
     server: connection.server,
     serverUrl,
     transport: {
-      open: connection.mesh.reconnectNow,
+      async prepare() {
+        const stopListening = time.onChange(({ isFirstResponse }) => {
+          wasClockWrong = isFirstResponse;
+        });
+        await time.check();
+        stopListening();
+        return wasClockWrong ? { code: "stopped", reason: "the clock was corrected" } : undefined;
+      },
+      open(nara) {
+        stopFollowingTime = followServerTime(time, nara, connection.mesh);
+        connection.mesh.reconnectNow();
+      },
       findFailure: (plaza) => findConnectionFailure(plaza, connection.mesh),
       lastSocketError: () => lastSocketError,
-      close: async () => connection.mesh.stop(),
+      async close() {
+        stopFollowingTime?.();
+        time.stop();
+        connection.mesh.stop();
+      },
     },
     isNameTaken: () => isNameTaken,
+    wasClockWrong: () => wasClockWrong,
     ownedName: () => ownedName,
   };
 }
+
+/** After this time, the nara tries to connect with the device's clock. */
+const serverTimeTimeoutMs = 8000;
+
+const fetchServerTime = (server: string, signal: AbortSignal): Promise<number | undefined> =>
+  fetch(new URL("/healthz", new URL(server).origin), {
+    method: "HEAD",
+    redirect: "manual",
+    signal: AbortSignal.any([signal, AbortSignal.timeout(serverTimeTimeoutMs)]),
+  }).then(
+    ({ headers }) => parseDateHeader(headers.get("date")),
+    () => undefined,
+  );
 
 /** Throws synchronously if an option is invalid, and rejects if the storage fails. */
 function openStorage(

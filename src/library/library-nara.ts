@@ -3,6 +3,7 @@
  * against a server (create-nara.ts) and on the in-memory network (testing.ts).
  */
 
+import type { PlazaWatchable } from "../adapters/server-time.ts";
 import { activityFeedService } from "../app/activity/feed.ts";
 import { networkActivityService } from "../app/activity/network-activity.ts";
 import { type DeviceStore, hpkePort, provideAppPorts } from "../app/base/app-ports.ts";
@@ -112,8 +113,11 @@ export interface NaraControls<View = LibraryView> extends EventReader {
    * Neighbours follow within seconds, so wait for the `neighbour` event before you address them.
    * From then on, the nara reconnects automatically. Idempotent until the nara is stopped.
    *
-   * A soul runs in one place at a time. If it is started elsewhere, this nara logs an error and
-   * stops.
+   * With `server`, the nara first takes the server's time. If the device's clock is wrong, its
+   * services are set up again, so emit events only after `start` has resolved.
+   *
+   * A soul runs in one place at a time. If it is started elsewhere, or another tab opens its
+   * `database`, this nara logs an error and stops, which ends the streams of `follow`.
    *
    * After a failure, you can call `start` again. Until then, the nara holds no sockets, timers or
    * locks, and its commands fail with `stopped`. It keeps its soul, user data, listeners, watchers
@@ -221,6 +225,8 @@ export interface LibraryNaraDeps {
   readonly host?: HostInfo | undefined;
   readonly nickname?: string | undefined;
   readonly device?: DeviceStore | undefined;
+  /** Resolves if another nara takes `device` over. */
+  readonly takenOver?: Promise<void> | undefined;
   readonly services?: readonly Service[] | undefined;
   readonly transport: LibraryTransport;
   /** Whether the nara inherits the watchers of another, whose values are then outdated. */
@@ -229,7 +235,9 @@ export interface LibraryNaraDeps {
 
 /** The lifecycle of the network ports. Ports that cannot fail need only `close`. */
 export interface LibraryTransport {
-  open?(): void;
+  /** Runs before `open`. Resolves with a failure if this nara must not start. */
+  prepare?(): Promise<ConnectionFailure | undefined>;
+  open?(nara: PlazaWatchable): void;
   /** Returns why the connection has failed, or undefined if it has not. */
   findFailure?(plaza: PlazaView): ConnectionFailure | undefined;
   /** Returns the most recent socket error, if the platform exposes it. */
@@ -279,14 +287,13 @@ export function createLibraryNara<Custom extends Service>(
     markClosed();
     return transport.close();
   };
-  const appPorts = provideAppPorts({
-    device: deps.device,
-    server: deps.server,
-    onReplaced() {
-      log.error("This nara has stopped, because its soul was started somewhere else.");
-      stopping ??= nara.stopWithoutChau().finally(close);
-    },
-  });
+  const onReplaced = (): void => {
+    if (stopping !== undefined) return;
+    stopping = nara.stopWithoutChau().finally(close);
+    failStart?.({ code: "stopped", reason: "its soul was started somewhere else" });
+    log.error("This nara has stopped, because its soul was started somewhere else.");
+  };
+  const appPorts = provideAppPorts({ device: deps.device, server: deps.server, onReplaced });
   const nara = createNara<LibraryService | Service>({
     identity,
     ports,
@@ -303,6 +310,7 @@ export function createLibraryNara<Custom extends Service>(
   let starting: Promise<void> | undefined;
   let stopping: Promise<void> | undefined;
   let failStart: ((failure: ConnectionFailure) => void) | undefined;
+  void deps.takenOver?.then(onReplaced);
 
   const connect = async (timeoutMs: number): Promise<void> => {
     const cleanups: Cancel[] = [];
@@ -319,6 +327,13 @@ export function createLibraryNara<Custom extends Service>(
         if (failure !== undefined) fail(failure);
         else if (plaza.state === "open") void sync.ensurePulled().then(() => resolve());
       };
+      const open = async (): Promise<void> => {
+        const failure = transport.prepare && (await transport.prepare());
+        if (failure !== undefined || stopping !== undefined) return fail(failure ?? stopped);
+        transport.open?.(nara);
+        const started = await nara.start();
+        if (!started.ok) reject(new Error(started.error, { cause: started.cause }));
+      };
       failStart = fail;
       if (stopping !== undefined) return fail(stopped);
       cleanups.push(
@@ -333,10 +348,7 @@ export function createLibraryNara<Custom extends Service>(
         nara.watch(({ plaza }) => plaza && check()),
       );
       if (deps.isReplacement) snapshots.notifyAll();
-      transport.open?.();
-      void nara.start().then((started) => {
-        if (!started.ok) reject(new Error(started.error, { cause: started.cause }));
-      });
+      open().catch(reject);
     }).finally(() => {
       for (const cleanUp of cleanups) cleanUp();
     });

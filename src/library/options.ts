@@ -35,7 +35,8 @@ export interface NaraOptions<Custom extends Service = never> {
   readonly dataDir?: string | undefined;
   /**
    * Like `dataDir`, but for browsers: stores the nara in the IndexedDB database `nara-tab:NAME`.
-   * Only one tab can use it at a time. The page must be on HTTPS or localhost.
+   * The newest `createNara` call takes it over, and the nara in an older tab stops. The page must be
+   * on HTTPS or localhost.
    */
   readonly database?: string | undefined;
   /**

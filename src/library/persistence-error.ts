@@ -5,7 +5,7 @@ import { errorMessage } from "../nara/base/result.ts";
  *
  * | code | meaning |
  * |---|---|
- * | `storage-in-use` | Another nara is using it, for example in another tab |
+ * | `storage-in-use` | Another nara is using the `dataDir` |
  * | `storage-corrupt` | Its content is damaged or incomplete |
  * | `storage-mismatch` | It belongs to another nara than `soul` |
  * | `storage-unavailable` | It cannot be opened, read or written |

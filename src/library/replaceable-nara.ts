@@ -1,7 +1,7 @@
 /**
- * A nara starts only once and its name is fixed, so it must be created again after a failed start,
- * or if its name is taken. This facade hides that from the program, which keeps one object and its
- * listeners.
+ * A nara starts only once, and its name and start time are fixed. So it must be created again after
+ * a failed start, if its name is taken, or if its clock was wrong. This facade hides that from the
+ * program, which keeps one object and its listeners.
  */
 
 import type { Cancel } from "../nara/base/ports.ts";
@@ -12,7 +12,7 @@ import type { Listener } from "./nara-events.ts";
 import { type StartOptions, validateStartOptions } from "./options.ts";
 
 export interface Replacements<Custom extends Service> {
-  /** Returns a nara with another name to try at once after a failed start, or undefined to give up. */
+  /** Returns another nara to try at once after a failed start, or undefined to give up. */
   next?(error: unknown, options: StartOptions): Promise<LibraryNara<Custom> | undefined>;
   /** Returns the nara with which the program tries again. It follows a call of `close`. */
   reopen(): Promise<LibraryNara<Custom>>;

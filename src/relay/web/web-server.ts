@@ -144,15 +144,22 @@ function requireUpgrade({ request, response }: HttpExchange, { warn }: WebServer
 const isHealthCheck = (request: IncomingMessage): boolean =>
   ["/healthz", "/readyz"].includes(pathOf(request));
 
+/** Returns the CORS headers with which a page that `--origin` lists can read the server's time. */
+const exposeDate = ({ headers }: IncomingMessage, rules: RequestRules): Record<string, string> =>
+  headers.origin === undefined || rules.validate(headers) !== undefined
+    ? {}
+    : { "access-control-allow-origin": headers.origin, "access-control-expose-headers": "date" };
+
 function createRoutes(deps: WebServerDeps): WebRoutes {
   const { outages } = deps;
   // These responses must not be cached: pages read the server's current time, its capabilities and
   // the value of `--strangers` from `/healthz`.
   const noStore = { "cache-control": "no-store" };
   const routes: WebRoutes = new Hono();
-  routes.all("/healthz", ({ text }) =>
+  routes.all("/healthz", ({ text, env }) =>
     text("ok\n", 200, {
       ...noStore,
+      ...exposeDate(env.request, deps.rules),
       [capabilitiesHeader]: formatCapabilities(deps.capabilities),
       [strangerPolicyHeader]: deps.strangers,
     }),

@@ -10,6 +10,7 @@
 import * as v from "valibot";
 import { createInMemoryStore } from "../../adapters/database.ts";
 import { connectToServer } from "../../adapters/server-connection.ts";
+import { followServerTime } from "../../adapters/server-time.ts";
 import { createAppNara } from "../../app/app-nara.ts";
 import type { Hpke } from "../../app/base/hpke.ts";
 import { noServer } from "../../app/base/server-api.ts";
@@ -113,13 +114,9 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
         });
       };
       setPublicWebApi(settings.publicWebApi);
-      // The server rejects a mesh handshake with a skewed timestamp, so retry as soon as the clock
-      // is corrected.
-      const stopFollowingTime = time.onChange(connection.mesh.reconnectNow);
-      const stopWatching = nara.watch(({ plaza }) => plaza?.state === "open" && void time.check());
+      const stopFollowingTime = followServerTime(time, nara, connection.mesh);
       const endWith = <Output>(stopped: Promise<Output>): Promise<Output> => {
         stopFollowingTime();
-        stopWatching();
         stopCollecting();
         webApiDownload?.abort();
         return stopped.finally(connection.mesh.stop);

@@ -1,10 +1,11 @@
 /** Tests the library against a real server. tests/e2e/library/package.spec.ts tests the packed package. */
 
 import { once } from "node:events";
+import { createServer as createHttpServer } from "node:http";
 import { createServer } from "node:net";
 import { format, inspect } from "node:util";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { WebSocketServer } from "ws";
+import { type WebSocket, WebSocketServer } from "ws";
 import { createMemoryDevice } from "../../../src/app/testing/memory-device.ts";
 import {
   ConnectionError,
@@ -18,6 +19,7 @@ import { startServer } from "../../../src/library/server.ts";
 import { type Identity, mintIdentity, withNextName } from "../../../src/nara/identity/identity.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { isAttentive } from "../../../src/nara/trust/personality-filter.ts";
+import { encodeChallenge } from "../../../src/tunnel/handshake.ts";
 import { freePort } from "../../e2e/support/free-port.ts";
 import { takeName } from "../../support/take-name.ts";
 import { eventually, foldersForFile, serverForFile, serverForTest } from "../support/fixtures.ts";
@@ -217,19 +219,53 @@ test("start rejects if the server is silent for too long, or if the nara is stop
   await expect(finished.start()).rejects.toMatchObject({ code: "stopped" });
 });
 
-test.each([
-  ["the relay speaks another version", "incompatible"],
-  ["this nara has been erased", "erased"],
-  ["no naras today", "rejected"],
-])("start rejects if the server closes the tunnel with “%s”", async (reason, code) => {
-  const closing = new WebSocketServer({ port: 0, host: "127.0.0.1" });
-  onTestFinished(() => closing.close());
-  closing.on("connection", (socket, { url }) => {
-    if (url?.startsWith("/tunnel")) socket.close(1008, reason);
+/** Returns a nara whose server has a silent plaza, no `Date` header, and the given relay. */
+async function naraWithRelay(serve: (socket: WebSocket, host: string) => void): Promise<Nara> {
+  const web = createHttpServer((_, response) => Object.assign(response, { sendDate: false }).end());
+  onTestFinished(() => void web.close());
+  new WebSocketServer({ server: web }).on("connection", (socket, { url, headers }) => {
+    if (url?.startsWith("/tunnel")) serve(socket, String(headers.host));
   });
-  await once(closing, "listening");
-  const nara = await naraForTest({ server: `http://127.0.0.1:${Object(closing.address()).port}` });
-  await expect(nara.start()).rejects.toMatchObject({ code });
+  await once(web.listen(0, "127.0.0.1"), "listening");
+  return naraForTest({ server: `http://127.0.0.1:${Object(web.address()).port}` });
+}
+
+test.each([
+  [1008, "the relay speaks another version", "incompatible"],
+  [1008, "this nara has been erased", "erased"],
+  [1008, "no naras today", "rejected"],
+  [1011, "internal error", "unreachable"],
+])("start rejects if the server closes the tunnel with %i “%s”", async (status, reason, code) => {
+  const nara = await naraWithRelay((socket) => socket.close(status, reason));
+  const message = expect.stringContaining(reason);
+  await expect(nara.start()).rejects.toMatchObject({ code, message });
+});
+
+const challenge = (host: string, timeMs = Date.now()): string =>
+  encodeChallenge({ nonce: new Uint8Array(32), host, timeMs });
+
+test.for<[string, (host: string) => (string | Uint8Array)[]]>([
+  ["s behind the relay's", (host) => [challenge(host, Date.now() + 3_600_000)]],
+  ["host mismatch", () => [challenge("elsewhere.example")]],
+  ["not a relay", () => ["Hello"]],
+  ["is not a relay", () => [new Uint8Array(1)]],
+  ["invalid welcome", (host) => [challenge(host), "Welcome"]],
+])("start rejects if the nara ends the handshake with “%s”", async ([reason, messages]) => {
+  const nara = await naraWithRelay((socket, host) => {
+    for (const message of messages(host)) socket.send(message);
+  });
+  const message = expect.stringContaining(reason);
+  await expect(nara.start()).rejects.toMatchObject({ code: "rejected", message });
+});
+
+test("only the pages of --origin can read the server's time", async () => {
+  const { url } = await serverForTest("--residents 0 --origin https://blog.example", inProcess);
+  const allowedFor = async (origin: string) =>
+    (await fetch(`${url}/healthz`, { headers: { origin } })).headers.get(
+      "access-control-allow-origin",
+    );
+  expect(await allowedFor("https://blog.example")).toBe("https://blog.example");
+  expect(await allowedFor("https://other.example")).toBeNull();
 });
 
 test("startServer rejects if the setup of a service throws", async () => {
