@@ -25,7 +25,7 @@ import { createNara } from "../../../src/library/node.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { findTypeErrors, installPackage, runIn } from "../support/installed-package.ts";
 import { startProgram } from "../support/program.ts";
-import { startServerOf, type TestServer } from "../support/server.ts";
+import { startRelayCommand, startServerOf, type TestServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
 import { startWebsite, type Website } from "../support/website.ts";
 
@@ -208,54 +208,6 @@ test.describe("the examples and the tutorials", () => {
     expect(warnings).toEqual([]);
   });
 
-  test("two readers sign the guestbook, and a third sees both entries after a restart", async ({
-    browser,
-  }) => {
-    const installed = join(folder, "node_modules/nara-tab");
-    const example = join(folder, "examples/guestbook");
-    const startWithPlugin = () =>
-      startServerOf(
-        join(installed, "dist"),
-        ...["--residents", "2", "--origin", website.url],
-        ...["--plugin", join(example, "guestbook.js"), "--data-dir", join(folder, "guestbook")],
-      );
-    const openAt = async ({ url }: TestServer, opener: Pick<Browser, "newPage"> = browser) => {
-      const page = await opener.newPage();
-      const library = join(installed, "dist/library/browser.js");
-      await page.route("**/browser.js", (route) => route.fulfill({ path: library }));
-      await page.route("**/guestbook.js", (route) =>
-        route.fulfill({ path: join(example, "guestbook.js") }),
-      );
-      website.html = readFileSync(join(example, "index.html"), "utf8").replace(
-        "http://127.0.0.1:8080",
-        url,
-      );
-      await page.goto(website.url);
-      return page;
-    };
-    const sign = async (page: Page, name: string, message: string): Promise<void> => {
-      await page.getByLabel("Name").fill(name);
-      await page.getByLabel("Message").fill(message);
-      await page.getByRole("button", { name: "Sign" }).click();
-      await expect(page.getByRole("status")).toContainText("Thank you");
-    };
-    const both = [/^Hola <b>Beto, /, /^Hello!Ana, /];
-
-    {
-      await using first = await startWithPlugin();
-      const [ana, beto] = [await openAt(first), await openAt(first)];
-      await sign(ana, "Ana", "Helo");
-      await sign(ana, "Ana", "Hello!");
-      await sign(beto, "Beto", "Hola <b>");
-      for (const page of [ana, beto]) await expect(page.getByRole("blockquote")).toHaveText(both);
-      await Promise.all([ana.close(), beto.close()]);
-    }
-    await using second = await startWithPlugin();
-    const context = await browser.newContext();
-    for (const _tab of ["first", "second"])
-      await expect((await openAt(second, context)).getByRole("blockquote")).toHaveText(both);
-  });
-
   for (const file of ["bot.js", "examples/pen-pal.js"]) {
     test(`${file} answers a letter that was written while it was not running`, async () => {
       const path = join(folder, file);
@@ -297,6 +249,147 @@ test.describe("the examples and the tutorials", () => {
   });
 });
 
+test.describe("the guestbook", () => {
+  let website: Website;
+  const build = () => join(folder, "node_modules/nara-tab/dist");
+  const example = (file: string) => join(build(), "../examples/guestbook", file);
+
+  test.beforeAll(async () => {
+    website = await startWebsite();
+  });
+
+  test.afterAll(() => website.stop());
+
+  const startWithPlugin = (dataDir: string) =>
+    startServerOf(
+      build(),
+      ...["--residents", "2", "--origin", website.url],
+      ...["--plugin", example("guestbook.js"), "--data-dir", join(folder, dataDir)],
+    );
+
+  async function openAt({ url }: TestServer, opener: Pick<Browser, "newPage">, path = "/") {
+    const page = await opener.newPage();
+    const library = join(build(), "library/browser.js");
+    await page.route("**/browser.js", (route) => route.fulfill({ path: library }));
+    await page.route("**/guestbook.js", (route) =>
+      route.fulfill({ path: example("guestbook.js") }),
+    );
+    website.html = readFileSync(example("index.html"), "utf8").replace(
+      "http://127.0.0.1:8080",
+      url,
+    );
+    await page.goto(website.url + path);
+    return page;
+  }
+
+  async function sign(page: Page, name: string, message: string): Promise<void> {
+    await page.getByLabel("Name").fill(name);
+    await page.getByLabel("Message").fill(message);
+    await page.getByRole("button", { name: "Sign" }).click();
+    await expect(page.getByRole("status")).toContainText("Thank you");
+  }
+
+  async function expectEntries(page: Page, entries: readonly RegExp[]): Promise<void> {
+    await expect(page.getByRole("status")).toBeEmpty();
+    await expect(page.getByRole("blockquote")).toHaveText(entries);
+  }
+
+  test("entries survive a restart under any URL of the page, until the owner erases their author", async ({
+    browser,
+  }) => {
+    const both = [/^Buy <b>Beto/, /^Hello!Ana/];
+    {
+      await using first = await startWithPlugin("guestbook");
+      const ana = await openAt(first, browser, "/trip");
+      const beto = await openAt(first, browser, "/trip/");
+      await sign(ana, "Ana", "Helo");
+      await sign(ana, "Ana", "Hello!");
+      await sign(beto, "Beto", "Buy <b>");
+      for (const page of [ana, beto]) await expect(page.getByRole("blockquote")).toHaveText(both);
+      await Promise.all([ana.close(), beto.close()]);
+    }
+    await using second = await startWithPlugin("guestbook");
+    const owner = await openAt(second, browser);
+    await expectEntries(owner, both);
+    const spammer = (await owner.getByRole("blockquote").first().textContent())?.split(" ").at(-1);
+    run(`npx nara-tab erase ${spammer} --yes --data-dir guestbook`);
+    await owner.reload();
+    await expectEntries(owner, [/^Hello!Ana/]);
+    await owner.close();
+  });
+
+  for (const [clock, skewMs] of [
+    ["right", 0],
+    ["an hour fast", 3_600_000],
+    ["an hour slow", -3_600_000],
+  ] as const) {
+    test(`a reader whose clock is ${clock} signs, and withdraws in a second tab`, async ({
+      browser,
+      context,
+    }) => {
+      await using server = await startWithPlugin(`guestbook ${clock}`);
+      await context.addInitScript((skewMs) => {
+        const { now } = Date;
+        Date.now = () => now() + skewMs;
+      }, skewMs);
+      const expectThirdReaderToSee = async (...entries: RegExp[]): Promise<void> => {
+        const reader = await openAt(server, browser);
+        await expectEntries(reader, entries);
+        await reader.close();
+      };
+      const first = await openAt(server, context);
+      await sign(first, "Ana", "Hello!");
+      await first.getByLabel("Message").fill("A draft");
+      await expectThirdReaderToSee(/^Hello!Ana/);
+
+      const second = await openAt(server, context);
+      await expect(first.getByRole("status")).toHaveText("The guestbook is open in another tab.");
+      await expect(first.getByRole("button", { name: "Sign" })).toBeDisabled();
+      await second.getByRole("button", { name: "Withdraw" }).click();
+      await expect(second.getByRole("status")).toHaveText("Your entry is withdrawn.");
+      await expectThirdReaderToSee();
+
+      await first.getByRole("button", { name: "Continue here" }).click();
+      await expect(second.getByRole("status")).toContainText("open in another tab");
+      await first.getByRole("button", { name: "Sign" }).click();
+      await expect(first.getByRole("status")).toContainText("Thank you");
+      await expectThirdReaderToSee(/^A draftAna/);
+    });
+  }
+
+  test("on a relay, a nara with a wrong clock dates its start and its first event by the relay's", async ({
+    page,
+  }) => {
+    await using relay = await startRelayCommand("--origin", website.url);
+    const path = join(build(), "library/browser.js");
+    await page.route("**/nara.js", (route) => route.fulfill({ path }));
+    website.html = "";
+    await page.goto(website.url);
+    const times = await page.evaluate(async (server) => {
+      const { now } = Date;
+      Date.now = () => now() - 35_000;
+      const { createNara, service, storedEvent, text }: typeof library = await import(
+        `${location.origin}/nara.js`
+      );
+      const note = storedEvent("note", text);
+      let setUpAtMs = 0;
+      const notes = service({
+        name: "notes",
+        events: [note],
+        setup({ clock }) {
+          setUpAtMs = Number(clock.nowNs() / 1_000_000n);
+          return {};
+        },
+      });
+      const nara = await createNara({ server, services: [notes] });
+      await nara.start();
+      const emitted = nara.emit(note, "Hello");
+      return [setUpAtMs - now(), emitted.ok ? emitted.value.atMs - now() : Number.NaN];
+    }, relay.url);
+    for (const errorMs of times) expect(Math.abs(errorMs)).toBeLessThan(15_000);
+  });
+});
+
 test.describe("the option `database`, in a page without a bundler", () => {
   let broker: TestBroker;
   let website: Website;
@@ -310,18 +403,15 @@ test.describe("the option `database`, in a page without a bundler", () => {
     await broker.stop();
   });
 
-  /** Starts the stored nara. Adds an error's code to its message, which Playwright passes on. */
   const startIn = (page: Page) =>
     page.evaluateHandle(async (plaza) => {
       const { createNara }: typeof library = await import(`${location.origin}/nara.js`);
-      const nara = await createNara({ plaza, database: "mine" }).catch(({ code, message }) => {
-        throw new Error(`${code}: ${message}`);
-      });
+      const nara = await createNara({ plaza, database: "mine" });
       await nara.start();
       return nara;
     }, broker.webSocketUrl);
 
-  test("a database keeps its nara, and serves one tab at a time", async ({ context, page }) => {
+  test("a database keeps its nara, and the newest tab takes it over", async ({ context, page }) => {
     const path = join(folder, "node_modules/nara-tab/dist/library/browser.js");
     await context.route("**/nara.js", (route) => route.fulfill({ path }));
     const otherPage = await context.newPage();
@@ -329,7 +419,6 @@ test.describe("the option `database`, in a page without a bundler", () => {
 
     const first = await startIn(page);
     const soul = await first.evaluate((nara) => nara.soul);
-    await expect(startIn(otherPage)).rejects.toThrow(/storage-in-use: .*another tab/);
     expect(await first.evaluate((nara) => nara.writeNote("Hello"))).toMatchObject({ ok: true });
 
     const expectRestoredIn = async (tab: Page) => {
@@ -339,8 +428,10 @@ test.describe("the option `database`, in a page without a bundler", () => {
         value: { note: { text: "Hello" } },
       });
     };
-    await first.evaluate((nara) => nara.stop());
     await expectRestoredIn(otherPage);
+    expect(await first.evaluate((nara) => nara.writeNote("Too late"))).toMatchObject({
+      error: { code: "stopped" },
+    });
     await otherPage.close();
     await expectRestoredIn(page);
     await page.reload();
