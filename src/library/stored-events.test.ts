@@ -74,6 +74,8 @@ test("a program that starts, emits and stops leaves its event behind", async () 
   await network.run(script.start());
   await unwrap(script.emit(vote, lunch("soup")));
   await network.run(script.stop());
+  // One peer has confirmed the event, and the other fetches it from there.
+  await network.clock.pass({ minutes: 2 });
   expect(votesAt(bob)).toEqual({ [script.name]: "soup" });
 });
 
