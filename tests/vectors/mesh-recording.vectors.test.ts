@@ -182,8 +182,38 @@ function compare(
       expect(idsIn(textOf(response))).toEqual(idsIn(exchange.response_body));
     return;
   }
+  const recorded = path === "/events/sync" ? eventsIn(jsonOf(exchange.response_body).events) : [];
+  const expected = withoutRedundantReports(recorded, jsonOf(exchange.body).mode);
+  if (expected.length < recorded.length) {
+    expect(eventsIn(jsonOf(textOf(response)).events)).toEqual(expected);
+    expectSignedList(
+      { ...exchange, response_body: textOf(response) },
+      publicKeyOf(memberOf(cast, server)),
+    );
+    return;
+  }
   expect(textOf(response)).toBe(exchange.response_body);
   expect(headersOf(response)).toEqual(theirs);
+}
+
+/**
+ * Applies the one documented difference in sync responses (docs/reference/differences.md). The nara
+ * under test takes the whole cast for our naras, about which Go naras get no redundant reports.
+ */
+function withoutRedundantReports(events: readonly SyncEvent[], mode: unknown) {
+  const reports = events
+    .filter((event) => event.kind === "observation")
+    .toSorted((a, b) => Number(a.tsNs - b.tsNs) || (a.id < b.id ? -1 : 1));
+  const redundant = reports.filter(({ payload: { subject, type, ...report } }, index) => {
+    const earlier = reports
+      .slice(0, index)
+      .map(({ payload }) => payload)
+      .filter((it) => it.subject === subject && it.type === type);
+    if (mode === "recent") return true;
+    if (type === "first-seen") return earlier.some((it) => it.start_time <= report.start_time);
+    return type === "status-change" && earlier.at(-1)?.online_state === report.online_state;
+  });
+  return events.filter((event) => !redundant.some(({ id }) => id === event.id));
 }
 
 /**

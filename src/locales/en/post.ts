@@ -10,6 +10,7 @@ export const postcards = {
   title: "Postcards",
   introduction:
     "Send a postcard round the village. It comes back with a stamp from every nara it meets.",
+  staysOnServer: "For now, yours reach only the naras of this server.",
   message: "Message",
   messagePlaceholder: "Greetings from…",
   /** The first two lines of a postcard's address. The third line is the name of the user's nara. */

@@ -6,6 +6,7 @@ export const postcards: typeof english.postcards = {
   title: "Postales",
   introduction:
     "Manda una postal a dar la vuelta a la aldea. Volverá con un sello de cada nara que se encuentre.",
+  staysOnServer: "Por ahora, las tuyas solo llegan a los naras de este servidor.",
   message: "Mensaje",
   messagePlaceholder: "Saludos desde…",
   address: ["Una vuelta por la aldea", "y de regreso a"],

@@ -159,7 +159,7 @@ function socialFacts(payload: SocialPayload): EventFacts {
 
 function observationFacts(payload: ObservationPayload): EventFacts {
   const { type, subject: actor, observer, online_state: state } = payload;
-  if (payload.is_backfill) return { type: "backfill", actor, observer };
+  if (payload.is_backfill && type === "restart") return { type: "backfill", actor, observer };
   if (type === "restart") return { type, actor, observer, restarts: Number(payload.restart_num) };
   if (type === "first-seen") return { type, actor, observer };
   if (state === "ONLINE") return { type: "online", actor, observer };

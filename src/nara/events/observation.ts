@@ -99,14 +99,32 @@ function validate(p: ObservationPayload): string | undefined {
   }
 }
 
+/** Returns whether a report is a nara's own statement that it is online, and says nothing else. */
+export const isOwnOnlineReport = (p: ObservationPayload): boolean =>
+  p.observer === p.subject &&
+  p.type === "status-change" &&
+  p.online_state === "ONLINE" &&
+  p.start_time === 0n &&
+  p.restart_num === 0n;
+
+/**
+ * The unsigned fields of such a report. After each start, a Go nara signs a backfill for every nara
+ * that has none, and all Go naras take that as evidence that the subject is online, even if it has
+ * left. This mark prevents that, and without a start time, it changes no figure. The report is
+ * critical, so that it is in every sample for a booting Go nara.
+ */
+export const backfillMark = { is_backfill: true, importance: criticalImportance };
+
 /**
  * Resets the unsigned fields to the values that naras normally emit
  * (docs/reference/protocol/events-and-ledger.md §2, "Actually emitted"). The importance is derived
- * from the type, `is_backfill` is false, and a restart's `last_restart` is close to the event's
- * timestamp.
+ * from the type, only `backfillMark` sets `is_backfill`, and a restart's `last_restart` is close to
+ * the event's timestamp.
  */
 function withoutUnsignedFields(p: ObservationPayload, eventNs: bigint): ObservationPayload {
-  const importance = p.type === "status-change" ? 2n : criticalImportance;
+  const { is_backfill, importance } = isOwnOnlineReport(p)
+    ? backfillMark
+    : { is_backfill: false, importance: p.type === "status-change" ? 2n : criticalImportance };
   const restartS = p.type === "restart" ? eventNs / nsPerS : 0n;
   const isRestartTime = p.last_restart >= restartS - toleranceS && p.last_restart <= restartS;
   const last_restart = isRestartTime ? p.last_restart : restartS;
@@ -115,7 +133,7 @@ function withoutUnsignedFields(p: ObservationPayload, eventNs: bigint): Observat
     p.online_state === online_state &&
     p.importance === importance &&
     p.last_restart === last_restart &&
-    !p.is_backfill &&
+    p.is_backfill === is_backfill &&
     p.observer_uptime === 0n &&
     p.observer_id + p.subject_id + p.cluster_name === "";
   if (isUnchanged) return p;
@@ -123,7 +141,7 @@ function withoutUnsignedFields(p: ObservationPayload, eventNs: bigint): Observat
     observer_id: "",
     subject_id: "",
     cluster_name: "",
-    is_backfill: false,
+    is_backfill,
   };
   return { ...p, ...unsignedDefaults, online_state, importance, last_restart, observer_uptime: 0n };
 }

@@ -86,7 +86,9 @@ export function reportsAbout(name: string, events: readonly SyncEvent[]): Report
   const observations = events.flatMap((event) =>
     event.kind === "observation" && event.payload.subject === name ? event : [],
   );
-  const backfill = observations.find(({ payload }) => payload.is_backfill)?.payload;
+  const backfill = observations.find(
+    ({ payload }) => payload.is_backfill && payload.start_time > 0n,
+  )?.payload;
   return {
     checkpoint: latestCheckpoint(checkpoints),
     backfillStartS: Number(backfill?.start_time ?? 0n),

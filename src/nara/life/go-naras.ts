@@ -109,9 +109,10 @@ export const goReconnectMs = 35_000;
 export const goHowdyMs = 3000;
 /**
  * Limits for sending new reports about our naras directly to Go naras. Not all of them need a
- * report, because our proposers wait for five votes that agree.
+ * report, because our proposers wait for five votes that agree. After a quiet time, a report goes out
+ * within `idlePeriodMs`, because its author may be about to leave.
  */
-export const goPush = { periodMs: 30_000, maxReceivers: 12 } as const;
+export const goPush = { periodMs: 30_000, idlePeriodMs: 5000, maxReceivers: 12 } as const;
 
 // ── What a Go nara is told ────────────────────────────────────────────────────────────────────
 

@@ -2,6 +2,9 @@
  * Decides which naras have a public address (docs/explanation/relay.md, Public addresses). A holder
  * never yields to a visitor, because Go naras take minutes to forget an address. The newest yields
  * to a resident if none has an address, because the server needs a liaison.
+ *
+ * Go naras ping each new address before any other, so addresses must not change hands often. One
+ * that has been given up rests for a while, and the others then go only to naras that have stayed.
  */
 import { compareUtf8 } from "../../nara/codec/utf8.ts";
 import { limits } from "../base/limits.ts";
@@ -18,24 +21,24 @@ interface AddressDemand {
   /** Includes those of the cluster's other servers, so there may briefly be too many. */
   readonly holders: readonly AddressClaim[];
   readonly waiting: readonly AddressClaim[];
-  /** When the tunnel of a holder last fell silent. */
-  readonly lastSilenceAtMs: number | undefined;
+  /** The number of addresses that their holders have given up recently. */
+  readonly restingCount: number;
   readonly nowMs: number;
 }
 
 /** Returns the claims that hold an address from now on. */
 export function chooseHolders(demand: AddressDemand): readonly AddressClaim[] {
-  const { lastSilenceAtMs = -Infinity, nowMs } = demand;
-  const { capacity, residents, stayMs, cooldownMs } = limits.addresses;
+  const { restingCount, nowMs } = demand;
+  const { capacity, residents, stayMs } = limits.addresses;
   const holders = demand.holders.toSorted(earliestFirst);
   const waiting = demand.waiting.toSorted(earliestFirst);
   const liaisons = [...holders, ...waiting].filter(isResident).slice(0, residents);
   const preferred = [...new Set([...liaisons, ...holders])];
   const visitors = waiting.filter((claim) => !isResident(claim));
-  const isScarce =
-    preferred.length + visitors.length > capacity || nowMs - lastSilenceAtMs < cooldownMs;
+  const vacancies = Math.max(0, capacity - preferred.length - restingCount);
+  const isScarce = visitors.length > vacancies || restingCount > 0;
   const eligible = visitors.filter(({ sinceMs }) => !isScarce || nowMs - sinceMs >= stayMs);
-  return [...preferred, ...eligible].slice(0, capacity);
+  return [...preferred, ...eligible.slice(0, vacancies)].slice(0, capacity);
 }
 
 const isResident = (claim: AddressClaim): boolean => claim.isResident;

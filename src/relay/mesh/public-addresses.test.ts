@@ -20,12 +20,20 @@ test("one resident and the first visitors get an address at once, and keep it", 
   expect([await holdersAfter(0), await holdersAfter(300)]).toEqual(["Aabc", "Aabc"]);
 });
 
-test("a scarce address survives a reconnect, and passes to a nara that has stayed", async () => {
+test("a scarce address survives a reconnect, and rests before it passes on", async () => {
   const { join, leave, holdersAfter } = start("abcdf");
   for (const name of "ab") leave(name, "closed");
   expect(await holdersAfter(20)).toBe("abcd");
   for (const name of "ae") join(name);
-  expect([await holdersAfter(20), await holdersAfter(150)]).toEqual(["acd", "acdf"]);
+  expect([await holdersAfter(590), await holdersAfter(30)]).toEqual(["acd", "acdf"]);
+});
+
+test("after the first visitors, a passer-by gets no address, but one who stays does", async () => {
+  const { join, leave, holdersAfter } = start("a");
+  leave("a", "closed");
+  await holdersAfter(35);
+  join("b");
+  expect([await holdersAfter(100), await holdersAfter(25)]).toEqual(["", "b"]);
 });
 
 test("a silent nara loses its address at once, and the next visitor has to stay for one", async () => {

@@ -2,6 +2,7 @@
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
 import { tunnelGraceMs } from "../../tunnel/handshake.ts";
+import { limits } from "../base/limits.ts";
 import { type AddressClaim, chooseHolders } from "./address-policy.ts";
 
 /** How a nara has disconnected. After `closed`, it has a grace period to return to its address. */
@@ -30,17 +31,24 @@ export function createPublicAddresses(deps: PublicAddressesDeps) {
   const { clock, otherRelays } = deps;
   const connected = new Map<string, AddressClaim>();
   const holders = new Map<string, AddressClaim & { leftAtMs?: number | undefined }>();
-  let lastSilenceAtMs: number | undefined;
+  /** When each of the resting addresses was given up. */
+  let releasesMs: readonly number[] = [];
   let cancelReview: Cancel | undefined;
   const now = (): number => msOf(clock.nowNs());
   const allHolders = () => [...holders.values(), ...(otherRelays?.holdersElsewhere() ?? [])];
 
+  const release = (name: string): void => {
+    holders.delete(name);
+    releasesMs = [...releasesMs, now()];
+  };
+
   const review = (): void => {
     const nowMs = now();
     for (const { name, leftAtMs = nowMs } of holders.values())
-      if (nowMs - leftAtMs >= tunnelGraceMs) holders.delete(name);
+      if (nowMs - leftAtMs >= tunnelGraceMs) release(name);
+    releasesMs = releasesMs.filter((atMs) => nowMs - atMs < limits.addresses.restMs);
     const waiting = [...connected.values()].filter(({ name }) => !holders.has(name));
-    const demand = { holders: allHolders(), waiting, lastSilenceAtMs, nowMs };
+    const demand = { holders: allHolders(), waiting, restingCount: releasesMs.length, nowMs };
     const chosen = deps.isPublic() ? chooseHolders(demand) : [];
     const lost = [...holders.values()].filter((claim) => !chosen.includes(claim));
     const granted = waiting.filter((claim) => chosen.includes(claim));
@@ -70,10 +78,7 @@ export function createPublicAddresses(deps: PublicAddressesDeps) {
       const holder = holders.get(name);
       if (holder === undefined) return;
       if (end === "closed") holder.leftAtMs = now();
-      else {
-        lastSilenceAtMs = now();
-        holders.delete(name);
-      }
+      else release(name);
     },
   };
 }

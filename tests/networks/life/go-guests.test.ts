@@ -56,6 +56,82 @@ test("a crowd leaves Go naras their pings, and about one report of each arrival"
   expect(twins.errors).toEqual([]);
 });
 
+/** Opens a page for 20 s in every 30 s, and returns the pages' names. */
+async function passBy(visited: Visited, count: number): Promise<readonly string[]> {
+  const names = Array.from({ length: count }, (_, index) => `passer-${index}`);
+  for (const name of names) {
+    const page = visited.openPage(name);
+    await visited.clock.pass({ seconds: 20 });
+    await visited.closePage(page);
+    await visited.clock.pass({ seconds: 7 });
+  }
+  return names;
+}
+
+/** Returns our status changes about a nara in each Go ledger. */
+const changesInGoLedgers = ({ goNaras }: Visited, name: string) =>
+  goNaras.map(({ ledger }) =>
+    ledger
+      .observationsAbout(name)
+      .filter(({ sig, payload }) => sig && payload.type === "status-change"),
+  );
+
+test("a restarted Go nara revives no departed visitor that has an address", async () => {
+  const visited = await startFlakyNetwork({ goCount: 3, seed: "" }, "tailnet");
+  await visited.start();
+  const names = await passBy(visited, 4);
+  const withAddress = names.filter((name) => visited.goRecordsOf(name)[0]?.meshIp);
+  expect(withAddress).toContain(names[0]);
+  await visited.clock.pass({ minutes: 6 });
+  visited.restartGo(0);
+  for (let minute = 0; minute < 8; minute++) {
+    await visited.clock.pass({ minutes: 1 });
+    expect(withAddress.flatMap(visited.goRecordsOf).map(({ online }) => online)).not.toContain(
+      "ONLINE",
+    );
+  }
+});
+
+test("passers-by leave Go naras their pings, and at most one report of each change", async () => {
+  const visited = await startFlakyNetwork({ goCount: 7, seed: "" }, "tailnet");
+  await visited.start();
+  const usual = await visited.measurePings(3);
+  const countPings = () =>
+    visited.goNaras
+      .flatMap(({ name }) => visited.goRecordsOf(name))
+      .reduce((sum, it) => sum + it.regularPings, 0);
+  const before = countPings();
+  const names = await passBy(visited, 24);
+  expect((countPings() - before) / 12).toBeGreaterThan(0.7 * usual);
+  visited.openPage("stayer");
+  await visited.clock.pass({ minutes: 5 });
+  for (const name of names)
+    for (const changes of changesInGoLedgers(visited, name))
+      expect.soft(changes.length, name).toBeLessThanOrEqual(2);
+});
+
+test("the liaisons after each restart of the relay repeat no report", async () => {
+  const visited = await startFlakyNetwork({ goCount: 3, seed: "" }, "tailnet");
+  await visited.start();
+  const pages = await openPages(visited, 6);
+  const restarts = 3;
+  for (let restart = 0; restart < restarts; restart++) {
+    await visited.clock.pass({ minutes: 4 });
+    await visited.stop();
+    for (const page of pages) publishLastWill(visited, page);
+    await visited.clock.pass({ seconds: 30 });
+    await visited.start();
+  }
+  await visited.clock.pass({ minutes: 5 });
+  const changeCount = pages.length * (1 + 2 * restarts);
+  const reportCount = pages.flatMap(
+    ({ name }) => changesInGoLedgers(visited, name)[0] ?? [],
+  ).length;
+  expect(reportCount).toBeGreaterThanOrEqual(changeCount);
+  // A liaison also refutes its own last will.
+  expect(reportCount).toBeLessThanOrEqual(changeCount + 2 * restarts);
+});
+
 test.each(["tailnet", "default"] as const)(
   "%s setup: a long stay does not crowd the pings out of small Go ledgers",
   async (setup) => {
@@ -134,7 +210,7 @@ test("a new address waits for the heartbeats that refute a last will", async () 
     clock.after(5900, () => publishLastWill(visited, heir));
   });
   await visited.closePage(pages[0]!);
-  await clock.pass({ minutes: 1 });
+  await clock.pass({ minutes: 11 });
   expect(visited.goRecordsOf(heir.name)[0]?.meshIp).toContain("@");
   expectOnline(visited, [heir]);
 });

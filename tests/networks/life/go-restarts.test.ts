@@ -54,7 +54,17 @@ test("a Go nara that recovers only from our naras gets the reports of Go naras, 
     last_restart: startS,
     restart_num: 9n,
   });
-  for (const go of goNaras) go.ledger.add(backfill);
+  // The second of these repeats the first, which would be omitted in a report about one of ours.
+  const sightings = ["go-1", "go-3"].map((observer) =>
+    newSyncEvent("observation", nsOfS(startS), {
+      observer,
+      subject: "go-2",
+      type: "first-seen",
+      importance: 3n,
+      start_time: startS,
+    }),
+  );
+  for (const go of goNaras) for (const event of [backfill, ...sightings]) go.ledger.add(event);
   await clock.pass({ minutes: 6 });
   join("alice", { meshIp: "100.64.1.1" });
   await clock.pass({ minutes: 2 });
@@ -64,7 +74,9 @@ test("a Go nara that recovers only from our naras gets the reports of Go naras, 
   await clock.pass({ seconds: 55 });
 
   expect(restarted.statsOf("go-2")).toEqual(goNaras[0].statsOf("go-2"));
-  expect(restarted.ledger.observationsAbout("go-2").filter(({ sig }) => sig)).toEqual([]);
+  const reports = restarted.ledger.observationsAbout("go-2");
+  expect(reports).toEqual(expect.arrayContaining(sightings));
+  expect(reports.filter(({ sig }) => sig)).toEqual([]);
 });
 
 // A Go nara says chau twice, so its departures are replaced sooner than its arrivals.

@@ -200,23 +200,29 @@ export const gossipService = builtInService({
       });
     };
 
-    let pushedIds = new Set<string>();
-
     /**
      * Sends new reports about our naras directly to Go naras, which need them to vote on our
      * checkpoints. A report is dated at the change that it describes, so Go naras forward it only
-     * briefly or not at all.
+     * briefly or not at all. Resolves with whether a Go nara was called.
      */
-    const pushToGoNaras = (): void => {
+    const pushToGoNaras = async (): Promise<boolean> => {
+      const isPublic = nara.mesh.announcedAddress() !== undefined;
+      if (!presence.hasReportsForGo() || !isPublic || mode() === "mqtt" || !maySendZines())
+        return false;
       const goNaras = new Set(nara.lives.runningGoNaras());
-      if (goNaras.size === 0 || mode() === "mqtt" || !maySendZines()) return;
+      const reachable = reachableNeighbours(nara, presence).filter(({ name }) => goNaras.has(name));
+      const receivers = shuffled(reachable, nara.random).slice(0, goPush.maxReceivers);
+      if (receivers[0] === undefined) return false;
+      if ((await presence.releaseReportsForGo(receivers[0].name)) === 0) return true;
       const contents = contentsForGoAt(nara.clock.nowNs());
-      const ids = contents.flatMap(({ event }) => (event.kind === "observation" ? event.id : []));
-      if (ids.every((id) => pushedIds.has(id))) return;
-      pushedIds = new Set(ids);
-      const receivers = reachableNeighbours(nara, presence).filter(({ name }) => goNaras.has(name));
-      for (const { name } of shuffled(receivers, nara.random).slice(0, goPush.maxReceivers))
-        detach(exchangeZine(name, contents), nara.log);
+      for (const { name } of receivers) detach(exchangeZine(name, contents), nara.log);
+      return true;
+    };
+
+    const schedulePush = (delayMs: number): void => {
+      nara.after(delayMs, async () => {
+        schedulePush((await pushToGoNaras()) ? goPush.periodMs : goPush.idlePeriodMs);
+      });
     };
 
     return {
@@ -226,7 +232,7 @@ export const gossipService = builtInService({
       countExchange,
       start() {
         discovery.start();
-        nara.every(() => goPush.periodMs, pushToGoNaras);
+        schedulePush(goPush.idlePeriodMs);
         nara.after(firstRoundDelayMs, () => scheduleRound(presence.own.chattiness()));
       },
       stop: () =>

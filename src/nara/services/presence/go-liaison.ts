@@ -4,17 +4,12 @@
  *
  * The liaison is the nara that has had a public address for longest. It cannot see its own absence,
  * so the runner-up reports on it. The election needs no messages, because all naras rank the same
- * signed hey_theres. A nara that lacks one overlooks a rival, which only causes duplicate reports.
+ * signed hey_theres. A nara that lacks one overlooks a rival, which only causes duplicate work.
  * In a village, only residents qualify, and only one has an address, so there is no runner-up.
  */
 import { msOf } from "../../base/nanoseconds.ts";
 import { isTrustedTier } from "../../base/tiers.ts";
-import {
-  newestFirst,
-  oldestFirst,
-  type SyncEvent,
-  type SyncEventOf,
-} from "../../events/sync-event.ts";
+import { newestFirst, oldestFirst, type SyncEventOf } from "../../events/sync-event.ts";
 import { looksLikeGoNara } from "../../life/go-naras.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -31,14 +26,14 @@ export interface Liaison {
 interface LiaisonHooks {
   /** Called for each nara on which this nara reports from now on. */
   onTakeover(subject: string): void;
-  /** Called with a report that belongs in the next zines, however old its date. */
-  resend(report: SyncEvent): void;
+  /** Called with each report that Go naras may lack, however old its date. */
+  offer(report: SyncEventOf<"observation">): void;
 }
 
 /** A liaison that has crashed is replaced within this time. */
 const takeoverMs = 900_000;
 
-export function createLiaison(nara: ServiceContext, { onTakeover, resend }: LiaisonHooks): Liaison {
+export function createLiaison(nara: ServiceContext, { onTakeover, offer }: LiaisonHooks): Liaison {
   const { me, clock, ledger, lives, mesh, offlineTracker } = nara;
   /** Empty unless this nara can reach running Go naras. */
   let elected: readonly string[] = [];
@@ -65,13 +60,13 @@ export function createLiaison(nara: ServiceContext, { onTakeover, resend }: Liai
     const sinceMs = (outage?.fromMs ?? msOf(clock.nowNs())) - takeoverMs;
     for (const report of ledger.targeting("observation", subject)) {
       const mayBeUnsent = subject === me.name || msOf(report.tsNs) > sinceMs;
-      if (mayBeUnsent && maySend(report) && ledger.mayShare(report)) resend(report);
+      if (mayBeUnsent && maySend(report) && ledger.mayShare(report)) offer(report);
     }
   };
 
   ledger.onAdd(({ event }) => {
-    const isAboutMe = event.kind === "observation" && event.payload.subject === me.name;
-    if (isAboutMe && reportsOn(me.name) && maySend(event) && ledger.mayShare(event)) resend(event);
+    if (event.kind !== "observation" || !reportsOn(event.payload.subject)) return;
+    if (maySend(event) && ledger.mayShare(event)) offer(event);
   });
 
   return {

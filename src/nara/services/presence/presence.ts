@@ -189,6 +189,8 @@ export const presenceService = builtInService({
       canGossipHeartbeat: announcer.canGossipHeartbeat,
       noteCaller: announcer.noteCaller,
       mayReportToGo: reporter.mayReportToGo,
+      hasReportsForGo: reporter.hasReportsForGo,
+      releaseReportsForGo: reporter.releaseReportsForGo,
       /**
        * Returns whether this nara was offline until recently, and is still catching up or delaying
        * its outgoing messages.

@@ -5,16 +5,20 @@
  * only our own naras, which use them for the periods that they missed (life/go-naras.ts).
  *
  * Reports travel only in zines, so a nara without a mesh address signs none. A nara that relies on
- * bootstrap peers (trusted residents of its server) also signs none, because it would only
- * duplicate their reports.
+ * bootstrap peers (trusted residents of its server) also signs none about others, because it
+ * would only duplicate their reports.
  */
 
 import { zineSpanNs } from "../../base/limits.ts";
-import { observation } from "../../events/observation.ts";
+import { msOf } from "../../base/nanoseconds.ts";
+import { backfillMark, observation } from "../../events/observation.ts";
 import { type SyncEvent, targetOf } from "../../events/sync-event.ts";
+import { type MissingReport, statusChange } from "../../life/go-accounting.ts";
 import type { Neighbour } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { createLiaison } from "./go-liaison.ts";
+import { createGoOutbox } from "./go-outbox.ts";
+import { hasGoNeighbours } from "./heartbeats.ts";
 import { findMissingReport } from "./report-rules.ts";
 
 /**
@@ -46,11 +50,35 @@ export function createReporter(nara: ServiceContext) {
   });
 
   const addRecent = (event: SyncEvent): void => {
-    if (recentReports.every((recent) => recent.event.id !== event.id))
-      recentReports = [...recentReports, { event, atNs: clock.nowNs() }];
+    const others = recentReports.filter((recent) => recent.event.id !== event.id);
+    recentReports = [...others, { event, atNs: clock.nowNs() }];
   };
 
-  const liaison = createLiaison(nara, { onTakeover: enqueue, resend: addRecent });
+  const outbox = createGoOutbox(nara);
+  const liaison = createLiaison(nara, { onTakeover: enqueue, offer: outbox.add });
+  let hasReportedOwnOnline = false;
+
+  const sign = (subject: string, { fields, atNs }: MissingReport): void => {
+    const isOwnOnline = subject === me.name && fields.online_state === "ONLINE";
+    hasReportedOwnOnline ||= isOwnOnline;
+    const payload = { ...fields, ...(isOwnOnline && backfillMark), observer: me.name, subject };
+    const sent = nara.emit(observation, payload, { atNs });
+    if (!sent.ok) return;
+    // A full ledger does not store the report, so it may be signed again.
+    addRecent(sent.value);
+    if (liaison.maySend(sent.value)) outbox.add(sent.value);
+  };
+
+  /**
+   * Makes sure that Go naras get this nara's own ONLINE report once it has a public address. Without
+   * its mark (events/observation.ts), they would revive the nara after it has left, and lose their
+   * postcards at that address.
+   */
+  const reportOwnOnline = (): void => {
+    const isCalledByGo = mesh.announcedAddress() !== undefined && hasGoNeighbours(nara);
+    if (!hasReportedOwnOnline && isCalledByGo && lives.lifeOf(me.name).online === "ONLINE")
+      sign(me.name, statusChange("ONLINE", msOf(clock.nowNs())));
+  };
 
   /**
    * Signs at most one missing report about a nara, and returns whether one was missing. Adding the
@@ -58,12 +86,8 @@ export function createReporter(nara: ServiceContext) {
    */
   const reportAbout = (subject: string, isInformed: boolean): boolean => {
     const missing = findMissingReport(nara, liaison, subject, isInformed);
-    if (missing === undefined) return false;
-    const { fields, atNs } = missing;
-    const sent = nara.emit(observation, { ...fields, observer: me.name, subject }, { atNs });
-    // A full ledger does not store the report, so it may be signed again.
-    if (sent.ok) addRecent(sent.value);
-    return true;
+    if (missing !== undefined) sign(subject, missing);
+    return missing !== undefined;
   };
 
   return {
@@ -81,7 +105,14 @@ export function createReporter(nara: ServiceContext) {
      * Returns the reports signed or resent in the last five minutes, whatever their timestamps.
      */
     recent: (): readonly SyncEvent[] => recentReports.map(({ event }) => event),
-    mayReportToGo: liaison.maySend,
+    mayReportToGo: ({ id }: SyncEvent): boolean => outbox.isReleased(id),
+    hasReportsForGo: outbox.hasPending,
+    /** Adds the reports that the Go nara `peer` lacks to the next zines. Resolves with their number. */
+    async releaseReportsForGo(peer: string): Promise<number> {
+      const reports = await outbox.release(peer);
+      reports.forEach(addRecent);
+      return reports.length;
+    },
     /**
      * Signs the missing reports about the queued naras, most trusted first. Call this every few
      * seconds.
@@ -102,6 +133,7 @@ export function createReporter(nara: ServiceContext) {
         // Such a name can still be assigned to another key, which would inherit the reports.
         if (lives.has(name) && keyring.isProven(name) && reportAbout(name, isInformed)) left -= 1;
       }
+      reportOwnOnline();
     },
   };
 }

@@ -69,6 +69,15 @@ const Postcards = () => {
   const cards = () => client.view.postcards;
   const carried = () =>
     cards().carriedCards.filter(({ from }) => !isBlockedName(client.view, from.name));
+  /** Whether this server has outside naras, which a nara without a public address cannot call. */
+  const isCutOffFromOutside = (): boolean => {
+    const { relay, isAnnounced } = client.view.mesh;
+    return (
+      !isAnnounced &&
+      relay !== undefined &&
+      (relay.mesh !== "private" || relay.broker !== undefined)
+    );
+  };
   let section!: HTMLElement;
   let returned!: HTMLUListElement;
   /**
@@ -102,6 +111,9 @@ const Postcards = () => {
     <section class="postcard-part beside-list" aria-label={texts.title} ref={section}>
       <h2>{texts.title}</h2>
       <p class="story-line">{client.lacks("mesh") ? texts.notOffered : texts.introduction}</p>
+      <Show when={isCutOffFromOutside()}>
+        <p class="help">{texts.staysOnServer}</p>
+      </Show>
       <Show when={cardToReplyTo()}>
         {(card) => (
           <ul>
