@@ -83,7 +83,7 @@ test("without a welcome, the plaza opens after a timeout, and closes if another 
 
 test.for([
   ["lost", []],
-  ["refused", []],
+  ["handshake-failed", []],
   ["overloaded", ["closed"]],
   ["rejected", ["open"]],
 ] as const)(

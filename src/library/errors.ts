@@ -20,13 +20,19 @@ export type NaraError = (BuiltInError | { readonly code: "not-offered" }) & {
 };
 
 /**
- * Why `nara.waitForHistory` has failed: the history has not arrived in time, the network has no mesh,
- * or the nara has stopped.
+ * Why `nara.waitForHistory` has failed.
+ *
+ * | code | meaning |
+ * |---|---|
+ * | `timed-out` | The history has not arrived in time. The nara keeps trying |
+ * | `unknown-kind` | The server lacks the plugin for one of the nara's kinds, or this version of it. All other history has arrived |
+ * | `not-offered` | The network has no mesh |
+ * | `stopped` | The nara has stopped |
  *
  * @category Nara
  */
 export interface HistoryError {
-  readonly code: "timed-out" | "not-offered" | "stopped";
+  readonly code: "timed-out" | "unknown-kind" | "not-offered" | "stopped";
   readonly message: string;
 }
 
@@ -35,32 +41,31 @@ export interface HistoryError {
  *
  * | code | meaning |
  * |---|---|
- * | `not-stored` | The residents have refused the event, usually because the server lacks the plugin or this version of the kind |
- * | `not-delivered` | There is no confirmation. The nara keeps trying while it runs and holds the event |
+ * | `timed-out` | There is no confirmation yet. The nara keeps trying, and you can wait again |
+ * | `unknown-kind` | The server lacks the plugin for this kind, or this version of it |
+ * | `refused` | The server has dropped the event, for example because its memory is full |
+ * | `forgotten` | The nara no longer holds the event, for example because it was replaced |
+ * | `stopped` | The nara has stopped |
  *
  * @category Nara
  */
 export interface DeliveryError {
-  readonly code: "not-stored" | "not-delivered";
+  readonly code: "timed-out" | "unknown-kind" | "refused" | "forgotten" | "stopped";
   readonly message: string;
 }
 
-export const deliveryErrors = {
-  "unknown-kind": {
-    code: "not-stored",
-    message:
-      "The server does not store this kind of event. It needs the service as a plugin, in this version.",
-  },
-  refused: {
-    code: "not-stored",
-    message: "The server has refused the event. Its memory may be full.",
-  },
-  forgotten: {
-    code: "not-delivered",
-    message: "The event was replaced or forgotten before its delivery.",
-  },
-  pending: { code: "not-delivered", message: "The event's delivery has not been confirmed yet." },
-} as const satisfies Record<string, DeliveryError>;
+const waitMessages: Record<DeliveryError["code"], string> = {
+  "timed-out": "There is no confirmation yet.",
+  "unknown-kind":
+    "The server does not store this kind of event. It needs the service as a plugin, in this version.",
+  refused: "The server has refused the event. Its memory may be full.",
+  forgotten: "The event was replaced or forgotten before its delivery.",
+  stopped: "The nara has stopped.",
+};
+
+/** Returns the failure of a wait for the history or for a delivery. */
+export const waitError = <Code extends DeliveryError["code"]>(code: Code) =>
+  err({ code, message: waitMessages[code] });
 
 /** The failure of a command that can never succeed on the nara's network. */
 export const notOffered = (feature: string) =>

@@ -55,9 +55,9 @@ import { ConnectionError, type ConnectionFailure } from "./connection-error.ts";
 import {
   type BuiltInError,
   type DeliveryError,
-  deliveryErrors,
   type HistoryError,
   notOffered,
+  waitError,
   withCustomMessage,
   withMessage,
 } from "./errors.ts";
@@ -136,8 +136,8 @@ export interface NaraControls<View = LibraryView> extends EventReader {
   [Symbol.asyncDispose](): Promise<void>;
   /**
    * Resolves when a resident has supplied the whole history, which takes about as long as the
-   * transfer. Without residents, or for a kind that they do not store, the neighbours supply it, after
-   * about ten seconds. Until then, `events` and projections know only a part of the past.
+   * transfer. Without residents, the neighbours supply it, after about ten seconds. Until then,
+   * `events` and projections know only a part of the past.
    *
    * @throws `TypeError` if an option is invalid
    */
@@ -415,13 +415,12 @@ export function createLibraryNara<Custom extends Service>(
       validateHistoryOptions(options);
       if (serverUrl === undefined) return notOffered("the history");
       const { timeoutMs = defaultTimeoutMs } = options;
-      const message = `The history is still incomplete after ${timeoutMs} ms.`;
-      let result: Result<void, HistoryError> = err({ code: "timed-out", message });
-      const loaded = history.waitUntilLoaded().then(() => (result = ok(undefined)));
+      let isLoaded = false;
+      const loaded = history.waitUntilLoaded().then(() => (isLoaded = true));
       await waitAtMost(ports.clock, timeoutMs, Promise.race([loaded, closed]));
-      return result.ok || stopping === undefined
-        ? result
-        : err({ code: "stopped", message: "The nara has stopped." });
+      if (isLoaded) return history.hasUnknownKind() ? waitError("unknown-kind") : ok(undefined);
+      const message = `The history is still incomplete after ${timeoutMs} ms.`;
+      return stopping ? waitError("stopped") : err({ code: "timed-out", message });
     },
     emit(kind, payload) {
       if (!isServiceEventKind(kind))
@@ -433,7 +432,8 @@ export function createLibraryNara<Custom extends Service>(
       let delivery: Delivery | undefined;
       const ended = history.deliveryOf(id).then((result) => (delivery = result));
       await waitAtMost(ports.clock, defaultTimeoutMs, Promise.race([ended, closed]));
-      return delivery?.ok ? delivery : err(deliveryErrors[delivery?.error ?? "pending"]);
+      if (delivery === undefined) return waitError(stopping ? "stopped" : "timed-out");
+      return delivery.ok ? delivery : waitError(delivery.error);
     },
     events: runtime.events,
     follow: runtime.follow,

@@ -43,14 +43,14 @@ export function createReplaceableNara<Custom extends Service>(
     if (phase === "stopped") await current.stop();
   };
 
-  const startOrRename = async (options: StartOptions): Promise<void> => {
+  const startOrReplace = async (options: StartOptions): Promise<void> => {
     try {
       await current.start(options);
     } catch (error) {
       const next = phase === "stopped" ? undefined : await replacements.next?.(error, options);
       if (next === undefined) throw error;
       await replaceWith(next);
-      await startOrRename(options);
+      await startOrReplace(options);
     }
   };
 
@@ -58,7 +58,7 @@ export function createReplaceableNara<Custom extends Service>(
     let outcome: Phase = "started";
     try {
       if (phase === "failed") await replaceWith(await replacements.reopen());
-      await startOrRename(options);
+      await startOrReplace(options);
       lastNara.abort();
     } catch (error) {
       outcome = "failed";

@@ -86,7 +86,7 @@ test("a nara learns whether another has stored its event", async () => {
   expect(await deliver()).toEqual({ ok: true, value: undefined });
   network.crash(bob);
   await network.join();
-  expect(await deliver()).toMatchObject({ error: { code: "not-delivered" } });
+  expect(await deliver()).toMatchObject({ error: { code: "timed-out" } });
 });
 
 test("a nara that does not run the service, or that version, stores none of its events", async () => {

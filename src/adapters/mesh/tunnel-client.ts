@@ -95,12 +95,12 @@ const maxInFlightBytes = 16 * tunnelLimits.requestBodyBytes;
  * | reason | meaning |
  * |---|---|
  * | lost | the connection failed, or the relay stopped or had an error, so a retry may succeed |
- * | refused | this client ended the handshake, for example because its clock differs from the relay's |
+ * | handshake-failed | this client ended the handshake, for example because its clock differs from the relay's |
  * | busy | the nara waits for its turn, and retries at the time that the relay has named |
  * | overloaded | a limit was reached, or the store has failed |
  * | rejected | the relay does not serve this nara, which must work without a tunnel |
  */
-export type TunnelCloseReason = "lost" | "refused" | "busy" | "overloaded" | "rejected";
+export type TunnelCloseReason = "lost" | "handshake-failed" | "busy" | "overloaded" | "rejected";
 /** Maps WebSocket close codes to reasons (docs/reference/tunnel.md §1). */
 const closeReasonByCode: Readonly<Record<number, TunnelCloseReason>> = {
   1013: "overloaded",
@@ -373,7 +373,7 @@ function openTunnel(
         nowMs,
         attempt.villagePreference,
       );
-      if (!response.ok) return close(response.error, "refused");
+      if (!response.ok) return close(response.error, "handshake-failed");
       step = "welcome";
       return socket.send(response.value);
     }
@@ -382,7 +382,7 @@ function openTunnel(
       return status ? attempt.onStatus(status) : close("the relay sent an invalid status");
     }
     const welcome = parseWelcome(text);
-    if (!welcome.ok) return close(welcome.error, "refused");
+    if (!welcome.ok) return close(welcome.error, "handshake-failed");
     onWelcome(welcome.value);
   };
   socket.addEventListener("message", ({ data }: MessageEvent<unknown>) => {
@@ -390,7 +390,7 @@ function openTunnel(
     if (typeof data === "string") onText(data);
     else if (data instanceof ArrayBuffer && tunnel !== undefined) {
       tunnel.receive(new Uint8Array(data));
-    } else close("the server at this address is not a relay", "refused");
+    } else close("the server at this address is not a relay", "handshake-failed");
   });
   socket.addEventListener("error", () => {});
   socket.addEventListener("close", ({ reason, code }) => {

@@ -291,6 +291,7 @@ test.describe("the guestbook", () => {
 
   async function expectEntries(page: Page, entries: readonly RegExp[]): Promise<void> {
     await expect(page.getByRole("status")).toBeEmpty();
+    await expect(page.locator("#history")).toBeEmpty();
     await expect(page.getByRole("blockquote")).toHaveText(entries);
   }
 

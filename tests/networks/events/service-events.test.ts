@@ -12,11 +12,13 @@ import {
   type SyncEvent,
   signSyncEvent,
 } from "../../../src/nara/events/sync-event.ts";
+import { memoryProfile, minMemoryEvents } from "../../../src/nara/identity/host.ts";
 import type { Nara } from "../../../src/nara/nara.ts";
 import { service } from "../../../src/nara/runtime/service.ts";
 import { storedEvent } from "../../../src/nara/runtime/stored-event.ts";
 import { historyService } from "../../../src/nara/services/history/history.ts";
 import { maxChanges } from "../../../src/nara/sync/changes.ts";
+import { addEvent } from "../../../src/nara/testing/add-event.ts";
 import { testIdentityNamed } from "../../../src/nara/testing/mesh-nara.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import type { EventOrigin } from "../../../src/nara/trust/event-verifier.ts";
@@ -58,6 +60,15 @@ function craft(
   const event = newSyncEvent("service", tsNs, { ...fields, author, ...changes });
   return signSyncEvent<SyncEvent>(event, author, keyPair);
 }
+
+/** Returns entries by one author, each on its own page. */
+const numberedEntries = (author: string, length: number, nowNs: bigint) =>
+  Array.from({ length }, (_, index) =>
+    craft(author, author, nowNs - BigInt(index), {
+      data: entry.encode({ page: `${index}`, message: "" }),
+      replaces: hashId(`${index}`),
+    }),
+  );
 
 async function dropsOf(nara: Nara, events: readonly SyncEvent[], source?: EventOrigin) {
   const { ingest } = nara.runtime.ingestion;
@@ -180,10 +191,10 @@ test("a burst is confirmed, although several pages have frozen", async () => {
   expect(await server.visit("ivan")).toHaveLength(32);
 });
 
-const older = storedEvent("guestbook:entry", struct({ message: text }), { version: 2 });
+const successor = storedEvent("guestbook:entry", struct({ message: text }), { version: 2 });
 test.each([
   ["no plugin", []],
-  ["another version", [service({ name: "guestbook", events: [older], setup: () => ({}) })]],
+  ["another version", [service({ name: "guestbook", events: [successor], setup: () => ({}) })]],
 ])("a server with %s refuses an entry at once, although a page stores it", async (_, plugins) => {
   const server = createServer({ names: ["rita", "rosa"] });
   await server.start({ services: plugins });
@@ -192,6 +203,77 @@ test.each([
   const outcome = await signAndWatch(erin, "Hello");
   await server.clock.pass({ ms: 200 });
   expect([outcome(), messagesAt(fred)]).toEqual(["unknown-kind", ["Hello"]]);
+  expect(historyOf(fred).hasUnknownKind()).toBe(true);
+});
+
+test("a resident whose memory is full refuses an entry that it cannot keep", async () => {
+  const server = await startGuestbook();
+  const page = server.openPage("gina", services);
+  await server.clock.pass({ seconds: 10 });
+  for (const resident of server.residents()) {
+    resident.setMemory({ ...memoryProfile("custom"), maxEvents: minMemoryEvents });
+    const laterNs = server.clock.nowNs() + 20_000_000_000n;
+    const authors = Array.from({ length: minMemoryEvents / 4 }, (_, index) => `guest-${index}`);
+    await resident.restoreEvents(
+      authors.map((name) => craft(name, name, laterNs, {}, server.crypto)),
+    );
+  }
+  const outcome = await signAndWatch(page, "Hi");
+  await server.clock.pass({ seconds: 1 });
+  expect(outcome()).toBe("refused");
+});
+
+test("entries that pile up during an outage are all confirmed, despite the rate limit", async () => {
+  const server = await startGuestbook();
+  const page = server.openPage("gina", services);
+  await server.clock.pass({ seconds: 10 });
+  const addresses = server.residents().map(({ runtime }) => runtime.mesh.address() ?? "");
+  addresses.forEach(server.network.mesh.unplug);
+  const outcomes: (() => string)[] = [];
+  while (outcomes.length < 90) {
+    outcomes.push(await signAndWatch(page, "Hi", `/${outcomes.length}`));
+    await server.clock.pass({ seconds: 2 });
+  }
+  addresses.forEach(server.network.mesh.plugIn);
+  await server.clock.pass({ minutes: 1 });
+  expect(new Set(outcomes.map((read) => read()))).toEqual(new Set(["delivered"]));
+});
+
+test("the history includes an entry that is replaced while it is being fetched", async () => {
+  const server = await startGuestbook();
+  const page = server.openPage("gina", services);
+  const [resident] = server.residents() as [Nara];
+  const newer = craft("ivan", "ivan", server.clock.nowNs(), {}, server.crypto);
+  await resident.restoreEvents([craft("ivan", "ivan", newer.tsNs - 1n, {}, server.crypto)]);
+  // The page traces a request when its response arrives, and the first ones list the events.
+  page.trace((traced) => {
+    if (traced.type === "sent" && traced.message.kind === "sync")
+      addEvent(resident.runtime.ledger, newer);
+  });
+  await server.clock.pass({ ms: 100 });
+  const loaded = historyOf(page)
+    .waitUntilLoaded()
+    .then(() => messagesAt(page));
+  await server.clock.pass({ seconds: 5 });
+  expect(await loaded).toContain("by ivan");
+});
+
+test("a resident that is stopping confirms nothing, because it may have persisted its ledger", async () => {
+  const server = await startGuestbook();
+  const page = server.openPage("gina", services);
+  await server.clock.pass({ seconds: 10 });
+  const outcome = await signAndWatch(page, "Hi");
+  await server.stop();
+  expect(outcome()).toBe("pending");
+});
+
+test("a replaced entry leaves the outbox, although an older one is stuck", async () => {
+  const { join, clock } = createNetwork({ crypto });
+  const ana = join("ana", { meshIp: "100.64.0.1", services });
+  const outcomes = [await signAndWatch(ana, "Stuck", "/other"), await signAndWatch(ana, "Helo")];
+  await sign(ana, "Hello");
+  await clock.pass({ seconds: 1 });
+  expect(outcomes.map((read) => read())).toEqual(["pending", "forgotten"]);
 });
 
 test("a page has the history within a second, without waiting for howdys", async () => {
@@ -376,29 +458,15 @@ test.each(["pinned", "forgotten"])(
   },
 );
 
-test("the history is not loaded while a peer has more entries than one poll can fetch", async () => {
-  const server = createServer({ names: ["rita"] });
-  await server.start();
-  const holder = server.openPage("erin", services);
-  const entries = Array.from({ length: 5 * maxChanges }, (_, index) =>
-    craft(
-      "guest",
-      "guest",
-      server.clock.nowNs() - BigInt(index),
-      {
-        data: entry.encode({ page: `${index}`, message: "" }),
-        replaces: hashId(`${index}`),
-      },
-      server.crypto,
-    ),
-  );
-  await Promise.all([holder.restoreEvents(entries), server.clock.pass({ minutes: 1 })]);
-  const reader = server.openPage("fred", services);
-  const counted = reader.runtime
-    .apiOf(historyService)
+test("the history is not loaded until an equal peer has supplied all pages of its feed", async () => {
+  const { ana, join, clock } = await startPeers();
+  const entries = numberedEntries("guest", 5 * maxChanges, clock.nowNs());
+  await Promise.all([ana.restoreEvents(entries), clock.pass({ seconds: 1 })]);
+  const reader = join("fred", { meshIp: "100.64.0.9", services });
+  const counted = historyOf(reader)
     .waitUntilLoaded()
     .then(() => messagesAt(reader).length);
-  await server.clock.pass({ minutes: 2 });
+  await clock.pass({ minutes: 2 });
   expect(await counted).toBe(entries.length);
 });
 

@@ -71,9 +71,10 @@ test("overlapping readers and bursts lose no confirmed entry, also across a rest
 test("a server without the plugin says so, although another reader is online", async () => {
   const guestbook = await createGuestbook("");
   const [author] = [await guestbook.arrive(), await guestbook.arrive()];
-  await unwrap(author.waitForHistory());
+  const unknownKind = {
+    error: { code: "unknown-kind", message: expect.stringContaining("plugin") },
+  };
+  expect(await author.waitForHistory()).toMatchObject(unknownKind);
   const signed = await unwrap(author.emit(entry, { page: "/", name: "", message: "Hello" }));
-  expect(await author.waitForDelivery(signed)).toMatchObject({
-    error: { code: "not-stored", message: expect.stringContaining("plugin") },
-  });
+  expect(await author.waitForDelivery(signed)).toMatchObject(unknownKind);
 });

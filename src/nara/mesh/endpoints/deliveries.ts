@@ -166,6 +166,8 @@ export function dmEndpoint(deps: EndpointDeps): Endpoint {
       if (isProven && kind !== "chau" && kind !== "checkpoint")
         deps.onLivenessEvidence(sender, secondsOf(tsNs));
       if (kind !== "service") return successResponse(me.name, error === undefined);
+      // A stopping resident may already have persisted its ledger.
+      if (deps.hasSaidChau?.()) return textResponse(503, "Shutting down");
       // The author retries until it has a definite response, so a duplicate is a success.
       if (error === "rate_limited") return tooManyRequests(1);
       if (error === "no_handler") return textResponse(unknownKindStatus, "Unknown kind of event");

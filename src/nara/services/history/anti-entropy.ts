@@ -24,7 +24,9 @@ export interface AntiEntropy {
    */
   pollNow(): Promise<boolean>;
   /**
-   * Reads feeds to their ends, and resolves with whether all of that succeeded.
+   * Reads feeds, and resolves with whether it has reached all their ends. Only a resident's is read
+   * in several polls, so after false, another call continues.
+   *
    * @param peers by default, the best few peers
    */
   readAll(peers?: readonly string[]): Promise<boolean>;
@@ -122,7 +124,7 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
 }
 
 /**
- * Returns the first hub, which confirms new service events and supplies the history. Writers and
+ * Returns the first resident, which confirms new service events and supplies the history. Writers and
  * readers thus meet at one ledger, whatever each believes about who is online. Returns undefined
  * among equal peers, and for a resident.
  */

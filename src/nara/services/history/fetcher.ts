@@ -29,8 +29,8 @@ const backoffs = {
   /** Retries fetching observations from Go naras, which may not have reconnected yet. */
   goReports: { firstMs: 15_000, maxRetries: 5 },
 };
-/** Retries reading the changes feeds, until the periodic polls take over. */
-export const feedBackoff = { firstMs: 2000, maxRetries: 4 };
+/** Retries reading the changes feeds for half a minute, after which the periodic polls take over. */
+export const feedBackoff = { firstMs: 500, maxMs: 60_000, maxRetries: 6 };
 /** Recent events are fetched for the last 24 hours (presence-and-life.md §3). */
 export const syncedSpanNs = 86_400_000_000_000n;
 /** A neighbour may still be fetching its own history for this long after its hey_there. */

@@ -170,11 +170,15 @@ export const historyService = builtInService({
     return {
       rankPeers,
       isChecked: bootstrapClient.isChecked,
-      /** Resolves when peers have supplied the initial history, apart from checkpoints. */
+      /**
+       * Resolves when peers have supplied the initial history, apart from checkpoints. A pending
+       * hey_there is sent at once, because the fetching follows it.
+       */
       waitUntilLoaded(): Promise<void> {
         nara.heyThereNeeded.notify();
         return recovery.loaded;
       },
+      hasUnknownKind: serviceEvents.hasUnknownKind,
       deliveryOf: serviceEvents.deliveryOf,
       flushServiceEvents: serviceEvents.flush,
       /** Fetches the events that this nara has missed since `sinceNs` (Unix nanoseconds). */

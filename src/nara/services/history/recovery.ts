@@ -6,7 +6,7 @@ import type { ServiceContext } from "../../runtime/service.ts";
 import { countUnprovedCheckpoints } from "../../trust/checkpoint-proof.ts";
 import type { Presence } from "../presence/presence.ts";
 import { type AntiEntropy, findPrimaryResident } from "./anti-entropy.ts";
-import type { Fetcher } from "./fetcher.ts";
+import { type Fetcher, feedBackoff } from "./fetcher.ts";
 import type { PlazaExchange } from "./plaza-exchange.ts";
 import { fetchWholeHistory, fromOnePeer, jobs } from "./policy.ts";
 import type { PullHooks } from "./pull.ts";
@@ -34,8 +34,6 @@ interface RecoveryDeps {
 const backoffs = {
   /** Polls at startup until a neighbour is reachable. */
   search: { firstMs: 250, maxMs: 2000 },
-  /** Reads the feeds until that succeeds. At first, peers may not know this nara's key yet. */
-  feeds: { firstMs: 250, maxMs: 60_000 },
   /** Fetches checkpoints again while the ids of some voters are unknown. */
   checkpoints: { firstMs: 60_000, maxRetries: 5 },
 };
@@ -134,11 +132,7 @@ export function createRecovery(deps: RecoveryDeps) {
    * Resolves with whether a peer has supplied its window.
    */
   const recoverLatestEvents = async (): Promise<boolean> => {
-    const hasWindow = await retry(antiEntropy.pollNow, {
-      ...backoffs.feeds,
-      maxRetries: 7,
-      clock: nara,
-    });
+    const hasWindow = await retry(antiEntropy.pollNow, { ...feedBackoff, clock: nara });
     await fetch(fromOnePeer(jobs.recent()), { onIngested: countIngested, select: withKeys });
     await fetchGreetings(reachableNames());
     return hasWindow;
@@ -159,7 +153,7 @@ export function createRecovery(deps: RecoveryDeps) {
     await searchForPeers();
     enter("fetching");
     const untilRead = (read: () => Promise<boolean>) =>
-      retry(read, { ...backoffs.feeds, clock: nara });
+      retry(read, { ...feedBackoff, maxRetries: Infinity, clock: nara });
     const howdysArrived = sleep(nara, startupMs.howdys);
     serviceEvents.start();
     const serviceEventsLoaded = untilRead(() => serviceEvents.readAll(howdysArrived));

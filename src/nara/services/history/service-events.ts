@@ -8,7 +8,7 @@
  * - Anti-entropy reaches all others. It runs separately from that of the built-in kinds, because few
  *   peers may share a kind, and because a page needs all of these events and not only a window.
  */
-import pLimit, { type LimitFunction } from "p-limit";
+import pLimit from "p-limit";
 import { BoundedMap } from "../../base/bounded-map.ts";
 import { detach } from "../../base/listeners.ts";
 import { err, ok, type Result } from "../../base/result.ts";
@@ -27,10 +27,12 @@ export interface ServiceEventSync {
   /**
    * Fetches what is new, and resolves with whether all of it has arrived.
    *
-   * @param peersKnown resolves when the peers that share a kind have introduced themselves. It is
-   *   awaited only if a kind is not stored by residents
+   * @param peersKnown resolves when the peers that share a kind have introduced themselves. Only an
+   *   equal peer waits for that
    */
   readAll(peersKnown?: Promise<void>): Promise<boolean>;
+  /** Returns whether the residents have said that they do not store one of this nara's kinds. */
+  hasUnknownKind(): boolean;
   /** Resolves when the delivery of a recent event of this nara has ended, which may be never. */
   deliveryOf(id: string): Promise<Delivery>;
   /** Resolves when the deliveries of all new events have ended. */
@@ -87,10 +89,7 @@ export function createServiceEventSync(
   const readAll: ServiceEventSync["readAll"] = async (peersKnown) => {
     if (serviceKinds.labels().length === 0) return true;
     const primary = findPrimaryResident(nara);
-    if (primary !== undefined) {
-      if (!(await antiEntropy.readAll([primary]))) return false;
-      if (!antiEntropy.lacksKinds(primary)) return true;
-    }
+    if (primary !== undefined) return antiEntropy.readAll([primary]);
     // The peers that are known already supply their events in the meantime.
     if (peersKnown !== undefined) await Promise.all([antiEntropy.pollNow(), peersKnown]);
     return peers().length === 0 || antiEntropy.readAll();
@@ -136,19 +135,34 @@ export function createServiceEventSync(
     return delivery ?? err("forgotten");
   };
 
-  /** Each kind has a serial queue, so that a burst or an outage has one retry loop, not hundreds. */
-  const outboxes = new Map<string, LimitFunction>();
+  /** The undelivered events, oldest first, each with the function that reports its outcome. */
+  const outbox = new Map<OwnEvent, (delivery: Delivery) => void>();
+  /** The labels whose events are being sent. */
+  const activeLabels = new Set<string>();
+
+  const finish = (event: OwnEvent, delivery: Delivery): void => {
+    outbox.get(event)?.(delivery);
+    outbox.delete(event);
+  };
+
+  /** Sends one kind's events in turn, so that a burst or an outage has one retry loop, not hundreds. */
+  const drain = async (label: string): Promise<void> => {
+    activeLabels.add(label);
+    for (const event of outbox.keys())
+      if (labelOf(event.payload) === label) finish(event, await deliver(event));
+    activeLabels.delete(label);
+  };
 
   nara.onEvent((event) => {
     const isNew = event.emitter === me.name && ingestion.arrivalOf(event.id) === undefined;
     if (event.kind !== "service" || !isNew) return;
     nara.heyThereNeeded.notify();
+    // The ledger thus bounds the outbox, even while its oldest event cannot be delivered.
+    for (const queued of outbox.keys())
+      if (!nara.ledger.has(queued.id)) finish(queued, err("forgotten"));
+    deliveries.set(event.id, new Promise((resolve) => outbox.set(event, resolve)));
     const label = labelOf(event.payload);
-    const outbox = outboxes.get(label) ?? pLimit(1);
-    outboxes.set(label, outbox);
-    const delivery = outbox(deliver, event);
-    deliveries.set(event.id, delivery);
-    detach(delivery, nara.log);
+    if (!activeLabels.has(label)) detach(drain(label), nara.log);
   });
 
   const isWithinRate = createRateLimit(nara.clock, maxAuthors);
@@ -164,6 +178,10 @@ export function createServiceEventSync(
       if (serviceKinds.labels().length > 0) antiEntropy.start();
     },
     readAll,
+    hasUnknownKind() {
+      const primary = findPrimaryResident(nara);
+      return primary !== undefined && antiEntropy.lacksKinds(primary);
+    },
     deliveryOf: async (id) => deliveries.get(id) ?? err("forgotten"),
     flush: () => Promise.all(deliveries.values()),
   };
