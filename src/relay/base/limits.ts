@@ -122,8 +122,8 @@ export const limits = {
     stayMs: 2 * minuteMs,
     /** Silence after which a tunnel with a public address is closed, and its last will is published. */
     silenceMs: 20 * secondMs,
-    /** Time for which an address rests after its holder has left, and the others count as scarce. */
-    restMs: 10 * minuteMs,
+    /** Time for which an address stays unused after its holder has left, and the others count as scarce. */
+    cooldownMs: 10 * minuteMs,
   },
   /** Outgoing mesh requests to naras on other servers. */
   egress: {

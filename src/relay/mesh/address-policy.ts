@@ -4,7 +4,7 @@
  * to a resident if none has an address, because the server needs a liaison.
  *
  * Go naras ping each new address before any other, so addresses must not change hands often. One
- * that has been given up rests for a while, and the others then go only to naras that have stayed.
+ * that has been given up has a cooldown, during which the others go only to naras that have stayed.
  */
 import { compareUtf8 } from "../../nara/codec/utf8.ts";
 import { limits } from "../base/limits.ts";
@@ -22,21 +22,21 @@ interface AddressDemand {
   readonly holders: readonly AddressClaim[];
   readonly waiting: readonly AddressClaim[];
   /** The number of addresses that their holders have given up recently. */
-  readonly restingCount: number;
+  readonly cooldownCount: number;
   readonly nowMs: number;
 }
 
 /** Returns the claims that hold an address from now on. */
 export function chooseHolders(demand: AddressDemand): readonly AddressClaim[] {
-  const { restingCount, nowMs } = demand;
+  const { cooldownCount, nowMs } = demand;
   const { capacity, residents, stayMs } = limits.addresses;
   const holders = demand.holders.toSorted(earliestFirst);
   const waiting = demand.waiting.toSorted(earliestFirst);
   const liaisons = [...holders, ...waiting].filter(isResident).slice(0, residents);
   const preferred = [...new Set([...liaisons, ...holders])];
   const visitors = waiting.filter((claim) => !isResident(claim));
-  const vacancies = Math.max(0, capacity - preferred.length - restingCount);
-  const isScarce = visitors.length > vacancies || restingCount > 0;
+  const vacancies = Math.max(0, capacity - preferred.length - cooldownCount);
+  const isScarce = visitors.length > vacancies || cooldownCount > 0;
   const eligible = visitors.filter(({ sinceMs }) => !isScarce || nowMs - sinceMs >= stayMs);
   return [...preferred, ...eligible.slice(0, vacancies)].slice(0, capacity);
 }

@@ -20,7 +20,7 @@ test("one resident and the first visitors get an address at once, and keep it", 
   expect([await holdersAfter(0), await holdersAfter(300)]).toEqual(["Aabc", "Aabc"]);
 });
 
-test("a scarce address survives a reconnect, and rests before it passes on", async () => {
+test("a scarce address survives a reconnect, and passes on only after a cooldown", async () => {
   const { join, leave, holdersAfter } = start("abcdf");
   for (const name of "ab") leave(name, "closed");
   expect(await holdersAfter(20)).toBe("abcd");

@@ -31,7 +31,7 @@ export function createPublicAddresses(deps: PublicAddressesDeps) {
   const { clock, otherRelays } = deps;
   const connected = new Map<string, AddressClaim>();
   const holders = new Map<string, AddressClaim & { leftAtMs?: number | undefined }>();
-  /** When each of the resting addresses was given up. */
+  /** When each address in its cooldown was given up. */
   let releasesMs: readonly number[] = [];
   let cancelReview: Cancel | undefined;
   const now = (): number => msOf(clock.nowNs());
@@ -46,9 +46,9 @@ export function createPublicAddresses(deps: PublicAddressesDeps) {
     const nowMs = now();
     for (const { name, leftAtMs = nowMs } of holders.values())
       if (nowMs - leftAtMs >= tunnelGraceMs) release(name);
-    releasesMs = releasesMs.filter((atMs) => nowMs - atMs < limits.addresses.restMs);
+    releasesMs = releasesMs.filter((atMs) => nowMs - atMs < limits.addresses.cooldownMs);
     const waiting = [...connected.values()].filter(({ name }) => !holders.has(name));
-    const demand = { holders: allHolders(), waiting, restingCount: releasesMs.length, nowMs };
+    const demand = { holders: allHolders(), waiting, cooldownCount: releasesMs.length, nowMs };
     const chosen = deps.isPublic() ? chooseHolders(demand) : [];
     const lost = [...holders.values()].filter((claim) => !chosen.includes(claim));
     const granted = waiting.filter((claim) => chosen.includes(claim));

@@ -76,21 +76,33 @@ const changesInGoLedgers = ({ goNaras }: Visited, name: string) =>
       .filter(({ sig, payload }) => sig && payload.type === "status-change"),
   );
 
-test("a restarted Go nara revives no departed visitor that has an address", async () => {
-  const visited = await startFlakyNetwork({ goCount: 3, seed: "" }, "tailnet");
-  await visited.start();
-  const names = await passBy(visited, 4);
-  const withAddress = names.filter((name) => visited.goRecordsOf(name)[0]?.meshIp);
-  expect(withAddress).toContain(names[0]);
-  await visited.clock.pass({ minutes: 6 });
-  visited.restartGo(0);
-  for (let minute = 0; minute < 8; minute++) {
-    await visited.clock.pass({ minutes: 1 });
-    expect(withAddress.flatMap(visited.goRecordsOf).map(({ online }) => online)).not.toContain(
-      "ONLINE",
-    );
-  }
-});
+test.each(["as the liaison", "beside the liaison"])(
+  "a restarted Go nara does not revive a departed visitor that had an address %s",
+  async (role) => {
+    const visited = await startFlakyNetwork({ goCount: 3, seed: "" }, "tailnet");
+    const { clock, relay } = visited;
+    // Wait for the Go naras' first backfill, which would cover the visitor.
+    await clock.pass({ minutes: 2 });
+    await visited.start();
+    // A page with a bootstrap peer signs no other reports.
+    const resident = role === "beside the liaison" ? [relay.join("rita", {}, true)] : [];
+    const bootstrapPeers = resident.map(({ name, runtime }) => ({
+      name,
+      publicKey: runtime.me.publicKey,
+    }));
+    await clock.pass({ minutes: 2 });
+    const page = relay.join("erin", { bootstrapPeers });
+    await clock.pass({ seconds: 25 });
+    await visited.closePage(page);
+    expect(visited.goRecordsOf("erin")[0]?.meshIp).toContain("@");
+    await clock.pass({ minutes: 6 });
+    visited.restartGo(0);
+    for (let minute = 0; minute < 8; minute++) {
+      await clock.pass({ minutes: 1 });
+      expect(visited.goRecordsOf("erin").map(({ online }) => online)).not.toContain("ONLINE");
+    }
+  },
+);
 
 test("passers-by leave Go naras their pings, and at most one report of each change", async () => {
   const visited = await startFlakyNetwork({ goCount: 7, seed: "" }, "tailnet");

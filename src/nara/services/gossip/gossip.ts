@@ -221,7 +221,12 @@ export const gossipService = builtInService({
 
     const schedulePush = (delayMs: number): void => {
       nara.after(delayMs, async () => {
-        schedulePush((await pushToGoNaras()) ? goPush.periodMs : goPush.idlePeriodMs);
+        let hasCalled = true;
+        try {
+          hasCalled = await pushToGoNaras();
+        } finally {
+          schedulePush(hasCalled ? goPush.periodMs : goPush.idlePeriodMs);
+        }
       });
     };
 

@@ -9,6 +9,7 @@
  */
 import { msOf } from "../../base/nanoseconds.ts";
 import { isTrustedTier } from "../../base/tiers.ts";
+import { isOwnOnlineReport } from "../../events/observation.ts";
 import { newestFirst, oldestFirst, type SyncEventOf } from "../../events/sync-event.ts";
 import { looksLikeGoNara } from "../../life/go-naras.ts";
 import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
@@ -42,7 +43,7 @@ export function createLiaison(nara: ServiceContext, { onTakeover, offer }: Liais
   const maySend = ({ emitter, payload }: SyncEventOf<"observation">): boolean => {
     const { subject, type, online_state: state } = payload;
     // After an outage of the relay, only this nara knows that it has kept running.
-    if (emitter === me.name && subject === me.name && state === "ONLINE") return true;
+    if (emitter === me.name && isOwnOnlineReport(payload)) return true;
     if (!reportsOn(subject)) return false;
     // All witnesses sign a restart under the same id, so the ledger has only one of their reports.
     if (emitter === me.name || type === "restart") return true;

@@ -71,8 +71,12 @@ export function createGoOutbox({ ledger, mesh }: ServiceContext): GoOutbox {
   };
 }
 
-/** Returns whether a report would tell a Go nara that holds `events` nothing new. */
+/**
+ * Returns whether a report would tell a Go nara that holds `events` nothing new. In contrast,
+ * `findRepeatedReports` (life/go-naras.ts) selects among our reports for one that holds nothing yet.
+ */
 function isRedundant({ tsNs, payload }: Report, events: readonly SyncEvent[]): boolean {
+  // Other Go naras may lack the backfill from which this one counts the uptime.
   const reports = { ...reportsAbout(payload.subject, events), backfillStartS: 0 };
   const known = reports.observations.map((event) => ({
     ...event.payload,
@@ -82,8 +86,10 @@ function isRedundant({ tsNs, payload }: Report, events: readonly SyncEvent[]): b
     return known.some(
       (it) => it.start_time > 0n && it.start_time <= payload.start_time + BigInt(maxSkewMs / 1000),
     );
+  // Go naras often miscount the restarts of our naras, so only our own reports settle those.
   if (payload.type === "restart")
     return known.some((it) => it.isOurs && it.restart_num >= payload.restart_num);
+  // Go naras need its `backfillMark`, even if they know that the nara is online.
   if (isOwnOnlineReport(payload) && !known.some((it) => it.is_backfill)) return false;
   // Witnesses date the same change slightly differently.
   return [msOf(tsNs), msOf(tsNs) + maxSkewMs].some(

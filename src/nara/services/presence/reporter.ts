@@ -60,10 +60,10 @@ export function createReporter(nara: ServiceContext) {
 
   const sign = (subject: string, { fields, atNs }: MissingReport): void => {
     const isOwnOnline = subject === me.name && fields.online_state === "ONLINE";
-    hasReportedOwnOnline ||= isOwnOnline;
     const payload = { ...fields, ...(isOwnOnline && backfillMark), observer: me.name, subject };
     const sent = nara.emit(observation, payload, { atNs });
     if (!sent.ok) return;
+    hasReportedOwnOnline ||= isOwnOnline;
     // A full ledger does not store the report, so it may be signed again.
     addRecent(sent.value);
     if (liaison.maySend(sent.value)) outbox.add(sent.value);

@@ -69,7 +69,7 @@ const Postcards = () => {
   const cards = () => client.view.postcards;
   const carried = () =>
     cards().carriedCards.filter(({ from }) => !isBlockedName(client.view, from.name));
-  /** Whether this server has outside naras, which a nara without a public address cannot call. */
+  /** Whether the server meets outside naras, which this nara cannot call without a public address. */
   const isCutOffFromOutside = (): boolean => {
     const { relay, isAnnounced } = client.view.mesh;
     return (
