@@ -97,7 +97,7 @@ export function createServer(options: ServerOptions = {}) {
       joining = names.length,
       staggerMs = 400,
       services = noServices,
-      restoresAfter = undefined as Promise<void> | undefined,
+      restoresAfter = {} as Readonly<Record<string, Promise<void>>>,
     } = {}) {
       const keys = keysOf(souls);
       const log = ({ text }: { readonly text: string }) => void logged.push(text);
@@ -123,12 +123,12 @@ export function createServer(options: ServerOptions = {}) {
           true,
         );
         const restoreEvents: Nara["restoreEvents"] = async (events) => {
-          await restoresAfter;
+          await restoresAfter[name];
           return resident.restoreEvents(events);
         };
         const restored = residentState.restore({ ...resident, restoreEvents });
         // A resident starts after two seconds, even if its restoration has not ended.
-        await advanceWhile(restored.then(resident.start), restoresAfter ? 2000 : staggerMs);
+        await advanceWhile(restored.then(resident.start), name in restoresAfter ? 2000 : staggerMs);
         residents.push(resident);
       }
       return residents as [Nara, ...Nara[]];

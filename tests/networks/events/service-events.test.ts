@@ -288,35 +288,32 @@ test("a page has the history within a second, without waiting for howdys", async
   expect(found).toEqual(["Hello", "Hola"]);
 });
 
-/** Restarts the server with residents that restore their events only once `finish` is called. */
-async function restartSlowly(server: Awaited<ReturnType<typeof startGuestbook>>) {
+test("a resident that is restoring its ledger supplies no history, and confirms nothing", async () => {
+  const server = await startGuestbook();
   let finish = (): void => {};
-  const restoresAfter = new Promise<void>((resolve) => {
+  const rita = new Promise<void>((resolve) => {
     finish = resolve;
   });
   await server.stop();
-  await server.start({ services, restoresAfter });
-  return finish;
-}
-
-test("the history is not loaded while the residents are restoring theirs", async () => {
-  const server = await startGuestbook();
-  const finish = await restartSlowly(server);
+  await server.start({ services, restoresAfter: { rita } });
   const [page] = [server.openPage("gina", services), server.openPage("hugo", services)];
   let found: string[] | undefined;
   void historyOf(page)
     .waitUntilLoaded()
     .then(() => (found = messagesAt(page)));
+  await server.clock.pass({ seconds: 1 });
+  const outcome = await signAndWatch(page, "Hi");
   await server.clock.pass({ seconds: 20 });
-  expect(found).toBeUndefined();
+  expect([found, outcome()]).toEqual([undefined, "pending"]);
   finish();
   await server.clock.pass({ seconds: 20 });
-  expect(found).toEqual(["Hello", "Hola"]);
+  expect([found, outcome()]).toEqual([["Hello", "Hola", "Hi"], "delivered"]);
 });
 
-test("an entry that is confirmed during a restoration survives a stop before its end", async () => {
+test("a confirmed entry survives a stop before the last resident is restored", async () => {
   const server = await startGuestbook();
-  await restartSlowly(server);
+  await server.stop();
+  await server.start({ services, restoresAfter: { rosa: new Promise(() => {}) } });
   const page = server.openPage("gina", services);
   await server.clock.pass({ seconds: 1 });
   const outcome = await signAndWatch(page, "Hi");

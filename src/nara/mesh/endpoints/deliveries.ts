@@ -122,7 +122,7 @@ const wrongSignatureReasons: ReadonlySet<DropReason> = new Set([
  * (docs/reference/protocol/events-and-ledger.md §7).
  */
 export function dmEndpoint(deps: EndpointDeps): Endpoint {
-  const { me, keyring, ledger, ingestion, tracer } = deps;
+  const { me, keyring, ingestion, tracer } = deps;
 
   return {
     path: "/dm",
@@ -165,15 +165,22 @@ export function dmEndpoint(deps: EndpointDeps): Endpoint {
       // that the sender is online.
       if (isProven && kind !== "chau" && kind !== "checkpoint")
         deps.onLivenessEvidence(sender, secondsOf(tsNs));
-      if (kind !== "service") return successResponse(me.name, error === undefined);
-      // A stopping resident may already have persisted its ledger.
-      if (deps.hasSaidChau?.()) return textResponse(503, "Shutting down");
-      // The author retries until it has a definite response, so a duplicate is a success.
-      if (error === "rate_limited") return tooManyRequests(1);
-      if (error === "no_handler") return textResponse(unknownKindStatus, "Unknown kind of event");
-      return successResponse(me.name, ledger.has(eventId));
+      return kind === "service"
+        ? confirmServiceEvent(deps, eventId, error)
+        : successResponse(me.name, error === undefined);
     },
   };
+}
+
+/** Responds to the author of a service's event, which retries until it has a definite response. */
+function confirmServiceEvent(deps: EndpointDeps, id: string, error: DropReason | undefined) {
+  // A resident persists nothing before it has read its events, or after its final write.
+  if (deps.isRestoring?.() || deps.hasSaidChau?.())
+    return textResponse(503, "Starting or stopping");
+  if (error === "rate_limited") return tooManyRequests(1);
+  if (error === "no_handler") return textResponse(unknownKindStatus, "Unknown kind of event");
+  // A duplicate is a success, because the response to the first attempt may have been lost.
+  return successResponse(deps.me.name, deps.ledger.has(id));
 }
 
 /**
