@@ -92,8 +92,9 @@ test.each(["as the liaison", "beside the liaison"])(
     }));
     await clock.pass({ minutes: 2 });
     const page = relay.join("erin", { bootstrapPeers });
-    await clock.pass({ seconds: 25 });
-    await visited.closePage(page);
+    await clock.pass({ seconds: 9 });
+    await visited.crashPage(page);
+    publishLastWill(visited, page);
     expect(visited.goRecordsOf("erin")[0]?.meshIp).toContain("@");
     await clock.pass({ minutes: 6 });
     visited.restartGo(0);

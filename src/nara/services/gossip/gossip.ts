@@ -203,7 +203,7 @@ export const gossipService = builtInService({
     /**
      * Sends new reports about our naras directly to Go naras, which need them to vote on our
      * checkpoints. A report is dated at the change that it describes, so Go naras forward it only
-     * briefly or not at all. Resolves with whether a Go nara was called.
+     * briefly or not at all. Resolves with whether that has succeeded.
      */
     const pushToGoNaras = async (): Promise<boolean> => {
       const isPublic = nara.mesh.announcedAddress() !== undefined;
@@ -213,7 +213,8 @@ export const gossipService = builtInService({
       const reachable = reachableNeighbours(nara, presence).filter(({ name }) => goNaras.has(name));
       const receivers = shuffled(reachable, nara.random).slice(0, goPush.maxReceivers);
       if (receivers[0] === undefined) return false;
-      if ((await presence.releaseReportsForGo(receivers[0].name)) === 0) return true;
+      if ((await presence.releaseReportsForGo(receivers[0].name)) === 0)
+        return !presence.hasReportsForGo();
       const contents = contentsForGoAt(nara.clock.nowNs());
       for (const { name } of receivers) detach(exchangeZine(name, contents), nara.log);
       return true;
@@ -221,11 +222,11 @@ export const gossipService = builtInService({
 
     const schedulePush = (delayMs: number): void => {
       nara.after(delayMs, async () => {
-        let hasCalled = true;
+        let hasPushed = true;
         try {
-          hasCalled = await pushToGoNaras();
+          hasPushed = await pushToGoNaras();
         } finally {
-          schedulePush(hasCalled ? goPush.periodMs : goPush.idlePeriodMs);
+          schedulePush(hasPushed ? goPush.periodMs : goPush.idlePeriodMs);
         }
       });
     };

@@ -130,6 +130,7 @@ export const presenceService = builtInService({
       offlineTracker.wasOfflineWithin(catchingUpMs) || announcer.isHoldingMessages();
 
     announcer.onHeyThereSent(howdys.heyThereSent);
+    greetings.add(reporter.introduceTo);
     neighbourhood.onChange(({ before, after }) =>
       reporter.noteChange(after.name, before?.life, after.life),
     );

@@ -10,10 +10,12 @@
  */
 
 import { zineSpanNs } from "../../base/limits.ts";
+import { detach } from "../../base/listeners.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import { backfillMark, observation } from "../../events/observation.ts";
-import { type SyncEvent, targetOf } from "../../events/sync-event.ts";
+import { newestFirst, type SyncEvent, targetOf } from "../../events/sync-event.ts";
 import { type MissingReport, statusChange } from "../../life/go-accounting.ts";
+import { looksLikeGoNara } from "../../life/go-naras.ts";
 import type { Neighbour } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { createLiaison } from "./go-liaison.ts";
@@ -56,28 +58,31 @@ export function createReporter(nara: ServiceContext) {
 
   const outbox = createGoOutbox(nara);
   const liaison = createLiaison(nara, { onTakeover: enqueue, offer: outbox.add });
-  let hasReportedOwnOnline = false;
+  /** The first ONLINE report that this nara has signed about itself. */
+  let ownOnline: SyncEvent | undefined;
 
   const sign = (subject: string, { fields, atNs }: MissingReport): void => {
     const isOwnOnline = subject === me.name && fields.online_state === "ONLINE";
     const payload = { ...fields, ...(isOwnOnline && backfillMark), observer: me.name, subject };
     const sent = nara.emit(observation, payload, { atNs });
     if (!sent.ok) return;
-    hasReportedOwnOnline ||= isOwnOnline;
+    if (isOwnOnline) ownOnline ??= sent.value;
     // A full ledger does not store the report, so it may be signed again.
     addRecent(sent.value);
     if (liaison.maySend(sent.value)) outbox.add(sent.value);
   };
 
   /**
-   * Makes sure that Go naras get this nara's own ONLINE report once it has a public address. Without
-   * its mark (events/observation.ts), they would revive the nara after it has left, and lose their
-   * postcards at that address.
+   * Returns the report that Go naras need from a nara with a public address, and signs it if
+   * necessary. Without its `backfillMark`, they would revive the nara after it has left, and lose
+   * their postcards at that address.
    */
-  const reportOwnOnline = (): void => {
-    const isCalledByGo = mesh.announcedAddress() !== undefined && hasGoNeighbours(nara);
-    if (!hasReportedOwnOnline && isCalledByGo && lives.lifeOf(me.name).online === "ONLINE")
-      sign(me.name, statusChange("ONLINE", msOf(clock.nowNs())));
+  const ensureOwnOnline = (): SyncEvent | undefined => {
+    if (mesh.announcedAddress() === undefined) return undefined;
+    const [heyThere] = newestFirst(ledger.targeting("hey-there", me.name));
+    if (ownOnline === undefined && heyThere && lives.lifeOf(me.name).online === "ONLINE")
+      sign(me.name, statusChange("ONLINE", msOf(heyThere.tsNs)));
+    return ownOnline;
   };
 
   /**
@@ -105,6 +110,15 @@ export function createReporter(nara: ServiceContext) {
      * Returns the reports signed or resent in the last five minutes, whatever their timestamps.
      */
     recent: (): readonly SyncEvent[] => recentReports.map(({ event }) => event),
+    /**
+     * Sends this nara's own ONLINE report to a Go nara that has responded to its hey_there. A short
+     * visit would end before the next zine.
+     */
+    introduceTo(name: string): void {
+      const greeter = nara.neighbourStore.get(name);
+      const report = greeter && looksLikeGoNara(nara, greeter) ? ensureOwnOnline() : undefined;
+      if (report !== undefined) detach(mesh.client.sendEvent(name, report), nara.log);
+    },
     mayReportToGo: ({ id }: SyncEvent): boolean => outbox.isReleased(id),
     hasReportsForGo: outbox.hasPending,
     /** Adds the reports that the Go nara `peer` lacks to the next zines. Resolves with their number. */
@@ -133,7 +147,7 @@ export function createReporter(nara: ServiceContext) {
         // Such a name can still be assigned to another key, which would inherit the reports.
         if (lives.has(name) && keyring.isProven(name) && reportAbout(name, isInformed)) left -= 1;
       }
-      reportOwnOnline();
+      if (hasGoNeighbours(nara)) ensureOwnOnline();
     },
   };
 }
