@@ -208,10 +208,11 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
     async stop() {
       isStopping = true;
       clearInterval(renewal);
-      meshServer.close();
       // The relay may never return, and Go naras would send their postcards here for minutes.
-      if (announced.online().some(({ meshIp }) => isGoAddress(meshIp))) await signOffVisitors();
-      else await waitUntil(clock, drainMs, () => routes.inFlight() === 0);
+      const hasGoNaras = announced.online().some(({ meshIp }) => isGoAddress(meshIp));
+      if (hasGoNaras) await signOffVisitors();
+      meshServer.close();
+      if (!hasGoNaras) await waitUntil(clock, drainMs, () => routes.inFlight() === 0);
       for (const { dismiss } of tunnelledNaras()) dismiss(closeCode.goingAway, goingAwayText);
       await announced.stop();
     },
