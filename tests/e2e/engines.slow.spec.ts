@@ -74,6 +74,7 @@ for (const [engineName, startEngine] of Object.entries({
         // Origins share no storage, so a second host name acts as a second device.
         const otherOrigin = server.url.replace("127.0.0.1", "localhost");
         const tab = await engine.openTab(`${otherOrigin}/sign-in#${await code()}`);
+        await click(tab, "button", "Add this device");
         await click(tab, "button", "Continue as");
         await expect.poll(() => nameOfNara(tab)).toBe(ana);
         await expect.poll(() => textOf(laptop, "body")).toContain("Use here");

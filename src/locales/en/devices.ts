@@ -39,6 +39,7 @@ export const devices = {
       "Only add a device you trust. You can't revoke its access later, even if it's lost or stolen.",
     scanThere: "Scan this code with your other device to use your nara there too.",
     preparing: "Getting a code…",
+    spent: "The code has been used or has expired.",
     newCode: "Get a new code",
     typeThere: <Part>(address: Part) => [
       "To type the code, open ",
@@ -74,6 +75,8 @@ export const devices = {
     enterThere: "Choose “Enter a code instead” there, then scan or type this code:",
     stillInSafari:
       "Is your nara in Safari? Open it there, go to Me › Settings › Add a device, then copy the code and paste it here.",
+    linkOpened: "This link works once. Use it in the browser where you want your nara.",
+    useLink: "Add this device",
     continue: "Continue",
     looking: "Looking for your nara…",
   },

@@ -39,6 +39,7 @@ export const devices: typeof english.devices = {
       "Añade solo dispositivos de confianza. No podrás revocar su acceso, aunque los pierdas o te los roben.",
     scanThere: "Escanea este código con tu otro dispositivo para usar tu nara también allí.",
     preparing: "Generando un código…",
+    spent: "El código ya se ha usado o ha caducado.",
     newCode: "Generar otro código",
     typeThere: (address) => ["Para escribir el código, abre ", address, " en tu otro dispositivo:"],
     openHere: (host) => `Abrir ${host} en este dispositivo`,
@@ -70,6 +71,8 @@ export const devices: typeof english.devices = {
     enterThere: "Elige allí «Introducir un código» y escanea o escribe este:",
     stillInSafari:
       "¿Tienes tu nara en Safari? Ábrelo allí, ve a Yo › Ajustes › Añadir un dispositivo, copia el código y pégalo aquí.",
+    linkOpened: "Este enlace solo sirve una vez. Úsalo en el navegador donde quieras tu nara.",
+    useLink: "Añadir este dispositivo",
     continue: "Continuar",
     looking: "Buscando a tu nara…",
   },

@@ -90,12 +90,18 @@ const statusOfWrite = { stored: 201, exists: 409, full: 503, failed: 503 } as co
  * |---|---|
  * | `PUT /rendezvous/ID` | 201; 409 if the id is taken, 413 if the body is too large, 429 or 503 if a limit is reached |
  * | `GET /rendezvous/ID` | 200 and the body, which is then deleted; 204 if there is none yet |
+ * | `GET /rendezvous/ID/status` | 200 while the body can be downloaded, and otherwise 204 |
+ *
+ * The status has its own path, because a caching proxy may turn a HEAD request into a GET.
  */
 export function createRendezvous({ clock, store }: RendezvousDeps): WebRoutes {
   const { ttlMs, maxEntries } = tables.rendezvous;
   const table = store.table(tables.rendezvous);
   const routes: WebRoutes = new Hono();
   routes.use(path, scriptsOnly);
+  routes.get(`${path}/status`, scriptsOnly, async ({ req, body }) =>
+    body(null, (await table.get(req.param("id"))) === undefined ? 204 : 200),
+  );
   routes.put(path, async ({ req, env, body }) => {
     if (env.body.length === 0) return body(null, 411);
     const release =

@@ -1,6 +1,12 @@
 /** A server with two public domains (docs/explanation/user-data.md, "Several domains"). */
 import { expect, type Page } from "@playwright/test";
-import { addAuthenticator, continueAs, openSetting, shownCode } from "../support/devices.ts";
+import {
+  addAuthenticator,
+  continueAs,
+  openSetting,
+  shownCode,
+  useLink,
+} from "../support/devices.ts";
 import { freePort } from "../support/free-port.ts";
 import { openView, visitAfterBirth } from "../support/nara-page.ts";
 import { scanScreen } from "../support/qr-codes.ts";
@@ -59,7 +65,7 @@ test("a user takes their nara to the main domain, where their passkey does not c
     const link = `${main}/sign-in#${await shownCode(page)}`;
     expect(await scanScreen(mainAddress(page).getByRole("img"))).toBe(link);
     await expect(page.getByRole("link", { name: "on this device" })).toHaveAttribute("href", link);
-    await page.goto(link);
+    await useLink(page, link);
     await continueAs(page, name);
   });
 

@@ -6,6 +6,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type Browser, expect, type Page } from "@playwright/test";
+import { useLink } from "../support/devices.ts";
 import { expectOwnName, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { startServer, type TestServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
@@ -143,7 +144,7 @@ test("two users become friends, write across a server restart, play, and keep th
     await openView(page, "/settings");
     await page.getByText("Add a device", { exact: true }).click();
     const code = await page.locator(".link-code code").textContent();
-    await moved.goto(`${server.url}/sign-in#${code?.replaceAll(" ", "")}`);
+    await useLink(moved, `${server.url}/sign-in#${code?.replaceAll(" ", "")}`);
     await moved.getByRole("button", { name: "Continue as" }).click();
     await expectOwnName(moved, ana);
   });

@@ -16,6 +16,12 @@ export async function openSetting(page: Page, title: string): Promise<void> {
 export const shownCode = async (page: Page): Promise<string> =>
   ((await page.locator(".link-code code").textContent()) ?? "").replaceAll(" ", "");
 
+/** Opens a link of "Add a device", and redeems its code. */
+export async function useLink(page: Page, link: string): Promise<void> {
+  await page.goto(link);
+  await page.getByRole("button", { name: "Add this device" }).click();
+}
+
 export async function continueAs(page: Page, name: string): Promise<void> {
   await page.getByRole("button", { name: "Continue as" }).click();
   await expectOwnName(page, name);

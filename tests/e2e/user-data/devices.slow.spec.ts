@@ -12,6 +12,7 @@ import {
   ownName,
   shownCode,
   useHereButton,
+  useLink,
 } from "../support/devices.ts";
 import {
   conversation,
@@ -96,7 +97,7 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
     await openSetting(phone, "Add a device");
     const code = await shownCode(phone);
     await write(friend, "Written while the code is shown");
-    await laptop.goto(`${proxy.url}/sign-in#${code}`);
+    await useLink(laptop, `${proxy.url}/sign-in#${code}`);
     await continueAs(laptop, ana);
     await expect(useHereButton(phone)).toBeVisible();
     await inspect(phone, "use-here");
@@ -246,7 +247,7 @@ test("linking is confirmed on both devices and the unused nara stays out of sigh
   await expect(timeline(phone).first()).toBeVisible();
   await expect(rowsOn(phone)).toHaveCount(0);
 
-  await phone.goto(`${url}/sign-in#${code}`);
+  await useLink(phone, `${url}/sign-in#${code}`);
   await expect(phone.getByText("This code is wrong, used, expired")).toBeVisible();
 });
 

@@ -1,7 +1,7 @@
 /** Linking a second device, by link, QR code or typed code (docs/explanation/user-data.md). */
 import { type Browser, chromium, expect, type Locator, type Page } from "@playwright/test";
 import { startBroker, type TestBroker } from "../support/broker.ts";
-import { continueAs, openSetting, shownCode, useHereButton } from "../support/devices.ts";
+import { continueAs, openSetting, shownCode, useHereButton, useLink } from "../support/devices.ts";
 import { firstOfFreePorts } from "../support/free-port.ts";
 import { neighbours, visitAfterBirth } from "../support/nara-page.ts";
 import { pixelsOf, showToCamera } from "../support/qr-codes.ts";
@@ -45,7 +45,7 @@ test("either device can show the code, and the nara stays online", async ({ page
   await expect.poll(() => lifeOf(name)).toMatchObject({ online: "ONLINE", restarts: 0 });
   const phone = await phoneBrowser.newPage({ viewport: { width: 390, height: 844 } });
   await openSetting(laptop, "Add a device");
-  await phone.goto(`${server.url}/sign-in#${await shownCode(laptop)}`);
+  await useLink(phone, `${server.url}/sign-in#${await shownCode(laptop)}`);
   await continueAs(phone, name);
   await expect(useHereButton(laptop)).toBeVisible();
 

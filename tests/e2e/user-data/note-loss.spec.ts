@@ -3,6 +3,7 @@
  * lost (docs/explanation/events.md).
  */
 import { type Browser, expect, type Page } from "@playwright/test";
+import { useLink } from "../support/devices.ts";
 import { expectUnloadPrompt, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { startServer, type TestServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
@@ -28,7 +29,7 @@ async function save(page: Page): Promise<void> {
 async function moveToPhone(page: Page, browser: Browser): Promise<Page> {
   const code = await page.locator(".link-code code").textContent();
   const phone = await browser.newPage();
-  await phone.goto(`${server.url}/sign-in#${code?.replaceAll(" ", "")}`);
+  await useLink(phone, `${server.url}/sign-in#${code?.replaceAll(" ", "")}`);
   await phone.getByRole("button", { name: `Continue as ${shortName(name)}` }).click();
   return phone;
 }

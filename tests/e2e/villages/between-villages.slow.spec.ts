@@ -5,6 +5,7 @@
 import { type Browser, expect, type Page } from "@playwright/test";
 import { createNara } from "../../../src/library/node.ts";
 import { axeViolationsOf } from "../support/axe.ts";
+import { useLink } from "../support/devices.ts";
 import {
   naraNameOn,
   navigateTo,
@@ -88,7 +89,7 @@ test("an invited user joins the friend's village, and is assigned to it again la
   await ben.getByText("Add a device", { exact: true }).click();
   const linkCode = await ben.locator(".link-code code").textContent();
   const tablet = await newPhone(browser);
-  await tablet.goto(`${server.url}/sign-in#${linkCode?.replaceAll(" ", "")}`);
+  await useLink(tablet, `${server.url}/sign-in#${linkCode?.replaceAll(" ", "")}`);
   await tablet.getByRole("button", { name: /^Continue as .*$/ }).click();
   await naraNameOn(tablet);
   await expectVillage(tablet, 2);

@@ -310,6 +310,7 @@ test("a wrapped soul can be fetched once, by a script but not by a link", async 
   expect(await statusAt(server, rendezvous, { headers: { origin: "https://evil.example" } })).toBe(
     403,
   );
+  expect(await statusAt(server, `${rendezvous}/status`)).toBe(200);
   const { bytes, headers } = await fetchPath(server, rendezvous);
   expect(bytes.equals(body)).toBe(true);
   expect(headers).toMatchObject({
@@ -318,6 +319,7 @@ test("a wrapped soul can be fetched once, by a script but not by a link", async 
     "x-content-type-options": "nosniff",
   });
   expect(await statusAt(server, rendezvous)).toBe(204);
+  expect(await statusAt(server, `${rendezvous}/status`)).toBe(204);
 });
 
 test("an oversized body is rejected before it is sent, and a partial body is not stored", async () => {

@@ -92,7 +92,7 @@ interface Page {
   readonly catalogue: Pick<VillageCatalogue, "devices">;
 }
 
-const pollIntervalMs = 1500;
+export const pollIntervalMs = 1500;
 
 /**
  * Wraps the soul with the link code, and uploads it to the server for the device that knows the
@@ -121,6 +121,10 @@ export async function receiveSoul(
   }
   return undefined;
 }
+
+/** Returns whether the server reports that a sent code has been used or has expired. */
+export const isCodeSpent = async (code: string): Promise<boolean> =>
+  (await fetchText(`rendezvous/${idOf(code)}/status`))?.status === 204;
 
 /**
  * Invalidates codes that this device has sent, and that have not expired. Returns whether another

@@ -8,7 +8,7 @@
 import { bytesToHex } from "@noble/hashes/utils.js";
 import { createEffect, createResource, createSignal, onMount, Show } from "solid-js";
 import type { Catalogue } from "../../../locales/catalogue.ts";
-import { runAfter } from "../../base/scoped.ts";
+import { runAfter, runEvery } from "../../base/scoped.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import {
@@ -23,7 +23,7 @@ import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { linkWithSecret } from "../../navigation/page-address.ts";
 import { CodeForm, EnterOrShowCode, isOnLoopback, LoopbackNotice, ShownCode } from "./codes.tsx";
-import { newLinkCode, sendSoul } from "./link-code.ts";
+import { isCodeSpent, newLinkCode, pollIntervalMs, revokeCodes, sendSoul } from "./link-code.ts";
 
 /**
  * Returns the sign-in URL for a link code or a recovery key. On a secondary domain, the URL leads
@@ -204,7 +204,7 @@ const randomBytes = () => crypto.getRandomValues(new Uint8Array(32));
 
 /**
  * The TTL of an uploaded soul on the server (`tables.rendezvous`). After this time, the code
- * is hidden.
+ * is hidden even if the server cannot be reached.
  */
 const codeTtlMs = 5 * 60_000;
 
@@ -220,7 +220,17 @@ export const AddDevice = () => {
   const shown = createFeedback();
   const entered = createFeedback();
   const canPhoneOpenLink = !isOnLoopback();
-  createEffect(() => code() && runAfter(codeTtlMs, () => setCode(undefined)));
+  createEffect(() => {
+    const current = code();
+    if (current === undefined) return;
+    const hide = (): void => {
+      if (code() !== current) return;
+      setCode(undefined);
+      shown.show(texts.spent);
+    };
+    runAfter(codeTtlMs, hide);
+    runEvery(pollIntervalMs, async () => (await isCodeSpent(current.text)) && hide());
+  });
 
   /**
    * Syncs the user data, and uploads the soul. The other device then downloads the user data from
@@ -237,6 +247,10 @@ export const AddDevice = () => {
     return sent;
   };
   const showCode = async (): Promise<void> => {
+    if (shown.busy()) return;
+    const previous = code()?.text;
+    setCode(undefined);
+    if (previous && page.sentCodes.delete(previous)) void revokeCodes([previous]);
     const text = newLinkCode();
     const link = await shown.waitFor(
       send(text).then((sent) => (sent.ok ? createSignInLink(text, errors) : sent)),
@@ -263,25 +277,20 @@ export const AddDevice = () => {
       <Show when={canPhoneOpenLink} fallback={<LoopbackNotice />}>
         <p>{texts.scanThere}</p>
       </Show>
-      <Show
-        when={code()}
-        keyed
-        fallback={
-          <p class="buttons">
-            <button type="button" disabled={shown.busy()} onClick={() => void showCode()}>
-              {shown.busy() ? texts.preparing : texts.newCode}
-            </button>
-          </p>
-        }
-      >
+      <Show when={code()} keyed>
         {({ text, link }) => (
           <ShownCode code={text} scanned={canPhoneOpenLink ? link.href : undefined}>
             {texts.typeThere(<b translate="no">{link.host + link.pathname}</b>)}
           </ShownCode>
         )}
       </Show>
-      <p>{texts.warning}</p>
       <Feedback feedback={shown} />
+      <p class="buttons">
+        <button type="button" aria-disabled={shown.busy()} onClick={() => void showCode()}>
+          {shown.busy() ? texts.preparing : texts.newCode}
+        </button>
+      </p>
+      <p>{texts.warning}</p>
     </>
   );
   const EnterCode = () => (

@@ -51,6 +51,7 @@ export const SignIn = (props: SignInProps) => {
   const { signIn: texts, adoption, errors } = useTexts("devices");
   const isAdoptingGuest = isKeepAddress();
   const [found, setFound] = createSignal<SignInCandidate>();
+  const [isAwaitingTap, setAwaitingTap] = createSignal(false);
   const [hasPasskeySupport] = createResource(canUsePasskeys);
   const feedback = createFeedback();
   const onDone = (): void => props.onDone?.();
@@ -79,9 +80,19 @@ export const SignIn = (props: SignInProps) => {
       (await receiveSoul(page, code, AbortSignal.timeout(codeTimeoutMs))) ?? { ok: false, error }
     );
   };
+  const redeemAddress = (): void => {
+    setAwaitingTap(false);
+    void search(feedback, takeSecretFromAddress().then(findBySecret));
+  };
+  /**
+   * A link code works once, and link previews and scanners load pages, so the code stays in the URL
+   * until the user taps. A guest's link needs no tap, because it is never shown: a tap has opened it.
+   */
   const readAddress = (): void => {
-    if (hasSecretInAddress()) void search(feedback, takeSecretFromAddress().then(findBySecret));
-    else if (isAdoptingGuest) feedback.show(adoption.nothingThere);
+    if (!hasSecretInAddress()) {
+      if (isAdoptingGuest) feedback.show(adoption.nothingThere);
+    } else if (isAdoptingGuest || parseLinkCode(location.hash) === undefined) redeemAddress();
+    else setAwaitingTap(true);
   };
   onMount(readAddress);
   // Pasting a sign-in link into the address bar changes only the fragment, and does not reload the
@@ -110,12 +121,11 @@ export const SignIn = (props: SignInProps) => {
       else if (nara !== undefined) status.show(nara.error);
     });
     return (
-      <>
+      <Show when={!status.text()} fallback={<Feedback feedback={status} />}>
         <ShownCode code={code} scanned={code}>
           {texts.enterThere}
         </ShownCode>
-        <Feedback feedback={status} />
-      </>
+      </Show>
     );
   };
   const Passkey = () => {
@@ -147,8 +157,16 @@ export const SignIn = (props: SignInProps) => {
       </div>
     </Show>
   );
-  const Search = () => (
+  const UseLink = () => (
     <>
+      <p>{texts.linkOpened}</p>
+      <button type="button" class="primary" onClick={redeemAddress}>
+        {texts.useLink}
+      </button>
+    </>
+  );
+  const Search = () => (
+    <Show when={!isAwaitingTap()} fallback={<UseLink />}>
       <Show when={feedback.text()}>
         <Feedback feedback={feedback} />
       </Show>
@@ -158,7 +176,7 @@ export const SignIn = (props: SignInProps) => {
         </Show>
         {props.alternative}
       </Show>
-    </>
+    </Show>
   );
 
   return (
