@@ -51,6 +51,7 @@ export const common = {
     fifthOf(chill, ["excitable", "restless", "steady", "calm", "unbothered"]),
   ],
   buzz: { quiet: "quiet", humming: "humming", buzzing: "buzzing", allAbuzz: "all abuzz" },
+  mood: (buzz: string) => `Mood: ${buzz}`,
   /** Describes the trend that a nara follows. `founder` is undefined if the nara started it. */
   trend: (founder: ShownName | undefined): ShownText =>
     founder === undefined ? "started a trend" : phrase`copying ${founder}'s style`,

@@ -6,7 +6,7 @@
  * rather than translations.
  */
 
-import type { Occasion, Place } from "../../app/services/dreams/places.ts";
+import type { Place } from "../../app/services/dreams/places.ts";
 import type { ShownName } from "../../shared/display-name.ts";
 
 /**
@@ -231,23 +231,9 @@ export const places: Readonly<Record<Place, PlaceTexts>> = {
   },
 };
 
-/** The hint in an empty album slot, which says on what occasion the missing dream occurs. */
-export const hints: Readonly<Record<Occasion, string>> = {
-  game: "after a game",
-  postcard: "after a postcard",
-  present: "after a present",
-  friend: "with a friend",
-  "two-friends": "with two friends",
-  letter: "after a letter",
-  sunday: "on a Sunday",
-  "full-moon": "under a full moon",
-  birthday: "on a birthday",
-};
-
 export const labels = {
   title: "Today's dream",
   dreams: "Dreams",
-  undiscovered: "Not discovered yet",
   lastNight: "Last night's dream",
   napDream: "A daydream",
   newPlace: (count: number, total: number) => `New place, ${count} of ${total}`,

@@ -43,8 +43,8 @@ export const birth = {
   },
   skip: "Skip the animation",
   namePrompt: {
-    question: "What should the neighbours call you?",
-    placeholder: "Your name",
+    question: "What should the neighbours call your nara?",
+    placeholder: "Nickname",
     done: "Done",
     skip: "Skip",
   },

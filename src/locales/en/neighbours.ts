@@ -36,7 +36,6 @@ export const neighbours = {
     zuzu: "runs lost property",
   } satisfies Readonly<Record<CharacterId, string>>,
   elsewhere: "in another village",
-  noPeople: "No one else is visiting right now.",
   lastVisit: (ago: string) => `Your last visit, ${ago}`,
   wereOnline: "These neighbours were around.",
 };
@@ -323,7 +322,6 @@ export const inviting = {
     "Share this invitation with a friend. You don't have to be online at the same time.",
   bothOnline: "On this site, invitations, letters and games only arrive while you're both online.",
   nicknameHint: "Optional, so your friend knows it's you.",
-  yourName: "Your name",
   making: "Creating an invitation…",
   makeNew: "Create an invitation",
   qrCode: "Invitation QR code",

@@ -77,10 +77,9 @@ export const postcards = {
 export const album = {
   title: "Album",
   collected: (count: number, total: number) => `${count} of ${total}`,
+  empty: "Nothing here yet. Dreams, presents, postcards and games all end up in your album.",
   postcards: "Postcards",
-  postcardHint: "send a postcard",
   keepsakes: "Keepsakes",
-  keepsakeHint: "play a game",
   showMore: "Show more",
   showJourney: "See its journey",
   share: "Share",

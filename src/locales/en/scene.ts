@@ -22,8 +22,8 @@ const neighbours = (count: number): string => `${countInWords(count)} neighbours
 
 /** The captions, buttons and speech bubbles of scenes. */
 export const scene = {
-  introduction: "This is your nara. Give it a pat.",
-  whatIsNara: "What's a nara?",
+  introduction: "This is your nara.",
+  givePat: "Give it a pat.",
   /**
    * Announces how the plant beside the user's nara will grow tomorrow, keyed by its current stage.
    * Each text must fit into one line on a phone.
@@ -34,7 +34,6 @@ export const scene = {
     leaves: "Leaves! It blooms tomorrow. But into what?",
     flower: "A flower! Its seed sprouts tomorrow.",
   },
-  offline: "Your nara is waiting at home.",
   noNews: "Looking for neighbours…",
   /** Buttons with which the user can reply to a scene. */
   replies: {

@@ -3,13 +3,11 @@ import type { ShownName } from "../../shared/display-name.ts";
 
 /** The Me page, which shows the user's nara and links to the other pages. */
 export const me = {
-  character: (traits: readonly string[], mood: string) => `${traits.join(", ")} · ${mood}`,
   links: {
-    nara: { label: "Profile", meaning: "How the neighbours see you" },
+    nara: { label: "Profile", meaning: "Personality and latest news" },
     album: { label: "Album", meaning: "Dreams and keepsakes" },
     notebook: { label: "Notebook", meaning: "A private note" },
     settings: { label: "Settings", meaning: "Name, language, backup" },
-    about: { label: "Help", meaning: "What's a nara?" },
   },
 };
 
@@ -45,9 +43,7 @@ export const notebook = {
   useEarlier: "Use this note",
   confidantsTitle: "Confidants",
   storedForOthers: (owners: number) =>
-    owners === 0
-      ? ""
-      : `Your nara is looking after ${owners === 1 ? "a note" : `${owners} notes`} for others.`,
+    `Your nara is looking after ${owners === 1 ? "a note" : `${owners} notes`} for others.`,
 };
 
 /** The help page. It is written for users who have never heard of naras. */
@@ -111,8 +107,8 @@ export const about = {
 /** The settings page. */
 export const settings = {
   title: "Settings",
-  nickname: "Your name",
-  nicknameHint: "What the neighbours call you. Anyone can see it.",
+  nickname: "Your nara's nickname",
+  nicknameHint: "Neighbours and friends know you by it. Anyone can see it.",
   saved: "Saved.",
   notSaved: "Couldn't save this. It only applies until you close the page.",
   preferences: "Behaviour",

@@ -64,6 +64,7 @@ export const common: typeof english.common = {
     buzzing: "con mucha energía",
     allAbuzz: "a todo gas",
   },
+  mood: (buzz) => `Ánimo: ${buzz}`,
   trend: (founder) =>
     founder === undefined ? "ha lanzado una moda" : phrase`copia el estilo de ${founder}`,
   online: {

@@ -219,22 +219,9 @@ export const places: typeof english.places = {
   },
 };
 
-export const hints: typeof english.hints = {
-  game: "tras una partida",
-  postcard: "tras una postal",
-  present: "tras un regalo",
-  friend: "con un amigo",
-  "two-friends": "con dos amigos",
-  letter: "tras una carta",
-  sunday: "un domingo",
-  "full-moon": "con luna llena",
-  birthday: "en un cumpleaños",
-};
-
 export const labels: typeof english.labels = {
   title: "El sueño de hoy",
   dreams: "Sueños",
-  undiscovered: "Aún sin descubrir",
   lastNight: "El sueño de anoche",
   napDream: "Un sueño de siesta",
   newPlace: (count, total) => `Lugar nuevo, ${count} de ${total}`,

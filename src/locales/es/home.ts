@@ -38,8 +38,8 @@ export const birth: typeof english.birth = {
   },
   skip: "Saltar la animación",
   namePrompt: {
-    question: "¿Cómo quieres que te llamen los vecinos?",
-    placeholder: "Tu nombre",
+    question: "¿Cómo quieres que llamen a tu nara?",
+    placeholder: "Apodo",
     done: "Listo",
     skip: "Omitir",
   },

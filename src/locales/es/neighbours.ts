@@ -29,7 +29,6 @@ export const neighbours: typeof english.neighbours = {
     zuzu: "guarda objetos perdidos",
   },
   elsewhere: "en otra aldea",
-  noPeople: "Ahora mismo no hay nadie más de visita.",
   lastVisit: (ago) => `Tu última visita, ${ago}`,
   wereOnline: "Estos vecinos andaban por aquí.",
 };
@@ -269,7 +268,6 @@ export const inviting: typeof english.inviting = {
   bothOnline:
     "En este sitio, las invitaciones, cartas y partidas solo llegan si coinciden en línea.",
   nicknameHint: "Opcional, para que sepan que eres tú.",
-  yourName: "Tu nombre",
   making: "Creando una invitación…",
   makeNew: "Crear una invitación",
   qrCode: "Código QR de la invitación",

@@ -62,10 +62,9 @@ export const postcards: typeof english.postcards = {
 export const album: typeof english.album = {
   title: "Álbum",
   collected: (count, total) => `${count} de ${total}`,
+  empty: "Aún no hay nada. Aquí se guardan los sueños, los regalos, las postales y las partidas.",
   postcards: "Postales",
-  postcardHint: "envía una postal",
   keepsakes: "Recuerdos",
-  keepsakeHint: "echa una partida",
   showMore: "Ver más",
   showJourney: "Ver su viaje",
   share: "Compartir",

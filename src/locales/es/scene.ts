@@ -19,15 +19,14 @@ const tease = (actor: english.Who, target: english.Who): Phrase =>
 const neighbours = (count: number): string => `${countInWords(count)} vecinos`;
 
 export const scene: typeof english.scene = {
-  introduction: "Este es tu nara. Acarícialo.",
-  whatIsNara: "¿Qué es un nara?",
+  introduction: "Este es tu nara.",
+  givePat: "Acarícialo.",
   tomorrow: {
     seed: "Tu nara tiene una semilla. Brota mañana.",
     sprout: "¡Un brote! Mañana tendrá hojas.",
     leaves: "¡Hojas! Mañana florece. ¿Qué será?",
     flower: "¡Una flor! Su semilla brota mañana.",
   },
-  offline: "Tu nara espera en casa.",
   noNews: "Buscando vecinos…",
   replies: {
     tease: "Devolver la broma",

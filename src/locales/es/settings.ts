@@ -1,13 +1,11 @@
 import type * as english from "../en/settings.ts";
 
 export const me: typeof english.me = {
-  character: (traits, mood) => `${traits.join(", ")} · ${mood}`,
   links: {
-    nara: { label: "Perfil", meaning: "Cómo te ven los vecinos" },
+    nara: { label: "Perfil", meaning: "Personalidad y novedades" },
     album: { label: "Álbum", meaning: "Sueños y recuerdos" },
     notebook: { label: "Cuaderno", meaning: "Una nota privada" },
     settings: { label: "Ajustes", meaning: "Nombre, idioma, copia de seguridad" },
-    about: { label: "Ayuda", meaning: "¿Qué es un nara?" },
   },
 };
 
@@ -42,9 +40,7 @@ export const notebook: typeof english.notebook = {
   useEarlier: "Usar esta nota",
   confidantsTitle: "Confidentes",
   storedForOthers: (owners) =>
-    owners === 0
-      ? ""
-      : `Tu nara cuida ${owners === 1 ? "una nota ajena" : `${owners} notas ajenas`}.`,
+    `Tu nara cuida ${owners === 1 ? "una nota ajena" : `${owners} notas ajenas`}.`,
 };
 
 export const about: typeof english.about = {
@@ -102,8 +98,8 @@ export const about: typeof english.about = {
 
 export const settings: typeof english.settings = {
   title: "Ajustes",
-  nickname: "Tu nombre",
-  nicknameHint: "Así te llaman los vecinos. Cualquiera puede verlo.",
+  nickname: "Apodo de tu nara",
+  nicknameHint: "Así te conocen vecinos y amigos. Cualquiera puede verlo.",
   saved: "Guardado.",
   notSaved: "No se pudo guardar. El cambio durará hasta que cierres la página.",
   preferences: "Comportamiento",

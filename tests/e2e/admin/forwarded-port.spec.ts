@@ -41,7 +41,7 @@ for (const [program, start] of Object.entries({ server: startServer, relay: star
 
     // A nickname starts sync, which sets the recovery cookie.
     await openView(page, "/settings");
-    await page.getByLabel("Your name").fill("Ana");
+    await page.getByLabel("Your nara's nickname").fill("Ana");
     await page.getByRole("button", { name: "Save", exact: true }).click();
     await expect.poll(() => page.context().cookies()).toMatchObject([{ name: "nara-recovery" }]);
   });

@@ -15,6 +15,7 @@ import {
   firstNeighbourName,
   neighbourNamed,
   openView,
+  passIntroduction,
   shownNameOn,
   visitAfterBirth,
 } from "../support/nara-page.ts";
@@ -114,6 +115,7 @@ test("without a mesh route, a Go nara's unsigned history is one neutral row", as
   const plaza = await connectAsync(broker.url, { protocolVersion: 4, reconnectPeriod: 0 });
   try {
     const me = await visitAfterBirth(page, server.url);
+    await passIntroduction(page);
     await expect(page.getByRole("link", { name: "Bring a friend" })).toBeVisible();
     await openView(page, "/network");
     const rows = page.getByRole("log").getByRole("listitem");

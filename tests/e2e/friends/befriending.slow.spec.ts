@@ -28,7 +28,7 @@ test("a new user accepts an invitation link, and the two friends play a game", a
   const ana = await newPhone(browser);
   const anaName = await visitAfterBirth(ana, server.url);
   await ana.getByRole("link", { name: "Invite a friend" }).click();
-  await ana.getByLabel("Your name").fill("Ana");
+  await ana.getByLabel("Your nara's nickname").fill("Ana");
   await expect(ana.locator("[data-me]")).toHaveText("Ana");
   const link = await linkField(ana).inputValue();
   await expect(ana.getByText("only works on this computer")).toBeVisible();
@@ -42,7 +42,7 @@ test("a new user accepts an invitation link, and the two friends play a game", a
   await ben.goto(link);
   await expect(ben.getByText(`Ana ${anaName} wants to be your friend.`)).toBeVisible();
   await ben.emulateMedia({ reducedMotion: "reduce", colorScheme: "dark" });
-  await ben.getByLabel("Your name").fill("Ben");
+  await ben.getByLabel("Your nara's nickname").fill("Ben");
   expect(await axeViolationsOf(ben)).toEqual([]);
   await button(ben, "Accept").click();
   await expect(ben).toHaveURL(/\/letters\/[\w-]{43}$/);

@@ -93,7 +93,7 @@ test("two users become friends, write across a server restart, play, and keep th
   await asBen(async (page) => {
     await page.goto(link);
     await expect(button(page, "Accept")).toBeInViewport({ ratio: 1 });
-    await page.getByLabel("Your name").fill("Ben");
+    await page.getByLabel("Your nara's nickname").fill("Ben");
     await screenshot(page, "accept");
     await button(page, "Accept").click();
     await write(page, question);

@@ -18,8 +18,8 @@ test("a stranger's nickname and postcard text are hidden, and friend requests ar
   const anaName = await visitAfterBirth(ana, server.url);
   const malloryName = await visitAfterBirth(mallory, server.url);
   await openView(mallory, "/settings");
-  await mallory.getByLabel("Your name").fill("Spam");
-  await mallory.getByLabel("Your name").press("Enter");
+  await mallory.getByLabel("Your nara's nickname").fill("Spam");
+  await mallory.getByLabel("Your nara's nickname").press("Enter");
   await openView(mallory, "/");
   for (const page of [ana, mallory])
     await expect(neighbours(page)).toHaveCount(3, { timeout: 60_000 });

@@ -61,5 +61,5 @@ test("a neighbour whose browser was killed goes offline, because the relay publi
   await expect(neighbour).toContainText("asleep");
   // It had no nickname and stayed only briefly, so it is listed apart from the people.
   await expect(page.getByRole("heading", { name: "Passers-by" })).toBeVisible();
-  await expect(page.getByText("No one else is visiting right now.")).toBeVisible();
+  await expect(page.getByRole("heading", { name: "People" })).toHaveCount(0);
 });

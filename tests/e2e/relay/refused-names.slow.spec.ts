@@ -27,7 +27,7 @@ test("a newcomer learns why it is refused, and gets another name by itself if it
   proxy.refuseWith(1013, nameRefusalReason("full", ""));
   const name = await visit(page, proxy.url);
   await expect(notice(page)).toContainText("This site is full");
-  await page.getByLabel("What should the neighbours call you?").fill("Ana");
+  await page.getByLabel("What should the neighbours call your nara?").fill("Ana");
   await page.keyboard.press("Enter");
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Ana");
 
@@ -84,7 +84,7 @@ test("a backup from before a change of name follows it without asking", async ({
 }) => {
   await takeName("quiet-fern", server.url);
   await visit(page, server.url);
-  await page.getByLabel("What should the neighbours call you?").fill("Ana");
+  await page.getByLabel("What should the neighbours call your nara?").fill("Ana");
   await page.keyboard.press("Enter");
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Ana");
   await openSetting(page, "Start over");

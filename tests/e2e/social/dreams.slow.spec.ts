@@ -13,7 +13,7 @@ test.use({ viewport: { width: 390, height: 800 } });
 
 test("a new user is offered a nap, and sends the dream to a friend", async ({ page, browser }) => {
   await visitAfterBirth(page, server.url);
-  await page.getByLabel("What should the neighbours call you?").fill("Ana");
+  await page.getByLabel("What should the neighbours call your nara?").fill("Ana");
   await page.keyboard.press("Enter");
   await openView(page, "/invite");
   const ben = await (await browser.newContext()).newPage();
@@ -27,6 +27,7 @@ test("a new user is offered a nap, and sends the dream to a friend", async ({ pa
     await expect(page.getByRole("button", { name: offer })).toBeVisible();
     await page.getByRole("button", { name: "No thanks" }).click();
   }
+  await page.getByRole("button", { name: /^Pat / }).click();
   await page.getByRole("button", { name: "Take a nap" }).click({ timeout: 60_000 });
   const dream = page.getByRole("region", { name: "Today's dream" });
   const title = (await dream.getByRole("img").getAttribute("alt")) ?? "";

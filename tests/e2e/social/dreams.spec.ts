@@ -29,7 +29,7 @@ test("returning on another day shows one dream, which is saved in the album", as
   await page.goto(`${server.url}/album`);
   const album = page.getByRole("dialog", { name: "Album" });
   await expect(album.getByRole("heading", { name: "Dreams 1 of 24" })).toBeVisible();
-  await expect(album).toContainText("with two friends");
+  await expect(album.getByRole("listitem")).toHaveCount(1);
   await expect(dream).toBeHidden();
   await album.getByRole("img", { name: title }).click();
   await expect(album).toContainText(caption);

@@ -2,7 +2,7 @@
 import { expect, type Page } from "@playwright/test";
 import type { Personality } from "../../../src/app/view/view.ts";
 import { axeViolationsOf } from "../support/axe.ts";
-import { navigateTo, neighbours, visitAfterBirth } from "../support/nara-page.ts";
+import { navigateTo, neighbours, passIntroduction, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { findSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
@@ -56,6 +56,7 @@ for (const { name, matches, notes, blindSpot, ownOpinion = /^thanks to postcards
     await page.setViewportSize({ width: 1366, height: 650 });
     await storeSoul(page, server.url, findSoul(name, matches));
     await visitAfterBirth(page, server.url);
+    await passIntroduction(page);
     const card = page.locator(".clout-card");
 
     await test.step("Home offers an action, which raises the clout in somebody's eyes", async () => {

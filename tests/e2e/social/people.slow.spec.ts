@@ -24,8 +24,8 @@ async function openNara(browser: Browser, name: string, nickname: string): Promi
   );
   await visitAfterBirth(page, server.url);
   await openView(page, "/settings");
-  await page.getByLabel("Your name").fill(nickname);
-  await page.getByLabel("Your name").press("Enter");
+  await page.getByLabel("Your nara's nickname").fill(nickname);
+  await page.getByLabel("Your nara's nickname").press("Enter");
   await page.keyboard.press("Escape");
   await expect(page).toHaveTitle(`${nickname} · nara`);
   return page;

@@ -95,12 +95,15 @@ export const expectOwnName = (page: Page, name: string): Promise<void> =>
 export const shownNameOn = async (page: Page, name: string): Promise<string> =>
   (await page.locator(`[data-name="${name}"]`).first().textContent()) ?? "";
 
-/**
- * Skips the nickname prompt, which hides the install offer and the offer of a nap while it is
- * shown.
- */
+/** Skips the nickname prompt, which hides all other suggestions while it is shown. */
 export const skipNamePrompt = (page: Page): Promise<void> =>
   page.getByRole("button", { name: "Skip", exact: true }).click();
+
+/** Skips the nickname prompt and pats the nara, which are Home's first two suggestions. */
+export async function passIntroduction(page: Page): Promise<void> {
+  await skipNamePrompt(page);
+  await page.getByRole("button", { name: /^Pat / }).click();
+}
 
 /** Locates all neighbours on the "Neighbours" page, or the few that stand on the hill of Home. */
 export const neighbours = (page: Page): Locator =>

@@ -1,7 +1,7 @@
 /** The layout of Home, and the creature on it. */
 import { expect, type Locator } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
-import { navigateTo, openView, skipNamePrompt, visitAfterBirth } from "../support/nara-page.ts";
+import { openView, skipNamePrompt, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { test } from "../support/test.ts";
 
@@ -37,8 +37,7 @@ for (const viewport of [
       page.getByRole("heading", { level: 1 }),
       page.getByRole("link", { name: /^Aura \w+/ }),
       page.getByRole("link", { name: /^Clout/ }),
-      // Match any offer, because the offer of a nap replaces the install offer after 30 s.
-      page.locator(".offers"),
+      page.locator(".install-offer"),
       events.first(),
       events.nth(2),
       page.getByRole("navigation"),
@@ -68,8 +67,7 @@ for (const viewport of [
 
 test("Help says what nara is, and credits the original", async ({ page }) => {
   await visitAfterBirth(page, server.url);
-  await navigateTo(page, "Me");
-  await page.getByRole("main").getByRole("link", { name: "Help" }).click();
+  await page.getByRole("link", { name: "Help" }).click();
   await expect(page.getByRole("dialog")).toContainText("A distributed system with a hazy memory");
   await expect(page.getByRole("link", { name: "eljojo/nara" })).toHaveAttribute(
     "href",

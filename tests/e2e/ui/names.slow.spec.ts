@@ -7,7 +7,7 @@ import { findSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForAllTests("--residents", "1");
-const namePrompt = (page: Page) => page.getByLabel("What should the neighbours call you?");
+const namePrompt = (page: Page) => page.getByLabel("What should the neighbours call your nara?");
 const heading = (page: Page) => page.getByRole("heading", { level: 1 });
 
 test("the text entered at the prompt becomes the nickname", async ({ page }) => {

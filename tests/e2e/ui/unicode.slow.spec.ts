@@ -19,7 +19,7 @@ test("a nickname keeps its joiners and loses its bidi override, and a neighbour 
   await visitAfterBirth(other, server.url);
   await visitAfterBirth(page, server.url);
   await openView(page, "/settings");
-  const field = page.getByLabel("Your name");
+  const field = page.getByLabel("Your nara's nickname");
   await field.fill(`\u202e${persian} ${family.repeat(5)}`);
   await field.press("Enter");
   await expect(field).toHaveValue(`${persian} ${family.repeat(5)}`);

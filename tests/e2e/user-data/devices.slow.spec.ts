@@ -19,6 +19,7 @@ import {
   expectOwnName,
   openView,
   shortName,
+  skipNamePrompt,
   timeline,
   visit,
   visitAfterBirth,
@@ -81,6 +82,7 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
   const link = await test.step("the first friendship offers a passkey", async () => {
     await addAuthenticator(phone);
     await openView(phone, "/");
+    await skipNamePrompt(phone);
     // Dismiss the offer of notifications, because Home shows one offer at a time and that offer
     // comes first.
     await button(phone, "No thanks").click();
@@ -338,7 +340,7 @@ async function inspect(page: Page, name: string): Promise<void> {
 async function visitWithCookie(page: Page, address: string): Promise<string> {
   const name = await visitAfterBirth(page, address);
   await openView(page, "/settings");
-  await page.getByLabel("Your name").fill("Ana");
+  await page.getByLabel("Your nara's nickname").fill("Ana");
   expect(await page.context().cookies()).toEqual([]);
   await button(page, "Save").click();
   await expect.poll(() => page.context().cookies()).toHaveLength(1);

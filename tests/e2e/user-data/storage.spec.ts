@@ -19,7 +19,7 @@ async function expectNicknameFeedback(
   nickname = "Ada",
 ): Promise<void> {
   await openView(page, "/settings");
-  await page.getByLabel("Your name").fill(nickname);
+  await page.getByLabel("Your nara's nickname").fill(nickname);
   await page.getByRole("button", { name: "Save", exact: true }).click();
   await expect(page.getByRole("dialog").getByText(feedback)).toBeVisible();
   await page.keyboard.press("Escape");
@@ -93,7 +93,7 @@ test("a page whose site data is cleared reports it, and can store its nara again
   await expect(notice(page)).toHaveCount(0);
   await nameAtNextVisit(page);
   await openView(page, "/settings");
-  await expect(page.getByLabel("Your name")).toHaveValue("Ada");
+  await expect(page.getByLabel("Your nara's nickname")).toHaveValue("Ada");
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save a backup" }).click();
   expect((await download).suggestedFilename()).toBe(`${name}.soul.txt`);

@@ -30,7 +30,8 @@ test("an ignored offer does not return, but one that was hidden does", async ({ 
   await visitAfterBirth(page, server.url);
   await page.reload();
   // The name prompt takes precedence.
-  await expect(page.getByText("to your home screen")).toBeAttached();
+  await expect(page.getByRole("button", { name: "Skip", exact: true })).toBeVisible();
+  await expect(page.getByText("to your home screen")).toHaveCount(0);
   await navigateTo(page, "Post");
   await navigateTo(page, "Home");
   await skipNamePrompt(page);

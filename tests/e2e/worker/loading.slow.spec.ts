@@ -112,7 +112,7 @@ for (const [stage, file] of Object.entries({ app, runtime })) {
 
 test("a returning user sees the nickname before the app has loaded", async ({ page }) => {
   await visit(page, gateway.url);
-  await page.getByLabel("What should the neighbours call you?").fill("Ana");
+  await page.getByLabel("What should the neighbours call your nara?").fill("Ana");
   await page.getByRole("button", { name: "Done" }).click();
   await expect(heading(page)).toHaveText("Ana");
   await page.route(app, () => {});

@@ -1,7 +1,7 @@
 /** The installed app, a PWA (docs/explanation/browser.md). */
 import { expect } from "@playwright/test";
 import { test, visitIsStored } from "../support/installable-browser.ts";
-import { visit, visitAfterBirth } from "../support/nara-page.ts";
+import { skipNamePrompt, visit, visitAfterBirth } from "../support/nara-page.ts";
 import { startServer } from "../support/server.ts";
 
 test("text shared with the offline app becomes a draft, and is not sent", async ({
@@ -40,6 +40,7 @@ test("a visit on the second day offers recovery once", async ({ openBrowser }) =
   const later = await browser.newPage();
   await later.clock.install({ time: Date.now() + 24 * 3_600_000 });
   await visit(later, server.url);
+  await skipNamePrompt(later);
   await later.getByRole("button", { name: "Set up recovery" }).click();
   await expect(later.getByRole("button", { name: "Show recovery link" })).toBeVisible();
   // Passkeys are not offered, because they do not work on an IP address.

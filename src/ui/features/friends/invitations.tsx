@@ -41,6 +41,7 @@ export const Invite = () => {
   const dates = useTexts("dates");
   const feedback = createFeedback();
   const lacksNickname = client.view.preferences.nickname === "";
+  const settings = useTexts("settings");
   const naming = createSettingChanges();
   const [nickname, setNickname] = createSignal("");
   /**
@@ -96,7 +97,7 @@ export const Invite = () => {
       </p>
       <Show when={lacksNickname}>
         <TextField
-          label={texts.yourName}
+          label={settings.nickname}
           hint={texts.nicknameHint}
           value={nickname()}
           onInput={changeNickname}
@@ -220,6 +221,7 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
   const texts = useTexts("inviting");
   const { replace } = useViews();
   const feedback = createFeedback();
+  const settings = useTexts("settings");
   const naming = createSettingChanges();
   const lacksNickname = client.view.preferences.nickname === "";
   const [nickname, setNickname] = createSignal("");
@@ -257,7 +259,7 @@ const Offer = (props: { readonly invitation: InvitationView; readonly link: stri
       <form onSubmit={accept}>
         <Show when={lacksNickname}>
           <TextField
-            label={texts.yourName}
+            label={settings.nickname}
             hint={texts.nicknameHint}
             value={nickname()}
             onInput={setNickname}

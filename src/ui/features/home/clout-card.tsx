@@ -11,6 +11,7 @@ import { isCutOff } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
+import { useSuggestion } from "../../context/suggestions.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
 import { chooseCloutAction, findExtremes, knownClout } from "./clout-model.ts";
 
@@ -88,10 +89,10 @@ export const ExtremeOpinions = () => {
       return [changedAtMs, firstNaras, followUpDelaysMs.filter((delayMs) => quietMs > delayMs)];
     },
   });
-  const offersAction = (): boolean => {
+  const offersAction = useSuggestion("clout", () => {
     const clout = isCutOff(view) ? undefined : knownClout(view.clout, false);
     return clout !== undefined && tenthsOf(clout.points) <= 0 && !view.preferences.readOnly;
-  };
+  });
   const extremes = createMemo(() => {
     const opinions = query.error() || isCutOff(view) ? [] : findExtremes(query.value() ?? []);
     const telling = opinions.filter(({ cause }) => cause !== "nothing");

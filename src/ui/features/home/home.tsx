@@ -11,6 +11,7 @@ import {
 } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { createSuggestions, SuggestionsContext } from "../../context/suggestions.ts";
 import { fetchReplacedNaras, replacedName } from "../../naras/replaced-nara-list.ts";
 import { Link, useViews } from "../../navigation/navigation.tsx";
 import { Requests } from "../friends/requests.tsx";
@@ -33,7 +34,13 @@ import {
 /** The states of sync that need the user's attention. */
 const syncWarnings = ["quota", "incomplete"] as const;
 
-export const Home = () => {
+export const Home = () => (
+  <SuggestionsContext.Provider value={createSuggestions()}>
+    <Content />
+  </SuggestionsContext.Provider>
+);
+
+const Content = () => {
   const { client, catalogue, flags, reducedMotion, startQueue } = usePage();
   const { isSheetOpen } = useViews();
   // Skip the birth animation if the nara is not new, but was restored from its backup in a cookie.
@@ -69,6 +76,11 @@ export const Home = () => {
             <ChallengeCard />
             <PresentAtDoor />
             <PlazaNotice />
+            <Show when={client.view.outbox.some(({ state }) => state === "failed")}>
+              <p class="notice" role="status">
+                <Link view="post">{catalogue.notices.failedPostcard}</Link>
+              </p>
+            </Show>
             <Show when={syncWarnings.find((state) => state === client.view.sync.state)}>
               {(state) => (
                 <p class="notice" role="status">
@@ -97,30 +109,26 @@ export const Home = () => {
   );
 };
 
-/** Warns about a lost connection, a failed postcard, and a wrong clock. */
+/** Warns about a lost connection and a wrong clock, in one notice. */
 const PlazaNotice = () => {
   const { client, now, proxyProblem } = usePage();
   const texts = useTexts("notices");
   const offline = createMemo(() => {
     const { plaza } = client.view;
-    // If the operator has blocked the user, omit the retry hint, because retrying would not help.
-    return plaza.state === "offline" && plaza.error.code !== "blocked" ? plaza : undefined;
+    // Retrying does not help a blocked user, and `RefusalNotice` explains a refused name.
+    if (plaza.state !== "offline" || plaza.error.code === "blocked") return undefined;
+    return client.view.ownName.refusal ? undefined : plaza;
   });
+  const warnings = createMemo(() => listConnectionWarnings(texts, client));
   return (
-    <>
+    <div classList={{ notice: warnings().length > 0 }}>
       <div role="status">
-        <For each={listConnectionWarnings(texts, client)}>
-          {(line) => <p class="notice">{line}</p>}
-        </For>
-        <Show when={client.view.outbox.some(({ state }) => state === "failed")}>
-          <p class="notice">
-            <Link view="post">{texts.failedPostcard}</Link>
-          </p>
-        </Show>
+        <For each={warnings()}>{(line) => <p>{line}</p>}</For>
       </div>
+      {/* The countdown is outside the live region, which would announce every second. */}
       <Show when={offline()}>
         {(plaza) => (
-          <p class="notice-more">
+          <p>
             {offlineText(texts, now(), plaza())}{" "}
             <Show
               when={
@@ -136,7 +144,7 @@ const PlazaNotice = () => {
           </p>
         )}
       </Show>
-    </>
+    </div>
   );
 };
 

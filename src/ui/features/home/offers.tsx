@@ -1,5 +1,5 @@
 /**
- * The offers that the Home page makes when each becomes relevant:
+ * The offers that the Home page makes, one at a time (context/suggestions.ts):
  * - enabling notifications;
  * - setting up recovery, which restores the nara if the device is lost;
  * - choosing a nickname;
@@ -9,7 +9,6 @@
 
 import {
   createEffect,
-  createMemo,
   createResource,
   createSignal,
   Match,
@@ -24,6 +23,7 @@ import { canSync, countPasskeysHere } from "../../connection/nara-client.ts";
 import { useNotifications } from "../../contacts/notifications.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { type PageContext, usePage } from "../../context/page-context.ts";
+import { hasUserActed, useSuggestion } from "../../context/suggestions.ts";
 import { Link, LinkButton, useViews } from "../../navigation/navigation.tsx";
 import { WithDreamViews } from "../dreams/load-dreams.tsx";
 
@@ -33,12 +33,15 @@ export const NotificationOffer = () => {
   const texts = useTexts("notifications");
   const { isOn, obstacle, turnOn } = useNotifications();
   const feedback = createFeedback();
-  const isOffered = (): boolean =>
-    client.view.friends.all.length > 0 &&
-    client.view.notifications.serverKey !== undefined &&
-    !flags.has("notifications-offered") &&
-    !isOn() &&
-    (obstacle() === undefined || feedback.hasFailed());
+  const isOffered = useSuggestion(
+    "notifications",
+    () =>
+      client.view.friends.all.length > 0 &&
+      client.view.notifications.serverKey !== undefined &&
+      !flags.has("notifications-offered") &&
+      !isOn() &&
+      (obstacle() === undefined || feedback.hasFailed()),
+  );
   return (
     <Show when={isOffered()}>
       <p class="notice">
@@ -83,14 +86,14 @@ export const RecoveryOffer = () => {
     return visit.ok && visit.value !== null && visit.value.endedAtMs < midnightMs;
   });
   const isLocalOnly = (): boolean => !canSync(client);
-  const isOffered = (): boolean => {
+  const isOffered = useSuggestion("recovery", () => {
     const { hasLink, isOfferClosed } = view.recoveryKeys;
     // Wait for the first sync, because the user may have closed the offer on another device.
     const isUpToDate =
       view.sync.syncedAtMs !== undefined || view.sync.state === "empty" || isLocalOnly();
     const isDue = view.friends.all.length > 0 || isLaterDay() === true;
     return isUpToDate && isDue && !isOfferClosed && !hasLink && countPasskeysHere(client) === 0;
-  };
+  });
   // Errors are ignored here. The offer then stays visible, and the page's storage notice shows the
   // cause.
   const close = (): void => void client.request("closeRecoveryOffer", []);
@@ -111,18 +114,19 @@ export const RecoveryOffer = () => {
 };
 
 /**
- * Links to the sign-in dialog while the nara is new, for users who already have a nara on another
- * device.
+ * Links to the sign-in dialog until the name prompt is answered, for users who already have a nara
+ * on another device.
  */
 export const SignInLink = () => {
-  const { sync } = usePage().client.view;
-  const [lastSignIn] = usePage().lastSignIn;
+  const page = usePage();
+  const { sync } = page.client.view;
+  const [lastSignIn] = page.lastSignIn;
   const { signIn } = useTexts("devices");
   // A device that has just signed in also has no user data until its first sync completes, so hide
   // the link while syncing.
   const isNewborn = (): boolean => !sync.hasUserData && sync.state !== "syncing";
   return (
-    <Show when={isNewborn() && !lastSignIn()}>
+    <Show when={isNewborn() && !lastSignIn() && isNamePromptOpen(page)}>
       <p class="sign-in-offer">
         <Link view="signIn" class="link">
           {signIn.title}
@@ -148,6 +152,7 @@ export const NamePrompt = () => {
   // Persist that the question is closed, so that it does not reappear after a reload or when the
   // user deletes the nickname.
   createEffect(() => isNamePromptOpen(page) || close());
+  const isAsking = useSuggestion("name", () => isNamePromptOpen(page));
 
   let field!: HTMLInputElement;
   const save = async (event: SubmitEvent): Promise<void> => {
@@ -156,7 +161,7 @@ export const NamePrompt = () => {
     if ((await feedback.request("setPreferences", [changes])).ok) close();
   };
   return (
-    <Show when={isNamePromptOpen(page)}>
+    <Show when={isAsking()}>
       <div class="notice name-question">
         <form onSubmit={save}>
           <label for="own-name">{texts.question}</label>
@@ -184,12 +189,6 @@ export const NamePrompt = () => {
   );
 };
 
-/**
- * The time from the nara's start until the nap is offered. Meanwhile, the nara discovers neighbours
- * that can appear in its dream.
- */
-const napOfferDelayMs = { usual: 30_000, whileAskingName: 90_000 };
-
 export const TodaysDreamSlot = () => {
   const { dreams } = usePage().client.view;
   return (
@@ -206,15 +205,13 @@ export const TodaysDreamSlot = () => {
 };
 
 export const NapOfferSlot = (props: { readonly onSleepChange: (isAsleep: boolean) => void }) => {
-  const page = usePage();
-  const { client, now } = page;
-  const delayMs = () => napOfferDelayMs[isNamePromptOpen(page) ? "whileAskingName" : "usual"];
-  const { dreams, me } = client.view;
-  const isDue = createMemo(
-    () => dreams.today.state === "nap" && now() - me.lastStartAtMs >= delayMs(),
+  const { view } = usePage().client;
+  const isOffered = useSuggestion(
+    "nap",
+    () => view.dreams.today.state === "nap" && hasUserActed(view),
   );
   return (
-    <Show when={isDue()}>
+    <Show when={isOffered()}>
       <WithDreamViews>
         {({ NapOffer }) => <NapOffer onSleepChange={props.onSleepChange} />}
       </WithDreamViews>
@@ -243,6 +240,10 @@ export const InstallOffer = () => {
   runAfter(installOfferDelayMs - performance.now(), () => setDue(true));
   const enablesNotifications = (): boolean =>
     client.view.friends.all.length > 0 && obstacle() === "not-installed";
+  const isOffered = useSuggestion(
+    "install",
+    () => isOpen() && installer.way() !== "no" && (isDue() || enablesNotifications()),
+  );
 
   const markSeen = () => flags.set("install-offer-closed", true);
   /** Other notices and dialogs hide the offer, so rendering it does not mean that it was seen. */
@@ -260,7 +261,7 @@ export const InstallOffer = () => {
     setOpen(false);
   };
   return (
-    <Show when={isOpen() && installer.way() !== "no" && (isDue() || enablesNotifications())}>
+    <Show when={isOffered()}>
       <div class="install-offer" ref={markWhenVisible}>
         <p class="notice">
           <Show when={installer.way() === "ios"} fallback={<HowToInstall />}>

@@ -29,7 +29,6 @@ const icons = {
   notebook: "M6 4h13v16H6zM4 8h4M4 12h4M4 16h4M11 9h5",
   settings:
     "M4 8h9M17 8h3M4 16h3M11 16h9M13 8a2 2 0 1 0 4 0 2 2 0 1 0-4 0M7 16a2 2 0 1 0 4 0 2 2 0 1 0-4 0",
-  about: "M8.500 9a3.500 3.500 0 1 1 5.500 2.900c-1.200.8-2 1.400-2 2.800M12 18.500h.01",
 };
 
 export const Me = () => {
@@ -46,7 +45,8 @@ export const Me = () => {
             <NaraName name={me.name} withRealName />
           </h1>
           <p class="story-line">
-            {texts.character(common.character(me.personality), common.buzz[buzzLevel(me.buzz)])}
+            {common.character(me.personality).join(", ")}
+            <small>{common.mood(common.buzz[buzzLevel(me.buzz)])}</small>
             <small>
               <OwnBlindSpots />
             </small>

@@ -73,8 +73,6 @@ export const Neighbours = () => {
     if (view.friends.all.some((friend) => friend.name === name)) return "friend";
     return passersBy().has(name) ? "passerBy" : names.kindOf(name);
   };
-  const hasPeople = (): boolean =>
-    found().some(({ name }) => names.isPerson(name) && kindOf(name) !== "passerBy");
   const ofKind = (kind: string) => found().filter(({ name }) => kindOf(name) === kind);
   keepFocus(() => found().map(({ name }) => kindOf(name)));
   return (
@@ -119,9 +117,6 @@ export const Neighbours = () => {
           when={view.plaza.state !== "open" && view.neighbours.length === view.friends.all.length}
         >
           <LastVisit />
-        </Show>
-        <Show when={!hasPeople() && words() === "" && !isCutOff(view)}>
-          <PageSection {...texts.kinds.person} help={texts.noPeople} />
         </Show>
         <For each={["person", "unknown", "resident", "program", "passerBy"] as const}>
           {(kind) => (
@@ -195,15 +190,16 @@ const LastVisit = () => {
   const texts = useTexts("neighbours");
   const { timeAgo } = useTexts("common");
   const lastVisit = createQuery("readLastVisit", () => []).value;
+  const awake = () => lastVisit()?.neighbours.filter(({ isOnline }) => isOnline) ?? [];
   return (
-    <Show when={lastVisit()}>
+    <Show when={awake().length > 0 && lastVisit()}>
       {(visit) => (
         <PageSection
           title={texts.lastVisit(timeAgo(now(), visit().endedAtMs))}
           help={texts.wereOnline}
         >
           <ul class="neighbour-cards">
-            <Rows each={names.peopleFirst(visit().neighbours.filter(({ isOnline }) => isOnline))}>
+            <Rows each={names.peopleFirst(awake())}>
               {(neighbour) => <Card appearance={neighbour} />}
             </Rows>
           </ul>

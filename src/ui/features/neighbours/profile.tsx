@@ -110,12 +110,12 @@ const Portrait = (props: { readonly subject: ProfileSubject }) => {
     return standing === "invited" ? friendship.isInvited : friendship.isFriend;
   };
   /**
-   * Describes the nara's buzz and the fashion trend that it follows, for example "all abuzz, copies
-   * bob's style".
+   * Describes the nara's buzz and the fashion trend that it follows, for example "Mood: all abuzz,
+   * copying bob's style".
    */
   const mood = (): ShownText => {
     const { buzz = 0, trend = "" } = neighbour() ?? {};
-    const word = common.buzz[buzzLevel(buzz)];
+    const word = common.mood(common.buzz[buzzLevel(buzz)]);
     if (trend === "") return word;
     return phrase`${plain(word)}, ${plain(describeTrend(common, { name: name(), trend }, names.shownName))}`;
   };

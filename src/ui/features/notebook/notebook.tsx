@@ -135,7 +135,7 @@ export const Notebook = () => {
           </section>
         )}
       </Show>
-      <Show when={!client.lacks("mesh")}>
+      <Show when={stash.confidants.length > 0}>
         <section class="stack">
           <h3>{texts.confidantsTitle}</h3>
           <ul class="buttons" aria-label={texts.confidantsTitle}>
@@ -148,8 +148,10 @@ export const Notebook = () => {
               )}
             </For>
           </ul>
-          <p class="help">{texts.storedForOthers(stash.keeping.owners)}</p>
         </section>
+      </Show>
+      <Show when={stash.keeping.owners > 0}>
+        <p class="help">{texts.storedForOthers(stash.keeping.owners)}</p>
       </Show>
     </Dialog>
   );

@@ -3,17 +3,8 @@
 import type { Activity } from "../../../app/activity/activity.ts";
 import { fromReturnedCard } from "../../../app/activity/journeys.ts";
 import { type AlbumItem, playedGameOf, postcardOf } from "../../../app/view/album-items.ts";
-import type { NaraView } from "../../../app/view/view-parts.ts";
-import { relationTo } from "../../contacts/friend-names.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
-
-/** Returns whether the village has an opponent for a game that the album would collect. */
-export const canCollectGame = (view: Pick<NaraView, "neighbours" | "friends">): boolean =>
-  view.neighbours.some(
-    ({ supports, publicKey }) =>
-      supports.games === "supported" && relationTo(view, publicKey) === "stranger",
-  );
 
 /**
  * Reconstructs activities from the album's games and postcards. The original activities are held

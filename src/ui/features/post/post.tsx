@@ -133,7 +133,7 @@ const Postcards = () => {
           </ul>
         </PageSection>
       </Show>
-      <Show when={!client.lacks("mesh")}>
+      <Show when={cards().home.length > 0}>
         <PageSection title={texts.returnedTitle}>
           <p class="help">
             {texts.savedInAlbum((words) => (

@@ -113,8 +113,8 @@ export const CharacterStory = (props: WithStories & { readonly character: Charac
 };
 
 /**
- * Renders the album's section of presents, from the first meeting on. A deployment without
- * residents shows only the presents that the user has already earned.
+ * Renders the album's section of opened presents. On a deployment without residents, the total
+ * counts only the presents that the user has already earned.
  */
 export const PresentSlots = (props: WithStories) => {
   const { view, lacks } = usePage().client;
@@ -126,28 +126,21 @@ export const PresentSlots = (props: WithStories) => {
       .filter(({ state }) => state !== "not-due" || !lacks("residents"))
       .sort((a, b) => a.dueAtDays - b.dueAtDays),
   );
-  const isOpenedOrNext = ({ giver, part }: ReturnType<typeof slots>[number]): boolean =>
-    giver.presents.slice(0, part).every(({ state }) => state === "opened");
-  const openedCount = () => slots().filter(({ state }) => state === "opened").length;
+  const opened = () => slots().filter(({ state }) => state === "opened");
   return (
-    <Show when={slots().length > 0}>
+    <Show when={opened().length > 0}>
       <section class="album-section">
         <h3>
-          {presents.title} <small>{presents.count(openedCount(), slots().length)}</small>
+          {presents.title} <small>{presents.count(opened().length, slots().length)}</small>
         </h3>
         <ul class="slots">
-          <For each={slots().filter(isOpenedOrNext)}>
-            {({ giver, part, state }) => (
-              <Show
-                when={state === "opened"}
-                fallback={<li class="slot empty-slot">{presents.hint(giver.name)}</li>}
-              >
-                <li class="slot present-slot">
-                  <PresentPicture character={giver.id} part={part} />
-                  <span>{stories[giver.id][part].present}</span>
-                  <span class="hidden">{presents.hint(giver.name)}</span>
-                </li>
-              </Show>
+          <For each={opened()}>
+            {({ giver, part }) => (
+              <li class="slot present-slot">
+                <PresentPicture character={giver.id} part={part} />
+                <span>{stories[giver.id][part].present}</span>
+                <span class="hidden">{presents.hint(giver.name)}</span>
+              </li>
             )}
           </For>
         </ul>

@@ -14,6 +14,7 @@ import { shownOnline } from "../../connection/connection-status.ts";
 import { isBlockedName } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
+import { hasUserActed, useSuggestion } from "../../context/suggestions.ts";
 import { Link } from "../../navigation/navigation.tsx";
 import { byLatestLetter } from "../post/letters/unread-letters.tsx";
 import { drawGarden, gardenOf } from "./garden.ts";
@@ -221,7 +222,8 @@ interface HintProps {
 /**
  * Renders the garden, whose plant grows with each day's visit, and a sequence of temporary hints
  * below the nara's name. The first hint invites a new user to touch the nara. The second says what
- * the plant will do tomorrow. The third explains trends, and is shown only once.
+ * the plant will do tomorrow; about the first seed, it waits until the user has done something. The
+ * third explains trends, and is shown only once.
  */
 const Hint = (props: HintProps) => {
   const { client, flags } = usePage();
@@ -229,10 +231,20 @@ const Hint = (props: HintProps) => {
   const isStored = (): boolean => client.storage() === "working";
   const garden = createMemo(() => gardenOf(client.view.me.id, client.view.plant.steps));
   const [past, setPast] = createSignal<readonly string[]>([]);
+  // The name prompt is rendered later than the scene, so its turn is not known yet at first.
+  const suggestsPat = useSuggestion(
+    "pat",
+    () => props.isNew && flags.has("name-asked") && !past().includes("invitation"),
+  );
+  const isFirstSeed = (): boolean => garden().stage === "seed";
+  const suggestsSeed = useSuggestion(
+    "seed",
+    () => isStored() && isFirstSeed() && hasUserActed(client.view) && !past().includes("plant"),
+  );
   const hint = createMemo(() => {
     const isDue = {
       invitation: props.isNew,
-      plant: isStored(),
+      plant: isFirstSeed() ? suggestsSeed() : isStored(),
       trend: props.isTrendVisible && !flags.has("trend-explained"),
     };
     const names = ["invitation", "plant", "trend"] as const;
@@ -259,7 +271,7 @@ const Hint = (props: HintProps) => {
       <Switch>
         <Match when={hint() === "invitation"}>
           <p class="hint">
-            {texts.introduction} <Link view="about">{texts.whatIsNara}</Link>
+            {texts.introduction} {suggestsPat() && texts.givePat}
           </p>
         </Match>
         <Match when={hint() === "plant" && garden()}>

@@ -82,9 +82,10 @@ export const Sentence = (props: SentenceProps) => {
       news.type === "tease" ? { ...news, isOwnIdea: isNotableOwnIdea(news, names.kindOf) } : news,
     );
 
+  /** Empty while offline, which a notice reports. */
   const text = (): ShownText =>
     isOffline()
-      ? texts.offline
+      ? ""
       : (sentenceOf(texts, described(), client.view.me.name, names.shownName, isOpening()) ??
         texts.noNews);
   const isOld = (): boolean => !isOffline() && now() - (news()?.atMs ?? now()) > freshMs;

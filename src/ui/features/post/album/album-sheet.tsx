@@ -1,7 +1,6 @@
 /**
  * The album dialog. It shows what the user has collected: dreams (pictures that the nara composes
- * daily), presents from residents, postcards and other items. Empty slots give hints on how to get
- * more.
+ * daily), presents from residents, postcards and other items.
  */
 
 import {
@@ -14,7 +13,7 @@ import {
   type ParentProps,
   Show,
 } from "solid-js";
-import { isPlace, places } from "../../../../app/services/dreams/places.ts";
+import { isPlace } from "../../../../app/services/dreams/places.ts";
 import { type AlbumItem, postcardOf } from "../../../../app/view/album-items.ts";
 import { shareImage } from "../../../browser/downloads.ts";
 import { Rows } from "../../../components/boundary.tsx";
@@ -28,7 +27,7 @@ import { attainablePlaces } from "../../dreams/attainable-places.ts";
 import type { DreamViews } from "../../dreams/dream-views.tsx";
 import { WithDreamViews } from "../../dreams/load-dreams.tsx";
 import { WithPresentViews } from "../../residents/residents.tsx";
-import { canCollectGame, useAlbum } from "../album-items.ts";
+import { useAlbum } from "../album-items.ts";
 import {
   type CardTexts,
   type DrawingStyle,
@@ -43,50 +42,42 @@ const isPostcard = ({ kind }: AlbumItem): boolean =>
   kind === "postcard" || kind === "resident-postcard";
 
 export const AlbumSheet = () => {
-  const { view, lacks } = usePage().client;
+  const { view } = usePage().client;
   const texts = useTexts("album");
   const album = useAlbum();
 
   const postcards = () => album.items().filter(isPostcard);
   const keepsakes = () => album.items().filter((item) => !isPostcard(item));
+  const isEmpty = (): boolean =>
+    !album.isLoading() &&
+    album.items().length === 0 &&
+    view.dreams.count === 0 &&
+    !view.presents.characters.some(({ presents }) =>
+      presents.some(({ state }) => state === "opened"),
+    );
 
   return (
     <Dialog id="album" class="album" title={texts.title}>
+      <Show when={isEmpty()}>
+        <p class="story-line">{texts.empty}</p>
+      </Show>
       <WithDreamViews>{(views) => <DreamsSection views={views} />}</WithDreamViews>
       <WithPresentViews>{(views) => <views.PresentSlots texts={views.texts} />}</WithPresentViews>
-      <ItemSection title={texts.postcards} items={postcards()} canCollect={!lacks("mesh")}>
-        <Link view="post">{texts.postcardHint}</Link>
-      </ItemSection>
-      <ItemSection title={texts.keepsakes} items={keepsakes()} canCollect={canCollectGame(view)}>
-        <Link view="neighbours">{texts.keepsakeHint}</Link>
-      </ItemSection>
+      <ItemSection title={texts.postcards} items={postcards()} />
+      <ItemSection title={texts.keepsakes} items={keepsakes()} />
     </Dialog>
   );
 };
 
-/**
- * Renders a paginated section of the album.
- *
- * @param props.canCollect whether the user can follow the hint. If not, an empty section is hidden.
- * @param props.children the hint for the empty slot at the end of the section.
- */
-const ItemSection = (
-  props: ParentProps<{
-    readonly title: string;
-    readonly items: readonly AlbumItem[];
-    readonly canCollect: boolean;
-  }>,
-) => {
+/** Renders a paginated section of the album, unless it is empty. */
+const ItemSection = (props: { readonly title: string; readonly items: readonly AlbumItem[] }) => {
   const texts = useTexts("album");
   const [shown, setShown] = createSignal(perPage);
   return (
-    <Show when={props.canCollect || props.items.length > 0}>
+    <Show when={props.items.length > 0}>
       <AlbumSection title={props.title} count={String(props.items.length)}>
         <ul class="slots">
           <Rows each={props.items.slice(0, shown())}>{(item) => <ItemSlot item={item} />}</Rows>
-          <Show when={props.canCollect}>
-            <EmptySlot>{props.children}</EmptySlot>
-          </Show>
         </ul>
         <Show when={props.items.length > shown()}>
           <button type="button" class="more" onClick={() => setShown(shown() + perPage)}>
@@ -174,12 +165,7 @@ const currentStyle = (): DrawingStyle => {
   };
 };
 
-const maxEmptySlots = 9;
-
-/**
- * Shows the places in which the nara's dreams have been set, in order of discovery, followed by
- * hints about some undiscovered places.
- */
+/** Shows the places in which the nara's dreams have been set, in order of discovery. */
 const DreamsSection = ({ views }: { readonly views: DreamViews }) => {
   const { client, catalogue } = usePage();
   const { texts, DreamImage, DreamPrint } = views;
@@ -192,44 +178,32 @@ const DreamsSection = ({ views }: { readonly views: DreamViews }) => {
     (dreams() ?? []).filter((dream) => dream.place === place).reverse();
 
   return (
-    <AlbumSection
-      title={texts.labels.dreams}
-      count={catalogue.album.collected(
-        client.view.dreams.placeCount,
-        found().length + undiscovered().length,
-      )}
-    >
-      <ul class="slots">
-        <For each={found()}>
-          {(place) => (
-            <Slot
-              title={texts.places[place].title}
-              thumbnail={
-                <Show when={newestAt(place)[0]}>{(dream) => <DreamImage picture={dream()} />}</Show>
-              }
-            >
-              <For each={newestAt(place)}>{(dream) => <DreamPrint dream={dream} />}</For>
-            </Slot>
-          )}
-        </For>
-        <For each={undiscovered().slice(0, maxEmptySlots)}>
-          {(place) => (
-            <EmptySlot>
-              <Show
-                when={places[place]}
-                fallback={
-                  <span role="img" aria-label={texts.labels.undiscovered}>
-                    ?
-                  </span>
+    <Show when={found().length > 0}>
+      <AlbumSection
+        title={texts.labels.dreams}
+        count={catalogue.album.collected(
+          client.view.dreams.placeCount,
+          found().length + undiscovered().length,
+        )}
+      >
+        <ul class="slots">
+          <For each={found()}>
+            {(place) => (
+              <Slot
+                title={texts.places[place].title}
+                thumbnail={
+                  <Show when={newestAt(place)[0]}>
+                    {(dream) => <DreamImage picture={dream()} />}
+                  </Show>
                 }
               >
-                {(occasion) => texts.hints[occasion()]}
-              </Show>
-            </EmptySlot>
-          )}
-        </For>
-      </ul>
-    </AlbumSection>
+                <For each={newestAt(place)}>{(dream) => <DreamPrint dream={dream} />}</For>
+              </Slot>
+            )}
+          </For>
+        </ul>
+      </AlbumSection>
+    </Show>
   );
 };
 
@@ -264,5 +238,3 @@ export const Slot = (
     </li>
   );
 };
-
-const EmptySlot = (props: ParentProps) => <li class="slot empty-slot">{props.children}</li>;
