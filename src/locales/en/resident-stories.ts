@@ -6,7 +6,6 @@ import type { CharacterId } from "../../app/base/characters.ts";
 
 export const presents = {
   title: "Presents",
-  count: (opened: number, all: number) => `${opened} of ${all}`,
   hint: (giver: string) => `from ${giver}`,
   from: (giver: string) => `From ${giver}`,
   atDoor: <Part>(giver: Part) => [giver, " left something at your door"],

@@ -2,7 +2,6 @@ import type * as english from "../en/resident-stories.ts";
 
 export const presents: typeof english.presents = {
   title: "Regalos",
-  count: (opened, all) => `${opened} de ${all}`,
   hint: (giver) => `de ${giver}`,
   from: (giver) => `De parte de ${giver}`,
   atDoor: (giver) => [giver, " te ha dejado algo en la puerta"],

@@ -2,7 +2,13 @@
 import { expect, type Page } from "@playwright/test";
 import { scene as sceneTexts } from "../../../src/locales/en/scene.ts";
 import { axeViolationsOf } from "../support/axe.ts";
-import { passIntroduction, skipNamePrompt, visit } from "../support/nara-page.ts";
+import {
+  firstNeighbourName,
+  openView,
+  passIntroduction,
+  skipNamePrompt,
+  visit,
+} from "../support/nara-page.ts";
 import { startServer, type TestServer } from "../support/server.ts";
 import { findSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
@@ -108,7 +114,9 @@ test("Home promises a sprout for tomorrow, and shows it on the next day", async 
   await visit(page, server.url);
   await expect(page.getByText("This is your nara.")).toBeVisible();
   await passIntroduction(page);
-  await page.getByRole("button", { name: /^(Tease back|Wave)/ }).click();
+  await openView(page, `/nara/${await firstNeighbourName(page)}`);
+  await page.getByRole("button", { name: /^Wave at/ }).click();
+  await page.keyboard.press("Escape");
   await expect(page.getByText("It sprouts tomorrow.")).toBeInViewport({ ratio: 1 });
   expect(await axeViolationsOf(page)).toEqual([]);
   await page.clock.setFixedTime(noon + 86_400_000);

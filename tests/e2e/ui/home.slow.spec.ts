@@ -67,7 +67,7 @@ for (const viewport of [
 
 test("Help says what nara is, and credits the original", async ({ page }) => {
   await visitAfterBirth(page, server.url);
-  await page.getByRole("link", { name: "Help" }).click();
+  await page.getByRole("link", { name: "What is this?" }).click();
   await expect(page.getByRole("dialog")).toContainText("A distributed system with a hazy memory");
   await expect(page.getByRole("link", { name: "eljojo/nara" })).toHaveAttribute(
     "href",

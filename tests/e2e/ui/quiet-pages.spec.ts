@@ -61,7 +61,7 @@ test("a new user sees no empty sections, and one link to Help", async ({ page })
   await navigateTo(page, "Post");
   await expect(page.getByRole("heading", { level: 2 })).toHaveText(["Letters", "Postcards"]);
   await navigateTo(page, "Me");
-  await expect(page.getByRole("link", { name: "Help" })).toHaveCount(1);
+  await expect(page.getByRole("link", { name: /^Help|What is this/ })).toHaveCount(1);
   await expect(page.getByText(/^Mood: /)).toBeVisible();
   await page.getByRole("link", { name: /^Notebook/ }).click();
   await expect(page.getByLabel("Your note")).toBeVisible();

@@ -27,20 +27,13 @@ import {
   NapOfferSlot,
   NotificationOffer,
   RecoveryOffer,
-  SignInLink,
   TodaysDreamSlot,
 } from "./offers.tsx";
 
 /** The states of sync that need the user's attention. */
 const syncWarnings = ["quota", "incomplete"] as const;
 
-export const Home = () => (
-  <SuggestionsContext.Provider value={createSuggestions()}>
-    <Content />
-  </SuggestionsContext.Provider>
-);
-
-const Content = () => {
+export const Home = () => {
   const { client, catalogue, flags, reducedMotion, startQueue } = usePage();
   const { isSheetOpen } = useViews();
   // Skip the birth animation if the nara is not new, but was restored from its backup in a cookie.
@@ -61,51 +54,52 @@ const Content = () => {
   const hasDream = (): boolean => client.view.dreams.today.state === "dream";
 
   return (
-    <div class="home">
-      <Hero birth={birth} sleep={isNapping() ? "asleep" : hasDream() ? "stirring" : undefined} />
-      <TodaysDreamSlot />
-      <div class="below">
-        <Deferred>
-          <div class="home-facts">
-            <AuraCard />
-            <CloutCard />
-          </div>
-          <div class="notices">
-            <SignInNotice />
-            <LetterCard />
-            <ChallengeCard />
-            <PresentAtDoor />
-            <PlazaNotice />
-            <Show when={client.view.outbox.some(({ state }) => state === "failed")}>
-              <p class="notice" role="status">
-                <Link view="post">{catalogue.notices.failedPostcard}</Link>
-              </p>
-            </Show>
-            <Show when={syncWarnings.find((state) => state === client.view.sync.state)}>
-              {(state) => (
-                <p class="notice" role="status">
-                  {catalogue.sync.states[state()]}{" "}
-                  <Link view="settings">{catalogue.settings.title}</Link>
-                </p>
-              )}
-            </Show>
-            <Requests requests={client.view.friends.requests.slice(-1)} />
-            <UndoNotice />
-            <div class="offers">
-              <NotificationOffer />
-              <RecoveryOffer />
-              <NapOfferSlot onSleepChange={setNapping} />
-              <NamePrompt />
-              <InstallOffer />
+    <SuggestionsContext.Provider value={createSuggestions()}>
+      <div class="home">
+        <Hero birth={birth} sleep={isNapping() ? "asleep" : hasDream() ? "stirring" : undefined} />
+        <TodaysDreamSlot />
+        <div class="below">
+          <Deferred>
+            <div class="home-facts">
+              <AuraCard />
+              <CloutCard />
             </div>
-            <SignInLink />
-          </div>
-        </Deferred>
-        <Deferred>
-          <Diary />
-        </Deferred>
+            <div class="notices">
+              <SignInNotice />
+              <LetterCard />
+              <ChallengeCard />
+              <PresentAtDoor />
+              <PlazaNotice />
+              <Show when={client.view.outbox.some(({ state }) => state === "failed")}>
+                <p class="notice" role="status">
+                  <Link view="post">{catalogue.notices.failedPostcard}</Link>
+                </p>
+              </Show>
+              <Show when={syncWarnings.find((state) => state === client.view.sync.state)}>
+                {(state) => (
+                  <p class="notice" role="status">
+                    {catalogue.sync.states[state()]}{" "}
+                    <Link view="settings">{catalogue.settings.title}</Link>
+                  </p>
+                )}
+              </Show>
+              <Requests requests={client.view.friends.requests.slice(-1)} />
+              <UndoNotice />
+              <div class="offers">
+                <NotificationOffer />
+                <RecoveryOffer />
+                <NapOfferSlot onSleepChange={setNapping} />
+                <NamePrompt />
+                <InstallOffer />
+              </div>
+            </div>
+          </Deferred>
+          <Deferred>
+            <Diary />
+          </Deferred>
+        </div>
       </div>
-    </div>
+    </SuggestionsContext.Provider>
   );
 };
 

@@ -114,39 +114,20 @@ export const RecoveryOffer = () => {
 };
 
 /**
- * Links to the sign-in dialog until the name prompt is answered, for users who already have a nara
- * on another device.
- */
-export const SignInLink = () => {
-  const page = usePage();
-  const { sync } = page.client.view;
-  const [lastSignIn] = page.lastSignIn;
-  const { signIn } = useTexts("devices");
-  // A device that has just signed in also has no user data until its first sync completes, so hide
-  // the link while syncing.
-  const isNewborn = (): boolean => !sync.hasUserData && sync.state !== "syncing";
-  return (
-    <Show when={isNewborn() && !lastSignIn() && isNamePromptOpen(page)}>
-      <p class="sign-in-offer">
-        <Link view="signIn" class="link">
-          {signIn.title}
-        </Link>
-      </p>
-    </Show>
-  );
-};
-
-/**
  * Returns whether to ask for a nickname. False if the user has already chosen a nickname or skipped
  * the question, or if the nara was restored instead of newly created.
  */
 const isNamePromptOpen = ({ client, flags }: PageContext): boolean =>
   !flags.has("name-asked") && !client.isRestored() && client.view.preferences.nickname === "";
 
-/** Asks a new user for a nickname, once. The form is not modal and does not take the focus. */
+/**
+ * Asks a new user for a nickname, once, and links to the sign-in dialog for users who already have a
+ * nara on another device. The form is not modal and does not take the focus.
+ */
 export const NamePrompt = () => {
   const page = usePage();
   const texts = useTexts("birth").namePrompt;
+  const { signIn } = useTexts("devices");
   const feedback = createFeedback();
   const close = () => page.flags.set("name-asked", true);
   // Persist that the question is closed, so that it does not reappear after a reload or when the
@@ -185,6 +166,13 @@ export const NamePrompt = () => {
           <ErrorFeedback feedback={feedback} />
         </form>
       </div>
+      <Show when={!page.lastSignIn[0]()}>
+        <p class="sign-in-offer">
+          <Link view="signIn" class="link">
+            {signIn.title}
+          </Link>
+        </p>
+      </Show>
     </Show>
   );
 };

@@ -118,6 +118,7 @@ export const CharacterStory = (props: WithStories & { readonly character: Charac
  */
 export const PresentSlots = (props: WithStories) => {
   const { view, lacks } = usePage().client;
+  const { collected } = usePage().catalogue.album;
   const { presents, stories } = props.texts;
   const slots = createMemo(() =>
     view.presents.characters
@@ -131,7 +132,7 @@ export const PresentSlots = (props: WithStories) => {
     <Show when={opened().length > 0}>
       <section class="album-section">
         <h3>
-          {presents.title} <small>{presents.count(opened().length, slots().length)}</small>
+          {presents.title} <small>{collected(opened().length, slots().length)}</small>
         </h3>
         <ul class="slots">
           <For each={opened()}>

@@ -173,7 +173,7 @@ const DreamsSection = ({ views }: { readonly views: DreamViews }) => {
     refetchOn: () => [client.view.me.id, client.view.dreams.count],
   });
   const found = createMemo(() => [...new Set(dreams()?.map(({ place }) => place))].filter(isPlace));
-  const undiscovered = () => attainablePlaces(client).filter((place) => !found().includes(place));
+  const total = () => new Set([...found(), ...attainablePlaces(client)]).size;
   const newestAt = (place: string) =>
     (dreams() ?? []).filter((dream) => dream.place === place).reverse();
 
@@ -181,10 +181,7 @@ const DreamsSection = ({ views }: { readonly views: DreamViews }) => {
     <Show when={found().length > 0}>
       <AlbumSection
         title={texts.labels.dreams}
-        count={catalogue.album.collected(
-          client.view.dreams.placeCount,
-          found().length + undiscovered().length,
-        )}
+        count={catalogue.album.collected(client.view.dreams.placeCount, total())}
       >
         <ul class="slots">
           <For each={found()}>
