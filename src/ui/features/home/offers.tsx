@@ -86,14 +86,15 @@ export const RecoveryOffer = () => {
     return visit.ok && visit.value !== null && visit.value.endedAtMs < midnightMs;
   });
   const isLocalOnly = (): boolean => !canSync(client);
-  const isOffered = useSuggestion("recovery", () => {
+  // Claim the turn while the answer is pending, or the offer to install would take it and stay.
+  const hasTurn = useSuggestion("recovery", () => {
     const { hasLink, isOfferClosed } = view.recoveryKeys;
-    // Wait for the first sync, because the user may have closed the offer on another device.
-    const isUpToDate =
-      view.sync.syncedAtMs !== undefined || view.sync.state === "empty" || isLocalOnly();
-    const isDue = view.friends.all.length > 0 || isLaterDay() === true;
-    return isUpToDate && isDue && !isOfferClosed && !hasLink && countPasskeysHere(client) === 0;
+    const isDue = view.friends.all.length > 0 || isLaterDay() !== false;
+    return isDue && !isOfferClosed && !hasLink && countPasskeysHere(client) === 0;
   });
+  // Wait for the first sync, because the user may have closed the offer on another device.
+  const isUpToDate = (): boolean =>
+    view.sync.syncedAtMs !== undefined || view.sync.state === "empty" || isLocalOnly();
   // Errors are ignored here. The offer then stays visible, and the page's storage notice shows the
   // cause.
   const close = (): void => void client.request("closeRecoveryOffer", []);
@@ -103,7 +104,7 @@ export const RecoveryOffer = () => {
     else open("recovery");
   };
   return (
-    <Show when={isOffered()}>
+    <Show when={hasTurn() && !isLaterDay.loading && isUpToDate()}>
       <p class="notice">
         {texts.reason}{" "}
         <LinkButton onClick={accept}>{isLocalOnly() ? texts.saveBackup : texts.setUp}</LinkButton>{" "}
