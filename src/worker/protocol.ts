@@ -5,7 +5,7 @@
 import type { CommandName } from "./host/commands.ts";
 
 export {
-  categoryOfKind,
+  categoryOf,
   type EventCategory,
   eventCategories,
 } from "../app/base/event-categories.ts";
@@ -16,9 +16,7 @@ export { viewPartOf, withDelta } from "../app/view/view-parts.ts";
 export { isSuspicious } from "../nara/base/drops.ts";
 export {
   maxNoteBytes,
-  maxWaitForFirstReportMs,
   minAbsenceMs,
-  minNeighboursForVote,
 } from "../nara/base/limits.ts";
 export { maxBootstrapPeers } from "../nara/base/ports.ts";
 export { nicknameLimit, postcardLimit } from "../nara/codec/written-text.ts";

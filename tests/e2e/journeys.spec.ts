@@ -138,8 +138,8 @@ for (const engineName of engineNames) {
 
     test("Network: it shows the map, events, opinions and memory", async ({ server, open }) => {
       const tab = await open(`${server.url}/network`);
-      await expectText(tab, ".sky-naras", "Pim");
       for (const [panel, selector, text] of [
+        ["Map", ".sky-naras", "Pim"],
         ["Events", "[role=log]", /\d\d:\d\d/],
         ["Opinions", "[data-panel=opinions]", "Pim"],
         ["Memory", ".memory-panel", "remembered"],

@@ -15,7 +15,7 @@ export const events: EventSentences = {
   restart: ({ actor }) => phrase`${actor} woke up again`,
   checkpoint: ({ actor, signers }) => phrase`${signers} naras agreed on ${actor}'s uptime`,
   tease: ({ actor, target, isOwnIdea }) =>
-    phrase`${actor} teases ${target}${plain(isOwnIdea ? " (automatic)" : "")}`,
+    phrase`${actor} teases ${target}${plain(isOwnIdea ? ", unprompted" : "")}`,
   gossip: ({ actor, target }) => phrase`${actor} talks about ${target}`,
   wave: ({ actor, target }) => phrase`${actor} waves at ${target}`,
   stamp: ({ actor, target }) => phrase`${actor} answers ${target}'s postcard`,

@@ -167,7 +167,7 @@ export const games = {
 const cloutTopics = {
   postcard: "postcards",
   "lost-postcard": "lost postcards",
-  tease: "such teases",
+  tease: "this kind of teasing",
   "kept-note": "favours",
   news: "village news",
   unseen: "the rest",
@@ -176,15 +176,15 @@ const cloutTopics = {
 
 const cloutCauses = {
   postcard: "thanks to postcards",
-  "lost-postcard": "because of lost post",
+  "lost-postcard": "because of lost postcards",
   tease: "thanks to good teasing",
-  "bad-tease": "because teasing fell flat",
+  "bad-tease": "because of teasing that fell flat",
   "kept-note": "thanks to favours",
   news: "thanks to village news",
   "bad-news": "because of absences",
-  unseen: "for reasons we can't see",
-  excused: "because mishaps aren't held against you",
-  balanced: "as good and bad cancel out",
+  unseen: "because it remembers things differently",
+  excused: "because mishaps are forgiven",
+  balanced: "because the good and the bad cancel out",
   nothing: "because nothing stands out yet",
 };
 
@@ -196,9 +196,6 @@ const listTopics = ({ trait, topics }: BlindSpot): string => {
   const words = topics.map((topic) => ({ ...cloutTopics, tease })[topic]);
   return new Intl.ListFormat("en-GB", { type: "disjunction" }).format(words);
 };
-
-const forgetful = (spot: BlindSpot): Phrase =>
-  plain(`${traits[spot.trait]} to remember ${listTopics(spot)}`);
 
 /** The clout ranking, and the explanation of an opinion. */
 export const clout = {
@@ -227,26 +224,24 @@ export const clout = {
     others: (trait: BlindSpot["trait"]) =>
       `Your neighbours will count it, though your own nara is ${traits[trait]} to care.`,
   },
-  rank: (place: number, naras: number) =>
-    `You're ${ordinal(place)} of ${naras} people, in your nara's own eyes.`,
+  rank: (place: number, naras: number) => `You're ${ordinal(place)} of ${naras} people.`,
   unranked: "You get a place once you have more clout than someone else.",
   away: "asleep",
   programs: "Residents and other naras",
   programsHelp:
     "They never sleep, so they don't compete. The residents' jokes and postcards for visitors earn nothing.",
   explanation:
-    "Good teases and postcards earn clout. Everyone's clout fades over a few days, awake or asleep.",
+    "This is your nara's own ranking. Good teases and postcards earn clout, which fades over a few days.",
   explanationWithoutMesh:
-    "Good teases earn clout. Everyone's clout fades over a few days, awake or asleep.",
-  ownTaste: "Every nara has its own taste. This is how yours sees things.",
-  /** Without a name, the sentence is about a nara that has just been mentioned. */
-  blindSpot: (name: ShownName | undefined, spot: BlindSpot) =>
-    phrase`${name ?? plain("It")} is ${forgetful(spot)}.`,
-  missing: (me: ShownName, spot: BlindSpot) =>
-    phrase`${me} is ${forgetful(spot)}, so some may be missing here.`,
+    "This is your nara's own ranking. Good teases earn clout, which fades over a few days.",
+  /** The title of the blind spots. Without a name, it says "your nara". */
+  overlooked: (name: ShownName | undefined) =>
+    phrase`What ${name ?? plain("your nara")} tends to miss`,
+  /** Is about a nara that has just been mentioned. */
+  blindSpot: (spot: BlindSpot) => `It is ${traits[spot.trait]} to remember ${listTopics(spot)}.`,
   catchingUp: "Catching up with the neighbours…",
   offline: "Clout isn't known until your nara is back online.",
-  nobodyHasClout: "In your nara's eyes, no one has any clout yet.",
+  nobodyHasClout: "No one has any clout yet.",
   you: "(you)",
   compare: "Compare with other opinions",
   visit: (name: ShownName) => phrase`Visit ${name}`,
@@ -277,11 +272,9 @@ export const clout = {
     me?: ShownName,
   ): ShownText {
     if (cause === "ignored") return `because it ignores ${cloutTopics[ignores]}`;
-    if (cause === "nothing" && blindSpot)
-      return phrase`because nothing stands out, and it's ${forgetful(blindSpot)}`;
-    if (cause === "unseen" && blindSpot)
-      return phrase`perhaps because of ${plain(listTopics(blindSpot))}, which ${me ?? plain("your nara")} is ${plain(traits[blindSpot.trait])} to remember`;
-    const isCertain = ["unseen", "nothing", "excused"].includes(cause);
+    if (blindSpot)
+      return phrase`probably because of events that ${me ?? plain("your nara")} missed`;
+    const isCertain = cause === "nothing" || cause === "excused";
     return `${isInferred && !isCertain ? "probably " : ""}${cloutCauses[cause]}`;
   },
   topics: {
@@ -291,22 +284,22 @@ export const clout = {
     tease: (count: number) => (count === 1 ? "1 tease" : `${count} teases`),
     "kept-note": (count: number) => (count === 1 ? "1 favour" : `${count} favours`),
     news: () => "Village news",
-    unseen: () => "What we cannot see",
-    excused: () => "Not held against you",
+    unseen: () => "Unexplained",
+    excused: () => "Raised to zero",
   },
   /** The difference between a reported opinion and its estimate. */
-  tasteAndUnseen: "Taste, and what we cannot see",
+  tasteAndUnseen: "Taste and different memories",
   /** How the giver weighs each topic. */
   notes: {
     postcard: () => "each stop earns a little, and getting home earns more",
     "lost-postcard": () => "the sender gets the blame",
     tease: (giver: ShownName) =>
-      phrase`a tease earns clout if ${giver} likes it, and loses some otherwise`,
-    "guessed-tease": (giver: ShownName) => phrase`if ${giver} laughed as often as usual`,
-    "kept-note": () => "keeping a neighbour's note safe",
-    news: () => "gossip, and being seen to come or go",
+      phrase`${giver} rewards the jokes that it likes, and marks down the rest`,
+    "guessed-tease": (giver: ShownName) => phrase`assuming that ${giver} laughed as often as usual`,
+    "kept-note": () => "for keeping a neighbour's note safe",
+    news: () => "gossip, arrivals and departures",
     unseen: (giver: ShownName) => phrase`${giver} may remember different events`,
-    excused: () => "your clout never drops below zero on this page",
+    excused: () => "this page never shows your clout as negative",
   },
   objections: {
     chill: (giver: ShownName) => phrase`${giver} is too chill to care`,

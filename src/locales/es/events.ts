@@ -14,7 +14,7 @@ export const events: typeof english.events = {
   checkpoint: ({ actor, signers }) =>
     phrase`${signers} naras confirmaron el tiempo en línea de ${actor}`,
   tease: ({ actor, target, isOwnIdea }) =>
-    phrase`${actor} le hace una broma ${plain(isOwnIdea ? "automática " : "")}a ${target}`,
+    phrase`${actor} le hace una broma a ${target}${plain(isOwnIdea ? ", por su cuenta" : "")}`,
   gossip: ({ actor, target }) => phrase`${actor} habla de ${target}`,
   wave: ({ actor, target }) => phrase`${actor} saluda a ${target}`,
   stamp: ({ actor, target }) => phrase`${actor} responde a la postal de ${target}`,

@@ -140,7 +140,7 @@ export const games: typeof english.games = {
 const cloutTopics = {
   postcard: "las postales",
   "lost-postcard": "las postales perdidas",
-  tease: "esas bromas",
+  tease: "este tipo de bromas",
   "kept-note": "los favores",
   news: "las novedades",
   unseen: "lo demás",
@@ -149,31 +149,30 @@ const cloutTopics = {
 
 const cloutCauses = {
   postcard: "por las postales",
-  "lost-postcard": "por el correo perdido",
+  "lost-postcard": "por las postales perdidas",
   tease: "por las buenas bromas",
   "bad-tease": "por bromas sin gracia",
   "kept-note": "por los favores",
   news: "por las novedades",
   "bad-news": "por las ausencias",
-  unseen: "por motivos que no vemos",
-  excused: "porque los tropiezos no cuentan en tu contra",
-  balanced: "porque lo bueno y lo malo se anulan",
+  unseen: "porque recuerda las cosas de otro modo",
+  excused: "porque los tropiezos se perdonan",
+  balanced: "porque lo bueno y lo malo se compensan",
   nothing: "porque aún no hay nada que destacar",
 };
 
 const traits = {
-  chill: "por su mucha calma",
+  chill: "por exceso de calma",
   sociability: "por timidez",
   agreeableness: "por amabilidad",
 };
 
-const listTopics = ({ trait, topics }: BlindSpot): string[] => {
+/** Formats the topics of a blind spot after a negation: "a, b ni c". */
+const listTopics = ({ trait, topics }: BlindSpot): string => {
   const tease = trait === "agreeableness" ? "las bromas sobre modas" : "la mayoría de las bromas";
-  return topics.map((topic) => ({ ...cloutTopics, tease })[topic]);
+  const words = topics.map((topic) => ({ ...cloutTopics, tease })[topic]);
+  return words.join(", ").replace(/, (?!.*,)/, " ni ");
 };
-
-const forgets = (spot: BlindSpot): string =>
-  `recuerda ${listTopics(spot).join(" ni ")}, ${traits[spot.trait]}`;
 
 export const clout: typeof english.clout = {
   title: "Fama",
@@ -195,23 +194,21 @@ export const clout: typeof english.clout = {
     others: (trait) =>
       `Contará para tus vecinos, aunque tu propio nara la olvide ${traits[trait]}.`,
   },
-  rank: (place, naras) => `Vas en el puesto ${place} de ${naras} personas, según tu propio nara.`,
-  unranked: "Tendrás un puesto cuando tengas más fama que otra persona.",
+  rank: (place, naras) => `Ocupas el puesto ${place} entre ${naras} personas.`,
+  unranked: "Tendrás un puesto cuando superes en fama a otra persona.",
   away: "duerme",
   programs: "Residentes y otros naras",
   programsHelp:
     "Nunca duermen, así que no compiten. Las bromas y postales de los residentes para las visitas no dan fama.",
   explanation:
-    "Las buenas bromas y las postales dan fama. La de todos se va apagando con los días, duerman o no.",
+    "Esta es la clasificación según tu nara. Las buenas bromas y las postales dan fama, que se apaga en unos días.",
   explanationWithoutMesh:
-    "Las buenas bromas dan fama. La de todos se va apagando con los días, duerman o no.",
-  ownTaste: "Cada nara tiene sus gustos. Así lo ve el tuyo.",
-  blindSpot: (name, spot) =>
-    phrase`${name ? phrase`${name} no` : plain("No")} ${plain(forgets(spot))}.`,
-  missing: (me, spot) => phrase`${me} no ${plain(forgets(spot))}, así que aquí puede faltar algo.`,
+    "Esta es la clasificación según tu nara. Las buenas bromas dan fama, que se apaga en unos días.",
+  overlooked: (name) => phrase`Lo que se le escapa a ${name ?? plain("tu nara")}`,
+  blindSpot: (spot) => `No recuerda ${listTopics(spot)}, ${traits[spot.trait]}.`,
   catchingUp: "Poniéndose al día con los vecinos…",
   offline: "No se sabrá la fama hasta que vuelva la conexión.",
-  nobodyHasClout: "Para tu nara, nadie tiene fama todavía.",
+  nobodyHasClout: "Nadie tiene fama todavía.",
   you: "(tú)",
   compare: "Comparar con otras opiniones",
   visit: (name) => phrase`Visitar a ${name}`,
@@ -220,18 +217,16 @@ export const clout: typeof english.clout = {
   verdict: (giver, verdict, subject, isGuess) =>
     phrase`${giver} ${plain(isGuess ? "probablemente " : "")}${plain(verdict)} ${subject ?? plain("sí")}`,
   verdicts: {
-    poor: "piensa mal de",
-    neutral: "no piensa ni bien ni mal de",
-    mild: "tiene una opinión algo favorable de",
-    good: "piensa bien de",
-    high: "piensa muy bien de",
+    poor: "tiene mala opinión de",
+    neutral: "tiene una opinión neutra de",
+    mild: "tiene una opinión más bien buena de",
+    good: "tiene buena opinión de",
+    high: "tiene muy buena opinión de",
   },
   because({ cause, ignores = "news", blindSpot }, isInferred, me) {
     if (cause === "ignored") return `porque ignora ${cloutTopics[ignores]}`;
-    if (cause === "nothing" && blindSpot) return `porque nada destaca, y no ${forgets(blindSpot)}`;
-    if (cause === "unseen" && blindSpot)
-      return phrase`quizá por ${plain(listTopics(blindSpot).join(" o "))}, que ${me ?? plain("tu nara")} no recuerda ${plain(traits[blindSpot.trait])}`;
-    const isCertain = ["unseen", "nothing", "excused"].includes(cause);
+    if (blindSpot) return phrase`quizá por eventos que ${me ?? plain("tu nara")} se perdió`;
+    const isCertain = cause === "nothing" || cause === "excused";
     return `${isInferred && !isCertain ? "al parecer " : ""}${cloutCauses[cause]}`;
   },
   topics: {
@@ -241,24 +236,24 @@ export const clout: typeof english.clout = {
     tease: (count) => (count === 1 ? "1 broma" : `${count} bromas`),
     "kept-note": (count) => (count === 1 ? "1 favor" : `${count} favores`),
     news: () => "Novedades",
-    unseen: () => "Lo que no podemos ver",
-    excused: () => "No cuenta en tu contra",
+    unseen: () => "Sin explicar",
+    excused: () => "Ajuste a cero",
   },
-  tasteAndUnseen: "Sus gustos y lo que no podemos ver",
+  tasteAndUnseen: "Gustos y recuerdos distintos",
   notes: {
     postcard: () => "cada parada suma un poco, y volver a casa suma más",
     "lost-postcard": () => "la culpa recae en quien la envió",
-    tease: (giver) => phrase`una broma da fama si a ${giver} le gusta; si no, quita un poco`,
-    "guessed-tease": (giver) => phrase`si ${giver} se rio tanto como suele`,
-    "kept-note": () => "guardar la nota de un vecino",
+    tease: (giver) => phrase`${giver} premia las bromas que le hacen gracia y penaliza las demás`,
+    "guessed-tease": (giver) => phrase`suponiendo que ${giver} se riera como de costumbre`,
+    "kept-note": () => "por guardar la nota de un vecino",
     news: () => "chismes, llegadas y despedidas",
-    unseen: (giver) => phrase`${giver} quizá recuerde otros eventos`,
-    excused: () => "en esta página, tu fama nunca baja de cero",
+    unseen: (giver) => phrase`puede que ${giver} recuerde otros eventos`,
+    excused: () => "esta página nunca muestra tu fama en negativo",
   },
   objections: {
-    chill: (giver) => phrase`a ${giver} le da igual: tiene mucha calma`,
+    chill: (giver) => phrase`a ${giver} le da igual: se lo toma todo con calma`,
     sociability: (giver) => phrase`a ${giver} le da igual: es poco sociable`,
-    agreeableness: (giver) => phrase`${giver} es demasiado amable para eso`,
+    agreeableness: (giver) => phrase`${giver} es demasiado amable para seguir la broma`,
   },
 };
 

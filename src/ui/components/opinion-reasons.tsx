@@ -1,14 +1,15 @@
 /**
- * Answers why one nara gives another its clout: in a sentence, in a few reasons, and with
- * the blind spots that bear on it.
+ * Answers why one nara gives another its clout: in a sentence and a few reasons. The blind
+ * spots of the nara that explains it are shown on request.
  */
 
 import { createMemo, Index, Show } from "solid-js";
 import { roundTerms, tenthsOf } from "../../app/base/rounding.ts";
 import type { CloutReason, OpinionExplanation } from "../../app/view/view.ts";
 import { withSign } from "../../locales/formats.ts";
-import { joined, type Phrase, phrase, plain, type ShownText } from "../../locales/phrase.ts";
+import { type Phrase, phrase, plain, type ShownText } from "../../locales/phrase.ts";
 import { useDisplay, useTexts } from "../context/display-context.ts";
+import { Fold } from "./controls.tsx";
 import { Prose } from "./nara-name.tsx";
 import "./opinion-reasons.css";
 
@@ -31,8 +32,9 @@ function verdictOf(points: number) {
 
 export const OpinionReasons = (props: OpinionReasonsProps) => {
   const texts = useTexts("clout");
-  const { shownName } = useDisplay().names;
+  const { shownName, kindOf } = useDisplay().names;
   const giver = () => shownName(props.giver);
+  const watcher = () => (kindOf(props.me) === "me" ? undefined : shownName(props.me));
   const isGuess = () => props.opinion.basis === "estimated";
   const verdict = (): Phrase =>
     texts.verdict(
@@ -42,11 +44,7 @@ export const OpinionReasons = (props: OpinionReasonsProps) => {
       isGuess(),
     );
   const explanation = (): Phrase =>
-    phrase`, ${plain(texts.because(props.opinion, props.opinion.basis === "reported", shownName(props.me)))}.`;
-  const blindSpots = (): readonly Phrase[] => {
-    const sentence = props.giver === props.me ? texts.blindSpot : texts.missing;
-    return props.opinion.blindSpots.map((spot) => sentence(shownName(props.me), spot));
-  };
+    phrase`, ${plain(texts.because(props.opinion, props.opinion.basis === "reported", watcher()))}.`;
   const tenths = createMemo(() => {
     const terms = props.opinion.reasons.map(({ points }) => points);
     const lag = terms.reduce((rest, term) => rest - term, props.points);
@@ -57,10 +55,12 @@ export const OpinionReasons = (props: OpinionReasonsProps) => {
     const largest = sizes.indexOf(Math.max(0, ...sizes));
     return roundTerms(terms.map((term, index) => 10 * (index === largest ? term + lag : term)));
   });
-  const noteOn = ({ topic, objection }: CloutReason): ShownText =>
-    objection
-      ? texts.objections[objection](giver())
-      : texts.notes[topic === "tease" && isGuess() ? "guessed-tease" : topic](giver());
+  const noteOn = ({ topic, objection }: CloutReason): ShownText => {
+    if (objection) return texts.objections[objection](giver());
+    // The sentence has already said so.
+    if (topic === "unseen" && props.opinion.cause === topic) return "";
+    return texts.notes[topic === "tease" && isGuess() ? "guessed-tease" : topic](giver());
+  };
   return (
     <>
       <p class="opinion-sentence">
@@ -91,10 +91,10 @@ export const OpinionReasons = (props: OpinionReasonsProps) => {
           }}
         </Index>
       </ul>
-      <Show when={blindSpots().length > 0}>
-        <p class="opinion-blind-spots">
-          <Prose text={joined(blindSpots(), " ")} />
-        </p>
+      <Show when={props.opinion.blindSpots.length > 0}>
+        <Fold title={<Prose text={texts.overlooked(watcher())} />}>
+          <p>{props.opinion.blindSpots.map(texts.blindSpot).join(" ")}</p>
+        </Fold>
       </Show>
     </>
   );

@@ -11,11 +11,5 @@ export const OwnBlindSpots = () => {
       client.view.me.personality,
       ({ topic }) => topic === "tease" || !client.lacks("mesh"),
     );
-  return (
-    <>
-      {spots()
-        .map((spot) => texts.blindSpot(undefined, spot))
-        .join(" ")}
-    </>
-  );
+  return <>{spots().map(texts.blindSpot).join(" ")}</>;
 };

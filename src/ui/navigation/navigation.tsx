@@ -68,12 +68,15 @@ export const LinkButton = (props: ParentProps<{ readonly onClick: () => unknown 
 );
 
 interface NetworkLinkProps extends ParentProps {
-  /** The nara to select, or the two naras of an opinion. */
-  readonly select: { readonly nara: string } | { readonly giver: string; readonly subject: string };
+  /** A nara's details, the grid of opinions, or one opinion in it. */
+  readonly select:
+    | { readonly nara: string }
+    | { readonly tab: "opinions"; readonly about?: string }
+    | { readonly tab: "opinions"; readonly giver: string; readonly subject: string };
   readonly class?: string;
 }
 
-/** A link to a nara or an opinion on the Network page. */
+/** A link to a part of the Network page. */
 export const NetworkLink = (props: NetworkLinkProps) => (
   <Link {...props} view="network" search={`?${new URLSearchParams(props.select)}`} />
 );

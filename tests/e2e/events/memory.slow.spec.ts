@@ -106,7 +106,7 @@ test("the list is filtered by kind and by name", async ({ page }) => {
       ({ kind, payload }) => kind === "social" && [payload.actor, payload.target].includes(nara),
     ).length;
   await openView(page, "/network");
-  const pill = logPanel(page).getByRole("button", { name: "social", exact: true });
+  const pill = logPanel(page).getByRole("button", { name: "small talk", exact: true });
   await pill.click();
   await expect(pill).toHaveAttribute("aria-pressed", "true");
   const box = page.getByLabel("Search events");

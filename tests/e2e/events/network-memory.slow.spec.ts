@@ -63,7 +63,7 @@ test("a selected nara's life shows its evidence, and ignores untrusted reports",
   const restarts = life.getByRole("group").filter({ hasText: /^Restarts/ });
   await restarts.locator("summary").click();
   await expect(restarts.locator(".belief")).toHaveText("0");
-  await expect(restarts).toContainText(/summary up to .*: 0\./);
+  await expect(restarts).toContainText(/summary \(up to .*\): 0\./);
 
   const timeline = life.getByRole("list", { name: "Timeline, newest first" });
   await timeline.getByText("First seen").click();

@@ -40,18 +40,16 @@ test("seven residents and a page agree on a checkpoint about the page's nara", {
   await page.locator("summary", { hasText: "Checkpoints" }).click();
   await expect(page.getByText("No checkpoints yet.")).toBeVisible();
   const map = page.getByRole("region", { name: "Map", exact: true });
-  const wait = map.getByRole("button", { name: /^Checkpoint possible in about \d+ min/ });
-  await expect(wait).toBeVisible();
+  const requestButton = map.getByRole("button", { name: "Propose a checkpoint" });
   await expect(async () => {
     // The nara's own schedule may start the vote first.
-    const requestButton = map.getByRole("button", { name: "Propose a checkpoint" });
     if (await requestButton.isVisible()) await requestButton.click({ timeout: 6000 });
     await expect(chain(page)).toBeVisible({ timeout: 6000 });
   }).toPass({ timeout: votingMs, intervals: [4000] });
-  await expect(wait).toHaveAccessibleDescription(/ten minutes apart/);
+  await expect(requestButton).toBeHidden();
 
   await chain(page).locator("summary").click();
-  await expect(chain(page)).toContainText(/Verified signatures from trusted peers: \d+/);
+  await expect(chain(page)).toContainText(/Signed by \d+ trusted naras/);
   const signers = chain(page).getByRole("list", { name: "Signers" }).getByRole("listitem");
   const others = signers.filter({ hasText: "verified" });
   await expect(others.nth(4)).toBeVisible();

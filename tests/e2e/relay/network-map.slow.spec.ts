@@ -1,7 +1,7 @@
 import { expect } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import { exposeWorkerPort, newPhone, sendCommand } from "../support/commands.ts";
-import { navigateTo, shortName, visitAfterBirth } from "../support/nara-page.ts";
+import { navigateTo, openView, shortName, visitAfterBirth } from "../support/nara-page.ts";
 import { startServer, type TestServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
 
@@ -24,7 +24,7 @@ test("the map shows a neighbour's tease, a postcard's route and the stash", asyn
   const naras = map.getByRole("toolbar", { name: "Naras on the map" }).getByRole("button");
   const neighbour = await newPhone(browser);
   await visitAfterBirth(neighbour, server.url);
-  await navigateTo(neighbour, "Network");
+  await openView(neighbour, "/network?tab=map");
   for (const each of [page, neighbour])
     await expect(each.getByText("mesh · 4 peers")).toBeVisible({ timeout: 60_000 });
 
@@ -41,16 +41,15 @@ test("the map shows a neighbour's tease, a postcard's route and the stash", asyn
   });
 
   await test.step("the stash shows its confidants, and the note stays as it is", async () => {
-    await map.getByRole("button", { name: "Stash your note" }).click();
-    await expect(map.getByRole("status")).toHaveText("You have no note to stash yet.");
-    await expect(naras.filter({ hasText: "confidant" })).toHaveCount(0);
-    await map.getByRole("link", { name: "Write a note" }).click();
+    // Without a note or a quorum, only one action can start.
+    await expect(map.locator(".map-actions > button")).toHaveText(["Send a postcard"]);
+    await openView(page, "/notebook");
     await page.getByRole("dialog").getByRole("textbox").fill("water the fern");
     await page.getByRole("button", { name: "Save" }).click();
     await page.keyboard.press("Escape");
-    await expect(naras.filter({ hasText: "confidant" })).toHaveCount(3);
     await map.getByRole("button", { name: "Check the stash" }).click();
     await expect(map.getByRole("status")).toContainText("3 of 3 confidants");
+    await expect(naras.filter({ hasText: "confidant" })).toHaveCount(3);
     expect((await sendCommand(page, "readNote", [])).note?.text).toBe("water the fern");
     expect(await axeViolationsOf(page)).toEqual([]);
   });
@@ -83,5 +82,5 @@ test("a result leaves the map after a minute, and does not return", async ({ pag
 
   await navigateTo(page, "Me");
   await navigateTo(page, "Network");
-  await expect(page.getByText("Try one, and watch")).toBeVisible();
+  await expect(page.getByText("Try it, and watch")).toBeVisible();
 });

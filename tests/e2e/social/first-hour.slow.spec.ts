@@ -94,12 +94,16 @@ for (const { name, matches, notes, blindSpot, ownOpinion = /^thanks to postcards
     });
 
     const cells = page.getByRole("grid").getByRole("button");
-    await test.step("the lowest cell is explained, with the blind spot", async () => {
+    await test.step("the lowest cell is explained, with the blind spot one tap away", async () => {
       const values = (await cells.allTextContents()).map(numberIn);
       await cells.nth(values.indexOf(Math.min(...values.filter(Number.isFinite)))).click();
       const details = page.locator(".opinion-details");
       await expect(details.locator(".opinion-sentence")).toBeVisible();
-      if (blindSpot) await expect(details).toContainText(`${name} is ${blindSpot}`);
+      await expect(details.locator(".opinion-sentence")).not.toContainText("to remember");
+      if (blindSpot) {
+        await details.getByText("What your nara tends to miss").click();
+        await expect(details).toContainText(`It is ${blindSpot}`);
+      }
       expect(await axeViolationsOf(page)).toEqual([]);
       await page.keyboard.press("Escape");
     });

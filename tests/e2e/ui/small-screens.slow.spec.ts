@@ -19,7 +19,7 @@ test("the settings and the Network page fit a narrow phone, even at 200 % text s
   await doubleTextSize(page);
   await visitAfterBirth(page, server.url);
   await openView(page, "/network");
-  for (const name of ["Events", "Opinions", "Memory"]) {
+  for (const name of ["Events", "Opinions", "Map", "Memory"]) {
     await page.getByRole("tab", { name }).click();
     expect(await overflowPxOf(page.locator(".dashboard")), name).toBe(0);
   }

@@ -230,14 +230,6 @@ test("a tease that this nara has sent but ignores explains both its own opinion 
   });
 });
 
-test("a nara that has no reason for its opinion names the blind spot that may have hidden one", () => {
-  const { nara, giver } = createAnn(29);
-  expect(explainOpinion(giver("ann"), "twin", nara)).toMatchObject({
-    cause: "nothing",
-    blindSpot: { trait: "sociability", topics: ["postcard"] },
-  });
-});
-
 test("a shy nara puts a high opinion down to its postcard rather than to its tease", () => {
   const { nara, giver } = createAnn(10);
   for (const payload of [

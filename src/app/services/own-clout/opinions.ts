@@ -222,14 +222,9 @@ function listFormulaReasons(
 
 function summariseReasons(
   reasons: readonly CloutReason[],
-  giver: OpinionGiver,
-  nara: OpinionDeps,
 ): Pick<CloutOpinion, "cause" | "ignores" | "blindSpot"> {
   const cause = findMainCause(reasons);
   const ignores = reasons.find(({ objection }) => objection)?.topic;
-  // This nara keeps no trace of what it has ignored about others.
-  if (giver.basis === "own" && cause === "nothing")
-    return { cause, ignores, blindSpot: listBlindSpots(nara.personality)[0] };
   const hidden = cause === "unseen" ? reasons.find(({ blindSpot }) => blindSpot) : undefined;
   return { cause, ignores, blindSpot: hidden?.blindSpot };
 }
@@ -246,7 +241,7 @@ export function summariseOpinion(
     name: giver.name,
     points,
     isGuess: giver.basis === "estimated",
-    ...summariseReasons(listReasons(giver, subject, nara), giver, nara),
+    ...summariseReasons(listReasons(giver, subject, nara)),
   };
 }
 
@@ -322,7 +317,7 @@ export function explainOpinion(
   return {
     basis,
     points,
-    ...summariseReasons(reasons, giver, nara),
+    ...summariseReasons(reasons),
     /** What this nara ignores. The giver's blind spots appear as the objections of the reasons. */
     blindSpots: listBlindSpots(nara.personality),
     reasons: reasons.map((reason) => ({

@@ -8,10 +8,12 @@ import { hasQuips, jokeKeyOf } from "../../../nara/events/quips.ts";
 import type { Personality } from "../../../nara/identity/appearance.ts";
 import type { TracedOrigin } from "../../../nara/runtime/trace.ts";
 import { type EventActivity, namesOf } from "../../activity/activity.ts";
+import { categoryOf } from "../../base/event-categories.ts";
 
 /** An event matches if it meets all given conditions. */
 export interface LogFilter {
-  readonly kinds?: readonly string[] | undefined;
+  /** By default, pings and heartbeats are left out, unless there are search terms. */
+  readonly categories?: readonly string[] | undefined;
   /** The name of a nara that takes part in the event. */
   readonly nara?: string | undefined;
   readonly terms?: readonly SearchTerm[] | undefined;
@@ -38,9 +40,9 @@ export type RecalledEvent = EventActivity & {
 
 export const matchesFilter = (
   event: RecalledEvent,
-  { kinds, nara, terms = [] }: LogFilter,
+  { categories, nara, terms = [] }: LogFilter,
 ): boolean =>
-  (kinds === undefined || kinds.includes(event.kind)) &&
+  (categories?.includes(categoryOf(event)) ?? (terms.length > 0 || categoryOf(event) !== "ping")) &&
   (nara === undefined || namesOf(event).includes(nara)) &&
   (terms.length === 0 || matchesTerms(event, terms));
 

@@ -31,7 +31,7 @@ type RecallDeps = ReaderDeps<"ignoredEvents" | "ledger" | "personality"> & {
 const textList = v.array(shortText);
 
 export const eventQuery: v.GenericSchema<EventQuery> = v.object({
-  kinds: v.optional(textList),
+  categories: v.optional(textList),
   nara: v.optional(shortText),
   terms: v.optional(v.array(v.object({ word: shortText, names: textList, keys: textList }))),
   cursor: v.optional(shortText),
@@ -45,17 +45,13 @@ const maxExamined = 4000;
 
 /** Returns one page of the events that match a query. */
 export function eventPage(query: EventQuery, deps: RecallDeps): RecalledPage {
-  const { kinds, nara, cursor, limit } = query;
+  const { nara, cursor, limit } = query;
   const start = cursor === undefined ? undefined : parseCursor(cursor);
   const skipped = start?.examined ?? 0;
-  const stored = deps.ledger.newest(
-    skipped + maxExamined + 1,
-    kinds && (({ kind }) => kinds.includes(kind)),
-    {
-      upToNs: start?.tsNs,
-      named: nara === undefined ? undefined : (name) => name === nara,
-    },
-  );
+  const stored = deps.ledger.newest(skipped + maxExamined + 1, undefined, {
+    upToNs: start?.tsNs,
+    named: nara === undefined ? undefined : (name) => name === nara,
+  });
   const ignored = deps.ignoredEvents.all().filter(({ tsNs }) => tsNs <= (start?.tsNs ?? tsNs));
   const candidates = [...stored, ...ignored]
     // The sort is stable, so events with equal timestamps have the same order on every page.

@@ -129,7 +129,7 @@ test("new events between two requests neither repeat nor hide older ones", () =>
   expect(second.cursor).toBeUndefined();
 });
 
-test("only events of the requested kinds and naras are returned", () => {
+test("only events of the requested categories and naras are returned", () => {
   const { recall } = memoryOf([
     tease(1, "ann", "bob"),
     tease(2, "carla", "annabel"),
@@ -138,10 +138,10 @@ test("only events of the requested kinds and naras are returned", () => {
   ]);
   const search = (query: Partial<EventQuery>) =>
     recall.page({ ...everything, ...query }).entries.map(({ atMs }) => atMs / 1000);
-  expect(search({ kinds: ["chau"] })).toEqual([4]);
-  expect(search({ kinds: ["chau", "social"] })).toEqual([4, 3, 2, 1]);
+  expect(search({ categories: ["presence"] })).toEqual([4]);
+  expect(search({ categories: ["presence", "social"] })).toEqual([4, 3, 2, 1]);
   expect(search({ nara: "ann" })).toEqual([4, 1]);
-  expect(search({ nara: "bob", kinds: ["social"] })).toEqual([3, 1]);
+  expect(search({ nara: "bob", categories: ["social"] })).toEqual([3, 1]);
   expect(search({ nara: "nobody" })).toEqual([]);
 });
 

@@ -1,7 +1,7 @@
 /** Texts for the panel about the selected nara. */
 
 import { common, dates } from "../common.ts";
-import { checkpointDefinition, checkpointStats, events, statuses } from "./phrases.ts";
+import { checkpointDefinition, checkpointStats, counted, events, statuses } from "./phrases.ts";
 
 export const life = {
   showEvents: "Show its events",
@@ -30,8 +30,8 @@ export const life = {
       departure: "Went offline",
       checkpoint: "Checkpoint",
     },
-    basis: (count: number) => (count === 0 ? "no event" : events(count)),
-    signatures: (count: number) => (count === 1 ? "1 signature" : `${count} signatures`),
+    basis: (count: number) => (count === 0 ? "no events" : events(count)),
+    signatures: (count: number) => counted(count, "signature"),
     noEvents: "No stored event shows this. It follows from a summary, or from a long silence.",
     showAll: (count: number) => `Show all ${count}`,
     showFewer: "Show fewer",
@@ -47,10 +47,10 @@ export const life = {
       week: "a week ago",
     },
     summary: {
-      own: (time: string, value: string) => `Local summary up to ${time}: ${value}.`,
+      own: (time: string, value: string) => `Our own summary (up to ${time}): ${value}.`,
       bootstrapPeers: (time: string, value: string) =>
-        `Residents' summary up to ${time}: ${value}.`,
-      reports: (time: string, value: string) => `Peer reports up to ${time}: ${value}.`,
+        `The residents' summary (up to ${time}): ${value}.`,
+      reports: (time: string, value: string) => `Other naras' reports (up to ${time}): ${value}.`,
     },
     since: (value: string) => `Including later events: ${value}.`,
     inSummary: "in the summary",
@@ -76,15 +76,15 @@ export const life = {
     introduction: checkpointDefinition,
     stats: checkpointStats,
     ownVoteFor: (ago: string, round: number, stats: string) =>
-      `${ago}, round ${round}: we agreed: ${stats}`,
+      `In round ${round}, ${ago}, we agreed to these figures: ${stats}`,
     ownVoteAgainst: (ago: string, round: number, stats: string) =>
-      `${ago}, round ${round}: we disagreed: ${stats}`,
+      `In round ${round}, ${ago}, we disagreed and signed our own figures: ${stats}`,
     noCheckpoints: "No checkpoints yet.",
     chainList: "Checkpoints, newest first",
-    signedBy: (count: number) => `Verified signatures from trusted peers: ${common.count(count)}`,
-    isFirst: "First checkpoint",
-    previousUnknown: "Previous checkpoint unknown",
-    previous: (atMs: number) => `Previous checkpoint: ${dates.dateAndTime(atMs)}`,
+    signedBy: (count: number) => `Signed by ${counted(count, "trusted nara")}`,
+    isFirst: "This is the first checkpoint",
+    previousUnknown: "The previous checkpoint is unknown",
+    previous: (atMs: number) => `The previous checkpoint is from ${dates.dateAndTime(atMs)}`,
     signerList: "Signers",
     unknownSigner: "Unknown nara",
     signerIsSubject: "the nara itself",

@@ -94,10 +94,7 @@ export const log = {
   messages: "messages",
   noMessages: "Nothing found. Messages aren't stored, so only those from now on show up here.",
   heartbeats: "heartbeats",
-  run: (pings: number, heartbeats: number): string => {
-    if (heartbeats === 0) return `${pings} pings`;
-    return pings === 0 ? `${heartbeats} heartbeats` : `${pings + heartbeats} pings and heartbeats`;
-  },
+  routine: "pings and heartbeats",
   ignored: (reason: string) => `ignored: ${reason}`,
   rejected: (reason: string) => `rejected: ${reason}`,
   remembered: "sent, and remembered",

@@ -78,24 +78,9 @@ export const map = {
     sent: (message: string) => `sent: ${message}`,
     received: (message: string) => `received: ${message}`,
   },
-  invitation: "Try one, and watch the messages travel.",
+  invitation: "Try it, and watch the messages travel.",
   starting: "Sending…",
   details: "Details",
-  unavailable: {
-    offline: "Your nara is offline.",
-    busy: "The server is busy.",
-    alone: "This needs neighbours, and none is online.",
-    noMesh: "This needs direct connections (the mesh), and your nara has none.",
-    noPlaza: "Votes are held on the plaza, and your nara isn't connected to it.",
-    noQuorum: (needed: number, online: number) =>
-      `A vote needs ${needed} neighbours online (currently ${online}).`,
-    searching: "Your nara is still asking its neighbours for an earlier stash.",
-    noNote: "You have no note to stash yet.",
-    voting: (seconds: number) => `The vote ends within ${seconds} s.`,
-    recentCheckpoint: "Checkpoints are at least ten minutes apart.",
-    wasOffline: "Your nara was offline, and must catch up before a vote.",
-    tooNew: "Neighbours can vouch for your nara's uptime only after watching it for a while.",
-  },
   postcard: {
     start: "Send a postcard",
     explanation: "A postcard travels from nara to nara and back home. Each one signs it.",
@@ -110,14 +95,6 @@ export const map = {
   },
   checkpoint: {
     start: "Propose a checkpoint",
-    /** Replace `start` while a vote cannot begin. */
-    waits: {
-      connection: "Checkpoint once online",
-      vote: "Voting…",
-      quorum: (needed: number) => `Checkpoint needs ${needed} neighbours`,
-      within: (minutes: number) => `Checkpoint possible in about ${minutes} min`,
-      soon: "Checkpoint possible in a few minutes",
-    },
     explanation: checkpointDefinition,
     stats: checkpointStats,
     proposed: (stats: string) => `Your nara proposed: ${stats}.`,
@@ -132,9 +109,7 @@ export const map = {
     verdicts: { agrees: "agrees", disagrees: "disagrees", notCounted: "not counted" },
   },
   stash: {
-    start: "Stash your note",
-    write: "Write a note",
-    check: "Check the stash",
+    start: "Check the stash",
     explanation:
       "The stash is your private note, encrypted and held by three neighbours, its confidants.",
     held: (count: number, wanted: number) =>

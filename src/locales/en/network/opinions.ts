@@ -34,18 +34,22 @@ export const opinions = {
     "catching-up": (giver: ShownName) =>
       phrase`Not known yet: ${giver} has just started, and needs its neighbours to remind it of the past.`,
     reported: (giver: ShownName) =>
-      phrase`${giver} told us the figure, but not why. We can't know what it remembers, or which teases it liked.`,
-    estimated: (giver: ShownName) =>
-      phrase`This is a guess from ${giver}'s personality. We can't know what it remembers, or which teases it liked.`,
+      phrase`${giver} told us the figure. The explanation is our guess.`,
+    estimated: (giver: ShownName) => phrase`This is a guess from ${giver}'s personality.`,
     truncated: (giver: ShownName) =>
-      phrase`We can't know: ${giver} told us only some of its opinions.`,
+      phrase`${giver} told us only some of its opinions, and this isn't one of them.`,
     silent: (giver: ShownName) => phrase`We can't know: ${giver} hasn't replied.`,
     away: (giver: ShownName) => phrase`We can't know: ${giver} isn't online.`,
     unknown: (giver: ShownName) =>
       phrase`We can't even guess: ${giver} hasn't told us its personality.`,
   },
-  contrast: (giver: ShownName, subject: ShownName, points: string, because: ShownText) =>
-    phrase`By contrast, ${giver} gives ${giver === subject ? plain("itself") : subject} ${plain(points)}, ${plain(because)}.`,
+  contrast: (
+    giver: ShownName,
+    subject: ShownName,
+    points: string,
+    because: ShownText | undefined,
+  ) =>
+    phrase`By contrast, ${giver} gives ${giver === subject ? plain("itself") : subject} ${plain(points)}${because ? phrase`, ${plain(because)}` : plain("")}.`,
   pair: (giver: ShownName, subject: ShownName) =>
     phrase`What ${giver} thinks of ${giver === subject ? plain("itself") : subject}`,
   arithmetic: "Show the arithmetic",
@@ -54,9 +58,9 @@ export const opinions = {
   witness: (name: ShownName) => phrase`seen by ${name}`,
   liked: "liked it",
   disliked: "didn't like it",
-  averaged: "average reaction",
+  averaged: "assuming an average reaction",
   unlisted: (count: number) => (count === 1 ? "1 more event" : `${count} more events`),
   total: "Total",
   traits: ({ sociability, chill, agreeableness }: Personality, halfLifeHours: number) =>
-    `Its sociability (${sociability} of 100) adds weight, and its chill (${chill}) takes some away. High agreeableness (it has ${agreeableness}) discounts some teases, and its soul decides which ones it likes. After ${halfLifeHours} hours, an event counts half.`,
+    `Sociability (${sociability} of 100) makes events count more, and chill (${chill}) makes them count less. Agreeableness (${agreeableness}) softens some teases if it is high. A nara's soul decides which jokes it likes. An event loses half its weight every ${halfLifeHours} hours.`,
 };

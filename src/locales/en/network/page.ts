@@ -9,15 +9,8 @@ export const page = {
   filter: (name: ShownName) => phrase`Only about ${name}`,
   showAll: "Show all naras",
   panels: "Panels",
-  tabs: { log: "Events", opinions: "Opinions", memory: "Memory" },
-  categories: {
-    social: "social",
-    presence: "presence",
-    observation: "observation",
-    checkpoint: "checkpoint",
-    ping: "ping",
-  },
-  /** The names of the memory tiers (src/nara/ledger/memory-tiers.ts). */
+  tabs: { log: "Events", opinions: "Opinions", map: "Map", memory: "Memory" },
+  /** The names of the memory tiers (src/nara/ledger/memory-tiers.ts), and of the log's filters. */
   tiers: {
     stranger: "news of strangers",
     ping: "pings",

@@ -1,6 +1,6 @@
 import type * as english from "../../en/network/life.ts";
 import { common, dates } from "../common.ts";
-import { checkpointDefinition, checkpointStats, events, statuses } from "./phrases.ts";
+import { checkpointDefinition, checkpointStats, counted, events, statuses } from "./phrases.ts";
 
 export const life: typeof english.life = {
   showEvents: "Ver sus eventos",
@@ -30,13 +30,13 @@ export const life: typeof english.life = {
       checkpoint: "Checkpoint",
     },
     basis: (count) => (count === 0 ? "sin eventos" : events(count)),
-    signatures: (count) => (count === 1 ? "1 firma" : `${count} firmas`),
+    signatures: (count) => counted(count, "firma"),
     noEvents: "Ningún evento guardado lo muestra. Se deduce de un resumen o de un largo silencio.",
     showAll: (count) => `Mostrar los ${count}`,
     showFewer: "Mostrar menos",
   },
   beliefs: {
-    title: "Creencias sobre este nara",
+    title: "Lo que creemos de este nara",
     moment: "Momento",
     moments: {
       now: "ahora",
@@ -46,9 +46,9 @@ export const life: typeof english.life = {
       week: "hace una semana",
     },
     summary: {
-      own: (time, value) => `Resumen local hasta el ${time}: ${value}.`,
-      bootstrapPeers: (time, value) => `Resumen de los residentes hasta el ${time}: ${value}.`,
-      reports: (time, value) => `Informes de otros naras hasta el ${time}: ${value}.`,
+      own: (time, value) => `Nuestro resumen (hasta el ${time}): ${value}.`,
+      bootstrapPeers: (time, value) => `Resumen de los residentes (hasta el ${time}): ${value}.`,
+      reports: (time, value) => `Informes de otros naras (hasta el ${time}): ${value}.`,
     },
     since: (value) => `Con los eventos posteriores: ${value}.`,
     inSummary: "en el resumen",
@@ -67,20 +67,22 @@ export const life: typeof english.life = {
     online: "en línea",
     statuses,
     notOnline: "sin conexión",
-    presumed: (duration: string) => `(se supone: ${duration})`,
+    presumed: (duration: string) => `(${duration} sin confirmar)`,
   },
   checkpoints: {
     title: "Checkpoints",
     introduction: checkpointDefinition,
     stats: checkpointStats,
-    ownVoteFor: (ago, round, stats) => `${ago}, ronda ${round}: votamos a favor: ${stats}`,
-    ownVoteAgainst: (ago, round, stats) => `${ago}, ronda ${round}: votamos en contra: ${stats}`,
+    ownVoteFor: (ago, round, stats) =>
+      `En la ronda ${round}, ${ago}, aceptamos estas cifras: ${stats}`,
+    ownVoteAgainst: (ago, round, stats) =>
+      `En la ronda ${round}, ${ago}, discrepamos y firmamos nuestras propias cifras: ${stats}`,
     noCheckpoints: "Aún no hay checkpoints.",
     chainList: "Checkpoints, de más reciente a más antiguo",
-    signedBy: (count) => `Firmas verificadas de naras de confianza: ${common.count(count)}`,
-    isFirst: "Primer checkpoint",
-    previousUnknown: "Checkpoint anterior desconocido",
-    previous: (atMs) => `Checkpoint anterior: ${dates.dateAndTime(atMs)}`,
+    signedBy: (count) => `Firmado por ${counted(count, "nara")} de confianza`,
+    isFirst: "Es el primer checkpoint",
+    previousUnknown: "No conocemos el checkpoint anterior",
+    previous: (atMs) => `El checkpoint anterior es del ${dates.dateAndTime(atMs)}`,
     signerList: "Firmantes",
     unknownSigner: "Nara desconocido",
     signerIsSubject: "el propio nara",

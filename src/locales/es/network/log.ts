@@ -83,10 +83,7 @@ export const log: typeof english.log = {
   messages: "mensajes",
   noMessages: "Sin resultados. Los mensajes no se guardan: solo verás los que pasen desde ahora.",
   heartbeats: "latidos",
-  run: (pings, heartbeats) => {
-    if (heartbeats === 0) return `${pings} pings`;
-    return pings === 0 ? `${heartbeats} latidos` : `${pings + heartbeats} pings y latidos`;
-  },
+  routine: "pings y latidos",
   ignored: (reason) => `ignorado: ${reason}`,
   rejected: (reason) => `rechazado: ${reason}`,
   remembered: "enviado, y lo recuerda",

@@ -74,24 +74,9 @@ export const map: typeof english.map = {
     sent: (message) => `enviado: ${message}`,
     received: (message) => `recibido: ${message}`,
   },
-  invitation: "Prueba una acción y mira cómo viajan los mensajes.",
+  invitation: "Pruébalo y mira cómo viajan los mensajes.",
   starting: "Enviando…",
   details: "Detalles",
-  unavailable: {
-    offline: "Tu nara no tiene conexión.",
-    busy: "El servidor está ocupado.",
-    alone: "Hacen falta vecinos, y no hay ninguno en línea.",
-    noMesh: "Hacen falta conexiones directas (la malla), y tu nara no tiene ninguna.",
-    noPlaza: "Se vota en la plaza, y tu nara no está conectado a ella.",
-    noQuorum: (needed, online) =>
-      `Para votar hacen falta ${needed} vecinos en línea (ahora hay ${online}).`,
-    searching: "Tu nara aún está preguntando a sus vecinos por una copia anterior.",
-    noNote: "Aún no tienes ninguna nota que guardar.",
-    voting: (seconds) => `La votación termina en ${seconds} s como mucho.`,
-    recentCheckpoint: "Entre dos checkpoints pasan al menos diez minutos.",
-    wasOffline: "Tu nara estuvo sin conexión y debe ponerse al día antes de votar.",
-    tooNew: "Los vecinos solo pueden avalar a tu nara tras observarlo un rato.",
-  },
   postcard: {
     start: "Enviar postal",
     explanation: "Una postal viaja de nara en nara y vuelve a casa. Cada uno la firma.",
@@ -105,13 +90,6 @@ export const map: typeof english.map = {
   },
   checkpoint: {
     start: "Proponer checkpoint",
-    waits: {
-      connection: "Checkpoint al conectar",
-      vote: "Votando…",
-      quorum: (needed) => `Checkpoint con ${needed} vecinos`,
-      within: (minutes) => `Checkpoint posible en unos ${minutes} min`,
-      soon: "Checkpoint posible en unos minutos",
-    },
     explanation: checkpointDefinition,
     stats: checkpointStats,
     proposed: (stats) => `Tu nara propuso: ${stats}.`,
@@ -126,9 +104,7 @@ export const map: typeof english.map = {
     verdicts: { agrees: "a favor", disagrees: "discrepa", notCounted: "no cuenta" },
   },
   stash: {
-    start: "Guardar copias",
-    write: "Escribir una nota",
-    check: "Comprobar copias",
+    start: "Comprobar copias",
     explanation: "Tres vecinos, los confidentes, guardan una copia cifrada de tu nota privada.",
     held: (count, wanted) =>
       `${count} de ${wanted} confidentes ${count === 1 ? "guarda" : "guardan"} tu stash, una copia cifrada de tu nota.`,

@@ -7,14 +7,7 @@ export const page: typeof english.page = {
   filter: (name) => phrase`Solo sobre ${name}`,
   showAll: "Ver todos los naras",
   panels: "Paneles",
-  tabs: { log: "Eventos", opinions: "Opiniones", memory: "Memoria" },
-  categories: {
-    social: "social",
-    presence: "presencia",
-    observation: "observación",
-    checkpoint: "checkpoint",
-    ping: "ping",
-  },
+  tabs: { log: "Eventos", opinions: "Opiniones", map: "Mapa", memory: "Memoria" },
   tiers: {
     stranger: "noticias de extraños",
     ping: "pings",

@@ -257,11 +257,10 @@ export function createProposer(nara: ServiceContext, deps: ProposerDeps) {
     },
     /** Proposes a checkpoint now. */
     proposeNow: () => openBallot("user"),
-    /** Returns the error code that `proposeNow` would have, and the end of the minimum interval. */
+    /** Returns the error code that `proposeNow` would have. */
     describeReadiness() {
       const prepared = prepareProposal();
-      const notBeforeMs = 1000 * (latestAtS() + minCheckpointIntervalS);
-      return { obstacle: prepared.ok ? undefined : prepared.error.code, notBeforeMs };
+      return { obstacle: prepared.ok ? undefined : prepared.error.code };
     },
     ballot: (): BallotView | null =>
       state.round === undefined

@@ -72,7 +72,7 @@ const OwnClout = () => {
  * Shows who thinks most and least of the user's nara, once somebody thinks well of it. While the nara
  * gives itself no clout, a way to earn some replaces the lowest opinion.
  */
-export const ExtremeOpinions = () => {
+const ExtremeOpinions = () => {
   const { client, now } = usePage();
   const { view } = client;
   const texts = useTexts("clout");
@@ -106,7 +106,7 @@ export const ExtremeOpinions = () => {
         <Action />
       </Show>
       <Show when={extremes().length === 0}>
-        <Link view="network">{query.error() ?? texts.seeOpinions}</Link>
+        <NetworkLink select={{ tab: "opinions" }}>{query.error() ?? texts.seeOpinions}</NetworkLink>
       </Show>
     </div>
   );
@@ -144,7 +144,7 @@ const Opinion = (props: { readonly of: CloutOpinion }) => {
   const { client, names } = usePage();
   const texts = useTexts("clout");
   return (
-    <NetworkLink select={{ giver: props.of.name, subject: client.view.me.name }}>
+    <NetworkLink select={{ tab: "opinions", giver: props.of.name, subject: client.view.me.name }}>
       <span class="clout-face">
         <Face name={props.of.name} size={32} />
       </span>

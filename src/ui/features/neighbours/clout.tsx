@@ -13,13 +13,11 @@ import { Face } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { NaraName, Prose } from "../../components/nara-name.tsx";
 import { OpinionReasons } from "../../components/opinion-reasons.tsx";
-import { OwnBlindSpots } from "../../components/own-blind-spots.tsx";
 import { isCutOff } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
-import { ExtremeOpinions } from "../home/clout-card.tsx";
 import "./neighbours.css";
 
 export const Clout = () => {
@@ -47,10 +45,9 @@ export const Clout = () => {
       <p class="story-line" role="status">
         {status()}
       </p>
-      <p class="help">{client.lacks("mesh") ? texts.explanationWithoutMesh : texts.explanation}</p>
-      <ExtremeOpinions />
       <p class="help">
-        {texts.ownTaste} <OwnBlindSpots />
+        {client.lacks("mesh") ? texts.explanationWithoutMesh : texts.explanation}{" "}
+        <NetworkLink select={{ tab: "opinions" }}>{texts.seeOpinions}</NetworkLink>
       </p>
       <Show when={hasClout()}>
         <Ladder steps={stepsOf(true)} />
@@ -130,7 +127,7 @@ const Reasons = (props: { readonly step: CloutPlace }) => {
           />
         )}
       </Show>
-      <NetworkLink select={pair}>{texts.compare}</NetworkLink>
+      <NetworkLink select={{ tab: "opinions", about: pair.subject }}>{texts.compare}</NetworkLink>
     </div>
   );
 };

@@ -1,25 +1,16 @@
 /**
  * Arranges the panels of the Network page. A wide screen shows all of them. A narrow screen shows
- * the map, and the other panels as tabs. The details of a nara or an opinion cover the log on a wide
- * screen, and are a sheet on a narrow one.
+ * them as tabs. The details of a nara or an opinion cover the log on a wide screen, and are a sheet
+ * on a narrow one.
  */
 
-import {
-  createEffect,
-  createMemo,
-  createSignal,
-  createUniqueId,
-  For,
-  mergeProps,
-  on,
-  Show,
-} from "solid-js";
+import { createMemo, createUniqueId, For, mergeProps, Show } from "solid-js";
 import { createMediaQuery } from "../../base/scoped.ts";
 import { Boundary } from "../../components/boundary.tsx";
 import { Prose } from "../../components/nara-name.tsx";
 import { useDisplay } from "../../context/display-context.ts";
 import { useNetworkTexts } from "./base/network-texts.ts";
-import type { NetworkSelection } from "./base/source.ts";
+import { type NetworkSelection, tabs } from "./base/source.ts";
 import { Details } from "./details.tsx";
 import { LogPanel } from "./log/log-panel.tsx";
 import { MapPanel, type MapPanelProps } from "./map/map-panel.tsx";
@@ -27,33 +18,15 @@ import { MemoryPanel, type MemoryPanelProps } from "./memory/memory-panel.tsx";
 import { OpinionsPanel } from "./opinions/opinions-panel.tsx";
 import "./dashboard.css";
 
-const tabs = ["log", "opinions", "memory"] as const;
-type Tab = (typeof tabs)[number];
-
 const noDetails = { nara: undefined, giver: undefined, subject: undefined };
 
 export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
   const id = createUniqueId();
   const texts = useNetworkTexts("page");
-  const { names, reducedMotion } = useDisplay();
+  const { names } = useDisplay();
   const isWide = createMediaQuery("(width >= 68rem)");
 
-  const [current, choose] = createSignal<Tab>(props.selection.giver ? "opinions" : "log");
-  let tabList: HTMLDivElement | undefined;
-  /** Shows a tab, and scrolls to it if most of its panel would be below the screen. */
-  const reveal = (tab: Tab): void => {
-    choose(tab);
-    requestAnimationFrame(() => {
-      if (tabList && tabList.getBoundingClientRect().top > innerHeight / 2)
-        tabList.scrollIntoView({ behavior: reducedMotion ? "instant" : "smooth" });
-    });
-  };
-  createEffect(
-    on(
-      () => props.selection.event,
-      (event) => event && reveal("log"),
-    ),
-  );
+  const current = () => props.selection.tab ?? "log";
 
   const filter = createMemo(() => props.selection.nara ?? props.selection.about);
   const panelProps = mergeProps(props, {
@@ -71,10 +44,11 @@ export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
     },
   });
   const focusPanel = () =>
-    document.getElementById(`${id}-${current()}`)?.focus({ preventScroll: true });
+    document
+      .getElementById(`${id}-${isWide() ? "log" : current()}`)
+      ?.focus({ preventScroll: true });
   const showLog = (event?: string): void => {
-    props.onSelect({ ...noDetails, about: filter(), event });
-    reveal("log");
+    props.onSelect({ ...noDetails, tab: undefined, about: filter(), event });
     requestAnimationFrame(focusPanel);
   };
   const FilterNotice = () => (
@@ -98,7 +72,16 @@ export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
     </Show>
   );
 
+  const Title = () => (
+    <h1 id="page-title">
+      {texts.title(<bdi translate="no">{names.shownName(props.source.view.me.name)}</bdi>)}
+    </h1>
+  );
+
   const panels = {
+    map: () => (
+      <MapPanel {...panelProps} title={isWide() && <Title />} labLink={isWide() && props.labLink} />
+    ),
     log: () => <LogPanel {...panelProps} />,
     opinions: () => <OpinionsPanel {...panelProps} />,
     memory: () => <MemoryPanel {...panelProps} />,
@@ -107,19 +90,18 @@ export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
     if (key !== "ArrowLeft" && key !== "ArrowRight") return;
     const step = (key === "ArrowRight") === (document.dir !== "rtl") ? 1 : -1;
     const next = tabs.at((tabs.indexOf(current()) + step) % tabs.length) ?? "log";
-    choose(next);
+    props.onSelect({ tab: next });
     document.getElementById(`${id}-${next}-tab`)?.focus();
   };
 
   return (
     <div class="dashboard" data-layout={isWide() ? "grid" : "tabs"}>
-      <div data-panel="map">
-        <Boundary>
-          <MapPanel {...panelProps} />
-        </Boundary>
-      </div>
       <Show when={!isWide()}>
-        <div ref={tabList} role="tablist" aria-label={texts.panels} onKeyDown={moveWithArrows}>
+        <header>
+          <Title />
+          {props.labLink}
+        </header>
+        <div role="tablist" aria-label={texts.panels} onKeyDown={moveWithArrows}>
           <For each={tabs}>
             {(tab) => (
               <button
@@ -129,7 +111,7 @@ export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
                 aria-controls={`${id}-${tab}`}
                 aria-selected={tab === current()}
                 tabindex={tab === current() ? 0 : -1}
-                onClick={() => reveal(tab)}
+                onClick={() => props.onSelect({ tab })}
               >
                 {texts.tabs[tab]}
               </button>
@@ -138,7 +120,7 @@ export const Dashboard = (props: MapPanelProps & MemoryPanelProps) => {
         </div>
       </Show>
       {/* Hidden tabs stay mounted, so that they keep what they have collected from the trace. */}
-      <For each={tabs}>
+      <For each={["map", "log", "opinions", "memory"] as const}>
         {(tab) => (
           <div
             id={`${id}-${tab}`}

@@ -11,7 +11,7 @@ import { createPageVisibility } from "../../connection/page-visibility.ts";
 import { usePage } from "../../context/page-context.ts";
 import { Link, useViews } from "../../navigation/navigation.tsx";
 import { type NetworkTexts, NetworkTextsProvider } from "./base/network-texts.ts";
-import { hasDetails, type NetworkSelection, type NetworkSource } from "./base/source.ts";
+import { hasDetails, type NetworkSelection, type NetworkSource, tabs } from "./base/source.ts";
 import { Dashboard } from "./dashboard.tsx";
 
 /** The page displays the selected name, so a link must not be able to put a sentence there. */
@@ -38,7 +38,9 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
     const [nara, about, giver, subject] = ["nara", "about", "giver", "subject"].map(
       (key) => search[key]?.toString().match(possibleName)?.[0],
     );
-    setSelection({ nara, about, giver, subject, event: search.event?.toString() || undefined });
+    const tab = tabs.find((name) => name === search.tab);
+    const event = search.event?.toString() || undefined;
+    setSelection({ tab, nara, about, giver, subject, event });
   });
   /**
    * Details have one history entry, so Back closes them, and returns to them from their events.
@@ -67,7 +69,6 @@ export const NetworkPage = (props: { readonly texts: NetworkTexts }) => {
               {props.texts.memory.resize}
             </Link>
           }
-          noteLink={<Link view="notebook">{props.texts.map.stash.write}</Link>}
           labLink={<LabLink class="button" label={props.texts.page.openLab} />}
           onSelect={select}
         />

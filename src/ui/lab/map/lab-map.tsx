@@ -58,7 +58,7 @@ export const LabMap = (props: LabMapProps) => {
   });
   const markStash = ({ name, note }: NaraTruth): Marks => {
     if (name === frame.subject && note)
-      return { badge: { text: texts.note(note), tone: "checkpoint" } };
+      return { badge: { text: texts.note(note), tone: "milestone" } };
     return confidants().includes(name) ? { note: texts.confidant } : {};
   };
   /** All naras catch up while they boot, but only one that has restarted has anything to recall. */
@@ -76,7 +76,7 @@ export const LabMap = (props: LabMapProps) => {
       findNara(frame.subject),
       frame.beliefs.find(({ holder }) => holder === name),
     ];
-    if (name === frame.subject) return { ring: "observation" };
+    if (name === frame.subject) return { ring: "sighting" };
     if (!truth || !belief?.online) return {};
     const { online, restarts = 0, uptimeS = 0, clout } = belief;
     const subject = names.shownName(frame.subject);
@@ -89,7 +89,7 @@ export const LabMap = (props: LabMapProps) => {
     return {
       badge: {
         text,
-        tone: judgeBelief(question, belief, truth) === "wrong" ? "checkpoint" : "observation",
+        tone: judgeBelief(question, belief, truth) === "wrong" ? "milestone" : "sighting",
       },
     };
   };
@@ -118,13 +118,13 @@ export const LabMap = (props: LabMapProps) => {
         // After a restart, the note travels the other way.
         return confidants().map((confidant) =>
           findNara(frame.subject)?.restarts
-            ? { from: confidant, to: frame.subject, tone: "checkpoint" }
-            : { from: frame.subject, to: confidant, tone: "checkpoint" },
+            ? { from: confidant, to: frame.subject, tone: "milestone" }
+            : { from: frame.subject, to: confidant, tone: "milestone" },
         );
       case "memory":
       case "chaos":
         return frame.naras.flatMap((nara) =>
-          helpersOf(nara).map((from): SkyLink => ({ from, to: nara.name, tone: "observation" })),
+          helpersOf(nara).map((from): SkyLink => ({ from, to: nara.name, tone: "sighting" })),
         );
       case "spread":
         return [...fates().values()].flatMap((fate) =>

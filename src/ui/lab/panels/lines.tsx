@@ -7,12 +7,11 @@ import { describeFailure } from "../../../locales/event-wording.ts";
 import type { Phrase, ShownText } from "../../../locales/phrase.ts";
 import { withDetail } from "../../../nara/base/failure.ts";
 import type { ShownName } from "../../../shared/display-name.ts";
-import type { EventCategory } from "../../../worker/protocol.ts";
+import { categoryOf, type EventCategory } from "../../../worker/protocol.ts";
 import { Face } from "../../components/creature.tsx";
 import { Prose } from "../../components/nara-name.tsx";
 import { useDisplay, useTexts } from "../../context/display-context.ts";
 import { useNetworkTexts } from "../../features/network/base/network-texts.ts";
-import { categoryOf } from "../../features/network/log/log-items.ts";
 import { LogLine } from "../../features/network/log/log-list.tsx";
 import { describeReason, describeWithObserver } from "../../features/network/log/log-wording.ts";
 import { useLab } from "../base/lab-context.ts";
@@ -92,7 +91,7 @@ export function useWording() {
     return {
       ...line,
       sentence: describeEvent(event),
-      category: categoryOf(event),
+      category: event && categoryOf(event),
       eventId: event.id,
     };
   };
@@ -118,7 +117,7 @@ export function useWording() {
       key: `${event.id}.${index}`,
       atMs: fate.atMs,
       nara: fate.nara,
-      category: categoryOf(event),
+      category: event && categoryOf(event),
       ...describeFate(fate),
     }));
   return { describeEvent, describeEntry, describeFates };

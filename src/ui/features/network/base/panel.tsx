@@ -1,7 +1,7 @@
 /** The frame of a panel, and the small components that all panels share. */
 
 import { createUniqueId, type JSX, type ParentProps, Show } from "solid-js";
-import type { EventCategory, MemoryTier } from "../../../../worker/protocol.ts";
+import type { MemoryTier } from "../../../../worker/protocol.ts";
 import { type NetworkTexts, useNetworkTexts } from "./network-texts.ts";
 import "./panel.css";
 
@@ -36,7 +36,7 @@ export const Principle = (props: ParentProps<{ readonly name: PrincipleName }>) 
 );
 
 /** A dot in the colour of a category. The category must also be conveyed in text. */
-export const CategoryDot = (props: { readonly category: EventCategory | MemoryTier }) => (
+export const CategoryDot = (props: { readonly category: MemoryTier }) => (
   <span class="category-dot" data-category={props.category} aria-hidden="true" />
 );
 

@@ -18,8 +18,12 @@ export interface NetworkSource extends Pick<NaraClient, "request"> {
   onTrace(listener: (batch: TraceBatch) => void): Cancel;
 }
 
-/** What the user has selected. The values come from the URL, so they can be any text. */
+export const tabs = ["log", "opinions", "map", "memory"] as const;
+
+/** What the user has selected. The names and the id come from the URL, so they can be any text. */
 export interface NetworkSelection {
+  /** The panel that a narrow screen shows. The default is the log. */
+  readonly tab?: (typeof tabs)[number] | undefined;
   /** The name of the nara whose details are open. All panels are filtered by it. */
   readonly nara?: string | undefined;
   /** Filters like `nara`, without opening the details. The panels receive it as `nara`. */

@@ -63,18 +63,16 @@ test("formats the statistics of a checkpoint, including unknown values", () => {
 
 test("describes the votes of the user's nara", () => {
   const castVote = { subject: "bob", atMs: nowMs - 60_000, round: 1, agreed: true, signed: stats };
-  expect(ownVoteText(texts, castVote, "1 min ago")).toMatch(/^1 min ago, round 1: we agreed/);
+  expect(ownVoteText(texts, castVote, "1 min ago")).toMatch(/^In round 1, 1 min ago, we agreed/);
   expect(ownVoteText(texts, { ...castVote, agreed: false }, "1 min ago")).toContain("we disagreed");
 });
 
 test("a checkpoint shows who signed it and which one came before", () => {
-  expect(texts.signedBy(checkpoint.voters.length)).toBe(
-    "Verified signatures from trusted peers: 1",
-  );
-  expect(previousText(texts, checkpoint, [checkpoint])).toBe("Previous checkpoint unknown");
+  expect(texts.signedBy(checkpoint.voters.length)).toBe("Signed by 1 trusted nara");
+  expect(previousText(texts, checkpoint, [checkpoint])).toBe("The previous checkpoint is unknown");
   const first = { ...checkpoint, id: "a", previousId: undefined };
   expect(previousText(texts, checkpoint, [checkpoint, first])).toBe(
-    `Previous checkpoint: ${dateTexts.dateAndTime(nowMs)}`,
+    `The previous checkpoint is from ${dateTexts.dateAndTime(nowMs)}`,
   );
-  expect(previousText(texts, first, [checkpoint, first])).toBe("First checkpoint");
+  expect(previousText(texts, first, [checkpoint, first])).toBe("This is the first checkpoint");
 });

@@ -45,7 +45,7 @@ export const CategoryFilter = (props: {
   readonly onChange: (chosen: readonly LogCategory[]) => void;
 }) => {
   const texts = useNetworkTexts("log");
-  const { categories } = useNetworkTexts("page");
+  const { tiers } = useNetworkTexts("page");
   const toggle = (category: LogCategory): void =>
     props.onChange(
       props.chosen.includes(category)
@@ -61,7 +61,8 @@ export const CategoryFilter = (props: {
             aria-pressed={props.chosen.includes(category)}
             onClick={[toggle, category]}
           >
-            <CategoryDot category={category} /> {categories[category]}
+            <CategoryDot category={category} />{" "}
+            {category === "ping" ? texts.routine : tiers[category]}
           </button>
         )}
       </For>

@@ -5,7 +5,7 @@ import type { RecalledEvent } from "../../../../app/services/recall/event-filter
 import type { TraceBatch, TracedEvent } from "../../../../app/view/trace-view.ts";
 import type { DropReason } from "../../../../nara/base/drops.ts";
 import type { TracedMessage } from "../../../../nara/runtime/trace.ts";
-import { categoryOfKind, type EventCategory, isSuspicious } from "../../../../worker/protocol.ts";
+import { isSuspicious } from "../../../../worker/protocol.ts";
 
 export type LoggedEvent = RecalledEvent & TracedEvent;
 
@@ -37,12 +37,12 @@ export type LogItem = { readonly key: string; readonly atMs: number } & (
 export type DroppedItem = Extract<LogItem, { readonly reason: DropReason }>;
 export type TracedDrop = Extract<TraceBatch["entries"][number], { readonly type: "dropped" }>;
 
-/** In `LogFilter.kinds`, selects the messages. They are too many to be listed by default. */
+/** In `LogFilter.categories`, selects the messages. They are too many to be listed by default. */
 export const messagesKind = "messages";
 
-/** Items that share one row: the events of a postcard, or consecutive pings and heartbeats. */
+/** The events of one postcard, which share a row. */
 export interface Group {
-  readonly journey?: Journey;
+  readonly journey: Journey;
   readonly key: string;
   readonly atMs: number;
   readonly items: readonly LogItem[];
@@ -55,9 +55,6 @@ export const toRecalledItem = (event: LoggedEvent): LogItem => ({
   event,
   ...(event.objection ? { outcome: "ignored", reason: "filtered" } : { outcome: "stored" }),
 });
-
-export const categoryOf = (event: TracedEvent | undefined): EventCategory | undefined =>
-  event && categoryOfKind[event.kind];
 
 /** The reasons which mean that the nara already has the event. */
 const repeats: readonly DropReason[] = [
@@ -90,15 +87,9 @@ export function toDroppedItem(drop: TracedDrop): DroppedItem | undefined {
 /** Returns the id of the event to which an item's key refers. */
 export const eventIdOf = (key: string): string => key.replace(/\..*/, "");
 
-/** Bounds the number of events that must be loaded to fill the screen with rows. */
-const maxRunLength = 50;
-
 /** A rejected event may be a forgery, so it always has a row of its own. */
 const acceptedEventOf = ({ outcome, event }: LogItem) =>
   outcome === "rejected" ? undefined : event;
-
-const isRoutine = (item: LogItem): boolean =>
-  ["ping", "heartbeat"].includes(acceptedEventOf(item)?.type ?? "");
 
 /**
  * Arranges the items in rows. The open group is followed by its items.
@@ -116,23 +107,12 @@ export function groupItems(
     const group = { journey, items: [] };
     for (const event of journey.events) postcards.set(event, group);
   }
-  const groups: { journey?: Journey; items: LogItem[] }[] = [];
-  for (const item of items) {
-    const last = groups.at(-1);
-    const extendsRun =
-      last?.items[0] &&
-      last.items.length < maxRunLength &&
-      isRoutine(last.items[0]) &&
-      isRoutine(item);
-    const group: (typeof groups)[number] =
-      postcards.get(item.event) ?? (extendsRun ? last : { items: [] });
-    if (group.items.length === 0) groups.push(group);
-    group.items.push(item);
-  }
-  return groups.flatMap((group): readonly (LogItem | Group)[] => {
-    const [first] = group.items;
-    if (first === undefined || (group.items.length === 1 && !group.journey)) return group.items;
-    const row = { ...group, key: `group.${first.key}`, atMs: first.atMs };
+  for (const item of items) postcards.get(item.event)?.items.push(item);
+  return items.flatMap((item): readonly (LogItem | Group)[] => {
+    const group = postcards.get(item.event);
+    if (group === undefined) return [item];
+    if (item !== group.items[0]) return [];
+    const row = { ...group, key: `group.${item.key}`, atMs: item.atMs };
     return row.key === openKey ? [row, ...group.items] : [row];
   });
 }

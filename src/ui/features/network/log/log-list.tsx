@@ -183,7 +183,7 @@ interface LogLineProps extends ParentProps {
 
 /** One line of a log. Its children are the sentence. */
 export const LogLine = (props: LogLineProps) => {
-  const { categories } = useNetworkTexts("page");
+  const { tiers } = useNetworkTexts("page");
   return (
     <span class="log-line">
       <span class="log-time">{props.time}</span>
@@ -191,7 +191,7 @@ export const LogLine = (props: LogLineProps) => {
         {(category) => (
           <>
             <CategoryDot category={category()} />
-            <span class="hidden">{categories[category()]}</span>
+            <span class="hidden">{tiers[category()]}</span>
           </>
         )}
       </Show>

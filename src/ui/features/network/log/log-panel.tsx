@@ -3,7 +3,6 @@
 import { batch, createEffect, createMemo, createSignal, on, onCleanup, Show } from "solid-js";
 import { listSeenCards } from "../../../../app/activity/journeys.ts";
 import type { LogFilter } from "../../../../app/services/recall/event-filter.ts";
-import { categoryOfKind } from "../../../../worker/protocol.ts";
 import { listen, runEvery } from "../../../base/scoped.ts";
 import { Prose } from "../../../components/nara-name.tsx";
 import { isCutOff } from "../../../connection/connection-status.ts";
@@ -42,7 +41,7 @@ export const LogPanel = (props: PanelProps) => {
   const [categories, setCategories] = createSignal<readonly LogCategory[]>([]);
   const filter = createMemo<LogFilter>(
     () => ({
-      kinds: kindsOf(categories()),
+      categories: categories().length > 0 ? categories() : undefined,
       nara: props.selection.nara,
       terms: parseSearch(searchText(), wording),
     }),
@@ -50,7 +49,7 @@ export const LogPanel = (props: PanelProps) => {
     { equals: (a, b) => JSON.stringify(a) === JSON.stringify(b) },
   );
   const isFiltered = (): boolean =>
-    Boolean(filter().kinds || filter().nara || filter().terms?.length);
+    Boolean(filter().categories || filter().nara || filter().terms?.length);
 
   const [log, setLog] = createSignal(emptyLog);
   const items = createMemo(() => log().items);
@@ -255,11 +254,3 @@ export const LogPanel = (props: PanelProps) => {
     </Panel>
   );
 };
-
-/** Returns the kinds in these categories, or undefined if no category is chosen. */
-const kindsOf = (categories: readonly LogCategory[]): readonly string[] | undefined =>
-  categories.length === 0
-    ? undefined
-    : Object.entries({ ...categoryOfKind, [messagesKind]: messagesKind } as const).flatMap(
-        ([kind, category]) => (categories.includes(category) ? kind : []),
-      );

@@ -6,13 +6,13 @@ import type { Journey } from "../../../../app/activity/journeys.ts";
 import type { EventView } from "../../../../app/view/view.ts";
 import { joined, plain, type ShownText } from "../../../../locales/phrase.ts";
 import type { TracedOrigin } from "../../../../nara/runtime/trace.ts";
-import { categoryOfKind } from "../../../../worker/protocol.ts";
+import { categoryOf } from "../../../../worker/protocol.ts";
 import { Face } from "../../../components/creature.tsx";
 import { Prose } from "../../../components/nara-name.tsx";
 import { Time } from "../../../components/time.tsx";
 import { useDisplay } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
-import { categoryOf, type Group, type LogItem } from "./log-items.ts";
+import type { Group, LogItem } from "./log-items.ts";
 import { LogLine } from "./log-list.tsx";
 import {
   describeEffect,
@@ -42,7 +42,7 @@ interface GroupProps extends DisclosureProps {
   readonly wording: LogWording;
 }
 
-/** The row of several items, which follow it as rows of their own while it is open. */
+/** The row of a postcard. Its events follow it as rows of their own while it is open. */
 export const GroupRow = (props: GroupProps) => {
   const { texts, names } = props.wording;
   const describeStops = ({ summary: { actor }, route }: Journey): ShownText => {
@@ -59,53 +59,28 @@ export const GroupRow = (props: GroupProps) => {
         aria-expanded={props.isOpen}
         onClick={() => props.onToggle()}
       >
-        <Show when={props.group.journey} fallback={<RunLine run={props.group} />}>
-          {(journey) => (
-            <LogLine
-              time={<RowTime atMs={props.group.atMs} />}
-              category="social"
-              picture={<Face name={faceOf(journey().summary)} size={28} />}
-              note={
-                <>
-                  <Prose text={describeJourneyOutcome(props.group, props.wording)} />{" "}
-                  <span class="log-chevron" />
-                </>
-              }
-            >
-              <Prose boldNames text={describeJourney(journey(), props.group, props.wording)} />
-            </LogLine>
-          )}
-        </Show>
+        <LogLine
+          time={<RowTime atMs={props.group.atMs} />}
+          category="social"
+          picture={<Face name={faceOf(props.group.journey.summary)} size={28} />}
+          note={
+            <>
+              <Prose text={describeJourneyOutcome(props.group, props.wording)} />{" "}
+              <span class="log-chevron" />
+            </>
+          }
+        >
+          <Prose boldNames text={describeJourney(props.group, props.wording)} />
+        </LogLine>
       </button>
-      <Show when={props.isOpen && props.group.journey}>
-        {(journey) => (
-          <div class="log-details">
-            <dl>
-              <Fact name={texts.facts.route} values={[describeStops(journey())]} />
-            </dl>
-          </div>
-        )}
+      <Show when={props.isOpen}>
+        <div class="log-details">
+          <dl>
+            <Fact name={texts.facts.route} values={[describeStops(props.group.journey)]} />
+          </dl>
+        </div>
       </Show>
     </div>
-  );
-};
-
-const RunLine = (props: { readonly run: Group }) => {
-  const texts = useNetworkTexts("log");
-  const pings = () => props.run.items.filter(({ event }) => event?.kind === "ping").length;
-  return (
-    <LogLine
-      time={<RowTime atMs={props.run.atMs} />}
-      category={categoryOfKind[pings() > 0 ? "ping" : "social"]}
-      picture={
-        <svg class="log-pulse" viewBox="0 0 28 28" aria-hidden="true">
-          <path d="M6 14h4l2.5-5 3 10 2.5-5h4" />
-        </svg>
-      }
-      note={<span class="log-chevron" />}
-    >
-      <span class="soft">{texts.run(pings(), props.run.items.length - pings())}</span>
-    </LogLine>
   );
 };
 
@@ -126,7 +101,7 @@ export const ItemRow = (
     >
       <LogLine
         time={<RowTime atMs={props.item.atMs} />}
-        category={categoryOf(props.item.event)}
+        category={props.item.event && categoryOf(props.item.event)}
         picture={
           <Face name={props.item.event ? faceOf(props.item.event) : senderOf(props)} size={28} />
         }

@@ -8,6 +8,7 @@ import {
 import { blankFacts, jokesByKey } from "../../../../locales/event-wording.ts";
 import { plain } from "../../../../locales/phrase.ts";
 import { hasWords } from "../../../../nara/codec/written-text.ts";
+import { eventCategories } from "../../../../worker/protocol.ts";
 import type { LogItem } from "./log-items.ts";
 import { messagesKind } from "./log-items.ts";
 import { describeItem, describeOutcome, type LogWording } from "./log-wording.ts";
@@ -43,16 +44,19 @@ export function parseSearch(
 /** Returns whether an item passes the filter. A drop is also found by its reason. */
 export function matchesItem(item: LogItem, filter: LogFilter, wording: LogWording): boolean {
   if (item.outcome === "stored") return matchesFilter(item.event, filter);
-  const wantsMessages = filter.kinds?.includes(messagesKind);
+  const wantsMessages = filter.categories?.includes(messagesKind);
   if (!("reason" in item) && !wantsMessages) return false;
   const terms = (filter.terms ?? []).filter(
     ({ word }) =>
       !hasWords(`${describeItem(item, wording)} ${describeOutcome(item, wording)}`, word),
   );
-  if (item.event !== undefined) return matchesFilter(item.event, { ...filter, terms });
+  // The default filter must hide neither a forged ping nor one whose words have just matched.
+  const isWanted = item.outcome === "rejected" || Boolean(filter.terms?.length);
+  const { categories = isWanted ? eventCategories : undefined } = filter;
+  if (item.event !== undefined) return matchesFilter(item.event, { ...filter, categories, terms });
   const { kind, peer } = item.message;
   return (
-    (wantsMessages || (filter.kinds?.includes(kind) ?? true)) &&
+    (wantsMessages || (filter.categories?.includes(kind) ?? true)) &&
     (filter.nara === undefined || filter.nara === peer) &&
     terms.every(({ names }) => names.some((name) => name === peer))
   );

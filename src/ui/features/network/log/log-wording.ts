@@ -1,7 +1,6 @@
 /** Puts the items of the event log into words. */
 
 import { isOneOf, namesOf } from "../../../../app/activity/activity.ts";
-import type { Journey } from "../../../../app/activity/journeys.ts";
 import type { EventView, Personality } from "../../../../app/view/view.ts";
 import type { Catalogue } from "../../../../locales/catalogue.ts";
 import { describeEvent, jokeOf } from "../../../../locales/event-wording.ts";
@@ -50,11 +49,10 @@ export const describeWithObserver = (
   );
 
 export function describeJourney(
-  { summary }: Journey,
-  { items }: Group,
+  { journey, items }: Group,
   { texts, catalogue, names }: LogWording,
 ): Phrase {
-  const { actor, state, isHearsay } = summary;
+  const { actor, state, isHearsay } = journey.summary;
   const type = state === "home" ? "postcard-return" : "postcard-lost";
   const sentence =
     state === "travelling"

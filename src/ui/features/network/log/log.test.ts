@@ -113,10 +113,10 @@ describe("the feed", () => {
     ]);
   });
 
-  test("marks a tease as automatic unless a user has sent it", async () => {
+  test("marks a tease as unprompted unless a user has sent it", async () => {
     const automatic = newSyncEvent("social", 1n, { type: "tease", actor: "ann", target: "bob" });
     const log = await openLog([automatic, social(2)]);
-    expect(log.lines().map((line) => line.includes("(automatic)"))).toEqual([false, true]);
+    expect(log.lines().map((line) => line.includes("unprompted"))).toEqual([false, true]);
   });
 
   test("merges the trace into the history by time, and removes what is forgotten", async () => {
@@ -273,7 +273,7 @@ describe("the rows", () => {
     log.trace({ type: "received", atMs: 2, message });
     await log.settle();
     expect(log.times()).toEqual([1]);
-    await log.feed.search({ kinds: [messagesKind] });
+    await log.feed.search({ categories: [messagesKind] });
     expect(log.lines()).toEqual([`“knock” message from pim | ${texts.transports.mesh}`]);
   });
 
@@ -302,7 +302,7 @@ describe("the rows", () => {
       expect(texts.restart(Number.parseInt(ordinal, 10))).toContain(ordinal);
   });
 
-  test("pings and heartbeats collapse, unless they are rejected", async () => {
+  test("pings and heartbeats are listed only on request, unless they are rejected", async () => {
     const ping = newSyncEvent("ping", nsOfMs(3), { observer: "ann", target: "bob", rtt: 1 });
     const log = await openLog([
       social(1),
@@ -311,9 +311,11 @@ describe("the rows", () => {
     ]);
     log.drop(ping, "invalid_signature");
     await log.settle();
-    const rows = groupItems(log.state.items, []);
-    expect(rows).toMatchObject([{ outcome: "rejected" }, { items: { length: 2 } }, { atMs: 1 }]);
-    expect(groupItems(log.state.items, [], rows[1]?.key)).toHaveLength(5);
+    expect(log.state.items).toMatchObject([{ outcome: "rejected" }, { atMs: 1 }]);
+    await log.feed.search({ categories: ["ping"] });
+    expect(log.state.items).toMatchObject([{ outcome: "rejected" }, { atMs: 3 }, { atMs: 2 }]);
+    await log.feed.search({ terms: parseSearch("heartbeat", wording) });
+    expect(log.state.items).toMatchObject([{ atMs: 2 }]);
   });
 
   test.each([

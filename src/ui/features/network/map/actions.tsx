@@ -1,25 +1,10 @@
 /** The map's actions: their state, and the bar with their buttons and status. */
-import {
-  createEffect,
-  createMemo,
-  createSignal,
-  For,
-  Index,
-  type JSX,
-  on,
-  onCleanup,
-  Show,
-} from "solid-js";
+import { createEffect, createMemo, createSignal, For, Index, on, onCleanup, Show } from "solid-js";
 import { useDisplay, useTexts } from "../../../context/display-context.ts";
 import { createQueryWith } from "../../../context/query.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import type { NetworkSource } from "../base/source.ts";
-import {
-  type ActionName,
-  actionNames,
-  describeCheckpointWait,
-  unavailableReason,
-} from "./availability.ts";
+import { type ActionName, listAvailableActions } from "./availability.ts";
 import {
   ballotOverlay,
   emptyOverlay,
@@ -33,14 +18,10 @@ import type { SignalDeps } from "./signals.ts";
 export interface MapActions {
   /** The action whose overlay is shown. */
   shown(): ActionName | undefined;
+  /** Its status is the progress of the shown action, or why it did not start. */
   overlay(): Overlay;
-  /** The progress of the shown action, or why it did not start. */
-  status(): string;
-  /** Why the shown action cannot be repeated yet. It may count down, so it is not announced. */
-  hint(): string | undefined;
-  labelOf(action: ActionName): string;
-  obstacleTo(action: ActionName): string | undefined;
-  /** Shows the action's overlay, and starts the action if it is available. */
+  available(): readonly ActionName[];
+  /** Starts the action, and shows its overlay. */
   start(action: ActionName): Promise<void>;
   close(): void;
 }
@@ -61,9 +42,6 @@ export function createActions(source: NetworkSource, deps: SignalDeps): MapActio
     pollIntervalMs: 5000,
     refetchOn: () => view.checkpoints.ballot?.outcome,
   });
-  const situation = () => ({ view, readiness: readiness.value(), nowMs: now() });
-  const obstacleTo = (action: ActionName) =>
-    unavailableReason(action, situation(), texts.unavailable);
 
   const definitions = {
     postcard: {
@@ -111,29 +89,14 @@ export function createActions(source: NetworkSource, deps: SignalDeps): MapActio
     if (current.state === "watching") return recentOverlay(current.action) ?? emptyOverlay;
     return { ...emptyOverlay, status: current.state === "failed" ? current.error : texts.starting };
   });
-  const wait = (): string | undefined => {
-    const action = shown();
-    return action && obstacleTo(action);
-  };
 
   return {
     shown,
     overlay,
-    obstacleTo,
-    status: createMemo(() => overlay().status || (wait() ?? "")),
-    hint: () => (overlay().status ? wait() : undefined),
-    labelOf(action) {
-      if (action === "checkpoint" && obstacleTo(action))
-        return describeCheckpointWait(situation(), texts.checkpoint.waits);
-      return action === "stash" && view.stash.exists ? texts.stash.check : texts[action].start;
-    },
+    available: () => listAvailableActions(view, readiness.value()),
     async start(action) {
       if (shown() === action && attempt()?.state === "starting") return;
-      const mine = setAttempt<ActionAttempt>({
-        action,
-        state: obstacleTo(action) ? "watching" : "starting",
-      });
-      if (mine.state !== "starting") return;
+      const mine = setAttempt<ActionAttempt>({ action, state: "starting" });
       const result = await definitions[action].request();
       if (attempt() !== mine) return;
       setAttempt(
@@ -146,46 +109,47 @@ export function createActions(source: NetworkSource, deps: SignalDeps): MapActio
   };
 }
 
-/** An unavailable action stays operable, because pressing its button shows the reason. */
-export const ActionBar = (props: {
-  readonly actions: MapActions;
-  readonly noteLink: JSX.Element;
-}) => {
+export const ActionBar = (props: { readonly actions: MapActions }) => {
   const { actions } = props;
   const texts = useNetworkTexts("map");
   const common = useTexts("common");
-  const invitation = () =>
-    actionNames.every(actions.obstacleTo) ? actions.obstacleTo("postcard") : texts.invitation;
   const buttons = new Map<ActionName, HTMLElement>();
   let status!: HTMLDivElement;
   return (
     <div class="map-actions">
-      <For each={actionNames}>
-        {(action) => (
-          <button
-            type="button"
-            ref={(button) => buttons.set(action, button)}
-            classList={{
-              primary: actions.shown() === action,
-              "is-unavailable": actions.obstacleTo(action) !== undefined,
-            }}
-            title={actions.obstacleTo(action) ?? texts[action].explanation}
-            onClick={() => actions.start(action)}
-          >
-            {actions.labelOf(action)}
-          </button>
-        )}
+      <For each={actions.available()}>
+        {(action) => {
+          // Starting an action can make it unavailable, which removes the focused button.
+          onCleanup(() => {
+            if (buttons.get(action) === document.activeElement) status.focus();
+            buttons.delete(action);
+          });
+          return (
+            <button
+              type="button"
+              ref={(button) => buttons.set(action, button)}
+              classList={{ primary: actions.shown() === action }}
+              title={texts[action].explanation}
+              onClick={() => actions.start(action)}
+            >
+              {texts[action].start}
+            </button>
+          );
+        }}
       </For>
-      <div class="map-status" ref={status}>
+      <div class="map-status" ref={status} tabindex="-1">
         <p>
-          <span role="status">{actions.status()}</span>{" "}
-          <span class="soft">{actions.shown() ? actions.hint() : invitation()}</span>{" "}
-          {actions.shown() === "stash" && props.noteLink}
+          <span role="status">{actions.overlay().status}</span>
+          <Show when={!actions.shown() && actions.available().length > 0}>
+            <span class="soft">{texts.invitation}</span>
+          </Show>
         </p>
         <Show when={actions.shown()} keyed>
           {(action) => {
             // An overlay can close by itself, while one of these controls has the focus.
-            onCleanup(() => status.matches(":focus-within") && buttons.get(action)?.focus());
+            onCleanup(
+              () => status.matches(":focus-within") && (buttons.get(action) ?? status).focus(),
+            );
             return (
               <>
                 <details>

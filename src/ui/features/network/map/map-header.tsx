@@ -1,5 +1,5 @@
 /** The row above the map: the page's title, the state of the connections, and the Map/Table switch. */
-import { For, type ParentProps } from "solid-js";
+import { For, type JSX, type ParentProps } from "solid-js";
 import { errorText } from "../../../../nara/base/failure.ts";
 import { useDisplay } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
@@ -9,21 +9,19 @@ const modes = ["map", "table"] as const;
 export type MapMode = (typeof modes)[number];
 
 interface MapHeaderProps extends ParentProps {
-  readonly view: Pick<NetworkSource["view"], "me" | "plaza" | "mesh">;
+  readonly title: JSX.Element;
+  readonly view: Pick<NetworkSource["view"], "plaza" | "mesh">;
   readonly mode: MapMode;
   readonly onMode: (mode: MapMode) => void;
 }
 
 export const MapHeader = (props: MapHeaderProps) => {
-  const { names, catalogue } = useDisplay();
+  const { catalogue } = useDisplay();
   const texts = useNetworkTexts("map");
-  const title = useNetworkTexts("page").title(
-    <bdi translate="no">{names.shownName(props.view.me.name)}</bdi>,
-  );
   const hasMesh = (): boolean => props.view.mesh.error === undefined;
   return (
     <header>
-      <h1 id="page-title">{title}</h1>
+      {props.title}
       <ul class="map-connections">
         <li data-state={props.view.plaza.state} title={catalogue.plaza.introduction}>
           {texts.plaza[props.view.plaza.state]}

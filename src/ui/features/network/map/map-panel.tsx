@@ -22,9 +22,9 @@ import "./map.css";
 const minRttMs = 0.1;
 
 export interface MapPanelProps extends PanelProps {
+  /** The page's title, if it is not shown elsewhere. */
+  readonly title?: JSX.Element;
   readonly labLink?: JSX.Element;
-  /** A link to where the note is written. */
-  readonly noteLink?: JSX.Element;
 }
 
 export const MapPanel = (props: MapPanelProps) => {
@@ -102,7 +102,7 @@ export const MapPanel = (props: MapPanelProps) => {
 
   return (
     <section class="map-panel" classList={{ "shows-scale": showsScale() }} aria-label={texts.title}>
-      <MapHeader view={view} mode={mode()} onMode={setMode}>
+      <MapHeader title={props.title} view={view} mode={mode()} onMode={setMode}>
         {props.labLink}
       </MapHeader>
       <div class="night">
@@ -139,7 +139,7 @@ export const MapPanel = (props: MapPanelProps) => {
             onSelect={select}
           />
         </Show>
-        {actions && <ActionBar actions={actions} noteLink={!view.stash.exists && props.noteLink} />}
+        {actions && <ActionBar actions={actions} />}
       </div>
     </section>
   );

@@ -66,7 +66,7 @@ export function stashOverlay(
   { me, texts: { stash: texts }, shownName }: SignalDeps,
 ): Overlay {
   if (!exists) return emptyOverlay;
-  const tone = "checkpoint";
+  const tone = "milestone";
   return {
     status: confidants.length > 0 ? texts.held(confidants.length, wanted) : texts.unconfirmed,
     details: confidants.map((name) => `${texts.confidant}: ${shownName(name)}`),

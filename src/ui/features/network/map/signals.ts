@@ -25,12 +25,12 @@ const styles = new Map<string, readonly [SkyTone, SkySignal["importance"]]>([
   ["chau", ["presence", "notable"]],
   ["howdy", ["presence", "routine"]],
   ["newspaper", ["presence", "routine"]],
-  ["observation", ["observation", "routine"]],
-  ["zine", ["observation", "routine"]],
-  ["sync", ["observation", "routine"]],
-  ["ledger", ["observation", "routine"]],
-  ["checkpoint", ["checkpoint", "notable"]],
-  ["stash", ["checkpoint", "notable"]],
+  ["observation", ["sighting", "routine"]],
+  ["zine", ["sighting", "routine"]],
+  ["sync", ["sighting", "routine"]],
+  ["ledger", ["sighting", "routine"]],
+  ["checkpoint", ["milestone", "notable"]],
+  ["stash", ["milestone", "notable"]],
 ]);
 
 /** An older event is history that the nara has fetched, and not something that happens now. */

@@ -17,9 +17,9 @@ const residents = crowd.slice(93).map(({ name }) => name);
 const nobody = () => false;
 
 test("the pages cover all naras, and each has the selected nara and the residents' rows", () => {
-  const { pages } = selectAxes("me", crowd, "nara-5", 0, nobody);
+  const { pages } = selectAxes("me", crowd, "nara-5", { page: 0, columns: 8 }, nobody);
   const all = Array.from({ length: pages }, (_, page) =>
-    selectAxes("me", crowd, "nara-5", page, nobody),
+    selectAxes("me", crowd, "nara-5", { page, columns: 8 }, nobody),
   );
   expect(new Set(all.flatMap(({ subjects }) => subjects)).size).toBe(101);
   for (const { givers, subjects } of all) {
@@ -31,22 +31,32 @@ test("the pages cover all naras, and each has the selected nara and the resident
 test("people who are online come before the residents, in rows and in columns", () => {
   const naras = [...crowd, { name: "asleep", online: "OFFLINE" as const, isBootstrapPeer: false }];
   const isPerson = (name: string) => ["nara-50", "asleep"].includes(name);
-  const { givers, subjects } = selectAxes("me", naras, undefined, 0, isPerson);
+  const { givers, subjects } = selectAxes(
+    "me",
+    naras,
+    undefined,
+    { page: 0, columns: 8 },
+    isPerson,
+  );
   expect(givers).toEqual(["me", "nara-50", ...residents]);
   expect(subjects).toEqual(givers.slice(0, 8));
 });
 
 test("leading people who are away get a column before the residents, but no row", () => {
-  const { givers, subjects } = selectAxes("me", crowd.slice(93), undefined, 0, nobody, [
-    "zoe",
+  const { givers, subjects } = selectAxes(
     "me",
-  ]);
+    crowd.slice(93),
+    undefined,
+    { page: 0, columns: 8 },
+    nobody,
+    ["zoe", "me"],
+  );
   expect(subjects).toEqual(["me", "zoe", ...residents.slice(0, 6)]);
   expect(givers).toEqual(["me", ...residents]);
 });
 
 test("an unknown selection and a page that no longer exists are ignored", () => {
-  expect(selectAxes("me", [], "nobody", 3, nobody)).toEqual({
+  expect(selectAxes("me", [], "nobody", { page: 3, columns: 8 }, nobody)).toEqual({
     page: 0,
     pages: 1,
     givers: ["me"],

@@ -18,7 +18,12 @@ export interface GridPosition {
   readonly column: number;
 }
 
-const columnsPerPage = 8;
+const maxColumns = 8;
+/** In em. A column holds the longest number, "−99.9", in a wide font such as DejaVu Sans Bold. */
+export const gridWidths = { heading: 8, column: 4 };
+
+export const countFittingColumns = (widthEm: number): number =>
+  Math.min(maxColumns, Math.floor((widthEm - gridWidths.heading) / gridWidths.column));
 
 /**
  * Chooses the naras of one page. The selected nara and the watched nara are on every page, and so
@@ -32,15 +37,16 @@ export function selectAxes(
   me: string,
   neighbours: readonly Pick<NeighbourView, "name" | "online" | "isBootstrapPeer">[],
   selected: string | undefined,
-  wantedPage: number,
+  wanted: { readonly page: number; readonly columns: number },
   isPerson: (name: string) => boolean,
   leaders: readonly string[] = [],
 ) {
-  const pinned = [...neighbours.map(({ name }) => name).filter((name) => name === selected), me];
   const strangers = leaders
     .filter((name) => !neighbours.some((neighbour) => neighbour.name === name))
     .map((name) => ({ name, online: "OFFLINE", isBootstrapPeer: false }));
-  const others = [...neighbours, ...strangers]
+  const naras = [...neighbours, ...strangers].filter(({ name }) => name !== me);
+  const pinned = [...naras.map(({ name }) => name).filter((name) => name === selected), me];
+  const others = naras
     .filter(({ name }) => !pinned.includes(name))
     .map(({ name, online, isBootstrapPeer }) => ({
       name,
@@ -55,9 +61,9 @@ export function selectAxes(
         Number(b.isOnline) - Number(a.isOnline) ||
         (a.name < b.name ? -1 : 1),
     );
-  const size = columnsPerPage - pinned.length;
+  const size = Math.max(1, wanted.columns - pinned.length);
   const pages = Math.max(1, Math.ceil(others.length / size));
-  const page = Math.min(wantedPage, pages - 1);
+  const page = Math.min(wanted.page, pages - 1);
   const columns = others.slice(page * size, (page + 1) * size);
   const rows = others.filter(
     (nara) => nara.isBootstrapPeer || (nara.isOnline && columns.includes(nara)),

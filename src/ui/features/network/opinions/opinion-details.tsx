@@ -26,7 +26,7 @@ interface OpinionDetailsProps extends Pick<PanelProps, "source"> {
 export const OpinionDetails = (props: OpinionDetailsProps) => {
   const texts = useNetworkTexts("opinions");
   const { because } = useTexts("clout");
-  const { shownName } = useDisplay().names;
+  const { shownName, kindOf } = useDisplay().names;
   const { giver, subject } = props.pair;
   const { me } = props.source.view;
   const cell = createQueryWith(props.source, "compareOpinions", () => [[giver], [subject]], {
@@ -42,7 +42,14 @@ export const OpinionDetails = (props: OpinionDetailsProps) => {
       shownName(other.name),
       shownName(subject),
       formatPoints(other.points),
-      because(other, other.name !== me.name, shownName(me.name)),
+      // A cause that both opinions share has been named already.
+      other.cause === query.value()?.cause
+        ? undefined
+        : because(
+            other,
+            other.name !== me.name,
+            kindOf(me.name) === "me" ? undefined : shownName(me.name),
+          ),
     );
   return (
     <>

@@ -79,59 +79,55 @@ export const OpinionGrid = (props: OpinionGridProps) => {
   );
 
   return (
-    <div class="opinion-grid">
-      {/* biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: the WAI-ARIA data grid is a table */}
-      <table role="grid" aria-label={texts.grid} onKeyDown={moveFocus}>
-        <thead>
-          <tr>
-            <th scope="col">{texts.corner}</th>
-            <For each={props.table.subjects}>
-              {(name) => (
-                <th
-                  scope="col"
-                  title={shownName(name)}
-                  classList={{ selected: name === props.selected }}
-                >
-                  <Face name={name} size={20} />
-                  <bdi translate="no">{headingOf(name)}</bdi>
-                </th>
-              )}
-            </For>
-          </tr>
-        </thead>
-        <tbody ref={body}>
-          <For each={props.table.rows}>
-            {(giver, row) => (
-              <tr data-giver={giver.name} data-basis={giver.basis}>
-                <th
-                  scope="row"
-                  title={String(texts.bases[giver.basis](shownName(giver.name)))}
-                  classList={{ selected: giver.name === props.selected }}
-                >
-                  <div>
-                    <Face name={giver.name} size={20} />
-                    <bdi translate="no">{headingOf(giver.name)}</bdi>
+    // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: the WAI-ARIA data grid is a table
+    <table role="grid" aria-label={texts.grid} onKeyDown={moveFocus}>
+      <thead>
+        <tr>
+          <th scope="col">{texts.corner}</th>
+          <For each={props.table.subjects}>
+            {(name) => (
+              <th scope="col" classList={{ selected: name === props.selected }}>
+                <Face name={name} size={20} />
+                <bdi translate="no">{headingOf(name)}</bdi>
+              </th>
+            )}
+          </For>
+        </tr>
+      </thead>
+      <tbody ref={body}>
+        <For each={props.table.rows}>
+          {(giver, row) => (
+            <tr data-giver={giver.name} data-basis={giver.basis}>
+              <th
+                scope="row"
+                title={String(texts.bases[giver.basis](shownName(giver.name)))}
+                classList={{ selected: giver.name === props.selected }}
+              >
+                <div>
+                  <Face name={giver.name} size={20} />
+                  <span>
+                    <bdi translate="no">{headingOf(giver.name)}</bdi>{" "}
                     {giver.basis !== "own" && giver.basis !== "reported" && (
                       <small>{texts.marks[giver.basis]}</small>
                     )}
-                  </div>
-                </th>
-                <Index each={props.table.subjects}>
-                  {(subject, column) => (
-                    <Cell
-                      giver={giver.name}
-                      subject={subject()}
-                      row={row()}
-                      column={column}
-                      points={giver.points[column]}
-                    />
-                  )}
-                </Index>
-              </tr>
-            )}
-          </For>
-        </tbody>
-      </table>
-    </div>
+                  </span>
+                </div>
+              </th>
+              <Index each={props.table.subjects}>
+                {(subject, column) => (
+                  <Cell
+                    giver={giver.name}
+                    subject={subject()}
+                    row={row()}
+                    column={column}
+                    points={giver.points[column]}
+                  />
+                )}
+              </Index>
+            </tr>
+          )}
+        </For>
+      </tbody>
+    </table>
   );
 };

@@ -1,6 +1,6 @@
 /** The panel "Who thinks what of whom": the grid of clout. */
 
-import { createMemo, createSignal, Show } from "solid-js";
+import { createMemo, createSignal, onCleanup, Show } from "solid-js";
 import type { ShownText } from "../../../../locales/phrase.ts";
 import { Prose } from "../../../components/nara-name.tsx";
 import { useDisplay } from "../../../context/display-context.ts";
@@ -8,7 +8,13 @@ import { createQueryWith } from "../../../context/query.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { Panel, Principle, QueryError } from "../base/panel.tsx";
 import type { PanelProps } from "../base/source.ts";
-import { findDisagreement, formatCell, selectAxes } from "./grid-model.ts";
+import {
+  countFittingColumns,
+  findDisagreement,
+  formatCell,
+  gridWidths,
+  selectAxes,
+} from "./grid-model.ts";
 import { OpinionGrid } from "./opinion-grid.tsx";
 import "./opinions.css";
 
@@ -22,16 +28,35 @@ export const OpinionsPanel = (props: PanelProps) => {
   const { shownName, isPerson } = useDisplay().names;
   const { view } = props.source;
   const [page, setPage] = createSignal(0);
+  const [columns, setColumns] = createSignal(0);
+  const fitColumns = (frame: HTMLElement): void => {
+    const observer = new ResizeObserver(() => {
+      const emPx = Number.parseFloat(getComputedStyle(frame).fontSize);
+      // A hidden tab has no width, and keeps its page.
+      if (frame.clientWidth > 0) setColumns(countFittingColumns(frame.clientWidth / emPx));
+    });
+    observer.observe(frame);
+    onCleanup(() => observer.disconnect());
+  };
   const ladder = createQueryWith(props.source, "describeClout", () => [], {
     pollIntervalMs: ladderIntervalMs,
   });
   const leaders = () =>
     (ladder.value()?.steps ?? [])
-      .filter(({ place }) => place > 0)
-      .slice(0, maxLeaders)
+      .filter(
+        ({ name, place }, index) =>
+          (place > 0 && index < maxLeaders) || name === props.selection.nara,
+      )
       .map(({ name }) => name);
   const axes = createMemo(() =>
-    selectAxes(view.me.name, view.neighbours, props.selection.nara, page(), isPerson, leaders()),
+    selectAxes(
+      view.me.name,
+      view.neighbours,
+      props.selection.nara,
+      { page: page(), columns: columns() },
+      isPerson,
+      leaders(),
+    ),
   );
   const selected = createMemo(() => axes().subjects.find((name) => name === props.selection.nara));
   // The query's store reconciles its result in place, so it must not share arrays with `axes`.
@@ -68,16 +93,22 @@ export const OpinionsPanel = (props: PanelProps) => {
       <Principle name="subjective">
         <Prose text={sentence()} />
       </Principle>
-      <Show when={table.value()}>
-        {(shown) => (
-          <OpinionGrid
-            table={shown()}
-            selected={selected()}
-            explained={props.selection}
-            onExplain={props.onSelect}
-          />
-        )}
-      </Show>
+      <div
+        ref={fitColumns}
+        class="opinion-grid"
+        style={{ "--heading": `${gridWidths.heading}em`, "--column": `${gridWidths.column}em` }}
+      >
+        <Show when={table.value()}>
+          {(shown) => (
+            <OpinionGrid
+              table={shown()}
+              selected={selected()}
+              explained={props.selection}
+              onExplain={props.onSelect}
+            />
+          )}
+        </Show>
+      </div>
     </Panel>
   );
 };
