@@ -43,7 +43,7 @@ test("a visitor who follows a shared link is told that the server is busy", asyn
     await expect(page.getByRole("dialog")).toContainText(busy);
   }
   await page.goto(new URL("/network", proxy.url).href);
-  await expect(page.getByText("plaza · waiting")).toBeVisible();
+  await expect(page.getByText("server busy")).toBeVisible();
 });
 
 test("a website's guest says that the server is busy, and connects by itself", async ({ page }) => {

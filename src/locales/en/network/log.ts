@@ -45,7 +45,13 @@ export const log = {
   title: "Events",
   principle: (name: ShownName, count: number) =>
     phrase`${name} computes its beliefs from ${plain(count === 1 ? "1 event" : `${withThinSpaces(count)} events`)}. Open one to see its effect.`,
-  modes: { live: "live", held: "on hold", paused: "paused", offline: "offline" },
+  modes: {
+    live: "live",
+    held: "on hold",
+    paused: "paused",
+    offline: "offline",
+    busy: "server busy",
+  },
   pause: "Pause",
   resume: "Resume",
   newItems: (count: number) => `${withThinSpaces(count)} new`,

@@ -25,7 +25,13 @@ export const log: typeof english.log = {
   title: "Eventos",
   principle: (name, count) =>
     phrase`${name} calcula lo que cree a partir de ${plain(count === 1 ? "1 evento" : `${withThinSpaces(count)} eventos`)}. Abre uno para ver su efecto.`,
-  modes: { live: "en vivo", held: "en espera", paused: "en pausa", offline: "sin conexión" },
+  modes: {
+    live: "en vivo",
+    held: "en espera",
+    paused: "en pausa",
+    offline: "sin conexión",
+    busy: "servidor ocupado",
+  },
   pause: "Pausar",
   resume: "Reanudar",
   newItems: (count) => (count === 1 ? "1 nuevo" : `${withThinSpaces(count)} nuevos`),

@@ -120,7 +120,10 @@ export const LogPanel = (props: PanelProps) => {
     if (isPaused()) return "paused";
     return items().length > 0 && (isReading() || isUnfolded()) ? "held" : "live";
   };
-  const shownMode = () => (mode() === "live" && isCutOff(source.view) ? "offline" : mode());
+  const shownMode = (): keyof typeof texts.modes => {
+    if (mode() !== "live" || !isCutOff(source.view)) return mode();
+    return source.view.plaza.state === "waiting" ? "busy" : "offline";
+  };
   // Pointing at the button releases the list, so the button stays until the new items are listed.
   const offersNewItems = createMemo(
     (wasOffered: boolean) => log().newCount > 0 && (wasOffered || mode() !== "live"),
