@@ -11,6 +11,7 @@ import { VitePWA } from "vite-plugin-pwa";
 import solid from "vite-plugin-solid";
 import { writeLicences } from "./scripts/licences-plugin.ts";
 import {
+  buildForProduction,
   computeBuildId,
   inlineFileGuard,
   integrityOf,
@@ -97,6 +98,7 @@ const embedScript = (input: string, fileName: string): EnvironmentOptions => ({
 
 export default defineConfig({
   plugins: [
+    buildForProduction(),
     solid({ solid: { moduleName: "/src/ui/base/dom-guard.ts" } }),
     serviceWorker,
     inlineFileGuard(),

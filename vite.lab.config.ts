@@ -7,7 +7,7 @@ import { resolve } from "node:path";
 import { defineConfig, type Plugin } from "vite";
 import solid from "vite-plugin-solid";
 import { writeLicences } from "./scripts/licences-plugin.ts";
-import { computeBuildId, markPages } from "./scripts/loading-plugins.ts";
+import { buildForProduction, computeBuildId, markPages } from "./scripts/loading-plugins.ts";
 import { labPolicy, trailingSlashScript } from "./src/shared/lab-policy.ts";
 
 const buildId = computeBuildId();
@@ -35,6 +35,7 @@ export default defineConfig({
   // Resolve absolute paths as the app's build and the development server do.
   resolve: { alias: { "/src": resolve("src") } },
   plugins: [
+    buildForProduction(),
     solid({ solid: { moduleName: "/src/ui/base/dom-guard.ts" } }),
     staticHosting,
     markPages(buildId),

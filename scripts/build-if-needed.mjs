@@ -38,9 +38,6 @@ const isPrebuilt = serverAtMs > 0 && !existsSync("node_modules/vite");
 if (!isCurrent && !isPrebuilt) {
   await import("./require-dev-dependencies.mjs");
   console.log("Building the page and the server …");
-  // Test runners set NODE_ENV to another value, which would build the page without its service
-  // worker.
-  process.env.NODE_ENV = "production";
   const { createBuilder } = await import("vite");
   await (await createBuilder({ logLevel: "error" })).buildApp();
 }

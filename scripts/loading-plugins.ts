@@ -122,3 +122,12 @@ export const precompress = (): Plugin => ({
     );
   },
 });
+
+/** Builds for production whatever `NODE_ENV` says. Otherwise, the page would lack its service worker. */
+export const buildForProduction = (): Plugin => ({
+  name: "build-for-production",
+  apply: "build",
+  config() {
+    process.env.NODE_ENV = "production";
+  },
+});

@@ -34,7 +34,7 @@ jobs:
             echo "::error::CHANGELOG.md has no section for version $version."
             exit 1
           fi
-      - run: npm ci && npm pack
+      - run: npm ci && npm run package
       - uses: actions/upload-artifact@v4
         with:
           name: package

@@ -22,7 +22,7 @@ export function findTypeErrors(folder: string, file: string): string {
 /** Returns a folder outside the project, so that Node cannot resolve the project's dependencies. */
 export function installPackage(): string {
   const folder = mkdtempSync(join(tmpdir(), "nara-package-"));
-  runIn(".", `npm pack --pack-destination "${folder}"`);
+  runIn(".", `npm run package --ignore-scripts -- --pack-destination "${folder}"`);
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
   runIn(folder, `npm install --prefer-offline --no-audit --no-fund ./${archive}`);
   return folder;

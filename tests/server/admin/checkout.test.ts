@@ -33,14 +33,28 @@ test("core.autocrlf changes no source, script, fixture or image", () => {
   expect(files.filter(isChanged)).toEqual([]);
 });
 
-test.for(["start", "test", "build"])(
+test.for(["start", "dev", "test", "build", "package"])(
   "without the development dependencies, npm run %s says how to install them",
   (script) => {
     const cwd = copyToNewFolder("package.json", "scripts", "public");
     mkdirSync(join(cwd, "src"));
-    const { status, stderr } = spawnSync("npm", ["run", script], { cwd, encoding: "utf8" });
+    const { status, stderr } = spawnSync("npm", ["run", script, "--ignore-scripts"], {
+      cwd,
+      encoding: "utf8",
+    });
     expect(stderr).toContain('Run "npm install --include=dev"');
     expect(status).toBe(1);
+  },
+);
+
+test.for(["true", "false"])(
+  "with ignore-scripts=%s, npm pack fails instead of packing no build",
+  (value) => {
+    const cwd = copyToNewFolder("package.json", ".npmrc");
+    const env = { PATH: process.env.PATH, HOME: cwd, npm_config_ignore_scripts: value };
+    const { status, stdout, stderr } = spawnSync("npm", ["pack"], { cwd, env, encoding: "utf8" });
+    expect(stdout + stderr).toMatch(/npm.run.package/);
+    expect(status).not.toBe(0);
   },
 );
 
