@@ -1,9 +1,10 @@
-/** Tests that a data folder and an export of version 0 keep working, in one process. */
+/** Tests that the databases and the export of earlier builds keep working, in one process. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { fileURLToPath } from "node:url";
+import { gunzipSync } from "node:zlib";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { WebSocket as NodeWebSocket } from "ws";
 import { createSystemClock } from "../src/adapters/clock.ts";
@@ -16,13 +17,14 @@ import { parseCommandLine, runCommand } from "../src/server/admin/cli.ts";
 import { type Options, parseProgramOptions } from "../src/server/options/options.ts";
 import { createNodeHost, createResidentNara } from "../src/server/residents/node-host.ts";
 import { startServer } from "../src/server/server.ts";
-import files from "./fixtures/v0/server/data-folder.json" with { type: "json" };
-import facts from "./fixtures/v0/server/facts.json" with { type: "json" };
+import facts from "./fixtures/server/facts.json" with { type: "json" };
 
-const exportFile = fileURLToPath(new URL("fixtures/v0/server/export.gz", import.meta.url));
+const fixture = (name: string) =>
+  fileURLToPath(new URL(`fixtures/server/${name}.gz`, import.meta.url));
+const unpack = (name: string) => gunzipSync(readFileSync(fixture(name)));
 const log = () => {};
 
-test.for(["data folder", "export"])(
+test.for(["database with schema 1", "database with schema 2", "export"])(
   "users and residents get their data back from the %s",
   async (source) => {
     setWallClock(facts.writtenAtMs + 3_600_000);
@@ -33,8 +35,14 @@ test.for(["data folder", "export"])(
     const parsed = parseProgramOptions({ ...ports, residents: 2, dataDir, exportEvents });
     if (!parsed.ok) throw new Error(parsed.error);
     const options = parsed.value;
-    if (source === "export") await admin(options, "import", exportFile);
-    else writeFiles(dataDir, files);
+    if (source === "export") await admin(options, "import", fixture("export"));
+    else if (source === "database with schema 2")
+      writeFiles(dataDir, { "store.db": unpack("schema-2.db") });
+    else
+      writeFiles(dataDir, {
+        "store.db": unpack("store.db"),
+        "store.db-wal": unpack("store.db-wal"),
+      });
 
     const server = await startWithEmptyPage(options, join(folder, "page"));
     expect(server.residents).toEqual(facts.residents);
@@ -76,14 +84,21 @@ function setWallClock(unixMs: number): void {
   const now = vi
     .spyOn(Date, "now")
     .mockImplementation(() => Math.floor(performance.now() + offsetMs));
+  // The library adopts the time in the `Date` header, which Node takes from the real clock.
+  const realFetch = fetch;
+  const fetching = vi.spyOn(globalThis, "fetch").mockImplementation(async (...request) => {
+    const response = await realFetch(...request);
+    const headers = new Headers(response.headers);
+    headers.set("date", new Date(Date.now()).toUTCString());
+    return new Response(response.body, { status: response.status, headers });
+  });
   onTestFinished(() => now.mockRestore());
+  onTestFinished(() => fetching.mockRestore());
 }
 
-function writeFiles(folder: string, contents: Readonly<Record<string, string>>): void {
-  for (const [path, content] of Object.entries(contents)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), content, "latin1");
-  }
+function writeFiles(folder: string, files: Readonly<Record<string, string | Uint8Array>>): void {
+  mkdirSync(folder);
+  for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
 }
 
 async function startWithEmptyPage(options: Options, pageFolder: string) {

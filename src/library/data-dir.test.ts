@@ -124,9 +124,9 @@ test("a folder is rejected while it is in use, and if it belongs to another nara
   );
 });
 
-test("a folder of version 0 loads", async () => {
+test("a folder of an earlier build loads", async () => {
   const folder = newFolder();
-  cpSync(new URL("../../tests/fixtures/v0/library", import.meta.url), folder, {
+  cpSync(new URL("../../tests/fixtures/library", import.meta.url), folder, {
     recursive: true,
   });
   const { identity, device, close } = await openDataDir(folder);

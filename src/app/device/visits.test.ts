@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { createTimers } from "../../nara/runtime/timers.ts";
 import { createVirtualClock, type VirtualClock } from "../../simulation/virtual-clock.ts";
@@ -95,17 +96,14 @@ test("a tease just before the browser closes is available on later visits", asyn
   expect(view.activities).toEqual([tease]);
 });
 
-test("the news of version 0 loads", async () => {
+test("the news that an earlier build has stored loads", async () => {
+  const file = new URL("../../../tests/fixtures/browser/indexed-db.json", import.meta.url);
+  const visit = JSON.parse(readFileSync(file, "utf8"))["last visit"];
   const values = createMemoryValues();
-  const line = { ...base, kind: "social", text: "", about: "fox", isEvent: true, signed: true };
-  const news = [
-    { ...line, action: "tease", icon: "😈", detail: "joke-17" },
-    { ...line, action: "stamp", icon: "🌸", detail: "", signed: false },
-  ];
-  values.stored.set("last visit", { naraId: "id", endedAtMs: 1, neighbours: [], news });
-  const { visits, view } = openPage(createVirtualClock(), values);
+  values.stored.set("last visit", visit);
+  const { visits, view } = openPage(createVirtualClock(), values, { id: visit.naraId });
   await visits.last();
-  expect(view.activities).toMatchObject([tease, { type: "stamp", stamp: "🌸", isHearsay: true }]);
+  expect(view.activities).toMatchObject([{ type: "wave", target: "ana-fern" }]);
 });
 
 test("events in the first seconds do not trigger a save", async () => {

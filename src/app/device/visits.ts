@@ -16,7 +16,6 @@ import { command } from "../../nara/runtime/service-api.ts";
 import { historyService } from "../../nara/services/history/history.ts";
 import { activityFeedService } from "../activity/feed.ts";
 import type { KeyValueStore } from "../base/app-ports.ts";
-import { upgradeNewsItem } from "../base/upgrade.ts";
 import { ownCloutService, ownCloutView } from "../services/own-clout/own-clout.ts";
 import { isConnected, type NaraView, type NaraViewDelta } from "../view/view-parts.ts";
 
@@ -60,7 +59,7 @@ const lastVisit = v.object({
   /** Sorted with the online neighbours first. */
   neighbours: v.array(neighbour),
   /** The latest interactions of the user's nara, oldest first. */
-  news: v.array(v.pipe(v.unknown(), v.transform(upgradeNewsItem), activity)),
+  news: v.array(activity),
 });
 export type LastVisit = Omit<v.InferOutput<typeof lastVisit>, "news">;
 

@@ -18,13 +18,13 @@ import { optionTable } from "../options/option-table.ts";
 import type { Options } from "../options/options.ts";
 import { connectToServer, openDataFolder, pathsIn, shareDataFolder } from "../store/data-folder.ts";
 import { onStoreError } from "../store/failures.ts";
-import { ensureFormat, previousFormat, readUsableFormat } from "../store/format.ts";
+import { readUsableFormat } from "../store/format.ts";
 import type { AdminArgs, AdminCommand, ProcessDeps } from "./command.ts";
 import { eraseCommand, inspectCommand, sweepCommand } from "./erasure-commands.ts";
 import { exportCommand, importCommand } from "./export-import.ts";
 import { blockCommand, reportsCommand, unblockCommand } from "./moderation.ts";
 import { repairCommand } from "./repair.ts";
-import { isServerRunning, statusCommand } from "./status.ts";
+import { statusCommand } from "./status.ts";
 
 const adminCommands = {
   status: statusCommand,
@@ -159,19 +159,10 @@ export async function executeCommand(
   deps: ProcessDeps,
 ): Promise<Result<void>> {
   const execute = async (): Promise<Result<void>> => {
-    const checked = command.replacesData ? ok(undefined) : await checkFormat(deps);
+    const checked = command.replacesData ? ok(undefined) : await readUsableFormat(deps.store);
     return checked.ok ? command.run(args, deps) : checked;
   };
   return execute().catch(onStoreError(({ message }) => err(`${name} did not finish: ${message}`)));
-}
-
-/** Upgrades data in the previous format, unless a server of that version is still using it. */
-async function checkFormat(deps: ProcessDeps): Promise<Result<unknown>> {
-  const format = await readUsableFormat(deps.store);
-  if (!format.ok || format.value !== previousFormat) return format;
-  return (await isServerRunning(deps))
-    ? err("a server of an older version is using the data. Stop it, or use that version's command")
-    : ensureFormat(deps.store);
 }
 
 const usage = (name: string, { operands, switches = [] }: AdminCommand<ProcessDeps>): string =>

@@ -11,7 +11,7 @@ import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { parseOptions } from "../options/options.ts";
 import { mintResidents } from "../residents/souls.ts";
-import { currentFormat, ensureFormat, previousFormat, writeFormat } from "../store/format.ts";
+import { currentFormat, ensureFormat, writeFormat } from "../store/format.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import { formatSouls, openVillageSouls } from "../store/records.ts";
 import type { Store } from "../store/store.ts";
@@ -155,7 +155,7 @@ test("a corrupt, truncated, foreign, older or newer file changes nothing, even w
     [gzipSync("hello\n"), "not an export"],
     [edited('"mail"', '"future"'), 'the table "future" is unknown'],
     [edited(/"format":\d+/, `"format":${currentFormat + 1}`), "newer version"],
-    [edited(/"format":\d+/, `"format":${previousFormat - 1}`), "older version"],
+    [edited(/"format":\d+/, `"format":${currentFormat - 1}`), "older version"],
   ];
   for (const [content, error] of cases) {
     fs.writeFileSync(file, content);

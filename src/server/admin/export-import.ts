@@ -245,21 +245,21 @@ async function* encodeExport(
  * Decodes an export file, and passes each entry to `handle`. The file is only known to be intact
  * once the promise has resolved.
  *
- * @returns the format of the entries
  * @throws if the file is corrupt, truncated or in another format
  */
 async function decodeExport(
   input: AsyncIterable<Uint8Array>,
   handle: (entry: ExportedEntry) => Promise<void> | undefined,
-): Promise<number> {
+): Promise<void> {
   const text = pipeline(Readable.from(input), createGunzip(), () => {});
-  let format: number | undefined;
+  let hasHeader = false;
   let read = 0;
   let isComplete = false;
   try {
     for await (const line of splitLines(text)) {
-      if (format === undefined) {
-        format = parseHeader(line);
+      if (!hasHeader) {
+        checkHeader(line);
+        hasHeader = true;
         continue;
       }
       const parsed = parseJsonAs(lineSchema, line);
@@ -270,23 +270,19 @@ async function decodeExport(
     }
   } catch (error) {
     if (!errorCode(error)?.startsWith("Z_")) throw error;
-    throw new Error(
-      format !== undefined ? corruptMessage : "the file is damaged, or is not an export",
-    );
+    throw new Error(hasHeader ? corruptMessage : "the file is damaged, or is not an export");
   }
-  if (format === undefined || !isComplete) throw new Error(corruptMessage);
-  return format;
+  if (!isComplete) throw new Error(corruptMessage);
 }
 
 const corruptMessage = "the file is damaged or truncated";
 
-/** Returns the format that the header states. */
-function parseHeader(line: string): number {
+/** @throws unless the line is the header of an export in the current format */
+function checkHeader(line: string): void {
   const header = parseJsonAs(headerSchema, line);
   if (header === undefined) throw new Error("the file is not an export of nara-tab");
   const error = validateFormat(header.format, "the file");
   if (error !== undefined) throw new Error(error);
-  return header.format;
 }
 
 /**
@@ -419,13 +415,13 @@ async function replaceData(
   };
   const batch: ExportedEntry[] = [];
   const flush = async (): Promise<void> => void (await Promise.all(batch.splice(0).map(put)));
-  const format = await decodeExport(readFromStart(file), (entry) =>
+  await decodeExport(readFromStart(file), (entry) =>
     batch.push(entry) < concurrency ? undefined : flush(),
   );
   await flush();
 
   if (options.soulsFile) await updateSoulsFile(store, options.soulsFile);
-  await markFormat(store, format);
+  await markFormat(store, currentFormat);
   const skipped = expired > 0 ? `, and skipped ${expired} that have expired since the export` : "";
   print(`Imported ${done - expired - overflow.length} entries${skipped}.`);
   if (overflow.length === 0) return ok(undefined);

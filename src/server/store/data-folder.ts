@@ -5,13 +5,11 @@
  * |---|---|
  * | `store.db`, `store.db-wal`, `store.db-shm` | the SQLite database |
  * | `store.lock` | the socket with which a server, an import or a repair locks the folder |
- * | `store/` | entry files, which are imported once (upgrade.ts) |
- * | `store.damaged/` | databases that a repair has replaced, and the files of `store/` that were not intact entries |
+ * | `store.damaged/` | databases that a repair has replaced |
  *
- * A new database is written as `store.db.part`, so `store.db` is always complete. Renaming `store/`
- * to `store.imported/` commits an import. If it is interrupted before that, the next start repeats
- * it. If it is interrupted afterwards, the next start finishes it. Likewise, renaming the new
- * database to `store.db.repaired` commits a repair.
+ * A new database is written as `store.db.part`, so `store.db` is always complete. Renaming it to
+ * `store.db.repaired` commits a repair. If the repair is interrupted afterwards, the next start
+ * finishes it.
  */
 
 import { accessSync, constants, lstatSync, mkdirSync } from "node:fs";
@@ -20,16 +18,13 @@ import type { Socket } from "node:net";
 import { dirname, join, resolve } from "node:path";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { fromUtf8 } from "../../nara/codec/utf8.ts";
 import { errorCode } from "../../relay/base/text-file.ts";
 import { connectToHolder, lockFile } from "../base/file-system.ts";
-import { formatKey, validateFormat } from "./format.ts";
 import { createDatabase, describeFailure } from "./sqlite-file.ts";
 import { checkDatabase, orDamaged, type Salvage, salvageDatabase } from "./sqlite-salvage.ts";
 import { openSqliteStore, type SqliteStoreDeps } from "./sqlite-store.ts";
 import { type Store, StoreError } from "./store.ts";
-import { tables } from "./tables.ts";
-import { hasOldSchema, importEntryFiles, upgradeSchema } from "./upgrade.ts";
+import { hasOldSchema, upgradeSchema } from "./upgrade.ts";
 
 export interface DataFolderDeps extends Omit<SqliteStoreDeps, "file"> {
   readonly folder: string;
@@ -50,8 +45,8 @@ export const pathsIn = (folder: string) => ({
   logIndex: resolve(folder, "store.db-shm"),
   draft: resolve(folder, "store.db.part"),
   repaired: resolve(folder, "store.db.repaired"),
-  entryFiles: resolve(folder, "store"),
-  imported: resolve(folder, "store.imported"),
+  /** `lockFile` adds the extension. */
+  lock: resolve(folder, "store"),
   damaged: resolve(folder, "store.damaged"),
 });
 
@@ -73,7 +68,7 @@ export async function openDataFolder(
   } catch (error) {
     return err(describeFailure(folder, error));
   }
-  const lock = await lockFile(paths.entryFiles, onConnection);
+  const lock = await lockFile(paths.lock, onConnection);
   if (lock === undefined)
     return err(
       `another server or an import is using ${folder}. Stop it first, or choose another folder with \`--data-dir FOLDER\``,
@@ -89,9 +84,10 @@ export async function openDataFolder(
     lock.release();
   };
   try {
+    assertNoOldLayout(folder);
     await finishRepair(folder);
     await deps.prepare?.();
-    await ensureDatabase(deps);
+    await ensureDatabase(folder);
     if (hasOldSchema(paths.database)) upgradeSchema({ ...deps, file: paths.database });
     store = openSqliteStore({ ...deps, file: paths.database });
     await store.probe();
@@ -106,9 +102,9 @@ export async function openDataFolder(
 export async function shareDataFolder(deps: DataFolderDeps): Promise<Result<Store>> {
   const paths = pathsIn(deps.folder);
   try {
+    assertNoOldLayout(deps.folder);
     const needsLock =
-      [paths.entryFiles, paths.imported, paths.repaired].some(exists) ||
-      (exists(paths.database) && hasOldSchema(paths.database));
+      exists(paths.repaired) || (exists(paths.database) && hasOldSchema(paths.database));
     if (needsLock) {
       const upgraded = await openDataFolder(deps);
       if (!upgraded.ok) return err(`the data must be upgraded first, but ${upgraded.error}`);
@@ -128,7 +124,7 @@ export async function shareDataFolder(deps: DataFolderDeps): Promise<Result<Stor
 
 /** Connects to the server that uses a data folder. Resolves with undefined if none is running. */
 export const connectToServer = (folder: string): Promise<Socket | undefined> =>
-  connectToHolder(pathsIn(folder).entryFiles);
+  connectToHolder(pathsIn(folder).lock);
 
 /** @throws if the folder has a database whose structure is damaged */
 export async function assertUndamaged(folder: string): Promise<void> {
@@ -223,39 +219,24 @@ async function finishRepair(folder: string): Promise<void> {
   await renameDurably(repaired, database);
 }
 
-async function ensureDatabase(deps: DataFolderDeps): Promise<void> {
-  const paths = pathsIn(deps.folder);
-  const { database, log, draft, entryFiles, imported } = paths;
-  if (exists(database)) {
-    if (exists(entryFiles))
-      throw new StoreError(
-        `both ${database} and the folder ${entryFiles} hold data. Move away the one that you do not need`,
-      );
-  } else {
-    if (exists(log) && lstatSync(log).size > 0)
-      throw new StoreError(
-        `${database} is missing, but its write-ahead log is not. Put the file back, or move the data folder aside`,
-      );
-    if (exists(entryFiles)) {
-      await createDatabase(draft, (insert) =>
-        importEntryFiles(paths, deps, (tableName, entry) => {
-          if (tableName === tables.meta.name && entry.key === formatKey) assertFormat(entry.value);
-          insert(tableName, entry);
-        }),
-      );
-      await renameDurably(entryFiles, imported);
-    } else if (!exists(imported)) await createDatabase(draft);
-    await renameDurably(draft, database);
-  }
-  // The entry files must not be kept, because erasure and expiry would not reach them.
-  await rm(imported, { recursive: true, force: true });
+async function ensureDatabase(folder: string): Promise<void> {
+  const { database, log, draft } = pathsIn(folder);
+  if (exists(database)) return;
+  if (exists(log) && lstatSync(log).size > 0)
+    throw new StoreError(
+      `${database} is missing, but its write-ahead log is not. Put the file back, or move the data folder aside`,
+    );
+  await createDatabase(draft);
+  await renameDurably(draft, database);
 }
 
-/** Data in another format stays as it is, so that the version that wrote it can still use it. */
-function assertFormat(value: Uint8Array): void {
-  const format = Number(fromUtf8(value));
-  const error = Number.isInteger(format) ? validateFormat(format) : undefined;
-  if (error !== undefined) throw new StoreError(error);
+/** A folder that has one file per entry instead of a database must not be taken for an empty one. */
+function assertNoOldLayout(folder: string): void {
+  const old = ["store", "store.imported"].map((name) => resolve(folder, name)).find(exists);
+  if (old !== undefined)
+    throw new StoreError(
+      `${old} was written by an older version of nara-tab, and this version cannot read it. Move it away, or choose another folder with \`--data-dir FOLDER\``,
+    );
 }
 
 /** Renames, and flushes the folder, so that a power loss cannot reorder the steps. */

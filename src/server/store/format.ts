@@ -1,6 +1,6 @@
 /**
- * The format version of the stored data and of exports. This release upgrades data in the previous
- * format, and leaves data in any other format unchanged.
+ * The format version of the stored data and of exports. This release rejects data in any other
+ * format, and leaves it unchanged.
  *
  * Any change that an older server would misread must increment the version. The version also
  * decides which servers may share a cluster, so an incompatible change to the messages between
@@ -8,12 +8,10 @@
  */
 import { err, errorMessage, ok, type Result } from "../../nara/base/result.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
-import { compareAndSwap, type Store } from "./store.ts";
+import type { Store } from "./store.ts";
 import { tables } from "./tables.ts";
-import { upgradeData } from "./upgrade.ts";
 
 export const currentFormat = 3;
-export const previousFormat = 2;
 
 /**
  * The format version, or `importing` while the data is incomplete because an import is running or
@@ -52,11 +50,10 @@ export function validateFormat(
   format: StoredFormat | undefined,
   subject = "the data",
 ): string | undefined {
-  if (format === undefined || format === currentFormat || format === previousFormat)
-    return undefined;
+  if (format === undefined || format === currentFormat) return undefined;
   if (format === "importing")
     return "an import is running or was interrupted, so the data is incomplete. Wait for it, or run it again";
-  const formats = `it has format ${format}, and this version supports only formats ${previousFormat} and ${currentFormat}`;
+  const formats = `it has format ${format}, and this version supports only format ${currentFormat}`;
   return format > currentFormat
     ? `${subject} was written by a newer version of nara-tab: ${formats}. Update nara-tab`
     : `${subject} was written by an older version of nara-tab: ${formats}`;
@@ -70,24 +67,14 @@ export async function readUsableFormat(store: Pick<Store, "table">): ReturnType<
 }
 
 /**
- * Checks that this release can use the data, upgrades it if necessary, and writes the format
- * version. Call it before any other table is opened, because opening a table deletes its expired
- * entries.
- *
- * @throws {StoreError} if the upgrade fails
+ * Checks that this release can use the data, and writes the format version if it is missing. Call it
+ * before any other table is opened, because opening a table deletes its expired entries.
  */
 export async function ensureFormat(store: Store): Promise<Result<void>> {
   const format = await readUsableFormat(store);
   if (!format.ok) return format;
   if (format.value === currentFormat) return ok(undefined);
-  if (format.value === previousFormat) await upgradeData(store);
-  const stored = format.value === undefined ? undefined : utf8(String(format.value));
-  const result = await compareAndSwap(
-    store.table(tables.meta),
-    formatKey,
-    stored,
-    utf8(String(currentFormat)),
-  );
+  const result = await store.table(tables.meta).create(formatKey, utf8(String(currentFormat)));
   if (result === "exists") return ensureFormat(store);
   return result === "stored"
     ? ok(undefined)

@@ -16,7 +16,7 @@ import { takeUrlBeforeLogin } from "../connection/proxy-login.ts";
 import { createCreatures, createLandscapeMotion } from "../naras/creatures.ts";
 import { readLastAppearance } from "../naras/last-appearance.ts";
 import { isSignInAddress } from "../navigation/page-address.ts";
-import { cachedPreview, nextPreview } from "./preview.ts";
+import { type EarlyNara, nextPreview } from "./preview.ts";
 import { StartingScreen } from "./starting-screen.tsx";
 
 const address = withDecodedHash(takeUrlBeforeLogin() ?? location.href);
@@ -51,7 +51,7 @@ async function start(root: HTMLElement): Promise<void> {
     hasNaraElsewhere,
     findInvitationCode(location.hash),
   );
-  const [nara, setNara] = createSignal(cachedPreview(lastAppearance));
+  const [nara, setNara] = createSignal<EarlyNara | undefined>(lastAppearance);
   const [appError, setAppError] = createSignal<string>();
   const [hostError, setHostError] = createSignal<string>();
   host.onMessage(

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { unknownAppearance } from "../../shared/creature/drawing.ts";
-import { cachedPreview, nextPreview } from "./preview.ts";
+import { nextPreview } from "./preview.ts";
 
 const alice = { ...unknownAppearance, name: "alice", id: "a", isNewborn: false };
 const bob = { ...alice, name: "bob", id: "b" };
-const cached = cachedPreview({ ...alice, nickname: "Ali" });
+const cached = { ...alice, nickname: "Ali" };
 
 test("a cached nara keeps its nickname when the host confirms it", () => {
   expect(nextPreview(cached, { status: "starting" })?.nickname).toBe("Ali");
@@ -19,8 +19,4 @@ test("a nara that is not cached is shown only if it is too new to have a nicknam
 
 test("a cached nara disappears if it will not run here", () => {
   expect(nextPreview(cached, { status: "erased", name: "alice" })).toBeUndefined();
-});
-
-test("a cache entry without a look shows no nara", () => {
-  expect(cachedPreview({ name: "alice", aura: alice.aura })).toBeUndefined();
 });

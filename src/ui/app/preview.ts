@@ -5,18 +5,11 @@
  */
 import type { CreatureAppearance } from "../../shared/creature/drawing.ts";
 import type { HostState } from "../../worker/protocol.ts";
-import type { LastAppearance } from "../naras/last-appearance.ts";
 
 export interface EarlyNara extends CreatureAppearance {
   readonly nickname?: string | undefined;
   readonly isNewborn?: boolean;
 }
-
-/** Returns the nara to show until the host has identified the stored soul. */
-export const cachedPreview = (last: LastAppearance | undefined): EarlyNara | undefined =>
-  last?.id === undefined || last.personality === undefined
-    ? undefined
-    : { ...last, id: last.id, personality: last.personality };
 
 /** Returns the nara to show in place of `shown` once the host has reported its state. */
 export function nextPreview(shown: EarlyNara | undefined, state: HostState): EarlyNara | undefined {

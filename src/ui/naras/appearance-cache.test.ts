@@ -131,15 +131,16 @@ test("a resident keeps its character until the relay has listed the bootstrap pe
 const pageThatStores = (text: string) => ({ ...createInMemoryPageStorage(), read: () => text });
 
 test("the stored appearance of the user's nara is read, and ignored if it is corrupt", () => {
-  const appearance = { name: "alice", aura: { primary: "#112233", secondary: "#445566" } };
+  const { name, id, aura, personality } = sampleView(1, 1e12).me;
+  const appearance = { name, id, aura, personality };
   expect(readLastAppearance(pageThatStores(JSON.stringify(appearance)))).toEqual(appearance);
   for (const damaged of ["{", "null", "{}", '{"name":"alice","aura":{"primary":1}}']) {
     expect(readLastAppearance(pageThatStores(damaged))).toBeUndefined();
   }
 });
 
-test("the local storage of version 0 loads", () => {
-  const file = new URL("../../../tests/fixtures/v0/browser/local-storage.json", import.meta.url);
+test("the local storage of an earlier build loads", () => {
+  const file = new URL("../../../tests/fixtures/browser/local-storage.json", import.meta.url);
   const stored = JSON.parse(readFileSync(file, "utf8"));
   const pageStorage = createPageStorage({
     localStorage: { getItem: (key) => stored[key] ?? null, setItem() {}, removeItem() {} },

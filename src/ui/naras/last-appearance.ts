@@ -10,11 +10,8 @@ const lastAppearanceSchema = v.object({
   name: v.string(),
   nickname: v.optional(v.string()),
   aura: v.object({ primary: v.string(), secondary: v.string() }),
-  // Version 0 may lack these two. Its entry cannot be drawn, but still marks a returning user.
-  id: v.optional(v.string()),
-  personality: v.optional(
-    v.object({ agreeableness: v.number(), sociability: v.number(), chill: v.number() }),
-  ),
+  id: v.string(),
+  personality: v.object({ agreeableness: v.number(), sociability: v.number(), chill: v.number() }),
 });
 
 /**

@@ -30,12 +30,9 @@ test.each(characters)("each postcard of %s is translated, and uses the shown nam
 });
 
 test.each(characters)("the album shows the news of %s in the page's language", (character) => {
-  // Earlier versions stored the translated text.
-  for (const stored of [english, spanish]) {
-    const { news } = stored.postcards[character];
-    const shown = news.map((text) => translateNews([english, spanish], text));
-    expect(shown).toEqual(spanish.postcards[character].news);
-  }
+  const { news } = english.postcards[character];
+  const shown = news.map((text) => translateNews([english, spanish], text));
+  expect(shown).toEqual(spanish.postcards[character].news);
 });
 
 test("a postcard that matches no known template is left unchanged", () => {

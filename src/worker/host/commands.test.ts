@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { eventFilesService } from "../../app/device/event-files.ts";
 import { outboxService } from "../../app/device/postcard-outbox.ts";
@@ -52,17 +51,6 @@ test.each([
   const archive = await unwrap(runCommand(host, page, "listReplacedNaras", []));
   expect(archive).toMatchObject([{ name: old.identity.name }]);
   expect(old.calls).toEqual(["start", "stop"]);
-});
-
-test("the souls that version 0 pinned never expire, even after switching between them", async () => {
-  const { entries } = JSON.parse(readFileSync("tests/fixtures/v0/pinned-souls.json", "utf8"));
-  const host = createTestHost(createProfile(entries));
-  const page = await openPage(host);
-  for (const { name } of entries["replaced soul"]) {
-    await host.pass(2 * 86_400_000);
-    expect(await runCommand(host, page, "bringBackReplaced", [undefined])).toEqual(ok(undefined));
-    expect(await runCommand(host, page, "exportSoul", [])).toMatchObject(ok({ name }));
-  }
 });
 
 test.each([

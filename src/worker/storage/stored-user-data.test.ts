@@ -1,8 +1,9 @@
-/** Tests the host with a browser's stored data (tests/fixtures/v0/browser/README.md). */
+/** Tests the host with a browser's stored data (tests/fixtures/browser/README.md). */
 import { readFileSync } from "node:fs";
 import { assert, expect, test, vi } from "vitest";
 import { createNobleCrypto } from "../../adapters/crypto/noble-crypto.ts";
 import { createIdleNara } from "../../app/testing/idle-nara.ts";
+import { createRecord } from "../../app/user-data/records.ts";
 import { userDataService } from "../../app/user-data/user-data.ts";
 import { withDelta } from "../../app/view/view-parts.ts";
 import { nsOfMs } from "../../nara/base/nanoseconds.ts";
@@ -24,7 +25,7 @@ import {
 import { createHostStorage } from "./storage.ts";
 
 const fixture = (name: string): string =>
-  readFileSync(new URL(`../../../tests/fixtures/v0/browser/${name}`, import.meta.url), "utf8");
+  readFileSync(new URL(`../../../tests/fixtures/browser/${name}`, import.meta.url), "utf8");
 const entries = JSON.parse(fixture("indexed-db.json"));
 const backup = readSoulFile("ana-fern.soul.txt", fixture("ana-fern.soul.txt"));
 
@@ -108,7 +109,7 @@ async function expectAnasData({ host, page, view }: Awaited<ReturnType<typeof op
   });
 }
 
-test("the device data of version 0 loads, including its replaced nara", async () => {
+test("the device data of an earlier build loads, including its replaced nara", async () => {
   const browser = await openBrowser(storedProfile());
   const { host, page, view } = browser;
   await expectAnasData(browser);
@@ -137,7 +138,7 @@ test("a rename atomically copies the preferences, the album and the sync setting
 test("a rename copies the whole album, including dreams, presents and residents' postcards", async () => {
   const { host, page, view } = await openBrowser(storedProfile());
   await runCommand(host, page, "beginVisit", [30_000]);
-  await runCommand(host, page, "meetResidents", [30_000]);
+  for (const day of [29_999, 30_000]) await runCommand(host, page, "meetResidents", [day]);
   await runCommand(host, page, "openPresent", ["pim"]);
   const readAlbum = async () => ({
     items: await runCommand(host, page, "listAlbumItems", []),
@@ -154,7 +155,7 @@ test("a rename copies the whole album, including dreams, presents and residents'
   expect(await readAlbum()).toEqual(before);
 });
 
-test("a backup file of version 0 is restored", async () => {
+test("a backup file of an earlier build is restored", async () => {
   const browser = await openBrowser(createProfile());
   expect(await runCommand(browser.host, browser.page, "importSoul", [backup])).toEqual(okResult);
   await expectAnasData(browser);
@@ -172,6 +173,23 @@ test.each([
       error: { code },
     });
   expect(host.values.stored).toEqual(before);
+});
+
+test("a record that this version cannot read survives a restore, a restart and a backup", async () => {
+  const { owner, records } = JSON.parse(backup.userData!);
+  const unreadable = createRecord("invitations/a", { askedKey: "another spelling" }, 1);
+  const userData = JSON.stringify({ owner, records: [...records, unreadable] });
+  const first = await openBrowser(createProfile());
+  await unwrap(runCommand(first.host, first.page, "importSoul", [{ ...backup, userData }]));
+
+  const { host, page } = await openBrowser(
+    createProfile(Object.fromEntries(first.host.values.stored)),
+  );
+  await unwrap(runCommand(host, page, "bringBackReplaced", [undefined]));
+  const [ana] = await unwrap(runCommand(host, page, "listReplacedNaras", []));
+  expect(await unwrap(runCommand(host, page, "exportBackup", [ana!.id]))).toMatchObject({
+    userData: { value: expect.stringContaining(JSON.stringify(unreadable)) },
+  });
 });
 
 test("an erased nara can be saved, also after switching to another, until it is removed", async () => {

@@ -1,5 +1,4 @@
 /** Tests what a user's devices know about their recovery keys (docs/explanation/user-data.md). */
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { unwrapSoul } from "../../../src/app/base/ciphers.ts";
 import { createMemoryDevice } from "../../../src/app/testing/memory-device.ts";
@@ -18,18 +17,6 @@ test("every device learns the domain of a passkey", async () => {
   await close(phone);
   const laptop = await open("ana", { deviceStore: createMemoryDevice() });
   expect(laptop.view().recoveryKeys.passkeyDomains).toEqual(["nara.example"]);
-});
-
-test("a passkey of version 0 stays registered, but counts on no domain", async () => {
-  const { key, userData } = JSON.parse(readFileSync("tests/fixtures/v0/passkey.json", "utf8"));
-  const network = createAppNetwork();
-  const store = createInspectableStore(network.clock);
-  const { open, done } = await startPostNetwork({ store }, network);
-  const ana = await open("ana");
-  await done(ana.importUserData(JSON.stringify(userData)));
-  await done(ana.syncNow());
-  expect(await readWrappedSoul(store, sha256Hex(key))).toBeDefined();
-  expect(ana.view().recoveryKeys.passkeyDomains).toEqual([]);
 });
 
 test("a recovery link carries the current nickname, unless that is too long for the server", async () => {

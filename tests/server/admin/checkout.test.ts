@@ -17,7 +17,7 @@ test("core.autocrlf changes no source, script, fixture or image", () => {
   const files = [
     "src/server/main.ts",
     ".ci/run",
-    "tests/fixtures/v0/passkey.json",
+    "tests/fixtures/library/identity.json",
     "public/install/icon-192.png",
   ];
   const cwd = copyToNewFolder(".gitattributes", ...files);

@@ -1,7 +1,7 @@
 /** Tests that neither an upgrade, an export nor a repair hides damage to the database. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { gunzipSync } from "node:zlib";
+import { crc32, gunzipSync } from "node:zlib";
 import fc from "fast-check";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { err } from "../../../src/nara/base/result.ts";
@@ -19,7 +19,7 @@ import { createVirtualClock } from "../../../src/simulation/virtual-clock.ts";
 
 const errorWith = (text: string) => err(expect.stringContaining(text));
 const readFixture = (name: string) =>
-  gunzipSync(readFileSync(new URL(`../../fixtures/schema-1/${name}.gz`, import.meta.url)));
+  gunzipSync(readFileSync(new URL(`../../fixtures/server/${name}.gz`, import.meta.url)));
 const linesOf = (bytes: Buffer) => String(bytes).trim().split("\n");
 const entriesOf = (bytes: Buffer) => linesOf(bytes).slice(1, -1).sort();
 
@@ -67,9 +67,20 @@ test.for(["open", "share"] as const)("%s upgrades schema 1 once, with all data",
   expect(await unwrap(old.runRepair())).toContain("The database is intact");
 });
 
+test("a database in an older format is rejected, and is not upgraded", async () => {
+  const old = createOldFolder();
+  old.checkpoint(
+    `UPDATE entries SET value = x'32', checksum = ${crc32("2")} WHERE key = CAST('format' AS BLOB)`,
+  );
+  const before = readFileSync(old.file);
+  expect(await openDataFolder(old)).toEqual(errorWith("older version"));
+  expect(await old.runExport()).toEqual(errorWith("older version"));
+  expect(readFileSync(old.file).equals(before)).toBe(true);
+});
+
 test("a command does not upgrade the database of a running server", async () => {
   const old = createOldFolder();
-  const lock = await lockFile(pathsIn(old.folder).entryFiles);
+  const lock = await lockFile(pathsIn(old.folder).lock);
   expect(await old.runExport().finally(lock!.release)).toEqual(errorWith("Stop it first"));
 });
 

@@ -14,7 +14,6 @@ import type { ServiceContext } from "../../../nara/runtime/service.ts";
 import type { AppPorts } from "../../base/app-ports.ts";
 import { timeSchema, tokenSchema } from "../../base/schemas.ts";
 import { isUnreadable } from "../../base/server-api.ts";
-import { upgradeKey } from "../../base/upgrade.ts";
 import { collection } from "../../user-data/records.ts";
 import type { Transaction, UserData } from "../../user-data/user-data.ts";
 import { type Invitation, invitationSchema } from "./invitation.ts";
@@ -37,8 +36,6 @@ export const maxBlocked = 500;
 export const invitationTtlMs = 7 * 86_400_000;
 /** Equals the time for which the server stores undelivered mail. */
 export const friendRequestTtlMs = 30 * 86_400_000;
-
-const storedKeySchema = v.pipe(v.string(), v.transform(upgradeKey), keySchema);
 
 const friendSchema = v.object({
   card: cardSchema,
@@ -63,7 +60,7 @@ export const profiles = collection("profiles", cardSchema);
  */
 export const invitations = collection(
   "invitations",
-  v.object({ expiresAtMs: timeSchema, askedKey: v.optional(storedKeySchema) }),
+  v.object({ expiresAtMs: timeSchema, askedKey: v.optional(keySchema) }),
 );
 /**
  * The set of redeemed invitations, with ids of the form `SECRET KEY`. A key can redeem an
@@ -128,7 +125,7 @@ export const listOpenInvitations = (userData: UserData, nowMs: number) =>
       ...invitation,
       secret,
       redeemedBy: v.parse(
-        validItemsOf(storedKeySchema),
+        validItemsOf(keySchema),
         userData
           .ids(redemptions)
           .filter((id) => id.startsWith(secret))

@@ -13,7 +13,6 @@ import { isValidPeerName } from "../../../nara/identity/names.ts";
 import { hands } from "../../base/hands.ts";
 import { timeSchema, tokenSchema } from "../../base/schemas.ts";
 import type { Notice } from "../../base/server-api.ts";
-import { upgradeMailContent } from "../../base/upgrade.ts";
 import { dreamPictureSchema } from "../../user-data/dream-picture.ts";
 import { letterLimit } from "./letter-limit.ts";
 
@@ -85,9 +84,9 @@ const mailSchema = v.object({
   atMs: timeSchema,
   from: cardSchema,
   sequence: sequenceSchema,
-  /** The secret of an accepted invitation (see `Friend.secret`). An invalid one is ignored. */
-  secret: v.fallback(v.optional(tokenSchema), undefined),
-  content: v.pipe(v.unknown(), v.transform(upgradeMailContent), mailContentSchema),
+  /** The secret of an accepted invitation (see `Friend.secret`). */
+  secret: v.optional(tokenSchema),
+  content: mailContentSchema,
 });
 export type Mail = v.InferOutput<typeof mailSchema>;
 

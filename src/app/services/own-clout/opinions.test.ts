@@ -1,4 +1,3 @@
-import { parse } from "valibot";
 import { expect, test } from "vitest";
 import { newSyncEvent } from "../../../nara/events/sync-event.ts";
 import { createLedger } from "../../../nara/ledger/ledger.ts";
@@ -14,7 +13,6 @@ import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
 import { sumPoints } from "./clout-reasons.ts";
 import type { CloutReport } from "./clout-reports.ts";
 import { explainOpinion, giverOf, opinionsOfMe, pointsFrom } from "./opinions.ts";
-import { ownCloutView } from "./own-clout.ts";
 
 const personalityWith = (sociability: number) => ({ agreeableness: 50, sociability, chill: 50 });
 const online = (name: string, sociability = 50): Neighbour => ({
@@ -241,11 +239,4 @@ test("a shy nara puts a high opinion down to its postcard rather than to its tea
     cause: "postcard",
     reasons: [{ topic: "postcard", count: 1 }, { topic: "tease" }, { points: expect.closeTo(0) }],
   });
-});
-
-test("the stored view of version 0 loads", () => {
-  const view = { points: 2, countedAtMs: 1, isCurrent: true };
-  expect(parse(ownCloutView, { ...view, gain: { points: 2, cause: "tease", atMs: 1 } })).toEqual(
-    view,
-  );
 });

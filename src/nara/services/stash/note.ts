@@ -97,22 +97,12 @@ export function selectCurrent(
     );
 }
 
-/** Returns whether a newer version names `older` or has its text. Any note replaces a placeholder. */
+/** Returns whether a newer version names `older` or has its text. */
 export const isReplaced = (older: Note, among: readonly Note[]): boolean =>
   among.some(
     ({ text, savedAtMs, replaces = [] }) =>
-      savedAtMs > older.savedAtMs &&
-      (text === older.text || isPlaceholder(older) || replaces.includes(older.savedAtMs)),
+      savedAtMs > older.savedAtMs && (text === older.text || replaces.includes(older.savedAtMs)),
   );
-
-/**
- * Version 0 could stash an empty note with this time before the user had written one. Devices and
- * confidants may still hold it.
- */
-const placeholderTimeMs = 1;
-
-export const isPlaceholder = ({ text, savedAtMs }: Note): boolean =>
-  text === "" && savedAtMs === placeholderTimeMs;
 
 const wire = struct({
   owner_id: text,
@@ -142,7 +132,7 @@ const latestUnprovenTimeMs = 2 ** 32;
  * date in 1970. Such notes keep their relative order, but lose to every note with its own time.
  */
 const unprovenTimeMs = (storedAtS: number): number =>
-  Math.min(Math.max(placeholderTimeMs + 1, storedAtS), latestUnprovenTimeMs);
+  Math.min(Math.max(1, storedAtS), latestUnprovenTimeMs);
 
 /**
  * Parses a decrypted note. Rejects another nara's note. Also rejects a probe: a dummy note that a

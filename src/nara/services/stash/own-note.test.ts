@@ -149,13 +149,6 @@ test("without a note, a refresh stores nothing", async () => {
   expect([own.note(), sent]).toEqual([undefined, []]);
 });
 
-test("the empty placeholder of version 0 is no earlier version of a note that turns up", () => {
-  const { own, copyOf } = startAmong(...reliable);
-  own.receiveCopy(copyOf("", 1), "bob");
-  own.receiveCopy(copyOf("water the fern", 5000), "carol");
-  expect([own.note()?.text, own.earlier()]).toEqual(["water the fern", undefined]);
-});
-
 test.for(["absent", "unreachable"])(
   "a note is found on a confidant that was %s during the search",
   async (fault) => {

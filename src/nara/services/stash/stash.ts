@@ -43,7 +43,6 @@ import {
   stashStore,
   validateRequestPayload,
 } from "./messages.ts";
-import { isPlaceholder, type Note } from "./note.ts";
 import { type Candidate, upToDateConfidants, wantedConfidants } from "./note-plan.ts";
 import { createOwnNote } from "./own-note.ts";
 
@@ -188,7 +187,7 @@ export const stashService = builtInService({
           /** Whether the nara is still searching for a note from an earlier run. */
           isSearching: own.isSearching(),
           /** When the note was written, or 0 if there is no note. */
-          savedAtMs: writtenAtMs(own.note()),
+          savedAtMs: own.note()?.savedAtMs ?? 0,
           /** Whether the note has any text. A cleared note is stashed too, to replace its copies. */
           exists: Boolean(own.note()?.text),
           /** Whether there is a concurrent older version that the user has not overwritten. */
@@ -252,6 +251,3 @@ function emitStashStored(nara: ServiceContext, owner: string): void {
     reason: "stash-stored",
   });
 }
-
-const writtenAtMs = (note: Note | undefined): number =>
-  note === undefined || isPlaceholder(note) ? 0 : note.savedAtMs;

@@ -9,7 +9,6 @@ import { createMemo, createSignal, Show } from "solid-js";
 import { letterLimit } from "../../../../app/services/friends/letter-limit.ts";
 import type { FriendView } from "../../../../app/view/view.ts";
 import { charactersOf, cleanText, excessCharacters } from "../../../../nara/codec/written-text.ts";
-import { upgradeLetterDraft } from "../../../browser/upgrade.ts";
 import { Creature } from "../../../components/creature.tsx";
 import { createFeedback } from "../../../components/feedback.tsx";
 import { Dialog } from "../../../components/layout.tsx";
@@ -155,11 +154,7 @@ const Composer = (props: ComposerProps) => {
   const { key } = props.friend;
   // Unlike the id, the key survives a change of name.
   const draftName = `letter-draft:${client.view.me.publicKey}:${key}`;
-  const stored = upgradeLetterDraft(pageStorage, draftName, {
-    naraId: client.view.me.id,
-    friendKey: key,
-  });
-  const [draft, setDraft] = createSignal(stored ?? "");
+  const [draft, setDraft] = createSignal(pageStorage.read(draftName) ?? "");
   const saveDraft = (text: string): void => {
     setDraft(text);
     pageStorage.write(draftName, text || undefined);
