@@ -12,19 +12,19 @@ import {
   type LifeReport,
   maxSkewMs,
   maxWitnessedGapMs,
-  type Stretch,
+  type WitnessedPeriod,
 } from "./evidence.ts";
 import type { LifeChange } from "./fold.ts";
 import { type MissingReport, nextWholeSecondMs, statusChange } from "./go-accounting.ts";
 import { isRefuted, toStatusChange } from "./life-reports.ts";
 
-/** What the observer has seen itself. */
-export interface OwnRecord {
-  readonly stretches: readonly Stretch[];
+/** What this nara, as a witness, has seen of another. */
+export interface WitnessRecord {
+  readonly periods: readonly WitnessedPeriod[];
   readonly changes: readonly LifeChange[];
-  /** Whether each of the nara's starts ends a run, which is not true of a Go nara's hey_there. */
+  /** Whether each of the nara's starts is a real one. A Go nara's may be a mere reconnect. */
   readonly hasCertainStarts: boolean;
-  /** Returns whether newer reports of the observer have left no room for this one in the ledger. */
+  /** Returns whether the ledger would drop this report in favour of the witness's newer ones. */
   isOutdated(report: MissingReport): boolean;
 }
 
@@ -35,7 +35,7 @@ export interface OwnRecord {
  * @param reports Oldest first.
  */
 export function missingCorrection(
-  record: OwnRecord,
+  record: WitnessRecord,
   reports: readonly LifeReport[],
 ): MissingReport | undefined {
   const changes = reports.filter(({ type }) => type === "status-change" || type === "chau");
@@ -46,7 +46,7 @@ export function missingCorrection(
   );
 }
 
-/** This many naras must have reported a run before further witnesses keep silent. */
+/** Once this many witnesses have reported a run, the others do not report it. */
 const enoughWitnesses = 3;
 
 /**
@@ -57,14 +57,15 @@ const enoughWitnesses = 3;
  * @param me The name of the witness.
  */
 export function missingConfirmation(
-  record: OwnRecord,
+  record: WitnessRecord,
   observations: readonly SyncEventOf<"observation">[],
   me: string,
 ): MissingReport | undefined {
-  /** What a nara that trusts few of the witnesses may believe. */
+  // Build the timeline of a nara that trusts few witnesses. It counts a run as MISSING until enough
+  // witnesses, or this one, have reported it.
   const changes: LifeReport[] = [];
   const witnesses = new Set<string>();
-  const doubt = (atMs: number, { id, kind, type }: LifeReport): void => {
+  const assumeMissing = (atMs: number, { id, kind, type }: LifeReport): void => {
     if (isAbsence(changes.at(-1))) return;
     witnesses.clear();
     changes.push({ id, kind, type, atMs, online: "MISSING" });
@@ -73,9 +74,10 @@ export function missingConfirmation(
   for (const event of observations) {
     const change = toStatusChange(event);
     if (change?.online === "OFFLINE") isBetweenRuns = true;
-    if (change?.online === "MISSING" && !isRefuted(change, changes)) doubt(change.atMs, change);
+    if (change?.online === "MISSING" && !isRefuted(change, changes))
+      assumeMissing(change.atMs, change);
     if (change?.online !== "ONLINE") continue;
-    if (isBetweenRuns) doubt(change.atMs, change);
+    if (isBetweenRuns) assumeMissing(change.atMs, change);
     isBetweenRuns = false;
     witnesses.add(event.payload.observer);
     const isConfirmed = isAbsence(changes.at(-1)) && witnesses.size >= enoughWitnesses;
@@ -86,7 +88,7 @@ export function missingConfirmation(
 
 /** Reports a nara as ONLINE where it was witnessed during a reported absence. */
 function refuteAbsence(
-  { stretches, isOutdated }: OwnRecord,
+  { periods, isOutdated }: WitnessRecord,
   changes: readonly LifeReport[],
 ): MissingReport | undefined {
   for (const [index, absence] of changes.entries()) {
@@ -94,7 +96,7 @@ function refuteAbsence(
     const endMs = changes.find((later, at) => at > index && !isAbsence(later))?.atMs ?? Infinity;
     // A quick restart fits between two heartbeats, so the observer may have missed it.
     if (absence.online === "OFFLINE" && endMs - absence.atMs <= maxWitnessedGapMs) continue;
-    for (const { fromMs, toMs } of stretches) {
+    for (const { fromMs, toMs } of periods) {
       const atMs = Math.max(fromMs, nextWholeSecondMs(absence.atMs));
       if (Math.min(toMs, endMs) - atMs <= maxSkewMs) continue;
       const report = statusChange("ONLINE", atMs);
@@ -104,8 +106,8 @@ function refuteAbsence(
   return undefined;
 }
 
-/** Reports the end of a run that a refutation has reopened. */
-function endRun(record: OwnRecord, changes: readonly LifeReport[]): MissingReport | undefined {
+/** Reports a timeout that this witness has seen, if the reports still show the nara as ONLINE. */
+function endRun(record: WitnessRecord, changes: readonly LifeReport[]): MissingReport | undefined {
   const unreported = record.changes.find(
     ({ online, atMs, isFirstHand }) =>
       isFirstHand &&
@@ -117,23 +119,23 @@ function endRun(record: OwnRecord, changes: readonly LifeReport[]): MissingRepor
 }
 
 /**
- * Reports a nara as ONLINE near its last witnessed moment before a start, if nobody has reported how
- * that run ended. Others would assume that it ended soon after its last report.
+ * Handles a nara that has started again although nobody reported the end of its previous run. Others
+ * would end that run soon after its last report, so report ONLINE near its last witnessed moment.
  */
 function confirmRunBeforeStart(
-  { stretches, hasCertainStarts, isOutdated }: OwnRecord,
+  { periods, hasCertainStarts, isOutdated }: WitnessRecord,
   changes: readonly LifeReport[],
   reports: readonly LifeReport[],
 ): MissingReport | undefined {
   if (!hasCertainStarts) return undefined;
   const startsMs = [
-    ...stretches.filter((stretch) => stretch.isStart).map(({ fromMs }) => fromMs),
+    ...periods.filter((period) => period.isStart).map(({ fromMs }) => fromMs),
     ...reports.filter(isStart).map(({ atMs }) => atMs),
   ];
   for (const startMs of startsMs) {
-    // A later report would be taken for one of the start itself (evidence.ts).
+    // A report any closer to the start would be merged into it (`append` in evidence.ts).
     const latestMs = startMs - 2 * maxSkewMs;
-    const before = stretches.findLast(({ fromMs }) => fromMs < latestMs);
+    const before = periods.findLast(({ fromMs }) => fromMs < latestMs);
     if (before === undefined) continue;
     // Safety margin: a report of the very last moment could land after a chau, and reopen the run.
     const seenMs = Math.min(before.toMs - maxSkewMs, latestMs);

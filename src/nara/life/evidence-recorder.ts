@@ -4,17 +4,16 @@ import { msOf } from "../base/nanoseconds.ts";
 import { isReconnect } from "../events/presence.ts";
 import { embedsKey, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
 import {
+  byTime,
   evidenceSpacingMs,
   isLivenessEvidence,
   type LivenessEvidence,
   livenessTtlMs,
-  withEvidence,
-  withoutEarlyEvidence,
 } from "./evidence.ts";
 import { isHeartbeatEvent } from "./go-naras.ts";
 import { isSignedBySubject, toLifeReports } from "./life-reports.ts";
-import { isEvidentGoNara, type LifeStore, type LivesDeps, maxEvidence } from "./life-store.ts";
-import { byTime } from "./replaced-past.ts";
+import { type LifeStore, type LivesDeps, maxEvidence } from "./life-store.ts";
+import { intervalAt } from "./offline-tracker.ts";
 
 export interface EvidenceRecorder {
   /**
@@ -32,12 +31,9 @@ export interface EvidenceRecorder {
 /** For this long after an offline interval, a message may still date from before it. */
 const bufferedMs = 1000;
 
-export function createEvidenceRecorder(
-  deps: LivesDeps,
-  store: LifeStore,
-): EvidenceRecorder & { witnessOwnRun(): void } {
+export function createEvidenceRecorder(deps: LivesDeps, store: LifeStore) {
   const { me, offlineTracker, timeoutMsFor } = deps;
-  const { tracked, dirty, nowMs, wasOfflineAt, entryOf, refold, compact } = store;
+  const { find, recordOf, nowMs } = store;
   const isRecent = (atMs: number): boolean => nowMs() - atMs <= livenessTtlMs;
   let hasSaidHeyThere = false;
 
@@ -46,7 +42,7 @@ export function createEvidenceRecorder(
    * covers its time.
    *
    * @param dated The evidence with its original timestamp. The author's clock may be ahead.
-   * @param isHeartbeat A heartbeat refutes a last will even if it is dated earlier.
+   * @param isHeartbeat A heartbeat counts even if a chau is dated later, which may be a last will.
    */
   const addEvidence = (
     name: string,
@@ -54,48 +50,42 @@ export function createEvidenceRecorder(
     isHeartbeat = false,
   ): void => {
     const { kind, id, atMs: datedMs } = dated;
-    const entry = entryOf(name);
-    const liveness = entry.evidence.filter(isLivenessEvidence);
+    const { summary, evidence } = recordOf(name);
+    const liveness = evidence.filter(isLivenessEvidence);
     // If the author's clock is ahead, shift all its events by the same amount, so that they keep
     // their order.
     const clockAheadMs = id === undefined ? 0 : clockAheadMsIn(liveness);
     const atMs = Math.min(datedMs - clockAheadMs, nowMs());
     const isKnown = id !== undefined && liveness.some((item) => item.id === id);
-    if (isKnown || atMs <= entry.summary.lastSeenMs) return;
+    if (isKnown || atMs <= summary.lastSeenMs) return;
     // The shift is only an estimate, so it must not move an event past its author's chau.
     if (kind === "event" && !isHeartbeat && predatesChau(liveness, datedMs, atMs)) return;
-    if (liveness.length === 0 || atMs - entry.folded.lastSeenMs > livenessTtlMs) dirty.add(name);
     const item = { ...dated, atMs, timeoutMs: timeoutMsFor(name) };
     const aheadMs = datedMs - (kind === "chau" ? atMs : nowMs());
-    entry.evidence = withEvidence(entry.evidence, aheadMs > 0 ? { ...item, aheadMs } : item);
-    // A Go nara's hey_there may be a mere reconnect.
-    if (entry.goNaraSinceMs === undefined) entry.evidence = withoutEarlyEvidence(entry.evidence);
-    const surplus = entry.evidence.at(-maxEvidence);
-    if (surplus !== undefined) compact(name, entry, surplus.atMs + 1);
-    const wasEvident = isEvidentGoNara(entry);
-    refold(name, entry);
-    if (!wasEvident && isEvidentGoNara(entry)) dirty.add(name);
+    store.addEvidence(name, aheadMs > 0 ? { ...item, aheadMs } : item);
   };
 
-  /** Makes the author of an old greeting known, and notes a Go nara's before the ledger replaces it. */
+  /**
+   * Tracks the author of an old hey_there or chau. If that may be a Go nara, the event is also
+   * copied to its record, because the ledger retains only the latest few (report-reader.ts).
+   */
   const recordOldGreeting = (event: SyncEvent): void => {
     const { emitter: name, tsNs } = event;
-    const entry = entryOf(name);
-    if (tracked.get(name) === undefined) refold(name, entry);
-    if (entry.goNaraSinceMs === undefined || msOf(tsNs) <= entry.summary.lastSeenMs) return;
-    if (entry.goGreetings.some(({ id }) => id === event.id)) return;
+    if (find(name) === undefined) store.update(name);
+    const { goNaraSinceMs, summary, goGreetings } = recordOf(name);
+    if (goNaraSinceMs === undefined || msOf(tsNs) <= summary.lastSeenMs) return;
+    if (goGreetings.some(({ id }) => id === event.id)) return;
     const added = toLifeReports([event], { name, firstSeenMs: 0, believesHeyThere: () => true });
-    entry.goGreetings = [...entry.goGreetings, ...added].sort(byTime).slice(-maxEvidence);
-    dirty.add(name);
+    const latest = [...goGreetings, ...added].sort(byTime).slice(-maxEvidence);
+    store.addForNextRead(name, { goGreetings: latest });
   };
 
   /** Records the agreed uptime of a recent checkpoint. An older one is a report. */
   const recordCheckpoint = (event: SyncEventOf<"checkpoint">): void => {
     const { subject, as_of_time, observation } = event.payload;
     const atMs = Number(as_of_time) * 1000;
-    const entry = tracked.get(subject);
-    if (entry === undefined) return;
-    entry.lastCheckpointS = Math.max(entry.lastCheckpointS, Number(as_of_time));
+    if (find(subject) === undefined) return;
+    store.recordCheckpointTime(subject, Number(as_of_time));
     if (!isSignedBySubject(event) || !isRecent(atMs)) return;
     const agreedUptimeMs = Number(observation.total_uptime) * 1000;
     addEvidence(subject, { kind: "contact", atMs, id: event.id, agreedUptimeMs });
@@ -103,12 +93,9 @@ export function createEvidenceRecorder(
 
   /** Records that a known nara is not a Go nara. */
   const recordAsOurs = (name: string): void => {
-    const entry = tracked.get(name);
-    if (entry?.goNaraSinceMs === undefined) return;
-    entry.goNaraSinceMs = undefined;
-    entry.goGreetings = [];
-    dirty.add(name);
-    refold(name, entry);
+    if (find(name)?.goNaraSinceMs === undefined) return;
+    store.update(name, { goNaraSinceMs: undefined, goGreetings: [] });
+    store.scheduleRead(name);
   };
 
   /**
@@ -118,27 +105,27 @@ export function createEvidenceRecorder(
    */
   const wasMissedAsBootstrapPeer = (name: string, atMs: number): boolean =>
     deps.tierOf(me) === "bootstrap" &&
-    atMs >= (entryOf(name).goNaraSinceMs ?? Infinity) &&
-    wasOfflineAt(atMs);
+    atMs >= (recordOf(name).goNaraSinceMs ?? Infinity) &&
+    intervalAt(offlineTracker.intervals(), atMs) !== undefined;
 
-  /** Without bootstrap peers, a nara is a witness of its own run, even while it is disconnected. */
-  const witnessOwnRun = (): void => {
-    const last = tracked.get(me)?.evidence.at(-1);
+  /** Without bootstrap peers, this nara counts its own uptime, even while it is disconnected. */
+  const recordSelfContact = (): void => {
+    const last = find(me)?.evidence.at(-1);
     if (last === undefined || last.kind === "chau" || !deps.reconstructsLives()) return;
     if (nowMs() - last.atMs >= evidenceSpacingMs)
       addEvidence(me, { kind: "contact", atMs: nowMs() });
   };
 
-  return {
-    witnessOwnRun,
+  const recorder: EvidenceRecorder = {
     recordEvent(event) {
+      store.applyClockSetback();
       const { kind, emitter: name, id, tsNs } = event;
-      // An observation does not show that its author is online now, because it is dated at the time
-      // of the reported change. But it has an author only if it is signed, which no Go nara's is.
+      // An observation is dated at the change that it reports, so it is no liveness evidence. It does
+      // show that its author is one of ours, because Go naras leave theirs unsigned and anonymous.
       if (kind === "observation") return recordAsOurs(name);
       if (kind === "checkpoint") return recordCheckpoint(event);
-      // This nara's run begins with its first hey_there. If it reported an earlier time, others would
-      // take that hey_there for a restart.
+      // Ignore this nara's own events until its first hey_there. Otherwise, it would report an earlier
+      // start time, and others would count that hey_there as a restart.
       hasSaidHeyThere ||= name === me && kind === "hey-there";
       if (name === me && !hasSaidHeyThere) return;
       const atMs = msOf(tsNs);
@@ -149,12 +136,14 @@ export function createEvidenceRecorder(
       if (isHeartbeatEvent(event)) recordAsOurs(name);
     },
     recordContact(name, atMs) {
+      store.applyClockSetback();
       const mayBeBuffered =
         offlineTracker.wasOfflineWithin(bufferedMs) &&
         offlineTracker.lastInterval().toMs !== undefined;
       if (isRecent(atMs) && !mayBeBuffered) addEvidence(name, { kind: "contact", atMs });
     },
   };
+  return { recorder, recordSelfContact };
 }
 
 /**

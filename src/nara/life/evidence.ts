@@ -6,7 +6,7 @@
  * - **Reports**: what trusted naras say about the gaps.
  * - A **summary**, into which old evidence and reports are folded (fold.ts).
  *
- * All times are Unix milliseconds.
+ * A **greeting** is a hey_there or a chau. All times are Unix milliseconds.
  */
 import type { OnlineState } from "../identity/appearance.ts";
 
@@ -40,6 +40,12 @@ export const unknownLife: LifeSummary = {
   claimedMs: 0,
   lastSeenMs: 0,
 };
+
+export const isAbsent = ({ online }: Pick<LifeSummary, "online">): boolean =>
+  online === "OFFLINE" || online === "MISSING";
+
+/** Returns whether the nara was online at its last evidence, and is not known to be absent since. */
+export const isRunning = (life: LifeSummary): boolean => life.lastSeenMs > 0 && !isAbsent(life);
 
 /** Returns the uptime without its claimed part. Tiers and evictions depend only on this. */
 export const creditedMsOf = ({ uptimeMs, claimedMs }: LifeSummary): number =>
@@ -84,20 +90,22 @@ export const isLivenessEvidence = (evidence: Evidence): evidence is LivenessEvid
 /** What an event in the ledger says about a moment that the observer may have missed. */
 export interface LifeReport {
   readonly kind: "report";
-  /** A `hey-there` or a `chau` is the nara's own, and has arrived too late to be evidence. */
+  /** `hey-there` and `chau` are the nara's own greetings that arrived too late to be evidence. */
   readonly type: "status-change" | "restart" | "checkpoint" | "hey-there" | "chau";
   /** The id of the event. */
   readonly id: string;
   readonly atMs: number;
   /** The state from `atMs` on. Undefined if the report is dated long after what it describes. */
   readonly online: OnlineState | undefined;
-  /** Set if only the nara itself says so. */
-  readonly isOwnWord?: boolean;
+  /** Set for a greeting that no witness has confirmed. */
+  readonly isSelfReported?: boolean;
   /** The totals until `atMs`, as far as the report has them. */
   readonly restarts?: number;
   readonly lastRestartMs?: number;
   readonly uptimeMs?: number;
 }
+
+export const byTime = (a: Evidence | LifeReport, b: Evidence | LifeReport) => a.atMs - b.atMs;
 
 /**
  * How long liveness evidence shows a nara to be online. This is also the length of the grace period
@@ -111,7 +119,7 @@ export const livenessTtlMs = 300_000;
 export const heartbeatPeriodMs = 125_000;
 /** One heartbeat period, with room for jitter and latency. */
 export const maxWitnessedGapMs = heartbeatPeriodMs + 25_000;
-/** Two naras' dates for one moment may differ by this much. Beyond it, mesh requests fail. */
+/** The tolerated clock skew between two naras. Beyond it, mesh requests fail. */
 export const maxSkewMs = 30_000;
 
 /** Returns the earliest time at which a nara is known to have existed, or 0 if there is none. */
@@ -143,15 +151,8 @@ export const isStart = (item: Evidence | LifeReport): boolean =>
 export function withReportsInGaps(
   summary: LifeSummary,
   evidence: readonly Evidence[],
-  {
-    reports = [],
-    nowMs,
-    timeoutMs,
-  }: {
-    readonly reports?: readonly LifeReport[];
-    readonly nowMs: number;
-    readonly timeoutMs: number;
-  },
+  reports: readonly LifeReport[],
+  { nowMs, timeoutMs }: { readonly nowMs: number; readonly timeoutMs: number },
 ): readonly (Evidence | LifeReport)[] {
   if (reports.length === 0) return evidence;
   const merged: (Evidence | LifeReport)[] = [];
@@ -162,9 +163,8 @@ export function withReportsInGaps(
       if (isGap) append(merged, next);
     }
   };
-  const wasRunning = summary.lastSeenMs > 0 && (summary.online ?? "ONLINE") === "ONLINE";
   let previous: Pick<Evidence, "kind" | "atMs"> = {
-    kind: wasRunning ? "event" : "chau",
+    kind: isRunning(summary) ? "event" : "chau",
     atMs: summary.lastSeenMs,
   };
   for (const item of evidence) {
@@ -177,63 +177,66 @@ export function withReportsInGaps(
 }
 
 /**
- * Appends an item. Several naras report one start, and those with slow clocks date it too early. A
- * start therefore absorbs the observations just before it, of which only a restart's number remains.
+ * Appends an item. Witnesses with slow clocks date a start too early, which would make it look like
+ * two. So a start replaces the reports of an arrival just before it, and those that follow them. A
+ * report of a restart is moved behind the start, where only its restart count applies.
  */
 function append(merged: (Evidence | LifeReport)[], item: Evidence | LifeReport): void {
-  const nearby: LifeReport[] = [];
-  for (
-    let last = merged.at(-1);
-    isStart(item) && last?.kind === "report" && item.atMs - last.atMs <= maxSkewMs;
-    last = merged.at(-1)
-  ) {
-    nearby.unshift(last);
-    merged.pop();
-  }
+  const isNearby = (other: Evidence | LifeReport): other is LifeReport =>
+    isStart(item) && other.kind === "report" && item.atMs - other.atMs <= maxSkewMs;
+  const nearby = merged
+    .splice(merged.findLastIndex((other) => !isNearby(other)) + 1)
+    .filter(isNearby);
   const isObservation = ({ type }: LifeReport) => type === "status-change" || type === "restart";
   const arrival = nearby.findIndex((report) => isObservation(report) && report.online === "ONLINE");
-  const isAbsorbed = (report: LifeReport, index: number): boolean =>
+  const isReplaced = (report: LifeReport, index: number): boolean =>
     report.type === "restart" || (isObservation(report) && arrival >= 0 && index >= arrival);
-  merged.push(...nearby.filter((report, index) => !isAbsorbed(report, index)));
-  merged.push(item.kind === "report" && arrival >= 0 ? { ...item, isOwnWord: false } : item);
+  merged.push(...nearby.filter((report, index) => !isReplaced(report, index)));
+  merged.push(item.kind === "report" && arrival >= 0 ? { ...item, isSelfReported: false } : item);
   for (const report of nearby)
     if (report.type === "restart") merged.push({ ...report, online: undefined });
 }
 
 /** A period that the observer has witnessed without a gap. It may be a single moment. */
-export interface Stretch {
+export interface WitnessedPeriod {
   readonly fromMs: number;
   readonly toMs: number;
   /** Whether it begins with a hey_there. */
   readonly isStart: boolean;
 }
 
-/** Returns the witnessed stretches, oldest first. */
-export function witnessedStretches(summary: LifeSummary, evidence: readonly Evidence[]): Stretch[] {
-  const stretches: Stretch[] = [];
-  /** The preceding item, if it belongs to a stretch. */
+/** Returns the witnessed periods, oldest first. */
+export function witnessedPeriods(
+  summary: LifeSummary,
+  evidence: readonly Evidence[],
+): WitnessedPeriod[] {
+  const periods: WitnessedPeriod[] = [];
+  /** The preceding item, if it belongs to a period. */
   let previous: Pick<Evidence, "kind" | "atMs"> | undefined = {
     kind: "event",
     atMs: summary.lastSeenMs,
   };
   for (const item of evidence.filter(isLivenessEvidence)) {
     if (previous !== undefined && isWitnessed(previous, item)) {
-      const beginning = stretches.pop() ?? { fromMs: previous.atMs, isStart: false };
-      stretches.push({ ...beginning, toMs: item.atMs });
+      const beginning = periods.pop() ?? { fromMs: previous.atMs, isStart: false };
+      periods.push({ ...beginning, toMs: item.atMs });
       previous = item;
     } else if (item.kind === "contact") {
-      // A contact may have been replayed, so it can only continue a stretch.
+      // A contact may have been replayed, so it can only continue a period.
       previous = undefined;
     } else {
-      stretches.push({ fromMs: item.atMs, toMs: item.atMs, isStart: isStart(item) });
+      periods.push({ fromMs: item.atMs, toMs: item.atMs, isStart: isStart(item) });
       previous = item;
     }
   }
-  return stretches;
+  return periods;
 }
 
-/** Joins two consecutive lists of stretches, between which a stretch may have been cut in two. */
-export function joinStretches(earlier: readonly Stretch[], later: readonly Stretch[]): Stretch[] {
+/** Concatenates two lists of periods, and rejoins a period that compaction has split. */
+export function joinPeriods(
+  earlier: readonly WitnessedPeriod[],
+  later: readonly WitnessedPeriod[],
+): WitnessedPeriod[] {
   const [last, first] = [earlier.at(-1), later[0]];
   return last && first && !first.isStart && first.fromMs - last.toMs <= maxWitnessedGapMs
     ? [...earlier.slice(0, -1), { ...last, toMs: first.toMs }, ...later.slice(1)]
@@ -244,8 +247,8 @@ export function joinStretches(earlier: readonly Stretch[], later: readonly Stret
 export const evidenceSpacingMs = 60_000;
 
 /**
- * Returns whether an item can be discarded, provided that the time around it stays witnessed. It
- * must be routine, and the nara must count as online without it.
+ * Returns whether an item is routine: it only confirms that the nara is still online, as the previous
+ * item has shown. It can be discarded if the time around it stays witnessed.
  */
 const isRoutine = (previous: Evidence, item: Evidence): boolean =>
   (item.kind === "contact" || item.kind === "event") &&
@@ -268,8 +271,8 @@ export function withEvidence(evidence: readonly Evidence[], item: LivenessEviden
 }
 
 /**
- * Drops the contacts and events just before a start. A nara is active some seconds before its
- * hey_there, so unless a chau follows them, they may belong to the new run, and would hide the restart.
+ * Drops the contacts and events just before a start, unless a chau lies between. A starting nara is
+ * active some seconds before its hey_there, which would then follow no silence and count no restart.
  */
 export function withoutEarlyEvidence(evidence: readonly Evidence[]): Evidence[] {
   const boundaries = evidence.filter((item) => isStart(item) || item.kind === "chau");
@@ -281,7 +284,7 @@ export function withoutEarlyEvidence(evidence: readonly Evidence[]): Evidence[] 
 }
 
 /**
- * Reduces each witnessed stretch before `beforeMs` to its ends. No evidence from before that time
+ * Reduces each witnessed period before `beforeMs` to its ends. No evidence from before that time
  * may be inserted afterwards.
  */
 export function withoutRoutineBefore(evidence: readonly Evidence[], beforeMs: number): Evidence[] {

@@ -12,15 +12,17 @@
  * Invariants:
  * - Reports never change witnessed time.
  * - The result does not depend on the order in which evidence and reports have arrived.
- * - Folding a prefix into the summary first (`foldPrefix`) does not change the result. There is one
- *   exception. A contact during an absence leaves no trace in a summary, so if the prefix ends with
- *   one, the reports within a timeout of it may count although the contact had ruled them out.
+ * - Folding a prefix into the summary first (`foldPrefix`) does not change the result, unless the
+ *   prefix ends with a contact during an absence. Such a contact rules out the reports within a
+ *   timeout of it, but the summary does not record it, so those reports may count afterwards.
  */
 import { voterTolerance } from "../events/checkpoint.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 import {
   creditedMsOf,
   type Evidence,
+  isAbsent,
+  isRunning,
   isStart,
   isWitnessed,
   type LifeReport,
@@ -30,7 +32,7 @@ import {
   unknownLife,
   withReportsInGaps,
 } from "./evidence.ts";
-import { isWithin, longestConnectedMs, type OfflineInterval } from "./offline-tracker.ts";
+import { intervalAt, longestConnectedMs, type OfflineInterval } from "./offline-tracker.ts";
 
 export interface FoldContext {
   readonly nowMs: number;
@@ -62,14 +64,12 @@ export interface FoldContext {
 
 /** A transition between online states, or the observer's confirmation of the state. */
 export interface LifeChange {
-  /**
-   * The new state, or undefined if the nara timed out during an offline interval of the observer.
-   */
+  /** The new state, or undefined if the nara timed out while the observer was offline. */
   readonly online: OnlineState | undefined;
   readonly atMs: number;
   /** The restart number if the transition is a restart, and otherwise 0. */
   readonly restart: number;
-  /** Whether the observer can vouch for it. It cannot for a report, or for a mere contact. */
+  /** Whether the observer saw it itself. False if it comes from a report or from a contact. */
   readonly isFirstHand: boolean;
 }
 
@@ -105,11 +105,16 @@ export interface FoldedLife {
  */
 type Silence = "online" | "missing" | "unknown";
 
-/** The state of the fold after an item. */
+type Item = LivenessEvidence | LifeReport;
+
+/** Who says so: the observer's evidence, a witness's report, or only the nara itself. */
+type Source = "observer" | "witness" | "subject";
+
+/** The state of the fold after an item of evidence or a report. */
 interface FoldState {
   life: LifeSummary;
   /** The item's source and time. Undefined before the first item of an unknown life. */
-  last: { readonly source: "observer" | "witness" | "subject"; readonly atMs: number } | undefined;
+  last: { readonly source: Source; readonly atMs: number } | undefined;
   uncertainty: { -readonly [Key in keyof Uncertainty]: number };
   readonly changes: LifeChange[];
 }
@@ -130,37 +135,36 @@ export function foldLife(
     uncertainty: { ...(context.summaryUncertainty ?? certain) },
     changes: [],
   };
-  const startMs = summary.startMs || (context.reportedStartMs ?? 0);
+  const { nowMs, timeoutMs, reports = [], reportedStartMs = 0 } = context;
+  const startMs = summary.startMs || reportedStartMs;
   applySummary(state, startMs === summary.startMs ? summary : { ...summary, startMs }, context);
-  for (const item of withReportsInGaps(summary, evidence, context)) {
+  for (const item of withReportsInGaps(summary, evidence, reports, context)) {
     if (item.kind === "bootstrapPeers") applySummary(state, item.summary, context);
     else if (item.kind === "report") applyReport(state, item, context);
     else applyEvidence(state, item, context);
   }
 
-  const { nowMs, timeoutMs } = context;
   const { life, last, changes, uncertainty } = state;
   const hasTimedOut = isRunning(life) && nowMs - life.lastSeenMs > timeoutMs;
   const uptimeMs = uptimeUntil(life, hasTimedOut ? graceEndMs(life, context) : nowMs);
   if (hasTimedOut && wasWatching(context, life.lastSeenMs, nowMs, timeoutMs))
     return { summary: timeOut(state, context), uptimeMs, changes, uncertainty };
-  // An old report says nothing about the present.
+  // If the nara was last online only according to an old report, its present state is unknown.
   const isStale = hasTimedOut && last?.source !== "observer";
-  return {
-    summary: isStale ? { ...life, online: undefined } : life,
-    uptimeMs,
-    changes,
-    uncertainty,
-  };
+  const current = isStale ? { ...life, online: undefined } : life;
+  return { summary: current, uptimeMs, changes, uncertainty };
 }
+
+/** Returns the life at the last item of evidence. Later reports and timeouts are not applied. */
+export const foldEvidence: typeof foldLife = (summary, evidence, context) =>
+  foldLife(summary, evidence, { ...context, nowMs: 0 });
 
 /**
  * Folds the time before `beforeMs` into a new summary, which replaces the evidence from that time.
  * Reports after the summary's `lastSeenMs` must still be applied to it.
  *
- * A summary counts as the observer's own evidence, so it must not end with a report that the nara is
- * running: the witness would no longer cover the silence that follows. The summary therefore ends
- * with an item of evidence, unless the nara has left and nothing has happened since.
+ * A silence after a witness's report counts as uptime, but a summary does not record that it ends
+ * with a report. It therefore ends with evidence, unless the nara has left and nothing follows.
  */
 export function foldPrefix(
   summary: LifeSummary,
@@ -173,8 +177,7 @@ export function foldPrefix(
     const folded = foldLife(summary, evidence, { ...context, nowMs: beforeMs });
     if (isAbsent(folded.summary)) return folded;
   }
-  // Pass 0 as the current time, so that nothing is applied after the last evidence.
-  return foldLife(summary, evidence.filter(isOld), { ...context, nowMs: 0 });
+  return foldEvidence(summary, evidence.filter(isOld), context);
 }
 
 function applySummary(state: FoldState, summary: LifeSummary, context: FoldContext): void {
@@ -185,53 +188,65 @@ function applySummary(state: FoldState, summary: LifeSummary, context: FoldConte
     addChange(state, online, online === "MISSING" ? graceEndMs(summary, context) : lastSeenMs);
 }
 
+/** What an item of evidence does to a life. After `alive` and both starts, the nara is ONLINE. */
+type Effect = "firstStart" | "restart" | "alive" | "stop" | "timeout" | "none";
+
+function effectOf(
+  life: LifeSummary,
+  item: LivenessEvidence,
+  silence: Silence,
+  isGoNara = false,
+): Effect {
+  switch (item.kind) {
+    case "hey-there":
+      if (wasAway(life, silence)) return "restart";
+      return life.lastSeenMs === 0 ? "firstStart" : "alive";
+    case "chau":
+      return "stop";
+    case "event":
+      // An event ends even a chau, which may have been a last will that was published too soon.
+      return "alive";
+    case "contact":
+      // A contact has no timestamp and may be a replay, so it does not end an absence. The exception
+      // is a MISSING Go nara, which sends no heartbeats that could end it.
+      if (isGoNara && life.online !== "OFFLINE") return "alive";
+      if (isAbsent(life)) return "none";
+      return silence === "missing" ? "timeout" : "alive";
+  }
+}
+
 function applyEvidence(state: FoldState, item: LivenessEvidence, context: FoldContext): void {
   const { kind, atMs, agreedUptimeMs } = item;
-  const before = state.life;
   const silence = judgeSilence(state, item, context);
-  // A contact may have been replayed, or sent before a chau or just before a hey_there, so it ends no
-  // absence. Only a Go nara, which sends no heartbeats, may have nothing else to show. A signed event
-  // ends even a chau, which may have been a last will that was published too soon.
-  const isTooWeak = kind === "contact" && (before.online === "OFFLINE" || !context.isGoNara);
-  if (isTooWeak && (isAbsent(before) || silence === "missing")) {
-    if (!isAbsent(before)) state.life = timeOut(state, context);
-    return;
-  }
-  if (silence !== "online")
-    addChange(state, silence === "missing" ? "MISSING" : undefined, graceEndMs(before, context));
-  const isRestart = isStart(item) && (isAbsent(before) || silence !== "online");
-  const online = kind === "chau" ? "OFFLINE" : "ONLINE";
+  const effect = effectOf(state.life, item, silence, context.isGoNara);
+  if (effect === "timeout") state.life = timeOut(state, context);
+  if (effect === "timeout" || effect === "none") return;
+  if (silence === "missing") addChange(state, "MISSING", graceEndMs(state.life, context));
+  if (silence === "unknown") addChange(state, undefined, graceEndMs(state.life, context));
   advance(state, item, silence, context);
-  state.life = {
-    online,
-    startMs:
-      before.startMs || (isStart(item) && before.lastSeenMs === 0 && !isAbsent(before) ? atMs : 0),
-    restarts: before.restarts + Number(isRestart),
-    lastRestartMs: isRestart ? atMs : before.lastRestartMs,
-    uptimeMs: state.life.uptimeMs,
-    claimedMs: before.claimedMs,
-    lastSeenMs: atMs,
-  };
+  const online = effect === "stop" ? "OFFLINE" : "ONLINE";
+  const restart = effect === "restart" ? state.life.restarts + 1 : 0;
+  state.life = { ...state.life, online, lastSeenMs: atMs };
+  if (effect === "firstStart") state.life = { ...state.life, startMs: state.life.startMs || atMs };
+  if (effect === "restart") state.life = { ...state.life, restarts: restart, lastRestartMs: atMs };
   if (agreedUptimeMs !== undefined) applyCheckpoint(state, agreedUptimeMs, context);
-  const restart = isRestart ? state.life.restarts : 0;
   addChange(state, online, atMs, { restart, isSigned: kind !== "contact" });
 }
 
 function applyReport(state: FoldState, report: LifeReport, context: FoldContext): void {
   const { type, online, atMs, restarts = 0, lastRestartMs = 0, uptimeMs } = report;
   const before = state.life;
-  let isRestart = false;
+  const silence = judgeSilence(state, report, context);
   if (online !== undefined && !(online === "MISSING" && isAbsent(before))) {
-    const silence = judgeSilence(state, report, context);
     if (silence === "missing") addChange(state, "MISSING", graceEndMs(before, context));
-    // A report of a restart has its number instead.
-    isRestart = type === "hey-there" && (isAbsent(before) || silence !== "online");
     advance(state, report, silence, context);
     // A nara is reported MISSING at the end of its grace period.
     const seenMs = online === "MISSING" ? Math.max(before.lastSeenMs, atMs - livenessTtlMs) : atMs;
     state.life = { ...state.life, online, lastSeenMs: seenMs };
     addChange(state, online, atMs);
   }
+  // Only a hey_there adds one to the count. A report of the type "restart" carries the total.
+  const isRestart = type === "hey-there" && wasAway(before, silence);
   state.life = {
     ...state.life,
     restarts: Math.max(restarts, before.restarts + Number(isRestart)),
@@ -239,6 +254,9 @@ function applyReport(state: FoldState, report: LifeReport, context: FoldContext)
   };
   if (uptimeMs !== undefined) applyCheckpoint(state, uptimeMs, context);
 }
+
+const wasAway = (life: LifeSummary, silence: Silence): boolean =>
+  isAbsent(life) || silence !== "online";
 
 /** Returns the life of a running nara after it has become MISSING, and records that change. */
 function timeOut(state: FoldState, context: FoldContext): LifeSummary {
@@ -250,15 +268,12 @@ function timeOut(state: FoldState, context: FoldContext): LifeSummary {
 }
 
 /** Decides what a nara did between the last item and the next. */
-function judgeSilence(
-  { life, last }: FoldState,
-  item: LivenessEvidence | LifeReport,
-  context: FoldContext,
-): Silence {
+function judgeSilence({ life, last }: FoldState, item: Item, context: FoldContext): Silence {
   const { lastSeenMs } = life;
   const { timeoutMs = livenessTtlMs, isContinuous = false } = item.kind === "report" ? {} : item;
   if (!isRunning(life) || isContinuous || item.atMs - lastSeenMs <= timeoutMs) return "online";
-  // A witness sees the nara although the observer may not, and would also report its absence.
+  // A witness that has reported the nara online would also have reported its absence, so the
+  // observer does not time it out.
   const isReported = last?.source === "witness";
   if (!isReported && wasWatching(context, lastSeenMs, item.atMs, timeoutMs)) return "missing";
   const hasStopped = context.isGoNara
@@ -267,54 +282,64 @@ function judgeSilence(
   return (isReported || isPresumedOnline(life, context)) && !hasStopped ? "online" : "unknown";
 }
 
-/** Counts the uptime until an item, and how much of that time is uncertain. */
-function advance(
-  state: FoldState,
-  item: LivenessEvidence | LifeReport,
-  silence: Silence,
-  context: FoldContext,
-): void {
-  const { life, last, uncertainty } = state;
+/** Moves the fold forward to an item, and counts the uptime on the way. */
+function advance(state: FoldState, item: Item, silence: Silence, context: FoldContext): void {
+  const { life } = state;
   const { atMs } = item;
-  // A summary from another nara may include the full grace period, because that nara missed this
-  // evidence. Subtract the part of the grace period after this evidence, or it would count twice.
-  const overlapMs = life.online === "MISSING" ? Math.max(0, graceEndMs(life, context) - atMs) : 0;
   const endMs = silence === "online" ? atMs : Math.min(atMs, graceEndMs(life, context));
   const upMs = uptimeUntil(life, endMs) - life.uptimeMs;
-  const gapMs = Math.max(0, atMs - (last?.atMs ?? (life.startMs || atMs)));
-  // A witness reports nothing about a quick restart, so its earlier report still covers the run.
-  const isCovered = last?.source === "witness" && isRunning(life) && silence === "online";
-  const source =
-    item.kind !== "report" ? "observer" : item.isOwnWord && !isCovered ? "subject" : "witness";
-
-  const isOwnPair = item.kind !== "report" && last?.source === "observer";
-  if (isOwnPair && isRunning(life) && isWitnessed({ kind: "event", atMs: last.atMs }, item)) {
-    uncertainty.witnessedMs += upMs;
-  } else {
-    const isAbsenceReport = item.kind === "report" && isAbsent(item);
-    const isReported = silence === "online" && (last?.source === "witness" || isAbsenceReport);
-    // A report that a nara is MISSING includes its grace period.
-    const graceMs = isAbsenceReport && item.online === "MISSING" ? livenessTtlMs : 0;
-    uncertainty.presumedMs += isReported ? Math.min(upMs, graceMs) : upMs;
-    const wasDown = life.online === "OFFLINE" && isStart(item);
-    uncertainty.unknownMs += wasDown ? 0 : Math.max(0, gapMs - upMs);
-  }
+  // The uptime of a MISSING nara includes a whole grace period. If this item falls within it, which
+  // can happen with another nara's summary, the rest of the period must not count twice.
+  const overlapMs = life.online === "MISSING" ? Math.max(0, graceEndMs(life, context) - atMs) : 0;
+  addUncertainty(state, item, basisOf(state, item, silence), upMs);
+  state.last = { source: sourceOf(state, item, silence), atMs };
   state.life = { ...life, uptimeMs: Math.max(0, life.uptimeMs + upMs - overlapMs) };
-  state.last = { source, atMs };
+}
+
+/** How the observer knows about the uptime between the last item and the next. */
+type Basis = "witnessed" | "reported" | "presumed";
+
+function basisOf({ life, last }: FoldState, item: Item, silence: Silence): Basis {
+  const isReported = last?.source === "witness" || (item.kind === "report" && isAbsent(item));
+  if (isReported) return silence === "online" ? "reported" : "presumed";
+  if (item.kind === "report" || last?.source !== "observer" || !isRunning(life)) return "presumed";
+  return isWitnessed({ kind: "event", atMs: last.atMs }, item) ? "witnessed" : "presumed";
+}
+
+function addUncertainty(state: FoldState, item: Item, basis: Basis, upMs: number): void {
+  const { life, last, uncertainty } = state;
+  if (basis === "witnessed") uncertainty.witnessedMs += upMs;
+  else if (basis === "presumed") uncertainty.presumedMs += upMs;
+  // A witness that reports MISSING has itself only presumed the grace period.
+  else if (item.kind === "report" && item.online === "MISSING")
+    uncertainty.presumedMs += Math.min(upMs, livenessTtlMs);
+  // From a chau to the next start, the nara was certainly down.
+  if (basis === "witnessed" || (life.online === "OFFLINE" && isStart(item))) return;
+  const elapsedMs = item.atMs - (last?.atMs ?? (life.startMs || item.atMs));
+  uncertainty.unknownMs += Math.max(0, elapsedMs - upMs);
+}
+
+function sourceOf({ life, last }: FoldState, item: Item, silence: Silence): Source {
+  if (item.kind !== "report") return "observer";
+  // If a nara restarts before it times out, witnesses see no change and report nothing. So its own
+  // hey_there does not cancel a witness's earlier report that it is online.
+  const isReportedOnline = last?.source === "witness" && isRunning(life) && silence === "online";
+  return item.isSelfReported && !isReportedOnline ? "subject" : "witness";
 }
 
 /**
  * Replaces the estimate with the uptime that a checkpoint's voters have agreed on, so that small
  * errors do not accumulate. That is not done if the observer is certain of more.
  *
- * The subject chooses the figure within the voters' tolerance, so a gain counts as claimed. At most
- * the time since the meeting can have accrued since then, so any further gain is earlier history.
- * That is credited, up to the nara's age.
+ * The nara proposes the figure itself, so an increase counts as claimed, and earns no trust. But if
+ * the increase exceeds the time since the observer met the nara, the excess must be older history.
+ * That part is credited, up to the nara's age.
  */
 function applyCheckpoint(state: FoldState, agreedMs: number, context: FoldContext): void {
   const { isGoNara, metAtMs = 0 } = context;
   const { life, uncertainty } = state;
-  // Go naras stop counting a nara's uptime at its first checkpoint or absence.
+  // A Go nara's checkpoint never lowers the estimate, because Go naras undercount: they stop at the
+  // first checkpoint or absence.
   const slackMs = isGoNara
     ? 0
     : uncertainty.presumedMs + Number(voterTolerance.totalUptimeS) * 1000;
@@ -328,7 +353,7 @@ function applyCheckpoint(state: FoldState, agreedMs: number, context: FoldContex
   state.uncertainty = { ...certain };
 }
 
-/** Records a change that the last item has shown, unless it is no news. */
+/** Records a state if it is new, is a restart, or has gone from reported to first-hand or back. */
 function addChange(
   { changes, last }: FoldState,
   online: OnlineState | undefined,
@@ -365,17 +390,9 @@ function graceEndMs(life: LifeSummary, context: FoldContext): number {
   const lastsUntilReport =
     context.isGoNara &&
     isPresumedOnline(life, context) &&
-    context.offlineIntervals.some((interval) => isWithin(interval, absenceMs));
+    intervalAt(context.offlineIntervals, absenceMs) !== undefined;
   return lastsUntilReport ? absenceMs : Math.min(life.lastSeenMs + livenessTtlMs, absenceMs);
 }
 
 const nextAbsenceMs = ({ lastSeenMs }: LifeSummary, context: FoldContext): number | undefined =>
   context.reportedAbsencesMs?.find((atMs) => atMs > lastSeenMs);
-
-export const isAbsent = ({ online }: { readonly online: OnlineState | undefined }): boolean =>
-  online === "OFFLINE" || online === "MISSING";
-
-/**
- * Returns whether the nara was online at its last evidence, and is not known to be absent since.
- */
-export const isRunning = (life: LifeSummary): boolean => life.lastSeenMs > 0 && !isAbsent(life);

@@ -5,7 +5,7 @@ import { reconnectTimeNs } from "../events/presence.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import { changeAt, checkpointAt, restartAt, saidAt } from "../testing/reports-about-bob.ts";
 import { missingCorrection } from "./corrections.ts";
-import { type LivenessEvidence, unknownLife, witnessedStretches } from "./evidence.ts";
+import { type LivenessEvidence, unknownLife, witnessedPeriods } from "./evidence.ts";
 import { type FoldContext, foldLife } from "./fold.ts";
 import { toLifeReports } from "./life-reports.ts";
 
@@ -44,10 +44,10 @@ function observe(
     reports,
     ...overrides,
   });
-  const stretches = witnessedStretches(unknownLife, evidence);
+  const periods = witnessedPeriods(unknownLife, evidence);
   const correction = missingCorrection(
     {
-      stretches,
+      periods,
       changes,
       hasCertainStarts: true,
       isOutdated: ({ atNs }) => secondsOf(atNs) <= outdatedUntilS,

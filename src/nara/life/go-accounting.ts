@@ -18,7 +18,7 @@ import type { Ledger } from "../ledger/ledger.ts";
 import { latestCheckpoint } from "../ledger/queries.ts";
 import { maxSkewMs } from "./evidence.ts";
 import type { FoldedLife } from "./fold.ts";
-import { isWithin, type OfflineInterval } from "./offline-tracker.ts";
+import { intervalAt, type OfflineInterval } from "./offline-tracker.ts";
 
 /** An online state, and the event that shows it. */
 export interface ReportedPresence {
@@ -114,18 +114,6 @@ export const reportsInLedger = (
       .filter(({ payload }) => Number(payload.as_of_time) * 1000 <= untilMs),
   ]);
 
-/**
- * Returns the times of the status changes to OFFLINE or MISSING, at which Go naras stop counting
- * uptime. Unix milliseconds, oldest first.
- */
-export const absencesIn = (
-  observations: readonly SyncEventOf<"observation">[],
-): readonly number[] =>
-  observations
-    .filter(({ payload }) => payload.type === "status-change" && payload.online_state !== "ONLINE")
-    .map(({ tsNs }) => msOf(tsNs))
-    .sort((a, b) => a - b);
-
 /** The state of an uptime counter at the time `atMs`. */
 export interface CountedUptime {
   /** Unix milliseconds. */
@@ -133,8 +121,6 @@ export interface CountedUptime {
   readonly uptimeMs: number;
   readonly isUp: boolean;
 }
-
-const nothingCounted: CountedUptime = { atMs: 0, uptimeMs: 0, isUp: false };
 
 /**
  * Accumulates uptime from status changes (§5, Uptime). The count starts at the checkpoint, or
@@ -148,7 +134,7 @@ export function reportedUptime(
   { checkpoint, backfillStartS, observations }: ReportEvents,
   untilMs = Infinity,
 ): CountedUptime {
-  let count = nothingCounted;
+  let count: CountedUptime = { atMs: 0, uptimeMs: 0, isUp: false };
   // A checkpoint's time has a resolution of one second, and the checkpoint covers that whole
   // second.
   const checkpointMs = checkpoint ? Number(checkpoint.payload.as_of_time) * 1000 + 999 : 0;
@@ -226,37 +212,6 @@ export function reportedRestarts({ checkpoint, observations }: ReportEvents): Co
 const median = (values: readonly number[]): number =>
   values.toSorted((a, b) => a - b)[(values.length - 1) >> 1] ?? 0;
 
-export interface UptimePeriod {
-  readonly isOnline: boolean;
-  /** Unix seconds. */
-  readonly startS: number;
-  /** Undefined if the period has not ended. */
-  readonly endS: number | undefined;
-}
-
-/**
- * Returns a nara's online and offline periods, oldest first, for use in charts. Do not derive
- * uptime from them, because they cover only the events that are still in the ledger. Use `foldLife`
- * instead.
- *
- * @param events The nara's own events, and the trusted reports about it.
- */
-export function uptimePeriods(name: string, events: readonly SyncEvent[]): readonly UptimePeriod[] {
-  const starts: Omit<UptimePeriod, "endS">[] = [];
-  for (const event of oldestFirst(events.filter(isChange))) {
-    const shown = reportedPresence(name, [event]);
-    const isOnline = shown?.online === "ONLINE";
-    if (shown !== undefined && isOnline !== starts.at(-1)?.isOnline)
-      starts.push({ isOnline, startS: secondsOf(event.tsNs) });
-  }
-  return starts.map((period, index) => ({ ...period, endS: starts[index + 1]?.startS }));
-}
-
-const isChange = ({ kind, payload }: SyncEvent): boolean =>
-  kind === "observation"
-    ? payload.type === "status-change"
-    : kind === "hey-there" || kind === "chau";
-
 /**
  * A status change or restart that this nara knows of, but that the ledger does not record yet. Go
  * naras need such reports, because they compute uptime from status changes alone and send none
@@ -293,8 +248,7 @@ export function missingChange(
   isBootstrapPeer: boolean,
   unknownTimes: readonly OfflineInterval[] = [],
 ): MissingReport | undefined {
-  const knownFromMs = (atMs: number): number =>
-    unknownTimes.find((interval) => isWithin(interval, atMs))?.toMs ?? atMs;
+  const knownFromMs = (atMs: number): number => intervalAt(unknownTimes, atMs)?.toMs ?? atMs;
   const countedFromMs = reportedUptime({ ...reports, backfillStartS: 0, observations: [] }).atMs;
   for (const { online, atMs: changedAtMs, isFirstHand } of changes) {
     if (!isFirstHand) continue;
@@ -309,13 +263,13 @@ export function missingChange(
   const isStillRunning = stoppedAtMs === countedFromMs || stoppedAtMs < summary.lastSeenMs;
   const isSeenOnline = summary.online === "ONLINE" && changes.at(-1)?.isFirstHand;
   if (!isSeenOnline || isUp || !isStillRunning) return undefined;
-  const refutedMs = absencesIn(reports.observations).findLast(
-    (atMs) => atMs < Math.min(summary.lastSeenMs, stoppedAtMs + goReportSpreadMs),
+  const untilMs = Math.min(summary.lastSeenMs, stoppedAtMs + goReportSpreadMs);
+  const lastAbsence = reports.observations.findLast(
+    ({ tsNs, payload }) =>
+      payload.type === "status-change" && payload.online_state !== "ONLINE" && msOf(tsNs) < untilMs,
   );
-  return statusChange(
-    "ONLINE",
-    nextWholeSecondMs(Math.max(stoppedAtMs, knownFromMs(refutedMs ?? 0))),
-  );
+  const absenceMs = knownFromMs(msOf(lastAbsence?.tsNs ?? 0n));
+  return statusChange("ONLINE", nextWholeSecondMs(Math.max(stoppedAtMs, absenceMs)));
 }
 
 /**
@@ -360,8 +314,8 @@ export function missingRestart(
 /**
  * Returns a first-seen report, or undefined if the start time is unknown or has been reported.
  *
- * @param firstSeenMs The observer's own first evidence. If that is the start time, a much later one
- *   does not count as reported, because its observer has missed the real start.
+ * @param firstSeenMs The time of this nara's first evidence. If it equals the start time, this nara
+ *   saw the start itself, and ignores reports of a later one, whose authors must have missed it.
  */
 export function missingStart(
   { summary }: FoldedLife,

@@ -12,7 +12,7 @@
  * | test | evidence | used to |
  * |---|---|---|
  * | `lives.mayBeGoNara` | no heartbeat or signed report so far, which is also true of every newcomer | withhold events and votes |
- * | `looksLikeGoNara` | nor any other sign of this implementation | choose which messages to send and expect |
+ * | `looksLikeGoNara` | the same, and no other sign of this implementation | choose which messages to send and expect |
  * | `isRunningGoNara` | no heartbeat, although one is overdue | do extra work for Go naras |
  */
 
@@ -22,18 +22,14 @@ import type { TierOf } from "../base/tiers.ts";
 import { voterTolerance } from "../events/checkpoint.ts";
 import { isHeartbeat, isTransient } from "../events/social.ts";
 import { isSigned, oldestFirst, type SyncEvent, targetOf } from "../events/sync-event.ts";
-import type { OnlineState } from "../identity/appearance.ts";
 import { browserBadge } from "../identity/flair.ts";
 import type { Ledger } from "../ledger/ledger.ts";
-
-interface HasOnlineState {
-  readonly online: OnlineState | undefined;
-}
+import { isAbsent, type LifeSummary } from "./evidence.ts";
 
 /** The part of `Lives` on which the rules depend. */
 interface PeerLookup {
   mayBeGoNara(name: string): boolean;
-  lifeOf(name: string): HasOnlineState;
+  lifeOf(name: string): Pick<LifeSummary, "online">;
 }
 
 /** The part of `Lives` that `reportsAmongGoNaras` reads. */
@@ -86,12 +82,9 @@ export const firstHeartbeatWithinMs = 60_000;
  */
 export const isRunningGoNara = (
   goNaraSinceMs: number | undefined,
-  { online, uptimeMs }: HasOnlineState & { readonly uptimeMs: number },
+  life: Pick<LifeSummary, "online" | "uptimeMs">,
 ): boolean =>
-  goNaraSinceMs !== undefined &&
-  uptimeMs >= firstHeartbeatWithinMs &&
-  online !== "OFFLINE" &&
-  online !== "MISSING";
+  goNaraSinceMs !== undefined && life.uptimeMs >= firstHeartbeatWithinMs && !isAbsent(life);
 
 // ── When a Go nara is told (docs/reference/protocol/presence-and-life.md) ─────────────────────
 
@@ -108,9 +101,9 @@ export const goReconnectMs = 35_000;
  */
 export const goHowdyMs = 3000;
 /**
- * Limits for sending new reports about our naras directly to Go naras. Not all of them need a
- * report, because our proposers wait for five votes that agree. After a quiet time, a report goes out
- * within `idlePeriodMs`, because its author may be about to leave.
+ * Limits for sending new reports about our naras directly to Go naras. A checkpoint needs only
+ * five votes that agree, so not every Go nara needs each report. If nothing was sent recently, a
+ * report goes out within `idlePeriodMs`, because its author may be about to leave.
  */
 export const goPush = { periodMs: 30_000, idlePeriodMs: 5000, maxReceivers: 12 } as const;
 
@@ -173,7 +166,7 @@ export function findRepeatedReports(
   subject: string,
 ): ReadonlySet<string> {
   const events = [
-    // Include the Go naras' own reports of an absence, because the next report of ours ends it.
+    // Include the Go naras' MISSING reports, because an ONLINE report after one is no repetition.
     ...ledger
       .targeting("observation", subject)
       .filter((event) => ledger.mayShare(event) || event.payload.online_state === "MISSING"),
@@ -233,7 +226,7 @@ export const introducibleAmong = <Peer extends PeerWithStatus>(
  * The uptime must match the figure that Go voters compute. Anybody can forge the reports behind that
  * figure, so the uptime must also not exceed the voter's own count.
  *
- * @param vote the vote of a nara that believes the proposed uptime
+ * @param vote The vote that this nara would cast if it accepted the proposed uptime.
  */
 export function approveOrAbstain<Vote extends { readonly approved: boolean }>(
   vote: Vote,

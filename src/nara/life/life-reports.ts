@@ -40,11 +40,11 @@ function toLifeReport(event: SyncEvent, rules: LifeReportRules): LifeReport | un
   switch (kind) {
     case "chau":
       return payload.From === rules.name
-        ? { ...report, type: kind, online: "OFFLINE", isOwnWord: true }
+        ? { ...report, type: kind, online: "OFFLINE", isSelfReported: true }
         : undefined;
     case "hey-there":
       if (payload.From !== rules.name || isReconnect(tsNs) || !rules.believesHeyThere(atMs)) return;
-      return { ...report, type: kind, online: "ONLINE", isOwnWord: true };
+      return { ...report, type: kind, online: "ONLINE", isSelfReported: true };
     case "checkpoint":
       return checkpointLifeReport(event, rules);
     case "observation":
@@ -168,9 +168,9 @@ export function isRefuted(absence: LifeReport, reports: readonly LifeReport[]): 
 export interface StartClaims {
   /** The start time that Go naras compute from the reports. */
   readonly agreedMs: number;
-  /** The same without reports of restarts, which repeat a start time that may be hearsay. */
+  /** The same from first-seen observations only. Those of restarts may repeat hearsay. */
   readonly firstHandMs: number;
-  /** Each start time that an observer has signed as its own first sighting. */
+  /** The start times in signed first-seen observations. */
   readonly sightings: readonly { readonly observer: string; readonly atMs: number }[];
   /** The time of the nara's earliest hey_there that was not a reconnect. */
   readonly heyThereMs: number;
@@ -179,6 +179,9 @@ export interface StartClaims {
 export function startClaimsIn(name: string, events: readonly SyncEvent[]): StartClaims {
   const reports = reportsAbout(name, events);
   const sightings = reports.observations.filter(({ payload }) => payload.type === "first-seen");
+  const starts = events.filter(
+    ({ kind, emitter, tsNs }) => kind === "hey-there" && emitter === name && !isReconnect(tsNs),
+  );
   return {
     agreedMs: reportedStartS(reports) * 1000,
     firstHandMs: reportedStartS({ ...reports, observations: sightings }) * 1000,
@@ -186,20 +189,10 @@ export function startClaimsIn(name: string, events: readonly SyncEvent[]): Start
       observer: emitter,
       atMs: Number(payload.start_time) * 1000,
     })),
-    heyThereMs: earliest(
-      events
-        .filter(
-          ({ kind, emitter, tsNs }) =>
-            kind === "hey-there" && emitter === name && !isReconnect(tsNs),
-        )
-        .map(({ tsNs }) => msOf(tsNs)),
-    ),
+    heyThereMs: earliest(starts.map(({ tsNs }) => msOf(tsNs))),
   };
 }
 
 /** Returns the earliest of some times, in which 0 means unknown. */
 export const earliest = (timesMs: readonly number[]): number =>
-  timesMs.reduce(
-    (firstMs, atMs) => (atMs > 0 && (firstMs === 0 || atMs < firstMs) ? atMs : firstMs),
-    0,
-  );
+  timesMs.filter((atMs) => atMs > 0).sort((a, b) => a - b)[0] ?? 0;

@@ -1,34 +1,45 @@
 /**
- * Holds an entry for each tracked nara, caches its fold, and compacts its old evidence into its
- * summary. Only the parts of lives.ts use it.
+ * Owns the record of each tracked nara. Records are read-only for all other modules, which pass
+ * their changes to the store. The store keeps the cached result of `foldLife` in step with them,
+ * and compacts old evidence into the summary. Times are Unix milliseconds.
  */
 
+import { maxFutureNs } from "../base/limits.ts";
 import { msOf } from "../base/nanoseconds.ts";
 import type { Clock } from "../base/ports.ts";
 import { createTieredStore, type TierOf } from "../base/tiers.ts";
 import { retainedRuns } from "../events/presence.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import {
+  byTime,
   creditedMsOf,
   type Evidence,
+  evidenceSpacingMs,
   firstSeenIn,
-  joinStretches,
+  isAbsent,
+  isLivenessEvidence,
+  joinPeriods,
   type LifeReport,
   type LifeSummary,
-  type Stretch,
+  type LivenessEvidence,
+  livenessTtlMs,
   unknownLife,
+  type WitnessedPeriod,
+  withEvidence,
+  withoutEarlyEvidence,
   withoutRoutineBefore,
-  witnessedStretches,
+  witnessedPeriods,
 } from "./evidence.ts";
 import {
   type FoldContext,
   type FoldedLife,
+  foldEvidence,
   foldLife,
   foldPrefix,
   type Uncertainty,
 } from "./fold.ts";
 import { firstHeartbeatWithinMs } from "./go-naras.ts";
-import { isWithin, type OfflineTracker, type Setback } from "./offline-tracker.ts";
+import type { OfflineTracker, Setback } from "./offline-tracker.ts";
 
 export interface LivesDeps {
   /** The name of this nara. */
@@ -54,113 +65,80 @@ export interface LivesDeps {
   timeoutMsFor(name: string): number;
 }
 
-export interface TrackedLife {
+/** What this nara knows about a life. The store updates a record in place. */
+export interface LifeRecord {
   /** The life before the first item of `evidence`. */
-  summary: LifeSummary;
+  readonly summary: LifeSummary;
   /** The uncertainty of the summary's uptime. It is neither stored nor sent. */
-  summaryUncertainty?: Uncertainty;
+  readonly summaryUncertainty?: Uncertainty;
   /** Oldest first. */
-  evidence: readonly Evidence[];
+  readonly evidence: readonly Evidence[];
   /** The reports about the time after the summary, oldest first. */
-  reports: readonly LifeReport[];
+  readonly reports: readonly LifeReport[];
   /** The latest greetings of a presumed Go nara that came too late to be evidence, oldest first. */
-  goGreetings: readonly LifeReport[];
-  /** The latest witnessed stretches whose evidence has been folded into the summary. */
-  pastStretches: readonly Stretch[];
-  /** The end of the replaced past when the reports were last read, or 0 if there is none. */
-  replacedUntilMs: number;
+  readonly goGreetings: readonly LifeReport[];
+  /** The latest witnessed periods whose evidence has been compacted into the summary. */
+  readonly compactedPeriods: readonly WitnessedPeriod[];
+  /** The result of `incompleteUntilMs` when the ledger was last read. */
+  readonly incompleteUntilMs: number;
+  /** When this nara first met the other. */
+  readonly metAtMs: number;
+  /** The start time according to howdys, or 0 if unknown. */
+  readonly howdyStartMs: number;
+  /** The start time according to all sources but the summary, or 0 if unknown. */
+  readonly reportedStartMs: number;
+  readonly lastCheckpointS: number;
+  readonly reportedAbsencesMs: readonly number[];
+  /** Since when the nara has been presumed a Go nara. Undefined once it is known to be ours. */
+  readonly goNaraSinceMs: number | undefined;
   /** The cached result of the latest fold. */
+  readonly folded: LifeSummary;
+}
+
+export type LifeUpdate = Partial<Omit<LifeRecord, "folded">>;
+
+interface Entry extends LifeRecord {
   folded: LifeSummary;
   /**
-   * Memoizes the fold up to the last evidence, which saves `lifeOf` most of its work. It is valid
+   * Memoizes the fold up to the last evidence, which saves `foldNow` most of its work. It is valid
    * only for the offline intervals with which it was computed.
    */
-  atLastEvidence?:
-    | { readonly folded: FoldedLife; readonly offlineIntervals: FoldContext["offlineIntervals"] }
-    | undefined;
-  /** When this nara first met the other, in Unix milliseconds. */
-  metAtMs: number;
-  /** The start time according to howdys, or 0 if unknown. */
-  howdyStartMs: number;
-  /** The start time according to all sources but the summary, or 0 if unknown. */
-  reportedStartMs: number;
-  lastCheckpointS: number;
+  memo?: { folded: FoldedLife; intervals: FoldContext["offlineIntervals"] } | undefined;
   compactedAtMs: number;
-  reportedAbsencesMs: readonly number[];
-  /** Since when the nara has been presumed a Go nara. Undefined once it is known to be ours. */
-  goNaraSinceMs: number | undefined;
 }
 
-export interface LifeStore {
-  readonly tracked: ReturnType<typeof createTieredStore<TrackedLife>>;
-  /** The naras that the next `drainChanged` returns. */
-  readonly changed: Set<string>;
-  /**
-   * The naras that the next `update` must re-evaluate. A nara is added when a report about it
-   * arrives, or when it reappears after a long silence.
-   */
-  readonly dirty: Set<string>;
-  nowMs(): number;
-  /** Returns whether this nara was offline at a Unix time in milliseconds. */
-  wasOfflineAt(atMs: number): boolean;
-  /** Returns a nara's entry, or a new entry that is not stored until `refold` is called. */
-  entryOf(name: string): TrackedLife;
-  contextFor(name: string, entry: TrackedLife): FoldContext;
-  foldNow(name: string, entry: TrackedLife): FoldedLife;
-  /** Recomputes and stores an entry. Call this after every change to its summary or evidence. */
-  refold(name: string, entry: TrackedLife): void;
-  /** Folds the evidence and the reports from before `beforeMs` into the summary. */
-  compact(name: string, entry: TrackedLife, beforeMs: number): void;
-  /** Corrects the times of an entry that a fast clock has dated. Its reports must be read again. */
-  moveBack(name: string, entry: TrackedLife, setback: Setback): void;
-  /** Settles the start time, and keeps the evidence short. Does nothing in the first ten minutes. */
-  compactIfDue(name: string, entry: TrackedLife): void;
-}
+export type LifeStore = ReturnType<typeof createLifeStore>;
 
 /**
- * After this time, no more evidence arrives about a moment, and a nara's start time is settled: if
- * nobody has reported one, it is presumed to be the first evidence or report that the nara was online.
+ * How long evidence about a moment may take to arrive. It is also how long this nara waits for
+ * others to report the start time of a nara that it has just met.
  */
 export const settleMs = 600_000;
 /** How long reports can still fill a gap, without bootstrap peers. */
-export const retentionMs = 86_400_000;
-/** Bounds the evidence of a flapping nara. The excess is folded into the summary early. */
+const retentionMs = 86_400_000;
+/** Bounds the evidence of a flapping nara. The excess is compacted early. */
 export const maxEvidence = 64;
 
-export function createLifeStore(deps: LivesDeps, capacity: number): LifeStore {
+export function createLifeStore(deps: LivesDeps, capacity: number) {
   const { me, clock, offlineTracker, timeoutMsFor } = deps;
   const changed = new Set<string>();
-  const tracked = createTieredStore<TrackedLife>({
+  const toRead = new Set<string>();
+  const entries = createTieredStore<Entry>({
     max: capacity,
     tierOf: (name) => (name === me ? "bootstrap" : deps.tierOf(name)),
     onlineMsOf: ({ folded }) => creditedMsOf(folded),
     onEvicted: (name) => changed.add(name),
   });
-  const dirty = new Set<string>();
   const nowMs = (): number => msOf(clock.nowNs());
-  const contextFor = (name: string, entry: TrackedLife): FoldContext => ({
-    nowMs: nowMs(),
-    offlineIntervals: offlineTracker.intervals(),
-    timeoutMs: timeoutMsFor(name),
-    summaryUncertainty: entry.summaryUncertainty,
-    metAtMs: entry.metAtMs,
-    reports: entry.reports,
-    reportedStartMs: entry.reportedStartMs,
-    reportedAbsencesMs: entry.reportedAbsencesMs,
-    // The naras of a village depend on its server, whereas Go naras and equal peers keep running
-    // through an outage of this nara. If this nara has a gap in its own life, it was suspended.
-    presumedOnlineSinceMs: deps.reconstructsLives() && name !== me ? 0 : entry.goNaraSinceMs,
-    isGoNara: entry.goNaraSinceMs !== undefined,
-  });
 
-  const entryOf = (name: string): TrackedLife =>
-    tracked.get(name) ?? {
+  const entryOf = (name: string): Entry =>
+    entries.get(name) ?? {
       summary: unknownLife,
       evidence: [],
       reports: [],
       goGreetings: [],
-      pastStretches: [],
-      replacedUntilMs: 0,
+      compactedPeriods: [],
+      incompleteUntilMs: 0,
       folded: unknownLife,
       metAtMs: nowMs(),
       howdyStartMs: 0,
@@ -171,104 +149,187 @@ export function createLifeStore(deps: LivesDeps, capacity: number): LifeStore {
       goNaraSinceMs: name === me ? undefined : nowMs(),
     };
 
-  const foldNow = (name: string, entry: TrackedLife): FoldedLife => {
+  const contextFor = (name: string, life: LifeRecord): FoldContext => ({
+    nowMs: nowMs(),
+    offlineIntervals: offlineTracker.intervals(),
+    timeoutMs: timeoutMsFor(name),
+    summaryUncertainty: life.summaryUncertainty,
+    metAtMs: life.metAtMs,
+    reports: life.reports,
+    reportedStartMs: life.reportedStartMs,
+    reportedAbsencesMs: life.reportedAbsencesMs,
+    // Go naras and equal peers keep running while this nara is offline. The naras of a village do
+    // not, because they share its server. Nor does this nara: a gap in its own life is a suspension.
+    presumedOnlineSinceMs: deps.reconstructsLives() && name !== me ? 0 : life.goNaraSinceMs,
+    isGoNara: life.goNaraSinceMs !== undefined,
+  });
+
+  const foldNow = (name: string, entry = entryOf(name)): FoldedLife => {
     const context = contextFor(name, entry);
-    const { offlineIntervals } = context;
-    if (entry.atLastEvidence?.offlineIntervals !== offlineIntervals) {
-      // Pass 0 as the current time, so that nothing is applied after the last evidence.
-      const folded = foldLife(entry.summary, entry.evidence, { ...context, nowMs: 0 });
-      entry.atLastEvidence = { folded, offlineIntervals };
-    }
-    const { summary, uncertainty } = entry.atLastEvidence.folded;
+    const intervals = context.offlineIntervals;
+    if (entry.memo?.intervals !== intervals)
+      entry.memo = { folded: foldEvidence(entry.summary, entry.evidence, context), intervals };
+    const { summary, uncertainty } = entry.memo.folded;
     return foldLife(summary, [], { ...context, summaryUncertainty: uncertainty });
   };
 
-  const refold = (name: string, entry: TrackedLife): void => {
+  /** Applies changes to a nara's record, and folds its life again. An unknown nara becomes tracked. */
+  const update = (name: string, changes: LifeUpdate = {}): void => {
+    const entry = entryOf(name);
     const before = entry.folded;
-    entry.atLastEvidence = undefined;
+    Object.assign(entry, changes, { memo: undefined });
     entry.folded = foldNow(name, entry).summary;
-    if (tracked.get(name) === entry && isSame(before, entry.folded)) return;
-    tracked.set(name, entry);
+    if (entries.get(name) === entry && isSame(before, entry.folded)) return;
+    entries.set(name, entry);
     changed.add(name);
   };
 
-  const compact = (name: string, entry: TrackedLife, beforeMs: number): void => {
-    const { summary, evidence } = entry;
-    const old = evidence.filter(({ atMs }) => atMs < beforeMs);
-    const folded = foldPrefix(summary, evidence, contextFor(name, entry), beforeMs);
-    const stretches = joinStretches(entry.pastStretches, witnessedStretches(summary, old));
-    entry.pastStretches = stretches.slice(-retainedRuns);
-    [entry.summary, entry.summaryUncertainty] = [folded.summary, folded.uncertainty];
-    entry.evidence = evidence.slice(old.length);
-    entry.goGreetings = entry.goGreetings.filter(({ atMs }) => atMs > entry.summary.lastSeenMs);
-    entry.reports = entry.reports.filter(({ atMs }) => atMs > entry.summary.lastSeenMs);
+  /** Makes the next `refresh` read the ledger's reports about a nara, if it is tracked. */
+  const scheduleRead = (name: string): void => {
+    if (entries.get(name) !== undefined) toRead.add(name);
   };
 
-  const compactIfDue = (name: string, entry: TrackedLife): void => {
-    const atMs = nowMs();
-    entry.compactedAtMs = atMs;
-    if (atMs - entry.metAtMs < settleMs) return;
-    const { summary, evidence, reports } = entry;
+  /** Returns the changes that fold the evidence and reports before `beforeMs` into the summary. */
+  const compact = (name: string, life: LifeRecord, beforeMs: number): LifeUpdate => {
+    const old = life.evidence.filter(({ atMs }) => atMs < beforeMs);
+    const folded = foldPrefix(life.summary, life.evidence, contextFor(name, life), beforeMs);
+    const periods = joinPeriods(life.compactedPeriods, witnessedPeriods(life.summary, old));
+    const isLater = ({ atMs }: LifeReport): boolean => atMs > folded.summary.lastSeenMs;
+    return {
+      summary: folded.summary,
+      summaryUncertainty: folded.uncertainty,
+      compactedPeriods: periods.slice(-retainedRuns),
+      evidence: life.evidence.slice(old.length),
+      goGreetings: life.goGreetings.filter(isLater),
+      reports: life.reports.filter(isLater),
+    };
+  };
+
+  /** Returns the start time of a nara for which nobody has reported one, or 0 if it stays unknown. */
+  const presumeStartMs = ({ summary, evidence, reports, goNaraSinceMs }: LifeRecord): number => {
     // A nara that cannot fetch reports knows nothing about the age of a Go nara.
-    const mayPresume = deps.canFetchReports() || entry.goNaraSinceMs === undefined;
+    if (!deps.canFetchReports() && goNaraSinceMs !== undefined) return 0;
     const firstReportedMs = reports.find(({ online }) => online === "ONLINE")?.atMs ?? Infinity;
-    const presumedMs = mayPresume ? Math.min(firstSeenIn(summary, evidence), firstReportedMs) : 0;
-    const startMs = summary.startMs || entry.folded.startMs || presumedMs;
-    if (startMs !== summary.startMs) entry.summary = { ...summary, startMs };
-    entry.evidence = withoutRoutineBefore(evidence, atMs - settleMs);
+    return Math.min(firstSeenIn(summary, evidence), firstReportedMs);
+  };
+
+  /** Stores the start time in the summary, thins out the evidence, and compacts what is old. */
+  const settle = (name: string, life: LifeRecord, atMs: number): void => {
+    const startMs = life.summary.startMs || life.folded.startMs || presumeStartMs(life);
+    const summary = startMs === life.summary.startMs ? life.summary : { ...life.summary, startMs };
+    const evidence = withoutRoutineBefore(life.evidence, atMs - settleMs);
     const beforeMs = atMs - (deps.reconstructsLives() ? retentionMs : settleMs);
-    const oldestMs = Math.min(evidence[0]?.atMs ?? atMs, reports[0]?.atMs ?? atMs);
-    if (Math.max(oldestMs, entry.metAtMs) < beforeMs) compact(name, entry, beforeMs);
-    if (entry.summary !== summary || entry.evidence.length < evidence.length) refold(name, entry);
+    const oldestMs = Math.min(life.evidence[0]?.atMs ?? atMs, life.reports[0]?.atMs ?? atMs);
+    const isOld = Math.max(oldestMs, life.metAtMs) < beforeMs;
+    const compacted = isOld ? compact(name, { ...life, summary, evidence }, beforeMs) : {};
+    const next = { summary, evidence, ...compacted };
+    if (next.summary !== life.summary || next.evidence.length < life.evidence.length)
+      update(name, next);
   };
-
-  const moveBack = (name: string, entry: TrackedLife, { byMs, sinceMs }: Setback): void => {
-    const move = (atMs: number): number => (atMs >= sinceMs || atMs > nowMs() ? atMs - byMs : atMs);
-    const moveSummary = (summary: LifeSummary): LifeSummary => ({
-      ...summary,
-      // The new clock may be the wrong one, so it must not change a start time from an earlier run.
-      startMs: summary.startMs >= sinceMs ? summary.startMs - byMs : summary.startMs,
-      lastRestartMs: move(summary.lastRestartMs),
-      lastSeenMs: move(summary.lastSeenMs),
-    });
-    entry.summary = moveSummary(entry.summary);
-    entry.evidence = entry.evidence
-      .map(
-        (item): Evidence => ({
-          ...item,
-          atMs: move(item.atMs),
-          ...(item.kind === "bootstrapPeers" && { summary: moveSummary(item.summary) }),
-        }),
-      )
-      .filter(({ atMs }) => atMs >= entry.summary.lastSeenMs)
-      .sort((a, b) => a.atMs - b.atMs);
-    entry.metAtMs = move(entry.metAtMs);
-    entry.goNaraSinceMs &&= move(entry.goNaraSinceMs);
-    Object.assign(entry, { reports: [], pastStretches: [], reportedStartMs: 0, howdyStartMs: 0 });
-    refold(name, entry);
-  };
-
-  const wasOfflineAt = (atMs: number): boolean =>
-    offlineTracker.intervals().some((interval) => isWithin(interval, atMs));
 
   return {
-    tracked,
-    changed,
-    dirty,
     nowMs,
-    wasOfflineAt,
-    entryOf,
     contextFor,
-    foldNow,
-    refold,
-    compact,
-    compactIfDue,
-    moveBack,
+    update,
+    scheduleRead,
+    find: (name: string): LifeRecord | undefined => entries.get(name),
+    /** Returns a nara's record, or an empty one if the nara is not tracked. */
+    recordOf: (name: string): LifeRecord => entryOf(name),
+    all: (): readonly (readonly [string, LifeRecord])[] => [...entries.entries()],
+    foldNow: (name: string): FoldedLife => foldNow(name),
+    addEvidence(name: string, item: LivenessEvidence): void {
+      const life = entryOf(name);
+      const isFirst = !life.evidence.some(isLivenessEvidence);
+      const endsGap = isFirst || item.atMs - life.folded.lastSeenMs > livenessTtlMs;
+      const wasOverdue = isHeartbeatOverdue(life);
+      const all = withEvidence(life.evidence, item);
+      // A Go nara's hey_there may be a mere reconnect, so the evidence before it must stay.
+      const evidence = life.goNaraSinceMs === undefined ? withoutEarlyEvidence(all) : all;
+      const surplus = evidence.at(-maxEvidence);
+      update(name, surplus ? compact(name, { ...life, evidence }, surplus.atMs + 1) : { evidence });
+      if (endsGap || (!wasOverdue && isHeartbeatOverdue(life))) scheduleRead(name);
+    },
+    /** Stores data about a tracked nara that takes effect when its reports are next read. */
+    addForNextRead(name: string, data: Pick<LifeUpdate, "goGreetings" | "howdyStartMs">): void {
+      Object.assign(entryOf(name), data);
+      scheduleRead(name);
+    },
+    recordCheckpointTime(name: string, atS: number): void {
+      const entry = entryOf(name);
+      Object.assign(entry, { lastCheckpointS: Math.max(entry.lastCheckpointS, atS) });
+    },
+    /** Stores a persisted life without a fold, whose timeout depends on addresses not yet known. */
+    restore(name: string, life: LifeUpdate & Pick<LifeRecord, "summary">): void {
+      entries.set(name, { ...entryOf(name), ...life, folded: life.summary, memo: undefined });
+      changed.add(name);
+    },
+    forget(name: string): void {
+      if (entries.get(name) !== undefined) changed.add(name);
+      entries.delete(name);
+    },
+    /** Does the scheduled reads, compacts old evidence, and detects timeouts. */
+    refresh(read: (name: string, life: LifeRecord) => LifeUpdate): void {
+      const atMs = nowMs();
+      for (const [name, entry] of entries.entries()) {
+        if (toRead.has(name)) update(name, read(name, entry));
+        if (Math.abs(atMs - entry.compactedAtMs) >= evidenceSpacingMs) {
+          entry.compactedAtMs = atMs;
+          if (atMs - entry.metAtMs >= settleMs) settle(name, entry, atMs);
+        }
+        if (!isAbsent(entry.folded) && atMs - entry.folded.lastSeenMs > livenessTtlMs) update(name);
+      }
+      toRead.clear();
+    },
+    /** If the clock has been set back, stored times lie in the future, and would hide new evidence. */
+    applyClockSetback(): void {
+      const setback = offlineTracker.takeSetback();
+      if (setback === undefined) return;
+      for (const [name, life] of entries.entries()) {
+        update(name, moveBack(life, setback, nowMs()));
+        scheduleRead(name);
+      }
+      deps.ledger.removeReplaceableAfter(clock.nowNs() + maxFutureNs);
+    },
+    markChanged: (name: string): void => void changed.add(name),
+    drainChanged(): readonly string[] {
+      const names = [...changed];
+      changed.clear();
+      return names;
+    },
+  };
+}
+
+/** Returns the changes that correct the times which a fast clock has given a record. */
+function moveBack(life: LifeRecord, { byMs, sinceMs }: Setback, nowMs: number): LifeUpdate {
+  const move = (atMs: number): number => (atMs >= sinceMs || atMs > nowMs ? atMs - byMs : atMs);
+  const moveSummary = (summary: LifeSummary): LifeSummary => ({
+    ...summary,
+    // The new clock may be the wrong one, so it must not change a start time from an earlier run.
+    startMs: summary.startMs >= sinceMs ? summary.startMs - byMs : summary.startMs,
+    lastRestartMs: move(summary.lastRestartMs),
+    lastSeenMs: move(summary.lastSeenMs),
+  });
+  const moveItem = (item: Evidence): Evidence => ({
+    ...item,
+    atMs: move(item.atMs),
+    ...(item.kind === "bootstrapPeers" && { summary: moveSummary(item.summary) }),
+  });
+  const summary = moveSummary(life.summary);
+  const evidence = life.evidence.map(moveItem).filter(({ atMs }) => atMs >= summary.lastSeenMs);
+  return {
+    summary,
+    evidence: evidence.sort(byTime),
+    metAtMs: move(life.metAtMs),
+    goNaraSinceMs: life.goNaraSinceMs && move(life.goNaraSinceMs),
+    reports: [],
+    compactedPeriods: [],
+    reportedStartMs: 0,
+    howdyStartMs: 0,
   };
 }
 
 /** Returns whether a nara has been seen for too long without a heartbeat to be one of ours. */
-export const isEvidentGoNara = ({ goNaraSinceMs = Infinity, folded }: TrackedLife): boolean =>
+export const isHeartbeatOverdue = ({ goNaraSinceMs = Infinity, folded }: LifeRecord): boolean =>
   folded.lastSeenMs - goNaraSinceMs >= firstHeartbeatWithinMs;
 
 const isSame = (a: LifeSummary, b: LifeSummary): boolean =>

@@ -3,8 +3,8 @@
  * this one. It collects each nara's evidence and reports (evidence.ts), from which `foldLife`
  * computes all values. See docs/explanation/trust-and-life.md.
  *
- * Three parts write to the entries of life-store.ts: evidence-recorder.ts adds what this nara has
- * seen, report-reader.ts what others have reported, and summary-adopter.ts whole summaries.
+ * life-store.ts owns the data, and three modules supply it: evidence-recorder.ts with what this nara
+ * has seen, report-reader.ts with what others have reported, and summary-adopter.ts with summaries.
  *
  * Who may fill a gap depends on whether this nara has bootstrap peers, which are residents of its
  * server that it trusts by configuration:
@@ -13,26 +13,23 @@
  * |---|---|---|
  * | reports fill | any gap, whenever they arrive | only the time before the first meeting, for ten minutes |
  * | the start time | can always become earlier | is settled after those ten minutes |
- * | a summary from peers | covers a replaced past (replaced-past.ts), once | replaces the life at any time |
+ * | a summary from peers | fills an incomplete history (incomplete-history.ts), once | replaces the life at any time |
  * | evidence is retained for | a day | ten minutes |
  *
  * A Go nara runs the reference implementation, and sends no heartbeats (go-naras.ts).
  */
 
-import { maxFutureNs } from "../base/limits.ts";
 import { msOf } from "../base/nanoseconds.ts";
 import { embedsKey, type SyncEvent, targetOf } from "../events/sync-event.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 import {
   creditedMsOf,
   type Evidence,
-  evidenceSpacingMs,
-  joinStretches,
+  joinPeriods,
   type LifeSummary,
-  livenessTtlMs,
-  type Stretch,
   unknownLife,
-  witnessedStretches,
+  type WitnessedPeriod,
+  witnessedPeriods,
 } from "./evidence.ts";
 import { createEvidenceRecorder, type EvidenceRecorder } from "./evidence-recorder.ts";
 import { type FoldContext, type FoldedLife, foldLife } from "./fold.ts";
@@ -70,7 +67,7 @@ export interface Lives extends EvidenceRecorder, SummaryAdopter {
   /** Returns the input from which a nara's current life is computed. */
   inputOf(name: string): LifeInput;
   /** Returns the latest periods in which this nara has witnessed another, oldest first. */
-  stretchesOf(name: string): readonly Stretch[];
+  witnessedPeriodsOf(name: string): readonly WitnessedPeriod[];
   /**
    * Returns a nara's credited uptime (`creditedMsOf`) in whole minutes, as of the last change to its
    * life. This reads a cached value, so it is much faster than `lifeOf`.
@@ -86,7 +83,7 @@ export interface Lives extends EvidenceRecorder, SummaryAdopter {
   hasExpired(name: string): boolean;
   /**
    * Returns whether a nara is presumed to be a Go nara, because neither a heartbeat nor a signed
-   * report from it has arrived. That is also true of an unknown nara, and of most in their first 35 s.
+   * report from it has arrived. That includes unknown naras, and most of ours in their first 35 s.
    */
   mayBeGoNara(name: string): boolean;
   /**
@@ -126,110 +123,64 @@ export interface Lives extends EvidenceRecorder, SummaryAdopter {
 export const maxLives = 2_000;
 
 export function createLives(deps: LivesDeps): Lives {
-  const { clock, ledger } = deps;
+  const { ledger } = deps;
   const store = createLifeStore(deps, maxLives);
-  const { tracked, changed, dirty, entryOf, contextFor, foldNow, refold } = store;
-  const { witnessOwnRun, ...recorder } = createEvidenceRecorder(deps, store);
+  const { find, recordOf, foldNow, nowMs } = store;
+  const { recorder, recordSelfContact } = createEvidenceRecorder(deps, store);
   const reportReader = createReportReader(deps, store);
 
-  const inputOf = (name: string): LifeInput => {
-    const entry = entryOf(name);
-    return { summary: entry.summary, evidence: entry.evidence, context: contextFor(name, entry) };
-  };
-
   ledger.onAdd(({ event }) => {
-    const name = targetOf(event);
-    const isAboutLife =
-      embedsKey(event) || event.kind === "observation" || event.kind === "checkpoint";
-    if (isAboutLife && tracked.get(name) !== undefined) dirty.add(name);
+    if (embedsKey(event) || event.kind === "observation" || event.kind === "checkpoint")
+      store.scheduleRead(targetOf(event));
   });
-
-  /** After a fast clock has been corrected, its times would outrank all new evidence. */
-  const applyClockSetback = (): void => {
-    const setback = deps.offlineTracker.takeSetback();
-    if (setback === undefined) return;
-    for (const [name, entry] of [...tracked.entries()]) {
-      store.moveBack(name, entry, setback);
-      dirty.add(name);
-    }
-    ledger.removeReplaceableAfter(clock.nowNs() + maxFutureNs);
-  };
 
   return {
     ...createSummaryAdopter(deps, store),
-    recordEvent(event) {
-      applyClockSetback();
-      recorder.recordEvent(event);
+    ...recorder,
+    inputOf(name) {
+      const life = recordOf(name);
+      const { summary, evidence } = life;
+      return { summary, evidence, context: store.contextFor(name, life) };
     },
-    recordContact(name, atMs) {
-      applyClockSetback();
-      recorder.recordContact(name, atMs);
-    },
-    inputOf,
-    stretchesOf(name) {
-      const { pastStretches, summary, evidence } = entryOf(name);
-      return joinStretches(pastStretches, witnessedStretches(summary, evidence));
+    witnessedPeriodsOf(name) {
+      const { compactedPeriods, summary, evidence } = recordOf(name);
+      return joinPeriods(compactedPeriods, witnessedPeriods(summary, evidence));
     },
     trustedEventsAbout: reportReader.trustedEventsAbout,
-    lifeOf: (name) => lifeFrom(foldNow(name, entryOf(name))),
-    summaryOf: (name) => foldNow(name, entryOf(name)).summary,
-    onlineMinutesOf: (name) =>
-      Math.floor(creditedMsOf(tracked.get(name)?.folded ?? unknownLife) / 60_000),
-    lastCheckpointSOf: (name) => entryOf(name).lastCheckpointS,
-    has: (name) => tracked.get(name) !== undefined,
+    lifeOf: (name) => lifeFrom(foldNow(name)),
+    summaryOf: (name) => foldNow(name).summary,
+    onlineMinutesOf: (name) => Math.floor(creditedMsOf(find(name)?.folded ?? unknownLife) / 60_000),
+    lastCheckpointSOf: (name) => recordOf(name).lastCheckpointS,
+    has: (name) => find(name) !== undefined,
     hasExpired(name) {
-      const entry = tracked.get(name);
-      const nowS = msOf(clock.nowNs()) / 1000;
-      // The cached fold rules out nearly every nara.
-      if (entry === undefined || nowS - entry.folded.lastSeenMs / 1000 <= weekS) return false;
-      const life = lifeFrom(foldNow(name, entry));
-      // A life ignores backdated events, so a nara that is known only from history was never seen.
+      const cached = find(name)?.folded;
+      const nowS = nowMs() / 1000;
+      // Fast path: nearly every nara has been seen within a week.
+      if (cached === undefined || nowS - cached.lastSeenMs / 1000 <= weekS) return false;
+      const life = lifeFrom(foldNow(name));
+      // `lastSeenS` ignores events that arrived late, and may even be 0. Consult the ledger too.
       const lastSeenS = ledger
         .about(name)
         .filter(({ emitter }) => emitter === name || life.lastSeenS === 0)
         .reduce((latestS, { tsNs }) => Math.max(latestS, msOf(tsNs) / 1000), life.lastSeenS);
       return isForgettable({ ...life, lastSeenS }, nowS);
     },
-    mayBeGoNara: (name) => entryOf(name).goNaraSinceMs !== undefined,
+    mayBeGoNara: (name) => recordOf(name).goNaraSinceMs !== undefined,
     runningGoNaras: () =>
-      [...tracked.entries()].flatMap(([name, { goNaraSinceMs, folded }]) =>
-        isRunningGoNara(goNaraSinceMs, folded) ? name : [],
-      ),
-    names: () => Array.from(tracked.entries(), ([name]) => name),
-    recordHowdyStart(name, startMs) {
-      const entry = tracked.get(name);
-      if (entry === undefined) return;
-      entry.howdyStartMs = startMs;
-      dirty.add(name);
-    },
-    forget(name) {
-      if (tracked.get(name) === undefined) return;
-      tracked.delete(name);
-      changed.add(name);
-    },
+      store
+        .all()
+        .flatMap(([name, { goNaraSinceMs, folded }]) =>
+          isRunningGoNara(goNaraSinceMs, folded) ? name : [],
+        ),
+    names: () => store.all().map(([name]) => name),
+    recordHowdyStart: (name, howdyStartMs) => store.addForNextRead(name, { howdyStartMs }),
+    forget: store.forget,
     update() {
-      applyClockSetback();
-      const atMs = store.nowMs();
-      witnessOwnRun();
-      for (const [name, entry] of tracked.entries()) {
-        if (dirty.has(name)) {
-          reportReader.read(name, entry);
-          refold(name, entry);
-        }
-        if (Math.abs(atMs - entry.compactedAtMs) >= evidenceSpacingMs)
-          store.compactIfDue(name, entry);
-        const { online, lastSeenMs } = entry.folded;
-        const isSilent =
-          (online === "ONLINE" || online === undefined) && atMs - lastSeenMs > livenessTtlMs;
-        if (isSilent) refold(name, entry);
-      }
-      dirty.clear();
+      store.applyClockSetback();
+      recordSelfContact();
+      store.refresh(reportReader.read);
     },
-    drainChanged() {
-      const names = [...changed];
-      changed.clear();
-      return names;
-    },
+    drainChanged: store.drainChanged,
   };
 }
 

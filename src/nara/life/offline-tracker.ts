@@ -21,9 +21,9 @@ export interface OfflineInterval {
   readonly toMs: number | undefined;
 }
 
-/** Returns whether an interval contains a time, excluding its bounds. */
-export const isWithin = ({ fromMs, toMs }: OfflineInterval, atMs: number): boolean =>
-  (fromMs === undefined || fromMs < atMs) && (toMs === undefined || toMs > atMs);
+/** Returns the interval that contains a time, excluding its bounds. */
+export const intervalAt = (intervals: readonly OfflineInterval[], atMs: number) =>
+  intervals.find(({ fromMs = -Infinity, toMs = Infinity }) => fromMs < atMs && atMs < toMs);
 
 /**
  * Returns the longest uninterrupted time between `fromMs` and `toMs` for which the observer was
@@ -36,19 +36,17 @@ export function longestConnectedMs(
 ): number {
   let longestMs = 0;
   let sinceMs = fromMs;
-  for (const interval of offlineIntervals) {
-    if (interval.fromMs !== undefined)
-      longestMs = Math.max(longestMs, Math.min(interval.fromMs, toMs) - sinceMs);
-    if (interval.toMs === undefined) return longestMs;
-    sinceMs = Math.max(sinceMs, interval.toMs);
+  for (const { fromMs: lostMs = -Infinity, toMs: regainedMs = Infinity } of offlineIntervals) {
+    longestMs = Math.max(longestMs, Math.min(lostMs, toMs) - sinceMs);
+    sinceMs = Math.max(sinceMs, regainedMs);
   }
   return Math.max(longestMs, toMs - sinceMs);
 }
 
-/** A correction of a fast clock. */
+/** A step by which a fast clock has been set back. */
 export interface Setback {
   readonly byMs: number;
-  /** From this time on, by the old clock, all times are too late. */
+  /** When the clock became fast, by its own reading. Times from then on are `byMs` too late. */
   readonly sinceMs: number;
 }
 
@@ -61,7 +59,7 @@ export interface OfflineTracker {
    * suspension.
    */
   intervals(): readonly OfflineInterval[];
-  /** Samples the connection, as every query also does. */
+  /** Checks the connection and the clock. Every method that returns a value does this first. */
   sample(): void;
   /** Returns the latest interval in which this nara could not receive anything. */
   lastInterval(): OfflineInterval;
@@ -106,7 +104,7 @@ const overloadWindowMs = livenessTtlMs;
  */
 const lossCoalesceMs = 5_000;
 
-/** Naras tolerate a smaller step of the clock. */
+/** A smaller jump of the clock is ignored, because naras tolerate that much skew. */
 const minStepMs = 60_000;
 
 const beforeStart: OfflineInterval = { fromMs: undefined, toMs: undefined };
@@ -127,7 +125,7 @@ export function createOfflineTracker(
   let lostAtMs: number | undefined;
   let checkedAtMs = msOf(clock.nowNs());
   let startedAtMs = checkedAtMs;
-  /** The latest jump forward. It was a sleep, unless a setback undoes it. */
+  /** The latest jump forward. It counts as a sleep, unless the clock is set back by as much. */
   let jump: Setback | undefined;
   let setback: Setback | undefined;
   let checkedAtMonotonicMs = clock.monotonicMs();
@@ -142,7 +140,7 @@ export function createOfflineTracker(
       fromMs: moveBack(fromMs),
       toMs: moveBack(toMs),
     }));
-    // Peers have rejected what the wrong clock dated, so this nara resumes as after an outage.
+    // Peers have rejected the messages with wrong timestamps, so treat that time as an outage.
     last = { fromMs: nowMs - minStepMs, toMs: undefined };
     startedAtMs = moveBack(startedAtMs) ?? startedAtMs;
     [overloads, jump, setback] = [[], undefined, { byMs, sinceMs }];

@@ -1,12 +1,12 @@
 /**
- * Updates a nara's entry from the ledger: the reports that may fill its gaps, its start time and its
- * reported absences. life-reports.ts interprets the single events.
+ * Reads from the ledger what others say about a nara: the reports that may fill its gaps, its start
+ * time and its absences. life-reports.ts interprets the individual events.
  */
 
 import { isTrustedTier } from "../base/tiers.ts";
 import { embedsKey, type SyncEvent } from "../events/sync-event.ts";
-import { isLivenessEvidence, type LifeReport } from "./evidence.ts";
-import { isAbsent } from "./fold.ts";
+import { isAbsent, isLivenessEvidence, type LifeReport } from "./evidence.ts";
+import { incompleteUntilMs, mergeLifeReports } from "./incomplete-history.ts";
 import {
   earliest,
   isRefuted,
@@ -16,18 +16,19 @@ import {
   toStatusChange,
 } from "./life-reports.ts";
 import {
-  isEvidentGoNara,
+  isHeartbeatOverdue,
+  type LifeRecord,
   type LifeStore,
+  type LifeUpdate,
   type LivesDeps,
   maxEvidence,
   settleMs,
-  type TrackedLife,
 } from "./life-store.ts";
-import { mergeLifeReports, replacedUntilMs } from "./replaced-past.ts";
+import { intervalAt } from "./offline-tracker.ts";
 
 export function createReportReader(deps: LivesDeps, store: LifeStore) {
   const { me, ledger, offlineTracker } = deps;
-  const { nowMs, wasOfflineAt, entryOf } = store;
+  const { nowMs, recordOf } = store;
 
   const trustedEventsAbout = (name: string): readonly SyncEvent[] =>
     ledger
@@ -40,70 +41,71 @@ export function createReportReader(deps: LivesDeps, store: LifeStore) {
             : event.emitter === name || ledger.isTrusted(event.id),
       );
 
-  /** Reads the reports about a nara from the ledger, as far as they may still change its life. */
-  const readReports = (name: string, entry: TrackedLife): void => {
-    const { summary, evidence, metAtMs } = entry;
+  /** Reads the reports about a nara, as far as they may still change its life. */
+  const readReports = (name: string, life: LifeRecord): LifeUpdate => {
+    const { summary, evidence, metAtMs } = life;
     const isStandalone = deps.reconstructsLives();
     const hasSummary = summary.lastSeenMs > 0 || !evidence.every(isLivenessEvidence);
-    if (!isStandalone && (hasSummary || nowMs() - metAtMs >= settleMs)) return;
+    if (!isStandalone && (hasSummary || nowMs() - metAtMs >= settleMs)) return {};
     const events = trustedEventsAbout(name);
     const firstSeenMs = summary.lastSeenMs > 0 ? 0 : (evidence[0]?.atMs ?? nowMs());
     // A nara could backdate a hey_there to gain uptime, and with it trust. So unless it is trusted, its
     // hey_there counts only in an offline interval since the first meeting.
+    const wasMissed = (atMs: number): boolean =>
+      atMs > firstSeenMs && intervalAt(offlineTracker.intervals(), atMs) !== undefined;
     const believesHeyThere = (atMs: number): boolean =>
-      name === me ||
-      (isStandalone &&
-        (isTrustedTier(deps.tierOf(name)) || (atMs > firstSeenMs && wasOfflineAt(atMs))));
-    // An event that is evidence must not count again, under the date of a clock that is ahead.
+      name === me || (isStandalone && (isTrustedTier(deps.tierOf(name)) || wasMissed(atMs)));
+    // Exclude the events that are evidence already. Their times may have been corrected for skew.
     const seenIds = new Set(evidence.filter(isLivenessEvidence).map(({ id }) => id));
-    const isOurs = entry.goNaraSinceMs === undefined;
-    entry.replacedUntilMs = replacedUntilMs(events);
-    const inLedger = toLifeReports(events, { name, firstSeenMs, isOurs, believesHeyThere });
     const isUsable = ({ id, atMs }: LifeReport): boolean =>
       !seenIds.has(id) && atMs > summary.lastSeenMs && (isStandalone || atMs < firstSeenMs);
-    const greetings = replacedGreetings(entry, events).filter(
+    const isOurs = life.goNaraSinceMs === undefined;
+    const inLedger = toLifeReports(events, { name, firstSeenMs, isOurs, believesHeyThere });
+    const greetings = greetingsNotInLedger(life, events).filter(
       ({ type, atMs }) => type === "chau" || believesHeyThere(atMs),
     );
-    entry.reports = mergeLifeReports(entry.reports, [...inLedger, ...greetings], {
-      untilMs: greetings.length > 0 ? 0 : entry.replacedUntilMs,
-      maxOwnWords: evidence.length > 0 ? maxEvidence : 2,
+    const untilMs = incompleteUntilMs(events);
+    const reports = mergeLifeReports(life.reports, [...inLedger, ...greetings], {
+      untilMs: greetings.length > 0 ? 0 : untilMs,
+      maxSelfReports: evidence.length > 0 ? maxEvidence : 2,
       isUsable,
     });
-    for (const { type, atMs } of entry.reports)
-      if (type === "checkpoint")
-        entry.lastCheckpointS = Math.max(entry.lastCheckpointS, Math.floor(atMs / 1000));
-    readStart(entry, startClaimsIn(name, events), firstSeenMs);
+    const checkpointMs = reports.findLast(({ type }) => type === "checkpoint")?.atMs ?? 0;
+    return {
+      reports,
+      incompleteUntilMs: untilMs,
+      lastCheckpointS: Math.max(life.lastCheckpointS, Math.floor(checkpointMs / 1000)),
+      ...readStart(life, startClaimsIn(name, events), firstSeenMs),
+    };
   };
 
-  const readStart = (entry: TrackedLife, claims: StartClaims, firstSeenMs: number): void => {
-    const { summary, metAtMs } = entry;
+  const readStart = (life: LifeRecord, claims: StartClaims, firstSeenMs: number): LifeUpdate => {
+    const { summary, metAtMs } = life;
     const isStandalone = deps.reconstructsLives();
     const heyThereMs = isStandalone ? claims.heyThereMs : 0;
-    const agreedMs = claims.agreedMs || entry.howdyStartMs;
-    if (!isStandalone || entry.goNaraSinceMs !== undefined) {
-      // A vote on a Go nara needs the start time on which Go naras agree, even if it is too late.
-      entry.reportedStartMs = agreedMs || (heyThereMs <= metAtMs ? heyThereMs : 0);
-      return;
-    }
-    // Whoever has seen a nara first knows best when it started. But one observer alone cannot
-    // outvote the others about a time at which neither it nor this nara was known to exist.
-    const ownTimeMs = offlineTracker.intervals()[0]?.toMs ?? nowMs();
+    const agreedMs = claims.agreedMs || life.howdyStartMs;
+    // A vote on a Go nara needs the start time on which Go naras agree, even if it is too late.
+    if (!isStandalone || life.goNaraSinceMs !== undefined)
+      return { reportedStartMs: agreedMs || (heyThereMs <= metAtMs ? heyThereMs : 0) };
+    // The earliest sighting wins. To limit backdating, a single observer's sighting counts only if
+    // that observer or this nara is known to have existed at the time.
+    const connectedAtMs = offlineTracker.intervals()[0]?.toMs ?? nowMs();
     const plausible = claims.sightings.filter(
-      ({ observer, atMs }) => atMs >= earliest([ownTimeMs, entryOf(observer).folded.startMs]),
+      ({ observer, atMs }) => atMs >= earliest([connectedAtMs, recordOf(observer).folded.startMs]),
     );
     const claimedMs = earliest([
       summary.startMs > 0 ? claims.firstHandMs : agreedMs,
       heyThereMs,
       ...plausible.map(({ atMs }) => atMs),
     ]);
-    if (claimedMs === 0) return;
-    entry.reportedStartMs = earliest([claimedMs, firstSeenMs]);
-    if (entry.reportedStartMs < summary.startMs)
-      entry.summary = { ...summary, startMs: entry.reportedStartMs };
+    if (claimedMs === 0) return {};
+    const reportedStartMs = earliest([claimedMs, firstSeenMs]);
+    const startMs = Math.min(summary.startMs, reportedStartMs);
+    return { reportedStartMs, summary: { ...summary, startMs } };
   };
 
   /** Returns when anybody has reported a nara as absent, unless a trusted report refutes that. */
-  const absencesOf = (name: string, { reports }: TrackedLife): readonly number[] =>
+  const absencesOf = (name: string, reports: readonly LifeReport[]): readonly number[] =>
     [
       ...ledger.targeting("observation", name).flatMap((event) => toStatusChange(event) ?? []),
       ...reports,
@@ -114,20 +116,19 @@ export function createReportReader(deps: LivesDeps, store: LifeStore) {
 
   return {
     trustedEventsAbout,
-    /** Updates an entry, which the caller must then refold. */
-    read(name: string, entry: TrackedLife): void {
-      readReports(name, entry);
-      entry.reportedAbsencesMs = absencesOf(name, entry);
+    read(name: string, life: LifeRecord): LifeUpdate {
+      const changes = readReports(name, life);
+      return { ...changes, reportedAbsencesMs: absencesOf(name, changes.reports ?? life.reports) };
     },
   };
 }
 
 /**
- * Returns the fetched greetings of a Go nara that the ledger's `events` lack. Go naras serve no
- * summaries, but replace nothing either, so these greetings complete the past.
+ * Returns the fetched greetings of a Go nara that the ledger has dropped. Go naras serve no
+ * summaries, but they retain all greetings, so these complete the history instead.
  */
-function replacedGreetings(entry: TrackedLife, events: readonly SyncEvent[]): LifeReport[] {
-  if (!isEvidentGoNara(entry)) return [];
+function greetingsNotInLedger(life: LifeRecord, events: readonly SyncEvent[]): LifeReport[] {
+  if (!isHeartbeatOverdue(life)) return [];
   const ids = new Set(events.filter(embedsKey).map(({ id }) => id));
-  return entry.goGreetings.filter(({ id }) => !ids.has(id));
+  return life.goGreetings.filter(({ id }) => !ids.has(id));
 }

@@ -1,15 +1,17 @@
 /** Adopts whole summaries of a life: from bootstrap peers, from equal peers, or from storage. */
 
 import {
+  type Evidence,
   evidenceSpacingMs,
+  isAbsent,
   isLivenessEvidence,
   type LifeSummary,
   livenessTtlMs,
   maxSkewMs,
 } from "./evidence.ts";
-import { isAbsent, type Uncertainty } from "./fold.ts";
+import type { Uncertainty } from "./fold.ts";
+import { rewindSummary } from "./incomplete-history.ts";
 import { type LifeStore, type LivesDeps, settleMs } from "./life-store.ts";
-import { rewindSummary } from "./replaced-past.ts";
 
 export interface SummaryAdopter {
   /**
@@ -18,13 +20,13 @@ export interface SummaryAdopter {
    */
   adoptFromBootstrapPeers(name: string, summary: LifeSummary): void;
   /**
-   * Returns whether this nara needs a summary from equal peers, because the ledgers have replaced
-   * part of a nara's past. That is so for at most ten minutes after meeting the nara.
+   * Returns whether this nara needs a summary from equal peers, because the ledger's history of
+   * a nara is incomplete. That is so for at most ten minutes after meeting the nara.
    */
   needsSummary(name: string): boolean;
   /**
    * Adopts a plausible summary from equal peers for the time before this nara's own evidence. Does
-   * nothing unless `needsSummary` is true and the summary covers the replaced past.
+   * nothing unless `needsSummary` is true and the summary covers the incomplete history.
    */
   adoptFromEqualPeers(name: string, summary: LifeSummary): void;
   /**
@@ -38,28 +40,28 @@ export interface SummaryAdopter {
 
 export function createSummaryAdopter(deps: LivesDeps, store: LifeStore): SummaryAdopter {
   const { me } = deps;
-  const { tracked, changed, nowMs, entryOf, contextFor, refold } = store;
+  const { recordOf, nowMs } = store;
 
   const needsSummary = (name: string): boolean => {
-    const { summary, replacedUntilMs, metAtMs } = entryOf(name);
+    const { summary, incompleteUntilMs, metAtMs } = recordOf(name);
     const isUncovered =
-      summary.lastSeenMs === 0 && replacedUntilMs > 0 && replacedUntilMs < metAtMs;
+      summary.lastSeenMs === 0 && incompleteUntilMs > 0 && incompleteUntilMs < metAtMs;
     return isUncovered && nowMs() - metAtMs < settleMs && deps.reconstructsLives();
   };
 
   return {
     needsSummary,
     adoptFromBootstrapPeers(name, summary) {
-      const entry = entryOf(name);
+      const life = recordOf(name);
       const atMs = summary.lastSeenMs;
-      if (atMs < entry.summary.lastSeenMs || atMs > nowMs() + evidenceSpacingMs) return;
+      if (atMs < life.summary.lastSeenMs || atMs > nowMs() + evidenceSpacingMs) return;
       // A contact has no timestamp, so it may be a replay. Discard contacts if the bootstrap peers
       // say that the nara is absent.
-      const liveness = entry.evidence
+      const liveness = life.evidence
         .filter(isLivenessEvidence)
         .filter(({ kind }) => kind !== "contact" || !isAbsent(summary));
-      // A nara sends its last requests just after its chau. A summary that ends with one of them has
-      // missed the chau, which therefore still applies.
+      // A nara may still send requests just after its chau. Bootstrap peers that missed the chau take
+      // them as proof that it is online. In that case, apply the chau again after their summary.
       const last = liveness.findLast(({ kind }) => kind !== "contact");
       const hasMissedChau =
         last?.kind === "chau" &&
@@ -67,25 +69,27 @@ export function createSummaryAdopter(deps: LivesDeps, store: LifeStore): Summary
         summary.lastRestartMs < last.atMs &&
         atMs >= last.atMs &&
         atMs - last.atMs <= maxSkewMs;
-      entry.reports = [];
-      entry.evidence = [
+      const evidence: Evidence[] = [
         ...liveness.filter((item) => item.atMs <= atMs),
         { kind: "bootstrapPeers", atMs, summary },
         ...(hasMissedChau ? [{ ...last, atMs }] : []),
         ...liveness.filter((item) => item.atMs > atMs),
       ];
-      refold(name, entry);
+      store.update(name, { evidence, reports: [] });
     },
     adoptFromEqualPeers(name, offered) {
-      const entry = entryOf(name);
-      if (!needsSummary(name) || offered.lastSeenMs < entry.replacedUntilMs) return;
-      const summary = rewindSummary(offered, entry.evidence, contextFor(name, entry));
-      entry.summary = { ...summary, startMs: entry.folded.startMs };
-      entry.summaryUncertainty = assumedUncertaintyOf(entry.summary);
-      entry.evidence = entry.evidence.filter(({ atMs }) => atMs >= summary.lastSeenMs);
-      entry.reports = entry.reports.filter(({ atMs }) => atMs > summary.lastSeenMs);
-      refold(name, entry);
-      changed.add(name);
+      const life = recordOf(name);
+      if (!needsSummary(name) || offered.lastSeenMs < life.incompleteUntilMs) return;
+      const rewound = rewindSummary(offered, life.evidence, store.contextFor(name, life));
+      const summary = { ...rewound, startMs: life.folded.startMs };
+      store.update(name, {
+        summary,
+        summaryUncertainty: assumedUncertaintyOf(summary),
+        evidence: life.evidence.filter(({ atMs }) => atMs >= summary.lastSeenMs),
+        reports: life.reports.filter(({ atMs }) => atMs > summary.lastSeenMs),
+      });
+      // `update` reports no change if only the uptime differs.
+      store.markChanged(name);
     },
     restore(name, summary, stoppedByMs) {
       const isStopping =
@@ -93,22 +97,17 @@ export function createSummaryAdopter(deps: LivesDeps, store: LifeStore): Summary
       // Record the stop as a synthetic chau. It is dated no later than the end of the grace period,
       // which is when other observers end the run after a crash.
       const atMs = Math.min(stoppedByMs ?? 0, summary.lastSeenMs + livenessTtlMs + 1);
-      // Do not fold yet, because the timeout depends on mesh addresses that are still unknown.
-      tracked.set(name, {
-        ...entryOf(name),
+      store.restore(name, {
         summary,
         summaryUncertainty: assumedUncertaintyOf(summary),
         evidence: isStopping ? [{ kind: "chau", atMs, timeoutMs: livenessTtlMs }] : [],
-        folded: summary,
-        atLastEvidence: undefined,
         goNaraSinceMs: name === me || stoppedByMs !== undefined ? undefined : summary.lastSeenMs,
       });
-      changed.add(name);
     },
   };
 }
 
-/** Uncertainty is neither stored nor sent, but observers may differ by a grace period after a gap. */
+/** A summary comes without its uncertainty. Assume that up to one grace period went uncounted. */
 function assumedUncertaintyOf({ startMs, lastSeenMs, uptimeMs }: LifeSummary): Uncertainty {
   const downtimeMs = Math.max(0, lastSeenMs - startMs - uptimeMs);
   return { presumedMs: 0, unknownMs: Math.min(downtimeMs, livenessTtlMs), witnessedMs: 0 };

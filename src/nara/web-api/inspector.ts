@@ -16,8 +16,8 @@ import {
   withKnownId,
 } from "../events/sync-event.ts";
 import { latestCheckpointOf, provenOnly } from "../ledger/queries.ts";
-import { reportedPresence, type UptimePeriod } from "../life/go-accounting.ts";
-import { retainedPeriods, uptimeBeforeS } from "../life/replaced-past.ts";
+import { reportedPresence } from "../life/go-accounting.ts";
+import { type UptimePeriod, uptimeBeforeS, uptimePeriods } from "../life/incomplete-history.ts";
 import { queryValue, rawJsonResponse, textResponse } from "../mesh/wire/http.ts";
 import { isCountedVoter } from "../trust/checkpoint-proof.ts";
 import { describeEvent } from "./event-description.ts";
@@ -354,7 +354,7 @@ function consensusOf(count: number): string {
 function uptimeJson(subject: string, deps: WebApiDeps): Json {
   const { startTimeS, totalUptimeS } = deps.lives.lifeOf(subject);
   const events = deps.lives.trustedEventsAbout(subject);
-  const periods = retainedPeriods(subject, events).slice(-maxPeriods);
+  const periods = uptimePeriods(subject, events).slice(-maxPeriods);
   const durationOf = ({ startS, endS = nowS(deps) }: UptimePeriod): number => endS - startS;
   const restS = uptimeBeforeS(periods, totalUptimeS, nowS(deps));
   const shown = periods.map((period) =>

@@ -19,14 +19,14 @@ import type { OnlineState } from "../../../nara/identity/appearance.ts";
 import { isLivenessEvidence, livenessTtlMs, unknownLife } from "../../../nara/life/evidence.ts";
 import { foldLife } from "../../../nara/life/fold.ts";
 import { reportedUptime, reportsAbout } from "../../../nara/life/go-accounting.ts";
+import {
+  incompleteUntilMs,
+  uptimeBeforeS,
+  uptimePeriods,
+  withoutIncompleteHistory,
+} from "../../../nara/life/incomplete-history.ts";
 import { startClaimsIn, toLifeReports } from "../../../nara/life/life-reports.ts";
 import { foldInput, type Life, type LifeInput, lifeFrom } from "../../../nara/life/lives.ts";
-import {
-  replacedUntilMs,
-  retainedPeriods,
-  uptimeBeforeS,
-  withoutReplacedPast,
-} from "../../../nara/life/replaced-past.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import type { Ingestion } from "../../../nara/trust/ingestion.ts";
 import { activityOf } from "../../activity/event-activity.ts";
@@ -138,16 +138,16 @@ const beliefSelectors: Record<Exclude<Belief, "clout">, (life: Life) => number> 
 
 /**
  * Reconstructs the input for a life at an earlier time. Past states are not stored, so only the
- * events in the ledger can be used. The uptime of a replaced past is the part of today's total that
- * the later events do not account for. Within that past, only checkpoints tell the uptime.
+ * events in the ledger can be used. If the early history is incomplete, its uptime is the part of
+ * today's total that later events do not account for. Within it, only checkpoints tell the uptime.
  */
 function earlierInput(name: string, nowMs: number, { lives, clock }: ExplanationDeps): LifeInput {
   const all = lives.trustedEventsAbout(name);
-  const sinceMs = replacedUntilMs(all);
-  const isAfterReplacedPast = sinceMs > 0 && nowMs >= sinceMs;
+  const sinceMs = incompleteUntilMs(all);
+  const hasEarlierHistory = sinceMs > 0 && nowMs >= sinceMs;
   const { totalUptimeS } = lives.lifeOf(name);
-  const replacedS = isAfterReplacedPast
-    ? uptimeBeforeS(retainedPeriods(name, all), totalUptimeS, secondsOf(clock.nowNs()))
+  const earlierUptimeS = hasEarlierHistory
+    ? uptimeBeforeS(uptimePeriods(name, all), totalUptimeS, secondsOf(clock.nowNs()))
     : 0;
   const events = all.filter(({ tsNs }) => msOf(tsNs) < nowMs);
   const reports = toLifeReports(events, {
@@ -161,9 +161,9 @@ function earlierInput(name: string, nowMs: number, { lives, clock }: Explanation
     nowMs,
     offlineIntervals: [{ fromMs: undefined, toMs: undefined }],
     timeoutMs: livenessTtlMs,
-    reports: withoutReplacedPast(reports, sinceMs)
-      // `replacedS` already includes the checkpoints of the replaced past.
-      .filter(({ type, atMs }) => !(isAfterReplacedPast && type === "checkpoint" && atMs < sinceMs))
+    reports: withoutIncompleteHistory(reports, sinceMs)
+      // `earlierUptimeS` already includes the checkpoints of the incomplete history.
+      .filter(({ type, atMs }) => !(hasEarlierHistory && type === "checkpoint" && atMs < sinceMs))
       .sort((a, b) => a.atMs - b.atMs),
     reportedStartMs: startClaimsIn(name, events).agreedMs,
   };
@@ -174,7 +174,7 @@ function earlierInput(name: string, nowMs: number, { lives, clock }: Explanation
     ? [{ kind: "event", atMs: nowMs, timeoutMs: livenessTtlMs } as const]
     : [];
   return {
-    summary: { ...unknownLife, uptimeMs: Math.max(0, replacedS) * 1000 },
+    summary: { ...unknownLife, uptimeMs: Math.max(0, earlierUptimeS) * 1000 },
     evidence,
     context,
   };

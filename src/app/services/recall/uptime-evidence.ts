@@ -2,7 +2,7 @@
 
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { embedsKey, oldestFirst } from "../../../nara/events/sync-event.ts";
-import { heartbeatPeriodMs, type Stretch } from "../../../nara/life/evidence.ts";
+import { heartbeatPeriodMs, type WitnessedPeriod } from "../../../nara/life/evidence.ts";
 import { foldInput } from "../../../nara/life/lives.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import { activityOf } from "../../activity/event-activity.ts";
@@ -40,14 +40,14 @@ export function describeUptime(name: string, nara: ReaderDeps<"ledger" | "lives"
         (event) => event.emitter === name && !embedsKey(event) && event.kind !== "observation",
       )
       .map(({ tsNs }) => msOf(tsNs))
-      .concat(nara.lives.stretchesOf(name).flatMap(momentsIn))
+      .concat(nara.lives.witnessedPeriodsOf(name).flatMap(momentsIn))
       .sort((a, b) => a - b)
       .slice(-maxActivities),
   };
 }
 
-/** Returns moments inside a witnessed stretch, which stand in for its replaced heartbeats. */
-function momentsIn({ fromMs, toMs }: Stretch): number[] {
+/** Returns moments inside a witnessed period, which stand in for its replaced heartbeats. */
+function momentsIn({ fromMs, toMs }: WitnessedPeriod): number[] {
   const length = Math.min(maxActivities, Math.ceil((toMs - fromMs) / heartbeatPeriodMs) - 1);
   return Array.from({ length }, (_, index) => toMs - (index + 1) * heartbeatPeriodMs);
 }

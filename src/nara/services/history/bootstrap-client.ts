@@ -12,7 +12,7 @@ import { msOf } from "../../base/nanoseconds.ts";
 import type { BootstrapPeer } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
 import type { LifeSummary } from "../../life/evidence.ts";
-import { isAbsent } from "../../life/fold.ts";
+import { isAbsent } from "../../life/evidence.ts";
 import { acquaintancesResponse } from "../../mesh/endpoints/acquaintances.ts";
 import { createItemGuard } from "../../runtime/item-guard.ts";
 import type { ServiceContext } from "../../runtime/service.ts";

@@ -1,14 +1,14 @@
 /**
  * Fetches summaries from trusted peers, for a nara without bootstrap peers. It needs them for naras
  * that have come and gone so often that the ledgers no longer tell their whole life
- * (life/replaced-past.ts).
+ * (life/incomplete-history.ts).
  *
  * A trusted peer can already lie about that time in reports. Its summaries give it no further power:
  * they introduce no names or keys, move no start time, and do not count for the peer itself.
  */
 import { msOf } from "../../base/nanoseconds.ts";
 import { isTrustedTier } from "../../base/tiers.ts";
-import { isPlausibleSummary } from "../../life/replaced-past.ts";
+import { isPlausibleSummary } from "../../life/incomplete-history.ts";
 import { acquaintancesResponse } from "../../mesh/endpoints/acquaintances.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { type Acquaintance, medianEntries } from "../../trust/acquaintances.ts";

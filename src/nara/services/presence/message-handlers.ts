@@ -16,8 +16,7 @@ import { perMinute, TokenBucket } from "../../base/token-bucket.ts";
 import { chau, heyThere } from "../../events/presence.ts";
 import { isHeartbeat, social } from "../../events/social.ts";
 import { oldestFirst, type SyncEvent, type SyncEventOf } from "../../events/sync-event.ts";
-import { livenessTtlMs } from "../../life/evidence.ts";
-import { isAbsent } from "../../life/fold.ts";
+import { isAbsent, livenessTtlMs } from "../../life/evidence.ts";
 import { actualTransportMode } from "../../life/go-naras.ts";
 import { buzzOf } from "../../neighbours/buzz.ts";
 import {

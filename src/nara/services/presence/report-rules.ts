@@ -5,8 +5,12 @@
 
 import { msOf, nsOfS } from "../../base/nanoseconds.ts";
 import { newSyncEvent, oldestFirst } from "../../events/sync-event.ts";
-import { missingConfirmation, missingCorrection, type OwnRecord } from "../../life/corrections.ts";
-import { livenessTtlMs, type Stretch, witnessedStretches } from "../../life/evidence.ts";
+import {
+  missingConfirmation,
+  missingCorrection,
+  type WitnessRecord,
+} from "../../life/corrections.ts";
+import { livenessTtlMs, type WitnessedPeriod, witnessedPeriods } from "../../life/evidence.ts";
 import type { FoldedLife, LifeChange } from "../../life/fold.ts";
 import {
   type MissingReport,
@@ -20,7 +24,7 @@ import {
 import { isRefuted, toStatusChange } from "../../life/life-reports.ts";
 import { settleMs } from "../../life/life-store.ts";
 import { foldInput, type LifeInput } from "../../life/lives.ts";
-import { isWithin, type OfflineInterval } from "../../life/offline-tracker.ts";
+import { intervalAt, type OfflineInterval } from "../../life/offline-tracker.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Liaison } from "./go-liaison.ts";
 
@@ -40,7 +44,7 @@ interface Knowledge {
   readonly folded: FoldedLife;
   /** The folded life, with only the changes that this nara may report. */
   readonly reportable: FoldedLife;
-  readonly record: OwnRecord;
+  readonly record: WitnessRecord;
   /** The trusted reports. */
   readonly reports: ReportEvents;
   /** The reports that a Go nara would use, which include the untrusted ones. */
@@ -154,7 +158,7 @@ function changeMissingFrom(reports: ReportEvents, known: Knowledge): MissingRepo
   if (found === undefined || record.isOutdated(found)) return undefined;
   if (!isStandalone || isGoNara) return found;
   // Equal peers fill their gaps with this report, so it must not overrule a real witness.
-  return isPresumption(found, record.stretches, offlineTracker.intervals()) ? undefined : found;
+  return isPresumption(found, record.periods, offlineTracker.intervals()) ? undefined : found;
 }
 
 function gatherKnowledge(
@@ -166,8 +170,8 @@ function gatherKnowledge(
   const folded = foldInput(input);
   const isStandalone = trust.policy().reconstructsLives;
   const isGoNara = lives.mayBeGoNara(subject);
-  const stretches = witnessedStretches(input.summary, input.evidence);
-  const changes = recentChanges(folded.changes, stretches, input.context.nowMs).filter(
+  const periods = witnessedPeriods(input.summary, input.evidence);
+  const changes = recentChanges(folded.changes, periods, input.context.nowMs).filter(
     // A resident does not report its own absence. It cannot know when it crashed, and its
     // estimate would override the times that others have observed.
     ({ online, isFirstHand }) =>
@@ -193,7 +197,7 @@ function gatherKnowledge(
     input,
     folded,
     reportable,
-    record: { stretches, changes: folded.changes, hasCertainStarts: !isGoNara, isOutdated },
+    record: { periods, changes: folded.changes, hasCertainStarts: !isGoNara, isOutdated },
     reports,
     allReports,
   };
@@ -207,7 +211,7 @@ function gatherKnowledge(
  */
 function recentChanges(
   changes: readonly LifeChange[],
-  stretches: readonly Stretch[],
+  periods: readonly WitnessedPeriod[],
   nowMs: number,
 ): readonly LifeChange[] {
   const sinceMs = nowMs - settleMs;
@@ -215,22 +219,20 @@ function recentChanges(
   const [before, recent] = [changes[index], changes.slice(index + 1)];
   if (before?.online !== "ONLINE") return changes.slice(Math.max(0, index));
   const stepMs = Math.ceil(sinceMs / livenessTtlMs) * livenessTtlMs;
-  const atMs = Math.max(stepMs, stretches.find(({ toMs }) => toMs >= stepMs)?.fromMs ?? Infinity);
+  const atMs = Math.max(stepMs, periods.find(({ toMs }) => toMs >= stepMs)?.fromMs ?? Infinity);
   return atMs < (recent[0]?.atMs ?? Infinity) ? [{ ...before, atMs }, ...recent] : recent;
 }
 
 /** Returns whether a report says ONLINE for a moment that the observer has missed while offline. */
 function isPresumption(
   { fields, atNs }: MissingReport,
-  stretches: readonly Stretch[],
+  periods: readonly WitnessedPeriod[],
   offlineIntervals: readonly OfflineInterval[],
 ): boolean {
   const atMs = msOf(atNs);
-  const previous = stretches.findLast(({ fromMs }) => fromMs <= atMs);
+  const previous = periods.findLast(({ fromMs }) => fromMs <= atMs);
   const isInGap = previous !== undefined && previous.toMs < atMs;
   return (
-    fields.online_state === "ONLINE" &&
-    isInGap &&
-    offlineIntervals.some((interval) => isWithin(interval, atMs))
+    fields.online_state === "ONLINE" && isInGap && intervalAt(offlineIntervals, atMs) !== undefined
   );
 }

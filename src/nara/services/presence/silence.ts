@@ -9,7 +9,7 @@ import { detach } from "../../base/listeners.ts";
 import { msOf } from "../../base/nanoseconds.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { ping } from "../../events/ping.ts";
-import { isAbsent } from "../../life/fold.ts";
+import { isAbsent } from "../../life/evidence.ts";
 import { canReach, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Neighbourhood } from "./neighbourhood.ts";

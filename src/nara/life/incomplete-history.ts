@@ -1,18 +1,25 @@
 /**
- * Deals with the part of a life whose greetings and reports the ledgers have replaced with newer
- * ones (ledger/retention.ts). What is left of that time is misleading: if an arrival has outlived the
- * departure that followed it, the absence looks like uptime. Only a summary can account for it, or
- * the complete history that Go naras serve.
+ * Ledgers retain only the latest greetings and reports about a nara (ledger/retention.ts), so the
+ * early history of a frequent visitor is incomplete. The remaining events of that time mislead: if an
+ * arrival is retained but the next departure is not, the absence looks like uptime. They are
+ * therefore ignored, and a peer's summary takes their place.
  *
  * Times are Unix milliseconds.
  */
 
 import { maxRestarts } from "../base/limits.ts";
-import { msOf } from "../base/nanoseconds.ts";
+import { msOf, secondsOf } from "../base/nanoseconds.ts";
 import type { Replaceable } from "../events/event-kind.ts";
 import { isReconnect } from "../events/presence.ts";
-import { isSigned, retentionOf, type SyncEvent } from "../events/sync-event.ts";
 import {
+  embedsKey,
+  isSigned,
+  oldestFirst,
+  retentionOf,
+  type SyncEvent,
+} from "../events/sync-event.ts";
+import {
+  byTime,
   type Evidence,
   type LifeReport,
   type LifeSummary,
@@ -21,21 +28,20 @@ import {
   unknownLife,
 } from "./evidence.ts";
 import { type FoldContext, foldLife } from "./fold.ts";
-import { type UptimePeriod, uptimePeriods } from "./go-accounting.ts";
+import { reportedPresence } from "./go-accounting.ts";
 import { isRefuted } from "./life-reports.ts";
 
 /**
- * Returns the time before which a nara's arrivals or departures may have been replaced, or 0 if
- * there is none. Only a full series can have lost events, so it is the latest of these:
+ * Returns the time until which a nara's history is incomplete, or 0 if it is complete. The ledger
+ * drops events only from a series that has reached its limit, so the result is the latest of these:
  *
  * - The oldest signed status change of each observer whose series is full.
- * - The second start, if the series of starts is full, because the first is never replaced. This
- *   applies only if the nara has said chau. Otherwise, greetings have recorded no absence, and those
- *   of a Go nara may be mere reconnects.
+ * - The second start, if the series of starts is full. The first start is never dropped. A nara that
+ *   has never said chau is exempt: no departure can be lost, and a Go nara's starts may be reconnects.
  *
  * @param events The nara's own events, and the trusted events about it.
  */
-export function replacedUntilMs(events: readonly SyncEvent[]): number {
+export function incompleteUntilMs(events: readonly SyncEvent[]): number {
   const hasSaidChau = events.some(({ kind }) => kind === "chau");
   const marksChange = (event: SyncEvent): boolean =>
     event.kind === "observation"
@@ -57,7 +63,7 @@ export function replacedUntilMs(events: readonly SyncEvent[]): number {
 }
 
 /** Reduces the reports before `untilMs` to those with totals: checkpoints and restart numbers. */
-export const withoutReplacedPast = (
+export const withoutIncompleteHistory = (
   reports: readonly LifeReport[],
   untilMs: number,
 ): LifeReport[] =>
@@ -69,13 +75,11 @@ export const withoutReplacedPast = (
 /** Bounds the reports about one nara that still count although the ledger has evicted them. */
 const maxEvictedReports = 200;
 
-export const byTime = (a: LifeReport, b: LifeReport): number => a.atMs - b.atMs;
-
 interface MergeRules {
-  /** The end of the replaced past, or 0 if there is none. */
+  /** The end of the incomplete history, or 0 if there is none. */
   readonly untilMs: number;
   /** How many of the nara's own greetings count. At least 1. */
-  readonly maxOwnWords: number;
+  readonly maxSelfReports: number;
   isUsable(report: LifeReport): boolean;
 }
 
@@ -83,38 +87,56 @@ interface MergeRules {
 export function mergeLifeReports(
   known: readonly LifeReport[],
   read: readonly LifeReport[],
-  { untilMs, maxOwnWords, isUsable }: MergeRules,
+  { untilMs, maxSelfReports, isUsable }: MergeRules,
 ): LifeReport[] {
-  // What was read before it became part of the replaced past still counts in full.
+  // Reports that were read while their part of the history was complete still count in full.
   const past = known.filter((report) => report.atMs < untilMs && isUsable(report));
   const pastIds = new Set(past.map(({ id }) => id));
-  const current = withoutReplacedPast(read, untilMs).filter(
+  const current = withoutIncompleteHistory(read, untilMs).filter(
     (report) => isUsable(report) && !pastIds.has(report.id),
   );
   const ids = new Set(current.map(({ id }) => id));
   const evicted = known
-    .filter(({ id, isOwnWord }) => !isOwnWord && !ids.has(id))
+    .filter(({ id, isSelfReported }) => !isSelfReported && !ids.has(id))
     .slice(-maxEvictedReports);
   // Anybody can sign any number of events about itself, so few of them are retained.
-  const own = [...past, ...current].filter(({ isOwnWord }) => isOwnWord).sort(byTime);
-  const surplus = new Set(own.slice(0, -maxOwnWords));
-  const all = [...evicted, ...past.filter(({ isOwnWord }) => isOwnWord), ...current]
+  const own = [...past, ...current].filter(({ isSelfReported }) => isSelfReported).sort(byTime);
+  const surplus = new Set(own.slice(0, -maxSelfReports));
+  const all = [...evicted, ...past.filter(({ isSelfReported }) => isSelfReported), ...current]
     .filter((report) => !surplus.has(report))
     .sort(byTime);
   return all.filter((report) => !isRefuted(report, all));
 }
 
-/** Returns the `uptimePeriods` after the replaced past. */
-export function retainedPeriods(
-  name: string,
-  events: readonly SyncEvent[],
-): readonly UptimePeriod[] {
-  const sinceMs = replacedUntilMs(events);
-  return uptimePeriods(
-    name,
-    events.filter(({ tsNs }) => msOf(tsNs) >= sinceMs),
-  );
+export interface UptimePeriod {
+  readonly isOnline: boolean;
+  /** Unix seconds. */
+  readonly startS: number;
+  /** Undefined if the period has not ended. */
+  readonly endS: number | undefined;
 }
+
+/**
+ * Returns a nara's online and offline periods since its history is complete, oldest first. They
+ * cover only the events in the ledger, so use `foldLife` for the total uptime.
+ *
+ * @param events The nara's own events, and the trusted reports about it.
+ */
+export function uptimePeriods(name: string, events: readonly SyncEvent[]): readonly UptimePeriod[] {
+  const sinceMs = incompleteUntilMs(events);
+  const changes = events.filter((event) => isChange(event) && msOf(event.tsNs) >= sinceMs);
+  const starts: Omit<UptimePeriod, "endS">[] = [];
+  for (const event of oldestFirst(changes)) {
+    const shown = reportedPresence(name, [event]);
+    const isOnline = shown?.online === "ONLINE";
+    if (shown !== undefined && isOnline !== starts.at(-1)?.isOnline)
+      starts.push({ isOnline, startS: secondsOf(event.tsNs) });
+  }
+  return starts.map((period, index) => ({ ...period, endS: starts[index + 1]?.startS }));
+}
+
+const isChange = (event: SyncEvent): boolean =>
+  event.kind === "observation" ? event.payload.type === "status-change" : embedsKey(event);
 
 /** Returns the seconds of a total uptime that the periods do not account for. It may be negative. */
 export const uptimeBeforeS = (
@@ -169,14 +191,12 @@ export function rewindSummary(
       evidence.filter(({ atMs }) => atMs > first.atMs && atMs <= nowMs),
       { ...context, reports: [], nowMs },
     );
+  const restartsSince = countUntil(lastRestartMs + maxSkewMs).summary.restarts;
   const graceMs = summary.online === "MISSING" ? livenessTtlMs : 0;
   return {
     ...summary,
     ...end,
-    restarts: Math.max(
-      0,
-      summary.restarts - countUntil(lastRestartMs + maxSkewMs).summary.restarts,
-    ),
+    restarts: Math.max(0, summary.restarts - restartsSince),
     uptimeMs: Math.max(0, summary.uptimeMs - graceMs - countUntil(lastSeenMs).uptimeMs),
   };
 }

@@ -3,7 +3,7 @@ import { addEvent } from "../testing/add-event.ts";
 import { changeAt, saidAt } from "../testing/reports-about-bob.ts";
 import { createWatchedLives } from "../testing/watched-lives.ts";
 import { type LifeSummary, unknownLife } from "./evidence.ts";
-import { isPlausibleSummary } from "./replaced-past.ts";
+import { isPlausibleSummary } from "./incomplete-history.ts";
 
 const metS = 100_000;
 const nowMs = (metS + 60) * 1000;
