@@ -253,9 +253,10 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     regulars();
     friends();
     options.isPaused?.();
-    // Defer to a microtask. Inside an effect, Solid would not render new cast members before the
-    // scene measures them.
-    queueMicrotask(continueQueue);
+    // Inside an effect, Solid would not render new cast members before the scene measures them. A
+    // task of its own also lets the browser handle input between the update and the scene.
+    const deferred = window.setTimeout(continueQueue);
+    onCleanup(() => window.clearTimeout(deferred));
   });
   listen(document, "visibilitychange", continueQueue);
   onCleanup(end);

@@ -35,8 +35,11 @@ import { Touch } from "./touch.tsx";
 import { type Cue, createVoice, cueOf } from "./voice.ts";
 import "./hill.css";
 
-/** Returns the number of slots for neighbours on the hill. It must match the layout in hill.css. */
-const slotCount = (): number => (window.innerWidth < 768 ? 4 : 6);
+/**
+ * Returns the number of slots for neighbours on the hill. It must match the layout in hill.css.
+ * Reading `innerWidth` instead would force a layout.
+ */
+const slotCount = (): number => (window.matchMedia("(width < 48rem)").matches ? 4 : 6);
 
 /** The nara greets a returning user only within this time after the return. */
 const justReturnedMs = 20_000;
