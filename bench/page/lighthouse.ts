@@ -10,7 +10,7 @@ import { ensureChromium } from "../../tests/e2e/support/chromium.ts";
 import { chromiumArgs } from "../../tests/e2e/support/chromium-args.ts";
 import { startBuiltServer } from "../support/built-server.ts";
 import { sandboxFlags } from "../support/chromium.ts";
-import { printMeasurement } from "../support/report.ts";
+import { median, printMeasurement } from "../support/report.ts";
 
 const program = "lighthouse@12.2.3";
 const minScore = 95;
@@ -31,28 +31,56 @@ interface LighthouseReport {
       readonly title: string;
       readonly score: number | null;
       readonly displayValue?: string;
+      readonly numericValue?: number;
     };
   };
 }
 
-export async function reportLighthouse(isSmall: boolean): Promise<void> {
+/** The default slowdown of 4 gives a mid-range phone. */
+const slowPhone = ["--only-categories=performance", "--throttling.cpuSlowdownMultiplier=8"];
+const variants = {
+  "a slow phone": slowPhone,
+  // Lighthouse otherwise stops during the birth animation.
+  "a slow phone, until Home is shown": [...slowPhone, "--pauseAfterLoadMs=12000"],
+};
+
+/** @param checkout another built checkout, whose runs alternate with ours */
+export async function reportLighthouse(isSmall: boolean, checkout?: string): Promise<void> {
   if (isSmall)
     return console.log("  The small size skips Lighthouse, which npx would have to download.");
-  const server = await startBuiltServer();
+  const folders = checkout === undefined ? ["."] : [".", checkout];
+  const servers = await Promise.all(folders.map((folder) => startBuiltServer([], [], folder)));
   try {
-    console.log(`  Lighthouse, median of ${runs}:`);
-    printMedianRun(Array.from({ length: runs }, () => measure(server.url)));
+    for (const [name, flags] of Object.entries({ "a phone": [], ...variants })) {
+      console.log(`  Lighthouse on ${name}, median of ${runs}:`);
+      const rounds = Array.from({ length: runs }, () =>
+        servers.map(({ url }) => measure(url, flags)),
+      );
+      for (const [index, folder] of folders.entries()) {
+        const reports = rounds.flatMap((round) => round[index] ?? []);
+        if (folder === "." && flags.length === 0) printMedianRun(reports);
+        printBlockingTime(folder, reports);
+      }
+    }
   } finally {
-    await server.stop();
+    await Promise.all(servers.map((server) => server.stop()));
   }
 }
 
 /** Runs Lighthouse once. Its default preset emulates a phone. */
-function measure(url: string): LighthouseReport {
+function measure(url: string, options: readonly string[]): LighthouseReport {
   const flags = ["--headless=new", ...chromiumArgs("partitioned"), ...sandboxFlags];
   const { status, stdout } = spawnSync(
     "npx",
-    ["--yes", program, url, "--output=json", "--quiet", `--chrome-flags=${flags.join(" ")}`],
+    [
+      "--yes",
+      program,
+      url,
+      ...options,
+      "--output=json",
+      "--quiet",
+      `--chrome-flags=${flags.join(" ")}`,
+    ],
     {
       encoding: "utf8",
       env: { ...process.env, CHROME_PATH: ensureChromium() },
@@ -65,17 +93,24 @@ function measure(url: string): LighthouseReport {
 }
 
 function printMedianRun(reports: readonly LighthouseReport[]): void {
-  const performanceOf = ({ categories }: LighthouseReport): number =>
-    pointsOf(categories.performance?.score);
   const sorted = reports.toSorted((a, b) => performanceOf(a) - performanceOf(b));
   const middle = sorted[Math.floor(sorted.length / 2)];
-  if (middle === undefined) return;
-  printReport(middle);
-  console.log(`  Performance in all runs: ${sorted.map(performanceOf).join(", ")}.`);
+  if (middle !== undefined) printReport(middle);
+}
+
+function printBlockingTime(folder: string, reports: readonly LighthouseReport[]): void {
+  const timesMs = reports.map(({ audits }) =>
+    Math.round(audits["total-blocking-time"]?.numericValue ?? NaN),
+  );
+  const score = median(reports.map(performanceOf));
+  const index = median(reports.map(({ environment }) => environment.benchmarkIndex));
   console.log(
-    `  Lighthouse's CPU benchmark index is ${middle.environment.benchmarkIndex}. It should be at least 1000.`,
+    `      ${folder}: score ${score}, blocking time ${median(timesMs)} ms (runs: ${timesMs.join(", ")}), CPU benchmark index ${index}`,
   );
 }
+
+const performanceOf = ({ categories }: LighthouseReport): number =>
+  pointsOf(categories.performance?.score);
 
 function pointsOf(score: number | null | undefined): number {
   return Math.round((score ?? 0) * 100);

@@ -9,7 +9,7 @@ export const run = (options: BenchOptions): Promise<void> =>
   runParts(options, {
     visit: (isSmall) => reportVisits(isSmall ? 1 : 5, options.baseline),
     embeds: () => reportEmbeds(options.baseline),
-    lighthouse: reportLighthouse,
+    lighthouse: (isSmall) => reportLighthouse(isSmall, options.baseline),
     // After a minute of warm-up, the naras have greeted each other and the JIT compiler has settled.
     idle: (isSmall) => reportIdle(isSmall ? 2_000 : 60_000),
     network: reportNetwork,
