@@ -126,15 +126,6 @@ export const minAbsenceMs = 300_000;
 export const teaseCooldownS = 300;
 
 /**
- * Maximum time that a new nara waits before it proposes its first checkpoint. A neighbour can vote
- * only after it has published an observation of the new nara's start time, which happens within
- * this time. The new nara proposes earlier in two cases:
- *
- * - The new nara has received such an observation.
- * - The new nara is a resident, and enough other residents of its server can vote.
- */
-export const maxWaitForFirstReportMs = 470_000;
-/**
  * Minimum interval between two checkpoints about the same nara. Checkpoints are evicted last, so
  * without a limit they could fill the ledger. Go naras wait a day.
  */

@@ -12,8 +12,8 @@ import { createStore } from "solid-js/store";
 import { isOneOf } from "../../app/activity/activity.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
 
-/** In order of priority. Once a question is shown, nothing replaces it. */
-const questions = ["name", "notifications", "recovery", "install"] as const;
+/** In order of priority. Once a question is shown, or a nap has begun, nothing replaces it. */
+const questions = ["napping", "name", "notifications", "recovery", "install"] as const;
 const suggestions = [...questions, "pat", "seed", "nap", "clout"] as const;
 type Suggestion = (typeof suggestions)[number];
 

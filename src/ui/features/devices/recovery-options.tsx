@@ -250,7 +250,8 @@ export const AddDevice = () => {
     if (shown.busy()) return;
     const previous = code()?.text;
     setCode(undefined);
-    if (previous && page.sentCodes.delete(previous)) void revokeCodes([previous]);
+    // The code stays in `sentCodes`, because this request may fail.
+    if (previous) void revokeCodes([previous]);
     const text = newLinkCode();
     const link = await shown.waitFor(
       send(text).then((sent) => (sent.ok ? createSignInLink(text, errors) : sent)),

@@ -88,7 +88,7 @@ export const Home = () => {
               <div class="offers">
                 <NotificationOffer />
                 <RecoveryOffer />
-                <NapOfferSlot onSleepChange={setNapping} />
+                <NapOfferSlot isAsleep={isNapping()} onSleepChange={setNapping} />
                 <NamePrompt />
                 <InstallOffer />
               </div>

@@ -86,15 +86,16 @@ export const RecoveryOffer = () => {
     return visit.ok && visit.value !== null && visit.value.endedAtMs < midnightMs;
   });
   const isLocalOnly = (): boolean => !canSync(client);
-  // Claim the turn while the answer is pending, or the offer to install would take it and stay.
-  const hasTurn = useSuggestion("recovery", () => {
-    const { hasLink, isOfferClosed } = view.recoveryKeys;
-    const isDue = view.friends.all.length > 0 || isLaterDay() !== false;
-    return isDue && !isOfferClosed && !hasLink && countPasskeysHere(client) === 0;
-  });
   // Wait for the first sync, because the user may have closed the offer on another device.
   const isUpToDate = (): boolean =>
     view.sync.syncedAtMs !== undefined || view.sync.state === "empty" || isLocalOnly();
+  // Claim the turn while that data is loading, or the offer to install would take it and stay.
+  const hasTurn = useSuggestion("recovery", () => {
+    const { hasLink, isOfferClosed } = view.recoveryKeys;
+    const isDue = view.friends.all.length > 0 || isLaterDay() !== false;
+    const isKnownSoon = isUpToDate() || view.sync.state === "syncing";
+    return isDue && isKnownSoon && !isOfferClosed && !hasLink && countPasskeysHere(client) === 0;
+  });
   // Errors are ignored here. The offer then stays visible, and the page's storage notice shows the
   // cause.
   const close = (): void => void client.request("closeRecoveryOffer", []);
@@ -193,14 +194,18 @@ export const TodaysDreamSlot = () => {
   );
 };
 
-export const NapOfferSlot = (props: { readonly onSleepChange: (isAsleep: boolean) => void }) => {
+export const NapOfferSlot = (props: {
+  readonly isAsleep: boolean;
+  readonly onSleepChange: (isAsleep: boolean) => void;
+}) => {
   const { view } = usePage().client;
+  useSuggestion("napping", () => props.isAsleep);
   const isOffered = useSuggestion(
     "nap",
     () => view.dreams.today.state === "nap" && hasUserActed(view),
   );
   return (
-    <Show when={isOffered()}>
+    <Show when={props.isAsleep || isOffered()}>
       <WithDreamViews>
         {({ NapOffer }) => <NapOffer onSleepChange={props.onSleepChange} />}
       </WithDreamViews>

@@ -91,7 +91,7 @@ export function useWording() {
     return {
       ...line,
       sentence: describeEvent(event),
-      category: event && categoryOf(event),
+      category: categoryOf(event),
       eventId: event.id,
     };
   };
@@ -117,7 +117,7 @@ export function useWording() {
       key: `${event.id}.${index}`,
       atMs: fate.atMs,
       nara: fate.nara,
-      category: event && categoryOf(event),
+      category: categoryOf(event),
       ...describeFate(fate),
     }));
   return { describeEvent, describeEntry, describeFates };

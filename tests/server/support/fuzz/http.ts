@@ -55,6 +55,7 @@ function browse(m: Mutator, { resident: { name } }: Attempt): readonly Buffer[] 
     ...["/", "/healthz", "/readyz", "/metrics", "/operator.json", "/reconnect", "/licences.txt"],
     ...[`/nara/${name}`, `/card/${name}.png`, `/embed/${name}`, `/embed/${name}/news`],
     ...["/village/blog.example", `/recovery/souls/${hash}`, `/rendezvous/${hash}`],
+    `/rendezvous/${hash}/status`,
     `/oembed?url=http://localhost/nara/${name}&format=json&maxwidth=300`,
   ];
   const [method, target, body = ""] = m.pick<readonly [string, string, string?]>([
