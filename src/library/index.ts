@@ -176,7 +176,7 @@ export type { CloutExplanation, NaraBeliefs, Opinion } from "./beliefs.ts";
 export { collection } from "./collection.ts";
 export type { InvitationLink, NaraCommands, SentTease } from "./commands.ts";
 export { ConnectionError, type ConnectionErrorCode } from "./connection-error.ts";
-export type { DeliveryError, HistoryError, NaraError } from "./errors.ts";
+export type { ConfirmationError, HistoryError, NaraError } from "./errors.ts";
 export type { LibraryNara as Nara, NaraControls } from "./library-nara.ts";
 export type { LibraryView as NaraView } from "./library-view.ts";
 export type {

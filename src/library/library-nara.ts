@@ -45,7 +45,7 @@ import {
   type ServiceEventKind,
 } from "../nara/runtime/stored-event.ts";
 import { historyService } from "../nara/services/history/history.ts";
-import type { Delivery } from "../nara/services/history/service-events.ts";
+import type { Confirmation } from "../nara/services/history/service-events.ts";
 import type { ProtocolService } from "../nara/services/service-list.ts";
 import { listServices } from "../nara/services/service-list.ts";
 import { addressOf } from "../shared/addresses.ts";
@@ -54,7 +54,7 @@ import type { NaraCommands } from "./commands.ts";
 import { ConnectionError, type ConnectionFailure } from "./connection-error.ts";
 import {
   type BuiltInError,
-  type DeliveryError,
+  type ConfirmationError,
   type HistoryError,
   notOffered,
   waitError,
@@ -159,7 +159,7 @@ export interface NaraControls<View = LibraryView> extends EventReader {
    * The event then survives this nara, and an orderly restart of a server that persists its residents.
    * A crash of the server can lose the last minute's events, unless a running nara still holds them.
    */
-  waitForDelivery(event: ServiceEvent): Promise<Result<void, DeliveryError>>;
+  waitForDelivery(event: ServiceEvent): Promise<Result<void, ConfirmationError>>;
   /** Returns the clout that this nara gives the nara `name`, and the events behind it. */
   explainClout(name: string): CloutExplanation;
   /** Adds a listener. Add it before `start`, so that it misses no event. */
@@ -429,7 +429,7 @@ export function createLibraryNara<Custom extends Service>(
     },
     async waitForDelivery({ id }) {
       if (typeof id !== "string") throw new TypeError("Expected the event that emit has returned.");
-      let delivery: Delivery | undefined;
+      let delivery: Confirmation | undefined;
       const ended = history.deliveryOf(id).then((result) => (delivery = result));
       await waitAtMost(ports.clock, defaultTimeoutMs, Promise.race([ended, closed]));
       if (delivery === undefined) return waitError(stopping ? "stopped" : "timed-out");

@@ -108,13 +108,13 @@ type Silence = "online" | "missing" | "unknown";
 type Item = LivenessEvidence | LifeReport;
 
 /** Who says so: the observer's evidence, a witness's report, or only the nara itself. */
-type Source = "observer" | "witness" | "subject";
+type LifeSource = "observer" | "witness" | "subject";
 
 /** The state of the fold after an item of evidence or a report. */
 interface FoldState {
   life: LifeSummary;
   /** The item's source and time. Undefined before the first item of an unknown life. */
-  last: { readonly source: Source; readonly atMs: number } | undefined;
+  last: { readonly source: LifeSource; readonly atMs: number } | undefined;
   uncertainty: { -readonly [Key in keyof Uncertainty]: number };
   readonly changes: LifeChange[];
 }
@@ -319,7 +319,7 @@ function addUncertainty(state: FoldState, item: Item, basis: Basis, upMs: number
   uncertainty.unknownMs += Math.max(0, elapsedMs - upMs);
 }
 
-function sourceOf({ life, last }: FoldState, item: Item, silence: Silence): Source {
+function sourceOf({ life, last }: FoldState, item: Item, silence: Silence): LifeSource {
   if (item.kind !== "report") return "observer";
   // If a nara restarts before it times out, witnesses see no change and report nothing. So its own
   // hey_there does not cancel a witness's earlier report that it is online.

@@ -66,7 +66,7 @@ export interface LivesDeps {
 }
 
 /** What this nara knows about a life. The store updates a record in place. */
-export interface LifeRecord {
+export interface TrackedLife {
   /** The life before the first item of `evidence`. */
   readonly summary: LifeSummary;
   /** The uncertainty of the summary's uptime. It is neither stored nor sent. */
@@ -95,9 +95,9 @@ export interface LifeRecord {
   readonly folded: LifeSummary;
 }
 
-export type LifeUpdate = Partial<Omit<LifeRecord, "folded">>;
+export type LifeUpdate = Partial<Omit<TrackedLife, "folded">>;
 
-interface Entry extends LifeRecord {
+interface StoredLife extends TrackedLife {
   folded: LifeSummary;
   /**
    * Memoizes the fold up to the last evidence, which saves `foldNow` most of its work. It is valid
@@ -123,7 +123,7 @@ export function createLifeStore(deps: LivesDeps, capacity: number) {
   const { me, clock, offlineTracker, timeoutMsFor } = deps;
   const changed = new Set<string>();
   const toRead = new Set<string>();
-  const entries = createTieredStore<Entry>({
+  const entries = createTieredStore<StoredLife>({
     max: capacity,
     tierOf: (name) => (name === me ? "bootstrap" : deps.tierOf(name)),
     onlineMsOf: ({ folded }) => creditedMsOf(folded),
@@ -131,7 +131,7 @@ export function createLifeStore(deps: LivesDeps, capacity: number) {
   });
   const nowMs = (): number => msOf(clock.nowNs());
 
-  const entryOf = (name: string): Entry =>
+  const entryOf = (name: string): StoredLife =>
     entries.get(name) ?? {
       summary: unknownLife,
       evidence: [],
@@ -149,7 +149,7 @@ export function createLifeStore(deps: LivesDeps, capacity: number) {
       goNaraSinceMs: name === me ? undefined : nowMs(),
     };
 
-  const contextFor = (name: string, life: LifeRecord): FoldContext => ({
+  const contextFor = (name: string, life: TrackedLife): FoldContext => ({
     nowMs: nowMs(),
     offlineIntervals: offlineTracker.intervals(),
     timeoutMs: timeoutMsFor(name),
@@ -190,7 +190,7 @@ export function createLifeStore(deps: LivesDeps, capacity: number) {
   };
 
   /** Returns the changes that fold the evidence and reports before `beforeMs` into the summary. */
-  const compact = (name: string, life: LifeRecord, beforeMs: number): LifeUpdate => {
+  const compact = (name: string, life: TrackedLife, beforeMs: number): LifeUpdate => {
     const old = life.evidence.filter(({ atMs }) => atMs < beforeMs);
     const folded = foldPrefix(life.summary, life.evidence, contextFor(name, life), beforeMs);
     const periods = joinPeriods(life.compactedPeriods, witnessedPeriods(life.summary, old));
@@ -206,7 +206,7 @@ export function createLifeStore(deps: LivesDeps, capacity: number) {
   };
 
   /** Returns the start time of a nara for which nobody has reported one, or 0 if it stays unknown. */
-  const presumeStartMs = ({ summary, evidence, reports, goNaraSinceMs }: LifeRecord): number => {
+  const presumeStartMs = ({ summary, evidence, reports, goNaraSinceMs }: TrackedLife): number => {
     // A nara that cannot fetch reports knows nothing about the age of a Go nara.
     if (!deps.canFetchReports() && goNaraSinceMs !== undefined) return 0;
     const firstReportedMs = reports.find(({ online }) => online === "ONLINE")?.atMs ?? Infinity;
@@ -214,7 +214,7 @@ export function createLifeStore(deps: LivesDeps, capacity: number) {
   };
 
   /** Stores the start time in the summary, thins out the evidence, and compacts what is old. */
-  const settle = (name: string, life: LifeRecord, atMs: number): void => {
+  const settle = (name: string, life: TrackedLife, atMs: number): void => {
     const startMs = life.summary.startMs || life.folded.startMs || presumeStartMs(life);
     const summary = startMs === life.summary.startMs ? life.summary : { ...life.summary, startMs };
     const evidence = withoutRoutineBefore(life.evidence, atMs - settleMs);
@@ -232,10 +232,10 @@ export function createLifeStore(deps: LivesDeps, capacity: number) {
     contextFor,
     update,
     scheduleRead,
-    find: (name: string): LifeRecord | undefined => entries.get(name),
+    find: (name: string): TrackedLife | undefined => entries.get(name),
     /** Returns a nara's record, or an empty one if the nara is not tracked. */
-    recordOf: (name: string): LifeRecord => entryOf(name),
-    all: (): readonly (readonly [string, LifeRecord])[] => [...entries.entries()],
+    recordOf: (name: string): TrackedLife => entryOf(name),
+    all: (): readonly (readonly [string, TrackedLife])[] => [...entries.entries()],
     foldNow: (name: string): FoldedLife => foldNow(name),
     addEvidence(name: string, item: LivenessEvidence): void {
       const life = entryOf(name);
@@ -259,7 +259,7 @@ export function createLifeStore(deps: LivesDeps, capacity: number) {
       Object.assign(entry, { lastCheckpointS: Math.max(entry.lastCheckpointS, atS) });
     },
     /** Stores a persisted life without a fold, whose timeout depends on addresses not yet known. */
-    restore(name: string, life: LifeUpdate & Pick<LifeRecord, "summary">): void {
+    restore(name: string, life: LifeUpdate & Pick<TrackedLife, "summary">): void {
       entries.set(name, { ...entryOf(name), ...life, folded: life.summary, memo: undefined });
       changed.add(name);
     },
@@ -268,7 +268,7 @@ export function createLifeStore(deps: LivesDeps, capacity: number) {
       entries.delete(name);
     },
     /** Does the scheduled reads, compacts old evidence, and detects timeouts. */
-    refresh(read: (name: string, life: LifeRecord) => LifeUpdate): void {
+    refresh(read: (name: string, life: TrackedLife) => LifeUpdate): void {
       const atMs = nowMs();
       for (const [name, entry] of entries.entries()) {
         if (toRead.has(name)) update(name, read(name, entry));
@@ -300,7 +300,7 @@ export function createLifeStore(deps: LivesDeps, capacity: number) {
 }
 
 /** Returns the changes that correct the times which a fast clock has given a record. */
-function moveBack(life: LifeRecord, { byMs, sinceMs }: Setback, nowMs: number): LifeUpdate {
+function moveBack(life: TrackedLife, { byMs, sinceMs }: Setback, nowMs: number): LifeUpdate {
   const move = (atMs: number): number => (atMs >= sinceMs || atMs > nowMs ? atMs - byMs : atMs);
   const moveSummary = (summary: LifeSummary): LifeSummary => ({
     ...summary,
@@ -329,7 +329,7 @@ function moveBack(life: LifeRecord, { byMs, sinceMs }: Setback, nowMs: number): 
 }
 
 /** Returns whether a nara has been seen for too long without a heartbeat to be one of ours. */
-export const isHeartbeatOverdue = ({ goNaraSinceMs = Infinity, folded }: LifeRecord): boolean =>
+export const isHeartbeatOverdue = ({ goNaraSinceMs = Infinity, folded }: TrackedLife): boolean =>
   folded.lastSeenMs - goNaraSinceMs >= firstHeartbeatWithinMs;
 
 const isSame = (a: LifeSummary, b: LifeSummary): boolean =>

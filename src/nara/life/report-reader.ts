@@ -17,12 +17,12 @@ import {
 } from "./life-reports.ts";
 import {
   isHeartbeatOverdue,
-  type LifeRecord,
   type LifeStore,
   type LifeUpdate,
   type LivesDeps,
   maxEvidence,
   settleMs,
+  type TrackedLife,
 } from "./life-store.ts";
 import { intervalAt } from "./offline-tracker.ts";
 
@@ -42,7 +42,7 @@ export function createReportReader(deps: LivesDeps, store: LifeStore) {
       );
 
   /** Reads the reports about a nara, as far as they may still change its life. */
-  const readReports = (name: string, life: LifeRecord): LifeUpdate => {
+  const readReports = (name: string, life: TrackedLife): LifeUpdate => {
     const { summary, evidence, metAtMs } = life;
     const isStandalone = deps.reconstructsLives();
     const hasSummary = summary.lastSeenMs > 0 || !evidence.every(isLivenessEvidence);
@@ -79,7 +79,7 @@ export function createReportReader(deps: LivesDeps, store: LifeStore) {
     };
   };
 
-  const readStart = (life: LifeRecord, claims: StartClaims, firstSeenMs: number): LifeUpdate => {
+  const readStart = (life: TrackedLife, claims: StartClaims, firstSeenMs: number): LifeUpdate => {
     const { summary, metAtMs } = life;
     const isStandalone = deps.reconstructsLives();
     const heyThereMs = isStandalone ? claims.heyThereMs : 0;
@@ -116,7 +116,7 @@ export function createReportReader(deps: LivesDeps, store: LifeStore) {
 
   return {
     trustedEventsAbout,
-    read(name: string, life: LifeRecord): LifeUpdate {
+    read(name: string, life: TrackedLife): LifeUpdate {
       const changes = readReports(name, life);
       return { ...changes, reportedAbsencesMs: absencesOf(name, changes.reports ?? life.reports) };
     },
@@ -127,7 +127,7 @@ export function createReportReader(deps: LivesDeps, store: LifeStore) {
  * Returns the fetched greetings of a Go nara that the ledger has dropped. Go naras serve no
  * summaries, but they retain all greetings, so these complete the history instead.
  */
-function greetingsNotInLedger(life: LifeRecord, events: readonly SyncEvent[]): LifeReport[] {
+function greetingsNotInLedger(life: TrackedLife, events: readonly SyncEvent[]): LifeReport[] {
   if (!isHeartbeatOverdue(life)) return [];
   const ids = new Set(events.filter(embedsKey).map(({ id }) => id));
   return life.goGreetings.filter(({ id }) => !ids.has(id));

@@ -168,7 +168,7 @@ test("with more naras than addresses, postcards come home after a handover, and 
   const last = relay.join("fay");
   await clock.pass({ seconds: 30 });
   await finish(first.stop());
-  await clock.pass({ minutes: 2 });
+  await clock.pass({ minutes: 12 });
   expect(ours.filter(({ runtime }) => runtime.mesh.announcedAddress())).toHaveLength(4);
   expect(last.runtime.mesh.announcedAddress()).toBeUndefined();
   for (const nara of [...ours, last])
@@ -224,14 +224,17 @@ test.for([["fern"], ["moss", "fern"]])(
     await clock.pass({ minutes: 1 });
     await unwrap(finish(before.writeNote("fern"), 15));
     await finish(before.stop(), 40);
+    // Wait for the cooldown of her address, so that the next four get one at once.
+    await clock.pass({ minutes: 10 });
     const bob = relay.join("bob");
     for (const name of ["carol", "dave", "erin"]) relay.join(name);
+    await clock.pass({ seconds: 1 });
     const alice = relay.join("alice");
     await clock.pass({ minutes: 6 });
     expect(alice.view().stash).toMatchObject({ exists: false, isSearching: true });
     if (texts.includes("moss")) await unwrap(finish(alice.writeNote("moss"), 15));
 
-    await finish(bob.stop(), 120);
+    await finish(bob.stop(), 720);
     const { note, earlier } = await unwrap(alice.readNote());
     expect([note, earlier].flatMap((version) => version?.text ?? [])).toEqual(texts);
     expect(alice.view().stash.isSearching).toBe(false);

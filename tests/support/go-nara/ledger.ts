@@ -135,7 +135,8 @@ export function createGoLedger(capacity = 20_000, hasKey = (_name: string) => tr
       .filter(({ atS }) => atS > (checkpoint?.as_of_time ?? 0n))
       .sort((a, b) => Number(a.atS - b.atS));
     let totalS = checkpoint?.observation.total_uptime ?? 0n;
-    let sinceS = checkpoint ? undefined : backfillOf(name)?.start_time;
+    // The reference counts from a backfill only if it has a start time.
+    let sinceS = checkpoint ? undefined : backfillOf(name)?.start_time || undefined;
     for (const { atS, state } of changes) {
       if (state === "ONLINE") sinceS ??= atS;
       else [totalS, sinceS] = [totalS + atS - (sinceS ?? atS), undefined];
