@@ -306,7 +306,9 @@ test.describe("the guestbook", () => {
       await sign(ana, "Ana", "Helo");
       await sign(ana, "Ana", "Hello!");
       await sign(beto, "Beto", "Buy <b>");
-      for (const page of [ana, beto]) await expect(page.getByRole("blockquote")).toHaveText(both);
+      // Readers who had not met when they signed get each other's entries with their next poll.
+      for (const page of [ana, beto])
+        await expect(page.getByRole("blockquote")).toHaveText(both, { timeout: 90_000 });
       await Promise.all([ana.close(), beto.close()]);
     }
     await using second = await startWithPlugin("guestbook");

@@ -18,7 +18,7 @@ test("the page says that the server is busy, and connects by itself", async ({ p
   await using proxy = await createTunnelProxy(server.url);
   proxy.refuseWith(1013, busyReason(300));
   await visit(page, proxy.url);
-  const notices = page.locator("[role=status] > .notice");
+  const notices = page.locator(".notice > [role=status]");
   await expect(notices).toHaveText([busy]);
   await expect(page.getByText("I already have a nara")).toBeVisible();
   proxy.forward();
