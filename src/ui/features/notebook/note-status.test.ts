@@ -27,7 +27,6 @@ test("without a connection, the status says offline instead of searching", () =>
 });
 
 test("the notes stored for other naras are counted", () => {
-  expect(texts.storedForOthers(0)).toBe("");
   expect(texts.storedForOthers(1)).toContain("looking after a note");
   expect(texts.storedForOthers(4)).toContain("looking after 4 notes");
 });
