@@ -77,7 +77,7 @@ export const postcards = {
 export const album = {
   title: "Album",
   collected: (count: number, total: number) => `${count} of ${total}`,
-  empty: "Nothing here yet. Dreams, presents, postcards and games all end up in your album.",
+  empty: "Nothing here yet. Your nara brings back dreams and keepsakes, for example after a game.",
   postcards: "Postcards",
   keepsakes: "Keepsakes",
   showMore: "Show more",

@@ -62,7 +62,7 @@ export const postcards: typeof english.postcards = {
 export const album: typeof english.album = {
   title: "Álbum",
   collected: (count, total) => `${count} de ${total}`,
-  empty: "Aún no hay nada. Aquí se guardan los sueños, los regalos, las postales y las partidas.",
+  empty: "Aún no hay nada. Tu nara trae sueños y recuerdos, por ejemplo tras una partida.",
   postcards: "Postales",
   keepsakes: "Recuerdos",
   showMore: "Ver más",
