@@ -47,7 +47,7 @@ for (const viewport of [smallLaptop, phone]) {
     await expectOnScreen(button(page, "Send"));
 
     await navigateTo(page, "Me");
-    await expectOnScreen(link(page, /^Help/));
+    await expectOnScreen(link(page, /^Settings/));
     await link(page, "Embed").click();
     await expectOnScreen(page.getByTitle("Preview"));
     await expectOnScreen(button(page, "Copy"));
