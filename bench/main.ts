@@ -9,22 +9,14 @@ import type { BenchOptions } from "./support/options.ts";
 
 /** Groups are imported lazily, so that one group does not load the libraries of the others. */
 const groups = new Map<string, () => Promise<{ run(options: BenchOptions): Promise<void> }>>([
-  ["memory", () => import("./memory/run.ts")],
-  ["tasks", () => import("./tasks/run.ts")],
-  ["mesh", () => import("./mesh/run.ts")],
-  ["footprint", () => import("./footprint/run.ts")],
   ["page", () => import("./page/run.ts")],
-  ["lab", () => import("./lab/run.ts")],
-  ["letters", () => import("./letters/run.ts")],
-  ["store", () => import("./store/run.ts")],
+  ["tasks", () => import("./tasks/run.ts")],
   ["attacks", () => import("./attacks/run.ts")],
-  ["beliefs", () => import("./beliefs/run.ts")],
   ["villages", () => import("./villages/run.ts")],
 ]);
 
-const { names, options, meshRole } = parseCommandLine();
-if (meshRole === undefined) process.exit(await runGroups());
-else await (await import("./mesh/run.ts")).serve(meshRole, options);
+const { names, options } = parseCommandLine();
+process.exit(await runGroups());
 
 /** Runs the selected groups, and returns the exit code. */
 async function runGroups(): Promise<number> {
@@ -55,30 +47,18 @@ function parseCommandLine() {
         small: { type: "boolean" },
         part: { type: "string" },
         baseline: { type: "string" },
-        minutes: { type: "string" },
-        plaza: { type: "string" },
-        "reference-api": { type: "string", multiple: true },
-        // Internal option: the `mesh` group forks this program once for each of its servers.
-        "mesh-role": { type: "string" },
       },
     });
     const unknown = positionals.find((name) => !groups.has(name));
     if (unknown !== undefined) {
       throw new Error(`There is no group "${unknown}". Groups: ${[...groups.keys()].join(", ")}.`);
     }
-    const minutes = values.minutes === undefined ? undefined : Number(values.minutes);
-    if (minutes !== undefined && !(Number.isInteger(minutes) && minutes >= 1)) {
-      throw new Error(`--minutes must be a whole number from 1, not "${values.minutes}".`);
-    }
     const options: BenchOptions = {
       isSmall: values.small ?? false,
       part: values.part,
       baseline: values.baseline,
-      minutes,
-      plaza: values.plaza,
-      referenceApis: values["reference-api"] ?? [],
     };
-    return { names: positionals, options, meshRole: values["mesh-role"] };
+    return { names: positionals, options };
   } catch (error) {
     console.error(error instanceof Error ? error.message : error);
     process.exit(2);

@@ -4,11 +4,9 @@ import { formatMeasurement } from "../bench/support/report.ts";
 test.each([
   [20, 10, { maxRatio: 2 }, "≤ 2 × baseline ok"],
   [21, 10, { maxRatio: 2 }, "≤ 2 × baseline miss"],
-  [5, 10, { minRatio: 0.5 }, "≥ 0.5 × baseline ok"],
-  [4, 10, { minRatio: 0.5 }, "≥ 0.5 × baseline miss"],
   [NaN, 10, { maxRatio: 2 }, "miss"],
   [5, NaN, { maxRatio: 2 }, "miss"],
-  [5, 0, { minRatio: 0.5 }, "miss"],
+  [5, 0, { maxRatio: 2 }, "miss"],
   [5, Infinity, { maxRatio: 2 }, "miss"],
   [-Infinity, 10, { maxRatio: 2 }, "miss"],
 ])("%d against %d with the budget %o prints %s", (value, baseline, budget, verdict) => {

@@ -3,7 +3,6 @@ import { reportEmbeds } from "./embeds.ts";
 import { reportVisits } from "./first-visit.ts";
 import { reportIdle } from "./idle.ts";
 import { reportLighthouse } from "./lighthouse.ts";
-import { reportNetwork } from "./network.ts";
 
 export const run = (options: BenchOptions): Promise<void> =>
   runParts(options, {
@@ -12,5 +11,4 @@ export const run = (options: BenchOptions): Promise<void> =>
     lighthouse: (isSmall) => reportLighthouse(isSmall, options.baseline),
     // After a minute of warm-up, the naras have greeted each other and the JIT compiler has settled.
     idle: (isSmall) => reportIdle(isSmall ? 2_000 : 60_000),
-    network: reportNetwork,
   });

@@ -1,5 +1,5 @@
 /** Starts the built server (dist/server) as a child process, on free loopback ports. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import buildIfNeeded from "../../tests/e2e/support/build-if-needed.ts";
 import { freePort } from "../../tests/e2e/support/free-port.ts";
 import { type Program, startProgram } from "../../tests/e2e/support/program.ts";
@@ -9,9 +9,6 @@ export interface BuiltServer extends Program {
   readonly port: number;
   /** The URL of the page. */
   readonly url: string;
-  /** The TCP port of the built-in broker. Unused if the server connects to an external broker. */
-  readonly mqttPort: number;
-  readonly mqttUrl: string;
   /** Starts a new process with the same ports and options. Call it after the server has stopped. */
   startAgain(): Promise<BuiltServer>;
 }
@@ -23,16 +20,16 @@ export async function startBuiltServer(
   checkout = ".",
 ): Promise<BuiltServer> {
   buildIfNeeded();
-  const [port, mqttPort] = [await freePort(), await freePort()];
+  const port = await freePort();
   const args = [
     ...nodeOptions,
     `${checkout}/dist/server/main.js`,
     "--port",
     String(port),
-    ...(options.includes("--plaza") ? [] : ["--plaza-tcp", String(mqttPort)]),
+    ...(options.includes("--plaza") ? [] : ["--plaza-tcp", "off"]),
     ...options,
   ];
-  const [url, mqttUrl] = [`http://127.0.0.1:${port}`, `mqtt://127.0.0.1:${mqttPort}`];
+  const url = `http://127.0.0.1:${port}`;
   const startAgain = async (): Promise<BuiltServer> => {
     const data = temporaryDataDir(options);
     const server = await startProgram(
@@ -41,14 +38,14 @@ export async function startBuiltServer(
       /http:\/\/[^\s/]+:\d+/,
     );
     void server.ended.then(data.remove);
-    return { ...server, port, url, mqttPort, mqttUrl, startAgain };
+    return { ...server, port, url, startAgain };
   };
   return startAgain();
 }
 
 /**
- * Returns the CPU time, resident set size and number of file descriptors of a running process. All
- * values are NaN on systems without /proc.
+ * Returns the CPU time and resident set size of a running process. All values are NaN on systems
+ * without /proc.
  */
 export function resourcesOf({ pid }: Program) {
   const folder = `/proc/${pid}`;
@@ -61,6 +58,5 @@ export function resourcesOf({ pid }: Program) {
     cpuS: (Number(user) + Number(kernel)) / 100,
     megabytes: Number(/VmRSS:\s+(\d+)/.exec(status)?.[1]) / 1024,
     peakMegabytes: Number(/VmHWM:\s+(\d+)/.exec(status)?.[1]) / 1024,
-    openFiles: status === "" ? Number.NaN : readdirSync(`${folder}/fd`).length,
   };
 }

@@ -34,15 +34,12 @@ export interface EventMix {
 export interface MixOptions {
   readonly seed: string;
   readonly count: number;
-  readonly naras?: number;
-  /** Upper bound of the timestamps, in Unix nanoseconds. */
-  readonly untilNs?: bigint;
-  /** Filters the `count` generated events. By default, all are returned. */
-  readonly only?: (event: SyncEvent) => boolean;
 }
 
 const spanNs = 30n * 86_400n * 1_000_000_000n;
-export const defaultUntilNs = 1_800_000_000_000_000_000n;
+/** The upper bound of the timestamps, in Unix nanoseconds. */
+export const untilNs = 1_800_000_000_000_000_000n;
+const naraCount = 500;
 const reasons = ["high-restarts", "comeback", "trend-abandon", "random", "nice-number"];
 const states = ["ONLINE", "MISSING", "OFFLINE"];
 const channels = ["zine", "mesh", "ping", "sync"];
@@ -76,23 +73,13 @@ export async function mixWithRealSignatures(options: MixOptions): Promise<EventM
   return { naras, events };
 }
 
-/** Returns copies of the events that share no strings in memory with the originals. */
-export const decodeAgain = (events: readonly SyncEvent[]): readonly SyncEvent[] =>
-  events.map((event) => decode(encodeSyncEvent(event)));
-
 interface Drafts {
   readonly naras: readonly MixedNara[];
   readonly drafts: readonly SyncEvent[];
   readonly random: SeededRandom;
 }
 
-function draftEvents({
-  seed,
-  count,
-  naras: naraCount = 500,
-  untilNs = defaultUntilNs,
-  only = () => true,
-}: MixOptions): Drafts {
+function draftEvents({ seed, count }: MixOptions): Drafts {
   const naras = mixedNaras(seed, naraCount);
   const random = createSeededRandom(seed);
   const stepNs = Number(spanNs) / count;
@@ -110,7 +97,7 @@ function draftEvents({
       random,
     );
   });
-  return { naras, drafts: drafts.filter(only), random };
+  return { naras, drafts, random };
 }
 
 /**

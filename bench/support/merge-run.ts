@@ -14,14 +14,14 @@ import {
 import { createEventVerifier } from "../../src/nara/trust/event-verifier.ts";
 import { createIngestion } from "../../src/nara/trust/ingestion.ts";
 import { createKeyring } from "../../src/nara/trust/keyring.ts";
-import { defaultUntilNs, type EventMix, type MixedNara } from "./event-mix.ts";
+import { type EventMix, type MixedNara, untilNs } from "./event-mix.ts";
 
 export interface MergeRun {
   ingest(page: string): Promise<void>;
 }
 
 /** Stands still at the end of the event mix. */
-export const clock = { ...createSystemClock(), nowNs: () => defaultUntilNs };
+export const clock = { ...createSystemClock(), nowNs: () => untilNs };
 
 /**
  * Creates an ingestion pipeline with an empty ledger, and with the keys of all naras in its
@@ -73,7 +73,7 @@ export function pagesOf({ naras: [author], events: all }: EventMix): readonly st
   const pages: string[] = [];
   for (let start = 0; start < all.length; start += maxSyncEvents) {
     const page = { events: all.slice(start, start + maxSyncEvents), nextCursor: undefined };
-    pages.push(writeSyncResponse(page, signer, defaultUntilNs).json);
+    pages.push(writeSyncResponse(page, signer, untilNs).json);
   }
   return pages;
 }

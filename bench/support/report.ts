@@ -5,25 +5,25 @@
  * The types allow an absolute budget only for sizes and counts, and for promised deadlines.
  */
 
-export type TimeUnit = "µs" | "ms" | "s" | "/s" | "× real time" | "% of a core";
-/** A plain count has the empty unit. */
-export type AmountUnit = "" | "bytes" | "KB" | "MB" | "%" | "lines" | "points";
-export type Unit = TimeUnit | AmountUnit;
+type TimeUnit = "ms" | "s" | "% of a core";
+type AmountUnit = "KB" | "points";
 
-export type RatioBudget = { readonly maxRatio: number } | { readonly minRatio: number };
+type RatioBudget = { readonly maxRatio: number };
 type AmountBudget = { readonly max: number } | { readonly min: number };
 /** A time that the threat model or the protocol promises on any machine. */
 type Deadline = { readonly deadline: number };
 
-export type Measurement = {
+type Measurement = {
   readonly name: string;
   readonly value: number;
   /** The value to compare with, in the same unit and from the same run. */
   readonly baseline?: number;
-  /** Defaults to `value / baseline`. Interleaved rounds can pass the median of their ratios. */
-  readonly ratio?: number;
 } & (
-  | { readonly unit: Unit; readonly budget: RatioBudget; readonly baseline: number }
+  | {
+      readonly unit: TimeUnit | AmountUnit;
+      readonly budget: RatioBudget;
+      readonly baseline: number;
+    }
   | { readonly unit: AmountUnit; readonly budget: AmountBudget }
   | { readonly unit: TimeUnit; readonly budget: Deadline }
 );
@@ -35,7 +35,7 @@ export function printMeasurement(measurement: Measurement): void {
 /** Returns a line that ends in "ok" or "miss". A result that is NaN or infinite is a miss. */
 export function formatMeasurement(measurement: Measurement): string {
   const { name, value, unit, baseline, budget } = measurement;
-  const ratio = measurement.ratio ?? value / (baseline ?? NaN);
+  const ratio = value / (baseline ?? NaN);
   const { of, relation, limit } = boundOf(budget);
   const actual = { value, ratio }[of];
   const isMet =
@@ -62,7 +62,6 @@ interface Bound {
 
 function boundOf(budget: Measurement["budget"]): Bound {
   if ("maxRatio" in budget) return { of: "ratio", relation: "≤", limit: budget.maxRatio };
-  if ("minRatio" in budget) return { of: "ratio", relation: "≥", limit: budget.minRatio };
   if ("min" in budget) return { of: "value", relation: "≥", limit: budget.min };
   return { of: "value", relation: "≤", limit: "max" in budget ? budget.max : budget.deadline };
 }

@@ -5,6 +5,7 @@
 import type { BenchOptions } from "../support/options.ts";
 import { formatValue } from "../support/report.ts";
 import { measureInSharedWorker } from "../support/shared-worker.ts";
+import { measureBytesPerEvent } from "./heap.ts";
 import { measureTasks, type TaskSizes, type TaskTimes } from "./tasks.ts";
 
 export async function run({ isSmall }: BenchOptions): Promise<void> {
@@ -16,6 +17,7 @@ export async function run({ isSmall }: BenchOptions): Promise<void> {
   printRow("milliseconds", "Node", "SharedWorker");
   for (const [task, ms] of Object.entries(inNode))
     printRow(task, formatValue(ms), formatValue(inWorker[task] ?? Number.NaN));
+  printRow("full ledger: bytes per event", formatValue(await measureBytesPerEvent(sizes.capacity)));
 }
 
 const printRow = (name: string, ...cells: readonly string[]): void =>

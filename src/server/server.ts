@@ -13,7 +13,7 @@ import type { MemoryProfile } from "../nara/identity/host.ts";
 import type { Identity } from "../nara/identity/identity.ts";
 import type { Nara } from "../nara/nara.ts";
 import { createArrivalQueue } from "../relay/admission/arrival-queue.ts";
-import { type ClientIpLimits, createClientIps } from "../relay/admission/client-ips.ts";
+import { createClientIps } from "../relay/admission/client-ips.ts";
 import {
   explainListenError,
   hostAndPort,
@@ -73,8 +73,6 @@ export interface ServerDeps {
   readonly log: Log;
   /** The folder with the built web app. */
   readonly pageFolder: string;
-  /** Overrides the limits per client IP. For benchmarks. */
-  readonly clientIpLimits?: ClientIpLimits;
   /** Replaces the store, the bus and the leases that the options select. For fault injection. */
   readonly cluster?: Cluster | undefined;
   createResident(identity: Identity, ports: Ports, memory: MemoryProfile): Nara;
@@ -107,7 +105,7 @@ async function startComponents(
   deps: ServerDeps,
   atStop: AtStop,
 ): Promise<Omit<RunningServer, "stop">> {
-  const { options, log, pageFolder, clientIpLimits, createResident } = deps;
+  const { options, log, pageFolder, createResident } = deps;
   const { host, publicUrl, embedOn, certificateFiles } = options;
   const clock = scopeClock(createSystemClock());
   atStop(clock.close);
@@ -139,7 +137,7 @@ async function startComponents(
   const blocklist = await openBlocklist({ store, bus, log }, options);
   atStop(blocklist.stop);
   const trustedProxies = options.trustProxy;
-  const clientIps = createClientIps({ ...context, blocklist, trustedProxies, clientIpLimits });
+  const clientIps = createClientIps({ ...context, blocklist, trustedProxies });
   atStop(clientIps.closeAll);
   const arrivals = createArrivalQueue(context);
   const rules = createRequestRules({ ...options, ...context, usesTls: certificate !== undefined });

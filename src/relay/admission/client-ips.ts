@@ -219,8 +219,6 @@ export interface ClientIpsDeps extends Pick<RelayContext, "clock" | "warn" | "me
   /** The networks whose `X-Forwarded-For` header is trusted. */
   readonly trustedProxies: readonly IpRange[];
   readonly blocklist: Blocklist;
-  /** Overrides `limits.clientIp`, for benchmarks. */
-  readonly clientIpLimits?: ClientIpLimits | undefined;
 }
 
 /**
@@ -245,16 +243,9 @@ const trustedLimits: ClientIpLimits = {
 };
 
 export function createClientIps(deps: ClientIpsDeps): ClientIps {
-  const {
-    clock,
-    warn,
-    metrics,
-    trustedProxies,
-    blocklist,
-    clientIpLimits = limits.clientIp,
-  } = deps;
+  const { clock, warn, metrics, trustedProxies, blocklist } = deps;
   const maxConnections = Math.min(limits.server.connections, readOpenFilesLimit() / 2);
-  const connections = Math.min(clientIpLimits.connections, maxConnections / 4);
+  const connections = Math.min(limits.clientIp.connections, maxConnections / 4);
   const startStopwatch = createStopwatch();
   const meter = createCpuMeter(startStopwatch);
   const secret = randomBytes(16);
@@ -283,7 +274,7 @@ export function createClientIps(deps: ClientIpsDeps): ClientIps {
 
   const getOrCreate = (network: string): ClientIp => {
     const known = connected.get(network) ?? idle.get(network);
-    const clientIp = known ?? newClientIp(network, { ...clientIpLimits, connections });
+    const clientIp = known ?? newClientIp(network, { ...limits.clientIp, connections });
     if (known === undefined) idle.set(network, clientIp);
     return clientIp;
   };
@@ -349,7 +340,7 @@ export function createClientIps(deps: ClientIpsDeps): ClientIps {
         metrics.countRejection("too many connections");
         warn("limits", `connection limit reached (${maxConnections}), rejecting new connections`);
       }
-      const withSpares = connections + clientIpLimits.spareConnections;
+      const withSpares = connections + limits.clientIp.spareConnections;
       const isCrowded = clientIp.sockets.size > withSpares && !clientIp.isWithinConnectionLimit();
       const isAllowed = !checkBlocked(address) && !isFull && !isCrowded;
       if (isAllowed && !clientIp.isBanned() && clientIp.mayRequest(cost)) return clientIp;

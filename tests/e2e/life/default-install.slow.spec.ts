@@ -2,13 +2,13 @@
  * The first ten minutes of a server with default options, as its residents' web APIs report them.
  */
 import { expect } from "@playwright/test";
-import { compareBeliefs, noMistakes, type Presence } from "../../../bench/beliefs/mistakes.ts";
 import { firstOfFreePorts } from "../support/free-port.ts";
 import { meshIsJoined } from "../support/joined-mesh.ts";
 import { visit } from "../support/nara-page.ts";
 import { listenToPlaza } from "../support/plaza-listener.ts";
 import { startServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
+import { findWrongBeliefs, type Presence } from "../support/wrong-beliefs.ts";
 
 const residentCount = 7;
 const minuteMs = 60_000;
@@ -46,9 +46,7 @@ test("within ten minutes, the residents of a new server agree on online states, 
 
     // The residents converge eventually. The deadline is ten minutes after the server's start.
     await expect(async () => {
-      const mistakes = noMistakes();
-      await compareBeliefs(apis, presences, mistakes, 0);
-      expect([...mistakes.examples.keys()]).toEqual([]);
+      expect(await findWrongBeliefs(apis, presences)).toEqual([]);
       for (const api of apis) expect((await visitorAt(api))?.Online).toBe("OFFLINE");
       const present = await Promise.all([
         ...apis.map((api) => beliefAt(api)),
