@@ -119,6 +119,16 @@ test("the device data of an earlier build loads, including its replaced nara", a
   expect(view()).toMatchObject({ preferences: { nickname: "Annie" }, friends: { all: [] } });
 });
 
+test("a replaced nara with unknown fields and without settings can be brought back", async () => {
+  const { soul, name } = entries["replaced soul"][0];
+  const replaced = [{ soul, name, replacedAtMs: 0, isPinned: true }];
+  const { host, page, view } = await openBrowser(
+    createProfile({ ...entries, "replaced soul": replaced }),
+  );
+  expect(await runCommand(host, page, "bringBackReplaced", [undefined])).toEqual(okResult);
+  expect(view()).toMatchObject({ me: { name }, preferences: { nickname: "Annie" } });
+});
+
 test("a rename atomically copies the preferences, the album and the sync setting", async () => {
   const { host, page, view } = await openBrowser(storedProfile());
   await runCommand(host, page, "setSyncEnabled", [false]);

@@ -11,7 +11,7 @@ import { err } from "../../../src/nara/base/result.ts";
 import { encodeBase64 } from "../../../src/nara/codec/base64.ts";
 import { unknownHost } from "../../../src/nara/identity/host.ts";
 import { seedOf } from "../../support/network.ts";
-import { startPostNetwork } from "../../support/post-network.ts";
+import { mailTools, startPostNetwork } from "../../support/post-network.ts";
 
 const friendOf = (nara: AppNara) => nara.view().friends.all[0];
 const strangerKey = (number: number) => encodeBase64(seedOf(`stranger ${number}`));
@@ -32,6 +32,19 @@ async function invitedAndAccepted() {
     benKey: ben.runtime.me.publicKey,
   };
 }
+
+test("a letter with an empty invitation secret is delivered", async () => {
+  const { open, done, during } = await startPostNetwork();
+  const [ana, ben] = [await open("ana"), await open("ben", { services: [mailTools] })];
+  await done(ben.acceptInvitation((await done(ana.invite())).code));
+  const { sealedBox, server } = ben.runtime.apiOf(mailTools);
+  const [to, id] = [ana.runtime.me.publicKey, "a".repeat(32)];
+  const content = { type: "letter", text: "Dear Ana" };
+  const mail = { id, atMs: 1, sequence: 9, content, secret: "", from: friendOf(ana) };
+  const sealed = await during(sealedBox.seal(to, JSON.stringify(mail)));
+  await during(server.request("mail.send", { mails: [{ to, id, sealed: sealed! }] }));
+  expect(friendOf(ana)?.lastLetter).toMatchObject({ text: "Dear Ana" });
+});
 
 test("a letter is stored on the server, is delivered once, and gets a receipt", async () => {
   const { open, close, done, ben, anaKey, benKey, errors } = await invitedAndAccepted();

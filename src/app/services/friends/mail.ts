@@ -84,8 +84,8 @@ const mailSchema = v.object({
   atMs: timeSchema,
   from: cardSchema,
   sequence: sequenceSchema,
-  /** The secret of an accepted invitation (see `Friend.secret`). */
-  secret: v.optional(tokenSchema),
+  /** The secret of an accepted invitation (see `Friend.secret`). An invalid one is ignored. */
+  secret: v.fallback(v.optional(tokenSchema), undefined),
   content: mailContentSchema,
 });
 export type Mail = v.InferOutput<typeof mailSchema>;
