@@ -2,7 +2,7 @@
 # Tests the image: builds it, starts it, runs the doctor, and checks that its data survives when the
 # container is replaced, and when a backup is restored. The container's root is read-only.
 #
-#   scripts/test-image.sh docker    uses Docker on Linux, as the CI workflow does
+#   scripts/test-image.sh docker    uses Docker on Linux
 #   scripts/test-image.sh local     follows the Dockerfile in a temporary folder, with Node 24 but no container
 set -euo pipefail
 cd "$(dirname "$0")/.."
