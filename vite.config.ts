@@ -12,6 +12,7 @@ import solid from "vite-plugin-solid";
 import { writeLicences } from "./scripts/licences-plugin.ts";
 import {
   buildForProduction,
+  compileEagerly,
   computeBuildId,
   inlineFileGuard,
   integrityOf,
@@ -103,6 +104,7 @@ export default defineConfig({
     serviceWorker,
     inlineFileGuard(),
     markPages(define.injectedBuildId),
+    compileEagerly(),
     precompress(),
     writeLicences(),
     writePrivacyPage(define.injectedBuildId),

@@ -68,6 +68,25 @@ export function stageOf(id: string, graph: Rolldown.ChunkingContext): "index" | 
   return lazyRoots.length > 1 || lazyRoots[0]?.endsWith("/app/app.tsx") ? "app" : undefined;
 }
 
+/**
+ * Asks Chromium to compile the page's two stages in the background while they download. It would
+ * otherwise compile each function on the main thread, at its first call
+ * (https://v8.dev/blog/explicit-compile-hints).
+ */
+export const compileEagerly = (): Plugin => ({
+  name: "compile-eagerly",
+  applyToEnvironment: ({ name }) => name === "client",
+  generateBundle: {
+    // The hint must be on the first line, where Vite inserts the list of lazy chunks.
+    order: "post",
+    handler(_options, bundle) {
+      for (const file of Object.values(bundle))
+        if (file.type === "chunk" && (file.name === "index" || file.name === "app"))
+          file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
+    },
+  },
+});
+
 /** Bundles the script that recovers from failed downloads, and inlines it into each HTML page. */
 export const inlineFileGuard = (): Plugin => ({
   name: "inline-file-guard",
