@@ -19,6 +19,7 @@ import { listCheckpointsAbout } from "../../../src/nara/services/checkpoints/che
 import { testIdentityNamed } from "../../../src/nara/testing/mesh-nara.ts";
 import { createSimulatedCrypto } from "../../../src/simulation/simulated-crypto.ts";
 import { type AppNetwork, createAppNetwork } from "../../support/app-network.ts";
+import { startGoNara } from "../../support/go-nara/go-nara.ts";
 import { openTab } from "../../support/tab.ts";
 
 const crypto = createSimulatedCrypto();
@@ -225,23 +226,29 @@ test("a nara without neighbours waits, and queries the first neighbour that join
   expect(countWitnessEvents(carol)).toBe(20);
 });
 
-test("only a nara with a larger memory profile periodically fetches recent events that no zine has delivered", async () => {
+test("only a nara with a larger memory profile periodically fetches recent events, and only from Go naras", async () => {
   const network = createAppNetwork({ crypto });
   const long = { memory: memoryProfile("medium") };
   const alice = network.join("alice", { meshIp: "100.64.0.1", ...long });
   const bob = network.join("bob", { meshIp: "100.64.0.2", ...long });
   const carol = network.join("carol", { meshIp: "100.64.0.3" });
+  const goIp = "100.64.0.9";
+  const go = startGoNara(network, { name: "gopher", meshIp: goIp, tailnet: new Map(), seed: "" });
   for (const { runtime } of [alice, bob, carol])
     runtime.keyring.pin("witness", witness.id, witness.publicKey);
   await network.clock.pass({ minutes: 10 });
   for (const round of [1, 2, 3]) {
     const payload = { observer: "witness", target: `t${round}`, rtt: 20 };
     const tooOldForZines = newSyncEvent("ping", network.clock.nowNs() - zineSpanNs - 1n, payload);
-    await addEvents(bob, [signSyncEvent(tooOldForZines, "witness", witness.keyPair)]);
+    go.ledger.add(signSyncEvent(tooOldForZines, "witness", witness.keyPair));
     await network.clock.pass({ minutes: 35 });
     expect(countWitnessEvents(alice)).toBe(round);
   }
   expect(countWitnessEvents(carol)).toBe(0);
+  const asked = network.mesh.traffic
+    .filter(({ from, request }) => from !== goIp && fromUtf8(request.body).includes('"recent"'))
+    .map(({ baseUrl }) => new URL(baseUrl).hostname);
+  expect(new Set(asked)).toEqual(new Set([goIp]));
 });
 
 test("a missed observation is fetched later, even if many newer events exist", async () => {

@@ -32,7 +32,7 @@ const plazaTimeoutsMs = { first: 60_000, others: 3000 };
 export function createCloutFetcher(deps: CloutFetcherDeps) {
   const { nara, fetcher, plaza, antiEntropy, wholeFeed } = deps;
   const { me, settings } = nara;
-  const { run, withKeys, onlineNames, rankPeers, needsWholeHistory } = fetcher;
+  const { run, withKeys, onlineNames, rankPeers, isGoNara, needsWholeHistory } = fetcher;
 
   /** Selects the events that affect any nara's clout. */
   const cloutHooks: PullHooks = {
@@ -69,7 +69,9 @@ export function createCloutFetcher(deps: CloutFetcherDeps) {
     // waits for its mesh connection instead.
     if (peers.length === 0 && needsWholeHistory()) return fetchCloutOnPlaza();
     const responders = respondingPeers(await run(jobs.interactions([me.name]), peers, cloutHooks));
-    if (needsWholeHistory()) await run(jobs.interactions([]), responders, cloutHooks);
+    // If this nara fetches the whole history, the recovery and the feeds already cover our naras.
+    if (needsWholeHistory())
+      await run(jobs.interactions([]), responders.filter(isGoNara), cloutHooks);
     else await antiEntropy.pollNow();
     return responders.length > 0;
   };

@@ -2,23 +2,10 @@
  * Schedules all fetching of past events. A nara starts with an empty ledger, and recovers its
  * history from its neighbours (docs/reference/protocol/presence-and-life.md §3). This module
  * decides when to fetch, fetcher.ts selects the peers and retries, policy.ts defines the jobs, and
- * pull.ts sends the requests.
+ * pull.ts sends the requests. docs/explanation/events.md (Delivery) lists what is fetched when.
  *
- * | trigger | what is fetched |
- * |---|---|
- * | the first hey_there | the initial history, then checkpoints (recovery.ts). While no peer is reachable over the mesh, one request is sent over the plaza |
- * | the end of an offline interval | the missed events |
- * | about every 30 minutes | recent events, if the policy and the memory mode call for it |
- * | every few minutes | whatever one of our naras has and this nara lacks (anti-entropy.ts) |
- * | the first hey_there, and then every minute | the events of this nara's services (service-events.ts) |
- * | a timer with exponential backoff | the keys and lives that the bootstrap peers know (bootstrap-client.ts) |
- * | a silent nara does not respond to a ping | its chau |
- * | meeting a nara whose early greetings or reports were replaced | its summary, from equal peers (peer-summaries.ts) |
- * | on demand | the events that determine clout (clout-events.ts) |
- *
- * Bootstrap peers are residents of this nara's server, which it trusts by configuration. A life is
- * a nara's online state, start time, restarts and uptime. Go naras run the reference
- * implementation.
+ * Bootstrap peers are residents of this nara's server, which it trusts by configuration. Go naras
+ * run the reference implementation.
  */
 
 import { zineSpanNs } from "../../base/limits.ts";
@@ -124,20 +111,20 @@ export const historyService = builtInService({
     };
 
     /**
-     * Fetches recent events from one or two neighbours. Skips neighbours in the memory mode
-     * "short", whose ledgers are small.
+     * Fetches recent events from one or two Go naras, which have no changes feed. Skips those in the
+     * memory mode "short", whose ledgers are small.
      */
     const syncInBackground = async (): Promise<void> => {
       if (!settings.memory.backgroundSync || !needsWholeHistory()) return;
       const withLongMemory = reachableNames().filter(
-        (name) => presence.neighbour(name)?.status.memoryMode !== "short",
+        (name) => isGoNara(name) && presence.neighbour(name)?.status.memoryMode !== "short",
       );
       const peers = shuffled(withLongMemory, random).slice(0, random.fraction() < 0.5 ? 1 : 2);
       const sinceNs = nara.clock.nowNs() - syncedSpanNs;
       const select = (events: readonly SyncEvent[]) =>
         events.filter((event) => isWorthSyncing(event, sinceNs));
       await run(jobs.recent(), peers, { select });
-      await run(jobs.observations(sinceNs), peers.filter(isGoNara), { select });
+      await run(jobs.observations(sinceNs), peers, { select });
     };
 
     /** Undefined until this nara has started. */

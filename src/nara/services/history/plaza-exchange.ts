@@ -122,7 +122,7 @@ export function createPlazaExchange(nara: ServiceContext) {
 export type PlazaExchange = ReturnType<typeof createPlazaExchange>;
 
 /** A response: JSON text when it is sent, and parsed events when it is received. */
-export type LedgerResponsePayload = { readonly text: string } | LegacyResponse;
+type LedgerResponsePayload = { readonly text: string } | LegacyResponse;
 
 /**
  * Rate limits for incoming requests. A nara normally sends each neighbour one request, at startup.
