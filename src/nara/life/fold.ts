@@ -230,7 +230,7 @@ function applyEvidence(state: FoldState, item: LivenessEvidence, context: FoldCo
   if (effect === "firstStart") state.life = { ...state.life, startMs: state.life.startMs || atMs };
   if (effect === "restart") state.life = { ...state.life, restarts: restart, lastRestartMs: atMs };
   if (agreedUptimeMs !== undefined) applyCheckpoint(state, agreedUptimeMs, context);
-  addChange(state, online, atMs, { restart, isSigned: kind !== "contact" });
+  addChange(state, online, atMs, { restart, isContact: kind === "contact" });
 }
 
 function applyReport(state: FoldState, report: LifeReport, context: FoldContext): void {
@@ -358,11 +358,12 @@ function addChange(
   { changes, last }: FoldState,
   online: OnlineState | undefined,
   atMs: number,
-  { restart = 0, isSigned = true } = {},
+  { restart = 0, isContact = false } = {},
 ): void {
   const previous = changes.at(-1);
   const isReported = last !== undefined && last.source !== "observer";
-  const isFirstHand = isSigned && !isReported;
+  const isFirstHand = !isContact && !isReported;
+  // A mere contact is neither first-hand nor reported, so it never changes the source.
   const hasOtherSource = previous?.isFirstHand ? isReported : isFirstHand;
   if (previous === undefined || previous.online !== online || hasOtherSource || restart > 0)
     changes.push({ online, atMs, restart, isFirstHand });

@@ -104,7 +104,7 @@ interface StoredLife extends TrackedLife {
    * only for the offline intervals with which it was computed.
    */
   memo?: { folded: FoldedLife; intervals: FoldContext["offlineIntervals"] } | undefined;
-  compactedAtMs: number;
+  settleCheckedAtMs: number;
 }
 
 export type LifeStore = ReturnType<typeof createLifeStore>;
@@ -144,7 +144,7 @@ export function createLifeStore(deps: LivesDeps, capacity: number) {
       howdyStartMs: 0,
       reportedStartMs: 0,
       lastCheckpointS: 0,
-      compactedAtMs: nowMs(),
+      settleCheckedAtMs: nowMs(),
       reportedAbsencesMs: [],
       goNaraSinceMs: name === me ? undefined : nowMs(),
     };
@@ -272,8 +272,8 @@ export function createLifeStore(deps: LivesDeps, capacity: number) {
       const atMs = nowMs();
       for (const [name, entry] of entries.entries()) {
         if (toRead.has(name)) update(name, read(name, entry));
-        if (Math.abs(atMs - entry.compactedAtMs) >= evidenceSpacingMs) {
-          entry.compactedAtMs = atMs;
+        if (Math.abs(atMs - entry.settleCheckedAtMs) >= evidenceSpacingMs) {
+          entry.settleCheckedAtMs = atMs;
           if (atMs - entry.metAtMs >= settleMs) settle(name, entry, atMs);
         }
         if (!isAbsent(entry.folded) && atMs - entry.folded.lastSeenMs > livenessTtlMs) update(name);

@@ -87,8 +87,6 @@ export interface SyncOptions {
   readonly pageSize?: number;
   readonly limit?: number;
   readonly sinceNs?: bigint;
-  readonly sliceIndex?: number;
-  readonly sliceTotal?: number;
   readonly maxEvents?: number;
 }
 
@@ -581,8 +579,8 @@ const toSyncRequest = (from: string, query: SyncOptions) => ({
   page_size: BigInt(query.pageSize ?? 0),
   limit: BigInt(query.limit ?? 0),
   since_time: query.sinceNs ?? 0n,
-  slice_index: BigInt(query.sliceIndex ?? 0),
-  slice_total: BigInt(query.sliceTotal ?? 0),
+  slice_index: 0n,
+  slice_total: 0n,
   max_events: BigInt(query.maxEvents ?? 0),
   unfiltered: true,
   ids: query.ids ?? null,

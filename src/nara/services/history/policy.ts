@@ -83,7 +83,7 @@ export const jobs = {
     budget: { peers: 2, spares: 10, responses: 2 * Math.ceil(wanted / size), parallel: 2 },
   }),
 
-  /** Fetches the latest events of any kind, including those that no changes feed lists. */
+  /** Fetches a Go nara's latest events of any kind. */
   recent: () => ({ query: { mode: "recent", size: 100 }, budget: sequential(2) }),
   /** Fetches from Go naras the latest events about lives, which zines deliver only to some. */
   observations: (sinceNs: bigint) => ({

@@ -13,6 +13,9 @@
  * Whole runs may have been forgotten between two signals. Presumed and offline periods therefore
  * become unknown if they contradict the total uptime, which does not depend on old events. Unknown
  * time before the latest checkpoint is "summarised": its total is attested, but not its course.
+ *
+ * The fold (nara/life/fold.ts) cannot supply this timeline, because it compacts old evidence into
+ * totals while the ledger still has the events.
  */
 import type { EventActivity } from "../../../../app/activity/activity.ts";
 import type { UptimeEvidence } from "../../../../app/services/recall/uptime-evidence.ts";

@@ -11,6 +11,7 @@ import { Face } from "../../../components/creature.tsx";
 import { Prose } from "../../../components/nara-name.tsx";
 import { Time } from "../../../components/time.tsx";
 import { useDisplay } from "../../../context/display-context.ts";
+import { dayMs } from "../../../context/time.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import type { Group, LogItem } from "./log-items.ts";
 import { LogLine } from "./log-list.tsx";
@@ -217,8 +218,6 @@ const Fact = (props: { readonly name: string; readonly values: readonly ShownTex
     </For>
   </>
 );
-
-const dayMs = 86_400_000;
 
 /** Shows the time of day or, after a day, the date. */
 const RowTime = (props: { readonly atMs: number }) => {

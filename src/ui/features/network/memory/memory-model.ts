@@ -1,7 +1,9 @@
 /** Turns the ledger's histograms into the dots of the memory chart, and the rows of its table. */
+
 import { scaleSymlog } from "d3-scale";
 import type { MemorySeries, MemoryStats } from "../../../../app/services/memory/memory.ts";
 import { type MemoryTier, memoryTiers } from "../../../../worker/protocol.ts";
+import { dayMs } from "../../../context/time.ts";
 import { roundUp } from "../base/round-up.ts";
 
 export interface Dot {
@@ -32,7 +34,6 @@ export interface MemoryTotals {
 
 export const maxDotsPerRow = 100;
 const minuteMs = 60_000;
-const dayMs = 1440 * minuteMs;
 const maxAgeMs = 3650 * dayMs;
 /** The axis is about linear up to this age. */
 const linearAgeMs = 30_000;
