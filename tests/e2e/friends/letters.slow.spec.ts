@@ -3,6 +3,7 @@ import { expect } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
 import { newPhone, sendCommand } from "../support/commands.ts";
 import {
+  closeLastPage,
   conversation,
   navigateTo,
   shortName,
@@ -30,7 +31,7 @@ test("a letter to an offline friend is stored, and is shown first when the frien
     "Invite a friend",
   );
   const { code, from } = await sendCommand(ana, "invite", []);
-  await ana.close();
+  await closeLastPage(ana);
 
   const ben = await newPhone(browser);
   const benName = await visitAfterBirth(ben, server.url);

@@ -138,3 +138,18 @@ export async function expectUnloadPrompt(page: Page): Promise<void> {
   await page.close({ runBeforeUnload: true });
   await (await prompt).dismiss();
 }
+
+/** Closes a nara's last page, and waits for the end of its worker, which outlives the page. */
+export async function closeLastPage(page: Page): Promise<void> {
+  const pageSession = await page.context().newCDPSession(page);
+  const { browserContextId } = (await pageSession.send("Target.getTargetInfo")).targetInfo;
+  const session = await page.context().browser()!.newBrowserCDPSession();
+  const listWorkers = async () =>
+    (await session.send("Target.getTargets")).targetInfos.filter(
+      (target) => target.type === "shared_worker" && target.browserContextId === browserContextId,
+    );
+  expect(await listWorkers()).toHaveLength(1);
+  await page.close();
+  await expect.poll(listWorkers).toEqual([]);
+  await session.detach();
+}
