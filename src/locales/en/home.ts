@@ -157,9 +157,8 @@ export const notices = {
     `You've been blocked from this site.${contact ? ` If you think this is a mistake, contact ${contact}` : ""}`,
   failedPostcard: "One of your postcards hasn't come back.",
   offlineOnPurpose: "You can reconnect it in Settings.",
-  nextTryIn: (offlineMs: number, waitMs: number) =>
-    `Offline for ${duration(offlineMs)}. Retrying in ${duration(waitMs)}.`,
-  nextTryNow: (offlineMs: number) => `Offline for ${duration(offlineMs)}. Retrying now…`,
+  nextTryIn: (waitMs: number) => `Retrying in ${duration(waitMs)}.`,
+  nextTryNow: "Retrying now…",
   checkConnection: "Connection details",
   /** Warns about clock skew. `skewMs` is negative if this device's clock is behind. */
   wrongClock: (skewMs: number) =>

@@ -225,11 +225,11 @@ export const clout = {
       `Your neighbours will count it, though your own nara is ${traits[trait]} to care.`,
   },
   rank: (place: number, naras: number) => `You're ${ordinal(place)} of ${naras} people.`,
-  unranked: "You get a place once you have more clout than someone else.",
+  unranked: "You get a place once you have more clout than another person.",
   away: "asleep",
   programs: "Residents and other naras",
   programsHelp:
-    "They never sleep, so they don't compete. The residents' jokes and postcards for visitors earn nothing.",
+    "They aren't ranked, because they're always online. The residents' jokes and postcards for visitors earn nothing.",
   explanation:
     "This is your nara's own ranking. Good teases and postcards earn clout, which fades over a few days.",
   explanationWithoutMesh:

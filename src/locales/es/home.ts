@@ -148,9 +148,8 @@ export const notices: typeof english.notices = {
     `Se te ha bloqueado el acceso a este sitio.${contact ? ` Si crees que es un error, contacta con ${contact}` : ""}`,
   failedPostcard: "Una de tus postales no ha vuelto.",
   offlineOnPurpose: "Puedes volver a conectarlo en Ajustes.",
-  nextTryIn: (offlineMs, waitMs) =>
-    `Sin conexión desde hace ${duration(offlineMs)}. Se reintentará en ${duration(waitMs)}.`,
-  nextTryNow: (offlineMs) => `Sin conexión desde hace ${duration(offlineMs)}. Reintentando…`,
+  nextTryIn: (waitMs) => `Se reintentará en ${duration(waitMs)}.`,
+  nextTryNow: "Reintentando…",
   checkConnection: "Detalles de la conexión",
   wrongClock: (skewMs) =>
     `El reloj de tu dispositivo va ${duration(Math.abs(skewMs))} ${skewMs > 0 ? "adelantado" : "atrasado"}. Ponlo en hora para que lleguen tus mensajes.`,

@@ -199,7 +199,7 @@ export const clout: typeof english.clout = {
   away: "duerme",
   programs: "Residentes y otros naras",
   programsHelp:
-    "Nunca duermen, así que no compiten. Las bromas y postales de los residentes para las visitas no dan fama.",
+    "No tienen puesto, porque siempre están en línea. Las bromas y postales de los residentes para las visitas no dan fama.",
   explanation:
     "Esta es la clasificación según tu nara. Las buenas bromas y las postales dan fama, que se apaga en unos días.",
   explanationWithoutMesh:

@@ -21,10 +21,10 @@ test("while the nara is disconnected, no neighbour is shown as online", () => {
   expect(shownOnline(neighbour!, cutOff)).toBe("UNKNOWN");
 });
 
-test("the offline notice shows the duration of the outage and the time until the next retry", () => {
-  const plaza = { sinceMs: 1_000_000, nextTryAtMs: 1_100_000 };
-  expect(offlineText(texts, 1_090_000, plaza)).toBe("Offline for 1 min. Retrying in 10 s.");
-  expect(offlineText(texts, 1_100_000, plaza)).toBe("Offline for 1 min. Retrying now…");
+test("the offline notice shows the time until the next retry", () => {
+  const plaza = { nextTryAtMs: 1_100_000 };
+  expect(offlineText(texts, 1_090_000, plaza)).toBe("Retrying in 10 s.");
+  expect(offlineText(texts, 1_100_000, plaza)).toBe("Retrying now…");
   expect(offlineText(texts, 1_100_000, { ...plaza, nextTryAtMs: undefined })).toBe(
     "You can reconnect it in Settings.",
   );

@@ -113,17 +113,16 @@ function disconnectedText(texts: Catalogue["notices"], plaza: OfflinePlaza): str
   return plaza.isRejected ? texts.refused(errorText(connectionErrors, error)) : texts.noConnection;
 }
 
-/** Returns a notice that says how long the nara has been offline, and when it will retry. */
+/** Returns when an offline nara will try to connect again. */
 export const offlineText = (
   texts: Catalogue["notices"],
   nowMs: number,
-  plaza: Pick<OfflinePlaza, "sinceMs" | "nextTryAtMs">,
+  { nextTryAtMs }: Pick<OfflinePlaza, "nextTryAtMs">,
 ): string => {
-  const { sinceMs, nextTryAtMs } = plaza;
   if (nextTryAtMs === undefined) return texts.offlineOnPurpose;
   return nextTryAtMs > nowMs
-    ? texts.nextTryIn(nowMs - sinceMs, nextTryAtMs - nowMs + roundUpToSecondMs)
-    : texts.nextTryNow(nowMs - sinceMs);
+    ? texts.nextTryIn(nextTryAtMs - nowMs + roundUpToSecondMs)
+    : texts.nextTryNow;
 };
 
 /** Returns a warning about the device's clock, or undefined if the skew is unknown or small. */

@@ -79,7 +79,7 @@ test("reports reach the operator, who blocks the sender", async ({ browser }) =>
   expect(reports).toMatch(new RegExp(`postcard +proven +${eveName}`));
   expect(await administer("block", eveName)).toContain(`the key of ${eveName}`);
   await expect(eve.getByText(/You've been blocked.*abuse@nara\.example/)).toBeVisible();
-  await expect(eve.getByText("Offline for")).toBeHidden();
+  await expect(eve.getByText("Retrying")).toBeHidden();
 
   await openView(eve, "/about");
   const link = (name: string) => eve.getByRole("dialog").getByRole("link", { name });

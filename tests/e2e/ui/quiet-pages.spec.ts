@@ -33,7 +33,9 @@ test("Home makes one suggestion at a time, and the seed and the nap wait for an 
   await expectOnlySuggestion(page, /Give it a pat/);
   await page.getByRole("button", { name: /^Pat / }).click();
   await expectOnlySuggestion(page, /postcard|Tease|friend/);
+  await expect(page.locator(".garden > g")).toHaveCount(0);
   await sendCommand(page, "wave", [neighbour]);
+  await expect(page.locator(".garden > g")).toHaveCount(1);
   await expectOnlySuggestion(page, /has a seed/);
   await page.clock.fastForward(20_000);
   await expectOnlySuggestion(page, /Take a nap/);

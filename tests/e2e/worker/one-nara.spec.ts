@@ -95,7 +95,7 @@ test("a nara reconnects when the broker comes back", async ({ page }) => {
   await expect.poll(naras).toEqual([name]);
   await broker.stop();
   await expect(page.getByText("No connection.", { exact: true })).toBeVisible();
-  await expect(page.locator(".notice", { hasText: "No connection." })).toContainText("Offline for");
+  await expect(page.locator(".notice", { hasText: "No connection." })).toContainText("Retrying");
   broker = await startBroker({ port: broker.port });
   await expect.poll(naras, { timeout: 60_000 }).toEqual([name]);
   await expect(page.getByText("No connection.", { exact: true })).toHaveCount(0);

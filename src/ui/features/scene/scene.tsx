@@ -225,8 +225,8 @@ interface HintProps {
 /**
  * Renders the garden, whose plant grows with each day's visit, and a sequence of temporary hints
  * below the nara's name. The first hint invites a new user to touch the nara. The second says what
- * the plant will do tomorrow; about the first seed, it waits until the user has done something. The
- * third explains trends, and is shown only once.
+ * the plant will do tomorrow. The third explains trends, and is shown only once. The first seed and
+ * its hint wait until the user has done something.
  */
 const Hint = (props: HintProps) => {
   const { client, flags } = usePage();
@@ -240,9 +240,10 @@ const Hint = (props: HintProps) => {
     () => props.isNew && flags.has("name-asked") && !past().includes("invitation"),
   );
   const isFirstSeed = (): boolean => garden().stage === "seed";
+  const hasGarden = createMemo((before) => before || hasUserActed(client.view));
   const suggestsSeed = useSuggestion(
     "seed",
-    () => isStored() && isFirstSeed() && hasUserActed(client.view) && !past().includes("plant"),
+    () => isStored() && isFirstSeed() && hasGarden() && !past().includes("plant"),
   );
   const hint = createMemo(() => {
     const isDue = {
@@ -269,7 +270,7 @@ const Hint = (props: HintProps) => {
         class="garden"
         viewBox="-84 -32 168 34"
         aria-hidden="true"
-        innerHTML={drawGarden(garden())}
+        innerHTML={hasGarden() ? drawGarden(garden()) : ""}
       />
       <Switch>
         <Match when={hint() === "invitation"}>
