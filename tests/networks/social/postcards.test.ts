@@ -134,6 +134,24 @@ test("a newcomer's postcard does not overtake its hey_there", async () => {
   expect(author.view().postcards.home).toHaveLength(1);
 });
 
+test("a newcomer that has not met the author yet leaves the postcard with the author", async () => {
+  const { network, of } = await startNaras("alice");
+  const { clock, published } = network;
+  const alice = of("alice");
+  const bob = network.join("bob", { meshIp: "100.64.0.2" });
+  // A relay supplies the key of an unknown caller.
+  const { id, publicKey } = alice.runtime.me;
+  bob.runtime.keyring.pin("alice", id, publicKey);
+  while (published("nara/plaza/hey_there", "bob").length === 0) await clock.pass({ ms: 1 });
+  await clock.pass({ ms: 1 });
+  expect(await sendPostcard(network, alice, "hello")).toMatchObject({
+    error: { code: "postcard-not-taken" },
+  });
+  await sendPostcard(network, alice, "hello");
+  expect(alice.view().postcards.home).toHaveLength(1);
+  expect(bob.view().postcards.carried).toBe(1);
+});
+
 test("watchers are notified about postcards in transit and postcards that have returned", async () => {
   const { network, of } = await startNaras("alice", "bob");
   const views: PostcardsView[] = [];

@@ -239,6 +239,9 @@ export const postcardsService = builtInService({
       isReplay: boolean,
     ): Promise<Result<void>> => {
       if (!isWithinLimits(card, sender, isReplay)) return err("too many postcards at once");
+      // A newcomer may not know the way back yet. As long as it has not signed, the author can retry.
+      if (sender === card.originator && sender !== me && nextCarriers(card).length === 0)
+        return err("no way back to the originator yet");
       const from = await findSigner(card, isReplay ? undefined : sender, {
         verify: nara.crypto.verify,
         keyOf: nara.keyring.keyOf,
