@@ -78,8 +78,9 @@ export function startCorrespondence({ visitors, minutes, lettersPerHour }: LoadO
   const read = async ({ commands }: LoadUser, friend: LoadUser): Promise<void> => {
     for (let seen = 0; ; await sleep(readIntervalMs)) {
       const history = await retry(() => commands.historyWith(friend.publicKey));
-      const received = history.filter(({ type, isMine }) => type === "letter" && !isMine).length;
-      if (received > seen) await retry(() => commands.markRead(friend.publicKey, "letters"));
+      const letters = history.filter(({ type, isMine }) => type === "letter" && !isMine);
+      const [ids, received] = [letters.map(({ id }) => id), letters.length];
+      if (received > seen) await retry(() => commands.markRead(friend.publicKey, ids));
       counts.lettersArrived += received - seen;
       seen = received;
     }

@@ -44,8 +44,8 @@ export interface NaraCommands {
   playWithFriend(key: string, hand: Hand): Promise<Result<FriendMessageView, NaraError>>;
   /** Returns all messages exchanged with a friend, oldest first, with their delivery states. */
   historyWith(key: string): Promise<Result<readonly FriendMessageView[], NaraError>>;
-  /** Marks a friend's letters, or its other messages, as read. */
-  markRead(key: string, what: "letters" | "others"): Promise<Result<void, NaraError>>;
+  /** Marks a friend's messages with these ids as read. */
+  markRead(key: string, ids: readonly string[]): Promise<Result<void, NaraError>>;
   /** Removes a friend and deletes the conversation. The friend is not notified. */
   removeFriend(key: string): Promise<Result<void, NaraError>>;
   /** Blocks or unblocks a nara. The letters, teases and postcards of a blocked nara are not emitted. */

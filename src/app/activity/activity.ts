@@ -39,7 +39,7 @@ export interface ActivityBase {
   /** True if no verified signature proves the activity, so that it may be made up. */
   readonly isHearsay?: boolean;
   /** Present if the activity arrived as mail from a friend. */
-  readonly mail?: { readonly friendKey: string; readonly isUnread: boolean };
+  readonly mail?: { readonly friendKey: string; readonly id: string; readonly isUnread: boolean };
 }
 
 /**

@@ -3,7 +3,7 @@
  * friend.
  */
 
-import { type Accessor, createEffect, createMemo, on, Show } from "solid-js";
+import { type Accessor, createEffect, Show } from "solid-js";
 import type { FriendView } from "../../app/view/view.ts";
 import { isServerBusy } from "../connection/connection-status.ts";
 import { useFriendName } from "../contacts/friend-names.ts";
@@ -44,6 +44,12 @@ export const MailErrorNotice = (props: { readonly friend: FriendView }) => {
  */
 export function markNonLettersRead(friend: Accessor<FriendView>): void {
   const { client } = usePage();
-  const revision = createMemo(() => `${friend().key} ${friend().revision}`);
-  createEffect(on(revision, () => void client.request("markRead", [friend().key, "others"])));
+  createEffect(() => {
+    const ids = client.view.friends.news
+      .filter(
+        ({ key, type, state }) => key === friend().key && type !== "letter" && state === "unread",
+      )
+      .map(({ id }) => id);
+    if (ids.length > 0) void client.request("markRead", [friend().key, ids]);
+  });
 }

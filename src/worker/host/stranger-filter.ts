@@ -142,7 +142,11 @@ const factFields = {
   via: "other",
   serviceKind: "other",
 } as const;
-const activityFields = { ...factFields, id: "other", mail: { friendKey: "other" } } as const;
+const activityFields = {
+  ...factFields,
+  id: "other",
+  mail: { friendKey: "other", id: "other" },
+} as const;
 const originFields = { from: "name" } as const;
 const returnedCardFields = {
   id: "other",

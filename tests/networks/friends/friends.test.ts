@@ -80,13 +80,23 @@ test("a conversation is paginated from its end, but always includes the first un
     entries: [{ text: "1" }, { text: "2" }, { text: "3" }, { game: { state: "my turn" } }],
     hasEarlier: false,
   });
-  await done(ana.markRead(benKey, "letters"));
+  const ids = (await done(ana.historyWith(benKey))).map(({ id }) => id);
+  await done(ana.markRead(benKey, ids));
   await done(ana.writeLetter(benKey, "4"));
   await done(ana.playWithFriend(benKey, "paper"));
   expect(await done(ana.conversationWith(benKey, 2))).toMatchObject({
     entries: [{ text: "4" }, { game: { outcome: "won" }, score: { won: 1 } }],
     hasEarlier: true,
   });
+});
+
+test("a letter that arrives while another is being opened stays unread", async () => {
+  const { open, done, ben, anaKey, benKey } = await invitedAndAccepted();
+  const ana = await open("ana");
+  const shown = await done(ben.writeLetter(anaKey, "1"));
+  await done(ben.writeLetter(anaKey, "2"));
+  await done(ana.markRead(benKey, [shown.id]));
+  expect(friendOf(ana)).toMatchObject({ unreadLetters: 1, lastLetter: { state: "unread" } });
 });
 
 test("a friend who is online gets a letter within seconds", async () => {

@@ -89,7 +89,7 @@ test("nothing is uploaded until the user has created some data", async () => {
 test("the soul alone restores everything, including a change made just before stopping", async () => {
   const { phone, ben, openLaptop, close, done, write, lettersOf } = await startFriends();
   await write(ben, "one");
-  await done(phone.markRead(friendOf(phone).key, "letters"));
+  await done(phone.markRead(friendOf(phone).key, [friendOf(phone).lastLetter!.id]));
   await done(phone.writeNote("water the fern"));
   await phone.setPreferences({ nickname: "Ana" });
   await close(phone);

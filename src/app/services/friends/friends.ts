@@ -224,10 +224,10 @@ function conversationCommands(nara: FriendsContext, conversations: Conversations
   const conversationWith = (_: Transaction, key: string, count: number) =>
     ok(conversationView(conversations, key, count));
 
-  const markRead = (transaction: Transaction, key: string, what: "letters" | "others") => {
-    for (const { id, content } of conversations.with(key).unread)
-      if ((content.type === "letter") === (what === "letters"))
-        transaction.set(messageStates, messageRecordId(key, id), "read");
+  const markRead = (transaction: Transaction, key: string, ids: readonly string[]) => {
+    const wanted = new Set(ids);
+    for (const { id } of conversations.with(key).unread)
+      if (wanted.has(id)) transaction.set(messageStates, messageRecordId(key, id), "read");
     return ok(undefined);
   };
 
@@ -313,10 +313,8 @@ function conversationCommands(nara: FriendsContext, conversations: Conversations
       takes: [keySchema, v.pipe(v.number(), v.integer(), v.minValue(1))],
       ...withFriend(conversationWith),
     }),
-    markRead: command({
-      takes: [keySchema, v.picklist(["letters", "others"])],
-      ...withFriend(markRead),
-    }),
+    /** Takes the ids of the messages that were shown, because others may have arrived since. */
+    markRead: command({ takes: [keySchema, v.array(shortText)], ...withFriend(markRead) }),
     /**
      * Removes a friend and deletes the conversation. The friend is not notified, but further mail
      * is rejected.

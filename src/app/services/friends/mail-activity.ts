@@ -26,7 +26,7 @@ function fromMail(
   myName: string,
 ): Activity | undefined {
   const { id, atMs, type, text } = message;
-  const mail = { friendKey: friend.key, isUnread: message.state === "unread" };
+  const mail = { friendKey: friend.key, id, isUnread: message.state === "unread" };
   const base = { id, atMs, actor: friend.name, target: myName, isMine: true, mail };
   if (type === "letter") return { ...base, type, isSealed: friend.unreadLetters > 0 };
   if (type === "wave") return { ...base, type };

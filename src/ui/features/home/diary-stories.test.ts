@@ -143,7 +143,7 @@ test("lists a game or postcard once, whether it comes from the nara, the album o
 });
 
 test("merges a friend's letters into one row, and marks unopened letters and pending moves as waiting", () => {
-  const mail = { friendKey: "key", isUnread: true };
+  const mail = { friendKey: "key", id: "id", isUnread: true };
   const letter = (minutesAgo: number): Activity => ({
     ...base(minutesAgo, "ben"),
     type: "letter",

@@ -78,11 +78,13 @@ function markNewsRead(): void {
   const isVisible = createPageVisibility(document);
   createEffect(() => {
     if (!isVisible() || isSheetOpen()) return;
-    const { news, pats } = view.friends;
-    const unread = news.filter(({ type, state }) => state === "unread" && type !== "letter");
-    for (const key of new Set(unread.map((item) => item.key)))
-      void request("markRead", [key, "others"]);
-    if (pats.some(({ isRead }) => !isRead)) void request("markPatsRead", []);
+    // `view.friends` may be ahead of the activities, and would mark news before it has been pinned.
+    for (const activity of view.activities) {
+      const { type, mail } = activity;
+      if (type === "pats" && activity.isUnread) void request("markPatsRead", []);
+      if (type !== "letter" && mail?.isUnread)
+        void request("markRead", [mail.friendKey, [mail.id]]);
+    }
   });
 }
 

@@ -72,7 +72,7 @@ test("plays the user's actions, a human's actions and a friend's mail at once, e
     ...between("cleo", "me"),
     type: "letter",
     isSealed: true,
-    mail: { friendKey: "key", isUnread: true },
+    mail: { friendKey: "key", id: "id", isUnread: true },
   };
   for (const news of [wave("me", "fox"), tease("ben", "me"), letter]) {
     const { actorsAt } = createTestQueue();

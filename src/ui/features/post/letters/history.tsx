@@ -62,8 +62,9 @@ export const History = (props: { readonly friend: FriendView }) => {
     // The query returns all unread letters, even if they exceed `count`. Raise `count`, so that the
     // query still returns those letters after they are marked as read.
     setCount(Math.max(count(), entries().length));
-    setOpenedIds(new Set([...openedIds(), ...opened.map(({ id }) => id)]));
-    void client.request("markRead", [key, "letters"]);
+    const ids = opened.map(({ id }) => id);
+    setOpenedIds(new Set([...openedIds(), ...ids]));
+    void client.request("markRead", [key, ids]);
     const firstPaper = opened[0] && document.getElementById(paperId(opened[0]));
     if (!isTyping()) firstPaper?.focus({ preventScroll: true });
     firstPaper?.scrollIntoView({ block: "start" });
