@@ -132,7 +132,7 @@ test("a worker that cannot be loaded is reported and opened again", async () => 
   page.link.hello();
   page.workers[0]?.fail();
   expect(page.errors).toEqual([{ type: "unreachable" }]);
-  await page.clock.advance(5000);
+  await page.clock.advance(2000);
   page.workers[1]?.deliver(welcome);
   expect(page.errors.at(-1)).toBeUndefined();
 });

@@ -52,7 +52,7 @@ export interface HostLinkDeps {
 /** The timeout for the response to a hello or a ping. It doubles after each failure. */
 const responseTimeout = { firstMs: 5000, maxMs: 40_000 };
 const pingIntervalMs = 2000;
-/** The delay before a host that could not load its runtime is replaced. */
+/** The delay before a host that could not load its script or its runtime is replaced. */
 const abortBackoff = { firstMs: 2000, maxMs: 40_000 };
 /** How long to wait for a terminating host to release its locks and its name. */
 const oldHostStopMs = 500;
@@ -208,12 +208,10 @@ export function createHostLink(deps: HostLinkDeps): HostLink {
           replaceAfter(oldHostStopMs, worker);
         break;
       case "aborted":
+      case "failed":
         setHostError("unreachable");
         replaceAfter(backoffMs(abortBackoff, failures.aborts), worker);
         failures.aborts += 1;
-        break;
-      case "failed":
-        setHostError("unreachable");
         break;
       case "copy":
         copy = event.copy;
