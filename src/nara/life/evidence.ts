@@ -122,6 +122,13 @@ export const maxWitnessedGapMs = heartbeatPeriodMs + 25_000;
 /** The tolerated clock skew between two naras. Beyond it, mesh requests fail. */
 export const maxSkewMs = 30_000;
 
+/**
+ * Returns how far a nara's clock is ahead. Chaus are not used to measure the skew, because a last
+ * will (a chau that the server publishes on a nara's behalf) is deliberately dated in the future.
+ */
+export const clockAheadMsIn = (liveness: readonly LivenessEvidence[]): number =>
+  Math.max(0, ...liveness.map((item) => (item.kind === "chau" ? 0 : (item.aheadMs ?? 0))));
+
 /** Returns the earliest time at which a nara is known to have existed, or 0 if there is none. */
 export function firstSeenIn(summary: LifeSummary, evidence: readonly Evidence[]): number {
   if (summary.lastSeenMs === 0) return evidence.find(isLivenessEvidence)?.atMs ?? 0;

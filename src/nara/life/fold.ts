@@ -19,9 +19,11 @@
 import { voterTolerance } from "../events/checkpoint.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 import {
+  clockAheadMsIn,
   creditedMsOf,
   type Evidence,
   isAbsent,
+  isLivenessEvidence,
   isRunning,
   isStart,
   isWitnessed,
@@ -138,7 +140,9 @@ export function foldLife(
   const { nowMs, timeoutMs, reports = [], reportedStartMs = 0 } = context;
   const startMs = summary.startMs || reportedStartMs;
   applySummary(state, startMs === summary.startMs ? summary : { ...summary, startMs }, context);
-  for (const item of withReportsInGaps(summary, evidence, reports, context)) {
+  const items = withReportsInGaps(summary, evidence, reports, context);
+  const aheadMs = clockAheadMsIn(evidence.filter(isLivenessEvidence));
+  for (const item of aheadMs > 0 ? withoutCountedStarts(items, aheadMs) : items) {
     if (item.kind === "bootstrapPeers") applySummary(state, item.summary, context);
     else if (item.kind === "report") applyReport(state, item, context);
     else applyEvidence(state, item, context);
@@ -186,6 +190,25 @@ function applySummary(state: FoldState, summary: LifeSummary, context: FoldConte
   state.last = lastSeenMs > 0 ? { source: "observer", atMs: lastSeenMs } : undefined;
   if (online !== undefined)
     addChange(state, online, online === "MISSING" ? graceEndMs(summary, context) : lastSeenMs);
+}
+
+/** Covers the latency in a measured clock skew, and the whole seconds of a reported restart. */
+const restartToleranceMs = 2000;
+
+/**
+ * Turns a hey_there into a plain event if a summary or a report has counted its restart already. It
+ * can follow them only because its author's clock is ahead, and by no more than that skew.
+ */
+function withoutCountedStarts(items: readonly (Evidence | LifeReport)[], aheadMs: number) {
+  let countedUntilMs = 0;
+  return items.map((item): Evidence | LifeReport => {
+    if (item.kind === "hey-there" && item.atMs <= countedUntilMs) return { ...item, kind: "event" };
+    if (item.kind === "bootstrapPeers" || item.kind === "report") {
+      const { lastRestartMs } = item.kind === "report" ? item : item.summary;
+      if (lastRestartMs) countedUntilMs = lastRestartMs + aheadMs + restartToleranceMs;
+    }
+    return item;
+  });
 }
 
 /** What an item of evidence does to a life. After `alive` and both starts, the nara is ONLINE. */
