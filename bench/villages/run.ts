@@ -246,7 +246,6 @@ async function startVillage(residents: number) {
       }),
     });
     clock.after(0, () => nara.runtime.apiOf(ownCloutService).follow(undefined));
-    if (!isNewborn) clock.after(1000, () => nara.catchUp(clock.nowNs() - nsOfS(86_400n)));
     return { minutes };
   };
   return { network, naras, openPage };

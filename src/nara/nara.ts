@@ -29,7 +29,6 @@ import { createSettings, type EarlierLife, type SettingsOptions } from "./runtim
 import { createTimers, type Timers } from "./runtime/timers.ts";
 import type { TraceEntry } from "./runtime/trace.ts";
 import { createViewFeed, type ViewDelta } from "./runtime/view-feed.ts";
-import { historyService } from "./services/history/history.ts";
 import { presenceService } from "./services/presence/presence.ts";
 import { listServices, type ProtocolService } from "./services/service-list.ts";
 import type { EventArchive } from "./sync/dump.ts";
@@ -98,8 +97,6 @@ export interface NaraCore<View, Delta = ViewDelta<View>> extends EventArchive {
    * restarts at once or continues on another device.
    */
   stopWithoutChau(): Promise<void>;
-  /** Fetches the most important events since `sinceNs` (Unix nanoseconds) from peers. */
-  catchUp(sinceNs: bigint): void;
   /** Returns this nara's first start time, restarts and total uptime. */
   life(): EarlierLife;
   /** Returns the status that this nara publishes in its newspapers. */
@@ -191,7 +188,6 @@ function assembleNara(options: NaraDeps, timers: Timers, log: Logger): NaraCore<
       presence.omitChau();
       return stop();
     },
-    catchUp: runtime.apiOf(historyService).catchUp,
     life() {
       const { startTimeS, restarts, lastRestartS, totalUptimeS } = presence.own.life();
       return { startTimeS, restarts, lastRestartS, totalUptimeS };

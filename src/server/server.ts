@@ -180,7 +180,7 @@ async function startComponents(
     : undefined;
   atStop(() => notifier?.stop());
   const pats = openPatCounter(shared);
-  const embeddedNaras = createEmbeddedNaras({ store, bus, assignments });
+  const embeddedNaras = createEmbeddedNaras({ store, bus, assignments, blocklist });
   const otherRelays = createClusterRelays(shared);
   const onArrival = (nara: NaraInVillage) => villages.plazaOf(nara.village)?.lastWills.cancel(nara);
   const relay = createRelay(

@@ -214,7 +214,9 @@ test("nobody can take the name or the id of a visitor that left a day ago", asyn
   broker.inject("nara/plaza/hey_there", thief.heyThere(clock.nowNs()));
   await clock.pass({ seconds: 1 });
   for (const { neighbours, runtime } of residents) {
-    expect(neighbours()).toEqual([]);
+    expect(neighbours().map(({ name, life }) => [name, life.online])).toEqual([
+      ["alice", "OFFLINE"],
+    ]);
     expect(runtime.keyring.keyOf("alice")).toBe(alice.runtime.me.publicKey);
     expect(runtime.keyring.nameOfId(alice.runtime.me.id)).toBe("alice");
   }

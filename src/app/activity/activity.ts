@@ -90,6 +90,19 @@ export const isOneOf = <Type extends Activity["type"]>(
   types: readonly Type[],
 ): activity is ActivityOf<Type> => types.some((type) => type === activity.type);
 
+/** What one nara can leave for another. */
+export type Gesture = ActivityOf<"tease" | "wave" | "stamp">;
+
+/** The feed is certain to have the gestures of this many senders. It may omit those of others. */
+export const maxGestureSenders = 40;
+
+/** Returns whether an activity is a gesture to the nara `name` that somebody chose to make. */
+export const isGestureTo = (activity: Activity, name: string): activity is Gesture =>
+  activity.target === name &&
+  activity.actor !== name &&
+  !activity.isHearsay &&
+  (activity.type === "tease" ? !activity.isOwnIdea : isOneOf(activity, ["wave", "stamp"]));
+
 /** Returns the names that the facts mention, starting with their source. Hops are not included. */
 export function namesOf(facts: EventFacts | ServiceFacts): readonly string[] {
   const names = [facts.observer, facts.actor, facts.target];

@@ -40,7 +40,8 @@ export const activityFeedService = service({
 
     const list = (): readonly Activity[] => {
       for (const [source, cached] of sources) sources.set(source, cached ?? source());
-      const all = [retained, ...sources.values()].flatMap((activities = []) => activities);
+      const listed = [retained, ...sources.values()].flatMap((activities = []) => activities);
+      const all = [...new Map(listed.map((activity) => [activity.id, activity])).values()];
       const isShown = ({ actor, mail }: Activity) => mail !== undefined || !isBlocked(actor);
       // Filter twice, because a journey's events name the carriers, and its summary the author.
       return group(all.filter(isShown), nara.me.name).filter(isShown).sort(byTime);

@@ -18,7 +18,6 @@ function openPage(
   values: MemoryValues,
   { id = "id", state = "open" as "open" | "connecting" } = {},
 ) {
-  const caughtUpFromNs: bigint[] = [];
   const sample = sampleView(7, 1e12);
   const view = {
     ...sample,
@@ -26,7 +25,6 @@ function openPage(
     mesh: { ...sample.mesh, error: { code: "no-mesh", detail: "no relay" } as const },
     plaza: state === "open" ? sample.plaza : { state, address: "wss://plaza.example", attempt: 1 },
   };
-  const catchUp = (sinceNs: bigint) => void caughtUpFromNs.push(sinceNs);
   const watchers = new Set<(delta: NaraViewDelta) => void>();
   const watch = (watcher: (delta: NaraViewDelta) => void) => {
     watchers.add(watcher);
@@ -41,7 +39,7 @@ function openPage(
     { me: { id }, clock, ...timers } as never,
     {
       feed: { add },
-      history: { catchUp, isChecked: () => true },
+      history: { isChecked: () => true },
       ownClout: { follow() {} },
     } as never,
   );
@@ -57,7 +55,7 @@ function openPage(
       service.stop();
     },
   };
-  return { visits, caughtUpFromNs, add, view };
+  return { visits, add, view };
 }
 
 test("there is no last visit on the first visit", async () => {
@@ -65,7 +63,7 @@ test("there is no last visit on the first visit", async () => {
   expect(await visits.last()).toBeNull();
 });
 
-test("the next visit has the neighbours of the last one, and catches up on missed events", async () => {
+test("the next visit knows when the last one ended", async () => {
   const clock = createVirtualClock();
   const values = createMemoryValues();
   const first = openPage(clock, values);
@@ -73,12 +71,7 @@ test("the next visit has the neighbours of the last one, and catches up on misse
   const endedAtMs = Number(clock.nowNs() / 1_000_000n);
   first.visits.stop();
   await clock.advance(90 * minuteMs);
-  const { visits, caughtUpFromNs } = openPage(clock, values);
-  const last = await visits.last();
-  expect(last).toMatchObject({ naraId: "id", endedAtMs });
-  expect(last?.neighbours).toHaveLength(sampleView(7, 1e12).neighbours.length);
-  await clock.advance(5 * minuteMs);
-  expect(caughtUpFromNs).toEqual([BigInt(endedAtMs) * 1_000_000n]);
+  expect(await openPage(clock, values).visits.last()).toEqual({ naraId: "id", endedAtMs });
 });
 
 test("a tease just before the browser closes is available on later visits", async () => {
@@ -125,17 +118,6 @@ test("a short visit is stored too", async () => {
   expect(await openPage(clock, values).visits.last()).toMatchObject({ naraId: "id" });
 });
 
-test("a reload does not trigger a catch-up", async () => {
-  const clock = createVirtualClock();
-  const values = createMemoryValues();
-  openPage(clock, values).visits.stop();
-  openPage(clock, values).visits.stop();
-  await clock.advance(2 * minuteMs);
-  const { caughtUpFromNs } = openPage(clock, values);
-  await clock.advance(5000);
-  expect(caughtUpFromNs).toEqual([]);
-});
-
 test("an offline visit does not overwrite the last one", async () => {
   const clock = createVirtualClock();
   const values = createMemoryValues();
@@ -156,7 +138,7 @@ test("another nara's visit, an invalid entry and a storage failure all read as n
   await clock.advance(minuteMs);
   first.visits.stop();
   expect(await openPage(clock, values, { id: "other" }).visits.last()).toBeNull();
-  values.stored.set("last visit", { naraId: "id", neighbours: "many" });
+  values.stored.set("last visit", { naraId: "id", news: "many" });
   expect(await openPage(clock, values).visits.last()).toBeNull();
   values.failWith("no space");
   expect(await openPage(clock, values).visits.last()).toBeNull();

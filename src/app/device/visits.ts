@@ -1,13 +1,11 @@
 /**
- * The service that persists a bounded summary of the user's last visit to the app: the neighbours,
- * and the latest interactions. The page displays the summary while offline. On start, the nara
- * requests the events that it has missed since that visit. The service also caches the nara's
- * clout.
+ * The service that persists a bounded summary of the user's last visit to the app: its end, and the
+ * latest interactions, which the page displays until the neighbours have supplied them again. The
+ * service also caches the nara's clout.
  */
 
 import * as v from "valibot";
-import { minAbsenceMs } from "../../nara/base/limits.ts";
-import { msOf, nsOfMs } from "../../nara/base/nanoseconds.ts";
+import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel } from "../../nara/base/ports.ts";
 import { ok } from "../../nara/base/result.ts";
 import type { NaraCore } from "../../nara/nara.ts";
@@ -23,22 +21,9 @@ const visitKey = "last visit";
 /** The first save happens early, because visits on phones are often short. */
 const firstSaveMs = 10_000;
 const saveIntervalMs = 60_000;
-/**
- * Delay before requesting the missed events. By then the nara knows which neighbours to ask,
- * because they respond to its hey_there with howdy within three seconds.
- */
-const catchUpAfterMs = 4000;
-const maxNeighbours = 60;
 const maxNews = 10;
 
 const text = v.string();
-const neighbour = v.object({
-  name: text,
-  id: text,
-  aura: v.object({ primary: text, secondary: text }),
-  personality: v.object({ agreeableness: v.number(), sociability: v.number(), chill: v.number() }),
-  isOnline: v.boolean(),
-});
 const interaction = {
   id: text,
   atMs: v.number(),
@@ -56,8 +41,6 @@ const lastVisit = v.object({
   /** The id of the nara that was running. */
   naraId: text,
   endedAtMs: v.number(),
-  /** Sorted with the online neighbours first. */
-  neighbours: v.array(neighbour),
   /** The latest interactions of the user's nara, oldest first. */
   news: v.array(activity),
 });
@@ -71,7 +54,6 @@ export const visitsService = (values: KeyValueStore) =>
       const naraId = nara.me.id;
       const cloutKey = `clout of ${naraId}`;
       const nowMs = (): number => msOf(nara.clock.nowNs());
-      const startedAtMs = nowMs();
       let cancelSave: Cancel | undefined;
       let stopWatching: Cancel | undefined;
 
@@ -88,12 +70,6 @@ export const visitsService = (values: KeyValueStore) =>
         news.forEach(feed.add);
         return summary;
       });
-
-      const catchUp = async (): Promise<void> => {
-        const visit = await last;
-        if (visit !== null && startedAtMs - visit.endedAtMs >= minAbsenceMs)
-          history.catchUp(nsOfMs(visit.endedAtMs));
-      };
 
       /**
        * Returns the news to save. Mail is stored with the user's data. An author whose key the server
@@ -119,7 +95,7 @@ export const visitsService = (values: KeyValueStore) =>
           // Do not overwrite the stored visit while offline, because an offline nara knows less
           // than the stored summary.
           if (isConnected(view) && view.neighbours.length > 0)
-            write(visitKey, { naraId, endedAtMs: nowMs(), neighbours: summarise(view), news });
+            write(visitKey, { naraId, endedAtMs: nowMs(), news });
           cancelSave = nara.after(saveIntervalMs, save);
         };
         nara.after(firstSaveMs, save);
@@ -136,7 +112,6 @@ export const visitsService = (values: KeyValueStore) =>
       return {
         record,
         start() {
-          nara.after(catchUpAfterMs, catchUp);
           // Restore the cached clout, which the page shows until neighbours have responded.
           void read(cloutKey, ownCloutView).then(ownClout.follow);
         },
@@ -148,16 +123,3 @@ export const visitsService = (values: KeyValueStore) =>
       };
     },
   });
-
-function summarise({ neighbours }: NaraView) {
-  // Skip offline naras without a known appearance, because the user's nara has never met them.
-  const met = neighbours.filter(({ online, aura }) => online === "ONLINE" || aura.primary !== "");
-  const known = met.map(({ name, id, aura, personality, online }) => ({
-    name,
-    id,
-    aura,
-    personality,
-    isOnline: online === "ONLINE",
-  }));
-  return known.sort((a, b) => Number(b.isOnline) - Number(a.isOnline)).slice(0, maxNeighbours);
-}

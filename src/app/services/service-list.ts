@@ -3,6 +3,7 @@
 import type { CommandsOf, ViewsOf } from "../../nara/runtime/service-api.ts";
 import type { ProtocolService } from "../../nara/services/service-list.ts";
 import { abuseReportsService } from "./abuse-reports.ts";
+import { appearancesService } from "./appearances.ts";
 import { backupService } from "./backup.ts";
 import { connectivityService } from "./connectivity.ts";
 import { dreamsService } from "./dreams/dreams.ts";
@@ -18,12 +19,14 @@ import { albumService } from "./user-data/album.ts";
 import { deviceSyncService } from "./user-data/device-sync.ts";
 import { plantService } from "./user-data/plant.ts";
 import { preferencesService } from "./user-data/preferences.ts";
+import { readGesturesService } from "./user-data/read-gestures.ts";
 import { recoveryKeysService } from "./user-data/recovery-keys.ts";
 import { storedNoteService } from "./user-data/stored-note.ts";
 
 /** Services start in this order, and stop in reverse order. */
 export const appServices = [
   oneDeviceService,
+  appearancesService,
   ownCloutService,
   connectivityService,
   memoryService,
@@ -36,6 +39,7 @@ export const appServices = [
   dreamsService,
   albumService,
   plantService,
+  readGesturesService,
   presentsService,
   backupService,
   abuseReportsService,

@@ -50,16 +50,14 @@ export type {
 } from "../services/friends/friends-view.ts";
 export type { MemoryView } from "../services/memory/memory.ts";
 export type { BlindSpot } from "../services/own-clout/blind-spots.ts";
-export type { CloutPlace } from "../services/own-clout/clout-ladder.ts";
 export type { CloutReason } from "../services/own-clout/clout-reasons.ts";
 export type {
   CloutOpinion,
   OpinionExplanation,
 } from "../services/own-clout/opinions.ts";
-export type { OwnCloutView } from "../services/own-clout/own-clout.ts";
+export type { CloutScore, OwnCloutView } from "../services/own-clout/own-clout.ts";
 export type {
   DistanceView,
-  LifeView,
   RelationshipView,
 } from "../services/recall/details.ts";
 export type { EventQuery, RecalledPage } from "../services/recall/event-pages.ts";

@@ -16,6 +16,7 @@ export const common = {
   save: "Save",
   close: "Close",
   cancel: "Cancel",
+  showMore: (count: number) => `Show ${count} more`,
   unknownTime: "unknown time",
   duration,
   /** Formats a duration, but shows anything below a minute as "under 1 min". */
@@ -60,7 +61,7 @@ export const common = {
     OFFLINE: "asleep",
     MISSING: "dozing",
     UNKNOWN: "recently awake",
-    NOT_SEEN: "not met yet",
+    NOT_SEEN: "away",
   },
 };
 

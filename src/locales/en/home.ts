@@ -61,11 +61,6 @@ export const diary = {
   yesterday: "Yesterday",
   earlierDay: dates.dateWithWeekday,
   now: "now",
-  /**
-   * Marks an entry that happened while the user was away. `hidden` wraps text that only screen
-   * readers announce.
-   */
-  missed: <Part>(hidden: (words: string) => Part) => ["new", hidden(", while you were away")],
   start: (name: ShownName) => ({ text: phrase`${name} wakes up`, detail: "and sees who's about" }),
   presence: {
     howdy: {
@@ -101,6 +96,7 @@ export const diary = {
   quoted: (words: Phrase) => phrase`“${words}”`,
   /** Marks a tease that another user's nara sent autonomously. */
   ownIdea: (joke: Phrase) => phrase`unprompted: ${joke}`,
+  flood: "lots of teases and waves from newcomers",
   postcardHome: "your postcard is back",
   postcardPassedOn: (name: ShownName) => phrase`a postcard passed on by ${name}`,
   postcardFrom: (name: ShownName) => phrase`a postcard from ${name}`,
@@ -113,6 +109,22 @@ export const diary = {
   game: ({ mine, theirs, outcome }: GameResult) =>
     `${mine} against ${theirs ?? "nothing"}: ${outcomes[outcome]}`,
   gameWith: (name: ShownName) => phrase`a game with ${name}`,
+};
+
+/** The card with what other people have left for the user's nara. */
+export const missedNews = {
+  title: "While you were away",
+  gestures: {
+    tease: (name: ShownName) => phrase`${name} teased you`,
+    wave: (name: ShownName) => phrase`${name} waved at you`,
+    stamp: (name: ShownName) => phrase`${name} answered your postcard`,
+  },
+  answers: { tease: "Tease back", wave: "Wave back" },
+  /** Follows the label of an answer, for screen readers. */
+  recipient: (name: ShownName) => phrase`: ${name}`,
+  /** `count` is undefined if there are too many to count. `areMore` is true below other rows. */
+  folded: (count: number | undefined, areMore: boolean) =>
+    `${count ?? "Many"} ${areMore ? "more " : ""}${count === 1 ? "nara" : "naras"} left you something`,
 };
 
 const { duration } = common;

@@ -12,7 +12,9 @@ const { ordinal } = common;
 /** The page that lists all neighbours. */
 export const neighbours = {
   title: "Neighbours",
-  areOnline: (online: number, all: number) => `${online} of ${all} awake`,
+  /** Both numbers include the user. */
+  people: (all: number, awake: number) =>
+    all === 1 ? "1 person (you)" : `${all} people, ${awake === 1 ? "only you" : awake} awake`,
   clout: "Clout",
   choose: "Choose a neighbour to wave, tease or play.",
   search: "Search by name",
@@ -24,7 +26,8 @@ export const neighbours = {
     unknown: { title: "New faces", help: "They haven't introduced themselves yet." },
     resident: { title: "Residents", help: "They live here all year round." },
     program: { title: "Other naras", help: "They run on their own, with no one at the keyboard." },
-    passerBy: { title: "Passers-by", help: "They had a quick look and left." },
+    sleeper: { title: "Asleep", help: "Leave a wave or a tease for when they're back." },
+    passerBy: { title: "Passers-by", help: "They came once, and haven't been back yet." },
   },
   interests: {
     pim: "collects stones",
@@ -36,8 +39,7 @@ export const neighbours = {
     zuzu: "runs lost property",
   } satisfies Readonly<Record<CharacterId, string>>,
   elsewhere: "in another village",
-  lastVisit: (ago: string) => `Your last visit, ${ago}`,
-  wereOnline: "These neighbours were around.",
+  lastSeen: (ago: string) => `seen ${ago}`,
 };
 
 const times = (count: number): string =>
@@ -94,7 +96,6 @@ export const profile = {
   searchFailed: "Couldn't look up this nara. Try again later.",
   notMet: "You haven't met yet.",
   asleep: "Asleep right now.",
-  lastVisit: (ago: string) => `Seen on your last visit, ${ago}.`,
 };
 
 /**
@@ -105,11 +106,8 @@ export const life = {
   title: "Word on the hill",
   teasesMost: <Part>(friend: Part) => ["Loves to tease ", friend, "."],
   teasedMostBy: <Part>(friend: Part) => ["Gets teased most by ", friend, "."],
-  place: <Part>(place: number, cloutLink: (words: string) => Part) => [
-    "Ranks ",
-    cloutLink(`${ordinal(place)} in clout`),
-    ", by your nara's count.",
-  ],
+  clout: "Clout, says your nara",
+  place: (place: number) => `${ordinal(place)} place`,
 };
 
 /** Confirmations of a tease or a wave. The wording reflects how the message was delivered. */
@@ -122,6 +120,14 @@ export const interactionResults = {
     phrase`“${words}”. The neighbours will pass it on to ${name}.`,
   waved: (name: ShownName) => phrase`You wave at ${name}.`,
   waveOnItsWay: (name: ShownName) => phrase`You wave. ${name} will see it soon.`,
+  teaseLeft: (words: Phrase, name: ShownName) =>
+    phrase`“${words}”. Left with a neighbour for when ${name}'s back.`,
+  teaseNotLeft: (words: Phrase, name: ShownName) =>
+    phrase`“${words}”. No neighbour has promised to keep it, so ${name} may never hear it.`,
+  nobodyToKeep: (name: ShownName) => phrase`No one who is here could pass it on to ${name}.`,
+  waveLeft: (name: ShownName) => phrase`Wave left with a neighbour for when ${name}'s back.`,
+  waveNotLeft: (name: ShownName) =>
+    phrase`No neighbour has promised to keep your wave, so ${name} may never see it.`,
 };
 
 /** The verb for each winning hand, as in "rock blunts scissors". */
@@ -225,11 +231,14 @@ export const clout = {
       `Your neighbours will count it, though your own nara is ${traits[trait]} to care.`,
   },
   rank: (place: number, naras: number) => `You're ${ordinal(place)} of ${naras} people.`,
-  unranked: "You get a place once you have more clout than another person.",
+  unranked: (people: number) =>
+    `${people > 1 ? `You're one of ${people} people. ` : ""}You get a place once you have more clout than another person.`,
   away: "asleep",
-  programs: "Residents and other naras",
-  programsHelp:
-    "They aren't ranked, because they're always online. The residents' jokes and postcards for visitors earn nothing.",
+  passersBy: { title: "Passers-by", help: "They get a place if they come back." },
+  programs: {
+    title: "Residents and other naras",
+    help: "They aren't ranked, because they run on their own. The residents' jokes and postcards for visitors earn nothing.",
+  },
   explanation:
     "This is your nara's own ranking. Good teases and postcards earn clout, which fades over a few days.",
   explanationWithoutMesh:

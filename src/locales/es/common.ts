@@ -25,6 +25,7 @@ export const common: typeof english.common = {
   save: "Guardar",
   close: "Cerrar",
   cancel: "Cancelar",
+  showMore: (count) => `Mostrar ${count} más`,
   unknownTime: "hora desconocida",
   duration,
   age: (ms) => (ms < 60_000 ? "menos de 1 min" : duration(ms)),
@@ -72,7 +73,7 @@ export const common: typeof english.common = {
     OFFLINE: "durmiendo",
     MISSING: "dormitando",
     UNKNOWN: "en línea hace poco",
-    NOT_SEEN: "aún sin conocer",
+    NOT_SEEN: "ausente",
   },
 };
 

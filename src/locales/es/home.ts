@@ -57,7 +57,6 @@ export const diary: typeof english.diary = {
   yesterday: "Ayer",
   earlierDay: (ms) => dates.dateWithWeekday(ms).replace(/^./, (first) => first.toUpperCase()),
   now: "ahora",
-  missed: (hidden) => ["nuevo", hidden(", mientras no estabas")],
   start: (name) => ({ text: phrase`${name} despierta`, detail: "y mira quién anda por aquí" }),
   presence: {
     howdy: {
@@ -93,6 +92,7 @@ export const diary: typeof english.diary = {
   },
   quoted: (words) => phrase`«${words}»`,
   ownIdea: (joke) => phrase`por su cuenta: ${joke}`,
+  flood: "muchas bromas y saludos de gente nueva",
   postcardHome: "volvió tu postal",
   postcardPassedOn: (name) => phrase`una postal reenviada por ${name}`,
   postcardFrom: (name) => phrase`una postal de ${name}`,
@@ -108,6 +108,21 @@ export const diary: typeof english.diary = {
 };
 
 const { duration } = common;
+
+export const missedNews: typeof english.missedNews = {
+  title: "Mientras no estabas",
+  gestures: {
+    tease: (name) => phrase`${name} te hizo una broma`,
+    wave: (name) => phrase`${name} te saludó`,
+    stamp: (name) => phrase`${name} respondió a tu postal`,
+  },
+  answers: { tease: "Devolver la broma", wave: "Devolver el saludo" },
+  recipient: (name) => phrase` a ${name}`,
+  folded: (count, areMore) =>
+    count === 1
+      ? "Otro nara te dejó algo"
+      : `${count ?? "Muchos"} naras ${areMore ? "más " : ""}te dejaron algo`,
+};
 
 export const notices: typeof english.notices = {
   notUpToDate: (reason) => `Puede que esta página no esté al día. ${reason}`,

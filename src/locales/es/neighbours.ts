@@ -5,7 +5,8 @@ import { common } from "./common.ts";
 
 export const neighbours: typeof english.neighbours = {
   title: "Vecinos",
-  areOnline: (online, all) => `${online} de ${all} en línea`,
+  people: (all, awake) =>
+    all === 1 ? "1 persona (tú)" : `${all} personas, ${awake === 1 ? "solo tú" : awake} en línea`,
   clout: "Fama",
   choose: "Elige a alguien para saludar, bromear o jugar.",
   search: "Buscar por nombre",
@@ -17,7 +18,8 @@ export const neighbours: typeof english.neighbours = {
     unknown: { title: "Caras nuevas", help: "Aún no se han presentado." },
     resident: { title: "Residentes", help: "Viven aquí todo el año." },
     program: { title: "Otros naras", help: "Funcionan solos, sin nadie al teclado." },
-    passerBy: { title: "De paso", help: "Echaron un vistazo y se fueron." },
+    sleeper: { title: "Durmiendo", help: "Déjales un saludo o una broma para cuando vuelvan." },
+    passerBy: { title: "De paso", help: "Vinieron una vez y aún no han vuelto." },
   },
   interests: {
     pim: "colecciona piedras",
@@ -29,8 +31,7 @@ export const neighbours: typeof english.neighbours = {
     zuzu: "guarda objetos perdidos",
   },
   elsewhere: "en otra aldea",
-  lastVisit: (ago) => `Tu última visita, ${ago}`,
-  wereOnline: "Estos vecinos andaban por aquí.",
+  lastSeen: (ago) => `estuvo ${ago}`,
 };
 
 const teases = (count: number): string => (count === 1 ? "una broma" : `${count} bromas`);
@@ -76,18 +77,14 @@ export const profile: typeof english.profile = {
   searchFailed: "No se pudo buscar a este nara. Inténtalo más tarde.",
   notMet: "Todavía no se conocen.",
   asleep: "Ahora está durmiendo.",
-  lastVisit: (ago) => `Estaba aquí en tu última visita, ${ago}.`,
 };
 
 export const life: typeof english.life = {
   title: "Se dice en la colina",
   teasesMost: (friend) => ["Le encanta tomarle el pelo a ", friend, "."],
   teasedMostBy: (friend) => ["Quien más le toma el pelo es ", friend, "."],
-  place: (place, cloutLink) => [
-    "Ocupa el ",
-    cloutLink(`puesto ${place} en fama`),
-    ", según tu nara.",
-  ],
+  clout: "Fama, según tu nara",
+  place: (place) => `puesto ${place}`,
 };
 
 export const interactionResults: typeof english.interactionResults = {
@@ -98,6 +95,13 @@ export const interactionResults: typeof english.interactionResults = {
   passedOn: (words, name) => phrase`«${words}». Los vecinos se lo contarán a ${name}.`,
   waved: (name) => phrase`Saludas a ${name}.`,
   waveOnItsWay: (name) => phrase`Saludas. ${name} lo verá pronto.`,
+  teaseLeft: (words, name) => phrase`«${words}». Un vecino la guarda hasta que ${name} vuelva.`,
+  teaseNotLeft: (words, name) =>
+    phrase`«${words}». Ningún vecino ha prometido guardarla, así que quizá ${name} nunca la oiga.`,
+  nobodyToKeep: (name) => phrase`Nadie de los que están aquí puede hacérselo llegar a ${name}.`,
+  waveLeft: (name) => phrase`Un vecino guarda tu saludo hasta que ${name} vuelva.`,
+  waveNotLeft: (name) =>
+    phrase`Ningún vecino ha prometido guardar tu saludo, así que quizá ${name} nunca lo vea.`,
 };
 
 const hand = { rock: "piedra", paper: "papel", scissors: "tijera" };
@@ -195,11 +199,14 @@ export const clout: typeof english.clout = {
       `Contará para tus vecinos, aunque tu propio nara la olvide ${traits[trait]}.`,
   },
   rank: (place, naras) => `Ocupas el puesto ${place} entre ${naras} personas.`,
-  unranked: "Tendrás un puesto cuando superes en fama a otra persona.",
+  unranked: (people) =>
+    `${people > 1 ? `Eres una de ${people} personas. ` : ""}Tendrás un puesto cuando superes en fama a otra persona.`,
   away: "duerme",
-  programs: "Residentes y otros naras",
-  programsHelp:
-    "No tienen puesto, porque siempre están en línea. Las bromas y postales de los residentes para las visitas no dan fama.",
+  passersBy: { title: "De paso", help: "Tendrán un puesto si vuelven." },
+  programs: {
+    title: "Residentes y otros naras",
+    help: "No tienen puesto, porque funcionan solos. Las bromas y postales de los residentes para las visitas no dan fama.",
+  },
   explanation:
     "Esta es la clasificación según tu nara. Las buenas bromas y las postales dan fama, que se apaga en unos días.",
   explanationWithoutMesh:

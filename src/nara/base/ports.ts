@@ -241,9 +241,31 @@ export interface Ports {
   readonly sharing?: Sharing;
   /** Present only for the residents of a server. */
   readonly erasures?: ErasedNaras;
+  /** Present only for the residents of a server. */
+  readonly findAppearances?: FindAppearances;
   /** Receives each exception that has failed a request. Peers can repeat such a request at will. */
   readonly onRequestError?: (error: unknown) => void;
 }
+
+/** The part of a nara's latest Status that a page needs to show it while it is away. */
+export interface KnownAppearance {
+  readonly name: string;
+  readonly publicKey: string;
+  readonly id: string;
+  readonly aura: { readonly primary: string; readonly secondary: string };
+  readonly personality: Readonly<Record<"agreeableness" | "sociability" | "chill", number>>;
+  readonly flair: string;
+  /** "" if there is none. */
+  readonly nickname: string;
+}
+
+/**
+ * Looks up naras of a resident's village. Omits those that are unknown, and resolves with undefined
+ * if the server's store cannot be read.
+ */
+export type FindAppearances = (
+  names: readonly string[],
+) => Promise<readonly KnownAppearance[] | undefined>;
 
 /**
  * A cache shared by the naras of one process. Naras on the same plaza receive the same messages, so

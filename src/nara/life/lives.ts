@@ -158,10 +158,13 @@ export function createLives(deps: LivesDeps): Lives {
       // Fast path: nearly every nara has been seen within a week.
       if (cached === undefined || nowS - cached.lastSeenMs / 1000 <= weekS) return false;
       const life = lifeFrom(foldNow(name));
-      // `lastSeenS` ignores events that arrived late, and may even be 0. Consult the ledger too.
+      // `lastSeenS` ignores events that arrived late, and may even be 0. Consult the ledger too, but
+      // not what others do to an absent nara.
       const lastSeenS = ledger
         .about(name)
-        .filter(({ emitter }) => emitter === name || life.lastSeenS === 0)
+        .filter(
+          ({ kind, emitter }) => emitter === name || (life.lastSeenS === 0 && kind !== "social"),
+        )
         .reduce((latestS, { tsNs }) => Math.max(latestS, msOf(tsNs) / 1000), life.lastSeenS);
       return isForgettable({ ...life, lastSeenS }, nowS);
     },
@@ -207,8 +210,9 @@ const dayS = 86_400;
 const weekS = 7 * dayS;
 
 /**
- * Returns whether a nara has been absent for too long to remain a neighbour. The limit is a day, or
- * a week if the nara is at least two days old. There is no limit if it is at least 30 days old.
+ * Returns whether the reference would have pruned an absent nara, so that a howdy must not introduce
+ * it again. The limit is a day, or a week if the nara is at least two days old. There is no limit if
+ * it is at least 30 days old.
  */
 export function isLongGone({ online, startTimeS, lastSeenS }: LastSeenLife, nowS: number): boolean {
   if (online === "ONLINE") return false;

@@ -13,6 +13,7 @@ import { nsPerS } from "../base/nanoseconds.ts";
 import type {
   Clock,
   Crypto,
+  KnownAppearance,
   ListRequestHooks,
   MeshFailure,
   MeshRequest,
@@ -55,6 +56,11 @@ import {
   redirectHeader,
 } from "./endpoints/peer-info.ts";
 import type { PeerRegistry } from "./peers.ts";
+import {
+  appearancesRequest,
+  appearancesResponse,
+  maxAppearancesBytes,
+} from "./wire/appearances.ts";
 import { dropReasons, isFresh, signatureHeader, signRequest, verifyResponse } from "./wire/auth.ts";
 import { type MeshPath, meshUrl, type PathOf, type Postcard, postcard } from "./wire/protocol.ts";
 import { type TracedContent, tracedRequest } from "./wire/traced-requests.ts";
@@ -159,6 +165,8 @@ export interface MeshClient {
   fetchEvents(name: string, query: SyncOptions): PeerResult<SyncResponse>;
   /** Reads the changes feed of one of our naras. */
   fetchChanges(name: string, request: ChangesRequest): PeerResult<ChangesResponse>;
+  /** Asks a resident how up to `maxAppearances` naras look. It omits those that it does not know. */
+  fetchAppearances(name: string, names: readonly string[]): PeerResult<readonly KnownAppearance[]>;
   /**
    * Sends a zine with the given events, and returns the peer's zine after verifying its signature
    * and age.
@@ -455,6 +463,14 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
         ...post("/events/changes", encodeGo(changesRequest, request)),
         maxBodyBytes: maxChangesBytes,
       }),
+
+    async fetchAppearances(name, names) {
+      const response = await requestJson(name, appearancesResponse, {
+        ...post("/appearances", encodeGo(appearancesRequest, { names })),
+        maxBodyBytes: maxAppearancesBytes,
+      });
+      return response.ok ? ok(response.value.appearances ?? []) : response;
+    },
 
     exchangeZine: (name: string, mine: readonly PrintedEvent[]): PeerResult<Zine> =>
       withListRequest(async (hostHooks) => {

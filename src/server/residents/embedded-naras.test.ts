@@ -1,13 +1,15 @@
 import { expect, test, vi } from "vitest";
 import { createNetwork } from "../../../tests/support/network.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
+import { utf8 } from "../../nara/codec/utf8.ts";
 import { chosenQuip } from "../../nara/events/quips.ts";
 import { defaultPreferences } from "../../nara/identity/preferences.ts";
 import { zeroStatus } from "../../nara/neighbours/status.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { createMemoryBus } from "../cluster/bus.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
-import type { Store } from "../store/store.ts";
+import { type Store, StoreError } from "../store/store.ts";
+import { tables } from "../store/tables.ts";
 import { createEmbeddedNaras, type QueriedResident } from "./embedded-naras.ts";
 
 const newStore = () => createMemoryStore(createVirtualClock());
@@ -16,13 +18,14 @@ const depsWith = (store: Store) => ({
   store,
   bus: createMemoryBus(),
   assignments: { assignedVillageOf: async (name: string) => (name === "dora" ? 2 : undefined) },
+  blocklist: { hasNara: () => false },
 });
 
 async function knownTo(residents: readonly QueriedResident[], store = newStore()) {
   const known = createEmbeddedNaras(depsWith(store));
-  const { add, write } = known.serveVillage(1, []);
+  const { add, write, findAppearances } = known.serveVillage(1, []);
   for (const resident of residents) add(resident);
-  return { ...known, write };
+  return { ...known, write, findAppearances };
 }
 
 test("a lookup returns a nara's appearance, its online state and its last action", async () => {
@@ -134,6 +137,52 @@ test("a nara keeps its appearance while the residents have only its hey_there", 
     status: { ...status, publicKey: "other" },
   });
   expect((await known.find("carol"))?.aura).toEqual(zeroStatus.aura);
+});
+
+/** Lets alice meet Caro, and then forget her Status, as she does when the server restarts. */
+async function afterRestart() {
+  const [store, network] = [newStore(), createNetwork()];
+  const alice = network.join("alice");
+  const known = await knownTo([alice], store);
+  const carol = network.join("carol", { preferences: { ...defaultPreferences, nickname: "Caro" } });
+  await network.clock.advance(60_000);
+  await known.write();
+  const met = alice.neighbour("carol") ?? expect.fail("alice has not met carol");
+  const status = { ...zeroStatus, publicKey: met.status.publicKey };
+  vi.spyOn(alice, "neighbour").mockReturnValue({ ...met, status });
+  return { store, alice, known: await knownTo([alice], store), status: carol.status() };
+}
+
+test("a stored nickname reaches the nara's own village, but no embed", async () => {
+  const { known, status } = await afterRestart();
+  await known.write();
+  expect(await known.findAppearances(["carol"])).toMatchObject([
+    { aura: status.aura, nickname: "Caro" },
+  ]);
+  expect(JSON.stringify(await known.find("carol"))).not.toContain("Caro");
+});
+
+test("an appearance that an earlier build has stored without a nickname is served", async () => {
+  const { store, known, status } = await afterRestart();
+  const { id, publicKey, aura, personality, flair } = status;
+  const looks = { name: "carol", id, publicKey, aura, personality, flair };
+  const entry = JSON.stringify({ ...looks, trend: "", trendEmoji: "", buzz: 0 });
+  await store.table(tables.metLooks).put("carol", utf8(entry));
+  expect(await known.findAppearances(["carol"])).toEqual([{ ...looks, nickname: "" }]);
+});
+
+test("a stored appearance is served only for its key, and a failed read is not an empty result", async () => {
+  const { store, alice, known } = await afterRestart();
+  const met = alice.neighbour("carol")!;
+  vi.spyOn(alice, "neighbour").mockReturnValue({
+    ...met,
+    status: { ...met.status, publicKey: "other" },
+  });
+  expect(await known.findAppearances(["carol"])).toEqual([]);
+  vi.spyOn(store, "table").mockImplementation(() => {
+    throw new StoreError("down");
+  });
+  expect(await known.findAppearances(["carol"])).toBeUndefined();
 });
 
 test("a lone resident is found, but a nara that no resident has met is not", async () => {

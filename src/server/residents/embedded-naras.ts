@@ -1,14 +1,15 @@
 /**
- * Looks up a nara for embeds and preview images on other websites. The data comes from the
- * residents of the nara's village. A nara's appearance (the data needed to draw it) is also
- * persisted, so that the nara can be drawn while it is offline.
+ * Looks up how naras look: for embeds and preview images on other websites, and for the pages of
+ * their own village, which alone get nicknames. The data comes from the residents of the nara's
+ * village. A nara's appearance (the data needed to draw it) is also persisted, so that the nara can
+ * be drawn while it is offline.
  */
 
 import { LRUCache } from "lru-cache";
 import { findCharacter } from "../../app/base/characters.ts";
 import type { EmbeddedNara, LastAction } from "../../app/view/view.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
-import type { BootstrapPeer } from "../../nara/base/ports.ts";
+import type { BootstrapPeer, FindAppearances, KnownAppearance } from "../../nara/base/ports.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { factsOf } from "../../nara/events/event-facts.ts";
 import { chosenQuip, hasQuips } from "../../nara/events/quips.ts";
@@ -16,12 +17,13 @@ import type { SyncEvent } from "../../nara/events/sync-event.ts";
 import { isGeneratedName, isValidPeerName } from "../../nara/identity/names.ts";
 import type { Ledger } from "../../nara/ledger/ledger.ts";
 import type { Nara } from "../../nara/nara.ts";
-import { isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
+import { hasSentStatus, isOnline, type Neighbour } from "../../nara/neighbours/neighbour.ts";
+import type { Blocklist } from "../../relay/admission/blocklist.ts";
 import { cacheCapacity, dayMs } from "../../relay/base/limits.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import type { Bus } from "../cluster/bus.ts";
 import { ignoreStoreError } from "../store/failures.ts";
-import { readAppearance } from "../store/records.ts";
+import { readAppearance, type StoredAppearance } from "../store/records.ts";
 import { encodeJson, type Store, type Table } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
 import type { VillageAssignments } from "../villages/villages.ts";
@@ -38,6 +40,7 @@ export interface EmbeddedNarasDeps {
   readonly store: Store;
   readonly bus: Bus;
   readonly assignments: Pick<VillageAssignments, "assignedVillageOf">;
+  readonly blocklist: Pick<Blocklist, "hasNara">;
 }
 
 /**
@@ -47,7 +50,7 @@ export interface EmbeddedNarasDeps {
 const subjectOf = (village: number): string => `looks in ${village}`;
 const lookUpTimeoutMs = 2000;
 
-export function createEmbeddedNaras({ store, bus, assignments }: EmbeddedNarasDeps) {
+export function createEmbeddedNaras({ store, bus, assignments, blocklist }: EmbeddedNarasDeps) {
   /**
    * `met` stores the appearance of every nara that a resident has met. `embedded` has a longer TTL,
    * and stores the appearance of naras that a website shows.
@@ -59,7 +62,8 @@ export function createEmbeddedNaras({ store, bus, assignments }: EmbeddedNarasDe
     (await assignments.assignedVillageOf(name)) ?? firstVillage;
   const withStoredAppearance = async (name: string, known: EmbeddedNara | undefined) => {
     if (known?.aura.primary && known.id) return known;
-    const earlier = await readAppearance(store, name);
+    const stored = await readAppearance(store, name);
+    const earlier = stored && describeStored(stored);
     return known && earlier ? withEarlierAppearance(known, earlier) : (known ?? earlier);
   };
 
@@ -86,6 +90,27 @@ export function createEmbeddedNaras({ store, bus, assignments }: EmbeddedNarasDe
       );
       return nara && { ...nara, character: isResident ? findCharacter(roster, name) : undefined };
     };
+    const recordsOf = (name: string): readonly Neighbour[] =>
+      [...residents.keys()]
+        .flatMap((resident) => resident.neighbour(name) ?? [])
+        .sort((a, b) => lastSeenS(b) - lastSeenS(a));
+    /** Returns a nara's latest Status, if one has arrived since the residents started. */
+    const statusOf = (name: string) => recordsOf(name).find(hasSentStatus)?.status;
+
+    /** A nara that the residents have forgotten, because it has expired or was erased, has none. */
+    const findAppearance = async (name: string): Promise<KnownAppearance | undefined> => {
+      const publicKey = recordsOf(name)[0]?.status.publicKey;
+      if (publicKey === undefined || blocklist.hasNara(name, publicKey)) return undefined;
+      const found = statusOf(name) ?? (await readAppearance(store, name));
+      if (found?.publicKey !== publicKey) return undefined;
+      const { id, aura, personality, flair, nickname } = found;
+      return { name, publicKey, id, aura, personality, flair, nickname };
+    };
+    const findAppearances: FindAppearances = (names) =>
+      Promise.all(names.map(findAppearance))
+        .then((found) => found.flatMap((appearance) => appearance ?? []))
+        .catch(ignoreStoreError);
+
     const subscription = bus.subscribe(subjectOf(village), async (name) =>
       encodeJson(query(fromUtf8(name)) ?? null),
     );
@@ -93,16 +118,21 @@ export function createEmbeddedNaras({ store, bus, assignments }: EmbeddedNarasDe
       /** Adds a resident as a source for lookups. */
       add: (resident: QueriedResident) =>
         void residents.set(resident, followLastActions(resident.runtime.ledger, roster)),
+      findAppearances,
       /** Stores the appearance of each known nara, if it has changed or could not be stored. */
       async write() {
         const neighbours = [...residents.keys()].flatMap((resident) => resident.neighbours());
+        const writes: Promise<void>[] = [];
         for (const name of new Set(neighbours.map(({ name }) => name))) {
           const nara = query(name);
-          if (!nara?.aura.primary || met.has(nara)) continue;
+          const nickname = statusOf(name)?.nickname;
+          if (!nara?.aura.primary || met.has(nara, nickname)) continue;
           // Skip a nara that is assigned to another village: whoever uses its name here is an
           // impostor.
-          if ((await villageOf(name).catch(ignoreStoreError)) === village) void met.put(nara);
+          if ((await villageOf(name).catch(ignoreStoreError)) === village)
+            writes.push(met.put(nara, nickname));
         }
+        await Promise.all(writes);
       },
       stop: subscription.cancel,
     };
@@ -165,13 +195,15 @@ function openAppearanceTable(table: Table) {
     ttlAutopurge: true,
   });
   /** Encodes an appearance. The buzz is zeroed, because it changes constantly. */
-  const textOf = (nara: EmbeddedNara): string =>
-    JSON.stringify({ ...pickAppearance(nara), character: nara.character, buzz: 0 });
+  const textOf = (nara: EmbeddedNara, nickname?: string): string =>
+    JSON.stringify({ ...pickAppearance(nara), character: nara.character, nickname, buzz: 0 });
   return {
-    has: (nara: EmbeddedNara): boolean => written.get(nara.name) === textOf(nara),
-    async put(nara: EmbeddedNara): Promise<void> {
-      written.set(nara.name, textOf(nara));
-      if ((await table.put(nara.name, utf8(textOf(nara)))) === "failed") written.delete(nara.name);
+    has: (nara: EmbeddedNara, nickname?: string): boolean =>
+      written.get(nara.name) === textOf(nara, nickname),
+    async put(nara: EmbeddedNara, nickname?: string): Promise<void> {
+      const text = textOf(nara, nickname);
+      written.set(nara.name, text);
+      if ((await table.put(nara.name, utf8(text))) === "failed") written.delete(nara.name);
     },
   };
 }
@@ -199,6 +231,14 @@ const describeResident = (resident: QueriedResident, lastActionOf: LastActionOf)
   ...pickAppearance({ ...resident.status(), name: resident.name }),
   isOnline: true,
   lastAction: lastActionOf(resident.name),
+});
+
+/** The store has no live state, so the nara is offline. */
+const describeStored = (stored: StoredAppearance): EmbeddedNara => ({
+  ...pickAppearance(stored),
+  character: stored.character,
+  isOnline: false,
+  lastAction: null,
 });
 
 type EmbeddedAppearance = Omit<EmbeddedNara, "isOnline" | "lastAction">;

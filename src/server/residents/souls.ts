@@ -6,11 +6,13 @@
  * The file of `--souls` takes precedence over the first village's entry, but never removes a soul
  * from that entry.
  */
+
 import { existsSync, statSync } from "node:fs";
 import { platform } from "node:os";
 import type { Clock, Log, Random } from "../../nara/base/ports.ts";
 import { ok, type Result } from "../../nara/base/result.ts";
 import { type Identity, mintIdentity } from "../../nara/identity/identity.ts";
+import { storesSocial } from "../../nara/trust/personality-filter.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { lockFile } from "../base/file-system.ts";
 import { defaultResidents } from "../options/option-table.ts";
@@ -153,7 +155,7 @@ const candidatesPerResident = 12;
 /**
  * Mints `count` residents with diverse personalities. It generates a pool of candidates, and
  * greedily picks the one farthest from those already chosen and from `others` (farthest-point
- * sampling).
+ * sampling). The first pick stores the teases of users, so that one can be left for a sleeper.
  */
 export function mintResidents(
   count: number,
@@ -162,7 +164,7 @@ export function mintResidents(
 ): readonly Identity[] {
   const candidates = Array.from({ length: count * candidatesPerResident }, () =>
     mintIdentity(random.bytes(32)),
-  );
+  ).sort((a, b) => Number(storesTeases(b)) - Number(storesTeases(a)));
   const chosen: Identity[] = [];
   const distances = candidates.map((candidate) =>
     Math.min(...others.map((other) => distanceBetween(candidate, other))),
@@ -178,6 +180,9 @@ export function mintResidents(
   }
   return chosen;
 }
+
+const storesTeases = ({ personality }: Identity): boolean =>
+  storesSocial(personality, "tease", "random");
 
 /** The lowest distance, for a candidate that must never be chosen. */
 const unusable = Number.NEGATIVE_INFINITY;

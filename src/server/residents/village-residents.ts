@@ -240,6 +240,7 @@ function runVillage(
   const neighbourNames =
     village === firstVillage ? claimNeighbourNames({ ...deps, broker }) : undefined;
   const afterChau: Cancel[] = [lookUps.stop];
+  const create = factoryOf(deps, capped(options.memoryMode));
   const residents: Residents = startResidents({
     ...deps,
     plaza,
@@ -248,7 +249,8 @@ function runVillage(
     // An external broker has a history that predates the residents. The residents must learn that
     // history from the other naras on the broker, so they do not use each other as bootstrap peers.
     bootstrapPeers: usesBuiltInBroker ? keys.slice(0, maxBootstrapPeers) : [],
-    create: factoryOf(deps, capped(options.memoryMode)),
+    create: (identity, ports) =>
+      create(identity, { ...ports, findAppearances: lookUps.findAppearances }),
     prepare: async (resident) => storedState?.restore(resident),
     meshOf(identity) {
       const mesh = relay.connectResident({ ...bootstrapPeerOf(crypto, identity), village }, keys);

@@ -8,7 +8,6 @@ import { existsSync, mkdirSync, readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import * as v from "valibot";
 import { characters } from "../../app/base/characters.ts";
-import type { EmbeddedNara } from "../../app/view/view.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { keySchema } from "../../nara/base/schemas.ts";
 import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
@@ -62,19 +61,22 @@ const appearanceSchema = v.object({
   trendEmoji: v.string(),
   buzz: v.number(),
   character: v.optional(v.picklist(characters)),
+  /** Only in `metLooks`, and only for the nara's own village. */
+  nickname: v.optional(v.string(), ""),
 });
 
-/** Reads the stored appearance of a nara. The store has no live state, so it is offline. */
+export type StoredAppearance = v.InferOutput<typeof appearanceSchema>;
+
+/** Reads how a nara looked when it was last seen. */
 export async function readAppearance(
   store: Store,
   name: string,
-): Promise<EmbeddedNara | undefined> {
+): Promise<StoredAppearance | undefined> {
   const stored =
     (await store.table(tables.metLooks).get(name)) ??
     (await store.table(tables.embeddedLooks).get(name));
   // Both tables are caches, so a damaged entry is a cache miss, and the next write replaces it.
-  const appearance = stored && decodeJson(appearanceSchema, stored);
-  return appearance && { ...appearance, isOnline: false, lastAction: null };
+  return stored && decodeJson(appearanceSchema, stored);
 }
 
 /**

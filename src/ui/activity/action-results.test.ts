@@ -67,3 +67,18 @@ test("the score between friends names the leader first", () => {
     "It's 1–1.",
   ]);
 });
+
+test("a tease for a sleeper is said to be left only once a neighbour has stored it", () => {
+  const textOf = (isStored: boolean) =>
+    String(
+      teaseResult(
+        texts,
+        jokeTexts,
+        { ...teased, route: "neighbour", isStored },
+        "fox",
+        asShownName,
+      ),
+    );
+  expect(textOf(true)).toContain("Left with a neighbour");
+  expect(textOf(false)).toContain("fox may never hear it");
+});

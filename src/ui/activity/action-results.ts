@@ -18,15 +18,19 @@ export const teaseResult = (
   shownName: NameResolver,
 ): Phrase => {
   const direct = tease.isStored ? texts.whispered : texts.notRemembered;
-  const joke = jokeOf(jokes, tease, shownName);
-  return { direct, plaza: texts.called, zine: texts.passedOn }[tease.route](joke, shownName(name));
+  const neighbour = tease.isStored ? texts.teaseLeft : texts.teaseNotLeft;
+  const textOf = { direct, neighbour, plaza: texts.called, zine: texts.passedOn }[tease.route];
+  return textOf(jokeOf(jokes, tease, shownName), shownName(name));
 };
 
 export const waveResult = (
   texts: Catalogue["interactionResults"],
-  { route }: CommandResults["wave"],
+  { route, isStored }: CommandResults["wave"],
   name: ShownName,
-): Phrase => (route === "direct" ? texts.waved(name) : texts.waveOnItsWay(name));
+): Phrase => {
+  if (route === "neighbour") return isStored ? texts.waveLeft(name) : texts.waveNotLeft(name);
+  return route === "direct" ? texts.waved(name) : texts.waveOnItsWay(name);
+};
 
 /** Describes the result of a game against a neighbour's nara, followed by that nara's reaction. */
 export function gameResult(

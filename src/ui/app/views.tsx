@@ -33,6 +33,7 @@ import { usePage } from "../context/page-context.ts";
 import { dayOf } from "../context/time.ts";
 import { recordVisits } from "../features/dreams/load-dreams.tsx";
 import { AuraSheet, Home } from "../features/home/home.tsx";
+import { trackMissedNews } from "../features/home/missed-news.tsx";
 import { WithNetworkPage } from "../features/network/load-network.ts";
 import {
   countWaiting,
@@ -235,6 +236,7 @@ export const Announcements = () => {
   const [absence, setAbsence] = page.absence;
   watchHiddenTime(document, setAbsence, client.nowMs);
   waveOnReturn(client, absence);
+  trackMissedNews();
   recordVisits();
   followNotifications();
   const today = createMemo(() => dayOf(page.now()));

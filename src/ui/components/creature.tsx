@@ -30,7 +30,10 @@ export const Creature = (props: CreatureProps) => {
   return element;
 };
 
-/** Renders a small avatar for the nara with this name, or an egg if the nara is unknown. */
+/**
+ * Renders a small avatar for the nara with this name, or an egg if the nara is unknown. It sleeps
+ * while the nara is away.
+ */
 export const Face = (props: {
   readonly name: string | undefined;
   readonly size: number;
@@ -40,9 +43,11 @@ export const Face = (props: {
   const { appearanceOf } = useDisplay();
   const appearance = (): CreatureAppearance | undefined =>
     props.appearance ?? appearanceOf(props.name);
+  const isAsleep = (known = appearanceOf(props.name)): boolean =>
+    known !== undefined && "online" in known && known.online !== "ONLINE";
   return (
     <span class="face" style={{ width: `${props.size}px`, height: `${props.size}px` }}>
-      <Creature appearance={appearance() ?? unknownAppearance} />
+      <Creature appearance={appearance() ?? unknownAppearance} asleep={isAsleep()} />
     </span>
   );
 };

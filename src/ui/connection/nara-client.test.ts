@@ -92,7 +92,7 @@ test("a stranger without a known appearance is listed once it has been seen onli
     host,
     { client: clientTexts, errors },
     asShownName,
-    ({ neighbours }) => withCached(neighbours),
+    ({ neighbours }) => withCached(neighbours, "browser", now),
   );
   host.say(alive("a"));
   const personality = { agreeableness: 0, sociability: 0, chill: 0 };

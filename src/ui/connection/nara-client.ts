@@ -139,9 +139,12 @@ type HostStatus =
   | Exclude<HostState, { status: "running" }>
   | Omit<Extract<HostState, { status: "running" }>, "view" | "settings" | "storage">;
 
+const neighbourInputs = ["neighbours", "friends", "plaza", "mesh"] as const;
+
 /**
  * @param shownName names the naras in error messages
- * @param neighboursIn returns the neighbours to show, whenever they or the friends change
+ * @param neighboursIn returns the neighbours to show, whenever they, the friends or a connection
+ *   change
  */
 export const createNaraClient = (
   connection: NaraConnection,
@@ -184,8 +187,8 @@ export const createNaraClient = (
 
   const showView = (next: HostedView, before: HostedView | undefined): void => {
     for (const name of Object.keys(next) as ViewPartName[]) {
-      const hasOtherFriends = name === "neighbours" && next.friends !== before?.friends;
-      if (next[name] === before?.[name] && !hasOtherFriends) continue;
+      const inputs = name === "neighbours" ? neighbourInputs : [name];
+      if (inputs.every((input) => next[input] === before?.[input])) continue;
       const partBefore = name === "neighbours" ? before && shownNeighbours : before?.[name];
       if (name === "neighbours") shownNeighbours = neighboursIn(next);
       const part = name === "neighbours" ? shownNeighbours : next[name];

@@ -3,6 +3,7 @@
  * the page context, it has no connection to a worker, so it can describe any naras.
  */
 import { createContext, useContext } from "solid-js";
+import type { OnlineState } from "../../app/view/view.ts";
 import type { Catalogue } from "../../locales/catalogue.ts";
 import type { CreatureAppearance } from "../../shared/creature/drawing.ts";
 import type { Creatures } from "../naras/creatures.ts";
@@ -13,8 +14,13 @@ export interface DisplayContext {
   readonly catalogue: Catalogue;
   readonly names: NaraNames;
   readonly creatures: Creatures;
-  /** Returns the look of a nara, or undefined if the nara is unknown. Reactive. */
-  appearanceOf(name: string | undefined): CreatureAppearance | undefined;
+  /**
+   * Returns the look of a nara, or undefined if the nara is unknown. A neighbour's includes its online
+   * state. Reactive.
+   */
+  appearanceOf(
+    name: string | undefined,
+  ): (CreatureAppearance & { readonly online?: OnlineState | undefined }) | undefined;
   /** The nara's time in Unix milliseconds, updated every second while the page is visible. */
   now(): number;
   /**

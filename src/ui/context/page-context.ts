@@ -18,10 +18,12 @@ import { type Catalogue, languages, loadCatalogue } from "../../locales/catalogu
 import type { Language } from "../../locales/languages.ts";
 import type { CreatureAppearance } from "../../shared/creature/drawing.ts";
 import type { NameResolver } from "../../shared/display-name.ts";
+import type { HostedView } from "../../worker/protocol.ts";
 import { listen } from "../base/scoped.ts";
 import { afterNextFrame, createStartQueue, type StartQueue } from "../base/start-queue.ts";
 import { createInstaller, type Installer } from "../browser/installer.ts";
 import { createPageStorage, type PageStorage } from "../browser/page-storage.ts";
+import { isCutOff } from "../connection/connection-status.ts";
 import {
   createNaraClient,
   type NaraClient,
@@ -33,11 +35,12 @@ import {
   createAppearanceCache,
   type RememberedNara,
   rememberedNaras,
+  type SleeperSource,
 } from "../naras/appearance-cache.ts";
 import { createCreatures, createLandscapeMotion } from "../naras/creatures.ts";
 import { type LastAppearance, readLastAppearance } from "../naras/last-appearance.ts";
 import { createNames, type KnownNara, listKnownNaras } from "../naras/names.ts";
-import { withFriends, withoutHiddenNicknames } from "../naras/neighbour-list.ts";
+import { withFriends, withoutHiddenStrangers } from "../naras/neighbour-list.ts";
 import { createRecentLines, loadResidentLines, type RecentLines } from "../naras/spoken-lines.ts";
 import type { DisplayContext } from "./display-context.ts";
 
@@ -74,6 +77,8 @@ export interface PageContext extends DisplayContext {
    * The most recent long interval during which the page was hidden. Undefined if there was none.
    */
   readonly absence: Signal<Absence | undefined>;
+  /** The ids of the gestures that Home shows as missed, until the user dismisses them. */
+  readonly missedIds: Signal<ReadonlySet<string>>;
   /** Held here so that the draft survives closing the notebook. */
   readonly noteDraft: Signal<NoteDraft | undefined>;
   /** Held here so that the draft survives navigation to other views. */
@@ -169,11 +174,13 @@ export const createPageContext = (
     const isVisiting = status.status === "running" && status.village;
     return (isVisiting ? names.withoutNicknames() : names).shownName(name);
   };
-  const client = createNaraClient(host, catalogue, shownName, ({ neighbours, friends }) =>
-    friends === undefined
-      ? neighbours
-      : withoutHiddenNicknames(withCachedAppearance(withFriends(neighbours, friends)), friends),
-  );
+  const client: NaraClient = createNaraClient(host, catalogue, shownName, (view) => {
+    const { neighbours, friends } = view;
+    if (friends === undefined) return neighbours;
+    const known = withFriends(neighbours, friends);
+    const all = withCachedAppearance(known, findSleeperSource(view), client.nowMs());
+    return withoutHiddenStrangers(all, known, friends);
+  });
   const [distantResident, introduceResident] = createSignal<DistantResident>();
   const absent = createMemo(() => [distantResident() ?? [], remembered].flat());
   const names = createNames(
@@ -183,6 +190,11 @@ export const createPageContext = (
       lastAppearance ? [{ ...lastAppearance, kind: "me" }] : [],
     ),
   );
+  const isRunning = createMemo((before) => before || client.host().status === "running");
+  const appearances = createMemo(() => {
+    const present = isRunning() ? [...client.view.neighbours, client.view.me] : [];
+    return new Map([...absent(), ...present].map((nara) => [nara.name, nara]));
+  });
   const { jokes, translateNews } = loadResidentLines(
     client,
     catalogue,
@@ -198,8 +210,7 @@ export const createPageContext = (
     introduceResident,
     distantResident,
     creatures,
-    appearanceOf: (name) =>
-      [client.view.me, ...client.view.neighbours, ...absent()].find((nara) => nara.name === name),
+    appearanceOf: (name = "") => appearances().get(name),
     recentLines: createRecentLines(client.nowMs),
     startQueue: createStartQueue((run) => afterNextFrame(window, run)),
     lastAppearance,
@@ -211,12 +222,19 @@ export const createPageContext = (
     proxyProblem: trackProxyProblem(client),
     isUpdateFailing: createSignal(false),
     absence: createSignal<Absence>(),
+    missedIds: createSignal<ReadonlySet<string>>(new Set()),
     noteDraft: createSignal<NoteDraft>(),
     postcardDraft: createSignal(""),
     lastSignIn: createSignal<CompletedSignIn>(),
     sentCodes: new Set(),
   };
 };
+
+/** The residents have listed the village's naras by the time that the nara has its history. */
+function findSleeperSource(view: HostedView): SleeperSource {
+  if (view.me.bootstrapPeerCount > 0 && view.mesh.lastRecovery !== null) return "residents";
+  return isCutOff(view) ? "offline" : "browser";
+}
 
 export const usePage = (): PageContext => {
   const page = useContext(PageContextProvider);

@@ -12,10 +12,11 @@ import { createStore } from "solid-js/store";
 import { isOneOf } from "../../app/activity/activity.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
 
-/** In order of priority. Once a question is shown, or a nap has begun, nothing replaces it. */
+/** In order of priority. Once a question is shown, or a nap has begun, only news replaces it. */
 const questions = ["napping", "name", "notifications", "recovery", "install"] as const;
 const suggestions = [...questions, "pat", "seed", "nap", "clout"] as const;
-type Suggestion = (typeof suggestions)[number];
+/** What other people have left for a returning user takes the place of all suggestions. */
+type Suggestion = (typeof suggestions)[number] | "news";
 
 type TakeTurn = (name: Suggestion, isDue: Accessor<boolean>) => Accessor<boolean>;
 
@@ -27,10 +28,11 @@ export const useSuggestion: TakeTurn = (name, isDue) => useContext(SuggestionsCo
 
 export function createSuggestions(): TakeTurn {
   const [due, setDue] = createStore<Partial<Record<Suggestion, boolean>>>({});
-  const current = createMemo<Suggestion | undefined>(
-    (shown) =>
-      questions.find((name) => name === shown && due[name]) ??
-      suggestions.find((name) => due[name]),
+  const current = createMemo<Suggestion | undefined>((shown) =>
+    due.news
+      ? "news"
+      : (questions.find((name) => name === shown && due[name]) ??
+        suggestions.find((name) => due[name])),
   );
   return (name, isDue) => {
     createEffect(() => setDue(name, isDue()));

@@ -10,33 +10,8 @@
  * - A resident with a character (a persona that the server assigns) always keeps its nickname.
  */
 import type { FriendsView, FriendView, NeighbourView } from "../../app/view/view.ts";
-import { isPersonalityKnown } from "./appearance-cache.ts";
+import { absentNeighbour, isPersonalityKnown } from "./appearance-cache.ts";
 import { browserBadge } from "./names.ts";
-
-/** Default values for a friend that is not among the neighbours. */
-const asleep: Omit<
-  NeighbourView,
-  "name" | "publicKey" | "id" | "aura" | "personality" | "nickname"
-> = {
-  online: "OFFLINE",
-  flair: browserBadge,
-  barrio: { name: "", emoji: "" },
-  trend: "",
-  trendEmoji: "",
-  buzz: 0,
-  chattiness: 0,
-  version: "",
-  memoryMode: "",
-  lastSeenAtMs: 0,
-  firstSeenAtMs: 0,
-  lastRestartAtMs: 0,
-  restarts: 0,
-  greetedMe: false,
-  supports: { games: "unknown", friends: "supported" },
-  userMayTeaseAtMs: 0,
-  isBootstrapPeer: false,
-  keyConflicts: 0,
-};
 
 /**
  * Converts a friend to a neighbour entry.
@@ -51,7 +26,7 @@ export function asNeighbour(friend: FriendView, named?: NeighbourView): Neighbou
   const appearance = { id, aura: { ...aura }, personality: { ...personality }, nickname };
   const awake = elsewhere === "awake" && { online: "ONLINE" as const };
   return {
-    ...asleep,
+    ...absentNeighbour,
     ...awake,
     ...friend.hat,
     ...known,
@@ -89,37 +64,36 @@ export function withFriends(
 
 /**
  * Clears the nicknames of blocked naras and hidden strangers. The host already omits the nicknames
- * of hidden strangers, but the appearance cache may have restored them.
+ * of hidden strangers, and those with a custom name altogether, but the appearance cache may have
+ * restored either.
+ *
+ * @param uncached the neighbours without what the cache has added
  */
-export const withoutHiddenNicknames = (
+export function withoutHiddenStrangers(
   neighbours: readonly NeighbourView[],
+  uncached: readonly NeighbourView[],
   { all, blocked, hidesStrangers }: Pick<FriendsView, "all" | "blocked" | "hidesStrangers">,
-): readonly NeighbourView[] =>
-  neighbours.map((nara) => {
+): readonly NeighbourView[] {
+  const allowed = hidesStrangers ? new Set(uncached.map(({ name }) => name)) : undefined;
+  return neighbours.flatMap((nara) => {
+    if (nara.character !== undefined) return nara;
+    if (allowed?.has(nara.name) === false) return [];
     const hasKey = ({ key }: { readonly key: string }): boolean => key === nara.publicKey;
     const isHidden = blocked.some(hasKey) || (hidesStrangers && !all.some(hasKey));
-    return isHidden && nara.character === undefined ? { ...nara, nickname: "" } : nara;
+    return isHidden && nara.nickname !== "" ? { ...nara, nickname: "" } : nara;
   });
+}
 
 /**
- * Sorts neighbours by state: online, missing, not seen yet, offline. Online neighbours are ordered
- * by their first start, oldest first. All others are ordered by when they were last seen, most
- * recent first.
+ * Sorts the online neighbours first, by their first start, oldest first. All others follow by when
+ * they were last seen, most recent first.
  */
-export const sortNeighbours = (neighbours: readonly NeighbourView[]): NeighbourView[] => {
-  const rank = { ONLINE: 0, MISSING: 1, NOT_SEEN: 2, OFFLINE: 3 };
-  // The last-seen time is rounded to ten minutes, so that a newspaper does not change the order.
-  const seen = ({ online, lastSeenAtMs, firstSeenAtMs }: NeighbourView): number =>
-    online === "ONLINE"
-      ? -firstSeenAtMs || Number.MIN_SAFE_INTEGER
-      : Math.floor(lastSeenAtMs / 600_000);
-  return neighbours
-    .map((nara) => ({
-      nara,
-      rank: rank[nara.online ?? "NOT_SEEN"],
-      seen: seen(nara),
-      name: nara.name,
-    }))
+export const sortNeighbours = (neighbours: readonly NeighbourView[]): NeighbourView[] =>
+  neighbours
+    .map((nara) => {
+      const isOnline = nara.online === "ONLINE";
+      const seen = isOnline ? -nara.firstSeenAtMs || Number.MIN_SAFE_INTEGER : nara.lastSeenAtMs;
+      return { nara, rank: isOnline ? 0 : 1, seen, name: nara.name };
+    })
     .sort((a, b) => a.rank - b.rank || b.seen - a.seen || (a.name < b.name ? -1 : 1))
     .map(({ nara }) => nara);
-};

@@ -181,6 +181,7 @@ type UnfilteredPart =
   | "dreams"
   | "friends"
   | "games"
+  | "gesturesReadUntilMs"
   | "memory"
   | "notifications"
   | "outbox"
@@ -263,6 +264,7 @@ type UnfilteredCommand =
   | "play"
   | "playWithFriend"
   | "previewRename"
+  | "readLastVisit"
   | "readNote"
   | "removeFriend"
   | "listReplacedNaras"
@@ -293,7 +295,18 @@ const resultFilters: {
   listCheckpoints: {
     fields: { id: "other", previousId: "other", voters: { name: "name", id: "other" } },
   },
-  describeLife: { fields: { bestFriends: { from: { name: "name" }, to: { name: "name" } } } },
+  describeLife: {
+    clean: ({ scores, teases, ...rest }, strangers) => ({
+      ...rest,
+      scores: scores && dropHidden(scores, strangers),
+      teases: filterActivities(teases, strangers),
+    }),
+    fields: {
+      bestFriends: { from: { name: "name" }, to: { name: "name" } },
+      scores: { name: "name" },
+      teases: activityFields,
+    },
+  },
   listDistances: { clean: dropHidden, fields: { name: "name" } },
   recallEvents: {
     clean: (page, strangers) => ({ ...page, entries: filterActivities(page.entries, strangers) }),
@@ -324,10 +337,7 @@ const resultFilters: {
       })),
     fields: { reasons: activityFields },
   },
-  describeClout: {
-    clean: ({ steps, ...rest }, strangers) => ({ ...rest, steps: dropHidden(steps, strangers) }),
-    fields: { steps: { name: "name" } },
-  },
+  listClout: { clean: dropHidden, fields: { name: "name" } },
   listOpinionsOfMe: { clean: dropHidden, fields: { name: "name" } },
   explainOpinion: {
     clean: (opinion, strangers) => ({
@@ -336,11 +346,6 @@ const resultFilters: {
       events: filterExplained(opinion.events, strangers),
     }),
     fields: { contrast: { name: "name" }, events: { id: "other", facts: factFields } },
-  },
-  readLastVisit: {
-    clean: (visit, strangers) =>
-      visit && { ...visit, neighbours: dropHidden(visit.neighbours, strangers) },
-    fields: { naraId: "other", neighbours: { name: "name", id: "other", aura: auraFields } },
   },
   listAlbumItems: {
     clean: (album, strangers) => album.map((item) => filterAlbumItem(item, strangers)),

@@ -6,6 +6,7 @@ import {
   firstNeighbourName,
   openView,
   passIntroduction,
+  shortName,
   skipNamePrompt,
   visit,
 } from "../support/nara-page.ts";
@@ -50,15 +51,12 @@ const markWhenAbsenceIsWatched = (): void => {
   };
 };
 
-const returnAfterHiding = (page: Page): Promise<void> =>
-  page.evaluate(() => {
-    const show = (value: DocumentVisibilityState): void => {
-      Object.defineProperty(document, "visibilityState", { value, configurable: true });
-      document.dispatchEvent(new Event("visibilitychange"));
-    };
-    show("hidden");
-    show("visible");
-  });
+const setVisibility = (page: Page, state: DocumentVisibilityState): Promise<void> =>
+  page.evaluate((value) => {
+    Object.defineProperty(document, "visibilityState", { value, configurable: true });
+    Object.defineProperty(document, "hidden", { value: value === "hidden", configurable: true });
+    document.dispatchEvent(new Event("visibilitychange"));
+  }, state);
 
 /** Starts recording speech bubbles, and returns a function that resolves to their texts so far. */
 async function recordSpeech(page: Page): Promise<() => Promise<string[]>> {
@@ -73,9 +71,7 @@ async function recordSpeech(page: Page): Promise<() => Promise<string[]>> {
   return () => speech.jsonValue();
 }
 
-test("a returning user is greeted, and sees on Home what happened during the absence", async ({
-  page,
-}) => {
+test("a returning user is greeted, and sees the diary without scrolling", async ({ page }) => {
   await page.addInitScript(prepareClock);
   await page.addInitScript(markWhenAbsenceIsWatched);
   await visit(page, server.url);
@@ -86,11 +82,10 @@ test("a returning user is greeted, and sees on Home what happened during the abs
     .getByRole("link", { name: "teases you" })
     .first();
   await expect(tease).toBeVisible({ timeout: 40_000 });
-  await expect(tease).not.toContainText("while you were away");
   await expect(page.locator("html")).toHaveAttribute("data-watches-absence");
   const speech = await recordSpeech(page);
-  await returnAfterHiding(page);
-  await expect(tease).toContainText("while you were away");
+  await setVisibility(page, "hidden");
+  await setVisibility(page, "visible");
   for (const size of [
     { width: 1280, height: 800 },
     { width: 390, height: 844 },
@@ -105,6 +100,33 @@ test("a returning user is greeted, and sees on Home what happened during the abs
     .toBe(true);
   await expect(page.getByRole("region", { name: "Diary" })).toContainText("you wave at");
   expect(await axeViolationsOf(page)).toEqual([]);
+});
+
+test("a tease that arrived while the page was hidden is news on return, but a live one is not", async ({
+  page,
+  browser,
+}) => {
+  await page.addInitScript(prepareClock);
+  await page.addInitScript(markWhenAbsenceIsWatched);
+  await visit(page, server.url);
+  await expect(page.locator("html")).toHaveAttribute("data-watches-absence");
+  const other = await browser.newPage();
+  const otherName = await visit(other, server.url);
+  await openView(other, `/nara/${soul.name}`);
+  await setVisibility(page, "hidden");
+  await other.getByRole("button", { name: /^Tease/ }).click();
+  await expect(other.getByText(/you whisper to/)).toBeVisible();
+  await setVisibility(page, "visible");
+  const news = page.getByRole("region", { name: "While you were away" });
+  await expect(news).toContainText("teased you");
+  await expect(page.getByLabel("What should the neighbours call your nara?")).toBeHidden();
+  await news.getByRole("button", { name: "Dismiss" }).click();
+  await expect(page.getByLabel("What should the neighbours call your nara?")).toBeVisible();
+
+  await other.getByRole("button", { name: /^Wave/ }).click();
+  const diary = page.getByRole("region", { name: "Diary" });
+  await expect(diary).toContainText(`${shortName(otherName)} waves at you`);
+  await expect(news).toBeHidden();
 });
 
 test("Home promises a sprout for tomorrow, and shows it on the next day", async ({ page }) => {

@@ -30,7 +30,7 @@ test("the app opens offline", { tag: "@smoke" }, async ({ openBrowser }) => {
   await expect(app.getByLabel("Quiet hours")).toBeVisible();
 });
 
-test("the app is installable, and shows the last visit while offline", async ({
+test("the app is installable, and shows the neighbours of the last visit while offline", async ({
   openBrowser,
 }, testInfo) => {
   const browser = await openBrowser();
@@ -53,11 +53,11 @@ test("the app is installable, and shows the last visit while offline", async ({
   await expect(app.getByText("No connection.", { exact: true })).toBeVisible();
   await expect(app.locator("[data-clout]")).toHaveText("not known");
   await app.getByRole("link", { name: "Neighbours", exact: true }).click();
-  await expect(app.getByRole("region", { name: /^Your last visit/ })).toBeVisible();
+  await expect(app.getByRole("region", { name: "Residents" })).toBeVisible();
   for (const width of [390, 1280]) {
     await app.setViewportSize({ width, height: 844 });
     await app.screenshot({ path: testInfo.outputPath(`offline-${width}.png`), fullPage: true });
   }
   await neighbourLink(app, neighbour).click();
-  await expect(app.getByRole("dialog")).toContainText("Seen on your last visit");
+  await expect(app.getByRole("dialog")).toContainText("recently awake");
 });

@@ -5,6 +5,7 @@
 
 import { expect, test } from "vitest";
 import type { AppNara } from "../../../src/app/app-nara.ts";
+import { ownCloutService } from "../../../src/app/services/own-clout/own-clout.ts";
 import type { RecoveryView } from "../../../src/app/view/view.ts";
 import { zineSpanNs } from "../../../src/nara/base/limits.ts";
 import { fromUtf8 } from "../../../src/nara/codec/utf8.ts";
@@ -354,7 +355,7 @@ test("after a suspend, a nara requests the teases that it missed", async () => {
 /**
  * Starts three neighbours, of which only the last has stored a tease that targets the nara `tab`.
  */
-async function villageWithTease(): Promise<{ network: AppNetwork; leftAtNs: bigint }> {
+async function villageWithTease(): Promise<AppNetwork> {
   const network = createAppNetwork({ crypto, meshLatencyMs: 10 });
   const preferences = { ...defaultPreferences, teasesOthers: false };
   const [, , last] = [1, 2, 3].map((index) =>
@@ -366,15 +367,14 @@ async function villageWithTease(): Promise<{ network: AppNetwork; leftAtNs: bigi
   const tease = newSyncEvent("social", leftAtNs + 60_000_000_000n, payload);
   await addEvents(last!, [signSyncEvent(tease, "witness", witness.keyPair)]);
   expect(last!.runtime.ledger.get(tease.id)).toBeDefined();
-  return { network, leftAtNs };
+  return network;
 }
 
 test("a returning nara waits for its first neighbours, and then requests its teases from all of them", async () => {
-  const { network, leftAtNs } = await villageWithTease();
+  const network = await villageWithTease();
   const tab = network.join("tab", { meshIp: "100.64.0.9" });
   tab.runtime.keyring.pin("witness", witness.id, witness.publicKey);
-  await network.clock.pass({ seconds: 0 });
-  tab.catchUp(leftAtNs);
+  tab.runtime.apiOf(ownCloutService).follow(undefined);
   await network.clock.pass({ seconds: 10 });
   expect(tab.view().activities).toContainEqual(
     expect.objectContaining({ type: "tease", actor: "witness", target: "tab" }),

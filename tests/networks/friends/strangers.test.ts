@@ -149,7 +149,8 @@ test("no free text of a hidden stranger reaches a page", async () => {
     ["describeMemory", await unwrap(ana.describeMemory(null))],
     ["describeLife", await unwrap(ana.describeLife("ana"))],
     ["listDistances", await unwrap(ana.listDistances())],
-    ["describeClout", await unwrap(ana.describeClout())],
+    ["describeLife", await during(unwrap(ana.describeLife(stranger)))],
+    ["listClout", await unwrap(ana.listClout())],
     ["listOpinionsOfMe", await during(unwrap(ana.listOpinionsOfMe()))],
     ["explainOpinion", await unwrap(ana.explainOpinion("ana", "spam-name"))],
   ];

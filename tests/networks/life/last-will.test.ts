@@ -81,7 +81,8 @@ test.for([
     const bob = join("bob");
     await clock.pass({ minutes: 1 });
     const browser = createInMemoryPageStorage();
-    const listedOnNewPage = () => createAppearanceCache(browser)(bob.view().neighbours);
+    const listedOnNewPage = () =>
+      createAppearanceCache(browser)(bob.view().neighbours, "browser", 0);
     const lastWills: (string | undefined)[] = [];
     const alice = join("alice", { setLastWill: (event) => void lastWills.push(event) });
     while (bob.view().neighbours.length === 0) await clock.pass({ ms: 100 });

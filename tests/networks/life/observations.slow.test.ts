@@ -167,17 +167,15 @@ test("each of five observers reports a missing nara at most once", async () => {
   expect(new Set(reporters).size).toBe(reporters.length);
 });
 
-test("a nara that is offline for more than a day is pruned from the neighbours, but its events and key are retained", async () => {
+test("a nara that is offline for more than a day is still a neighbour, with its events and key", async () => {
   const { clock, join } = createAppNetwork({ crypto });
   const ana = join("ana");
   join("bob");
   const brief = join("brief");
   await clock.pass({ minutes: 5 });
   void brief.stop();
-  await clock.pass({ hours: 23 });
+  await clock.pass({ hours: 25 });
   expect(onlineStates(ana)).toEqual({ bob: "ONLINE", brief: "OFFLINE" });
-  await clock.pass({ hours: 2 });
-  expect(onlineStates(ana)).toEqual({ bob: "ONLINE" });
   expect(ana.runtime.ledger.about("brief")).not.toEqual([]);
   // The key must stay pinned, or anybody could take the name.
   expect(ana.runtime.keyring.keyOf("brief")).toBeDefined();

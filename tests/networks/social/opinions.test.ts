@@ -109,19 +109,20 @@ async function openOldVillage() {
   });
   await clock.pass({ minutes: 1 });
   const readLadder = async () =>
-    (await Promise.all([page.describeClout(), clock.pass({ seconds: 5 })]))[0];
-  return { page, link, readLadder };
+    (await Promise.all([page.listClout(), clock.pass({ seconds: 5 })]))[0];
+  const readProfile = async (name: string) =>
+    (await Promise.all([unwrap(page.describeLife(name)), clock.pass({ seconds: 5 })]))[0];
+  return { link, readLadder, readProfile };
 }
 
-test("nobody has a place until the clout from before a page's window has been fetched", async () => {
-  const { page, readLadder } = await openOldVillage();
-  expect(await unwrap(page.describeLife("carol"))).toMatchObject({ place: 0 });
-  const { steps } = await unwrap(readLadder());
-  expect(steps.slice(0, 2)).toMatchObject([
-    { name: "bob", place: 1 },
-    { name: "carol", place: 2 },
-  ]);
-  expect(await unwrap(page.describeLife("carol"))).toMatchObject({ place: 2 });
+test("a profile has a nara's whole clout, but no scores to rank it by until all have been fetched", async () => {
+  const { readLadder, readProfile } = await openOldVillage();
+  const { points, scores } = await readProfile("bob");
+  expect(scores).toBeUndefined();
+  const all = (await unwrap(readLadder())).toSorted((a, b) => b.points - a.points);
+  expect(all.slice(0, 2)).toMatchObject([{ name: "bob" }, { name: "carol" }]);
+  expect(points).toBeCloseTo(all[0]!.points, 2);
+  expect((await readProfile("carol")).scores).toHaveLength(all.length);
 });
 
 test("a feed that breaks off yields no ladder, and is not asked again until the next query", async () => {
@@ -130,35 +131,5 @@ test("a feed that breaks off yields no ladder, and is not asked again until the 
   expect(await readLadder()).toMatchObject({ ok: false });
   expect(link.requests).toBeLessThan(4);
   link.allowedPages = Infinity;
-  expect((await unwrap(readLadder())).steps[0]).toMatchObject({ name: "bob" });
-});
-
-test("a nara that has left is no person if it never slept, although its Status is unknown", async () => {
-  const { clock, join } = createAppNetwork({ meshLatencyMs: 5, crypto: createSimulatedCrypto() });
-  const lumi = join("lumi", { meshIp: "100.64.0.1", extraEndpoints: residentEndpoints });
-  const bootstrapPeers = [lumi.runtime.me];
-  const visit = async (name: string, hours: number) => {
-    const nara = join(name, { bootstrapPeers });
-    await clock.pass({ hours });
-    for (let count = 0; count < 10; count++) {
-      lumi.runtime.emit(social, {
-        type: "observation",
-        actor: "lumi",
-        target: name,
-        reason: "online",
-      });
-      await clock.pass({ seconds: 1 });
-    }
-    await Promise.all([nara.stop(), clock.pass({ seconds: 10 })]);
-  };
-  await visit("bot", 25);
-  await visit("ben", 0.1);
-  const page = join("page", { meshIp: "100.64.0.2", bootstrapPeers });
-  await clock.pass({ minutes: 1 });
-  const { steps } = await unwrap(page.describeClout());
-  const others = steps.filter(({ name }) => name === "bot" || name === "ben");
-  expect(others).toMatchObject([
-    { name: "ben", isPerson: true },
-    { name: "bot", isPerson: false },
-  ]);
+  expect(await unwrap(readLadder())).toContainEqual(expect.objectContaining({ name: "bob" }));
 });

@@ -7,6 +7,7 @@ import type { OwnCloutView } from "../../../src/app/view/view.ts";
 import { defaultPreferences } from "../../../src/nara/identity/preferences.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { createSimulatedCrypto } from "../../../src/simulation/simulated-crypto.ts";
+import { buildLadder } from "../../../src/ui/naras/clout-ladder.ts";
 import { type AppNetwork, createAppNetwork } from "../../support/app-network.ts";
 import { browserHost } from "../../support/lively-village.ts";
 
@@ -86,14 +87,12 @@ test("after a reload, the cached value is shown until it is recomputed", async (
   await network.clock.pass({ minutes: 10 });
   expect(numbersOf(shown)).toEqual([last.points, current.points]);
 
-  const ladder = unwrap(ana.describeClout());
+  const scores = unwrap(ana.listClout());
   await network.clock.pass({ seconds: 2 });
   const { points } = ana.view().clout!;
-  expect((await ladder).steps).toHaveLength(7);
-  expect((await ladder).steps.find(({ name }) => name === "ana")).toMatchObject({
-    points,
-    place: 1,
-  });
+  const { people } = buildLadder(ana.view(), () => "person", await scores);
+  expect(people).toHaveLength(7);
+  expect(people[0]).toEqual({ name: "ana", points, place: 1 });
 });
 
 test("reports still count after their authors have left", async () => {

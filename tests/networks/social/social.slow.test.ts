@@ -391,8 +391,8 @@ test("a wave reaches its target, and changes no clout", async () => {
   expect(await waitFor(clock, ana.wave("bob"))).toMatchObject({ ok: true });
   const wave = bob.view().activities.find(({ type }) => type === "wave");
   expect(wave).toMatchObject({ actor: "ana", target: "bob", isHearsay: false });
-  const { steps } = await unwrap(bob.describeClout());
-  expect(steps.find(({ name }) => name === "ana")?.points ?? 0).toBe(0);
+  const scores = await unwrap(bob.listClout());
+  expect(scores.find(({ name }) => name === "ana")?.points ?? 0).toBe(0);
   await waitFor(clock, ana.wave("bob"));
   expect(await waitFor(clock, ana.wave("bob"))).toEqual({
     ok: false,

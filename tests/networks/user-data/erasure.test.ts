@@ -40,6 +40,8 @@ async function contentsOf(store: Store): Promise<Record<string, string>> {
   return contents;
 }
 
+const blocklist = { hasNara: () => false };
+
 test("after erasure of an active nara, neither the store nor the residents retain a trace of it, despite gossip", async () => {
   const network = createAppNetwork({ meshLatencyMs: 20 });
   const { clock } = network;
@@ -53,7 +55,7 @@ test("after erasure of an active nara, neither the store nor the residents retai
   }));
   const residentState = openResidentState({ store, clock, log, residents: bootstrapPeers });
   const assignments = { assignedVillageOf: async () => undefined };
-  const embedded = createEmbeddedNaras({ store, bus, assignments });
+  const embedded = createEmbeddedNaras({ store, bus, assignments, blocklist });
   const appearances = embedded.serveVillage(1, []);
   const residents = bootstrapPeers.map(({ name }, index) =>
     network.join(name, { meshIp: `100.64.9.${index + 1}`, erasures }),
@@ -103,8 +105,10 @@ test("after erasure of an active nara, neither the store nor the residents retai
   // Two neighbours are not residents of this server, so they still hold the erased nara's events
   // and keep gossiping them.
   for (const resident of residents) {
-    await post.during(resident.restoreEvents(post.residents[0]!.dumpEvents()));
-    resident.catchUp(0n);
+    const holder = post.residents[0]!;
+    await post.during(resident.restoreEvents(holder.dumpEvents()));
+    const source = { path: "sync", from: holder.name } as const;
+    await post.during(resident.runtime.ingestion.ingest(holder.dumpEvents(), source));
   }
   // The sweep runs within this time.
   await clock.pass({ minutes: 16 });
@@ -133,6 +137,7 @@ test("a newspaper that is replayed under another name does not tie its key to th
     store,
     bus,
     assignments: { assignedVillageOf: async () => undefined },
+    blocklist,
   });
   const appearances = embedded.serveVillage(1, []);
   appearances.add(resident);

@@ -5,6 +5,7 @@
 
 import { expect, test } from "vitest";
 import { characters, topicsByCharacter } from "../../../src/app/base/characters.ts";
+import { ownCloutService } from "../../../src/app/services/own-clout/own-clout.ts";
 import { events, jokes } from "../../../src/locales/en/index.ts";
 import { log } from "../../../src/locales/en/network/log.ts";
 import * as englishLines from "../../../src/locales/en/resident-lines.ts";
@@ -162,14 +163,12 @@ test("a visitor that returns after an hour learns within ten seconds what happen
   const { clock, openPage } = await openLivelyVillage({ residentCount: 6 });
   const visitor = openPage("vera");
   await clock.pass({ minutes: 3 });
-  const leftAtNs = clock.nowNs();
   void visitor.stop();
   await clock.pass({ hours: 1 });
   const toMs = msOf(clock.nowNs());
   const returned = openPage("vera");
-  await clock.pass({ seconds: 4 });
-  returned.catchUp(leftAtNs);
-  await clock.pass({ seconds: 2 });
+  returned.runtime.apiOf(ownCloutService).follow(undefined);
+  await clock.pass({ seconds: 10 });
   const lines = returned.view().activities.filter(({ atMs }) => atMs < toMs);
   expect(lines.length).toBeGreaterThanOrEqual(3);
 });

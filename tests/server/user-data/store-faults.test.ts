@@ -97,7 +97,8 @@ async function start(source?: Store, daily: Partial<typeof limits.daily> = {}) {
   const assignments = { assignedVillageOf: async () => 2 };
   const server = createMemoryServer(clock, {
     ...deps,
-    lookUp: createEmbeddedNaras({ ...deps, assignments }).lookUp,
+    lookUp: createEmbeddedNaras({ ...deps, assignments, blocklist: { hasNara: () => false } })
+      .lookUp,
     takePats: pats.take,
     notify: notifier.notify,
     pushHandlers: notifier.handlers,

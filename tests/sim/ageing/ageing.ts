@@ -1,21 +1,28 @@
 /**
  * Ages a village. Its persisted residents welcome and entertain visitors as on a server. Regulars
- * visit on their phones, tease somebody, and sometimes send a postcard. Twice, the server runs with
- * a wrong clock. At the end, the server and the phones restart, and everybody must recover the teases
- * of the last visits. Each regular and the residents must also hold the events with which that
- * regular has earned clout in the last week.
+ * visit on their phones, tease somebody who is awake or asleep, and sometimes wave, answer what was
+ * left for them, or send a postcard. Twice, the server runs with a wrong clock. At the end, the server
+ * and the phones restart, and everybody must recover the teases of the last visits. Each regular must
+ * also hold what was left for it in the last week, and both it and the residents the events with which
+ * it has earned clout.
  *
  * The pages run only the protocol, and there is no attacker.
  */
 
 import { mkdirSync } from "node:fs";
 import { nsOfMs, secondsOf } from "../../../src/nara/base/nanoseconds.ts";
+import { shuffled } from "../../../src/nara/base/random.ts";
+import type { Result } from "../../../src/nara/base/result.ts";
 import { factsOf } from "../../../src/nara/events/event-facts.ts";
-import type { SyncEvent, SyncEventOf } from "../../../src/nara/events/sync-event.ts";
+import {
+  newestFirst,
+  type SyncEvent,
+  type SyncEventOf,
+} from "../../../src/nara/events/sync-event.ts";
 import { nameFromSeed } from "../../../src/nara/identity/names.ts";
 import { defaultPreferences } from "../../../src/nara/identity/preferences.ts";
 import { createNara } from "../../../src/nara/nara.ts";
-import type { TeaseDelivery } from "../../../src/nara/services/gossip/direct.ts";
+import type { Delivery, TeaseDelivery } from "../../../src/nara/services/gossip/direct.ts";
 import { historyService } from "../../../src/nara/services/history/history.ts";
 import { storesSocial } from "../../../src/nara/trust/personality-filter.ts";
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
@@ -41,7 +48,9 @@ export interface AgeingResult {
 }
 
 const visitMs = { least: 40_000, most: 300_000 };
-const postcardChance = 1 / 2;
+const chances = { postcard: 1 / 2, answer: 1 / 2, wave: 1 / 4 };
+/** The app fetches a nara's own events once the howdys have arrived. */
+const fetchOwnAfterMs = 8000;
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;
 /** The final restart and the judge's checks take less than this. */
@@ -95,21 +104,51 @@ export async function runAgeing(
     }
   };
 
+  /** The waves and teases that a resident or a peer has confirmed for a sleeper. */
+  const left: { readonly id: string; readonly target: string; readonly atNs: bigint }[] = [];
+  const noteLeft = (target: string, sent: Result<Delivery & { readonly id: string }, unknown>) => {
+    if (sent.ok && sent.value.route === "neighbour" && sent.value.isStored)
+      left.push({ id: sent.value.id, target, atNs: clock.nowNs() });
+  };
+  /** When each regular last looked at what was left for it. */
+  const lookedAtNs = new Map<string, bigint>();
+
+  /** Answers the latest wave or tease that another regular has left, in kind. */
+  const answer = async ({ name, instance }: SimulatedNara): Promise<void> => {
+    const { runtime, tease, wave } = instance();
+    const sinceNs = lookedAtNs.get(name) ?? 0n;
+    lookedAtNs.set(name, clock.nowNs());
+    const events = [...runtime.ledger.targeting("social", name), ...runtime.ignoredEvents.all()];
+    const latest = newestFirst(events.filter(({ tsNs }) => tsNs > sinceNs))
+      .map(factsOf)
+      .filter(({ actor }) => actor !== name && regulars.some((regular) => regular.name === actor))
+      .find(({ type }) => type === "tease" || type === "wave");
+    if (latest === undefined || random.fraction() >= chances.answer) return;
+    noteLeft(latest.actor, await (latest.type === "tease" ? tease : wave)(latest.actor));
+  };
+
   const act = async (phone: SimulatedNara, isLast: boolean): Promise<void> => {
     const nara = phone.instance();
-    const online = nara.neighbours().filter(({ life }) => life.online === "ONLINE");
-    const target = online[Math.floor(random.fraction() * online.length)];
-    if (random.fraction() < postcardChance) void nara.sendPostcard("Greetings from the hill");
-    const sent = target && (await nara.tease(target.name, isLast ? universalReason : undefined));
-    if (!sent?.ok) return;
-    judge.checkOwnTease(nara, sent.value);
-    if (isLast) recentTeases.push(sent.value);
+    const [teased, waved] = shuffled(nara.neighbours(), random);
+    if (random.fraction() < chances.postcard) void nara.sendPostcard("Greetings from the hill");
+    const sent = teased && (await nara.tease(teased.name, isLast ? universalReason : undefined));
+    if (sent?.ok) {
+      judge.checkOwnTease(nara, sent.value);
+      noteLeft(sent.value.target, sent);
+      if (isLast) recentTeases.push(sent.value);
+    }
+    if (waved && random.fraction() < chances.wave)
+      noteLeft(waved.name, await nara.wave(waved.name));
+    if (phone.state() === "up") await answer(phone);
   };
 
   /** A visit ends when the page is closed, the browser is killed, or the phone falls asleep. */
   const visit = (phone: SimulatedNara, isLast: boolean): void => {
     if (phone.state() === "frozen") phone.thaw();
-    else phone.start();
+    else {
+      phone.start();
+      clock.after(fetchOwnAfterMs, () => fetchOwnEvents(phone));
+    }
     const forMs = visitMs.least + random.fraction() * (visitMs.most - visitMs.least);
     clock.after(forMs / 2, () => act(phone, isLast));
     clock.after(forMs, () => {
@@ -154,6 +193,18 @@ export async function runAgeing(
       return lacking !== undefined;
     });
     print(`Of the regulars' ${due.length} own events, ${lost.length} are lost`);
+
+    const gestures = left.filter(({ atNs }) => atNs > sinceNs);
+    const missing = gestures.filter(({ id, target }) => {
+      const { ledger, ignoredEvents } = world.naraNamed(target).instance().runtime;
+      judge.count("tease-spread");
+      return !ledger.has(id) && ignoredEvents.get(id) === undefined;
+    });
+    for (const { target } of missing)
+      judge.report("tease-spread", `${target} lacks a wave or tease that was left for it`);
+    print(
+      `Of the ${gestures.length} waves and teases left for sleepers, ${missing.length} are lost`,
+    );
   };
 
   let day = { number: 1, fromMs: 0, cpu: process.cpuUsage() };
@@ -175,7 +226,8 @@ export async function runAgeing(
     [Math.floor((2 * rounds) / 3), -2 * hourMs],
   ]);
   startServer();
-  if (options.village === "busy") addPhone("Night Owl").start();
+  const nightOwls = options.village === "busy" ? [addPhone("Night Owl")] : [];
+  for (const phone of nightOwls) phone.start();
   for (let round = 1; round <= rounds; round++) {
     const clockErrorMs = clockErrorsMs.get(round);
     if (clockErrorMs !== undefined) {
@@ -204,13 +256,12 @@ export async function runAgeing(
   const surviving = recentTeases.filter(({ id }) => earned.has(id));
   for (const phone of regulars) phone.crash();
   await Promise.all([server.leave(), world.pass({ seconds: 5 })]);
-  if (dataDir) print(await saveVillage(dataDir, server, regulars));
+  if (dataDir) print(await saveVillage(dataDir, server, [...regulars, ...nightOwls]));
   startServer();
   await world.pass({ seconds: 25 });
   for (const phone of regulars) phone.start();
   await world.pass({ seconds: 20 });
-  for (const { instance } of regulars)
-    void instance().runtime.apiOf(historyService).fetchOwnClout();
+  regulars.forEach(fetchOwnEvents);
   await world.pass({ seconds: 10 });
   checkRecovered(surviving);
   checkOwnEvents();
@@ -225,6 +276,9 @@ export async function runAgeing(
 
 /** The other regulars have none. */
 const nicknames = ["Ana", "Ben", "Maya", "Wolfgang Amadeus", "Noor", "Kenji", "Zoë", "Tom"];
+
+const fetchOwnEvents = ({ instance }: SimulatedNara): void =>
+  void instance().runtime.apiOf(historyService).fetchOwnClout();
 
 /** Returns the author of a tease or of a postcard. */
 function earnerOf({ kind, payload }: SyncEvent): string | undefined {

@@ -5,32 +5,43 @@ import { interestsOf } from "../../../src/nara/trust/personality-filter.ts";
 import { openDataFolder } from "../../../src/server/store/data-folder.ts";
 import { ensureFormat } from "../../../src/server/store/format.ts";
 import { openVillageSouls } from "../../../src/server/store/records.ts";
+import { encodeJson } from "../../../src/server/store/store.ts";
+import { createStoredNames } from "../../../src/server/store/stored-names.ts";
 import { tables } from "../../../src/server/store/tables.ts";
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import { firstVillage } from "../../../src/tunnel/handshake.ts";
 import type { SimulatedServer } from "../fuzz/server.ts";
 
-/** Copies a stopped server's souls and state to a new folder, and returns instructions for the user. */
+/**
+ * Copies a stopped server's souls, state and appearances to a new folder, reserves the names, and
+ * returns instructions for the user.
+ */
 export async function saveVillage(
   folder: string,
   server: SimulatedServer,
-  regulars: readonly SimulatedNara[],
+  visitors: readonly SimulatedNara[],
 ): Promise<string> {
-  const store = await unwrap(
-    openDataFolder({ folder, clock: createSystemClock(), log: () => {}, maxUsers: Infinity }),
-  );
+  const clock = createSystemClock();
+  const store = await unwrap(openDataFolder({ folder, clock, log: () => {}, maxUsers: Infinity }));
   await unwrap(ensureFormat(store));
   const souls = await openVillageSouls(store, firstVillage);
   const results = [await souls.write(server.residents.map(({ identity }) => identity))];
-  const [source, target] = [server.store.table(tables.backup), store.table(tables.backup)];
-  for (const key of await source.list(""))
-    results.push(await target.put(key, (await source.get(key)) ?? new Uint8Array()));
+  for (const spec of [tables.backup, tables.metLooks]) {
+    const [source, target] = [server.store.table(spec), store.table(spec)];
+    for (const key of await source.list(""))
+      results.push(await target.put(key, (await source.get(key)) ?? new Uint8Array()));
+  }
+  const names = createStoredNames({ store, clock });
+  for (const nara of [...server.residents, ...visitors]) {
+    results.push((await names.claim(nara, "server")) === "granted" ? "stored" : "failed");
+    results.push(await store.table(tables.homes).put(nara.name, encodeJson(firstVillage)));
+  }
   await store.close();
   if (results.some((result) => result !== "stored")) throw new Error(`cannot write to ${folder}`);
   return [
     `Open the village with: npm start -- --data-dir ${folder}`,
     "To be a regular, import one of these souls:",
-    ...regulars
+    ...visitors
       .toSorted((a, b) => interestCount(b) - interestCount(a))
       .slice(0, 3)
       .map(({ name, identity }) => `  ${name} ${identity.soulText}`),

@@ -1,14 +1,21 @@
 /**
- * A server in the simulator, made of the production code for the relay's addresses, the last wills
- * and the residents' persisted state. Only the sockets are simulated.
+ * A server in the simulator, made of the production code for the relay's addresses, the last wills,
+ * the appearances and the residents' persisted state. Only the sockets are simulated.
  */
 import { nsOfMs } from "../../../src/nara/base/nanoseconds.ts";
-import type { BootstrapPeer, Cancel, Clock } from "../../../src/nara/base/ports.ts";
+import type {
+  BootstrapPeer,
+  Cancel,
+  Clock,
+  FindAppearances,
+} from "../../../src/nara/base/ports.ts";
 import { scopeClock } from "../../../src/nara/base/scoped-clock.ts";
 import { chauTopic } from "../../../src/nara/events/presence.ts";
 import type { Identity } from "../../../src/nara/identity/identity.ts";
 import { createNara, type Nara } from "../../../src/nara/nara.ts";
 import { createLastWills } from "../../../src/relay/plaza/last-wills.ts";
+import { createMemoryBus } from "../../../src/server/cluster/bus.ts";
+import { createEmbeddedNaras } from "../../../src/server/residents/embedded-naras.ts";
 import {
   createEntertainers,
   createWelcome,
@@ -18,7 +25,7 @@ import { openResidentState, scheduleWrites } from "../../../src/server/residents
 import { mintResidents } from "../../../src/server/residents/souls.ts";
 import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
-import { tunnelGraceMs } from "../../../src/tunnel/handshake.ts";
+import { firstVillage, tunnelGraceMs } from "../../../src/tunnel/handshake.ts";
 import { createSimulatedRelay } from "../../support/simulated-relay.ts";
 import type { CreateInstance, World } from "../world.ts";
 import { cancelAll, type Process } from "./testbed.ts";
@@ -29,6 +36,8 @@ export interface SimulatedServer extends Process {
   readonly residents: readonly SimulatedNara[];
   /** What the persistence has warned of, in all runs. */
   readonly warnings: readonly string[];
+  /** The names and keys whose appearance the operator withholds. It does not disconnect them. */
+  readonly blocked: Set<string>;
   /** Adds a nara in a browser that is connected to this server. */
   addPage(name: string, create?: CreateInstance): SimulatedNara;
   /** Cuts both of a nara's connections to this server, until it is cancelled. */
@@ -55,6 +64,7 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
   const store = createMemoryStore(clock);
   const bootstrapPeers: BootstrapPeer[] = [];
   const warnings: string[] = [];
+  const blocked = new Set<string>();
   const ours: SimulatedNara[] = [];
   const registeredWills = new Map<string, string | undefined>();
   const disconnections = new Map<string, number>();
@@ -104,10 +114,13 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
   /** The residents whose state has been restored, and which may therefore be written. */
   const joined = new Set<Nara>();
   const createResident: CreateInstance = (deps) => {
-    const resident = createNara({ ...deps, checkpointSchedule: "early" });
+    const findAppearances: FindAppearances = async (names) => run?.lookUps.findAppearances(names);
+    const ports = { ...deps.ports, findAppearances };
+    const resident = createNara({ ...deps, ports, checkpointSchedule: "early" });
     const start = async () => {
       await run?.state.restore(resident);
       joined.add(resident);
+      run?.lookUps.add(resident);
       run?.welcome?.add(resident);
       return resident.start();
     };
@@ -140,13 +153,19 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
       if (level === "error") world.judge.report("error", `the server logged: ${text}`);
     };
     const state = openResidentState({ store, clock: runClock, log, residents });
-    const write = () => state.write([...joined]);
+    const lookUps = createEmbeddedNaras({
+      store,
+      bus: createMemoryBus(),
+      assignments: { assignedVillageOf: async () => undefined },
+      blocklist: { hasNara: (...namesOrKeys) => namesOrKeys.some((entry) => blocked.has(entry)) },
+    }).serveVillage(firstVillage, residents);
+    const write = () => Promise.all([lookUps.write(), state.write([...joined])]);
     const publish = (chau: Uint8Array) => world.publishAs("server", chauTopic, chau);
     const lastWills = createLastWills({ clock: runClock, crypto, publish });
     joined.clear();
     scheduleWrites(runClock, write);
     const welcome = settings.entertains ? startEntertaining(runClock) : undefined;
-    return { state, write, lastWills, welcome, close: runClock.close };
+    return { state, lookUps, write, lastWills, welcome, close: runClock.close };
   }
 
   plaza.onConnection(({ clientId: name, isOpen }) => {
@@ -169,6 +188,7 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
     store,
     residents,
     warnings,
+    blocked,
     addPage: (name, create = createNara) => add(name, "page", create),
     disconnect,
     skew(byMs) {

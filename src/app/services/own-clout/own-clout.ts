@@ -17,17 +17,12 @@ import { msOf, secondsOf } from "../../../nara/base/nanoseconds.ts";
 import { err, ok } from "../../../nara/base/result.ts";
 import { waitAtMost } from "../../../nara/base/retry.ts";
 import type { SyncEvent } from "../../../nara/events/sync-event.ts";
-import {
-  hasSentStatus,
-  isExpectedToStayOnline,
-  isOnline,
-} from "../../../nara/neighbours/neighbour.ts";
+import { isOnline } from "../../../nara/neighbours/neighbour.ts";
 import { builtInService } from "../../../nara/runtime/service.ts";
 import { command, query, shortText } from "../../../nara/runtime/service-api.ts";
 import { historyService } from "../../../nara/services/history/history.ts";
 import { maxReplyDelayMs } from "../../../nara/services/presence/howdy-responder.ts";
 import { presenceService } from "../../../nara/services/presence/presence.ts";
-import { cloutLadder, cloutOrder } from "./clout-ladder.ts";
 import { cloutCauses } from "./clout-reasons.ts";
 import { createCloutReports } from "./clout-reports.ts";
 import {
@@ -63,9 +58,14 @@ const updateDelayMs = 500;
  * many points.
  */
 const minVisibleDecay = 0.1;
-const dayS = 86_400;
 /** The rows or the columns of one grid of opinions. */
 const gridNames = v.pipe(v.array(shortText), v.maxLength(32));
+
+/** The clout that this nara gives one nara. */
+export interface CloutScore {
+  readonly name: string;
+  readonly points: number;
+}
 
 export const ownCloutService = builtInService({
   name: "own-clout",
@@ -93,26 +93,11 @@ export const ownCloutService = builtInService({
     const pointsAt = (atS: number): number => pointsFrom(ownGiver(atS), me.name, nara) ?? 0;
     const pointsNow = (): number => pointsAt(nowS());
 
-    /** The Status of a nara that is away may be unknown, but its uptime shows if it ever slept. */
-    const isProgram = (name: string): boolean => {
-      if (nara.trust.tierOf(name) === "bootstrap") return true;
-      const neighbour = presence.neighbour(name);
-      if (neighbour && hasSentStatus(neighbour)) return isExpectedToStayOnline(neighbour);
-      const { totalUptimeS, startTimeS, lastSeenS } = nara.lives.lifeOf(name);
-      return name !== me.name && totalUptimeS > Math.max(dayS, (lastSeenS - startTimeS) / 2);
-    };
-
-    const order = () => {
-      const steps = cloutOrder({
-        me: { name: me.name, points: view?.points ?? pointsNow() },
-        online: onlineNames(),
-        scores: projections.clout.scores(nowS()),
-        isProgram,
-      });
-      // A page knows all of its own clout, but perhaps only the latest of others, and would flatter
-      // itself. It fetches the rest when its user opens the ladder or the grid.
-      return history.hasAllClout() ? steps : steps.map((step) => ({ ...step, place: 0 }));
-    };
+    /** Lists every nara that has any clout, and this nara with the view's points. */
+    const listScores = (): readonly CloutScore[] =>
+      [...new Map(projections.clout.scores(nowS())).set(me.name, view?.points ?? pointsNow())].map(
+        ([name, points]) => ({ name, points }),
+      );
 
     const cloutReports = createCloutReports(nara);
     /**
@@ -223,14 +208,12 @@ export const ownCloutService = builtInService({
       /** The clout that this nara gives itself, or null while it is unknown. */
       views: { clout: () => view },
       commands: {
-        /** Returns the ladder, and the number of people whom it ranks. */
-        describeClout: command({
+        /** Returns the clout that this nara gives each nara, after fetching all that counts. */
+        listClout: command({
           takes: [],
           sends: false,
           run: async () =>
-            (await history.fetchAllClout())
-              ? ok(cloutLadder(order(), me.name))
-              : err({ code: "not-connected" }),
+            (await history.fetchAllClout()) ? ok(listScores()) : err({ code: "not-connected" }),
         }),
         /** Returns the clout that the online neighbours give this nara, highest first. */
         listOpinionsOfMe: command({
@@ -266,8 +249,20 @@ export const ownCloutService = builtInService({
           ),
         ),
       },
-      /** Returns the clout ranking of all naras, using the view's points for this nara. */
-      order,
+      /**
+       * Fetches the events of one nara, and returns its clout, which is undefined if they cannot be
+       * fetched. The scores of all naras are included only if they are complete: a page knows all
+       * of its own clout, but perhaps only the latest of others, and would flatter itself.
+       */
+      async cloutOf(name: string) {
+        const isCurrent = (): boolean => state === "off" || state === "following";
+        const isKnown = (name === me.name || (await history.fetchCloutOf(name))) && isCurrent();
+        const scores = listScores();
+        return {
+          points: isKnown ? (scores.find((score) => score.name === name)?.points ?? 0) : undefined,
+          scores: history.hasAllClout() && isCurrent() ? scores : undefined,
+        };
+      },
       /**
        * Returns the clout that the nara `name` gives this nara. Uses the value that `name` reports
        * if there is one, and otherwise an estimate, or 0.

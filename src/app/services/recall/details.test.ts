@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { secondsOf } from "../../../nara/base/nanoseconds.ts";
 import { newSyncEvent } from "../../../nara/events/sync-event.ts";
 import type { Coordinate } from "../../../nara/identity/barrio.ts";
 import { createLedger } from "../../../nara/ledger/ledger.ts";
@@ -9,7 +8,6 @@ import { zeroStatus } from "../../../nara/neighbours/status.ts";
 import { createProjections } from "../../../nara/projections/projections.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
 import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
-import { cloutOrder } from "../own-clout/clout-ladder.ts";
 import { describeRelationship, distances, lifeViewOf } from "./details.ts";
 
 const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50, chill: 50 } };
@@ -38,19 +36,10 @@ function meetingOf(events: EventSpecs, ignored: EventSpecs = []) {
         newSyncEvent(svc, nowNs - minutesAgo * minute, payload),
       ),
   };
-  const view = describeRelationship("bob", 0, { me: { name: "ann" }, ledger, ignoredEvents });
-  const scores = projections.clout.scores(secondsOf(nowNs));
-  const order = cloutOrder({
-    me: { name: "ann", points: scores.get("ann") ?? 0 },
-    online: [],
-    isProgram: () => false,
-    scores,
-  });
-  const lifeOfNara = (name: string) => lifeViewOf(name, order, { projections });
+  const nara = { me: { name: "ann" }, ledger, ignoredEvents, projections };
   return {
-    view,
-    life: lifeOfNara("bob"),
-    ownLife: lifeOfNara("ann"),
+    view: describeRelationship("bob", 0, nara),
+    life: lifeViewOf("bob", nara),
     minutesAgo: (atMs = 0) => (Number(nowNs / 1_000_000n) - atMs) / 60_000,
   };
 }
@@ -91,33 +80,6 @@ test("backdated observations do not count as the first meeting", () => {
     ["social", 2n, { type: "tease", actor: "bob", target: "ann" }],
   ]);
   expect(minutesAgo(view.sinceMs)).toBe(2);
-});
-
-test("only a nara with clout has a rank", () => {
-  const returned = {
-    type: "observation",
-    actor: "carol",
-    target: "bob",
-    reason: "journey-complete",
-  };
-  const { life, ownLife } = meetingOf([["social", 5n, returned]]);
-  expect(life.place).toBe(1);
-  expect(ownLife.place).toBe(0);
-});
-
-test("naras whose points are equal after rounding share a rank", () => {
-  const returned = (target: string) => ({
-    type: "observation",
-    actor: "carol",
-    target,
-    reason: "journey-complete",
-  });
-  const { life, ownLife } = meetingOf([
-    ["social", 9000n, returned("carol")],
-    ["social", 6n, returned("bob")],
-    ["social", 5n, returned("ann")],
-  ]);
-  expect([life.place, ownLife.place]).toEqual([1, 1]);
 });
 
 test("a single tease or a tie makes no best friend", () => {

@@ -4,12 +4,12 @@
  */
 import { msOf } from "../../../nara/base/nanoseconds.ts";
 import { factsOf } from "../../../nara/events/event-facts.ts";
-import { mentionsOf, type SyncEvent } from "../../../nara/events/sync-event.ts";
+import { mentionsOf, newestFirst, type SyncEvent } from "../../../nara/events/sync-event.ts";
 import { type Coordinate, distanceMs, isFiniteCoordinate } from "../../../nara/identity/barrio.ts";
 import { provenOnly } from "../../../nara/ledger/queries.ts";
 import { isOnline, type Neighbour } from "../../../nara/neighbours/neighbour.ts";
-import type { ReaderDeps, ServiceContext } from "../../../nara/runtime/service.ts";
-import type { CloutPlace } from "../own-clout/clout-ladder.ts";
+import type { ReaderDeps } from "../../../nara/runtime/service.ts";
+import { activityOf } from "../../activity/event-activity.ts";
 
 export type RelationshipView = ReturnType<typeof describeRelationship>;
 
@@ -55,21 +55,24 @@ const isPassedOn = (event: SyncEvent, carrier: string, writer: string): boolean 
   event.payload.actor === carrier &&
   event.payload.target === writer;
 
-export type LifeView = ReturnType<typeof lifeViewOf>;
+/** The number of jokes on a profile. */
+const maxTeases = 4;
 
 /** Builds the activity summary of any nara, including this one. */
 export const lifeViewOf = (
   name: string,
-  cloutOrder: readonly CloutPlace[],
-  { projections }: Pick<ServiceContext, "projections">,
+  nara: ReaderDeps<"ignoredEvents" | "ledger" | "projections">,
 ) => ({
   /**
    * The nara that teases `name` most, and the nara that `name` teases most. A tie or a single tease
    * does not qualify.
    */
-  bestFriends: projections.teases.clearTopPartnersOf(name),
-  /** The rank by clout among people, or 0 if the nara has none. */
-  place: cloutOrder.find((step) => step.name === name)?.place ?? 0,
+  bestFriends: nara.projections.teases.clearTopPartnersOf(name),
+  /** Its latest teases, newest first. */
+  teases: newestFirst([...provenOnly(nara.ledger).about(name), ...nara.ignoredEvents.all()])
+    .filter((event) => event.emitter === name && factsOf(event).type === "tease")
+    .slice(0, maxTeases)
+    .map((event) => activityOf(event, nara)),
 });
 
 /** The network distance to a neighbour. */

@@ -35,9 +35,13 @@ export const recallService = builtInService({
             ok(describeRelationship(name, await ownClout.opinionOf(name), nara)),
         }),
         describeUptime: query([shortText], (name: string) => describeUptime(name, nara)),
-        describeLife: query([shortText], (name: string) =>
-          lifeViewOf(name, ownClout.order(), nara),
-        ),
+        describeLife: command({
+          takes: [shortText],
+          sends: false,
+          // `cloutOf` goes first, because it fetches the events.
+          run: async (name: string) =>
+            ok({ ...(await ownClout.cloutOf(name)), ...lifeViewOf(name, nara) }),
+        }),
       },
     };
   },

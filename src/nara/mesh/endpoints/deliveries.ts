@@ -10,7 +10,7 @@ import type { DropReason } from "../../base/drops.ts";
 import { maxBatchBytes, maxFrameBytes } from "../../base/limits.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { decodeGoStream } from "../../codec/go-types.ts";
-import { embedsKey, fromWire, wireEvent } from "../../events/sync-event.ts";
+import { embedsKey, fromWire, targetOf, wireEvent } from "../../events/sync-event.ts";
 import { runCoroutine } from "../../sync/event-list.ts";
 import { checkZine, ingestZine, readZine, writeZine, zineClaim } from "../../sync/zine.ts";
 import { verifyListAndConfirmName } from "../../trust/keyring.ts";
@@ -165,18 +165,21 @@ export function dmEndpoint(deps: EndpointDeps): Endpoint {
       // that the sender is online.
       if (isProven && kind !== "chau" && kind !== "checkpoint")
         deps.onLivenessEvidence(sender, secondsOf(tsNs));
-      return kind === "service"
-        ? confirmServiceEvent(deps, eventId, error)
-        : successResponse(me.name, error === undefined);
+      if (kind === "service") return confirmServiceEvent(deps, eventId, error);
+      // The author of an event for another nara takes success to mean that it will be passed on.
+      const isInVain = kind === "social" && targetOf(event.value) !== me.name && mayLose(deps);
+      return successResponse(me.name, error === undefined && !isInVain);
     },
   };
 }
 
+/** A resident persists nothing before it has read its events, or after its final write. */
+const mayLose = ({ isRestoring, hasSaidChau }: EndpointDeps): boolean =>
+  isRestoring?.() === true || hasSaidChau?.() === true;
+
 /** Responds to the author of a service's event, which retries until it has a definite response. */
 function confirmServiceEvent(deps: EndpointDeps, id: string, error: DropReason | undefined) {
-  // A resident persists nothing before it has read its events, or after its final write.
-  if (deps.isRestoring?.() || deps.hasSaidChau?.())
-    return textResponse(503, "Starting or stopping");
+  if (mayLose(deps)) return textResponse(503, "Starting or stopping");
   if (error === "rate_limited") return tooManyRequests(1);
   if (error === "no_handler") return textResponse(unknownKindStatus, "Unknown kind of event");
   // A duplicate is a success, because the response to the first attempt may have been lost.

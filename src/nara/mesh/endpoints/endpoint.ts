@@ -121,7 +121,8 @@ export interface ZineExchange {
 }
 
 /** The combined dependencies of all endpoints. */
-export interface EndpointDeps extends Pick<Ports, "sharing" | "onRequestError"> {
+export interface EndpointDeps
+  extends Pick<Ports, "sharing" | "onRequestError" | "findAppearances"> {
   readonly me: {
     readonly name: string;
     /** Base64. */

@@ -4,10 +4,13 @@
  *
  * These endpoints are a separate module so that the browser bundle omits them.
  */
+import { maxFrameBytes } from "../../base/limits.ts";
 import { secondsOf } from "../../base/nanoseconds.ts";
-import { float64, list, struct, text } from "../../codec/go-types.ts";
-import { goJsonResponse } from "../wire/http.ts";
+import { decodeGoStream, float64, list, struct, text } from "../../codec/go-types.ts";
+import { appearancesRequest, appearancesResponse, maxAppearances } from "../wire/appearances.ts";
+import { goJsonResponse, methodNotAllowed, textResponse } from "../wire/http.ts";
 import type { CreateEndpoint, Endpoint, EndpointDeps } from "./endpoint.ts";
+import { costOfReading } from "./work-budget.ts";
 
 export const cloutResponse = struct({ naras: list(struct({ name: text, points: float64 })) });
 
@@ -38,4 +41,28 @@ const cloutEndpoint = ({ clock, clout }: EndpointDeps): Endpoint => ({
     }),
 });
 
-export const residentEndpoints: readonly CreateEndpoint[] = [cloutEndpoint];
+/** The estimated time to find one appearance, which may have to be read from the store. */
+const lookUpMs = 0.1;
+
+/** Creates `/appearances`, which returns how the named naras looked when they were last seen. */
+const appearancesEndpoint = ({ findAppearances, workBudget }: EndpointDeps): Endpoint => ({
+  path: "/appearances",
+  isAuthenticated: true,
+  onlyReads: true,
+  maxBodyBytes: maxFrameBytes,
+  cost: costOfReading,
+  async handle({ method, body, payer }) {
+    if (method !== "POST") return methodNotAllowed();
+    const request = decodeGoStream(appearancesRequest, body);
+    if (!request.ok) return textResponse(400, "Invalid JSON");
+    const names = request.value.names ?? [];
+    if (names.length > maxAppearances) return textResponse(400, "Too many names");
+    workBudget.spend(payer, lookUpMs * names.length);
+    const appearances = findAppearances ? await findAppearances(names) : [];
+    return appearances === undefined
+      ? textResponse(503, "The store cannot be read")
+      : goJsonResponse(appearancesResponse, { appearances });
+  },
+});
+
+export const residentEndpoints: readonly CreateEndpoint[] = [cloutEndpoint, appearancesEndpoint];

@@ -51,6 +51,7 @@ test("a relay forwards all requests that naras send to each other", async () => 
     queryPeer: () => client.queryPeer("bob", longestName, new Array<string>(10).fill(longestName)),
     fetchEvents: () => client.fetchEvents("bob", {}),
     fetchChanges: () => client.fetchChanges("bob", changesRequest.zero()),
+    fetchAppearances: () => client.fetchAppearances("bob", ["carol"]),
     exchangeZine: () => client.exchangeZine("bob", []),
     sendEvent: () => client.sendEvent("bob", event),
     relayPostcard: () =>

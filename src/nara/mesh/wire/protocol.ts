@@ -62,6 +62,8 @@ export const meshRequests = {
   "/acquaintances": "GET",
   /** An extension that the reference does not have (docs/explanation/events.md, Clout). */
   "/clout": "GET",
+  /** An extension that the reference does not have (appearances.ts). */
+  "/appearances": "POST",
   /** An extension that the reference does not have (sync/changes.ts). */
   "/events/changes": "POST",
   "/events/sync": "POST",

@@ -11,6 +11,7 @@ const kindOfPath: Readonly<Record<MeshPath, string>> = {
   "/peer/query": "peer-query",
   "/api/checkpoints/all": "checkpoints",
   "/acquaintances": "acquaintances",
+  "/appearances": "acquaintances",
   "/clout": "clout",
   "/events/changes": "sync",
   "/events/sync": "sync",

@@ -30,6 +30,8 @@ export interface AntiEntropy {
    * @param peers by default, the best few peers
    */
   readAll(peers?: readonly string[]): Promise<boolean>;
+  /** Returns the few peers that together have the most events: in a village, the hubs. */
+  bestPeers(): readonly string[];
   /** Returns whether a peer has said that it does not store all requested kinds. */
   lacksKinds(peer: string): boolean;
 }
@@ -102,6 +104,7 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
   };
 
   return {
+    bestPeers,
     lacksKinds: (peer) => readers.get(peer)?.lacksKinds() ?? false,
     start: () => void nara.after(periodMsFor(followedPeers().length), pollNext),
     async pollNow() {

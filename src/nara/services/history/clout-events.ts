@@ -1,7 +1,8 @@
-/** Fetches the events that determine clout, on demand. */
+/** Fetches interactions, such as teases, which determine clout, on demand. */
 
 import { secondsOf } from "../../base/nanoseconds.ts";
 import { retry, waitAtMost } from "../../base/retry.ts";
+import { mentionsOf, type SyncEvent } from "../../events/sync-event.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { isInteraction, maxChanges } from "../../sync/changes.ts";
 import type { AntiEntropy } from "./anti-entropy.ts";
@@ -34,12 +35,14 @@ export function createCloutFetcher(deps: CloutFetcherDeps) {
   const { me, settings } = nara;
   const { run, withKeys, onlineNames, rankPeers, isGoNara, needsWholeHistory } = fetcher;
 
-  /** Selects the events that affect any nara's clout. */
+  /** Selects the events that affect any nara's clout, and those that were left for this nara. */
   const cloutHooks: PullHooks = {
     select(events, peer) {
       const nowS = secondsOf(nara.clock.nowNs());
-      const counted = events.filter((event) => nara.projections.clout.contributionOf(event, nowS));
-      return withKeys(counted, peer);
+      const isWanted = (event: SyncEvent): boolean =>
+        nara.projections.clout.contributionOf(event, nowS) !== undefined ||
+        (isInteraction(event) && mentionsOf(event).includes(me.name));
+      return withKeys(events.filter(isWanted), peer);
     },
   };
 
@@ -77,6 +80,9 @@ export function createCloutFetcher(deps: CloutFetcherDeps) {
   };
 
   let hasReadWholeFeed = false;
+  /** The naras whose interactions from before the window have been fetched. */
+  const completed = new Set<string>();
+  nara.keyring.onKeyForgotten((name) => completed.delete(name));
   /** A window that has cut something off was full, but some of its events may have been dropped. */
   const minCutWindow = maxChanges / 2;
   const hasAllClout = (): boolean =>
@@ -96,8 +102,19 @@ export function createCloutFetcher(deps: CloutFetcherDeps) {
       return hasAllClout();
     },
     /**
-     * Fetches all events that affect this nara's clout, and the latest events that affect the
-     * clout of other naras. Retries until a peer responds.
+     * Fetches another nara's interactions from before the window, and resolves with whether its
+     * clout is now complete.
+     */
+    async fetchCloutOf(name: string): Promise<boolean> {
+      if (hasAllClout() || completed.has(name)) return true;
+      const peers = antiEntropy.bestPeers();
+      const pulled = await run(jobs.interactions([name]), peers, cloutHooks);
+      if (peers.length > 0 && respondingPeers(pulled).length === peers.length) completed.add(name);
+      return completed.has(name);
+    },
+    /**
+     * Fetches all interactions of this nara, including those that were left for it while it was
+     * away, and the latest events that affect the clout of other naras. Retries until a peer responds.
      */
     fetchOwnClout: () => retry(fetchClout, { ...backoff, clock: nara }),
     /**

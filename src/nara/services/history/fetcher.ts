@@ -7,7 +7,7 @@ import { looksLikeGoNara } from "../../life/go-naras.ts";
 import { canReach, isOnline } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Presence } from "../presence/presence.ts";
-import { fetchKeys, findMissingKeys } from "./missing-keys.ts";
+import { fetchKeys, findMissingKeys, maxMissingKeys } from "./missing-keys.ts";
 import { bootSizesOf, jobs } from "./policy.ts";
 import {
   type PullHooks,
@@ -54,7 +54,11 @@ export function createFetcher(nara: ServiceContext, presence: Presence) {
 
   /** Selects all events, after fetching from the same peer the keys that verify them. */
   const withKeys = async (events: readonly SyncEvent[], peer: string) => {
-    await fetchKeys(run, findMissingKeys(nara.keyring, events), peer);
+    // One request fetches a limited number of keys, and a crowd must not hide the other authors.
+    for (let from = 0; from < events.length; from += maxMissingKeys) {
+      const missing = findMissingKeys(nara.keyring, events.slice(from, from + maxMissingKeys));
+      if (!(await fetchKeys(run, missing, peer))) break;
+    }
     return events;
   };
 

@@ -80,6 +80,7 @@ export const historyService = builtInService({
     /** The catch-up in progress. A later catch-up cancels it, and covers its time range too. */
     let activeCatchUp: { readonly sinceNs: bigint } | undefined;
 
+    /** Fetches the events that this nara has missed since `missedFromNs` (Unix nanoseconds). */
     const catchUp = async (missedFromNs: bigint): Promise<void> => {
       // Start a little earlier, because events from just before the interruption may not have
       // arrived in a zine yet.
@@ -99,7 +100,7 @@ export const historyService = builtInService({
         // The user sees even those teases of this nara that its personality or its window omits.
         fetch(
           jobs.interactions([me.name], sinceNs),
-          hooks,
+          { ...hooks, select: fetcher.withKeys },
           rankPeers().slice(0, peersForOwnTeases),
         ),
         fetch(jobs.interactions([], sinceNs), hooks, goNaras),
@@ -168,8 +169,6 @@ export const historyService = builtInService({
       hasUnknownKind: serviceEvents.hasUnknownKind,
       deliveryOf: serviceEvents.deliveryOf,
       flushServiceEvents: serviceEvents.flush,
-      /** Fetches the events that this nara has missed since `sinceNs` (Unix nanoseconds). */
-      catchUp: (sinceNs: bigint) => detach(catchUp(sinceNs), nara.log),
       ...clout,
       /** Returns the progress while the initial history is being fetched, and otherwise null. */
       recoveryProgress: () => recovery.viewIn("fetching"),

@@ -8,6 +8,7 @@
  */
 
 import { BoundedMap } from "../../base/bounded-map.ts";
+import { secondsOf } from "../../base/nanoseconds.ts";
 import type { Random } from "../../base/ports.ts";
 import { pick } from "../../base/random.ts";
 import { perMinute, TokenBucket } from "../../base/token-bucket.ts";
@@ -18,6 +19,7 @@ import {
   isInIsolatedVillage,
   looksLikeGoNara,
 } from "../../life/go-naras.ts";
+import { isLongGone } from "../../life/lives.ts";
 import { lifeRecordOf } from "../../neighbours/life-record.ts";
 import { hasSentStatus, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
@@ -141,7 +143,8 @@ export function createHowdyResponder(
     const seq = coordinator.reply(greeting, clock.monotonicMs());
     if (seq === undefined) return;
     const candidates = replies() === "all" ? [] : neighbourhood.all();
-    const met = candidates.filter(({ life }) => life.online !== undefined);
+    const nowS = secondsOf(clock.nowNs());
+    const met = candidates.filter(({ life }) => life.online && !isLongGone(life, nowS));
     const shortMemory = nara.settings.memory.mode === "short";
     const choice = { myName: me.name, target, mentioned, shortMemory };
     sendHowdy(target, seq, chooseNeighbours(introducibleAmong(met, nara), choice));

@@ -1,16 +1,16 @@
 /**
  * Maintains the neighbour records. A record combines a nara's life (online state, start time and
  * restarts, from life/lives.ts) with the Status that the nara has published. Every tracked nara is
- * a neighbour unless it has been absent for too long. The number of lives is bounded, so the
+ * a neighbour for as long as its events are retained. The number of lives is bounded, so the
  * records need no limit of their own.
  */
 
 import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
-import type { Cancel } from "../../base/ports.ts";
-import { isLongGone, maxLives } from "../../life/lives.ts";
+import type { Cancel, KnownAppearance } from "../../base/ports.ts";
+import { isForgettable, maxLives } from "../../life/lives.ts";
 import { averageRtt } from "../../neighbours/life-record.ts";
-import { isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
+import { hasSentStatus, isOnline, type Neighbour } from "../../neighbours/neighbour.ts";
 import { zeroStatus } from "../../neighbours/status.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 
@@ -45,6 +45,11 @@ export interface Neighbourhood {
    * is online.
    */
   noteRoundTrip(name: string, lastMs: number): void;
+  /**
+   * Completes the record of a neighbour whose Status has not arrived. Has no effect if the name has
+   * another key.
+   */
+  restoreAppearance(appearance: KnownAppearance): void;
   /** Exempts the naras that match `rule` from `forgetLongAbsent`. */
   retain(rule: (name: string) => boolean): void;
   /** Deletes the keys and events of naras whose retention period has expired, but no service event. */
@@ -78,7 +83,7 @@ export function createNeighbourhood(nara: ServiceContext): Neighbourhood {
     const publicKey = keyring.keyOf(name);
     if (name === me.name || publicKey === undefined || !lives.has(name)) return undefined;
     const { totalUptimeS: _, ...life } = lives.lifeOf(name);
-    if (isLongGone(life, secondsOf(clock.nowNs()))) return undefined;
+    if (isForgettable(life, secondsOf(clock.nowNs()))) return undefined;
     const known = neighbours.get(name);
     // Reuse the record only if the key is unchanged. A newspaper's signature does not cover the
     // author's name, so a name known only from newspapers can later be assigned to another key.
@@ -128,6 +133,13 @@ export function createNeighbourhood(nara: ServiceContext): Neighbourhood {
           measuredAtS: secondsOf(clock.nowNs()),
         },
       }));
+    },
+    restoreAppearance({ name, publicKey, id, ...shown }) {
+      update(name, (known) =>
+        known.status.publicKey !== publicKey || hasSentStatus(known)
+          ? {}
+          : { status: { ...known.status, ...shown, id: known.status.id || id } },
+      );
     },
     retain(rule) {
       retentionRules.push(rule);

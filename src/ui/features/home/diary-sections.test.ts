@@ -36,11 +36,11 @@ test("each day has its heading, then its pinned rows, and then the others from t
   ).toEqual([today, "a", "e", "d", "c", today - 1, "b"]);
 });
 
-test("unread and missed news of earlier days stay on top, under their own heading", () => {
+test("unread news of earlier days stays on top, under their own heading", () => {
   expect(
     read(
       story("letter", 70, { isPinned: true }),
-      story("wave", 20, { isMissed: true }),
+      story("wave", 20, { isPinned: true }),
       story("start", 0),
     ),
   ).toEqual(["missed", "letter", "wave", today, "start"]);

@@ -36,7 +36,8 @@ const stories = (activities: readonly Activity[], shownName = asShownName) =>
       myName: "mochi",
       shownName,
       startedAtMs: 0,
-      kindOf: (name) => kinds[name] ?? "resident",
+      kindOf: (name) => kinds[name] ?? (name.startsWith("new") ? "person" : "resident"),
+      isFromNewcomer: ({ actor }) => actor.startsWith("new"),
     }),
   );
 /**
@@ -172,4 +173,14 @@ test("treats a resident's postcard as about the user if it contains the user's n
     )[0]?.isAboutMe;
   };
   expect([isAboutMe("welcome, Ana!"), isAboutMe("welcome, Ben!")]).toEqual([true, false]);
+});
+
+test("a flood from newcomers is one story, beside those of everybody else", () => {
+  const flood = (count: number) =>
+    Array.from({ length: count }, (_, at) => tease(at + 1, `new-${at % 7}`, "mochi"));
+  expect(storyTexts([tease(90, "ben", "mochi"), ...flood(5)])).toHaveLength(6);
+  expect(storyTexts([tease(90, "ben", "mochi"), ...flood(60)])).toEqual([
+    "ben teases you / “boo 90”",
+    "lots of teases and waves from newcomers / ",
+  ]);
 });

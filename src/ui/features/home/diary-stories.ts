@@ -4,7 +4,12 @@
  * to a human, as opposed to a resident or another program.
  */
 
-import { type Activity, type ActivityOf, namesOf } from "../../../app/activity/activity.ts";
+import {
+  type Activity,
+  type ActivityOf,
+  isGestureTo,
+  namesOf,
+} from "../../../app/activity/activity.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import { jokeOf } from "../../../locales/event-wording.ts";
 import type { Phrase, ShownText } from "../../../locales/phrase.ts";
@@ -53,6 +58,8 @@ export interface StoryContext {
   readonly shownName: NameResolver;
   readonly startedAtMs: number;
   kindOf(name: string): NaraKind;
+  /** Returns whether the actor is neither a friend nor a regular. */
+  isFromNewcomer(activity: Activity): boolean;
 }
 
 /**
@@ -75,8 +82,11 @@ export function buildStories(
   };
   const stories = new Map([[start.id, start]]);
   const quoted = selectQuotedTeases(activities);
+  const flood = findFlood(activities, context);
   for (const activity of activities.toSorted((a, b) => a.atMs - b.atMs)) {
-    const wording = describeActivity(activity, activities, quoted, context);
+    const wording = flood.has(activity)
+      ? describeFlood(activity, context)
+      : describeActivity(activity, activities, quoted, context);
     if (wording === undefined) continue;
     const { id, atMs, actor, target, isMine, mail } = activity;
     const subject = mail ? subjectOf({ key: mail.friendKey }) : actor === myName ? target : actor;
@@ -95,6 +105,31 @@ export function buildStories(
   }
   return [...stories.values()].sort((a, b) => b.atMs - a.atMs);
 }
+
+/** The number of rows that the gestures of newcomers to the user's nara may take on one day. */
+const maxNewcomerRows = 5;
+
+/** Returns the gestures of newcomers to the user's nara on the days on which they are too many. */
+function findFlood(activities: readonly Activity[], context: StoryContext): ReadonlySet<Activity> {
+  const byDay = new Map<number, Activity[]>();
+  for (const activity of activities) {
+    if (!isGestureTo(activity, context.myName) || context.kindOf(activity.actor) === "resident")
+      continue;
+    const day = dayOf(activity.atMs);
+    if (context.isFromNewcomer(activity)) byDay.set(day, [...(byDay.get(day) ?? []), activity]);
+  }
+  // The waves of one nara share a row anyway.
+  const countRows = (gestures: readonly Activity[]): number =>
+    new Set(gestures.map(({ type, actor, id }) => (type === "wave" ? actor : id))).size;
+  return new Set([...byDay.values()].filter((ofDay) => countRows(ofDay) > maxNewcomerRows).flat());
+}
+
+const describeFlood = ({ atMs }: Activity, { catalogue }: StoryContext): StoryWording => ({
+  id: `flood ${dayOf(atMs)}`,
+  text: catalogue.diary.flood,
+  link: { view: "network" },
+  isByUser: false,
+});
 
 /**
  * Selects one tease for each joke, so that the diary tells no joke twice. Teases that involve the

@@ -1,10 +1,10 @@
 /** The diary on the Home page: a list of stories, each a row about something that has happened. */
 
 import { type Accessor, createEffect, createMemo, For, Show } from "solid-js";
+import type { Activity } from "../../../app/activity/activity.ts";
 import { albumItemsOf } from "../../../app/view/album-items.ts";
 import { roundedAgeMs } from "../../../locales/formats.ts";
 import { plain } from "../../../locales/phrase.ts";
-import { minAbsenceMs } from "../../../worker/protocol.ts";
 import { withoutPassersBy } from "../../activity/passers-by.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Face } from "../../components/creature.tsx";
@@ -14,7 +14,6 @@ import { createPageVisibility } from "../../connection/page-visibility.ts";
 import { findFriend } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
-import { createQuery } from "../../context/query.ts";
 import { dayMs, dayOf } from "../../context/time.ts";
 import { Link, useViews } from "../../navigation/navigation.tsx";
 import { activitiesFromAlbum, useAlbum } from "../post/album-items.ts";
@@ -26,16 +25,21 @@ import {
   latestFirst,
 } from "./diary-sections.ts";
 import { buildStories, letterStoryId, type Story, sortByImportance } from "./diary-stories.ts";
+import { closenessOf } from "./missed-news.tsx";
 
 /** Album items older than this are left out, to keep the diary short. */
 const maxAlbumItemAgeMs = 7 * dayMs;
 
 export const Diary = () => {
   const texts = useTexts("diary");
-  const { client, now } = usePage();
-  const all = useStories();
+  const { client, names, now, missedIds } = usePage();
+  // Omit the gestures, the letter and the challenge that the Home page already shows on cards.
+  const all = useStories(() =>
+    withoutPassersBy(client.view.activities, client.view.neighbours, names.kindOf).filter(
+      ({ id }) => !missedIds[0]().has(id),
+    ),
+  );
   const stories = createMemo(() => {
-    // Omit the letter and the challenge that the Home page already announces on cards.
     const writer = writerOnCard(client.view.friends);
     const onCards = [
       writer && letterStoryId(writer.key),
@@ -88,48 +92,39 @@ function markNewsRead(): void {
   });
 }
 
-/** Returns an accessor for all stories, the most important first. */
-export const useStories = (): Accessor<readonly DiaryStory[]> => {
-  const { client, catalogue, names, absence } = usePage();
+/** Returns an accessor for the stories of some activities and of the album, the most important first. */
+export const useStories = (
+  activities: Accessor<readonly Activity[]>,
+): Accessor<readonly DiaryStory[]> => {
+  const page = usePage();
+  const { client, catalogue, names } = page;
   const { view } = client;
   const album = useAlbum();
-  const lastVisit = createQuery("readLastVisit", () => []).value;
   /**
    * The ids of all stories that were unread at some point. They stay pinned after being marked as
    * read, so that no row moves while the user is reading.
    */
   const unreadIds = new Set<string>();
   return createMemo(() => {
-    const { leftAtMs, returnedAtMs } = absence[0]() ?? {
-      leftAtMs: lastVisit()?.endedAtMs ?? view.me.lastStartAtMs,
-      returnedAtMs: view.me.lastStartAtMs,
-    };
-    const wasAway = returnedAtMs - leftAtMs >= minAbsenceMs;
     const { name: myName, id, lastStartAtMs: startedAtMs } = view.me;
     const albumItems = albumItemsOf(album.items(), id).filter(
       ({ atMs }) => client.nowMs() - atMs < maxAlbumItemAgeMs,
     );
-    const stories = buildStories(
-      [
-        ...activitiesFromAlbum(albumItems, myName),
-        ...withoutPassersBy(view.activities, view.neighbours, names.kindOf),
-      ],
-      {
-        catalogue,
-        myName,
-        shownName: names.shownName,
-        startedAtMs,
-        kindOf: names.kindOf,
-      },
-    );
-    const isWhileAway = ({ atMs }: Story) => wasAway && atMs > leftAtMs && atMs < returnedAtMs;
+    const stories = buildStories([...activitiesFromAlbum(albumItems, myName), ...activities()], {
+      catalogue,
+      myName,
+      shownName: names.shownName,
+      startedAtMs,
+      kindOf: names.kindOf,
+      isFromNewcomer: (activity) => closenessOf(page, activity) === "newcomer",
+    });
     for (const story of stories) if (story.isUnread) unreadIds.add(story.id);
     const pinned = stories.filter((story) => story.isWaiting || unreadIds.has(story.id));
     const others = stories.filter((story) => !pinned.includes(story));
     return [
       ...latestFirst(pinned).map((story) => ({ ...story, isPinned: true })),
       ...sortByImportance(others),
-    ].map((story) => ({ ...story, isMissed: isWhileAway(story) }));
+    ];
   });
 };
 
@@ -197,14 +192,7 @@ const Row = (props: { readonly story: DiaryStory }) => {
         </i>
       </p>
       <small>
-        <Time atMs={atMs()}>{ageMs() > 0 ? duration(ageMs()) : texts.now}</Time>{" "}
-        <Show when={props.story.isMissed}>
-          <b>
-            {texts.missed((words) => (
-              <span class="hidden">{words}</span>
-            ))}
-          </b>
-        </Show>
+        <Time atMs={atMs()}>{ageMs() > 0 ? duration(ageMs()) : texts.now}</Time>
       </small>
     </div>
   );

@@ -1,6 +1,7 @@
 /** The Home page: the user's nara in its landscape, its aura and clout, notices, and the diary. */
 import { createEffect, createMemo, createSignal, For, onCleanup, Show } from "solid-js";
-import { fogOf, hueNameOf } from "../../../shared/creature/drawing.ts";
+import { hueNameOf } from "../../../shared/creature/drawing.ts";
+import { describeAura, Swatch } from "../../components/aura.tsx";
 import { Deferred } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
@@ -21,6 +22,7 @@ import { SignInNotice } from "../settings/sign-in-notice.tsx";
 import { CloutCard } from "./clout-card.tsx";
 import { Diary } from "./diary.tsx";
 import { createBirthSteps, Hero } from "./hero.tsx";
+import { MissedNews } from "./missed-news.tsx";
 import {
   InstallOffer,
   NamePrompt,
@@ -57,6 +59,9 @@ export const Home = () => {
     <SuggestionsContext.Provider value={createSuggestions()}>
       <div class="home">
         <Hero birth={birth} sleep={isNapping() ? "asleep" : hasDream() ? "stirring" : undefined} />
+        <Deferred>
+          <MissedNews />
+        </Deferred>
         <TodaysDreamSlot />
         <div class="below">
           <Deferred>
@@ -186,12 +191,11 @@ const UndoNotice = () => {
 const AuraCard = () => {
   const { me } = usePage().client.view;
   const texts = useTexts("aura");
-  const words = useAuraWords();
   return (
     <Link view="aura" class="fact aura-card">
       <Swatch from={me.aura.primary} to={me.aura.secondary} />
-      <span class="fact-label">{texts.title}</span> <span class="fact-value">{words()}</span>{" "}
-      <small>{texts.origin}</small>
+      <span class="fact-label">{texts.title}</span>{" "}
+      <span class="fact-value">{describeAura(texts, me.aura)}</span> <small>{texts.origin}</small>
     </Link>
   );
 };
@@ -201,10 +205,9 @@ export const AuraSheet = () => {
   const { client, now } = usePage();
   const texts = useTexts("aura");
   const { age } = useTexts("common");
-  const words = useAuraWords();
   const { me } = client.view;
   return (
-    <Dialog id="aura" class="aura" title={`${texts.title}: ${words()}`}>
+    <Dialog id="aura" class="aura" title={`${texts.title}: ${describeAura(texts, me.aura)}`}>
       <Creature appearance={me} />
       <For each={["primary", "secondary"] as const}>
         {(part) => (
@@ -218,23 +221,3 @@ export const AuraSheet = () => {
     </Dialog>
   );
 };
-
-/** Returns an accessor for the names of the aura's colours, such as "violet and gold". */
-const useAuraWords = (): (() => string) => {
-  const { me } = usePage().client.view;
-  const texts = useTexts("aura");
-  return () => {
-    const [first, second] = [hueNameOf(me.aura.primary), hueNameOf(me.aura.secondary)];
-    return first === second ? texts.hues[first] : texts.both(texts.hues[first], texts.hues[second]);
-  };
-};
-
-const Swatch = (props: { readonly from: string; readonly to?: string }) => (
-  <span
-    class="swatch"
-    style={{
-      "--from": fogOf(props.from),
-      "--to": fogOf(props.to ?? props.from),
-    }}
-  />
-);

@@ -3,9 +3,9 @@
  * nara's clout.
  */
 
-import { createSignal, Show } from "solid-js";
+import { createComputed, createSignal, For, Show } from "solid-js";
+import { createStore, reconcile } from "solid-js/store";
 import { tenthsOf } from "../../../app/base/rounding.ts";
-import type { CloutPlace } from "../../../app/view/view.ts";
 import { formatPoints } from "../../../locales/formats.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Bar } from "../../components/controls.tsx";
@@ -13,32 +13,43 @@ import { Face } from "../../components/creature.tsx";
 import { Dialog } from "../../components/layout.tsx";
 import { NaraName, Prose } from "../../components/nara-name.tsx";
 import { OpinionReasons } from "../../components/opinion-reasons.tsx";
+import { ShowMore } from "../../components/show-more.tsx";
 import { isCutOff } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
+import { buildLadder, type CloutLadder, type CloutPlace } from "../../naras/clout-ladder.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
 import "./neighbours.css";
 
+/** The number of steps that each part of the ladder shows at first. */
+const initialCounts = { people: 10, passersBy: 3, programs: 10 };
+
 export const Clout = () => {
-  const { client } = usePage();
+  const { client, names } = usePage();
   const texts = useTexts("clout");
   const options = { refetchOn: () => client.view.clout, pollIntervalMs: 10_000, key: "name" };
-  const ladder = createQuery("describeClout", () => [], options);
+  const scores = createQuery("listClout", () => [], options);
   // Hide the leaderboard until the nara has fetched missed events from its neighbours, because it
   // would be based on incomplete data.
-  const shown = () => (client.view.clout?.isCurrent ? ladder.value() : undefined);
-  const hasClout = () => shown()?.steps.some(({ points }) => tenthsOf(points) !== 0);
-  const stepsOf = (arePeople: boolean) =>
-    shown()?.steps.filter(({ isPerson }) => isPerson === arePeople) ?? [];
+  const shown = () => (client.view.clout?.isCurrent ? scores.value() : undefined);
+  // Steps are reconciled by name, so that an open one stays open.
+  const [ladder, setLadder] = createStore<CloutLadder>({ people: [], passersBy: [], programs: [] });
+  createComputed(() =>
+    setLadder(reconcile(buildLadder(client.view, names.kindOf, shown() ?? []), { key: "name" })),
+  );
+  const hasClout = () =>
+    Object.values(ladder).some((steps: readonly CloutPlace[]) =>
+      steps.some(({ points }) => tenthsOf(points) !== 0),
+    );
   const status = (): string => {
     const { clout } = client.view;
     if (!clout?.isCurrent) return isCutOff(client.view) ? texts.offline : texts.catchingUp;
-    const { steps, peopleCount = 0 } = shown() ?? {};
-    if (!steps) return ladder.error() ?? texts.catchingUp;
-    const place = steps.find(({ name }) => name === client.view.me.name)?.place;
-    const rank = place ? texts.rank(place, peopleCount) : texts.unranked;
-    return ladder.error() ?? (hasClout() ? rank : texts.nobodyHasClout);
+    if (!shown()) return scores.error() ?? texts.catchingUp;
+    const place = ladder.people.find(({ name }) => name === client.view.me.name)?.place;
+    const { length } = ladder.people;
+    const rank = place ? texts.rank(place, length) : texts.unranked(length);
+    return scores.error() ?? (hasClout() ? rank : texts.nobodyHasClout);
   };
   return (
     <Dialog id="clout" class="clout" title={texts.title}>
@@ -50,33 +61,48 @@ export const Clout = () => {
         <NetworkLink select={{ tab: "opinions" }}>{texts.seeOpinions}</NetworkLink>
       </p>
       <Show when={hasClout()}>
-        <Ladder steps={stepsOf(true)} />
-        <Show when={stepsOf(false).length > 0}>
-          <h3>{texts.programs}</h3>
-          <p class="help">{texts.programsHelp}</p>
-          <Ladder steps={stepsOf(false)} />
-        </Show>
+        <Ladder steps={ladder.people} initialCount={initialCounts.people} />
+        <For each={["passersBy", "programs"] as const}>
+          {(part) => (
+            <Show when={ladder[part].length > 0}>
+              <h3>{texts[part].title}</h3>
+              <p class="help">{texts[part].help}</p>
+              <Ladder steps={ladder[part]} initialCount={initialCounts[part]} />
+            </Show>
+          )}
+        </For>
       </Show>
     </Dialog>
   );
 };
 
-const Ladder = (props: { readonly steps: readonly CloutPlace[] }) => (
-  <ol class="ladder">
-    <Rows each={props.steps}>{(step) => <Step step={step} steps={props.steps} />}</Rows>
-  </ol>
-);
+const Ladder = (props: {
+  readonly steps: readonly CloutPlace[];
+  readonly initialCount: number;
+}) => {
+  const { me } = usePage().client.view;
+  const isMine = ({ name }: CloutPlace): boolean => name === me.name;
+  return (
+    <ShowMore items={props.steps} initialCount={props.initialCount} isPinned={isMine}>
+      {(shown) => (
+        <ol class="ladder">
+          <Rows each={shown()}>
+            {(step) => <Step step={step} highest={props.steps[0]?.points ?? 0} />}
+          </Rows>
+        </ol>
+      )}
+    </ShowMore>
+  );
+};
 
 /** One row of the leaderboard. It expands to explain the score. */
-const Step = (props: { readonly step: CloutPlace; readonly steps: readonly CloutPlace[] }) => {
-  const { client } = usePage();
+const Step = (props: { readonly step: CloutPlace; readonly highest: number }) => {
+  const { client, appearanceOf } = usePage();
   const { shownName } = usePage().names;
   const texts = useTexts("clout");
   const [isOpen, setOpen] = createSignal(false);
   const isMine = (): boolean => props.step.name === client.view.me.name;
-  // The page tells apart only the naras that it has met.
-  const hasNamesake = (): boolean =>
-    props.steps.filter(({ name }) => shownName(name) === shownName(props.step.name)).length > 1;
+  const isAway = (): boolean => !isMine() && appearanceOf(props.step.name)?.online !== "ONLINE";
   return (
     <li class="step" data-mine={isMine() ? "" : undefined}>
       <span class="step-place">{props.step.place || "–"}</span>
@@ -85,11 +111,11 @@ const Step = (props: { readonly step: CloutPlace; readonly steps: readonly Clout
           <Face name={props.step.name} size={44} />
           <span class="step-name">
             <NaraName name={props.step.name} /> {isMine() && texts.you}
-            <Show when={!props.step.isOnline}>
-              <small>{hasNamesake() ? props.step.name : texts.away}</small>
+            <Show when={isAway()}>
+              <small>{texts.away}</small>
             </Show>
             <Show when={props.step.points > 0}>
-              <Bar percent={(100 * props.step.points) / (props.steps[0]?.points ?? 0)} />
+              <Bar percent={(100 * props.step.points) / props.highest} />
             </Show>
           </span>
           <strong>{formatPoints(props.step.points)}</strong>

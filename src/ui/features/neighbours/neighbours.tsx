@@ -1,25 +1,16 @@
 /**
- * The page that lists all neighbours: friends, the naras of other users, residents, and the rest.
+ * The page that lists all neighbours: friends, then those who are awake, and then the sleepers.
  */
 
-import {
-  createComputed,
-  createEffect,
-  createMemo,
-  createSignal,
-  For,
-  on,
-  type ParentProps,
-  Show,
-} from "solid-js";
-import type { FriendView, NeighbourView } from "../../../app/view/view.ts";
-import type { CreatureAppearance } from "../../../shared/creature/drawing.ts";
-import { findPassersBy } from "../../activity/passers-by.ts";
+import { createComputed, createEffect, createMemo, createSignal, For, on, Show } from "solid-js";
+import type { NeighbourView } from "../../../app/view/view.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { Page, PageSection } from "../../components/layout.tsx";
 import { FriendOrNaraName } from "../../components/nara-name.tsx";
 import { Scenery } from "../../components/scenery.tsx";
+import { ShowMore } from "../../components/show-more.tsx";
+import { Time } from "../../components/time.tsx";
 import {
   isCutOff,
   isServerBusy,
@@ -29,15 +20,24 @@ import {
 import { findFriend, relationTo, subjectOf } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
-import { createQuery } from "../../context/query.ts";
 import { matchesSearch } from "../../naras/names.ts";
 import { asNeighbour, sortNeighbours } from "../../naras/neighbour-list.ts";
+import { countPeople, listPeople } from "../../naras/people.ts";
 import { Link, useView } from "../../navigation/navigation.tsx";
 import { Requests } from "../friends/requests.tsx";
 import "./neighbours.css";
 
 /** The search field is shown only if there are at least this many neighbours. */
 const minCountForSearch = 13;
+/** The sections after the friends, each with the number of cards that it shows at first. */
+const sections = [
+  ["person", 100],
+  ["unknown", 100],
+  ["resident", 100],
+  ["program", 100],
+  ["sleeper", 30],
+  ["passerBy", 6],
+] as const;
 
 export const Neighbours = () => {
   const { client, names } = usePage();
@@ -55,26 +55,35 @@ export const Neighbours = () => {
       .filter(({ key, name }) => findFriend(view, name)?.key !== key)
       .map((friend) => asNeighbour(friend)),
   );
-  const found = createMemo(() =>
-    sortNeighbours([...view.neighbours, ...namesakes()]).filter((nara) =>
-      matchesSearch(nara, words(), names.shownName(nara)),
-    ),
-  );
+  const found = createMemo(() => {
+    const all = sortNeighbours([...view.neighbours, ...namesakes()]);
+    if (words() === "") return all;
+    return all.filter((nara) => matchesSearch(nara, words(), names.shownName(nara)));
+  });
+  const people = createMemo(() => listPeople(view, names.kindOf));
   const count = (): string => {
-    const online = view.neighbours.filter(
-      (neighbour) => shownOnline(neighbour, view) === "ONLINE",
-    ).length;
     if (words() !== "") return texts.found(found().length);
     if (isCutOff(view)) return isServerBusy(view) ? busy : texts.cutOff;
-    return view.neighbours.length === 0 ? texts.none : texts.areOnline(online, found().length);
+    if (view.neighbours.length === 0) return texts.none;
+    return texts.people(countPeople(people()), 1 + people().awake.length);
   };
-  const passersBy = createMemo(() => findPassersBy(view.activities, view.neighbours, names.kindOf));
-  const kindOf = (name: string) => {
-    if (view.friends.all.some((friend) => friend.name === name)) return "friend";
-    return passersBy().has(name) ? "passerBy" : names.kindOf(name);
-  };
-  const ofKind = (kind: string) => found().filter(({ name }) => kindOf(name) === kind);
-  keepFocus(() => found().map(({ name }) => kindOf(name)));
+  const bySection = createMemo(() => {
+    const sectionOf = new Map<string, string>([
+      ...people().sleepers.map(({ name }) => [name, "sleeper"] as const),
+      ...people().passersBy.map(({ name }) => [name, "passerBy"] as const),
+      ...view.friends.all.map(({ name }) => [name, "friend"] as const),
+    ]);
+    const groups = new Map<string, NeighbourView[]>();
+    for (const nara of found()) {
+      const section = sectionOf.get(nara.name) ?? names.kindOf(nara.name);
+      const group = groups.get(section) ?? [];
+      groups.set(section, group);
+      group.push(nara);
+    }
+    return groups;
+  });
+  const ofKind = (section: string) => bySection().get(section) ?? [];
+  keepFocus(bySection);
   return (
     <Page class="neighbours">
       <div class="neighbour-groups">
@@ -113,16 +122,13 @@ export const Neighbours = () => {
             <Cards neighbours={ofKind("friend")} />
           </PageSection>
         </Show>
-        <Show
-          when={view.plaza.state !== "open" && view.neighbours.length === view.friends.all.length}
-        >
-          <LastVisit />
-        </Show>
-        <For each={["person", "unknown", "resident", "program", "passerBy"] as const}>
-          {(kind) => (
+        <For each={sections}>
+          {([kind, initialCount]) => (
             <Show when={ofKind(kind).length > 0}>
               <PageSection {...texts.kinds[kind]}>
-                <Cards neighbours={ofKind(kind)} />
+                <ShowMore items={ofKind(kind)} initialCount={initialCount}>
+                  {(shown) => <Cards neighbours={shown()} />}
+                </ShowMore>
               </PageSection>
             </Show>
           )}
@@ -135,75 +141,46 @@ export const Neighbours = () => {
   );
 };
 
-const Cards = (props: { readonly neighbours: readonly NeighbourView[] }) => {
+const Cards = (props: { readonly neighbours: readonly NeighbourView[] }) => (
+  <ul class="neighbour-cards">
+    <Rows each={props.neighbours}>{(neighbour) => <Card neighbour={neighbour} />}</Rows>
+  </ul>
+);
+
+const Card = (props: { readonly neighbour: NeighbourView }) => {
   const { view } = usePage().client;
   const texts = useTexts("neighbours");
-  return (
-    <ul class="neighbour-cards">
-      <Rows each={props.neighbours}>
-        {(neighbour) => (
-          <Card
-            appearance={neighbour}
-            friend={findFriend(view, neighbour.publicKey)}
-            isAwake={shownOnline(neighbour, view) === "ONLINE"}
-          >
-            <Show when={neighbour.character}>
-              {(character) => <small class="soft">{texts.interests[character()]}</small>}
-            </Show>
-            <OnlineStatus online={shownOnline(neighbour, view)} publicKey={neighbour.publicKey} />
-            <Show when={findFriend(view, neighbour.publicKey)?.elsewhere}>
-              <small class="soft">{texts.elsewhere}</small>
-            </Show>
-          </Card>
-        )}
-      </Rows>
-    </ul>
-  );
-};
-
-interface CardProps extends ParentProps {
-  readonly appearance: CreatureAppearance & { readonly name: string };
-  readonly friend?: FriendView | undefined;
-  readonly isAwake?: boolean;
-}
-
-const Card = (props: CardProps) => {
   const open = useView();
-  const subject = (): string => (props.friend ? subjectOf(props.friend) : props.appearance.name);
+  const friend = () => findFriend(view, props.neighbour.publicKey);
+  const online = () => shownOnline(props.neighbour, view);
+  const subject = (known = friend()): string => (known ? subjectOf(known) : props.neighbour.name);
   return (
     <li>
-      <Creature appearance={props.appearance} asleep={!props.isAwake} />
+      <Creature appearance={props.neighbour} asleep={online() !== "ONLINE"} />
       <Link view="nara" subject={subject()} isCurrent={open().subject === subject()}>
-        <FriendOrNaraName friend={props.friend} name={props.appearance.name} />
+        <FriendOrNaraName friend={friend()} name={props.neighbour.name} />
       </Link>
-      {props.children}
+      <Show when={props.neighbour.character}>
+        {(character) => <small class="soft">{texts.interests[character()]}</small>}
+      </Show>
+      <OnlineStatus online={online()} publicKey={props.neighbour.publicKey} />
+      <small class="soft">
+        {friend()?.elsewhere ? texts.elsewhere : <LastSeen neighbour={props.neighbour} />}
+      </small>
     </li>
   );
 };
 
-/**
- * Lists the naras that were online at the end of the user's previous visit. Shown while there is no
- * connection.
- */
-const LastVisit = () => {
-  const { names, now } = usePage();
-  const texts = useTexts("neighbours");
+/** Says when a neighbour that is away was last seen, if that is known. */
+export const LastSeen = (props: { readonly neighbour: NeighbourView }) => {
+  const { now } = usePage();
+  const { lastSeen } = useTexts("neighbours");
   const { timeAgo } = useTexts("common");
-  const lastVisit = createQuery("readLastVisit", () => []).value;
-  const awake = () => lastVisit()?.neighbours.filter(({ isOnline }) => isOnline) ?? [];
+  const atMs = () => props.neighbour.online !== "ONLINE" && props.neighbour.lastSeenAtMs;
   return (
-    <Show when={awake().length > 0 && lastVisit()}>
-      {(visit) => (
-        <PageSection
-          title={texts.lastVisit(timeAgo(now(), visit().endedAtMs))}
-          help={texts.wereOnline}
-        >
-          <ul class="neighbour-cards">
-            <Rows each={names.peopleFirst(awake())}>
-              {(neighbour) => <Card appearance={neighbour} />}
-            </Rows>
-          </ul>
-        </PageSection>
+    <Show when={atMs()}>
+      {(seenMs) => (
+        <Time atMs={seenMs()}>{lastSeen(timeAgo(now(), Math.min(now(), seenMs())))}</Time>
       )}
     </Show>
   );

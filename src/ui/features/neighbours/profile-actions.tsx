@@ -2,14 +2,12 @@
 
 import { createSignal, Show } from "solid-js";
 import type { FriendView, NeighbourView } from "../../../app/view/view.ts";
-import { jokeOf } from "../../../locales/event-wording.ts";
-import { phrase, plain } from "../../../locales/phrase.ts";
 import type { ShownName } from "../../../shared/display-name.ts";
 import { fetchText } from "../../../worker/base/own-server.ts";
-import { teaseResult, waveResult } from "../../activity/action-results.ts";
 import { Confirmation } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { MailErrorNotice, markNonLettersRead } from "../../components/friend-mail.tsx";
+import { createGestureSender, type GestureType } from "../../components/gestures.ts";
 import { hiddenWords } from "../../components/nara-name.tsx";
 import type { ShownResult } from "../../connection/nara-client.ts";
 import { relationTo, subjectOf, useFriendName } from "../../contacts/friend-names.ts";
@@ -22,63 +20,51 @@ import { AbuseReportProfileLink, BlockButton } from "../moderation/moderation.ts
 
 interface NeighbourActionsProps {
   readonly name: string;
-  readonly isOnline: boolean;
   readonly canPlay: boolean;
   /** When the cooldown ends and the user may tease this neighbour again, in Unix milliseconds. */
   readonly mayTeaseAtMs: number;
-  /** Called when the neighbour has confirmed that it stored the wave or the tease. */
+  /** Called when the wave or the tease is known to have been stored. */
   readonly onReceived: () => void;
 }
 
-/** The actions for a neighbour that is not a friend: wave, tease and play. */
+/** The actions for a neighbour that is not a friend: wave and tease, and play while it is awake. */
 export const NeighbourActions = (props: NeighbourActionsProps) => {
   const { client, names, now } = usePage();
-  const results = useTexts("interactionResults");
-  const jokes = useTexts("jokes");
   const texts = useTexts("profile");
-  const feedback = createFeedback();
-  const wave = async (): Promise<void> => {
-    const { name } = props;
-    const sent = await feedback.sendCommand("wave", [name], (result) =>
-      waveResult(results, result, names.shownName(name)),
-    );
-    if (sent?.isStored) props.onReceived();
+  const { feedback, toNeighbour } = createGestureSender();
+  const send = async (type: GestureType): Promise<void> => {
+    if ((await toNeighbour(type, props.name))?.isStored) props.onReceived();
   };
   const minutesToWait = (): number => minutesUntil(props.mayTeaseAtMs, { now, client });
   const mustWait = (): boolean => minutesToWait() > 0;
-  const tease = async (): Promise<void> => {
-    if (mustWait()) return;
-    const { name } = props;
-    const sent = await feedback.sendCommand("tease", [name], (result) =>
-      teaseResult(results, jokes, result, name, names.shownName),
-    );
-    if (sent?.isStored) props.onReceived();
-  };
   return (
     <div class="profile-actions">
-      <Show when={props.isOnline}>
-        <button type="button" class="primary" aria-disabled={feedback.busy()} onClick={wave}>
-          <span>{texts.wave(names.shownName(props.name), hiddenWords)}</span>
-        </button>
-        <button
-          type="button"
-          classList={{ waits: mustWait() }}
-          aria-disabled={feedback.busy() || mustWait()}
-          aria-describedby={mustWait() ? "tease-cooldown" : undefined}
-          onClick={tease}
-        >
-          <span>{texts.tease(names.shownName(props.name), hiddenWords)}</span>
-        </button>
-        <Show when={props.canPlay}>
-          <Link view="game" subject={props.name} class="button">
-            {texts.play}
-          </Link>
-        </Show>
-        <Show when={mustWait()}>
-          <p id="tease-cooldown" class="help">
-            {texts.teaseAgainIn(minutesToWait())}
-          </p>
-        </Show>
+      <button
+        type="button"
+        class="primary"
+        aria-disabled={feedback.busy()}
+        onClick={() => send("wave")}
+      >
+        <span>{texts.wave(names.shownName(props.name), hiddenWords)}</span>
+      </button>
+      <button
+        type="button"
+        classList={{ waits: mustWait() }}
+        aria-disabled={feedback.busy() || mustWait()}
+        aria-describedby={mustWait() ? "tease-cooldown" : undefined}
+        onClick={() => mustWait() || send("tease")}
+      >
+        <span>{texts.tease(names.shownName(props.name), hiddenWords)}</span>
+      </button>
+      <Show when={props.canPlay}>
+        <Link view="game" subject={props.name} class="button">
+          {texts.play}
+        </Link>
+      </Show>
+      <Show when={mustWait()}>
+        <p id="tease-cooldown" class="help">
+          {texts.teaseAgainIn(minutesToWait())}
+        </p>
       </Show>
       <Feedback feedback={feedback} />
     </div>
@@ -87,7 +73,6 @@ export const NeighbourActions = (props: NeighbourActionsProps) => {
 
 interface FriendActionsProps {
   readonly friend: FriendView;
-  readonly isAwake: boolean;
   /** Called when a wave or a tease has been sent. */
   readonly onGreeted: () => void;
 }
@@ -100,22 +85,13 @@ export const FriendActions = (props: FriendActionsProps) => {
   const friendName = useFriendName();
   const texts = useTexts("friendship");
   const profile = useTexts("profile");
-  const results = useTexts("interactionResults");
-  const jokes = useTexts("jokes");
   const { turnNotes } = useTexts("games");
-  const feedback = createFeedback();
+  const { feedback, toFriend } = createGestureSender();
   const shownName = (): ShownName => friendName(props.friend);
   markNonLettersRead(() => props.friend);
 
-  const greet = async (type: "wave" | "tease"): Promise<void> => {
-    const { key, name } = props.friend;
-    const sent = await feedback.sendCommand("greetFriend", [key, type], ({ id }) => {
-      const joke = jokeOf(jokes, { id, actor: "", target: name, reason: "random" }, shownName);
-      const done =
-        type === "wave" ? results.waved(shownName()) : results.whispered(joke, shownName());
-      return props.isAwake ? done : phrase`${done} ${plain(texts.isAsleep)}`;
-    });
-    if (sent !== undefined) props.onGreeted();
+  const greet = async (type: GestureType): Promise<void> => {
+    if ((await toFriend(type, props.friend)) !== undefined) props.onGreeted();
   };
   const gameNote = (): string => {
     const status = props.friend.game?.state ?? "over";
@@ -211,6 +187,8 @@ export const BlockAndRemove = (props: {
 
 interface StrangerActionsProps {
   readonly nara: Pick<NeighbourView, "name" | "publicKey">;
+  /** Whether the nara lives in the user's village, where it can be waved at. */
+  readonly isNeighbour: boolean;
   /**
    * Whether the nara is online in the user's village. Otherwise it can be reached only through the
    * server.
@@ -221,9 +199,9 @@ interface StrangerActionsProps {
 }
 
 /**
- * The actions for another user's nara that is not a friend: send a friend request, or give it a pat
- * (an anonymous greeting that the server counts). Both work while the nara is offline or in another
- * village.
+ * The actions for another user's nara that is not a friend: send a friend request, or, if it is not a
+ * neighbour, give it a pat (an anonymous greeting that the server counts). Both work while the nara is
+ * offline.
  */
 export const StrangerActions = (props: StrangerActionsProps) => {
   const { client, names } = usePage();
@@ -268,7 +246,7 @@ export const StrangerActions = (props: StrangerActionsProps) => {
 
   return (
     <div class="profile-actions">
-      <Show when={!props.isHere && !client.lacks("embeds")}>
+      <Show when={!props.isNeighbour && !client.lacks("embeds")}>
         <button type="button" class="primary" aria-disabled={feedback.busy()} onClick={pat}>
           {texts.pat}
         </button>

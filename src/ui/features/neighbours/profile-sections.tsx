@@ -1,18 +1,77 @@
-/** The sections of a profile that tell a nara's past: its latest doings, and its shared history. */
-import { For, type ParentProps, Show } from "solid-js";
+/** The sections of a profile that describe a nara: its aura and clout, and its past. */
+import { createMemo, For, type ParentProps, Show } from "solid-js";
+import { type Activity, namesOf } from "../../../app/activity/activity.ts";
 import { albumItemsOf } from "../../../app/view/album-items.ts";
 import type { FriendView } from "../../../app/view/view.ts";
+import { formatPoints } from "../../../locales/formats.ts";
+import type { CommandResults } from "../../../worker/protocol.ts";
+import { describeAura, Swatch } from "../../components/aura.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
+import { buildLadder } from "../../naras/clout-ladder.ts";
 import { Link } from "../../navigation/navigation.tsx";
 import { Stories, useStories } from "../home/diary.tsx";
 import { latestFirst } from "../home/diary-sections.ts";
 import { useAlbum } from "../post/album-items.ts";
+import type { ProfileSubject } from "./profile-subject.ts";
 import { describeSharedHistory } from "./shared-history.ts";
 
 const pollIntervalMs = 15_000;
+
+type LifeDescription = CommandResults["describeLife"] | undefined;
+
+/** Queries what the user's nara knows about a nara from its events. */
+export function createLifeQuery(name: () => string): () => LifeDescription {
+  const { view } = usePage().client;
+  return createQuery("describeLife", () => [name()], {
+    pollIntervalMs,
+    refetchOn: () => view.clout,
+  }).value;
+}
+
+/** Shows the two facts that Home shows about the user's own nara. */
+export const AuraAndClout = (props: {
+  readonly subject: ProfileSubject;
+  readonly life: LifeDescription;
+}) => {
+  const { client, catalogue, names } = usePage();
+  const { name, appearance, isKnown, livesElsewhere } = props.subject;
+  const points = () => props.life?.points;
+  const place = createMemo(() => {
+    const scores = props.life?.scores;
+    const ladder = scores && buildLadder(client.view, names.kindOf, scores);
+    return ladder?.people.find((step) => step.name === name())?.place;
+  });
+  return (
+    <Show when={appearance()?.aura.primary ? appearance()?.aura : undefined}>
+      {(aura) => (
+        <div class="profile-facts">
+          <p class="fact aura-card">
+            <Swatch from={aura().primary} to={aura().secondary} />
+            <span class="fact-label">{catalogue.aura.title}</span>{" "}
+            <span class="fact-value">{describeAura(catalogue.aura, aura())}</span>
+          </p>
+          <Show when={isKnown() && !livesElsewhere()}>
+            <Link view="clout" class="fact">
+              <span class="fact-label">{catalogue.life.clout}</span>{" "}
+              <span class="fact-value">
+                <Show
+                  when={points() !== undefined}
+                  fallback={props.life ? catalogue.clout.notKnown : "…"}
+                >
+                  {formatPoints(points() ?? 0)}
+                </Show>
+              </span>{" "}
+              <Show when={place()}>{(rank) => <small>{catalogue.life.place(rank())}</small>}</Show>
+            </Link>
+          </Show>
+        </div>
+      )}
+    </Show>
+  );
+};
 
 /** A titled section of the profile. CSS hides the section while it contains no list item. */
 const Section = (props: ParentProps<{ readonly title: string }>) => (
@@ -25,10 +84,20 @@ const Section = (props: ParentProps<{ readonly title: string }>) => (
 /**
  * Lists the latest diary entries about the nara. The joke of a tease is shown in full here, whereas
  * the home page truncates it to one line.
+ *
+ * @param props.teases its latest teases, which may be older than anything in the diary
  */
-export const Lately = (props: { readonly name: string }) => {
+export const Lately = (props: {
+  readonly name: string;
+  readonly teases: readonly Activity[] | undefined;
+}) => {
+  const { view } = usePage().client;
   const { lately } = useTexts("profile");
-  const stories = useStories();
+  const stories = useStories(() => {
+    const recent = view.activities.filter((item) => namesOf(item).includes(props.name));
+    const older = props.teases?.filter(({ id }) => !recent.some((item) => item.id === id));
+    return [...(older ?? []), ...recent];
+  });
   const related = () => stories().filter(({ naras }) => naras.slice(0, 2).includes(props.name));
   return (
     <Section title={lately}>
@@ -95,9 +164,8 @@ const SharedFacts = (props: { readonly lines: readonly string[] }) => (
   </Section>
 );
 
-export const LifeFacts = (props: { readonly name: string }) => {
+export const LifeFacts = (props: { readonly life: LifeDescription }) => {
   const texts = useTexts("life");
-  const life = createQuery("describeLife", () => [props.name], { pollIntervalMs }).value;
   const friend = (name: string) => (
     <Link view="nara" subject={name}>
       <NaraName name={name} />
@@ -106,20 +174,11 @@ export const LifeFacts = (props: { readonly name: string }) => {
   return (
     <Section title={texts.title}>
       <ul class="life-facts">
-        <Show when={life()?.bestFriends.to?.name}>
+        <Show when={props.life?.bestFriends.to?.name}>
           {(name) => <li>{texts.teasesMost(friend(name()))}</li>}
         </Show>
-        <Show when={life()?.bestFriends.from?.name}>
+        <Show when={props.life?.bestFriends.from?.name}>
           {(name) => <li>{texts.teasedMostBy(friend(name()))}</li>}
-        </Show>
-        <Show when={life()?.place}>
-          {(place) => (
-            <li>
-              {texts.place(place(), (words) => (
-                <Link view="clout">{words}</Link>
-              ))}
-            </li>
-          )}
         </Show>
       </ul>
     </Section>

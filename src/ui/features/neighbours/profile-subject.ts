@@ -1,6 +1,6 @@
 /**
  * Finds out whom a profile is about. A shared link can lead to the user's own nara, a neighbour, a
- * friend, or a nara that only the server or the user's previous visit knows.
+ * friend, or a nara that only the server knows.
  */
 import { createEffect, createResource } from "solid-js";
 import type { EmbeddedNara } from "../../../app/view/view.ts";
@@ -8,7 +8,7 @@ import { isValidPeerName } from "../../../nara/identity/names.ts";
 import { shownOnline } from "../../connection/connection-status.ts";
 import { findBlocked, relationTo, subjectOf, useSubject } from "../../contacts/friend-names.ts";
 import { withCharacter } from "../../context/display-context.ts";
-import { type PageContext, usePage } from "../../context/page-context.ts";
+import { usePage } from "../../context/page-context.ts";
 import { isPersonalityKnown } from "../../naras/appearance-cache.ts";
 import { browserBadge } from "../../naras/names.ts";
 import { asNeighbour } from "../../naras/neighbour-list.ts";
@@ -41,10 +41,11 @@ export function createProfileSubject(subject: () => string) {
     return nara === undefined || !isPersonalityKnown(nara);
   };
   const [elsewhere] = createResource(
-    () => lacksAppearance() && name(),
-    (name) => findElsewhere(name, client),
+    () => lacksAppearance() && !client.lacks("embeds") && name(),
+    fetchFromServer,
   );
-  const lookup = () => (lacksAppearance() && elsewhere.state === "ready" ? elsewhere() : undefined);
+  const lookup = () =>
+    lacksAppearance() && elsewhere.state === "ready" ? (elsewhere() ?? undefined) : undefined;
   const found = () => {
     const result = lookup();
     return result === "failed" ? undefined : result;
@@ -62,7 +63,7 @@ export function createProfileSubject(subject: () => string) {
   const isAwake = (): boolean => {
     const listed = neighbour();
     if (listed !== undefined) return shownOnline(listed, view) === "ONLINE";
-    return isMe() || (found()?.isOnline === true && found()?.seenAtMs === undefined);
+    return isMe() || found()?.isOnline === true;
   };
   /**
    * Whether the displayed nara lives in a different village from the user's nara. The user's
@@ -72,9 +73,7 @@ export function createProfileSubject(subject: () => string) {
     const remote = found();
     if (neighbour() !== undefined || remote === undefined) return Boolean(friend()?.elsewhere);
     const { address, village } = view.mesh;
-    return (
-      remote.seenAtMs === undefined && address !== undefined && (remote.village ?? 1) !== village
-    );
+    return address !== undefined && (remote.village ?? 1) !== village;
   };
   /**
    * Returns the nara's name and public key, or undefined if the key is unknown or the nara is the
@@ -87,7 +86,7 @@ export function createProfileSubject(subject: () => string) {
   const relation = () => relationTo(view, withKey()?.publicKey);
   const blocked = () => findBlocked(view, withKey()?.publicKey);
   const isPerson = (): boolean =>
-    names.isPerson(name()) || found()?.flair?.includes(browserBadge) === true;
+    names.isPerson(name()) || found()?.flair.includes(browserBadge) === true;
 
   return {
     name,
@@ -109,31 +108,6 @@ export function createProfileSubject(subject: () => string) {
     lookup: () => (elsewhere.loading ? "searching" : lookup()),
   };
 }
-
-interface FoundNara
-  extends Pick<EmbeddedNara, "name" | "id" | "aura" | "personality" | "isOnline" | "village">,
-    Partial<Pick<EmbeddedNara, "publicKey" | "flair" | "character">> {
-  /**
-   * Set only if the data comes from the user's previous visit: the time at which that visit ended.
-   */
-  readonly seenAtMs?: number | undefined;
-}
-
-/**
- * Looks up a nara whose newspaper has not arrived: first on the server, and then in the data stored
- * from the user's previous visit.
- */
-const findElsewhere = async (
-  name: string,
-  client: PageContext["client"],
-): Promise<FoundNara | "failed" | undefined> => {
-  const onServer = client.lacks("embeds") ? null : await fetchFromServer(name);
-  if (onServer !== null && onServer !== "failed") return onServer;
-  const result = await client.request("readLastVisit", []);
-  const visit = result.ok ? result.value : null;
-  const nara = visit?.neighbours.find((neighbour) => neighbour.name === name);
-  return nara ? { ...nara, seenAtMs: visit?.endedAtMs } : (onServer ?? undefined);
-};
 
 /**
  * Fetches a nara's state by reading one event from the event stream that the server provides for

@@ -20,14 +20,21 @@ import { Link, NetworkLink } from "../../navigation/navigation.tsx";
 import { Requests } from "../friends/requests.tsx";
 import { UnreachableNotice } from "../moderation/moderation.tsx";
 import { WithPresentViews } from "../residents/residents.tsx";
-import { OnlineStatus } from "./neighbours.tsx";
+import { LastSeen, OnlineStatus } from "./neighbours.tsx";
 import {
   BlockAndRemove,
   FriendActions,
   NeighbourActions,
   StrangerActions,
 } from "./profile-actions.tsx";
-import { FriendHistory, Lately, LifeFacts, NeighbourHistory } from "./profile-sections.tsx";
+import {
+  AuraAndClout,
+  createLifeQuery,
+  FriendHistory,
+  Lately,
+  LifeFacts,
+  NeighbourHistory,
+} from "./profile-sections.tsx";
 import { createProfileSubject, type ProfileSubject } from "./profile-subject.ts";
 import "./neighbours.css";
 
@@ -38,6 +45,7 @@ export const Profile = (props: { readonly subject: string }) => {
   const subject = createProfileSubject(() => props.subject);
   const { name, friend, neighbour, isMe, isKnown, lacksAppearance, withKey, relation, blocked } =
     subject;
+  const life = createLifeQuery(name);
   let portrait!: HTMLDivElement;
   return (
     <Dialog
@@ -55,6 +63,7 @@ export const Profile = (props: { readonly subject: string }) => {
       <div class="portrait" ref={portrait}>
         <Portrait subject={subject} />
       </div>
+      <AuraAndClout subject={subject} life={life()} />
       <Interactions subject={subject} pat={() => creatures.in(portrait)?.pat()} />
       {/*
        * An introduction for new users who opened a shared link and have not seen the home page yet.
@@ -67,12 +76,12 @@ export const Profile = (props: { readonly subject: string }) => {
         </p>
       </Show>
       <Show when={friend()}>{(shownFriend) => <FriendHistory friend={shownFriend()} />}</Show>
-      <Lately name={name()} />
+      <Lately name={name()} teases={blocked() ? undefined : life()?.teases} />
       <Show when={neighbour() && !friend()}>
         <NeighbourHistory name={name()} isPersonalityKnown={!lacksAppearance()} />
       </Show>
       <Show when={isKnown() && relation() !== "deleted"}>
-        <LifeFacts name={name()} />
+        <LifeFacts life={life()} />
         <div class="buttons">
           <ShareNara name={name()} />
           <EmbedLink name={name()} />
@@ -125,8 +134,6 @@ const Portrait = (props: { readonly subject: ProfileSubject }) => {
     if (remote === "searching") return texts.searching;
     if (remote === "failed") return texts.searchFailed;
     if (remote === undefined) return texts.notMet;
-    if (remote.seenAtMs !== undefined)
-      return texts.lastVisit(common.timeAgo(now(), remote.seenAtMs));
     return remote.isOnline ? texts.notMet : texts.asleep;
   };
   return (
@@ -153,6 +160,10 @@ const Portrait = (props: { readonly subject: ProfileSubject }) => {
                 <Show when={isAwake() && !lacksAppearance() && !livesElsewhere()}>
                   {" · "}
                   <Prose boldNames text={mood()} />
+                </Show>
+                <Show when={nara().online !== "ONLINE" && nara().lastSeenAtMs > 0}>
+                  {" · "}
+                  <LastSeen neighbour={nara()} />
                 </Show>
               </p>
               <p class="help">
@@ -190,15 +201,12 @@ const Interactions = (props: { readonly subject: ProfileSubject; pat(): void }) 
         {(nara) => (
           <>
             <Show when={relation() === "friend" && friend()}>
-              {(shownFriend) => (
-                <FriendActions friend={shownFriend()} isAwake={isAwake()} onGreeted={props.pat} />
-              )}
+              {(shownFriend) => <FriendActions friend={shownFriend()} onGreeted={props.pat} />}
             </Show>
             <Show when={relation() === "stranger"}>
               <NeighbourActions
                 name={name()}
-                isOnline={isAwake()}
-                canPlay={nara().supports.games === "supported"}
+                canPlay={isAwake() && nara().supports.games === "supported"}
                 mayTeaseAtMs={nara().userMayTeaseAtMs}
                 onReceived={props.pat}
               />
@@ -220,6 +228,7 @@ const Interactions = (props: { readonly subject: ProfileSubject; pat(): void }) 
         {(nara) => (
           <StrangerActions
             nara={nara()}
+            isNeighbour={neighbour() !== undefined}
             isHere={neighbour() !== undefined && isAwake()}
             acceptsFriends={neighbour()?.supports.friends !== "unsupported"}
             onPat={props.pat}

@@ -65,6 +65,8 @@ export interface ScenePlayerOptions {
    * Returns the names of the user's friends. Friends get slots first, even while they are offline.
    */
   friends?(): readonly string[];
+  /** Returns the names of the offline neighbours that get slots after the friends. */
+  sleepers?(): readonly string[];
   /**
    * Returns true if this neighbour from `regulars` should stay off the stage until its queued scene
    * starts.
@@ -120,6 +122,8 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
   const [readNews, readTrends] = [createNewsReader(), createTrendReader()];
   const regulars = createMemo(() => options.regulars().filter(({ name }) => !isBlocked(name)));
   const friends = createMemo(() => options.friends?.().filter((name) => !isBlocked(name)) ?? []);
+  /** The neighbours that stay on the stage even while they are offline. */
+  const settled = createMemo(() => [...friends(), ...(options.sleepers?.() ?? [])]);
   const [cast, setCast] = createSignal<readonly PlacedNara[]>([]);
   const [acting, setActing] = createSignal<readonly string[]>([]);
   /** The stage of the current scene, or undefined between scenes. */
@@ -135,10 +139,10 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
 
   /**
    * Removes offline neighbours that have no queued scene, and fills the free slots with friends
-   * first and then with `regulars`.
+   * and sleepers first, and then with `regulars`.
    */
   const updateCast = (): void => {
-    const first = friends().slice(0, slotCount());
+    const first = settled().slice(0, slotCount());
     const stays = (name: string): boolean =>
       first.includes(name) || isOnline(neighbour(name)) || queue.hasNewsOf(name);
     const here = cast().filter(({ name }) => stays(name) && !isBlocked(name));
@@ -181,9 +185,9 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     const near = crowd.filter((news) => !isFarAway(news, cast(), slotCount(), hasGreeted));
     const pinned = cast().flatMap(({ name }) => (name === options.pinnedName?.() ? name : []));
     const naras = near.flatMap(narasIn).filter((name) => name !== me && neighbour(name));
-    // Friends give up their slots only to the naras that act in this scene.
-    const staying = friends().slice(0, slotCount() - (options.actingSlots ?? 0));
-    const all = withNaras(cast(), [...staying, ...pinned, ...naras, ...friends()], slotCount());
+    // Friends and sleepers give up their slots only to the naras that act in this scene.
+    const staying = settled().slice(0, slotCount() - (options.actingSlots ?? 0));
+    const all = withNaras(cast(), [...staying, ...pinned, ...naras, ...settled()], slotCount());
     setCast(withNarasFirst(all, naras, options.actingSlots ?? 0));
     // Call `onScene` before measuring the stage, because the callback renders text that may change
     // the size of the stage.
@@ -251,7 +255,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     }
     // Track these signals too, because the cast can change without any news.
     regulars();
-    friends();
+    settled();
     options.isPaused?.();
     // Inside an effect, Solid would not render new cast members before the scene measures them. A
     // task of its own also lets the browser handle input between the update and the scene.

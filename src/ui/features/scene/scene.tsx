@@ -6,6 +6,7 @@
  */
 
 import { createEffect, createMemo, createSignal, For, Match, Show, Switch } from "solid-js";
+import type { NeighbourView } from "../../../app/view/view.ts";
 import { type Mood, temperOf } from "../../../shared/creature/face.ts";
 import { runAfter } from "../../base/scoped.ts";
 import { Creature } from "../../components/creature.tsx";
@@ -15,6 +16,8 @@ import { isBlockedName } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { hasUserActed, useSuggestion } from "../../context/suggestions.ts";
+import { isPersonalityKnown } from "../../naras/appearance-cache.ts";
+import { listPeople } from "../../naras/people.ts";
 import { Link } from "../../navigation/navigation.tsx";
 import { byLatestLetter } from "../post/letters/unread-letters.tsx";
 import { drawGarden, gardenOf } from "./garden.ts";
@@ -28,6 +31,7 @@ import {
   spiritsChangeOf,
 } from "./habits.ts";
 import { createScenePlayer, latestNews } from "./scene-player.ts";
+import { outdatedAfterMs } from "./scene-queue.ts";
 import { type News, namedOnHill } from "./scenes.ts";
 import { Sentence } from "./sentence.tsx";
 import type { Stage } from "./stage.ts";
@@ -124,6 +128,17 @@ export const Scene = (props: SceneProps) => {
   const friends = createMemo(() => [
     ...new Set(byLatestLetter(view.friends.all).map(({ name }) => name)),
   ]);
+  /** People have half of the hill. Sleepers take what friends and those who are awake leave of it. */
+  const sleepers = createMemo(() => {
+    const people = listPeople(view, names.kindOf);
+    const namesOf = (naras: readonly NeighbourView[]): readonly string[] =>
+      naras
+        .map(({ name }) => name)
+        .filter((name) => !friends().includes(name) && !isBlockedName(view, name));
+    const freeSlots = slotCount() / 2 - friends().length - namesOf(people.awake).length;
+    const asleep = [...people.sleepers, ...people.passersBy.filter(isPersonalityKnown)];
+    return namesOf(asleep).slice(0, Math.max(0, freeSlots));
+  });
   const { cast, neighbour, isActing } = createScenePlayer({
     page: usePage(),
     activities: () => view.activities,
@@ -139,13 +154,14 @@ export const Scene = (props: SceneProps) => {
     slotCount,
     actingSlots: 2,
     friends,
+    sleepers,
     regulars: () =>
       peopleFirst(view.neighbours.filter(({ name, greetedMe }) => greetedMe || isPerson(name))),
     waitsForOwnScene: (name) => !isPerson(name),
     // If the user has no friends, pin one human's nara to the hill, so that residents cannot
     // displace it.
     pinnedName: (): string | undefined =>
-      friends().length === 0 ? onHill().find(isPerson) : undefined,
+      friends().length === 0 ? onHill().find(isAwakePerson) : undefined,
     isPerson,
     onScene,
     isPaused: () => props.isPaused,
@@ -157,6 +173,18 @@ export const Scene = (props: SceneProps) => {
     },
   });
   const onHill = createMemo(() => cast().map(({ name }) => name));
+  const isOnline = (name: string): boolean => {
+    const nara = neighbour(name);
+    return nara !== undefined && shownOnline(nara, view) === "ONLINE";
+  };
+  const isAwakePerson = (name: string): boolean => isPerson(name) && isOnline(name);
+  /** An offline nara stays awake for its own scenes, such as its goodbye, but not for others'. */
+  const isAsleep = (name: string): boolean => {
+    if (isOnline(name)) return false;
+    if (isActing(name)) return !lastScene().some(({ actor }) => actor === name);
+    const hasJustLeft = client.nowMs() - (neighbour(name)?.lastSeenAtMs ?? 0) < outdatedAfterMs;
+    return !hasJustLeft || friends().includes(name) || sleepers().includes(name);
+  };
   const named = createMemo(() => namedOnHill(onHill(), newsInSentence()));
   const isTrendVisible = (): boolean =>
     [view.me, ...onHill().map(neighbour)].some((nara) => nara?.trendEmoji);
@@ -180,14 +208,7 @@ export const Scene = (props: SceneProps) => {
                 <li data-nara={name} data-slot={slot} classList={{ named: named().includes(name) }}>
                   <Link view="nara" subject={name} label={texts.onHill(shownName(name))}>
                     <span class="figure">
-                      <Creature
-                        appearance={appearance()}
-                        asleep={
-                          friends().includes(name) &&
-                          !isActing(name) &&
-                          shownOnline(appearance(), view) !== "ONLINE"
-                        }
-                      />
+                      <Creature appearance={appearance()} asleep={isAsleep(name)} />
                       <span class="name-tag" aria-hidden="true">
                         <NaraName name={name} />
                       </span>

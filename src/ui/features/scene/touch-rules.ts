@@ -9,7 +9,7 @@ import { clamp } from "../../../nara/base/clamp.ts";
 import { temperOf } from "../../../shared/creature/face.ts";
 import type { Point } from "./stage.ts";
 
-export type Gesture = "pat" | "stroke" | "carry" | "throw";
+export type TouchType = "pat" | "stroke" | "carry" | "throw";
 
 /**
  * Returns the line with which the nara reacts to a gesture. The lines depend on its personality and
@@ -20,7 +20,7 @@ export type Gesture = "pat" | "stroke" | "carry" | "throw";
 export const touchReaction = (
   texts: Catalogue["touch"],
   personality: Personality,
-  gesture: Gesture,
+  gesture: TouchType,
   count: number,
 ): string => {
   const lines =

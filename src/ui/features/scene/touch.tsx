@@ -9,14 +9,14 @@ import { listen, runAfter } from "../../base/scoped.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import type { Point } from "./stage.ts";
-import { type Gesture, throwPath, touchReaction } from "./touch-rules.ts";
+import { type TouchType, throwPath, touchReaction } from "./touch-rules.ts";
 
 interface TouchProps {
   /** The element within whose bounds a thrown nara stays. */
   readonly area: HTMLElement;
   /** The button that contains the user's nara. */
   readonly button: HTMLElement;
-  readonly onTouch: (gesture: Gesture) => void;
+  readonly onTouch: (gesture: TouchType) => void;
 }
 
 /** A pointer movement of up to this many pixels counts as a tap. */
@@ -54,7 +54,7 @@ export const Touch = (props: TouchProps) => {
   let count = 0;
   createEffect(() => reaction() && runAfter(reactionDurationMs, () => setReaction(undefined)));
 
-  const react = (gesture: Gesture): void => {
+  const react = (gesture: TouchType): void => {
     setReaction({ text: touchReaction(texts, client.view.me.personality, gesture, count) });
     count += 1;
     props.onTouch(gesture);

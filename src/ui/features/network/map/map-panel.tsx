@@ -4,6 +4,8 @@ import type { NeighbourView } from "../../../../app/view/view.ts";
 import { shownOnline } from "../../../connection/connection-status.ts";
 import { useDisplay } from "../../../context/display-context.ts";
 import { createQueryWith } from "../../../context/query.ts";
+import { sortNeighbours } from "../../../naras/neighbour-list.ts";
+import { listPeople } from "../../../naras/people.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { Principle, QueryError } from "../base/panel.tsx";
 import type { NetworkSource, PanelProps } from "../base/source.ts";
@@ -20,6 +22,8 @@ import "./map.css";
 
 /** Coordinates start at the origin, so a smaller estimate only means that nobody has measured yet. */
 const minRttMs = 0.1;
+/** The sky shows this many of the naras that are away. The table lists all of them. */
+const maxSleepers = 8;
 
 export interface MapPanelProps extends PanelProps {
   /** The page's title, if it is not shown elsewhere. */
@@ -64,13 +68,22 @@ export const MapPanel = (props: MapPanelProps) => {
   };
   const statusOf = (nara: NeighbourView): string => texts.statuses[shownOnline(nara, view)];
 
-  const neighbours = createMemo(() =>
-    names.peopleFirst(
-      view.neighbours.toSorted((a, b) =>
-        names.shownName(a.name).localeCompare(names.shownName(b.name)),
-      ),
-    ),
-  );
+  /** Those that are online by name, and then the others, with passers-by last. */
+  const neighbours = createMemo(() => {
+    const online = view.neighbours
+      .filter(({ online }) => online === "ONLINE")
+      .sort((a, b) => names.shownName(a.name).localeCompare(names.shownName(b.name)));
+    const { passersBy } = listPeople(view, names.kindOf);
+    const away = sortNeighbours(view.neighbours).slice(online.length);
+    const last = new Set(passersBy);
+    return [...names.peopleFirst(online), ...away.filter((nara) => !last.has(nara)), ...passersBy];
+  });
+  const inSky = createMemo(() => {
+    const onlineCount = neighbours().filter(({ online }) => online === "ONLINE").length;
+    return neighbours().filter(
+      ({ name }, index) => index < onlineCount + maxSleepers || name === props.selection.nara,
+    );
+  });
   const nodeOf = (nara: NeighbourView): SkyNode => {
     const { name } = nara;
     const isOnline = shownOnline(nara, view) === "ONLINE";
@@ -91,9 +104,7 @@ export const MapPanel = (props: MapPanelProps) => {
   };
   const nodes = createMemo((): readonly SkyNode[] => [
     { name: deps.me, label: names.shownName(deps.me), ...(isMine && { note: texts.you }) },
-    ...neighbours()
-      .map(nodeOf)
-      .sort((a, b) => Number(a.isAsleep) - Number(b.isAsleep)),
+    ...inSky().map(nodeOf),
   ]);
   const feed: SignalFeed = (listener) =>
     source.onTrace(({ entries }) =>

@@ -3,9 +3,12 @@ import { For, type JSX, Show } from "solid-js";
 import type { NeighbourView } from "../../../../app/view/view.ts";
 import { buzzLevel } from "../../../../locales/formats.ts";
 import { Face } from "../../../components/creature.tsx";
+import { ShowMore } from "../../../components/show-more.tsx";
 import { useDisplay, useTexts } from "../../../context/display-context.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import type { Badge } from "./sky/model.ts";
+
+const initialRows = 100;
 
 interface NeighbourTableProps {
   readonly neighbours: readonly NeighbourView[];
@@ -43,39 +46,43 @@ export const NeighbourTable = (props: NeighbourTableProps) => {
   return (
     <section class="map-table" aria-label={texts.title} tabindex="0">
       <Show when={props.neighbours.length > 0} fallback={<p>{texts.empty}</p>}>
-        <table aria-label={texts.title}>
-          <thead>
-            <tr>
-              <th scope="col">{texts.name}</th>
-              <For each={columns}>{([title]) => <th scope="col">{title}</th>}</For>
-            </tr>
-          </thead>
-          <tbody>
-            <For each={props.neighbours}>
-              {(nara) => (
+        <ShowMore items={props.neighbours} initialCount={initialRows}>
+          {(shown) => (
+            <table aria-label={texts.title}>
+              <thead>
                 <tr>
-                  <th scope="row">
-                    <button
-                      type="button"
-                      class="link"
-                      title={nara.name}
-                      aria-pressed={nara.name === props.selected}
-                      onClick={() =>
-                        props.onSelect(nara.name === props.selected ? undefined : nara.name)
-                      }
-                    >
-                      <Face name={nara.name} size={26} />
-                      <bdi translate="no" data-name={nara.name}>
-                        {names.shownName(nara.name)}
-                      </bdi>
-                    </button>
-                  </th>
-                  <For each={columns}>{([, cell]) => <td>{cell(nara)}</td>}</For>
+                  <th scope="col">{texts.name}</th>
+                  <For each={columns}>{([title]) => <th scope="col">{title}</th>}</For>
                 </tr>
-              )}
-            </For>
-          </tbody>
-        </table>
+              </thead>
+              <tbody>
+                <For each={shown()}>
+                  {(nara) => (
+                    <tr>
+                      <th scope="row">
+                        <button
+                          type="button"
+                          class="link"
+                          title={nara.name}
+                          aria-pressed={nara.name === props.selected}
+                          onClick={() =>
+                            props.onSelect(nara.name === props.selected ? undefined : nara.name)
+                          }
+                        >
+                          <Face name={nara.name} size={26} />
+                          <bdi translate="no" data-name={nara.name}>
+                            {names.shownName(nara.name)}
+                          </bdi>
+                        </button>
+                      </th>
+                      <For each={columns}>{([, cell]) => <td>{cell(nara)}</td>}</For>
+                    </tr>
+                  )}
+                </For>
+              </tbody>
+            </table>
+          )}
+        </ShowMore>
       </Show>
     </section>
   );

@@ -45,7 +45,7 @@ test("people who are online come before the residents, in rows and in columns", 
 test("leading people who are away get a column before the residents, but no row", () => {
   const { givers, subjects } = selectAxes(
     "me",
-    crowd.slice(93),
+    [...crowd.slice(93), { name: "zoe", online: "OFFLINE", isBootstrapPeer: false }],
     undefined,
     { page: 0, columns: 8 },
     nobody,

@@ -31,7 +31,7 @@ export const countFittingColumns = (widthEm: number): number =>
  * leaders, and then the residents. The order does not otherwise depend on clout, so that cells stay
  * in place while their values change.
  *
- * @param leaders people with much clout, who need not be neighbours
+ * @param leaders the neighbours with the most clout
  */
 export function selectAxes(
   me: string,
@@ -41,10 +41,7 @@ export function selectAxes(
   isPerson: (name: string) => boolean,
   leaders: readonly string[] = [],
 ) {
-  const strangers = leaders
-    .filter((name) => !neighbours.some((neighbour) => neighbour.name === name))
-    .map((name) => ({ name, online: "OFFLINE", isBootstrapPeer: false }));
-  const naras = [...neighbours, ...strangers].filter(({ name }) => name !== me);
+  const naras = neighbours.filter(({ name }) => name !== me);
   const pinned = [...naras.map(({ name }) => name).filter((name) => name === selected), me];
   const others = naras
     .filter(({ name }) => !pinned.includes(name))

@@ -5,6 +5,8 @@ import type { ShownText } from "../../../../locales/phrase.ts";
 import { Prose } from "../../../components/nara-name.tsx";
 import { useDisplay } from "../../../context/display-context.ts";
 import { createQueryWith } from "../../../context/query.ts";
+import { buildLadder } from "../../../naras/clout-ladder.ts";
+import { listPeople } from "../../../naras/people.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
 import { Panel, Principle, QueryError } from "../base/panel.tsx";
 import type { PanelProps } from "../base/source.ts";
@@ -25,7 +27,7 @@ const maxLeaders = 3;
 
 export const OpinionsPanel = (props: PanelProps) => {
   const texts = useNetworkTexts("opinions");
-  const { shownName, isPerson } = useDisplay().names;
+  const { shownName, isPerson, kindOf } = useDisplay().names;
   const { view } = props.source;
   const [page, setPage] = createSignal(0);
   const [columns, setColumns] = createSignal(0);
@@ -38,20 +40,26 @@ export const OpinionsPanel = (props: PanelProps) => {
     observer.observe(frame);
     onCleanup(() => observer.disconnect());
   };
-  const ladder = createQueryWith(props.source, "describeClout", () => [], {
+  const scores = createQueryWith(props.source, "listClout", () => [], {
     pollIntervalMs: ladderIntervalMs,
+    key: "name",
   });
-  const leaders = () =>
-    (ladder.value()?.steps ?? [])
-      .filter(
-        ({ name, place }, index) =>
-          (place > 0 && index < maxLeaders) || name === props.selection.nara,
-      )
-      .map(({ name }) => name);
+  const leaders = createMemo(() =>
+    buildLadder(view, kindOf, scores.value() ?? [])
+      .people.filter(({ place }, index) => place > 0 && index < maxLeaders)
+      .map(({ name }) => name),
+  );
+  /** Passers-by would fill pages with zeros. */
+  const compared = createMemo(() => {
+    const omitted = new Set(listPeople(view, kindOf).passersBy.map(({ name }) => name));
+    return view.neighbours.filter(
+      ({ name }) => !omitted.has(name) || name === props.selection.nara,
+    );
+  });
   const axes = createMemo(() =>
     selectAxes(
       view.me.name,
-      view.neighbours,
+      compared(),
       props.selection.nara,
       { page: page(), columns: columns() },
       isPerson,

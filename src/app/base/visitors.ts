@@ -1,0 +1,16 @@
+/**
+ * Tells the regulars of a village from those who have only looked in. Opening the page creates a
+ * nara, and keys are free, so the latter can be many more.
+ */
+
+const maxShortStayMs = 15 * 60_000;
+
+/** The times of a nara's first and latest appearance, in Unix milliseconds, or 0 if unknown. */
+interface Stay {
+  readonly firstSeenAtMs: number;
+  readonly lastSeenAtMs: number;
+}
+
+/** Returns whether a nara has come back after its first visit, or has stayed for long. */
+export const isRegular = ({ firstSeenAtMs, lastSeenAtMs }: Stay): boolean =>
+  firstSeenAtMs > 0 && lastSeenAtMs - firstSeenAtMs >= maxShortStayMs;

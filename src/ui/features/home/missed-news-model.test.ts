@@ -1,0 +1,44 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import type { Gesture } from "../../../app/activity/activity.ts";
+import { type Closeness, groupMissed } from "./missed-news-model.ts";
+
+/** The actor's name begins with how well the user knows it. */
+const gesture = (actor: `${Closeness}-${number}`, atMs: number, type = "tease"): Gesture => {
+  const base = { id: `${actor} ${atMs}`, atMs, actor, target: "me", isMine: true };
+  return type === "tease"
+    ? { ...base, type: "tease", reason: "random", isOwnIdea: false }
+    : { ...base, type: "wave" };
+};
+const group = (gestures: readonly Gesture[]) =>
+  groupMissed(gestures, ({ actor }) => actor.split("-")[0] as Closeness);
+
+test("a sender has one row, which leads with its latest tease, and quotes two", () => {
+  const teases = [1, 2, 3].map((atMs) => gesture("regular-1", atMs));
+  expect(group([...teases, gesture("regular-1", 4, "wave")])).toEqual({
+    rows: [{ id: "regular-1", lead: teases[2], teases: [teases[2], teases[1]] }],
+    folded: [],
+  });
+});
+
+test("a flood of newcomers takes no row, hides no friend, and loses nobody", () => {
+  const senders = (closeness: Closeness, min: number, max: number) =>
+    fc
+      .array(fc.nat(), { minLength: min, maxLength: max })
+      .map((times) => times.map((atMs, at) => gesture(`${closeness}-${at}`, atMs)));
+  fc.assert(
+    fc.property(
+      senders("friend", 0, 20),
+      senders("regular", 0, 8),
+      senders("newcomer", 4, 100),
+      (friends, regulars, newcomers) => {
+        const { rows, folded } = group([...newcomers, ...regulars, ...friends]);
+        expect(rows.map(({ id }) => id.split("-")[0])).toEqual([
+          ...friends.map(() => "friend"),
+          ...regulars.slice(0, 3).map(() => "regular"),
+        ]);
+        expect(rows.length + folded.length).toBe([friends, regulars, newcomers].flat().length);
+      },
+    ),
+  );
+});

@@ -1,0 +1,194 @@
+/**
+ * The card with which Home greets a returning user: the teases, waves and stamps that other people
+ * have left for the nara, each with a button to answer it.
+ *
+ * A gesture is missed if it is unread, and dates from before the user's return. It then stays on the
+ * card until the user dismisses that or closes the page, even once it has been marked as read.
+ */
+import { createEffect, createMemo, createSignal, For, on, Show } from "solid-js";
+import {
+  type Activity,
+  type Gesture,
+  isGestureTo,
+  maxGestureSenders,
+} from "../../../app/activity/activity.ts";
+import { isRegular } from "../../../app/base/visitors.ts";
+import { jokeOf } from "../../../locales/event-wording.ts";
+import { runAfter } from "../../base/scoped.ts";
+import { Rows } from "../../components/boundary.tsx";
+import { Face } from "../../components/creature.tsx";
+import { Feedback } from "../../components/feedback.tsx";
+import { createGestureSender } from "../../components/gestures.ts";
+import { hiddenWords, Prose } from "../../components/nara-name.tsx";
+import { Time } from "../../components/time.tsx";
+import { createPageVisibility } from "../../connection/page-visibility.ts";
+import { findFriend, subjectOf } from "../../contacts/friend-names.ts";
+import { type PageContext, usePage } from "../../context/page-context.ts";
+import { useSuggestion } from "../../context/suggestions.ts";
+import { Link, LinkButton, useView } from "../../navigation/navigation.tsx";
+import { type Closeness, groupMissed, type MissedRow } from "./missed-news-model.ts";
+
+/** Gestures count as read once the user has had them in sight for this long. */
+const readAfterMs = 10_000;
+
+/** Residents greet the user anyway, so only the gestures of others are news. */
+const listGestures = ({ client: { view }, names }: PageContext): readonly Gesture[] =>
+  view.activities
+    .filter((activity) => isGestureTo(activity, view.me.name))
+    .filter(({ actor }) => names.kindOf(actor) !== "resident");
+
+/**
+ * Marks the gestures so far as read. Does nothing until the nara has fetched its events, because the
+ * mark would also cover those that are still to come.
+ */
+function markRead(page: PageContext): void {
+  const { view, request } = page.client;
+  const untilMs = Math.max(...listGestures(page).map(({ atMs, mail }) => (mail ? 0 : atMs)));
+  // Errors are ignored, because `StorageNotice` reports storage failures.
+  if (view.clout?.isCurrent && untilMs > view.gesturesReadUntilMs)
+    void request("markGesturesRead", [untilMs]);
+}
+
+/** Collects the missed gestures in `missedIds`, and marks gestures as read. Runs on every page. */
+export function trackMissedNews(): void {
+  const page = usePage();
+  const { view, nowMs } = page.client;
+  const [missedIds, setMissedIds] = page.missedIds;
+  const shownView = useView();
+  const isVisible = createPageVisibility(document);
+  const openedAtMs = createMemo(on(() => view.me.id, nowMs));
+  const unread = createMemo(() =>
+    listGestures(page).filter(
+      ({ mail, atMs }) => mail?.isUnread ?? atMs > view.gesturesReadUntilMs,
+    ),
+  );
+  /** A gesture is collected once, so that it stays dismissed even if the mark cannot be stored. */
+  const collected = new Set<string>();
+  createEffect(() => {
+    const returnedAtMs = Math.max(openedAtMs(), page.absence[0]()?.returnedAtMs ?? 0);
+    const added = unread().filter(({ id, atMs }) => atMs < returnedAtMs && !collected.has(id));
+    for (const { id } of added) collected.add(id);
+    if (added.length > 0) setMissedIds((ids) => new Set([...ids, ...added.map(({ id }) => id)]));
+  });
+  const isReading = createMemo(() => {
+    const events = unread().filter(({ mail }) => mail === undefined);
+    const isInSight = shownView().name === "home" || !events.some(({ id }) => missedIds().has(id));
+    return isVisible() && isInSight && events.length > 0 && view.clout?.isCurrent;
+  });
+  createEffect(() => isReading() && runAfter(readAfterMs, () => markRead(page)));
+}
+
+/** Returns how well the user knows the actor of an activity. */
+export function closenessOf({ client: { view } }: PageContext, activity: Activity): Closeness {
+  if (activity.mail !== undefined || findFriend(view, activity.actor)) return "friend";
+  const sender = view.neighbours.find(({ name }) => name === activity.actor);
+  return sender && isRegular(sender) ? "regular" : "newcomer";
+}
+
+export const MissedNews = () => {
+  const page = usePage();
+  const texts = page.catalogue.missedNews;
+  const [missedIds, setMissedIds] = page.missedIds;
+  const groups = createMemo(() =>
+    groupMissed(
+      listGestures(page).filter(({ id }) => missedIds().has(id)),
+      (gesture) => closenessOf(page, gesture),
+    ),
+  );
+  const senderCount = (): number => groups().rows.length + groups().folded.length;
+  const isShown = useSuggestion("news", () => senderCount() > 0);
+  const [isUnfolded, setUnfolded] = createSignal(false);
+  const dismiss = (): void => {
+    markRead(page);
+    setMissedIds(new Set<string>());
+    document.querySelector("main")?.focus({ preventScroll: true });
+  };
+  return (
+    <Show when={isShown()}>
+      <section class="missed-news" aria-label={texts.title}>
+        <header>
+          <h2>{texts.title}</h2>
+          <LinkButton onClick={dismiss}>{page.catalogue.notices.dismiss}</LinkButton>
+        </header>
+        <MissedRows rows={groups().rows} />
+        <Show when={groups().folded.length > 0}>
+          <details onToggle={({ currentTarget }) => setUnfolded(currentTarget.open)}>
+            <summary>
+              {texts.folded(
+                senderCount() < maxGestureSenders ? groups().folded.length : undefined,
+                groups().rows.length > 0,
+              )}
+            </summary>
+            <Show when={isUnfolded()}>
+              <MissedRows rows={groups().folded} />
+            </Show>
+          </details>
+        </Show>
+      </section>
+    </Show>
+  );
+};
+
+/** Keys the rows by sender, so that a row retains its answer and the focus when others arrive. */
+const MissedRows = (props: { readonly rows: readonly MissedRow[] }) => {
+  const byId = createMemo(() => new Map(props.rows.map((row) => [row.id, row])));
+  return (
+    <ul class="stories">
+      <Rows each={[...byId().keys()]}>
+        {(id) => <Show when={byId().get(id)}>{(row) => <Row row={row()} />}</Show>}
+      </Rows>
+    </ul>
+  );
+};
+
+const Row = (props: { readonly row: MissedRow }) => {
+  const page = usePage();
+  const { client, catalogue, names, now } = page;
+  const { missedNews: texts, diary, jokes, common, scene } = catalogue;
+  const { feedback, toFriend, toNeighbour } = createGestureSender();
+  const [isAnswered, setAnswered] = createSignal(false);
+  const lead = () => props.row.lead;
+  const friend = () => findFriend(client.view, props.row.id);
+  const name = () => names.shownName(lead().actor);
+  const subject = (known = friend()): string => (known ? subjectOf(known) : lead().actor);
+  /** A tease is answered with a wave during its cooldown. */
+  const answerType = () => {
+    const sender = client.view.neighbours.find((nara) => nara.name === lead().actor);
+    const mayTease = friend() || now() >= (sender?.userMayTeaseAtMs ?? 0);
+    return lead().type === "tease" && mayTease ? "tease" : "wave";
+  };
+  const answer = async (): Promise<void> => {
+    if (isAnswered()) return;
+    markRead(page);
+    const known = friend();
+    const sent = await (known
+      ? toFriend(answerType(), known)
+      : toNeighbour(answerType(), lead().actor));
+    if (sent !== undefined) setAnswered(true);
+  };
+  return (
+    <li>
+      <Link view="nara" subject={subject()} class="story">
+        <Face name={lead().actor} size={44} />
+        <p>
+          <span>
+            <Prose boldNames text={texts.gestures[lead().type](name())} />{" "}
+            <Time atMs={lead().atMs}>{common.timeAgo(now(), Math.min(now(), lead().atMs))}</Time>
+          </span>{" "}
+          <For each={props.row.teases}>
+            {(tease) => (
+              <i>
+                <Prose text={diary.quoted(jokeOf(jokes, tease, names.shownName))} />{" "}
+              </i>
+            )}
+          </For>
+        </p>
+      </Link>
+      <button type="button" aria-disabled={isAnswered() || feedback.busy()} onClick={answer}>
+        {isAnswered() ? scene.replySent : texts.answers[answerType()]}
+        {hiddenWords(texts.recipient(name()))}
+      </button>
+      <Feedback feedback={feedback} />
+    </li>
+  );
+};
