@@ -49,6 +49,7 @@ import { capabilitiesOf } from "./options/capabilities.ts";
 import type { Options } from "./options/options.ts";
 import { createEmbeddedNaras } from "./residents/embedded-naras.ts";
 import { createHeapGuard, watchHeap } from "./residents/heap-guard.ts";
+import { openRecentGuests } from "./residents/recent-guests.ts";
 import { createResidentRelay } from "./residents/resident-mesh.ts";
 import { chooseResidents } from "./residents/souls.ts";
 import { bootstrapPeerOf, prepareResidents } from "./residents/village-residents.ts";
@@ -181,6 +182,8 @@ async function startComponents(
   atStop(() => notifier?.stop());
   const pats = openPatCounter(shared);
   const embeddedNaras = createEmbeddedNaras({ store, bus, assignments, blocklist });
+  const recentGuests = openRecentGuests(shared);
+  atStop(recentGuests.stop);
   const otherRelays = createClusterRelays(shared);
   const onArrival = (nara: NaraInVillage) => villages.plazaOf(nara.village)?.lastWills.cancel(nara);
   const relay = createRelay(
@@ -212,6 +215,7 @@ async function startComponents(
       identities,
       assignments,
       embeddedNaras,
+      recentGuests,
       relay: createResidentRelay({ ...shared, relay, otherRelays, identities }),
       createResident: (identity, ports, memory) =>
         createResident(identity, { ...ports, onRequestError }, memory),
@@ -254,6 +258,7 @@ async function startComponents(
       ...shared,
       pats,
       villages,
+      recentGuests,
       findNara: async (name) => (blocklist.hasNara(name) ? undefined : embeddedNaras.find(name)),
       metricsText: options.metrics ? async () => context.metrics.text(await sample()) : undefined,
     }),

@@ -1,7 +1,7 @@
 /** Texts for embeds, which show naras on other websites. */
 
 import type { ShownName } from "../../shared/display-name.ts";
-import { phrase } from "../phrase.ts";
+import { phrase, plain } from "../phrase.ts";
 
 /**
  * Texts of the loader script. Keep them few, because `/embed.js` bundles them in every language.
@@ -54,8 +54,11 @@ export const village = {
     leave: (count: number) => `${count} naras wave goodbye`,
   },
   chooseNara: "Pick a nara to wave, tease or play",
-  residentChosen: (name: ShownName) => phrase`${name} lives here. Wave, tease or play`,
-  guestChosen: (name: ShownName) => phrase`${name} is reading too. Wave, tease or play`,
+  residentChosen: (name: ShownName) => phrase`${name} lives here`,
+  guestChosen: (name: ShownName) => phrase`${name} is reading too`,
+  sleeperChosen: (name: ShownName, ago: string) => phrase`${name} was here ${plain(ago)}`,
+  sleeperNamed: (name: ShownName) => phrase`${name}, asleep`,
+  clout: "Clout",
   waitingFor: (name: ShownName) => phrase`Waiting for ${name}…`,
   othersHidden: (name: ShownName) => phrase`Others are hidden. You're ${name}`,
   showOthers: "Show others",
@@ -67,7 +70,7 @@ export const village = {
   back: "Back",
   whatIsThis: "What is this?",
   explanation: <Part>(name: Part) => [
-    "Everyone reading this site right now appears as a little creature called a nara, along with two characters who live here. You're ",
+    "Everyone reading this site right now appears as a little creature called a nara, along with two characters who live here. Recent readers sleep here for up to a week. You're ",
     name,
     ".",
   ],

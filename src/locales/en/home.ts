@@ -5,10 +5,9 @@ import type { ShownName } from "../../shared/display-name.ts";
 import { type Phrase, phrase, plain } from "../phrase.ts";
 import { common, dates } from "./common.ts";
 
-/** Names and explains the two colours of the user's nara. */
-export const aura = {
+/** Names the two colours of a nara. */
+export const auraNames = {
   title: "Aura",
-  origin: "The colours of its soul and personality",
   hues: {
     rose: "rose",
     coral: "coral",
@@ -25,6 +24,12 @@ export const aura = {
     pink: "pink",
   },
   both: (first: string, second: string) => `${first} and ${second}`,
+};
+
+/** Names and explains the two colours of the user's nara. */
+export const aura = {
+  ...auraNames,
+  origin: "The colours of its soul and personality",
   primary: (hue: string) =>
     `The ${hue} comes from your nara's soul and name. The more outgoing the nara, the bolder the colour.`,
   secondary: (hue: string) =>

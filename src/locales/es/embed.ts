@@ -1,5 +1,5 @@
 import type * as english from "../en/embed.ts";
-import { phrase } from "../phrase.ts";
+import { phrase, plain } from "../phrase.ts";
 
 export const embed: typeof english.embed = {
   villageTitle: "Quienes leen esta web, en versión nara",
@@ -47,8 +47,11 @@ export const village: typeof english.village = {
     leave: (count) => `${count} naras se despiden`,
   },
   chooseNara: "Elige un nara para saludar, bromear o jugar",
-  residentChosen: (name) => phrase`${name} vive aquí. Saluda, bromea o juega`,
-  guestChosen: (name) => phrase`${name} también está leyendo. Saluda, bromea o juega`,
+  residentChosen: (name) => phrase`${name} vive aquí`,
+  guestChosen: (name) => phrase`${name} también está leyendo`,
+  sleeperChosen: (name, ago) => phrase`${name} estuvo aquí ${plain(ago)}`,
+  sleeperNamed: (name) => phrase`${name}, durmiendo`,
+  clout: "Fama",
   waitingFor: (name) => phrase`Esperando a ${name}…`,
   othersHidden: (name) => phrase`Los demás están ocultos. Tú eres ${name}`,
   showOthers: "Ver a los demás",
@@ -60,7 +63,7 @@ export const village: typeof english.village = {
   back: "Volver",
   whatIsThis: "¿Qué es esto?",
   explanation: (name) => [
-    "Cada persona que está leyendo esta web aparece como una criaturita llamada nara, junto a dos personajes que viven aquí. Tú eres ",
+    "Cada persona que está leyendo esta web aparece como una criaturita llamada nara, junto a dos personajes que viven aquí. Quienes pasaron hace poco duermen aquí hasta una semana. Tú eres ",
     name,
     ".",
   ],

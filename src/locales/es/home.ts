@@ -2,9 +2,8 @@ import type * as english from "../en/home.ts";
 import { phrase, plain } from "../phrase.ts";
 import { common, dates } from "./common.ts";
 
-export const aura: typeof english.aura = {
+export const auraNames: typeof english.auraNames = {
   title: "Aura",
-  origin: "Los colores de su alma y su personalidad",
   hues: {
     rose: "carmín",
     coral: "coral",
@@ -21,6 +20,11 @@ export const aura: typeof english.aura = {
     pink: "rosa",
   },
   both: (first, second) => `${first} y ${second}`,
+};
+
+export const aura: typeof english.aura = {
+  ...auraNames,
+  origin: "Los colores de su alma y su personalidad",
   primary: (hue) =>
     `El ${hue} le viene del alma y del nombre. Cuanto más sociable es un nara, más vivo es su color.`,
   secondary: (hue) =>

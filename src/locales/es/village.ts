@@ -4,7 +4,7 @@ import { linkErrors } from "./devices.ts";
 export { common } from "./common.ts";
 export { embed, village } from "./embed.ts";
 export { errors } from "./errors.ts";
-export { notices } from "./home.ts";
+export { auraNames as aura, notices } from "./home.ts";
 export { games, interactionResults } from "./neighbours.ts";
 export { jokes, scene, touch } from "./scene.ts";
 export { unreadable } from "./settings.ts";

@@ -108,6 +108,12 @@ export const limits = {
     residents: 2,
     /** The residents are replaced after receiving this much, which bounds their memory. Each message adds 2 KB. */
     receivedBytes: 4 * mb,
+    /** Stored regulars per website, and as many passers-by, who sleep in its village. */
+    recentGuests: 6,
+    /** Time after its last visit at which a guest is forgotten. */
+    guestTtlMs: 7 * dayMs,
+    /** Websites whose recent guests are stored, in up to 4 KB each. */
+    remembered: 1000,
   },
   /** Undelivered mail per recipient. Receipts, waves and game moves count like letters. */
   mail: {

@@ -102,7 +102,7 @@ const erasureRules: Readonly<Record<TableId, ErasureRule | string>> = {
   metLooks: {
     own: { label: "appearance", find: byName },
     matchesKey: isName,
-    redact: redactAppearance,
+    redact: (value, naras) => redactGuests(value, naras) ?? redactAppearance(value, naras),
   },
   embeddedLooks: {
     own: { label: "appearance, cached for embeds", find: byName },
@@ -174,6 +174,20 @@ function redactAppearance(value: Uint8Array, naras: NaraSet): Uint8Array | undef
   if (naras.hasName(appearance.name) || naras.hasKey(appearance.publicKey)) return undefined;
   const followsTrend = appearance.trend !== "" && naras.hasName(founderOf(appearance.trend));
   return followsTrend ? encodeJson({ ...appearance, trend: "", trendEmoji: "" }) : value;
+}
+
+const guestsSchema = v.object({ guests: v.array(v.looseObject({ publicKey: v.string() })) });
+
+/**
+ * Removes erased naras from the recent guests of a website (residents/recent-guests.ts). Returns
+ * undefined for any other entry. Only keys count, because the tombstone of a name does not apply to
+ * guests.
+ */
+function redactGuests(value: Uint8Array, naras: NaraSet): Uint8Array | undefined {
+  const all = decodeJson(guestsSchema, value)?.guests;
+  if (all === undefined) return undefined;
+  const guests = all.filter(({ publicKey }) => !naras.hasKey(publicKey));
+  return guests.length === all.length ? value : encodeJson({ guests });
 }
 
 /**

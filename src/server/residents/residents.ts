@@ -24,7 +24,9 @@ import type { Nara } from "../../nara/nara.ts";
 import { limits } from "../base/limits.ts";
 import type { VillageResidents } from "../villages/villages.ts";
 import { type GuestWelcomeDeps, startGuestWelcome } from "./guest-welcome.ts";
+import type { SeenNara } from "./recent-guests.ts";
 import { residentLabel } from "./resident-label.ts";
+import { scheduleWrites } from "./resident-state.ts";
 
 export interface ResidentsDeps
   extends Pick<Ports, "clock" | "random" | "crypto" | "plaza" | "log"> {
@@ -165,15 +167,19 @@ export const websiteMemory: MemoryProfile = {
  */
 const bytesPerMessage = 2 * 1024;
 
+interface WebsiteResidentsDeps
+  extends Pick<ResidentsDeps, "clock" | "random" | "crypto" | "log" | "create">,
+    Pick<GuestWelcomeDeps, "isQuiet"> {
+  /** Called periodically, and when the village closes. */
+  rememberGuests(neighbours: readonly SeenNara[]): Promise<void>;
+}
+
 /**
  * Starts the residents of a website village, where the visitors of an embedding website meet. To
  * bound their memory, the residents are replaced by new identities whenever they have received a
  * certain amount of data.
  */
-export function startWebsiteResidents(
-  deps: Pick<ResidentsDeps, "clock" | "random" | "crypto" | "log" | "create"> & GuestWelcomeDeps,
-  plaza: Plaza,
-): VillageResidents {
+export function startWebsiteResidents(deps: WebsiteResidentsDeps, plaza: Plaza): VillageResidents {
   /** The current generation of residents, or undefined after `stop`. */
   let current: Residents | undefined;
   let previousStopped: Promise<unknown> | undefined;
@@ -198,15 +204,20 @@ export function startWebsiteResidents(
 
   current = start();
   const stopWelcome = startGuestWelcome(deps, () => current?.joined() ?? []);
+  const rememberGuests = (residents: Residents | undefined): Promise<void> =>
+    deps.rememberGuests(residents?.joined().flatMap((resident) => resident.neighbours()) ?? []);
+  const stopWrites = scheduleWrites(deps.clock, () => rememberGuests(current));
   return {
     joined: current.allJoined,
     // Always say chau, even if another server takes over the village. That server creates its own
     // residents, so these ones are really leaving.
-    async stop() {
+    async stop(isReplaced) {
       stopWelcome();
+      stopWrites();
       const last = current;
       current = undefined;
       await Promise.all([previousStopped, last?.stop()]);
+      if (!isReplaced) await rememberGuests(last);
     },
   };
 }

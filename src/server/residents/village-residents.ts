@@ -45,6 +45,7 @@ import { createEventFiles } from "./event-files.ts";
 import type { GuardedResident } from "./heap-guard.ts";
 import { claimNeighbourNames } from "./neighbour-names.ts";
 import { minuteOfDay } from "./node-host.ts";
+import type { RecentGuests } from "./recent-guests.ts";
 import type { ResidentRelay } from "./resident-mesh.ts";
 import { openResidentState, scheduleWrites } from "./resident-state.ts";
 import {
@@ -62,6 +63,7 @@ export interface VillageResidentsDeps extends ServerContext {
   readonly identities: readonly Identity[];
   readonly assignments: Pick<VillageAssignments, "storeAssignment">;
   readonly embeddedNaras: Pick<EmbeddedNaras, "serveVillage">;
+  readonly recentGuests: Pick<RecentGuests, "remember">;
   readonly relay: ResidentRelay;
   readonly names: NameRegistry;
   readonly erasures: ErasedNaras & { hasKey(publicKey: string): boolean };
@@ -144,7 +146,12 @@ export async function prepareResidents(deps: VillageResidentsDeps) {
   const start = async (village: VillageId, plaza: RelayPlaza): Promise<VillageResidents> => {
     if (typeof village === "string")
       return startWebsiteResidents(
-        { ...deps, create: createOnWebsite, isQuiet: isQuietNow },
+        {
+          ...deps,
+          create: createOnWebsite,
+          isQuiet: isQuietNow,
+          rememberGuests: (neighbours) => deps.recentGuests.remember(village, neighbours),
+        },
         plaza,
       );
     const isFirst = village === firstVillage;

@@ -55,7 +55,7 @@ export const tables = {
   recoveryIndex: { name: "recovery-index", ttlMs: userDataMs, maxEntries: perUser(2) },
   /** Tombstones: hashes of the names and public keys of erased naras. */
   erasures: { name: "erasures", ttlMs: userDataMs, maxEntries: perUser(2) },
-  /** The appearance and nickname of naras that residents have met, for their neighbours, embeds and pictures. */
+  /** The appearance and nickname of naras that residents have met, and the recent guests of each website. */
   metLooks: { name: "met-looks", ttlMs: 90 * dayMs, maxEntries: perUser(1) },
   /** The appearance of naras that a website has embedded. */
   embeddedLooks: { name: "embedded-looks", ttlMs: 365 * dayMs, maxEntries: perUser(0.5) },

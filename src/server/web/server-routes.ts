@@ -9,6 +9,7 @@ import type { WebRoutes } from "../../relay/web/web-routes.ts";
 import { pathOf, type WebServerDeps } from "../../relay/web/web-server.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import type { ServerContext } from "../base/context.ts";
+import type { RecentGuests } from "../residents/recent-guests.ts";
 import type { Store } from "../store/store.ts";
 import type { VillageId } from "../villages/village-plaza.ts";
 import type { Villages } from "../villages/villages.ts";
@@ -23,6 +24,7 @@ interface ServerRoutesDeps extends ServerContext {
   readonly store: Store;
   readonly pats: PatCounter;
   readonly villages: Pick<Villages, "admit">;
+  readonly recentGuests: Pick<RecentGuests, "list">;
   /** Returns what the residents know about a nara, for embeds and pictures. */
   findNara(name: string): Promise<EmbeddedNara | undefined>;
   /** Renders `/metrics`. Undefined if that endpoint is disabled. */
@@ -40,6 +42,11 @@ export function createServerRoutes(
     if (metricsText === undefined || pathOf(env.request) !== "/metrics") return next();
     const type = "text/plain; version=0.0.4; charset=utf-8";
     return body(await metricsText(), 200, { "content-type": type });
+  });
+  routes.get("/village/:name/sleepers", async ({ env, json }) => {
+    // Like `villageAt`, take the name as it is spelled in the URL, without decoding it.
+    const website = withoutWww(pathOf(env.request).split("/")[2] ?? "");
+    return json(await deps.recentGuests.list(website), 200, { "cache-control": "no-store" });
   });
   routes.route("/", createEmbedNews(deps));
   routes.route("/", createPatRoute(deps, deps.pats));

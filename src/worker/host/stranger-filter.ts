@@ -237,7 +237,7 @@ const partFilters: {
 
 /**
  * Commands whose results need no filter. Each result is an export, or concerns only the user's own
- * naras, the user's friends, or a nara that the user has selected.
+ * naras, the user's friends, a nara that the user has selected, or guests without free text.
  */
 type UnfilteredCommand =
   | "acceptInvitation"
@@ -250,6 +250,7 @@ type UnfilteredCommand =
   | "answerPostcard"
   | "compareOpinions"
   | "conversationWith"
+  | "countGuestClout"
   | "exportBackup"
   | "exportEvents"
   | "exportSoul"
@@ -260,6 +261,7 @@ type UnfilteredCommand =
   | "inspectSoul"
   | "invite"
   | "listDreams"
+  | "listSleepingGuests"
   | "markRead"
   | "play"
   | "playWithFriend"

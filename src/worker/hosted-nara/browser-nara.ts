@@ -34,6 +34,7 @@ import { createBrowserMachine } from "./browser-machine.ts";
 import { type NaraFactoryDeps, preparePlaza, preparePorts } from "./browser-ports.ts";
 import type { HostedNara, NaraFactory } from "./hosted-nara.ts";
 import { identifyStrangers } from "./strangers.ts";
+import { websiteVillageService } from "./website-village.ts";
 
 const maxWaitForChauMs = 3000;
 
@@ -87,6 +88,7 @@ export async function createNaraFactory(deps: NaraFactoryDeps): Promise<NaraFact
           ownNameService(connection.mesh, replaceName),
           outboxService(serviceValues, canReachPeers),
           eventFilesService(shared.clock, isOnWebsite),
+          websiteVillageService(settings.village),
         ],
       });
       nara.runtime.apiOf(visits).record(nara);

@@ -17,6 +17,7 @@ import { unknownHost } from "../../nara/identity/host.ts";
 import { service } from "../../nara/runtime/service.ts";
 import { type NaraFactoryDeps, preparePlaza, preparePorts } from "./browser-ports.ts";
 import type { NaraFactory, PageView } from "./hosted-nara.ts";
+import { websiteVillageService } from "./website-village.ts";
 
 const withoutUserData = async () => err({ code: "unexpected", detail: "a guest has no user data" });
 
@@ -62,6 +63,7 @@ export async function createGuestFactory(deps: NaraFactoryDeps): Promise<NaraFac
           rockPaperScissorsService,
           withoutServerService,
           eventFilesService(ports.clock, true),
+          websiteVillageService(settings.village),
         ],
       });
       nara.watch(({ plaza }) => plaza?.state === "open" && void time.check());

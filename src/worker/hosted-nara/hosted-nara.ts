@@ -23,10 +23,15 @@ import type { CommandsOf, ViewsOf } from "../../nara/runtime/service-api.ts";
 import { hasServer } from "../base/own-server.ts";
 import { resolveMemoryProfile, type SettingName, type Settings } from "../storage/settings.ts";
 import type { Strangers } from "./strangers.ts";
+import type { websiteVillageService } from "./website-village.ts";
 
-/** The services that exist only in a browser, because they use its file API or its database. */
+/** The services that exist only in a browser, because they use its files, database or origin. */
 type DeviceService = ReturnType<
-  typeof eventFilesService | typeof outboxService | typeof ownNameService | typeof visitsService
+  | typeof eventFilesService
+  | typeof outboxService
+  | typeof ownNameService
+  | typeof visitsService
+  | typeof websiteVillageService
 >;
 export type DeviceCommands = CommandsOf<DeviceService>;
 /** The state that pages see of a nara in a browser. */

@@ -23,6 +23,7 @@ function createVillage({ isQuiet = false } = {}) {
           log: () => {},
           create: (identity, ports) => createNara({ identity, ports }),
           isQuiet: () => isQuiet,
+          rememberGuests: async () => {},
         },
         broker.plaza,
       ),

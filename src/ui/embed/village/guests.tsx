@@ -2,24 +2,28 @@
  * Renders a website village, in which the visitors of an embedding website meet. It shows the
  * user's nara among the naras of the other visitors (guests). Their interactions are played as
  * short animations (scenes), which a status line describes. The user can select a nara to wave at
- * it, tease it or play with it.
+ * it, tease it or play with it. Recent guests sleep beside them, and can only be looked at, because
+ * the village stores no events for them.
  */
 
 import { createEffect, createMemo, createSignal, type JSX, on, Show } from "solid-js";
+import type { SleepingGuest } from "../../../app/view/sleeping-guest.ts";
 import type { NeighbourView } from "../../../app/view/view.ts";
 import { phrase, plain, type ShownText } from "../../../locales/phrase.ts";
-import type { NameResolver } from "../../../shared/display-name.ts";
+import type { NameResolver, ShownName } from "../../../shared/display-name.ts";
 import { handIcons, hands } from "../../../worker/protocol.ts";
 import { gameResult, teaseResult } from "../../activity/action-results.ts";
-import { listen, runAfter } from "../../base/scoped.ts";
+import { createMediaQuery, listen, runAfter } from "../../base/scoped.ts";
 import { Rows } from "../../components/boundary.tsx";
 import { Creature } from "../../components/creature.tsx";
 import type { CommandFeedback } from "../../components/feedback.tsx";
 import { Prose } from "../../components/nara-name.tsx";
 import { listConnectionWarnings } from "../../connection/connection-status.ts";
+import { createQueryWith } from "../../context/query.ts";
 import { createScenePlayer, type ScenePage } from "../../features/scene/scene-player.ts";
 import { isAddressedTo, type News } from "../../features/scene/scenes.ts";
 import { touchReaction } from "../../features/scene/touch-rules.ts";
+import { NaraFacts } from "./nara-facts.tsx";
 import * as shown from "./shown-in-village.ts";
 import "./guests.css";
 
@@ -30,6 +34,8 @@ const feedbackMs = 10_000;
  * so that a busy village stays legible.
  */
 const maxDrawn = 12;
+/** The server updates its list of recent guests at this interval. */
+const sleepersPollMs = 60_000;
 
 interface GuestsProps {
   readonly page: ScenePage;
@@ -53,12 +59,16 @@ export const Guests = (props: GuestsProps) => {
   const { client, catalogue, creatures, now } = page;
   const names = page.names.withoutNicknames();
   const { shownName } = names;
-  const { village: texts, scene, touch, games } = catalogue;
+  const { village: texts, scene, touch, games, common } = catalogue;
   const { me } = client.view;
   const neighbours = createMemo(() => shown.neighboursIn(client.view));
-  const [chosenName, setChosenName] = createSignal<string>();
-  /** The name of the selected nara, while that nara is online. */
-  const chosenHere = createMemo(() => neighbours().find(({ name }) => name === chosenName())?.name);
+  /** The selection ends when its nara leaves, falls asleep or wakes up. */
+  const [choice, setChoice] = createSignal<{ readonly name: string; readonly isAsleep: boolean }>();
+  const chosenName = (): string | undefined => choice()?.name;
+  const chosenNara = createMemo(() =>
+    (choice()?.isAsleep ? sleepers() : neighbours()).find(({ name }) => name === chosenName()),
+  );
+  const chosenHere = createMemo(() => chosenNara()?.name);
   const [played, setPlayed] = createSignal<readonly News[]>([]);
   let area!: HTMLDivElement;
   let things!: HTMLDivElement;
@@ -101,6 +111,20 @@ export const Guests = (props: GuestsProps) => {
     shown.guestsFirst(
       (player()?.cast() ?? []).flatMap(({ name }) => player()?.neighbour(name) ?? []),
     );
+  const recentGuests = createQueryWith(client, "listSleepingGuests", () => [], {
+    pollIntervalMs: sleepersPollMs,
+    key: "name",
+  });
+  const isNarrow = createMediaQuery("(width < 24rem)");
+  const sleepers = createMemo((): readonly SleepingGuest[] =>
+    shown.selectSleepers(
+      recentGuests.value()?.filter(({ name }) => showsOthers() && !isBlocked(name)) ?? [],
+      me.name,
+      [...neighbours(), ...drawn()].map(({ name }) => name),
+      // Each sleeper makes all naras smaller.
+      isNarrow() ? 2 : 3,
+    ),
+  );
 
   /**
    * Clears the selection. This removes the action buttons, so the focus is moved to the nara's
@@ -108,7 +132,7 @@ export const Guests = (props: GuestsProps) => {
    */
   const endChoice = (): void => {
     const button = partOf(chosenHere() ?? me.name, "button");
-    setChosenName(undefined);
+    setChoice(undefined);
     // Do not steal the focus from the embedding website, where the visitor may be typing.
     if (document.hasFocus()) button?.focus({ preventScroll: true });
   };
@@ -118,11 +142,11 @@ export const Guests = (props: GuestsProps) => {
   });
 
   let pats = 0;
-  const tap = (name: string, button: HTMLElement): void => {
+  const tap = (name: string, isAsleep: boolean, button: HTMLElement): void => {
     creatures.in(button)?.pat();
     if (name !== me.name) {
       feedback.show("");
-      setChosenName(name === chosenName() ? undefined : name);
+      setChoice(name === chosenName() ? undefined : { name, isAsleep });
     } else
       feedback.show(
         touch.withName(shownName(name), touchReaction(touch, me.personality, "pat", pats++)),
@@ -144,7 +168,7 @@ export const Guests = (props: GuestsProps) => {
   const canPlay = (name: string): boolean =>
     neighbours().some((nara) => nara.name === name && nara.supports.games !== "unsupported");
 
-  /** Returns the status text for the user's last action or selection, if there is one. */
+  /** Returns the status text for the user's last action, if there is one. */
   const actionText = (): ShownText | undefined => {
     const name = chosenHere();
     if (name !== undefined && feedback.busy()) return texts.waitingFor(shownName(name));
@@ -154,15 +178,24 @@ export const Guests = (props: GuestsProps) => {
     if (game !== undefined && player()?.isActing(game.name) && !feedback.hasFailed())
       return game.name === name ? gameResult(games, game, shownName) : sentence();
     if (feedback.text() !== "") return feedback.text();
-    if (name !== undefined)
-      return texts[shown.isGuest(name) ? "guestChosen" : "residentChosen"](shownName(name));
     return showsOthers() ? undefined : texts.othersHidden(shownName(me.name));
   };
+  const warning = () => listConnectionWarnings(catalogue.notices, client)[0];
+  /** Returns the selected nara, unless the status line has something else to say. */
+  const described = () => ((warning() ?? actionText()) === undefined ? chosenNara() : undefined);
+  const introduce = ({ name, lastSeenAtMs }: NeighbourView | SleepingGuest): ShownText =>
+    choice()?.isAsleep
+      ? texts.sleeperChosen(shownName(name), common.timeAgo(now(), lastSeenAtMs))
+      : texts[shown.isGuest(name) ? "guestChosen" : "residentChosen"](shownName(name));
   createEffect(() => {
     if (feedback.text() !== "") runAfter(feedbackMs, () => feedback.show(""));
   });
 
-  const Nara = (naraProps: { readonly appearance: NeighbourView | typeof me }) => {
+  const Nara = (naraProps: {
+    readonly appearance: NeighbourView | SleepingGuest | typeof me;
+    readonly isAsleep?: boolean;
+  }) => {
+    const { isAsleep = false } = naraProps;
     const name = (): string => naraProps.appearance.name;
     const isMe = name() === me.name;
     /**
@@ -170,9 +203,13 @@ export const Guests = (props: GuestsProps) => {
      */
     const hasLeft = (): boolean =>
       "online" in naraProps.appearance && naraProps.appearance.online !== "ONLINE";
+    const label = (text: ShownName): ShownText => {
+      if (isMe) return texts.yourNaraNamed(text);
+      return isAsleep ? texts.sleeperNamed(text) : phrase`${text}`;
+    };
     return (
       <li
-        classList={{ me: isMe, acting: player()?.isActing(name()) }}
+        classList={{ me: isMe, asleep: isAsleep, acting: player()?.isActing(name()) }}
         data-nara={name()}
         aria-hidden={hasLeft()}
       >
@@ -181,22 +218,20 @@ export const Guests = (props: GuestsProps) => {
           class="link"
           disabled={hasLeft()}
           aria-pressed={isMe ? undefined : name() === chosenName()}
-          onClick={({ currentTarget }) => tap(name(), currentTarget)}
+          onClick={({ currentTarget }) => tap(name(), isAsleep, currentTarget)}
         >
           <span class="figure" aria-hidden="true">
-            <Creature appearance={naraProps.appearance} />
+            <Creature appearance={naraProps.appearance} asleep={isAsleep} />
             <span
               class="name"
               translate={isMe ? "yes" : "no"}
-              classList={{ person: shown.isGuest(name()) }}
+              classList={{ person: shown.isGuest(name()) && !isAsleep }}
             >
               {isMe ? `${texts.you}${props.isWaving ? " 👋" : ""}` : shownName(name())}
             </span>
           </span>
           <span class="hidden">
-            <Prose
-              text={isMe ? texts.yourNaraNamed(shownName(name())) : phrase`${shownName(name())}`}
-            />
+            <Prose text={label(shownName(name()))} />
           </span>
         </button>
       </li>
@@ -228,27 +263,40 @@ export const Guests = (props: GuestsProps) => {
         <ul
           classList={{ "my-scene": played()[0]?.isMine, crowd: played().length > 1 }}
           aria-label={catalogue.embed.villageTitle}
-          style={{ "--count": drawn().length + 1 }}
+          style={{ "--count": drawn().length + sleepers().length + 1 }}
         >
           <Nara appearance={client.view.me} />
           <Rows each={drawn()}>{(neighbour) => <Nara appearance={neighbour} />}</Rows>
+          <Rows each={sleepers()}>{(sleeper) => <Nara appearance={sleeper} isAsleep />}</Rows>
         </ul>
         <div class="things" aria-hidden="true" ref={things} />
       </div>
       <p class="news" role="status">
-        <Prose
-          text={
-            listConnectionWarnings(catalogue.notices, client)[0] ??
-            shown.newsIn(
-              texts,
-              scene,
-              client.view,
-              { played: played(), actionText: actionText() },
-              now(),
-              shownName,
-            )
+        <Show
+          keyed
+          when={described()}
+          fallback={
+            <Prose
+              text={
+                warning() ??
+                shown.newsIn(
+                  texts,
+                  scene,
+                  client.view,
+                  { played: played(), actionText: actionText() },
+                  now(),
+                  shownName,
+                )
+              }
+            />
           }
-        />
+        >
+          {(nara) => (
+            <>
+              <Prose text={introduce(nara)} /> <NaraFacts page={page} nara={nara} />
+            </>
+          )}
+        </Show>
       </p>
       <Show
         when={chosenHere()}
@@ -269,17 +317,22 @@ export const Guests = (props: GuestsProps) => {
       >
         {(name) => (
           <footer>
-            <Action text={texts.wave} onClick={() => actions.wave(name())} />
-            <Action text={texts.tease} onClick={() => actions.tease(name())} />
-            {canPlay(name()) &&
-              hands.map((hand) => (
-                <Action
-                  text={handIcons[hand]}
-                  label={texts.play[hand]}
-                  onClick={() => actions.play(name(), hand)}
-                />
-              ))}
-            <Action text="×" label={texts.back} onClick={endChoice} />
+            <Show
+              when={!choice()?.isAsleep}
+              fallback={<Action text={texts.back} onClick={endChoice} />}
+            >
+              <Action text={texts.wave} onClick={() => actions.wave(name())} />
+              <Action text={texts.tease} onClick={() => actions.tease(name())} />
+              {canPlay(name()) &&
+                hands.map((hand) => (
+                  <Action
+                    text={handIcons[hand]}
+                    label={texts.play[hand]}
+                    onClick={() => actions.play(name(), hand)}
+                  />
+                ))}
+              <Action text="×" label={texts.back} onClick={endChoice} />
+            </Show>
           </footer>
         )}
       </Show>

@@ -5,7 +5,14 @@ import { asShownName } from "../../../shared/display-name.ts";
 import type { News } from "../../features/scene/scenes.ts";
 import { playedNews, quietView, sampleNames } from "../../testing/sample-news.ts";
 import { sampleNeighbour, sampleView } from "../../testing/sample-view.ts";
-import { guestsFirst, hereText, neighboursIn, newsIn, shownPartOf } from "./shown-in-village.ts";
+import {
+  guestsFirst,
+  hereText,
+  neighboursIn,
+  newsIn,
+  selectSleepers,
+  shownPartOf,
+} from "./shown-in-village.ts";
 
 const nowMs = 1e12;
 const view = sampleView(0, nowMs);
@@ -63,6 +70,16 @@ test("visitors are sorted before residents", () => {
   }));
   const names = guestsFirst(naras).map(({ name }) => name);
   expect(names).toEqual(["shy-cat-007", fox.name, "calm-owl", "slow-bear"]);
+});
+
+test("sleepers fill only the places that no visitor needs", () => {
+  const names = ["calm-fox-001", "calm-fox-002", "calm-fox-003", "calm-fox-004", "calm-fox-005"];
+  const recent = names.map((name) => ({ ...fox, name }));
+  const sleepersBeside = (...present: string[]) =>
+    selectSleepers(recent, "calm-fox-001", present, 3).map(({ name }) => name);
+  expect(sleepersBeside("calm-owl", "slow-bear")).toEqual(names.slice(1, 4));
+  expect(sleepersBeside("calm-fox-002")).toEqual(names.slice(2, 4));
+  expect(sleepersBeside("shy-cat-001", "shy-cat-002", "shy-cat-003", "shy-cat-004")).toEqual([]);
 });
 
 test("after a minute, a hint replaces the description of the last scene", () => {

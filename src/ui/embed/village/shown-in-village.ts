@@ -5,6 +5,7 @@
  */
 
 import type { GameResult } from "../../../app/base/hands.ts";
+import type { SleepingGuest } from "../../../app/view/sleeping-guest.ts";
 import type { NeighbourView } from "../../../app/view/view.ts";
 import type { NaraView } from "../../../app/view/view-parts.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
@@ -38,6 +39,24 @@ export const hereText = (texts: VillageTexts, neighbours: readonly NeighbourView
 /** Moves visitors before residents. The sort is stable. */
 export const guestsFirst = (naras: readonly NeighbourView[]): readonly NeighbourView[] =>
   naras.toSorted((a, b) => Number(isGuest(b.name)) - Number(isGuest(a.name)));
+
+/**
+ * Returns the recent guests that are drawn asleep. They only fill the places that no visitor needs.
+ *
+ * @param present the names of the other naras that are online or still on the stage
+ * @param places sleepers are added until this many other visitors are drawn
+ */
+export function selectSleepers(
+  recent: readonly SleepingGuest[],
+  myName: string,
+  present: readonly string[],
+  places: number,
+): readonly SleepingGuest[] {
+  const guests = new Set(present.filter(isGuest));
+  return recent
+    .filter(({ name }) => name !== myName && !guests.has(name))
+    .slice(0, Math.max(0, places - guests.size));
+}
 
 /**
  * The types of activity (`News`) that a village animates. The other types either contain
