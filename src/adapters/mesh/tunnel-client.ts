@@ -77,6 +77,7 @@ import {
   tunnelLimits,
 } from "../../tunnel/tunnel.ts";
 import { createTunnelApi } from "./tunnel-api.ts";
+import { withCompression } from "./tunnel-compression.ts";
 
 const backoff = { firstMs: 1000, maxMs: 60_000 };
 /**
@@ -164,7 +165,7 @@ export function createTunnelClient(
   settings: TunnelClientOptions,
 ): TunnelClient & { readonly server: ServerApi } {
   const { clock, random } = settings;
-  let tunnel: Tunnel | undefined;
+  let tunnel: (Tunnel & { readonly requestPeer: Tunnel["request"] }) | undefined;
   let status: TunnelStatus | undefined;
   let village = 0;
   let bootstrapPeers: readonly BootstrapPeer[] = [];
@@ -209,7 +210,7 @@ export function createTunnelClient(
       serve,
       onOpen: (opened, welcome) => {
         openedAtMs = clock.monotonicMs();
-        tunnel = opened;
+        tunnel = { ...opened, requestPeer: withCompression(opened.request) };
         cancelExpiry?.();
         ({ village, bootstrapPeers } = welcome);
         welcomeHints = new Map(welcome.hints?.map((hint) => [hint.name, hint]));
@@ -266,7 +267,7 @@ export function createTunnelClient(
         return err({ type: "unreachable", message: "there is no connection to the relay" });
       const options = { timeoutMs: deadlineMs, maxResponseBytes: maxBodyBytes };
       return toMeshResult(
-        await tunnel.request(toRequestHead(request, baseUrl), request.body, options),
+        await tunnel.requestPeer(toRequestHead(request, baseUrl), request.body, options),
       );
     },
     async hints(name) {

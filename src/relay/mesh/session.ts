@@ -55,6 +55,7 @@ import { onUnavailable } from "../base/failures.ts";
 import { limits } from "../base/limits.ts";
 import type { NameRegistry, QuotaOf } from "../base/name-registry.ts";
 import { type LastWills, maxPresenceEventBytes, type NaraKey } from "../plaza/last-wills.ts";
+import { withCompression } from "./compression.ts";
 import { type ConnectedNaras, type NaraInVillage, nameTakenError } from "./connected-naras.ts";
 import type { Directory } from "./directory.ts";
 import { jsonResponse } from "./egress.ts";
@@ -162,7 +163,7 @@ async function serveNara(
   const { log } = deps;
   const { name, village } = nara;
   const { clientIp } = connection;
-  const routeToOthers = deps.routes.fromNara(nara, clientIp);
+  const routeToOthers = withCompression(deps.routes.fromNara(nara, clientIp), clientIp);
   const directory = deps.directoryOf(nara, bootstrapPeers);
   let lastWill: string | undefined;
   let isPublic = false;

@@ -1,0 +1,31 @@
+/**
+ * HTTP's gzip content coding (RFC 9110 §8.4) for the mesh bodies between a nara and its relay
+ * (docs/reference/tunnel.md §4). The relay forwards neither header, so peers see plain bodies.
+ *
+ * Each body is compressed alone. Unlike WebSocket compression, that needs no state per connection,
+ * and never puts the data of two senders into one compression context.
+ */
+import type { HeadFields } from "./frames.ts";
+
+export const acceptsGzip = ["accept-encoding", "gzip"] as const;
+export const isGzipped = ["content-encoding", "gzip"] as const;
+
+/** The sizes of plain bodies that are compressed. The maxima bound the relay's work for one body. */
+export const gzipLimits = {
+  minBytes: 1024,
+  requestBytes: 64 * 1024,
+  responseBytes: 1024 * 1024,
+} as const;
+
+type Field = HeadFields[number];
+interface Head {
+  readonly fields: HeadFields;
+}
+
+export const hasField = ({ fields }: Head, [name, value]: Field): boolean =>
+  fields.some((field) => field[0] === name && field[1] === value);
+
+export const withField = <Given extends Head>(head: Given, field: Field): Given => ({
+  ...head,
+  fields: [...head.fields.filter(([name]) => name !== field[0]), field],
+});
