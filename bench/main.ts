@@ -47,6 +47,7 @@ function parseCommandLine() {
         small: { type: "boolean" },
         part: { type: "string" },
         baseline: { type: "string" },
+        aged: { type: "string" },
       },
     });
     const unknown = positionals.find((name) => !groups.has(name));
@@ -57,6 +58,7 @@ function parseCommandLine() {
       isSmall: values.small ?? false,
       part: values.part,
       baseline: values.baseline,
+      aged: values.aged,
     };
     return { names: positionals, options };
   } catch (error) {

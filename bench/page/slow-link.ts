@@ -22,6 +22,8 @@ export interface Link {
    * WebSocket traffic is excluded.
    */
   httpBytes(): number;
+  /** Returns the bytes that the WebSockets have carried in both directions, including handshakes. */
+  webSocketBytes(): number;
   /** When the first request to open the plaza's WebSocket was sent, in Unix milliseconds. */
   plazaOpenedAtMs(): number | undefined;
   /** Changes the bandwidth in each direction. */
@@ -34,6 +36,7 @@ const packetBytes = 1460;
 export async function openLink(serverPort: number, speed: LinkSpeed): Promise<Link> {
   const [up, down] = [createDirection(speed), createDirection(speed)];
   let httpBytes = 0;
+  let webSocketBytes = 0;
   let plazaOpenedAtMs: number | undefined;
   const sockets = new Set<Socket>();
   const proxy = createServer({ noDelay: true, allowHalfOpen: true }, (browser) => {
@@ -41,10 +44,13 @@ export async function openLink(serverPort: number, speed: LinkSpeed): Promise<Li
     let isWebSocket = false;
     for (const socket of [browser, server]) sockets.add(socket.on("error", () => {}));
     down.carry(server, browser, (packet) => {
-      if (!isWebSocket) httpBytes += packet.length;
+      if (isWebSocket) webSocketBytes += packet.length;
+      else httpBytes += packet.length;
     });
     setTimeout(() => {
-      up.carry(browser, server, () => {});
+      up.carry(browser, server, (packet) => {
+        if (isWebSocket) webSocketBytes += packet.length;
+      });
       browser.on("data", (data: Buffer) => {
         if (data.includes("GET /mqtt")) plazaOpenedAtMs ??= Date.now();
         isWebSocket ||= /^upgrade: websocket/im.test(data.toString("latin1"));
@@ -55,6 +61,7 @@ export async function openLink(serverPort: number, speed: LinkSpeed): Promise<Li
   return {
     url: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`,
     httpBytes: () => httpBytes,
+    webSocketBytes: () => webSocketBytes,
     plazaOpenedAtMs: () => plazaOpenedAtMs,
     setBandwidth(bitsPerS) {
       for (const direction of [up, down]) direction.setBandwidth(bitsPerS);

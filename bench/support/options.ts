@@ -8,6 +8,8 @@ export interface BenchOptions {
   readonly part: string | undefined;
   /** For `page`: another built checkout, with which the visits are compared. */
   readonly baseline: string | undefined;
+  /** For `page`: the data folder of an aged village, in which the traffic is measured. */
+  readonly aged: string | undefined;
 }
 
 /** Runs the parts of a group in order, or only the one that `--part` names. */
