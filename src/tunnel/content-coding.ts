@@ -7,8 +7,8 @@
  */
 import type { HeadFields } from "./frames.ts";
 
-export const acceptsGzip = ["accept-encoding", "gzip"] as const;
-export const isGzipped = ["content-encoding", "gzip"] as const;
+export const acceptEncodingGzip = ["accept-encoding", "gzip"] as const;
+export const contentEncodingGzip = ["content-encoding", "gzip"] as const;
 
 /** The sizes of plain bodies that are compressed. The maxima bound the relay's work for one body. */
 export const gzipLimits = {

@@ -2,10 +2,10 @@
 import { concatBytes } from "@noble/hashes/utils.js";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import {
-  acceptsGzip,
+  acceptEncodingGzip,
+  contentEncodingGzip,
   gzipLimits,
   hasField,
-  isGzipped,
   withField,
 } from "../../tunnel/content-coding.ts";
 import type { CancelReason } from "../../tunnel/frames.ts";
@@ -22,17 +22,19 @@ export function withCompression(request: Tunnel["request"]): Tunnel["request"] {
       relayAcceptsGzip && length >= gzipLimits.minBytes && length <= gzipLimits.requestBytes
         ? await transform(plainBody, new CompressionStream("gzip"), length)
         : undefined;
-    const accepting = withField(plainHead, acceptsGzip);
+    const accepting = withField(plainHead, acceptEncodingGzip);
     const response = await (gzipped?.ok
-      ? request(withField(accepting, isGzipped), gzipped.value, options)
+      ? request(withField(accepting, contentEncodingGzip), gzipped.value, options)
       : request(accepting, plainBody, options));
     if (!response.ok) return response;
     const { head, body } = response.value;
-    relayAcceptsGzip ||= hasField(head, acceptsGzip);
-    const plain = hasField(head, isGzipped)
+    relayAcceptsGzip ||= hasField(head, acceptEncodingGzip);
+    const plain = hasField(head, contentEncodingGzip)
       ? await transform(body, new DecompressionStream("gzip"), options.maxResponseBytes)
       : ok(body);
-    const fields = head.fields.filter(([name]) => name !== acceptsGzip[0] && name !== isGzipped[0]);
+    const fields = head.fields.filter(
+      ([name]) => name !== acceptEncodingGzip[0] && name !== contentEncodingGzip[0],
+    );
     return plain.ok ? ok({ head: { ...head, fields }, body: plain.value }) : plain;
   };
 }

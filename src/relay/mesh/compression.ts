@@ -1,18 +1,21 @@
 /**
  * The relay's side of the tunnel's content coding (src/tunnel/content-coding.ts). It calls zlib
- * synchronously, so that the scheduler charges the work to the requester's client IP.
+ * synchronously, in the scheduled tasks of the requester's client IP, which is charged for the work.
  */
 import { gunzipSync, gzipSync } from "node:zlib";
 import { err, ok } from "../../nara/base/result.ts";
 import {
-  acceptsGzip,
+  acceptEncodingGzip,
+  contentEncodingGzip,
   gzipLimits,
   hasField,
-  isGzipped,
   withField,
 } from "../../tunnel/content-coding.ts";
 import type { ExchangeResult, SendRequest, TunnelResponse } from "../../tunnel/tunnel.ts";
 import type { ClientIp } from "../admission/client-ips.ts";
+
+/** Higher levels save little on events, and take five times as long for the worst input. */
+const level = 4;
 
 /** Decompresses the requests for `route`, and compresses its responses if the nara accepts that. */
 export function withCompression(route: SendRequest, clientIp: ClientIp): SendRequest {
@@ -28,9 +31,24 @@ export function withCompression(route: SendRequest, clientIp: ClientIp): SendReq
       hold(0);
     }
   };
+  /** Peers can make many responses arrive at once, so each is compressed in a task of its own. */
+  const scheduleCompression = async ({ head, body }: TunnelResponse): Promise<TunnelResponse> => {
+    // RFC 7694: this header tells the nara that it may compress its requests.
+    const plain = { head: withField(head, acceptEncodingGzip), body };
+    if (body.length < gzipLimits.minBytes || body.length > gzipLimits.responseBytes) return plain;
+    const hold = clientIp.hold();
+    try {
+      const fits = hold(body.buffer.byteLength) && clientIp.hasSpareMemory();
+      return fits ? await clientIp.run(async () => compress(plain)) : plain;
+    } finally {
+      hold(0);
+    }
+  };
   return async (head, body, options): Promise<ExchangeResult> => {
-    const result = await (hasField(head, isGzipped) ? routeGzipped : route)(head, body, options);
-    return result.ok && hasField(head, acceptsGzip) ? ok(compress(result.value)) : result;
+    const send = hasField(head, contentEncodingGzip) ? routeGzipped : route;
+    const result = await send(head, body, options);
+    if (!result.ok || !hasField(head, acceptEncodingGzip)) return result;
+    return ok(await scheduleCompression(result.value));
   };
 }
 
@@ -44,13 +62,10 @@ function decompress(gzipped: Uint8Array): Uint8Array | undefined {
   }
 }
 
-function compress({ head, body }: TunnelResponse): TunnelResponse {
-  // RFC 7694: this header tells the nara that it may compress its requests.
-  const plain = { head: withField(head, acceptsGzip), body };
-  if (body.length < gzipLimits.minBytes || body.length > gzipLimits.responseBytes) return plain;
-  const gzipped = gzipSync(body);
+function compress(plain: TunnelResponse): TunnelResponse {
+  const gzipped = gzipSync(plain.body, { level });
   // Copy the output, because it may be a view that pins zlib's larger buffer.
-  return gzipped.length < body.length
-    ? { head: withField(plain.head, isGzipped), body: new Uint8Array(gzipped) }
+  return gzipped.length < plain.body.length
+    ? { head: withField(plain.head, contentEncodingGzip), body: new Uint8Array(gzipped) }
     : plain;
 }

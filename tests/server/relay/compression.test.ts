@@ -1,10 +1,17 @@
 /** Tests the gzip coding of mesh bodies between a nara and the relay, also under promise 4. */
+import { randomBytes } from "node:crypto";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { MeshRequest } from "../../../src/nara/base/ports.ts";
-import type { HeadFields } from "../../../src/tunnel/frames.ts";
+import { type HeadFields, maxChunkBytes } from "../../../src/tunnel/frames.ts";
 import { inProcess } from "../support/in-process.ts";
-import { type RunningRelay, requestFrame, startRelay, until } from "../support/relay.ts";
+import {
+  httpRequest,
+  type RunningRelay,
+  requestFrame,
+  startRelay,
+  until,
+} from "../support/relay.ts";
 
 const echo = "echo@private-mesh.invalid";
 const text = "howdy ".repeat(500);
@@ -85,4 +92,27 @@ test("pending requests count against the memory limit with their plain size", as
   for (let index = 0; index < count; index++) sendFrames(requestFrame(2 * index + 1, head, body));
   await until(() => arrived === count);
   expect(await relay.metric("buffered_bytes")).toBeGreaterThan(count * plainBytes);
+});
+
+test("responses that arrive at once are compressed in turn, while others are served", async () => {
+  const count = 40;
+  const body = randomBytes(512 * 1024).map((byte) => 97 + (byte % 4));
+  const server = await relay.openRawTunnel("holder", { from: "127.9.9.9" });
+  const client = await relay.openRawTunnel("hoarder", { from: "127.9.9.9" });
+  const head = headTo("holder@private-mesh.invalid", [["accept-encoding", "gzip"]]);
+  for (let index = 0; index < count; index++) client.sendFrames(requestFrame(2 * index + 1, head));
+  await until(() => server.frames.length === count);
+  const ids = server.frames.flatMap((frame) => (frame.type === "request" ? frame.id : []));
+  const chunkedBytes = body.length + 1;
+  for (const id of ids) {
+    const start = { head: { status: 200, fields: [] }, body: new Uint8Array(), chunkedBytes };
+    server.sendFrames({ type: "response", id, ...start });
+    for (let at = 0; at < body.length; at += maxChunkBytes)
+      server.sendFrames({ type: "chunk", id, body: body.subarray(at, at + maxChunkBytes) });
+  }
+  server.sendFrames(...ids.map((id) => ({ type: "chunk", id, body: Uint8Array.of(97) }) as const));
+  const responseCount = () => client.frames.filter(({ type }) => type === "response").length;
+  await until(() => responseCount() > 0);
+  expect((await httpRequest(relay.address, { path: "/healthz" })).status).toBe(200);
+  expect(responseCount()).toBeLessThan(count);
 });
