@@ -144,7 +144,7 @@ export function createNetworkState(
     isIsolated: () => isInIsolatedVillage(ports.mesh),
   });
   const eventListeners = createListeners<SyncEvent>(log);
-  const ignoredEvents = createIgnoredEvents(me.name, eventListeners.notify);
+  const ignoredEvents = createIgnoredEvents(me.name, eventListeners.notify, lives.onlineMinutesOf);
   // When a name passes to another key, the new owner must inherit nothing of the previous one. Whatever
   // is held by name goes with the key. Only the ledger waits for the next key, which may be the same.
   keyring.onKeyForgotten(lives.forget);

@@ -30,6 +30,7 @@ import {
   kindOf,
   mentionsOf,
   namesIn,
+  oldestFirst,
   type SyncEvent,
   type SyncEventOf,
 } from "../events/sync-event.ts";
@@ -563,11 +564,27 @@ export interface IgnoredEvents {
 
 const maxIgnoredEvents = 200;
 
+/** @param onlineMinutesOf decides between authors that have equally many events */
 export function createIgnoredEvents(
   me: string,
   onAdd: (event: SyncEvent) => void = () => {},
+  onlineMinutesOf: (name: string) => number = () => 0,
 ): IgnoredEvents {
-  const events = new BoundedMap<string, SyncEvent>(maxIgnoredEvents);
+  const events = new Map<string, SyncEvent>();
+
+  /** Evicts the oldest event of the busiest author, so that a flood displaces only itself. */
+  const evict = (): void => {
+    const counts = new Map<string, number>();
+    for (const { emitter } of events.values()) counts.set(emitter, (counts.get(emitter) ?? 0) + 1);
+    const most = Math.max(...counts.values());
+    const [first] = oldestFirst(
+      [...events.values()].filter(({ emitter }) => counts.get(emitter) === most),
+    )
+      .map(({ id, emitter }) => ({ id, minutes: onlineMinutesOf(emitter) }))
+      .sort((a, b) => a.minutes - b.minutes);
+    if (first !== undefined) events.delete(first.id);
+  };
+
   return {
     isWanted: ({ kind, payload }) =>
       kind === "social" &&
@@ -576,7 +593,8 @@ export function createIgnoredEvents(
         : payload.reason === "journey-complete" && payload.target === me && payload.actor === me),
     add(event) {
       events.set(event.id, event);
-      onAdd(event);
+      if (events.size > maxIgnoredEvents) evict();
+      if (events.has(event.id)) onAdd(event);
     },
     get: (id) => events.get(id),
     forget(name) {

@@ -6,6 +6,7 @@
  * A nara with bootstrap peers (trusted residents of its server) fetches much less, because those
  * peers supply the keys and uptimes that it would otherwise derive from events.
  */
+import { maxSyncEvents } from "../../base/limits.ts";
 import { eventKinds } from "../../events/sync-event.ts";
 import type { MemoryMode } from "../../identity/host.ts";
 import { withoutHeartbeats } from "../../sync/sync-request.ts";
@@ -109,9 +110,18 @@ export const jobs = {
   /**
    * Fetches the events that affect the clout of the given naras, or of all if there are none. It
    * queries many peers, because each neighbour emits its own event about a postcard or a chau.
+   *
+   * For named naras, the size exceeds what untrusted naras can store about one name in a resident's
+   * ledger (ledger/untrusted-limits.ts). A flood then cannot push older events out of the response.
    */
   interactions: (subjects: readonly string[], sinceNs = 0n) => ({
-    query: { mode: "latest", size: 1000, kinds: interactions, subjects, sinceNs },
+    query: {
+      mode: "latest",
+      size: subjects.length > 0 ? maxSyncEvents : 1000,
+      kinds: interactions,
+      subjects,
+      sinceNs,
+    },
     budget: concurrent(subjects.length > 0 ? 12 : 2),
   }),
 
