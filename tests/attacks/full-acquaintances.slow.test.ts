@@ -57,7 +57,7 @@ test("Sybil identities that fill the /acquaintances response cannot hide an impo
   await clock.pass({ ms: 500 });
   const impostor = createScriptedNara("alice", crypto, "impostor");
   broker.inject("nara/plaza/hey_there", impostor.heyThere(clock.nowNs()));
-  await clock.pass({ seconds: 20 });
+  await clock.pass({ seconds: 5 });
   expect(keyring.keyOf("alice")).toBe(impostor.publicKey);
   await clock.pass({ seconds: 30 });
   expect(keyring.keyOf("alice")).toBe(alice.runtime.me.publicKey);

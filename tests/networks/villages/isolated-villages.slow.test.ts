@@ -81,11 +81,13 @@ test("a nara asks three bootstrap peers for news, and one for a confirmation", a
   const { clock, join, residents } = await openVillage(2);
   join("ben");
   await clock.pass({ minutes: 2 });
+  const ana = join("ana");
+  await clock.pass({ seconds: 5 });
   // No event tells of these restarts, so they are news even after ana has fetched the history.
   for (const { lives } of residents.map(({ runtime }) => runtime))
     lives.restore("ben", { ...lives.summaryOf("ben"), restarts: 5 });
-  const queries = countRequests(join("ana"), "acquaintances");
-  await clock.pass({ seconds: 20 });
+  const queries = countRequests(ana, "acquaintances");
+  await clock.pass({ seconds: 15 });
   expect(queries()).toBe(3);
   await clock.pass({ seconds: 30 });
   expect(queries()).toBe(1);

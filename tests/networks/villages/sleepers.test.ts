@@ -3,11 +3,12 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { isGestureTo } from "../../../src/app/activity/activity.ts";
 import type { AppNara } from "../../../src/app/app-nara.ts";
-import { social } from "../../../src/nara/events/social.ts";
+import { social, userTeasePayload, waveOrStampPayload } from "../../../src/nara/events/social.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { storesSocial } from "../../../src/nara/trust/personality-filter.ts";
 import { createSimulatedCrypto } from "../../../src/simulation/simulated-crypto.ts";
 import { createAppNetwork } from "../../support/app-network.ts";
+import { createScriptedNara } from "../../support/scripted-nara.ts";
 import { openSleepyVillage, type SleepyVillage } from "../../support/sleepy-village.ts";
 
 const neighbourOn = (page: AppNara, name: string) =>
@@ -103,26 +104,75 @@ test("a sleeper's profile has its clout and jokes from before the page's window"
   expect(points).toBeCloseTo(scores.find(({ name }) => name === ana.name)!.points, 2);
 });
 
-test("a crowd of new keys does not hide what a regular has left earlier", {
-  timeout: 120_000,
+test("no flood from new keys hides what a regular has left earlier", {
+  timeout: 180_000,
 }, async () => {
-  const village = await openSleepyVillage(2, 1);
-  const [ana, ben] = [village.addPerson("ana"), addPersonWho(village, false, "Ben")];
-  await village.open(ben);
-  await village.close(ben);
-  const anaPage = await village.open(ana);
-  await village.clock.pass({ minutes: 16 });
-  await village.during(unwrap(anaPage.tease(ben.name)));
+  const flood = fc.record({
+    seed: fc.nat(),
+    keys: fc.constantFrom(1, 110, 250),
+    type: fc.constantFrom("tease", "wave"),
+    countsTeases: fc.boolean(),
+  });
+  await fc.assert(
+    fc.asyncProperty(flood, async ({ seed, keys, type, countsTeases }) => {
+      const village = await openSleepyVillage(seed, 1);
+      const { world, clock, server } = village;
+      const [ana, ben] = [village.addPerson("ana"), addPersonWho(village, countsTeases, "Ben")];
+      await village.open(ben);
+      await village.close(ben);
+      const anaPage = await village.open(ana);
+      await clock.pass({ minutes: 16 });
+      await village.during(unwrap(anaPage.tease(ben.name)));
+      await village.close(ana);
+
+      const { ingestion } = server.residents[0]!.instance().runtime;
+      for (let key = 0; key < keys; key++) {
+        const name = `stranger-${key}`;
+        const stranger = createScriptedNara(name, world.crypto);
+        const payload =
+          type === "tease"
+            ? userTeasePayload(name, ben.name)
+            : waveOrStampPayload(name, ben.name, "wave");
+        world.publishAs(name, "nara/plaza/hey_there", stranger.heyThere(clock.nowNs()));
+        await clock.pass({ seconds: 2 });
+        const events = Array.from({ length: Math.ceil(1500 / keys) }, (_, index) =>
+          stranger.social(payload, clock.nowNs() - BigInt(index)),
+        );
+        const ingested = ingestion.ingest(events, { path: "zine", from: name });
+        expect((await village.during(ingested, 1)).added).toBe(events.length);
+        world.publishAs(name, "nara/plaza/chau", stranger.chau(clock.nowNs()));
+      }
+      const senders = gesturesOn(await village.open(ben)).map(({ actor }) => actor);
+      expect(senders).toEqual(expect.arrayContaining(["ana", `stranger-${keys - 1}`]));
+    }),
+    {
+      numRuns: 4,
+      endOnFailure: true,
+      examples: [
+        [{ seed: 1, keys: 1, type: "wave", countsTeases: true }],
+        [{ seed: 2, keys: 250, type: "tease", countsTeases: false }],
+      ],
+    },
+  );
+});
+
+test("a newcomer's first ladder is complete, however early it is opened", async () => {
+  const village = await openSleepyVillage(6);
+  const ana = addPersonWho(village, true, "Ana");
+  await village.during(unwrap((await village.open(ana)).tease(village.server.residents[0]!.name)));
   await village.close(ana);
-  for (let index = 0; index < 120; index++) {
-    const stranger = village.server.addPage(`stranger-${index}`);
-    stranger.start();
-    await village.clock.pass({ seconds: 12 });
-    await village.during(unwrap(stranger.instance().wave(ben.name)), 1);
-    await village.close(stranger);
-  }
-  const senders = gesturesOn(await village.open(ben)).map(({ actor }) => actor);
-  expect(senders).toEqual(expect.arrayContaining(["ana", "stranger-119"]));
+  await village.clock.pass({ minutes: 20 });
+  const ben = addPersonWho(village, true, "Ben");
+  ben.start();
+  await village.clock.pass({ ms: 200 });
+  const page = ben.instance() as AppNara;
+  const seen = unwrap(page.listClout()).then((scores) => ({
+    scores,
+    startTimeS: page.runtime.lives.lifeOf(ana.name).startTimeS,
+  }));
+  const { scores, startTimeS } = await village.during(seen);
+  expect(scores.map(({ name }) => name)).toContain(ana.name);
+  expect(startTimeS).toBeGreaterThan(0);
 });
 
 test("teases do not keep a sleeper from expiring, and then nobody gets its face", async () => {

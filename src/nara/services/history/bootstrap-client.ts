@@ -122,9 +122,10 @@ export function createBootstrapClient(nara: ServiceContext) {
     return isSameNara && startMs > 0 && isEarlier;
   };
 
-  const fetchAcquaintances = async (): Promise<void> => {
+  /** Resolves with false if the bootstrap peers have not responded. */
+  const fetchAcquaintances = async (): Promise<boolean> => {
     const [first, ...rest] = shuffled(others(), nara.random).slice(0, peersPerQuery);
-    if (first === undefined) return;
+    if (first === undefined) return true;
     const query = queryForUnlisted();
     const nowMs = msOf(nara.clock.nowNs());
     const since = `since=${Math.min(syncedAtMs ?? nowMs, nowMs) - syncOverlapMs}`;
@@ -138,12 +139,13 @@ export function createBootstrapClient(nara: ServiceContext) {
       ? []
       : await Promise.all(rest.map((peer) => request(peer, recentQuery)));
     const entries = medianEntries([...response, ...further.flat()]);
-    if (entries.length === 0) return;
+    if (entries.length === 0) return false;
     listed = new Set(entries.map(({ name }) => name));
     trust.setRecommended(entries.filter(({ isTrusted }) => isTrusted));
     for (const entry of entries.filter(shouldAdopt)) {
       if (pinAcquaintance(keyring, entry)) lives.adoptFromBootstrapPeers(entry.name, entry.life);
     }
+    return true;
   };
 
   let unchecked: ReadonlySet<string> | undefined;

@@ -18,6 +18,8 @@ interface CloutFetcherDeps {
   readonly antiEntropy: AntiEntropy;
   /** Reads the interactions of the bootstrap peers from the beginning, without a window. */
   readonly wholeFeed: AntiEntropy;
+  /** Resolves when the initial history has arrived. */
+  readonly loaded: Promise<void>;
 }
 
 /** Retries until a neighbour has responded. */
@@ -30,10 +32,21 @@ const peersOnPlaza = 12;
  */
 const plazaTimeoutsMs = { first: 60_000, others: 3000 };
 
+/** How long a user waits for the initial history. */
+const loadTimeoutMs = 10_000;
+
 export function createCloutFetcher(deps: CloutFetcherDeps) {
   const { nara, fetcher, plaza, antiEntropy, wholeFeed } = deps;
   const { me, settings } = nara;
   const { run, withKeys, onlineNames, rankPeers, isGoNara, needsWholeHistory } = fetcher;
+
+  let hasWindow = false;
+  const windowArrived = deps.loaded.then(() => (hasWindow = true));
+  /** Before its window has arrived, a page knows neither who lives in the village nor their clout. */
+  const waitForWindow = async (): Promise<boolean> => {
+    if (!hasWindow && !needsWholeHistory()) await waitAtMost(nara, loadTimeoutMs, windowArrived);
+    return hasWindow || needsWholeHistory();
+  };
 
   /** Selects the events that affect any nara's clout, and those that were left for this nara. */
   const cloutHooks: PullHooks = {
@@ -67,6 +80,7 @@ export function createCloutFetcher(deps: CloutFetcherDeps) {
    * clout. Returns whether any neighbour responded to the first request.
    */
   const fetchClout = async (): Promise<boolean> => {
+    await waitForWindow();
     const peers = rankPeers();
     // Without reachable peers, fall back to the plaza. A nara that relies on bootstrap peers
     // waits for its mesh connection instead.
@@ -88,7 +102,7 @@ export function createCloutFetcher(deps: CloutFetcherDeps) {
   const hasAllClout = (): boolean =>
     hasReadWholeFeed ||
     needsWholeHistory() ||
-    nara.ledger.newest(minCutWindow, isInteraction).length < minCutWindow;
+    (hasWindow && nara.ledger.newest(minCutWindow, isInteraction).length < minCutWindow);
 
   return {
     /** Returns false if a page's window may have cut off the older clout of other naras. */
@@ -98,6 +112,7 @@ export function createCloutFetcher(deps: CloutFetcherDeps) {
      * In an old village they take a few megabytes, so call it only to compare naras.
      */
     async fetchAllClout(): Promise<boolean> {
+      if (!(await waitForWindow())) return false;
       if (!hasAllClout() && (await wholeFeed.readAll())) hasReadWholeFeed = true;
       return hasAllClout();
     },
@@ -106,6 +121,7 @@ export function createCloutFetcher(deps: CloutFetcherDeps) {
      * clout is now complete.
      */
     async fetchCloutOf(name: string): Promise<boolean> {
+      await waitForWindow();
       if (hasAllClout() || completed.has(name)) return true;
       const peers = antiEntropy.bestPeers();
       const pulled = await run(jobs.interactions([name]), peers, cloutHooks);

@@ -35,8 +35,8 @@ const minuteMs = 60_000;
  */
 const bootstrapQueryBackoff = { firstMs: 30_000, maxMs: 10 * minuteMs };
 /**
- * The delay before the first query. The bootstrap peers must first learn this nara's key from its
- * hey_there.
+ * The delay before the first periodic query. The bootstrap peers must first learn this nara's key
+ * from its hey_there.
  */
 const firstBootstrapQueryMs = 8_000;
 /** The background sync runs every 25 to 35 minutes (§3). */
@@ -68,14 +68,29 @@ export const historyService = builtInService({
       findInterests: (name) => findBuiltInInterests(nara, name),
     });
     const serviceEvents = createServiceEventSync(feedDeps);
-    const recovery = createRecovery({ nara, presence, fetcher, plaza, antiEntropy, serviceEvents });
+    const recovery = createRecovery({
+      nara,
+      presence,
+      fetcher,
+      plaza,
+      antiEntropy,
+      serviceEvents,
+      fetchAcquaintances: bootstrapClient.fetchAcquaintances,
+    });
     const wholeFeed = createAntiEntropy({
       ...feedDeps,
       peers: () => feedDeps.peers().filter((name) => nara.trust.tierOf(name) === "bootstrap"),
       filter: () => ({ ...builtInFilterOf(nara), kinds: ["social"], window: false }),
       findInterests: (name) => findBuiltInInterests(nara, name),
     });
-    const clout = createCloutFetcher({ nara, fetcher, plaza, antiEntropy, wholeFeed });
+    const clout = createCloutFetcher({
+      nara,
+      fetcher,
+      plaza,
+      antiEntropy,
+      wholeFeed,
+      loaded: recovery.loaded,
+    });
 
     /** The catch-up in progress. A later catch-up cancels it, and covers its time range too. */
     let activeCatchUp: { readonly sinceNs: bigint } | undefined;

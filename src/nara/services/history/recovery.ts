@@ -29,6 +29,8 @@ interface RecoveryDeps {
   readonly plaza: PlazaExchange;
   readonly antiEntropy: AntiEntropy;
   readonly serviceEvents: ServiceEventSync;
+  /** Resolves with whether the bootstrap peers have listed the naras that they know. */
+  fetchAcquaintances(): Promise<boolean>;
 }
 
 const backoffs = {
@@ -128,10 +130,12 @@ export function createRecovery(deps: RecoveryDeps) {
   };
 
   /**
-   * A nara that relies on bootstrap peers needs only the latest events, to show to its user.
+   * A nara that relies on bootstrap peers needs only the village's naras, and then their latest
+   * events, to show to its user.
    * Resolves with whether a peer has supplied its window.
    */
   const recoverLatestEvents = async (): Promise<boolean> => {
+    await retry(deps.fetchAcquaintances, { ...feedBackoff, clock: nara });
     const hasWindow = await retry(antiEntropy.pollNow, { ...feedBackoff, clock: nara });
     await fetch(fromOnePeer(jobs.recent()), { onIngested: countIngested, select: withKeys });
     await fetchGreetings(reachableNames());
