@@ -58,7 +58,7 @@ export interface NaraEvents {
   letter: LetterEvent;
   /** A postcard has passed through this nara, or one of its own has returned. */
   postcard: PostcardEvent;
-  /** A neighbour or a friend has teased this nara. */
+  /** A friend has teased this nara, or a neighbour has done so since it was created. */
   tease: TeaseEvent;
   /** Both sides have confirmed a new friendship. */
   friend: NaraCard;

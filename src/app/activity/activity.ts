@@ -93,7 +93,7 @@ export const isOneOf = <Type extends Activity["type"]>(
 /** What one nara can leave for another. */
 export type Gesture = ActivityOf<"tease" | "wave" | "stamp">;
 
-/** The feed is certain to have the gestures of this many senders. It may omit those of others. */
+/** The maximum number of senders whose gestures are pinned in the feed. */
 export const maxGestureSenders = 40;
 
 /** Returns whether an activity is a gesture to the nara `name` that somebody chose to make. */

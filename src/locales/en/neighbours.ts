@@ -121,13 +121,13 @@ export const interactionResults = {
   waved: (name: ShownName) => phrase`You wave at ${name}.`,
   waveOnItsWay: (name: ShownName) => phrase`You wave. ${name} will see it soon.`,
   teaseLeft: (words: Phrase, name: ShownName) =>
-    phrase`“${words}”. Left with a neighbour for when ${name}'s back.`,
+    phrase`“${words}”. A neighbour is keeping it until ${name} is back.`,
   teaseNotLeft: (words: Phrase, name: ShownName) =>
-    phrase`“${words}”. No neighbour has promised to keep it, so ${name} may never hear it.`,
+    phrase`“${words}”. No neighbour could take it, so ${name} may never hear it.`,
   nobodyToKeep: (name: ShownName) => phrase`No one who is here could pass it on to ${name}.`,
-  waveLeft: (name: ShownName) => phrase`Wave left with a neighbour for when ${name}'s back.`,
+  waveLeft: (name: ShownName) => phrase`You wave. A neighbour is keeping it until ${name} is back.`,
   waveNotLeft: (name: ShownName) =>
-    phrase`No neighbour has promised to keep your wave, so ${name} may never see it.`,
+    phrase`No neighbour could take your wave, so ${name} may never see it.`,
 };
 
 /** The verb for each winning hand, as in "rock blunts scissors". */

@@ -120,8 +120,8 @@ export const missedNews: typeof english.missedNews = {
     wave: (name) => phrase`${name} te saludó`,
     stamp: (name) => phrase`${name} respondió a tu postal`,
   },
-  answers: { tease: "Devolver la broma", wave: "Devolver el saludo" },
-  recipient: (name) => phrase` a ${name}`,
+  answers: { tease: "Bromear", wave: "Saludar" },
+  recipient: (name) => phrase`: ${name}`,
   folded: (count, areMore) =>
     count === 1
       ? "Otro nara te dejó algo"

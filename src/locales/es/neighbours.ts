@@ -97,11 +97,11 @@ export const interactionResults: typeof english.interactionResults = {
   waveOnItsWay: (name) => phrase`Saludas. ${name} lo verá pronto.`,
   teaseLeft: (words, name) => phrase`«${words}». Un vecino la guarda hasta que ${name} vuelva.`,
   teaseNotLeft: (words, name) =>
-    phrase`«${words}». Ningún vecino ha prometido guardarla, así que quizá ${name} nunca la oiga.`,
+    phrase`«${words}». Ningún vecino ha podido guardarla, así que quizá ${name} nunca la oiga.`,
   nobodyToKeep: (name) => phrase`Nadie de los que están aquí puede hacérselo llegar a ${name}.`,
   waveLeft: (name) => phrase`Un vecino guarda tu saludo hasta que ${name} vuelva.`,
   waveNotLeft: (name) =>
-    phrase`Ningún vecino ha prometido guardar tu saludo, así que quizá ${name} nunca lo vea.`,
+    phrase`Ningún vecino ha podido guardar tu saludo, así que quizá ${name} nunca lo vea.`,
 };
 
 const hand = { rock: "piedra", paper: "papel", scissors: "tijera" };

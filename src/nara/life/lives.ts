@@ -210,9 +210,9 @@ const dayS = 86_400;
 const weekS = 7 * dayS;
 
 /**
- * Returns whether the reference would have pruned an absent nara, so that a howdy must not introduce
- * it again. The limit is a day, or a week if the nara is at least two days old. There is no limit if
- * it is at least 30 days old.
+ * Returns whether the reference would have pruned an absent nara: after a day, or after a week if the
+ * nara is at least two days old, and never if it is at least 30 days old. A howdy must not introduce
+ * such a nara again, and it is retained for less long.
  */
 export function isLongGone({ online, startTimeS, lastSeenS }: LastSeenLife, nowS: number): boolean {
   if (online === "ONLINE") return false;

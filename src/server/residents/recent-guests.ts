@@ -13,7 +13,7 @@
 import * as v from "valibot";
 import { sha256Hex } from "#sha256";
 import { directMail } from "../../app/base/direct-mail.ts";
-import { isRegular } from "../../app/base/visitors.ts";
+import { isRegular } from "../../app/base/regulars.ts";
 import { type SleepingGuest, sleepingGuestSchema } from "../../app/view/sleeping-guest.ts";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { Cancel, Clock } from "../../nara/base/ports.ts";
@@ -146,8 +146,8 @@ function describeGuest({ name, status, life }: SeenNara, nowMs: number): StoredG
   // everybody which websites that user reads.
   if (status.extensions?.includes(directMail.kind) !== false) return undefined;
   const lastSeenAtMs = isOnline({ life }) ? nowMs : Math.min(nowMs, life.lastSeenS * 1000);
-  const firstSeenAtMs = Math.min(lastSeenAtMs, life.startTimeS * 1000 || lastSeenAtMs);
-  const guest = v.safeParse(guestSchema, { ...status, name, firstSeenAtMs, lastSeenAtMs });
+  // A guest can backdate its start, so its age counts from when it is first stored.
+  const guest = v.safeParse(guestSchema, { ...status, name, firstSeenAtMs: nowMs, lastSeenAtMs });
   return guest.success ? guest.output : undefined;
 }
 

@@ -155,7 +155,8 @@ const candidatesPerResident = 12;
 /**
  * Mints `count` residents with diverse personalities. It generates a pool of candidates, and
  * greedily picks the one farthest from those already chosen and from `others` (farthest-point
- * sampling). The first pick stores the teases of users, so that one can be left for a sleeper.
+ * sampling). Without `others`, the first pick stores the teases of users, so that one can be left
+ * for a sleeper.
  */
 export function mintResidents(
   count: number,

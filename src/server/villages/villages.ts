@@ -87,6 +87,8 @@ export interface Seat {
 
 /** The villages that are open on this server. */
 export interface Villages {
+  /** Returns false for a website that `--embed-on` excludes. */
+  isAllowed(id: VillageId): boolean;
   /** The plaza of the first village, which is always open. */
   readonly first: RelayPlaza;
   /** Returns the plaza of a village, or undefined if the village is not open on this server. */
@@ -154,6 +156,11 @@ const atCapacityText = "this server has reached its village limit";
 
 export function createVillages(deps: VillagesDeps): Villages {
   const { clock, log, warn, occupancy, websites } = deps;
+  const isAllowed = (id: VillageId): boolean =>
+    typeof id !== "string" ||
+    id === previewVillage ||
+    websites.length === 0 ||
+    websites.includes(id);
   const villages = new Map<VillageId, Village>();
   /**
    * The villages whose residents run on this server, oldest first. Numbered villages and website
@@ -345,9 +352,9 @@ export function createVillages(deps: VillagesDeps): Villages {
     plazaOf: (id: VillageId): RelayPlaza | undefined => villages.get(id)?.plaza,
     sizeOf,
     seat,
+    isAllowed,
     admit(id: VillageId, connection: Connection) {
-      const isRestricted = typeof id === "string" && id !== previewVillage && websites.length > 0;
-      if (isRestricted && !websites.includes(id)) {
+      if (!isAllowed(id)) {
         const allowed = `With --embed-on, its name must be one of: ${websites.join(", ")}.`;
         warn("plaza", `rejected the village ${JSON.stringify(id)}. ${allowed}`);
         return connection.close(closeCode.policy, "this server has no village with this name");

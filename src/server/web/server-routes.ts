@@ -23,7 +23,7 @@ interface ServerRoutesDeps extends ServerContext {
   readonly rules: RequestRules;
   readonly store: Store;
   readonly pats: PatCounter;
-  readonly villages: Pick<Villages, "admit">;
+  readonly villages: Pick<Villages, "admit" | "isAllowed">;
   readonly recentGuests: Pick<RecentGuests, "list">;
   /** Returns what the residents know about a nara, for embeds and pictures. */
   findNara(name: string): Promise<EmbeddedNara | undefined>;
@@ -46,7 +46,8 @@ export function createServerRoutes(
   routes.get("/village/:name/sleepers", async ({ env, json }) => {
     // Like `villageAt`, take the name as it is spelled in the URL, without decoding it.
     const website = withoutWww(pathOf(env.request).split("/")[2] ?? "");
-    return json(await deps.recentGuests.list(website), 200, { "cache-control": "no-store" });
+    const guests = villages.isAllowed(website) ? await deps.recentGuests.list(website) : [];
+    return json(guests, 200, { "cache-control": "no-store" });
   });
   routes.route("/", createEmbedNews(deps));
   routes.route("/", createPatRoute(deps, deps.pats));

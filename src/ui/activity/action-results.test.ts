@@ -79,6 +79,6 @@ test("a tease for a sleeper is said to be left only once a neighbour has stored 
         asShownName,
       ),
     );
-  expect(textOf(true)).toContain("Left with a neighbour");
+  expect(textOf(true)).toContain("A neighbour is keeping it");
   expect(textOf(false)).toContain("fox may never hear it");
 });

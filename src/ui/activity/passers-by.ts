@@ -3,7 +3,7 @@
  * look, or who then signs in to their own nara, leaves a stranger behind.
  */
 import type { Activity } from "../../app/activity/activity.ts";
-import { isRegular } from "../../app/base/visitors.ts";
+import { isRegular } from "../../app/base/regulars.ts";
 import type { NeighbourView } from "../../app/view/view.ts";
 import type { NaraKind } from "../naras/names.ts";
 

@@ -79,6 +79,8 @@ export interface PageContext extends DisplayContext {
   readonly absence: Signal<Absence | undefined>;
   /** The ids of the gestures that Home shows as missed, until the user dismisses them. */
   readonly missedIds: Signal<ReadonlySet<string>>;
+  /** Those among them that the user has answered. */
+  readonly answeredIds: Signal<ReadonlySet<string>>;
   /** Held here so that the draft survives closing the notebook. */
   readonly noteDraft: Signal<NoteDraft | undefined>;
   /** Held here so that the draft survives navigation to other views. */
@@ -223,6 +225,7 @@ export const createPageContext = (
     isUpdateFailing: createSignal(false),
     absence: createSignal<Absence>(),
     missedIds: createSignal<ReadonlySet<string>>(new Set()),
+    answeredIds: createSignal<ReadonlySet<string>>(new Set()),
     noteDraft: createSignal<NoteDraft>(),
     postcardDraft: createSignal(""),
     lastSignIn: createSignal<CompletedSignIn>(),

@@ -161,6 +161,14 @@ test("a person whom the residents have forgotten is forgotten for good", () => {
   expect(rememberedNaras(browser)).toEqual([]);
 });
 
+test("a sleeper whose face the residents withhold does not get it from the cache", () => {
+  const browser = createInMemoryPageStorage();
+  openCache(browser)([ben]);
+  const faceless = { ...beforeNewspaper(ben), online: "OFFLINE" } as const;
+  expect(openCache(browser)([faceless], "browser")).toMatchObject([{ aura: ben.aura }]);
+  expect(openCache(browser)([faceless], "residents")).toEqual([]);
+});
+
 test("a remembered resident is listed only while the nara is offline", () => {
   const browser = createInMemoryPageStorage();
   openCache(browser)([{ ...fox, character: "pim", nickname: "Pim" }]);

@@ -14,7 +14,7 @@
 
 import * as v from "valibot";
 import { characters } from "../../app/base/characters.ts";
-import { isRegular } from "../../app/base/visitors.ts";
+import { isRegular } from "../../app/base/regulars.ts";
 import type { NaraAppearance, NeighbourView } from "../../app/view/view.ts";
 import { type PageStorage, parseJson } from "../browser/page-storage.ts";
 import { browserBadge } from "./names.ts";
@@ -24,7 +24,7 @@ import { browserBadge } from "./names.ts";
  *
  * | source | the cache |
  * |---|---|
- * | `residents` | adds nobody, and forgets whomever the residents have forgotten |
+ * | `residents` | adds nobody, forgets whomever they have forgotten, and shows no face that they withhold |
  * | `browser` | adds the people that it has seen within a week |
  * | `offline` | also adds the residents, which are presumably still online |
  */
@@ -151,12 +151,13 @@ export const createAppearanceCache = (pageStorage: PageStorage): WithCachedAppea
     return character === undefined ? nara : { ...nara, character, nickname };
   };
 
-  const withAppearance = (nara: NeighbourView): NeighbourView | [] => {
+  const withAppearance = (nara: NeighbourView, source: SleeperSource): NeighbourView | [] => {
     if (isPersonalityKnown(nara)) return nara;
     const entry = known.get(keyOf(nara));
     if (entry === undefined) return nara.online === "ONLINE" ? nara : [];
     const { id, aura, personality, flair, nickname } = entry;
     if (!isPersonalityKnown(entry)) return nara;
+    if (source === "residents" && nara.online !== "ONLINE" && !nara.character) return [];
     return { ...nara, id, aura, personality, ...(flair && { flair, nickname }) };
   };
 
@@ -177,7 +178,10 @@ export const createAppearanceCache = (pageStorage: PageStorage): WithCachedAppea
     readStored();
     const neighbours = current.map(withCharacter);
     remember(neighbours, source, nowMs);
-    return [...neighbours.flatMap(withAppearance), ...listAbsent(neighbours, source, nowMs)];
+    return [
+      ...neighbours.flatMap((nara) => withAppearance(nara, source)),
+      ...listAbsent(neighbours, source, nowMs),
+    ];
   };
 };
 

@@ -79,7 +79,7 @@ test("a tease waits for a sleeper through a restart, and so does its answer, unt
     const profile = anaPhone.getByRole("dialog");
     await expect(profile).toContainText(/Aura \w+.*Clout, says your nara 0/);
     await profile.getByRole("button", { name: "Tease Ben" }).click();
-    const result = profile.getByRole("status").filter({ hasText: "Left with a neighbour" });
+    const result = profile.getByRole("status").filter({ hasText: "A neighbour is keeping it" });
     await expect(result).toBeVisible();
     expect(await axeViolationsOf(anaPhone)).toEqual([]);
     return jokeIn(result);
@@ -97,7 +97,7 @@ test("a tease waits for a sleeper through a restart, and so does its answer, unt
     await expect(row).toBeInViewport({ ratio: 1 });
     expect(await outlineOf(row)).toBe(anaOutline);
     await row.getByRole("button", { name: "Tease back" }).click();
-    await expect(row.getByRole("status")).toContainText("Left with a neighbour");
+    await expect(row.getByRole("status")).toContainText("A neighbour is keeping it");
     expect(await axeViolationsOf(page)).toEqual([]);
     const sent = await jokeIn(row.getByRole("status"));
     await closeLastPage(page);

@@ -97,6 +97,9 @@ test("after a restart, a website's guest sleeps there without its nickname, and 
   expect(await sleepersOf(server)).toEqual(sleepers);
   expect(await sleepersOf(server, "www.blog.example")).toEqual(sleepers);
   expect(await sleepersOf(server, "shop.example")).toEqual([]);
+  await server.stop();
+  const options = `--data-dir ${folder} --embed-on https://shop.example`;
+  expect(await sleepersOf(await serverForTest(options, inProcess))).toEqual([]);
 });
 
 test("a sleeper that is erased or blocked disappears at once, and an export has only the others", async () => {
@@ -124,7 +127,8 @@ function openWebsites(wrap = (store: Store) => store) {
   const blocklist = { hasNara: () => false };
   const recent = openRecentGuests({ store: wrap(store), clock, blocklist, warn() {} });
   const table = store.table(tables.metLooks);
-  const life = { restarts: 0, startTimeS: 0, lastRestartS: 0, online: "OFFLINE" } as const;
+  // Every guest claims to be old.
+  const life = { restarts: 0, startTimeS: 1, lastRestartS: 0, online: "OFFLINE" } as const;
   return {
     clock,
     table,

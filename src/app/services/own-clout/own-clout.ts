@@ -254,7 +254,7 @@ export const ownCloutService = builtInService({
        * fetched. The scores of all naras are included only if they are complete: a page knows all
        * of its own clout, but perhaps only the latest of others, and would flatter itself.
        */
-      async cloutOf(name: string) {
+      async fetchCloutOf(name: string) {
         const isCurrent = (): boolean => state === "off" || state === "following";
         const isKnown = (name === me.name || (await history.fetchCloutOf(name))) && isCurrent();
         const scores = listScores();

@@ -38,9 +38,11 @@ export const recallService = builtInService({
         describeLife: command({
           takes: [shortText],
           sends: false,
-          // `cloutOf` goes first, because it fetches the events.
-          run: async (name: string) =>
-            ok({ ...(await ownClout.cloutOf(name)), ...lifeViewOf(name, nara) }),
+          async run(name: string) {
+            // This also fetches the events for the rest of the description.
+            const clout = await ownClout.fetchCloutOf(name);
+            return ok({ ...clout, ...lifeViewOf(name, nara) });
+          },
         }),
       },
     };

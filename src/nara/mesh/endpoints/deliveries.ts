@@ -167,19 +167,20 @@ export function dmEndpoint(deps: EndpointDeps): Endpoint {
         deps.onLivenessEvidence(sender, secondsOf(tsNs));
       if (kind === "service") return confirmServiceEvent(deps, eventId, error);
       // The author of an event for another nara takes success to mean that it will be passed on.
-      const isInVain = kind === "social" && targetOf(event.value) !== me.name && mayLose(deps);
-      return successResponse(me.name, error === undefined && !isInVain);
+      const wouldNotPersist =
+        kind === "social" && targetOf(event.value) !== me.name && isStartingOrStopping(deps);
+      return successResponse(me.name, error === undefined && !wouldNotPersist);
     },
   };
 }
 
 /** A resident persists nothing before it has read its events, or after its final write. */
-const mayLose = ({ isRestoring, hasSaidChau }: EndpointDeps): boolean =>
+const isStartingOrStopping = ({ isRestoring, hasSaidChau }: EndpointDeps): boolean =>
   isRestoring?.() === true || hasSaidChau?.() === true;
 
 /** Responds to the author of a service's event, which retries until it has a definite response. */
 function confirmServiceEvent(deps: EndpointDeps, id: string, error: DropReason | undefined) {
-  if (mayLose(deps)) return textResponse(503, "Starting or stopping");
+  if (isStartingOrStopping(deps)) return textResponse(503, "Starting or stopping");
   if (error === "rate_limited") return tooManyRequests(1);
   if (error === "no_handler") return textResponse(unknownKindStatus, "Unknown kind of event");
   // A duplicate is a success, because the response to the first attempt may have been lost.

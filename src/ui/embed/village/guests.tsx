@@ -78,11 +78,12 @@ export const Guests = (props: GuestsProps) => {
 
   /**
    * Called when a scene starts. While a nara is selected, the status line does not describe scenes.
-   * A scene that involves the user's nara is then shown as feedback instead.
+   * A scene that involves the user's nara is then shown as feedback instead, unless that would hide all
+   * that there is to see of a sleeper.
    */
   const onScene = (crowd: readonly News[]): void => {
     setPlayed(crowd);
-    if (!chosenHere() || feedback.busy()) return;
+    if (!chosenHere() || choice()?.isAsleep || feedback.busy()) return;
     if (
       crowd.some((news) => isAddressedTo(news, me.name) || (news.isMine && feedback.text() === ""))
     )
@@ -98,7 +99,7 @@ export const Guests = (props: GuestsProps) => {
       // pointer.
       stage: () => ({ area, things, body: (name) => partOf(name, ".figure") }),
       slotCount: () => maxDrawn - 1,
-      regulars: () => shown.guestsFirst(neighbours()),
+      extras: () => shown.guestsFirst(neighbours()),
       waitsForOwnScene: () => false,
       pinnedName: chosenName,
       shownPartOf: shown.shownPartOf,

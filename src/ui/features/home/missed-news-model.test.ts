@@ -13,12 +13,18 @@ const gesture = (actor: `${Closeness}-${number}`, atMs: number, type = "tease"):
 const group = (gestures: readonly Gesture[]) =>
   groupMissed(gestures, ({ actor }) => actor.split("-")[0] as Closeness);
 
-test("a sender has one row, which leads with its latest tease, and quotes two", () => {
+test("a sender has one row, which leads with its latest tease", () => {
   const teases = [1, 2, 3].map((atMs) => gesture("regular-1", atMs));
   expect(group([...teases, gesture("regular-1", 4, "wave")])).toEqual({
-    rows: [{ id: "regular-1", lead: teases[2], teases: [teases[2], teases[1]] }],
+    rows: [{ id: "regular-1", lead: teases[2] }],
     folded: [],
   });
+});
+
+test("a single newcomer's fresh tease comes before the older ones of regulars", () => {
+  const older = [1, 2, 3, 4].map((atMs) => gesture(`regular-${atMs}`, atMs));
+  const { rows } = group([...older, gesture("newcomer-1", 5)]);
+  expect(rows.map(({ id }) => id)).toEqual(["newcomer-1", "regular-4", "regular-3"]);
 });
 
 test("a flood of newcomers takes no row, hides no friend, and loses nobody", () => {

@@ -7,20 +7,17 @@ export interface MissedRow {
   readonly id: string;
   /** The gesture that the row announces and answers: the latest tease, or else the latest of all. */
   readonly lead: Gesture;
-  /** The latest teases, newest first. */
-  readonly teases: readonly (Gesture & { readonly type: "tease" })[];
 }
 
 /** How well the user knows a sender, in order of precedence. */
 export type Closeness = "friend" | "regular" | "newcomer";
 
-const maxTeasesPerRow = 2;
-/** The number of rows for senders who are not friends. */
+/** The number of rows for senders who are not friends. More newcomers than that are a flood. */
 const maxOtherRows = 3;
 
 /**
- * Groups gestures by sender, the closest and then the latest first. Every friend has a row. If there
- * are too many other senders, the latest regulars have one, and the rest is folded into one line.
+ * Groups gestures by sender, friends and then the latest first. Every friend has a row, and so do the
+ * latest other senders, unless they are part of a flood. The rest is folded into one line.
  */
 export function groupMissed(
   gestures: readonly Gesture[],
@@ -32,14 +29,15 @@ export function groupMissed(
     bySender.set(id, [...(bySender.get(id) ?? []), gesture]);
   }
   const all = [...bySender].flatMap(([id, own]): MissedRow[] => {
-    const teases = own.filter((gesture) => gesture.type === "tease").slice(0, maxTeasesPerRow);
-    const lead = teases[0] ?? own[0];
-    return lead === undefined ? [] : [{ id, lead, teases }];
+    const lead = own.find(({ type }) => type === "tease") ?? own[0];
+    return lead === undefined ? [] : [{ id, lead }];
   });
-  const rowsOf = (closeness: Closeness) =>
-    all.filter(({ lead }) => closenessOf(lead) === closeness);
-  const regulars = rowsOf("regular");
-  const others = [...regulars, ...rowsOf("newcomer")];
-  const shown = others.length <= maxOtherRows ? others : regulars.slice(0, maxOtherRows);
+  const rowsOf = (...wanted: readonly Closeness[]) =>
+    all.filter(({ lead }) => wanted.includes(closenessOf(lead)));
+  const isFlood = rowsOf("newcomer").length > maxOtherRows;
+  const others = isFlood
+    ? [...rowsOf("regular"), ...rowsOf("newcomer")]
+    : rowsOf("regular", "newcomer");
+  const shown = (isFlood ? rowsOf("regular") : others).slice(0, maxOtherRows);
   return { rows: [...rowsOf("friend"), ...shown], folded: others.slice(shown.length) };
 }

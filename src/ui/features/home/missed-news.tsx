@@ -5,14 +5,14 @@
  * A gesture is missed if it is unread, and dates from before the user's return. It then stays on the
  * card until the user dismisses that or closes the page, even once it has been marked as read.
  */
-import { createEffect, createMemo, createSignal, For, on, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, on, Show } from "solid-js";
 import {
   type Activity,
   type Gesture,
   isGestureTo,
   maxGestureSenders,
 } from "../../../app/activity/activity.ts";
-import { isRegular } from "../../../app/base/visitors.ts";
+import { isRegular } from "../../../app/base/regulars.ts";
 import { jokeOf } from "../../../locales/event-wording.ts";
 import { runAfter } from "../../base/scoped.ts";
 import { Rows } from "../../components/boundary.tsx";
@@ -66,7 +66,10 @@ export function trackMissedNews(): void {
   const collected = new Set<string>();
   createEffect(() => {
     const returnedAtMs = Math.max(openedAtMs(), page.absence[0]()?.returnedAtMs ?? 0);
-    const added = unread().filter(({ id, atMs }) => atMs < returnedAtMs && !collected.has(id));
+    const added = unread()
+      .filter(({ id, atMs }) => atMs < returnedAtMs && !collected.has(id))
+      // Wait until the nara has fetched all its events, or the rows would move under the user's finger.
+      .filter(({ mail }) => mail !== undefined || view.clout?.isCurrent);
     for (const { id } of added) collected.add(id);
     if (added.length > 0) setMissedIds((ids) => new Set([...ids, ...added.map(({ id }) => id)]));
   });
@@ -146,11 +149,14 @@ const Row = (props: { readonly row: MissedRow }) => {
   const { client, catalogue, names, now } = page;
   const { missedNews: texts, diary, jokes, common, scene } = catalogue;
   const { feedback, toFriend, toNeighbour } = createGestureSender();
-  const [isAnswered, setAnswered] = createSignal(false);
+  const [answeredIds, setAnsweredIds] = page.answeredIds;
   const lead = () => props.row.lead;
+  const isAnswered = (): boolean => answeredIds().has(lead().id);
   const friend = () => findFriend(client.view, props.row.id);
   const name = () => names.shownName(lead().actor);
   const subject = (known = friend()): string => (known ? subjectOf(known) : lead().actor);
+  const joke = (gesture = lead()) =>
+    gesture.type === "tease" && jokeOf(jokes, gesture, names.shownName);
   /** A tease is answered with a wave during its cooldown. */
   const answerType = () => {
     const sender = client.view.neighbours.find((nara) => nara.name === lead().actor);
@@ -160,11 +166,12 @@ const Row = (props: { readonly row: MissedRow }) => {
   const answer = async (): Promise<void> => {
     if (isAnswered()) return;
     markRead(page);
-    const known = friend();
+    const [known, { id }] = [friend(), lead()];
     const sent = await (known
       ? toFriend(answerType(), known)
       : toNeighbour(answerType(), lead().actor));
-    if (sent !== undefined) setAnswered(true);
+    const isInDoubt = sent && "route" in sent && sent.route === "neighbour" && !sent.isStored;
+    if (sent !== undefined && !isInDoubt) setAnsweredIds((ids) => new Set([...ids, id]));
   };
   return (
     <li>
@@ -175,13 +182,13 @@ const Row = (props: { readonly row: MissedRow }) => {
             <Prose boldNames text={texts.gestures[lead().type](name())} />{" "}
             <Time atMs={lead().atMs}>{common.timeAgo(now(), Math.min(now(), lead().atMs))}</Time>
           </span>{" "}
-          <For each={props.row.teases}>
-            {(tease) => (
+          <Show when={joke()}>
+            {(words) => (
               <i>
-                <Prose text={diary.quoted(jokeOf(jokes, tease, names.shownName))} />{" "}
+                <Prose text={diary.quoted(words())} />
               </i>
             )}
-          </For>
+          </Show>
         </p>
       </Link>
       <button type="button" aria-disabled={isAnswered() || feedback.busy()} onClick={answer}>

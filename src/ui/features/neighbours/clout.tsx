@@ -112,7 +112,7 @@ const Step = (props: { readonly step: CloutPlace; readonly highest: number }) =>
           <span class="step-name">
             <NaraName name={props.step.name} /> {isMine() && texts.you}
             <Show when={isAway()}>
-              <small>{texts.away}</small>
+              <small class="hidden">{texts.away}</small>
             </Show>
             <Show when={props.step.points > 0}>
               <Bar percent={(100 * props.step.points) / props.highest} />

@@ -37,6 +37,8 @@ export interface PlayContext {
   readonly jokes: Jokes;
   readonly shownName: NameResolver;
   personalityOf(name: string): Personality | undefined;
+  /** A sleeper does not react to what is left for it. */
+  isAsleep(name: string): boolean;
 }
 
 type Play<Type extends News["type"]> = (
@@ -162,9 +164,10 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
     const flight = { atMs: 900, durationMs: 800, easing: "linear" };
     stage.add("pebble", arc(from, to, stage.scaled(isMine ? 150 : 90)), flight);
     const hitMs = flight.atMs + flight.durationMs;
+    stage.feel(teaser, "laughing", { atMs: hitMs, durationMs: 2200 });
+    if (players.isAsleep(target)) return;
     const temper = temperIn(players, target);
     stage.move(teased, flinch[temper](from.x < to.x ? 1 : -1), { atMs: hitMs, durationMs: 2600 });
-    stage.feel(teaser, "laughing", { atMs: hitMs, durationMs: 2200 });
     stage.feel(teased, "startled", { atMs: hitMs - 300, durationMs: 1200 });
     // The teased nara replies only after the joke has disappeared, because a phone has no space for
     // two bubbles.
@@ -200,6 +203,7 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
       const path = arc(stage.centreOf(reader), stage.centreOf(writer), stage.scaled(110));
       stage.add("sign", path, flight, stamp);
     }
+    if (players.isAsleep(target)) return;
     const arrivalMs = flight.atMs + flight.durationMs;
     stage.move(writer, hop, { atMs: arrivalMs, durationMs: 700 });
     react(stage, players, target, "gotStamp", { atMs: arrivalMs, durationMs: 2900 });
@@ -262,7 +266,7 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
     const first = { atMs: entranceMs + 200, durationMs: 3000 };
     waveHand(stage, waving, spot, first);
     react(stage, players, actor, "waving", first, spot);
-    if (wavedAt === undefined) return;
+    if (wavedAt === undefined || players.isAsleep(target)) return;
     const second = { atMs: entranceMs + 1700, durationMs: 3000 };
     waveHand(stage, wavedAt, stage.centreOf(wavedAt), second);
     react(stage, players, target, "wavedAt", second);

@@ -60,7 +60,7 @@ export interface ScenePlayerOptions {
    */
   readonly actingSlots?: number;
   /** Returns the neighbours that fill free slots even when they take part in no scene. */
-  regulars(): readonly NeighbourView[];
+  extras(): readonly NeighbourView[];
   /**
    * Returns the names of the user's friends. Friends get slots first, even while they are offline.
    */
@@ -68,7 +68,7 @@ export interface ScenePlayerOptions {
   /** Returns the names of the offline neighbours that get slots after the friends. */
   sleepers?(): readonly string[];
   /**
-   * Returns true if this neighbour from `regulars` should stay off the stage until its queued scene
+   * Returns true if this neighbour from `extras` should stay off the stage until its queued scene
    * starts.
    */
   waitsForOwnScene(name: string): boolean;
@@ -120,7 +120,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
     visitStartMs: () => options.returnedAtMs?.() ?? client.nowMs() - performance.now(),
   });
   const [readNews, readTrends] = [createNewsReader(), createTrendReader()];
-  const regulars = createMemo(() => options.regulars().filter(({ name }) => !isBlocked(name)));
+  const extras = createMemo(() => options.extras().filter(({ name }) => !isBlocked(name)));
   const friends = createMemo(() => options.friends?.().filter((name) => !isBlocked(name)) ?? []);
   /** The neighbours that stay on the stage even while they are offline. */
   const settled = createMemo(() => [...friends(), ...(options.sleepers?.() ?? [])]);
@@ -139,7 +139,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
 
   /**
    * Removes offline neighbours that have no queued scene, and fills the free slots with friends
-   * and sleepers first, and then with `regulars`.
+   * and sleepers first, and then with `extras`.
    */
   const updateCast = (): void => {
     const first = settled().slice(0, slotCount());
@@ -147,7 +147,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
       first.includes(name) || isOnline(neighbour(name)) || queue.hasNewsOf(name);
     const here = cast().filter(({ name }) => stays(name) && !isBlocked(name));
     const present = new Set([...here.map(({ name }) => name), ...first]);
-    const more = regulars()
+    const more = extras()
       .filter((candidate) => !present.has(candidate.name) && isOnline(candidate))
       .map(({ name }) => name)
       .filter(
@@ -202,6 +202,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
       jokes,
       shownName: names.shownName,
       personalityOf,
+      isAsleep: (name: string) => name !== me && !isOnline(neighbour(name)),
     });
     playFarAway(opened, crowd.length - near.length);
   };
@@ -254,7 +255,7 @@ export const createScenePlayer = (options: ScenePlayerOptions) => {
       if (!isDepartureOf(news, friends()) && !isGoodbyeOfStranger(news, isOnHill)) queue.add(news);
     }
     // Track these signals too, because the cast can change without any news.
-    regulars();
+    extras();
     settled();
     options.isPaused?.();
     // Inside an effect, Solid would not render new cast members before the scene measures them. A

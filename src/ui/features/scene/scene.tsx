@@ -128,7 +128,7 @@ export const Scene = (props: SceneProps) => {
   const friends = createMemo(() => [
     ...new Set(byLatestLetter(view.friends.all).map(({ name }) => name)),
   ]);
-  /** People have half of the hill. Sleepers take what friends and those who are awake leave of it. */
+  /** Half of the slots are for people: friends first, then those who are awake, then sleepers. */
   const sleepers = createMemo(() => {
     const people = listPeople(view, names.kindOf);
     const namesOf = (naras: readonly NeighbourView[]): readonly string[] =>
@@ -155,7 +155,7 @@ export const Scene = (props: SceneProps) => {
     actingSlots: 2,
     friends,
     sleepers,
-    regulars: () =>
+    extras: () =>
       peopleFirst(view.neighbours.filter(({ name, greetedMe }) => greetedMe || isPerson(name))),
     waitsForOwnScene: (name) => !isPerson(name),
     // If the user has no friends, pin one human's nara to the hill, so that residents cannot
