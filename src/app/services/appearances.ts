@@ -17,7 +17,7 @@ import { presenceService } from "../../nara/services/presence/presence.ts";
 const batchDelayMs = 100;
 /** A nara that has just arrived publishes its own Status within this time. */
 const firstStatusMs = 2000;
-const backoff = { firstMs: 500, maxMs: 60_000 };
+const backoff = { firstMs: 500, maxMs: 5000 };
 
 export const appearancesService = builtInService({
   name: "appearances",

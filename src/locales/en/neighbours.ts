@@ -27,7 +27,7 @@ export const neighbours = {
     resident: { title: "Residents", help: "They live here all year round." },
     program: { title: "Other naras", help: "They run on their own, with no one at the keyboard." },
     sleeper: { title: "Asleep", help: "Leave a wave or a tease for when they're back." },
-    passerBy: { title: "Passers-by", help: "They came once, and haven't been back yet." },
+    passerBy: { title: "Passers-by", help: "So far, they have only looked in." },
   },
   interests: {
     pim: "collects stones",
@@ -234,7 +234,7 @@ export const clout = {
   unranked: (people: number) =>
     `${people > 1 ? `You're one of ${people} people. ` : ""}You get a place once you have more clout than another person.`,
   away: "asleep",
-  passersBy: { title: "Passers-by", help: "They get a place if they come back." },
+  passersBy: { title: "Passers-by", help: "They get a place if they come back later." },
   programs: {
     title: "Residents and other naras",
     help: "They aren't ranked, because they run on their own. The residents' jokes and postcards for visitors earn nothing.",

@@ -19,7 +19,7 @@ export const neighbours: typeof english.neighbours = {
     resident: { title: "Residentes", help: "Viven aquí todo el año." },
     program: { title: "Otros naras", help: "Funcionan solos, sin nadie al teclado." },
     sleeper: { title: "Durmiendo", help: "Déjales un saludo o una broma para cuando vuelvan." },
-    passerBy: { title: "De paso", help: "Vinieron una vez y aún no han vuelto." },
+    passerBy: { title: "De paso", help: "Por ahora solo se han asomado." },
   },
   interests: {
     pim: "colecciona piedras",
@@ -202,7 +202,7 @@ export const clout: typeof english.clout = {
   unranked: (people) =>
     `${people > 1 ? `Eres una de ${people} personas. ` : ""}Tendrás un puesto cuando superes en fama a otra persona.`,
   away: "duerme",
-  passersBy: { title: "De paso", help: "Tendrán un puesto si vuelven." },
+  passersBy: { title: "De paso", help: "Tendrán un puesto si vuelven más tarde." },
   programs: {
     title: "Residentes y otros naras",
     help: "No tienen puesto, porque funcionan solos. Las bromas y postales de los residentes para las visitas no dan fama.",

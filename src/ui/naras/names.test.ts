@@ -63,14 +63,16 @@ test("a right-to-left nickname is isolated from the surrounding text", () => {
 });
 
 test("only a nara that runs in a browser belongs to a user", () => {
-  expect(kindOfNeighbour({ version: "", isBootstrapPeer: false, flair: "💎🪟📱" })).toBe("person");
-  expect(kindOfNeighbour({ version: "", isBootstrapPeer: false, flair: "💎🍓" })).toBe("program");
-  expect(
-    kindOfNeighbour({ version: "", isBootstrapPeer: false, character: "pim", flair: "💎" }),
-  ).toBe("resident");
-  expect(kindOfNeighbour({ version: "", isBootstrapPeer: true, flair: "" })).toBe("resident");
-  expect(kindOfNeighbour({ version: "", isBootstrapPeer: false, flair: "" })).toBe("unknown");
-  expect(kindOfNeighbour({ version: "0.2.0", isBootstrapPeer: false, flair: "" })).toBe("program");
+  const aura = { primary: "", secondary: "" };
+  const kindOf = (known: Partial<Parameters<typeof kindOfNeighbour>[0]>) =>
+    kindOfNeighbour({ version: "", isBootstrapPeer: false, flair: "", aura, ...known });
+  expect(kindOf({ flair: "💎🪟📱" })).toBe("person");
+  expect(kindOf({ flair: "💎🍓" })).toBe("program");
+  expect(kindOf({ character: "pim", flair: "💎" })).toBe("resident");
+  expect(kindOf({ isBootstrapPeer: true })).toBe("resident");
+  expect(kindOf({})).toBe("unknown");
+  expect(kindOf({ aura: { primary: "#E8935A", secondary: "#8E6BB5" } })).toBe("program");
+  expect(kindOf({ version: "0.2.0" })).toBe("program");
 });
 
 test("a zero-width non-joiner is allowed in a Persian nickname, but does not make it distinct", () => {

@@ -86,11 +86,11 @@ export const isResident = ({
   isBootstrapPeer || character !== undefined;
 
 export const kindOfNeighbour = (
-  nara: Pick<NeighbourView, "isBootstrapPeer" | "character" | "flair" | "version">,
+  nara: Pick<NeighbourView, "isBootstrapPeer" | "character" | "flair" | "version" | "aura">,
 ): NaraKind => {
   if (isResident(nara)) return "resident";
-  // A Go nara that has just started sends a Status with a version, but without a flair.
-  if (nara.flair === "" && nara.version === "") return "unknown";
+  // A Go nara that has just started has no flair yet, and a sleeper's appearance has no version.
+  if (nara.flair === "" && nara.version === "" && nara.aura.primary === "") return "unknown";
   return nara.flair.includes(browserBadge) ? "person" : "program";
 };
 

@@ -207,8 +207,9 @@ test.for(["name", "publicKey"] as const)(
   },
 );
 
-test("a resident that is still restoring its events confirms nothing for a sleeper", async () => {
+test("what a resident refuses for a sleeper, here while restoring, no peer confirms", async () => {
   const village = await openSleepyVillage(5, 1);
+  await village.open(village.addPerson("carol"));
   const ben = village.addPerson("ben");
   await village.open(ben);
   await village.close(ben);

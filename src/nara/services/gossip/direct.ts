@@ -79,19 +79,27 @@ export const directService = builtInService({
       );
     };
 
-    /** Offers an event to the residents and then to peers, and returns whether one has stored it. */
+    /**
+     * Offers an event to the residents, or to peers if no resident responds. A resident may refuse it
+     * because its target has been erased, which a peer would not know.
+     *
+     * @returns whether a neighbour has stored it in time
+     */
     const leaveWithNeighbour = async (event: SyncEvent): Promise<boolean> => {
-      let state: "offering" | "stored" | "expired" = "offering";
+      const deadlineMs = nara.clock.monotonicMs() + leaveTimeoutMs;
+      let [isStored, hasResidentRefused] = [false, false];
       const offer = async (): Promise<void> => {
         for (const name of history.rankPeers().filter((peer) => mayStore(peer, event))) {
+          if (isStored || nara.clock.monotonicMs() >= deadlineMs) return;
+          const isResident = nara.trust.tierOf(name) === "bootstrap";
+          if (hasResidentRefused && !isResident) continue;
           const sent = await nara.mesh.client.sendEvent(name, event);
-          if (sent.ok && sent.value) state = "stored";
-          if (state !== "offering") return;
+          isStored = sent.ok && sent.value;
+          hasResidentRefused ||= isResident && sent.ok;
         }
       };
       await waitAtMost(nara, leaveTimeoutMs, offer());
-      if (state === "offering") state = "expired";
-      return state !== "expired";
+      return isStored;
     };
 
     /** Sends an event to nobody in particular. Returns the route, or undefined if there is none. */
