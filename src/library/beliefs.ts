@@ -3,17 +3,21 @@
 import { createCloutReports } from "../app/services/own-clout/clout-reports.ts";
 import { giverOf, pointsFrom } from "../app/services/own-clout/opinions.ts";
 import { distances } from "../app/services/recall/details.ts";
-import { explainClout } from "../app/services/recall/explanations.ts";
+import { weighEvents } from "../app/services/recall/explanations.ts";
+import { detach } from "../nara/base/listeners.ts";
 import { secondsOf } from "../nara/base/nanoseconds.ts";
 import { err, ok } from "../nara/base/result.ts";
+import { retry } from "../nara/base/retry.ts";
 import type { Aura, OnlineState } from "../nara/identity/appearance.ts";
 import type { Coordinate } from "../nara/identity/barrio.ts";
 import { foldInput } from "../nara/life/lives.ts";
 import { hasSentStatus } from "../nara/neighbours/neighbour.ts";
+import { sumPoints } from "../nara/projections/clout-limits.ts";
 import { type LedgerEvent, toLedgerEvent } from "../nara/runtime/event-queries.ts";
 import { builtInService } from "../nara/runtime/service.ts";
 import { command, shortText } from "../nara/runtime/service-api.ts";
 import { coordinatesService } from "../nara/services/coordinates/coordinates.ts";
+import { historyService } from "../nara/services/history/history.ts";
 import { presenceService } from "../nara/services/presence/presence.ts";
 
 /**
@@ -55,7 +59,12 @@ export interface CloutExplanation {
   /** The age at which an event counts half. It depends on this nara's personality. */
   readonly halfLifeS: number;
   /** Newest first. A tease that is not to this nara's taste costs points. */
-  readonly reasons: readonly { readonly event: LedgerEvent; readonly points: number }[];
+  readonly reasons: readonly {
+    readonly event: LedgerEvent;
+    readonly points: number;
+    /** Differs from `points` if the event comes from an untrusted nara, and a limit applies. */
+    readonly formulaPoints: number;
+  }[];
 }
 
 /**
@@ -75,12 +84,13 @@ export interface Opinion {
 
 /** Uptime grows and clout decays without any event. */
 const refreshIntervalMs = 10_000;
+const backoff = { firstMs: 500, maxMs: 60_000 };
 
 export const beliefsService = builtInService({
   name: "beliefs",
-  needs: { coordinates: coordinatesService, presence: presenceService },
+  needs: { coordinates: coordinatesService, history: historyService, presence: presenceService },
   viewIntervalMs: 1000,
-  setup(nara, { coordinates, presence }) {
+  setup(nara, { coordinates, history, presence }) {
     const { clock, ledger, lives, projections } = nara;
     const cloutReports = createCloutReports(nara);
 
@@ -124,6 +134,9 @@ export const beliefsService = builtInService({
       nara.viewChanged();
     };
 
+    /** The beliefs include everybody's clout, for which the latest interactions are not enough. */
+    const fetchAllClout = () => retry(history.fetchAllClout, { ...backoff, clock: nara });
+
     presence.onOwnChange(refresh);
     presence.onNeighbourChange(refresh);
     presence.onNeighbourForgotten(refresh);
@@ -132,17 +145,22 @@ export const beliefsService = builtInService({
     return {
       explainClout(name: string): CloutExplanation {
         if (typeof name !== "string") throw new TypeError("The name must be a string.");
-        const { value, reasons } = explainClout(name, 0, nara);
+        const terms = weighEvents(name, 0, nara);
         return {
-          points: value,
+          points: sumPoints(terms),
           halfLifeS: projections.clout.halfLifeS,
-          reasons: reasons.map(({ event, value: points = 0 }) => ({
+          reasons: terms.map(({ event, points, formulaPoints }) => ({
             event: toLedgerEvent(ledger, event),
             points,
+            formulaPoints,
           })),
         };
       },
-      start: () => void nara.every(() => refreshIntervalMs, refresh),
+      fetchAllClout,
+      start() {
+        nara.every(() => refreshIntervalMs, refresh);
+        detach(fetchAllClout(), nara.log);
+      },
       views: {
         beliefs() {
           cache ??= beliefs();

@@ -61,7 +61,7 @@ export interface NaraCommands {
   play(name: string, hand: Hand): Promise<Result<GameResult, NaraError>>;
   /**
    * Sends a public postcard around the village, and resolves with its id. The `postcard` event
-   * reports its return.
+   * reports its return. Only one postcard in four hours earns clout.
    */
   sendPostcard(text: string): Promise<Result<string, NaraError>>;
 

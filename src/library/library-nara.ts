@@ -416,7 +416,10 @@ export function createLibraryNara<Custom extends Service>(
       if (serverUrl === undefined) return notOffered("the history");
       const { timeoutMs = defaultTimeoutMs } = options;
       let isLoaded = false;
-      const loaded = history.waitUntilLoaded().then(() => (isLoaded = true));
+      const loaded = history
+        .waitUntilLoaded()
+        .then(runtime.apiOf(beliefsService).fetchAllClout)
+        .then(() => (isLoaded = true));
       await waitAtMost(ports.clock, timeoutMs, Promise.race([loaded, closed]));
       if (isLoaded) return history.hasUnknownKind() ? waitError("unknown-kind") : ok(undefined);
       const message = `The history is still incomplete after ${timeoutMs} ms.`;

@@ -24,6 +24,7 @@ export { stamps } from "../nara/events/gestures.ts";
 export { maxMemoryEvents, minPageMemoryEvents } from "../nara/identity/host.ts";
 export { type MemoryTier, memoryTiers } from "../nara/ledger/memory-tiers.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";
+export { findNextCreditMs } from "../nara/services/postcards/credit.ts";
 export { buildId } from "../shared/build-id.ts";
 export type {
   CommandErrors,

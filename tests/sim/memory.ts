@@ -151,8 +151,9 @@ export function createMemoryJudge(
   };
 
   const checkClout = (nara: SimulatedNara, nowS: number): void => {
-    const { clout } = nara.instance().runtime.projections;
-    const fresh = createClout(nara.identity);
+    const { projections, trust } = nara.instance().runtime;
+    const { clout } = projections;
+    const fresh = createClout(nara.identity, trust);
     for (const event of ledgerOf(nara).events()) fresh.add(event);
     const [believed, computed] = [clout.scores(nowS), fresh.scores(nowS)];
     for (const name of new Set([...believed.keys(), ...computed.keys()])) {
@@ -285,7 +286,7 @@ function storesSocial(
   type: string,
   reason: string,
 ): boolean {
-  if (reason === "journey-pass" || reason === "journey-complete") return sociability >= 30;
+  if (/^journey-(pass|complete)/.test(reason)) return sociability >= 30;
   if (type === "observation") return chill <= 85 || !["online", "offline"].includes(reason);
   if (chill > 85) return reason === "comeback" || reason === "high-restarts";
   if (reason === "random") return chill <= 70 && sociability >= 20;

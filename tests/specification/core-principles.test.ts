@@ -3,6 +3,7 @@ import type { SyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Personality } from "../../src/nara/identity/appearance.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createProjections } from "../../src/nara/projections/projections.ts";
+import { unlimited } from "../../src/nara/testing/unlimited-clout.ts";
 import {
   bob,
   createAttackedNara,
@@ -33,7 +34,7 @@ async function cloutAfter(
   laterS = 0,
 ): Promise<number> {
   const nara = createAttackedNara({ personality });
-  const { clout } = createProjections(nara.ledger, { soulText: "soul", personality });
+  const { clout } = createProjections(nara.ledger, { soulText: "soul", personality }, unlimited);
   await nara.ingest(events);
   return clout.scores(Number(nowS) + laterS).get("bob") ?? 0;
 }
@@ -134,7 +135,11 @@ describe("Subjective Truth", () => {
 describe("Hazy Memory", () => {
   test("a full ledger forgets old events, and the opinions that rested on them", async () => {
     const nara = createAttackedNara({ capacity: 4 });
-    const projections = createProjections(nara.ledger, { soulText: "soul", personality: sociable });
+    const projections = createProjections(
+      nara.ledger,
+      { soulText: "soul", personality: sociable },
+      unlimited,
+    );
     await nara.ingest(teases());
     expect(nara.ledger.events()).toEqual(teases().slice(-4));
     expect(projections.teases.givenByName().get("bob")).toBe(4);

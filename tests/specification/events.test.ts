@@ -21,6 +21,7 @@ import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
 import { startClaimsIn } from "../../src/nara/life/life-reports.ts";
 import { createProjections } from "../../src/nara/projections/projections.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
+import { unlimited } from "../../src/nara/testing/unlimited-clout.ts";
 import {
   alice,
   allOrigins,
@@ -159,7 +160,7 @@ describe("External Behavior", () => {
     const personality = { agreeableness: 50, sociability: 50, chill: 50 };
     addEvent(ledger, tease(nowNs));
     expect(
-      createProjections(ledger, { soulText: "soul", personality })
+      createProjections(ledger, { soulText: "soul", personality }, unlimited)
         .teases.givenByName()
         .get("alice"),
     ).toBe(1);

@@ -28,6 +28,7 @@ import { createProjections, type Projections } from "../../src/nara/projections/
 import { trimmedMean } from "../../src/nara/services/checkpoints/voting.ts";
 import { nearClout } from "../../src/nara/services/postcards/route.ts";
 import { startTimeConsensus } from "../../src/nara/services/presence/message-handlers.ts";
+import { unlimited } from "../../src/nara/testing/unlimited-clout.ts";
 import {
   createReferenceLedger,
   type LedgerOp,
@@ -192,9 +193,11 @@ coverSections("projections.json", {
   clouts: (cases: readonly CloutVector[]) =>
     testCases(cases, (vector) => {
       for (const { soul, p, clout } of vector.observers) {
-        const ours = createProjections(ledgerAfter(vector), giverOf(soul, p)).clout.scores(
-          secondsAt(vector.now),
-        );
+        const ours = createProjections(
+          ledgerAfter(vector),
+          giverOf(soul, p),
+          unlimited,
+        ).clout.scores(secondsAt(vector.now));
         expect([...ours.keys()].sort()).toEqual(Object.keys(clout).sort());
         for (const [name, score] of Object.entries(clout)) {
           expectClose(ours.get(name) ?? Number.NaN, score);
@@ -434,11 +437,11 @@ function checkVotes({ votes, coin, result }: TrendVoteVector): void {
  */
 function checkFramework(vector: FrameworkVector): void {
   const ledger = createReferenceLedger(vector);
-  const projections = createProjections(ledger, someGiver);
+  const projections = createProjections(ledger, someGiver, unlimited);
   for (const op of vector.ops) {
     if (op.op === "run") {
       if (op.failed === true) continue;
-      const replayed = createProjections(ledger, someGiver);
+      const replayed = createProjections(ledger, someGiver, unlimited);
       expect(beliefsOf(projections, vector.now)).toEqual(beliefsOf(replayed, vector.now));
     } else if (op.op === "add" || op.op === "remove" || op.op === "prune") ledger.apply(op);
   }

@@ -50,7 +50,7 @@ export type {
 } from "../services/friends/friends-view.ts";
 export type { MemoryView } from "../services/memory/memory.ts";
 export type { BlindSpot } from "../services/own-clout/blind-spots.ts";
-export type { CloutReason } from "../services/own-clout/clout-reasons.ts";
+export type { CloutLimit, CloutReason } from "../services/own-clout/clout-reasons.ts";
 export type {
   CloutOpinion,
   OpinionExplanation,

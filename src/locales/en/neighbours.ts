@@ -2,7 +2,13 @@
 
 import type { CharacterId } from "../../app/base/characters.ts";
 import type { Hand } from "../../app/base/hands.ts";
-import type { BlindSpot, CloutOpinion, Personality, Score } from "../../app/view/view.ts";
+import type {
+  BlindSpot,
+  CloutLimit,
+  CloutOpinion,
+  Personality,
+  Score,
+} from "../../app/view/view.ts";
 import type { ShownName } from "../../shared/display-name.ts";
 import { type Phrase, phrase, plain, type ShownText } from "../phrase.ts";
 import { common } from "./common.ts";
@@ -177,7 +183,6 @@ const cloutTopics = {
   "kept-note": "favours",
   news: "village news",
   unseen: "the rest",
-  excused: "the rest",
 };
 
 const cloutCauses = {
@@ -189,7 +194,6 @@ const cloutCauses = {
   news: "thanks to village news",
   "bad-news": "because of absences",
   unseen: "because it remembers things differently",
-  excused: "because mishaps are forgiven",
   balanced: "because the good and the bad cancel out",
   nothing: "because nothing stands out yet",
 };
@@ -210,7 +214,9 @@ export const clout = {
   meaning: "is reputation.",
   subjective: "Each nara has its own opinion.",
   /** Says whose opinion the figure is. */
-  ownOpinion: "so far, says your nara",
+  ownOpinion: "says your nara",
+  /** Follows the title where there is no room for `ownOpinion`. */
+  ownView: "in your nara's eyes",
   /** Replaces `ownOpinion` if the nara has ignored all that would have counted. */
   ownObjection: (trait: BlindSpot["trait"]) =>
     `says your nara, who's ${traits[trait]} to keep count`,
@@ -232,7 +238,9 @@ export const clout = {
   },
   rank: (place: number, naras: number) => `You're ${ordinal(place)} of ${naras} people.`,
   unranked: (people: number) =>
-    `${people > 1 ? `You're one of ${people} people. ` : ""}You get a place once you have more clout than another person.`,
+    `You're one of ${people} people. You get a place once you have more clout than another person.`,
+  alone:
+    "You're the only person here so far. You get a place once there's someone to compare with.",
   away: "asleep",
   passersBy: { title: "Passers-by", help: "They get a place if they come back later." },
   programs: {
@@ -250,7 +258,7 @@ export const clout = {
   blindSpot: (spot: BlindSpot) => `It is ${traits[spot.trait]} to remember ${listTopics(spot)}.`,
   catchingUp: "Catching up with the neighbours…",
   offline: "Clout isn't known until your nara is back online.",
-  nobodyHasClout: "No one has any clout yet.",
+  nobodyHasClout: "No one has any clout with your nara yet.",
   you: "(you)",
   compare: "Compare with other opinions",
   visit: (name: ShownName) => phrase`Visit ${name}`,
@@ -283,8 +291,7 @@ export const clout = {
     if (cause === "ignored") return `because it ignores ${cloutTopics[ignores]}`;
     if (blindSpot)
       return phrase`probably because of events that ${me ?? plain("your nara")} missed`;
-    const isCertain = cause === "nothing" || cause === "excused";
-    return `${isInferred && !isCertain ? "probably " : ""}${cloutCauses[cause]}`;
+    return `${isInferred && cause !== "nothing" ? "probably " : ""}${cloutCauses[cause]}`;
   },
   topics: {
     postcard: (count: number) => (count === 1 ? "1 postcard" : `${count} postcards`),
@@ -294,13 +301,12 @@ export const clout = {
     "kept-note": (count: number) => (count === 1 ? "1 favour" : `${count} favours`),
     news: () => "Village news",
     unseen: () => "Unexplained",
-    excused: () => "Raised to zero",
   },
   /** The difference between a reported opinion and its estimate. */
   tasteAndUnseen: "Taste and different memories",
   /** How the giver weighs each topic. */
   notes: {
-    postcard: () => "each stop earns a little, and getting home earns more",
+    postcard: () => "each stop earns a little, for one postcard every four hours",
     "lost-postcard": () => "the sender gets the blame",
     tease: (giver: ShownName) =>
       phrase`${giver} rewards the jokes that it likes, and marks down the rest`,
@@ -308,7 +314,14 @@ export const clout = {
     "kept-note": () => "for keeping a neighbour's note safe",
     news: () => "gossip, arrivals and departures",
     unseen: (giver: ShownName) => phrase`${giver} may remember different events`,
-    excused: () => "this page never shows your clout as negative",
+  },
+  /** Follows the reasons, if a limit has changed them. */
+  limit({ source, effect, points }: CloutLimit) {
+    const amount =
+      points === 0 ? "nothing" : `at most ${points} ${points === 1 ? "point" : "points"}`;
+    if (source === "own")
+      return `A limit applies: teases, and whatever else a new nara reports about itself, earn ${amount} for now. Coming back on other days raises that, up to 10.`;
+    return `A limit applies: what other new naras report ${effect === "gain" ? "adds" : "takes away"} ${amount}.`;
   },
   objections: {
     chill: (giver: ShownName) => phrase`${giver} is too chill to care`,

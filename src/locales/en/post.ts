@@ -16,6 +16,9 @@ export const postcards = {
   /** The first two lines of a postcard's address. The third line is the name of the user's nara. */
   address: ["Once round the village", "and back to"],
   everybodyReads: "Postcards are public: anyone can read them.",
+  /** Is shown before sending, while the last postcard that earned clout is recent. */
+  earnsNothing: (time: string, hasOutsiders: boolean) =>
+    `Until ${time}, further ones earn no clout${hasOutsiders ? ", unless naras from elsewhere stamp them" : ""}.`,
   emptyMessage: "Write a message first.",
   tooLong: (over: number) =>
     `Your message is ${over === 1 ? "1 character" : `${over} characters`} too long.`,

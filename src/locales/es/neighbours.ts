@@ -148,7 +148,6 @@ const cloutTopics = {
   "kept-note": "los favores",
   news: "las novedades",
   unseen: "lo demás",
-  excused: "lo demás",
 };
 
 const cloutCauses = {
@@ -160,7 +159,6 @@ const cloutCauses = {
   news: "por las novedades",
   "bad-news": "por las ausencias",
   unseen: "porque recuerda las cosas de otro modo",
-  excused: "porque los tropiezos se perdonan",
   balanced: "porque lo bueno y lo malo se compensan",
   nothing: "porque aún no hay nada que destacar",
 };
@@ -183,6 +181,7 @@ export const clout: typeof english.clout = {
   meaning: "es reputación.",
   subjective: "Cada nara tiene su opinión.",
   ownOpinion: "según tu nara",
+  ownView: "según tu nara",
   ownObjection: (trait) => `según tu nara, que no lleva la cuenta ${traits[trait]}`,
   notKnown: "no se sabe",
   lastCount: (points) => `${points} en el último recuento`,
@@ -200,7 +199,9 @@ export const clout: typeof english.clout = {
   },
   rank: (place, naras) => `Ocupas el puesto ${place} entre ${naras} personas.`,
   unranked: (people) =>
-    `${people > 1 ? `Eres una de ${people} personas. ` : ""}Tendrás un puesto cuando superes en fama a otra persona.`,
+    `Eres una de ${people} personas. Tendrás un puesto cuando superes en fama a otra persona.`,
+  alone:
+    "Por ahora eres la única persona aquí. Tendrás un puesto cuando haya con quién compararte.",
   away: "duerme",
   passersBy: { title: "De paso", help: "Tendrán un puesto si vuelven más tarde." },
   programs: {
@@ -215,7 +216,7 @@ export const clout: typeof english.clout = {
   blindSpot: (spot) => `No recuerda ${listTopics(spot)}, ${traits[spot.trait]}.`,
   catchingUp: "Poniéndose al día con los vecinos…",
   offline: "No se sabrá la fama hasta que vuelva la conexión.",
-  nobodyHasClout: "Nadie tiene fama todavía.",
+  nobodyHasClout: "Para tu nara, nadie tiene fama todavía.",
   you: "(tú)",
   compare: "Comparar con otras opiniones",
   visit: (name) => phrase`Visitar a ${name}`,
@@ -233,8 +234,7 @@ export const clout: typeof english.clout = {
   because({ cause, ignores = "news", blindSpot }, isInferred, me) {
     if (cause === "ignored") return `porque ignora ${cloutTopics[ignores]}`;
     if (blindSpot) return phrase`quizá por eventos que ${me ?? plain("tu nara")} se perdió`;
-    const isCertain = cause === "nothing" || cause === "excused";
-    return `${isInferred && !isCertain ? "al parecer " : ""}${cloutCauses[cause]}`;
+    return `${isInferred && cause !== "nothing" ? "al parecer " : ""}${cloutCauses[cause]}`;
   },
   topics: {
     postcard: (count) => (count === 1 ? "1 postal" : `${count} postales`),
@@ -244,18 +244,23 @@ export const clout: typeof english.clout = {
     "kept-note": (count) => (count === 1 ? "1 favor" : `${count} favores`),
     news: () => "Novedades",
     unseen: () => "Sin explicar",
-    excused: () => "Ajuste a cero",
   },
   tasteAndUnseen: "Gustos y recuerdos distintos",
   notes: {
-    postcard: () => "cada parada suma un poco, y volver a casa suma más",
+    postcard: () => "cada parada suma un poco, con una postal cada cuatro horas",
     "lost-postcard": () => "la culpa recae en quien la envió",
     tease: (giver) => phrase`${giver} premia las bromas que le hacen gracia y penaliza las demás`,
     "guessed-tease": (giver) => phrase`suponiendo que ${giver} se riera como de costumbre`,
     "kept-note": () => "por guardar la nota de un vecino",
     news: () => "chismes, llegadas y despedidas",
     unseen: (giver) => phrase`puede que ${giver} recuerde otros eventos`,
-    excused: () => "esta página nunca muestra tu fama en negativo",
+  },
+  limit({ source, effect, points }) {
+    const most = `como mucho ${points} ${points === 1 ? "punto" : "puntos"}`;
+    const say = (verb: string) => (points === 0 ? `no ${verb} nada` : `${verb} ${most}`);
+    if (source === "own")
+      return `Hay un límite: por ahora, lo que un nara nuevo cuenta de sí mismo, como sus bromas, ${say("suma")}. Si vuelve otros días, el límite sube hasta 10.`;
+    return `Hay un límite: lo que cuentan otros naras nuevos ${say(effect === "gain" ? "suma" : "resta")}.`;
   },
   objections: {
     chill: (giver) => phrase`a ${giver} le da igual: se lo toma todo con calma`,

@@ -11,6 +11,8 @@ export const postcards: typeof english.postcards = {
   messagePlaceholder: "Saludos desde…",
   address: ["Una vuelta por la aldea", "y de regreso a"],
   everybodyReads: "Las postales son públicas: cualquiera puede leerlas.",
+  earnsNothing: (time, hasOutsiders) =>
+    `Hasta las ${time}, las siguientes no dan fama${hasOutsiders ? ", salvo que las sellen naras de fuera" : ""}.`,
   emptyMessage: "Escribe algo primero.",
   tooLong: (over) =>
     `Al mensaje le ${over === 1 ? "sobra 1 carácter" : `sobran ${over} caracteres`}.`,

@@ -6,7 +6,7 @@ import { signersOf } from "./checkpoint.ts";
 import { stamps } from "./gestures.ts";
 import type { ObservationPayload } from "./observation.ts";
 import { isServiceKindName } from "./service-event.ts";
-import { isHeartbeat, isUserTease, type SocialPayload, waves } from "./social.ts";
+import { isHeartbeat, isUserTease, journeyStepOf, type SocialPayload, waves } from "./social.ts";
 import type { SyncEvent } from "./sync-event.ts";
 
 /**
@@ -142,9 +142,8 @@ function socialFacts(payload: SocialPayload): EventFacts {
   if (isHeartbeat(payload)) return { type: "heartbeat", actor };
   if (reason === "online" || reason === "offline")
     return { type: reason, actor: target, observer: actor };
-  if (reason === "journey-pass") return { type: "postcard-hop", actor, target };
-  if (reason === "journey-complete") return { type: "postcard-return", actor, target };
-  if (reason === "journey-timeout") return { type: "postcard-lost", actor, target };
+  const step = journeyStepOf(reason);
+  if (step !== undefined) return { type: step, actor, target };
   if (reason === "stash-stored") return { type: "note-kept", actor, target };
   if (type === "observation") {
     if (waves.some((wave) => wave === reason)) return { type: "wave", actor, target };

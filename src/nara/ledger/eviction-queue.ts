@@ -6,6 +6,7 @@
  * Terms (docs/explanation/trust-and-life.md):
  * - A nara is "unknown" if this nara does not have its key.
  * - A "newcomer" is known but not yet trusted. After ten minutes online, it has "stayed".
+ *   If it is seen again after a day, it has "returned".
  * - "Hearsay" is an unsigned event for which a peer vouches. All observations by Go naras are
  *   hearsay.
  * - A checkpoint is "proven" if enough trusted voters signed it, and is hearsay otherwise.
@@ -21,13 +22,14 @@
  * Within a group, the least important event is evicted first, and the oldest among equals. Hearsay
  * has at most medium importance, which is that of a tease.
  *
- * The newcomers' quota is a quarter of the events. Half of it is reserved for newcomers that have
- * stayed, so that freshly created identities cannot displace them. Each event is charged to one
+ * The newcomers' quota is a quarter of the events. Newcomers that have returned lose events only
+ * once the other two sorts hold at most half of that each, and the same protects those that have
+ * stayed from the rest. Fresh identities therefore cannot erase the clout of regulars. Each event is charged to one
  * newcomer, its "owner". The owner is the author or, if the author is trusted, the newcomer that
  * the event mentions. The owner with the most events loses an event first, so a flood displaces
  * only itself. An owner's latest hey_there or chau is evicted last, because it contains the key and
  * shows whether the nara has left. A regular visitor causes enough reports to fill its share, so
- * an owner that has stayed loses a report or a tease, whichever it has more of.
+ * an owner that has stayed or returned loses a report or a tease, whichever it has more of.
  *
  * The Go implementation never evicts events of the highest importance, and stops at the first such
  * event. This queue evicts them too, but last within their group.
@@ -44,6 +46,8 @@ export interface KnownNaras {
   /** Returns whether the named nara's key is known. */
   readonly isKnown?: ((name: string) => boolean) | undefined;
   readonly tierOf?: TierOf | undefined;
+  /** Returns the whole days between a nara's first and latest appearance. */
+  readonly daysKnownOf?: ((name: string) => number) | undefined;
 }
 
 interface EvictionDeps extends KnownNaras {
@@ -65,15 +69,17 @@ const untrustedHearsay = 1;
 const aboutUnknown = 2;
 const aboutNewcomers = 3;
 const aboutStayed = 4;
-const others = 5;
+const aboutReturned = 5;
+const others = 6;
 
 const newcomersShare = 1 / 4;
 const unverifiedGroups = [hearsayAboutUnknown, untrustedHearsay, aboutUnknown];
 
 // The possible eviction orders of the groups. The order in use depends on the newcomers' quota.
-const newcomersFirst = [...unverifiedGroups, aboutNewcomers, aboutStayed, others];
-const stayedFirst = [...unverifiedGroups, aboutStayed, aboutNewcomers, others];
-const othersFirst = [...unverifiedGroups, others, aboutNewcomers, aboutStayed];
+const newcomersFirst = [...unverifiedGroups, aboutNewcomers, aboutStayed, aboutReturned, others];
+const stayedFirst = [...unverifiedGroups, aboutStayed, aboutNewcomers, aboutReturned, others];
+const returnedFirst = [...unverifiedGroups, aboutReturned, aboutStayed, aboutNewcomers, others];
+const othersFirst = [...unverifiedGroups, others, aboutNewcomers, aboutStayed, aboutReturned];
 
 const keyPriority = 0;
 const byOthersPriority = 1;
@@ -81,12 +87,14 @@ const teasePriority = 2;
 
 const rankOf = (group: number, priority: number): number =>
   (group + 1) * ranksPerGroup - 1 - priority;
-const stayedTeaseRank = rankOf(aboutStayed, teasePriority);
-const stayedReportRank = rankOf(aboutStayed, byOthersPriority);
 
 const groupOfRank = (rank: number): number => Math.floor(rank / ranksPerGroup);
 
-const hasOwners = (index: number): boolean => index === aboutNewcomers || index === aboutStayed;
+/** Returns whether a rank is that of the teases or the reports of an owner that has stayed or returned. */
+const isRegularRank = (rank: number, priority: number): boolean =>
+  rank === rankOf(aboutStayed, priority) || rank === rankOf(aboutReturned, priority);
+
+const hasOwners = (index: number): boolean => index >= aboutNewcomers && index <= aboutReturned;
 
 /** Lower numbers are more important, so this caps hearsay at the importance of a tease. */
 const capHearsay = (priority: Priority, { proof }: EventTrust): Priority =>
@@ -97,10 +105,17 @@ export const tierByImportance = (event: SyncEvent, trust: EventTrust): MemoryTie
   tierOfPriority[capHearsay(priorityOf(event), trust)];
 
 export function createEvictionQueue(deps: EvictionDeps) {
-  const { isBefore, eventAt, trustAt, isKnown = () => true, tierOf = trustAll } = deps;
+  const {
+    isBefore,
+    eventAt,
+    trustAt,
+    isKnown = () => true,
+    tierOf = trustAll,
+    daysKnownOf = () => 0,
+  } = deps;
   const ranks = createColumn(Uint8Array);
   /**
-   * The newcomer that owns the event in each slot. Slots outside the two newcomer groups have no
+   * The newcomer that owns the event in each slot. Slots outside the three newcomer groups have no
    * entry.
    */
   const owners = new Map<number, string>();
@@ -109,7 +124,7 @@ export function createEvictionQueue(deps: EvictionDeps) {
   const countsByGroup = sizes.map((_, index) =>
     hasOwners(index) ? createNewcomerCounts() : undefined,
   );
-  /** For each owner that has stayed, its reports minus its teases. Absent if that is 0. */
+  /** For each owner that has stayed or returned, its reports minus its teases. Absent if that is 0. */
   const reportSurpluses = new Map<string | undefined, number>();
   const reportSurplusOf = (owner: string | undefined): number => reportSurpluses.get(owner) ?? 0;
 
@@ -141,6 +156,7 @@ export function createEvictionQueue(deps: EvictionDeps) {
 
   const verifiedGroupOf = (newcomer: string | undefined): number => {
     if (newcomer === undefined) return others;
+    if (daysKnownOf(newcomer) > 0) return aboutReturned;
     return tierOf(newcomer) === "stayed" ? aboutStayed : aboutNewcomers;
   };
 
@@ -168,8 +184,9 @@ export function createEvictionQueue(deps: EvictionDeps) {
     sizes[index] = sizeOf(index) + change;
     const owner = owners.get(slot);
     if (owner !== undefined) countsByGroup[index]?.count(owner, change);
-    if (rank !== stayedReportRank && rank !== stayedTeaseRank) return;
-    const surplus = reportSurplusOf(owner) + (rank === stayedReportRank ? change : -change);
+    const isReport = isRegularRank(rank, byOthersPriority);
+    if (!isReport && !isRegularRank(rank, teasePriority)) return;
+    const surplus = reportSurplusOf(owner) + (isReport ? change : -change);
     if (surplus === 0) reportSurpluses.delete(owner);
     else reportSurpluses.set(owner, surplus);
   };
@@ -192,20 +209,32 @@ export function createEvictionQueue(deps: EvictionDeps) {
   const groupOrder = (): readonly number[] => {
     const newcomers = sizeOf(aboutNewcomers);
     const stayed = sizeOf(aboutStayed);
-    const quota = newcomersShare * (newcomers + stayed + sizeOf(others));
-    if (newcomers + stayed <= quota) return othersFirst;
-    return newcomers > quota / 2 ? newcomersFirst : stayedFirst;
+    const returned = sizeOf(aboutReturned);
+    const quota = newcomersShare * (newcomers + stayed + returned + sizeOf(others));
+    if (newcomers + stayed + returned <= quota) return othersFirst;
+    if (newcomers > quota / 2) return newcomersFirst;
+    return stayed > quota / 2 ? stayedFirst : returnedFirst;
   };
 
   const firstSlot = (): number | undefined => {
     const index = groupOrder().find((group) => sizes[group] !== 0) ?? others;
     const owner = countsByGroup[index]?.nameWithMost();
-    for (let rank = index * ranksPerGroup; groupOfRank(rank) === index; rank++) {
-      if (rank === stayedTeaseRank && reportSurplusOf(owner) > 0) continue;
+    const firstOf = (rank: number): number | undefined => {
       const first = orders[rank]?.first(
         owner === undefined ? undefined : (slot) => (owners.get(slot) ?? owner) >= owner,
       );
-      if (first !== undefined && owners.get(first) === owner) return first;
+      return first !== undefined && owners.get(first) === owner ? first : undefined;
+    };
+    for (let rank = index * ranksPerGroup; groupOfRank(rank) === index; rank++) {
+      // The surplus may be in the owner's other group, so check that this one has a report.
+      if (
+        isRegularRank(rank, teasePriority) &&
+        reportSurplusOf(owner) > 0 &&
+        firstOf(rank + 1) !== undefined
+      )
+        continue;
+      const first = firstOf(rank);
+      if (first !== undefined) return first;
     }
     return undefined;
   };
@@ -240,7 +269,7 @@ export function createEvictionQueue(deps: EvictionDeps) {
       if (slot === undefined) return true;
       const { rank, owner } = classify(event, trust);
       const firstRank = ranks.at(slot);
-      if (rank === stayedTeaseRank && firstRank === stayedReportRank) return false;
+      if (isRegularRank(rank, teasePriority) && firstRank === rank + 1) return false;
       const order = groupOrder();
       const difference =
         order.indexOf(groupOfRank(rank)) - order.indexOf(groupOfRank(firstRank)) ||

@@ -151,6 +151,21 @@ test("fresh Sybil identities cannot displace newcomers of the tier stayed", () =
   expect(visit.filter(({ id }) => ledger.has(id))).toEqual(visit);
 });
 
+test.for(["new", "stayed"] as const)(
+  "identities of the tier %s cannot displace a nara that has returned after a day",
+  (tier) => {
+    const ledger = createLedger({
+      capacity: 100,
+      tierOf: (name) => (name.startsWith("invented") ? tier : name === "bob" ? "trusted" : "new"),
+      daysKnownOf: (name) => (name === "alice" ? 1 : 0),
+    });
+    const teases = times(70, (tsNs) => tease(tsNs));
+    const flood = times(500, (tsNs) => tease(tsNs + 100n, `invented-${tsNs}`));
+    for (const event of [...teases, ...flood]) addEvent(ledger, event);
+    expect(teases.filter(({ id }) => ledger.has(id))).toEqual(teases);
+  },
+);
+
 test("the reports about a regular visitor and its teases do not crowd each other out", () => {
   const ledger = createLedger({
     capacity: 10,

@@ -73,6 +73,8 @@ export interface Lives extends EvidenceRecorder, SummaryAdopter {
    * life. This reads a cached value, so it is much faster than `lifeOf`.
    */
   onlineMinutesOf(name: string): number;
+  /** Returns the whole days between a nara's start and its last sighting, from the same cache. */
+  daysKnownOf(name: string): number;
   /**
    * Returns the time of the latest proven checkpoint about a nara in Unix seconds, even if the
    * ledger has evicted it. 0 means never.
@@ -150,6 +152,10 @@ export function createLives(deps: LivesDeps): Lives {
     lifeOf: (name) => lifeFrom(foldNow(name)),
     summaryOf: (name) => foldNow(name).summary,
     onlineMinutesOf: (name) => Math.floor(creditedMsOf(find(name)?.folded ?? unknownLife) / 60_000),
+    daysKnownOf(name) {
+      const { startMs, lastSeenMs } = find(name)?.folded ?? unknownLife;
+      return startMs > 0 ? Math.max(0, Math.floor((lastSeenMs - startMs) / 1000 / dayS)) : 0;
+    },
     lastCheckpointSOf: (name) => recordOf(name).lastCheckpointS,
     has: (name) => find(name) !== undefined,
     hasExpired(name) {

@@ -4,8 +4,8 @@
  *
  * An event's contribution is its weight, decayed by its age, times a factor. Weight and factor
  * depend only on the event's type, its reason and whether the giver likes it (its "weight class").
- * So the projection stores just a sorted list of timestamps per nara and weight class. A score is
- * summed on demand, and cached until the lists or the current second change.
+ * So the projection stores just a sorted list of timestamps per nara, signer and weight class. A
+ * score is summed on demand, and limited by the trust that the signers have then (clout-limits.ts).
  */
 
 import { createTextHasher } from "#sha256";
@@ -13,31 +13,47 @@ import { secondsOf } from "../base/nanoseconds.ts";
 import type { SocialPayload } from "../events/social.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/appearance.ts";
+import {
+  applyLimits,
+  type CloutLimits,
+  type CloutSource,
+  type CloutTerm,
+  type CloutTrust,
+  type EventParties,
+  type LimitedTerm,
+  sourceOf,
+  sumPoints,
+} from "./clout-limits.ts";
 import { SortedList } from "./sorted-list.ts";
 
-/** This nara's subjective score for each nara, derived from the events in its ledger. */
+/**
+ * This nara's subjective score for each nara, derived from the events in its ledger. `nowS` is in
+ * Unix seconds.
+ */
 export interface Clout {
   /** The age at which an event's weight has halved. */
   readonly halfLifeS: number;
   add(event: SyncEvent): void;
   /** Removes the contribution of an event that has left the ledger. */
   remove(event: SyncEvent): void;
-  /** Returns the score of every nara that has one, by name. `nowS` is in Unix seconds. */
+  /** Returns the score of every nara that has one, by name. */
   scores(nowS: number): ReadonlyMap<string, number>;
   /** Returns the score of one nara, or 0 if no event affects it. */
   scoreOf(name: string, nowS: number): number;
-  /** Returns the part of a nara's score that the wanted events contribute. */
-  partOfScore(name: string, nowS: number, isWanted: (event: TypeAndReason) => boolean): number;
+  /** Returns the terms whose sum is a nara's score, without reading the ledger. */
+  termsOf(name: string, nowS: number): readonly LimitedTerm<CloutGroup & CloutTerm>[];
   /**
-   * Returns the points that an event contributes and their recipient, or undefined if the event
-   * does not affect clout.
+   * Returns the nara that an event credits, and the points before any limit. Returns undefined if
+   * the event does not affect clout.
    */
   contributionOf(
     event: SyncEvent,
     nowS: number,
-  ): { readonly name: string; readonly points: number } | undefined;
-  /** Returns the events behind a nara's score in groups, without reading the ledger. */
-  groupsOf(name: string): readonly CloutGroup[];
+  ): (CloutTerm & { readonly name: string }) | undefined;
+  /** Returns the source of the events that a nara signs in its own favour. */
+  ownSourceOf(name: string): CloutSource;
+  /** Returns the limits on a nara's clout in the eyes of `giver`, by default this nara. */
+  limitsOf(name: string, giver?: Personality): CloutLimits;
 }
 
 /** The fields of a social event that determine its weight. */
@@ -45,6 +61,7 @@ export type TypeAndReason = Pick<SocialPayload, "type" | "reason">;
 
 /** Events that differ only in their time. `reason` is empty if it has no weight of its own. */
 export interface CloutGroup extends TypeAndReason {
+  readonly source: CloutSource;
   /** In Unix seconds. */
   readonly timesS: readonly number[];
 }
@@ -55,136 +72,119 @@ interface WeightClass extends TypeAndReason {
   readonly factor: number;
 }
 
-/** The timestamps of the events that affect one nara's clout, and its cached score. */
-interface NaraTally {
-  readonly secondsByClass: Map<WeightClass, SortedList>;
-  /** The cached score at `atS`, or undefined if events have been added or removed since. */
-  sum: number | undefined;
-  atS: number;
-}
-
-const createTally = (): NaraTally => ({ secondsByClass: new Map(), sum: undefined, atS: 0 });
-
-interface CountedCloutChange {
-  readonly name: string;
+/** The timestamps of the events that differ in nothing else. */
+interface Series extends EventParties {
   readonly weightClass: WeightClass;
+  readonly seconds: SortedList;
 }
 
-export function createClout(giver: CloutGiver): Clout {
+/** The events that affect one nara's clout. */
+interface Tally {
+  readonly byKey: Map<string, Series>;
+  /**
+   * The series by key, so that floating-point sums do not depend on the order of arrival. Undefined
+   * after a series has been added or removed.
+   */
+  sorted: readonly Series[] | undefined;
+}
+
+const createTally = (): Tally => ({ byKey: new Map(), sorted: undefined });
+
+const seriesOf = (tally: Tally): readonly Series[] => {
+  tally.sorted ??= [...tally.byKey]
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(([, series]) => series);
+  return tally.sorted;
+};
+
+export function createClout(giver: CloutGiver, trust: CloutTrust): Clout {
   const { personality } = giver;
   const resonates = createResonance(giver);
   const halfLife = halfLifeS(personality);
-  const tallies = new Map<string, NaraTally>();
-  const weightClasses = createWeightClasses(personality);
+  const tallies = new Map<string, Tally>();
 
-  const changeBy = (event: SyncEvent): CountedCloutChange | undefined => {
+  /** A reason can be any text, so all unknown reasons count as one, which bounds the classes. */
+  const weightClasses = new Map<string, WeightClass>();
+
+  const changeBy = (event: SyncEvent) => {
     if (event.kind !== "social") return undefined;
     const { payload } = event;
-    const effect = effectOf(payload, dependsOnResonance(payload.type) && resonates(event.id));
+    const { type, actor, target } = payload;
+    const effect = effectOf(payload, dependsOnResonance(type) && resonates(event.id));
     if (effect === undefined) return undefined;
-    const name = effect.recipient === "actor" ? payload.actor : payload.target;
-    return { name, weightClass: weightClasses.of(payload, effect.factor) };
+    const { factor, recipient } = effect;
+    const reason = reasonFactor(payload.reason, personality) === undefined ? "" : payload.reason;
+    const classKey = `${type}:${reason}:${factor}`;
+    const create = () => ({ type, reason, factor, weight: freshWeight(payload, personality) });
+    const client = type === "service" ? target : undefined;
+    return {
+      name: recipient === "actor" ? actor : target,
+      key: `${classKey}:${actor}:${client ?? ""}`,
+      weightClass: getOrCreate(weightClasses, classKey, create),
+      signer: actor,
+      client,
+    };
   };
 
-  const pointsOf = ({ weight, factor }: WeightClass, atS: number, nowS: number): number =>
-    factor * agedWeight(weight, nowS - atS, halfLife);
+  const pointsOf = ({ weight, factor }: WeightClass, timesS: readonly number[], nowS: number) =>
+    factor * timesS.reduce((sum, atS) => sum + agedWeight(weight, nowS - atS, halfLife), 0);
 
-  const addUp = (
-    { secondsByClass }: NaraTally,
-    nowS: number,
-    classes = weightClasses.all(),
-  ): number => {
-    let sum = 0;
-    for (const weightClass of classes) {
-      const seconds = secondsByClass.get(weightClass);
-      if (seconds === undefined) continue;
-      let weights = 0;
-      for (const atS of seconds.items())
-        weights += agedWeight(weightClass.weight, nowS - atS, halfLife);
-      sum += weightClass.factor * weights;
+  const limitsOf: Clout["limitsOf"] = (name, traits = personality) =>
+    trust.cloutLimitsOf(name, traits);
+
+  const termsOf: Clout["termsOf"] = (name, nowS) => {
+    // Merging the signers of each source leaves few terms, however many keys have signed.
+    const merged = new Map<WeightClass, Map<CloutSource, number[]>>();
+    for (const series of seriesOf(tallies.get(name) ?? createTally())) {
+      const bySource = getOrCreate(merged, series.weightClass, () => new Map());
+      const timesS = getOrCreate(bySource, sourceOf(name, series, trust), () => []);
+      for (const atS of series.seconds.items()) timesS.push(atS);
     }
-    return sum;
+    const terms = [...merged].flatMap(([weightClass, bySource]) =>
+      [...bySource].map(([source, timesS]) => {
+        const { type, reason } = weightClass;
+        return { type, reason, source, timesS, points: pointsOf(weightClass, timesS, nowS) };
+      }),
+    );
+    return applyLimits(terms, limitsOf(name));
   };
 
-  const sumOf = (tally: NaraTally, nowS: number): number => {
-    if (tally.sum !== undefined && tally.atS === nowS) return tally.sum;
-    tally.sum = addUp(tally, nowS);
-    tally.atS = nowS;
-    return tally.sum;
-  };
+  const scoreOf: Clout["scoreOf"] = (name, nowS) => sumPoints(termsOf(name, nowS));
 
   return {
     halfLifeS: halfLife,
     add(event) {
       const change = changeBy(event);
       if (change === undefined) return;
-      const tally = getOrCreate(tallies, change.name, createTally);
-      const seconds = getOrCreate(tally.secondsByClass, change.weightClass, () => new SortedList());
-      seconds.add(secondsOf(event.tsNs));
-      tally.sum = undefined;
+      const { name, key, weightClass, signer, client } = change;
+      const tally = getOrCreate(tallies, name, createTally);
+      if (!tally.byKey.has(key)) tally.sorted = undefined;
+      const create = () => ({ weightClass, signer, client, seconds: new SortedList() });
+      getOrCreate(tally.byKey, key, create).seconds.add(secondsOf(event.tsNs));
     },
     remove(event) {
       const change = changeBy(event);
       if (change === undefined) return;
       const tally = tallies.get(change.name);
-      const seconds = tally?.secondsByClass.get(change.weightClass);
+      const seconds = tally?.byKey.get(change.key)?.seconds;
       if (tally === undefined || seconds === undefined) return;
       seconds.remove(secondsOf(event.tsNs));
-      tally.sum = undefined;
-      if (seconds.size === 0) tally.secondsByClass.delete(change.weightClass);
-      if (tally.secondsByClass.size === 0) tallies.delete(change.name);
+      if (seconds.size > 0) return;
+      tally.byKey.delete(change.key);
+      tally.sorted = undefined;
+      if (tally.byKey.size === 0) tallies.delete(change.name);
     },
-    scores: (nowS) => new Map([...tallies].map(([name, tally]) => [name, sumOf(tally, nowS)])),
-    scoreOf(name, nowS) {
-      const tally = tallies.get(name);
-      return tally === undefined ? 0 : sumOf(tally, nowS);
-    },
-    partOfScore(name, nowS, isWanted) {
-      const tally = tallies.get(name);
-      return tally === undefined ? 0 : addUp(tally, nowS, weightClasses.all().filter(isWanted));
-    },
+    scores: (nowS) => new Map([...tallies.keys()].map((name) => [name, scoreOf(name, nowS)])),
+    scoreOf,
+    termsOf,
     contributionOf(event, nowS) {
       const change = changeBy(event);
       if (change === undefined) return undefined;
-      return {
-        name: change.name,
-        points: pointsOf(change.weightClass, secondsOf(event.tsNs), nowS),
-      };
+      const points = pointsOf(change.weightClass, [secondsOf(event.tsNs)], nowS);
+      return { name: change.name, source: sourceOf(change.name, change, trust), points };
     },
-    groupsOf: (name) =>
-      [...(tallies.get(name)?.secondsByClass ?? [])].map(([{ type, reason }, seconds]) => ({
-        type,
-        reason,
-        timesS: [...seconds.items()],
-      })),
-  };
-}
-
-/**
- * Interns weight classes, so that they can be used as map keys. A reason can be any text, so all
- * unknown reasons count as one, which bounds the number of classes.
- */
-function createWeightClasses(personality: Personality) {
-  const byReason = new Map<string, WeightClass[]>();
-  let sorted: readonly WeightClass[] = [];
-  const keyOf = ({ type, reason, factor }: WeightClass): string => `${type} ${reason} ${factor}`;
-  return {
-    of(payload: TypeAndReason, factor: number): WeightClass {
-      const { type } = payload;
-      const reason = reasonFactor(payload.reason, personality) === undefined ? "" : payload.reason;
-      const known = getOrCreate(byReason, reason, () => []);
-      const found = known.find((other) => other.factor === factor && other.type === type);
-      if (found !== undefined) return found;
-      const created = { type, reason, factor, weight: freshWeight(payload, personality) };
-      known.push(created);
-      sorted = [...sorted, created].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
-      return created;
-    },
-    /**
-     * Returns the classes in a fixed order, so that floating-point sums do not depend on the order
-     * of arrival.
-     */
-    all: () => sorted,
+    ownSourceOf: (name) => sourceOf(name, { signer: name, client: undefined }, trust),
+    limitsOf,
   };
 }
 
@@ -197,15 +197,15 @@ function getOrCreate<Key, Value>(map: Map<Key, Value>, key: Key, create: () => V
 }
 
 /**
- * Estimates the points that another nara gives for a group of events. Whether a nara likes a tease
- * depends on its secret soul, so each tease contributes its expected value.
+ * Estimates the points that another nara gives for a group of events, before any limit. Whether a
+ * nara likes a tease depends on its secret soul, so each tease contributes its expected value.
  *
  * @param giver the personality of the nara whose opinion is estimated
  * @param nowS the current time, in Unix seconds
  * @param liked the share of the teases that the giver likes, from 0 to 1
  */
 export function expectedPoints(
-  group: CloutGroup,
+  group: Omit<CloutGroup, "source">,
   giver: Personality,
   nowS: number,
   liked = chanceOf(giver) / 100,

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
 import { addEvent } from "../testing/add-event.ts";
+import { unlimited } from "../testing/unlimited-clout.ts";
 import type { CloutGiver } from "./clout.ts";
 import { createProjections, type Projections } from "./projections.ts";
 
@@ -56,17 +57,17 @@ test("after any history, incrementally updated projections equal a rebuild from 
   fc.assert(
     fc.property(history, fc.integer({ min: 1, max: 30 }), anyName, (steps, capacity, left) => {
       const ledger = createLedger({ capacity });
-      const incremental = createProjections(ledger, giver);
+      const incremental = createProjections(ledger, giver, unlimited);
       for (const [index, { event, voucher }] of steps.entries()) {
         addWithVoucher(ledger, event, voucher);
         if (index % 7 === 6) snapshot(incremental);
         if (index % 20 === 19) ledger.removeNaras([left]);
       }
       ledger.setCapacity(Math.ceil(capacity / 2));
-      const replayed = createProjections(ledger, giver);
+      const replayed = createProjections(ledger, giver, unlimited);
       expect(snapshot(incremental)).toEqual(snapshot(replayed));
       for (const name of names) ledger.removeNaras([name]);
-      const empty = createProjections(createLedger({ capacity }), giver);
+      const empty = createProjections(createLedger({ capacity }), giver, unlimited);
       expect(snapshot(incremental)).toEqual(snapshot(empty));
     }),
     { numRuns: 300 },
@@ -78,7 +79,7 @@ const tease = (tsNs: bigint, actor = "alice", target = "bob") =>
 
 test("the projections update as soon as the ledger adds or removes an event", () => {
   const ledger = createLedger({ capacity: 10 });
-  const { teases } = createProjections(ledger, giver);
+  const { teases } = createProjections(ledger, giver, unlimited);
   addEvent(ledger, tease(nowNs));
   expect(teases.givenByName().get("alice")).toBe(1);
   ledger.removeNaras(["bob"]);

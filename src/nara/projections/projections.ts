@@ -11,6 +11,7 @@ import type { SyncEvent } from "../events/sync-event.ts";
 import { gridSize } from "../identity/barrio.ts";
 import type { Ledger } from "../ledger/ledger.ts";
 import { type Clout, type CloutGiver, createClout } from "./clout.ts";
+import type { CloutTrust } from "./clout-limits.ts";
 import { SortedList } from "./sorted-list.ts";
 
 type Read<Projection> = Omit<Projection, "add" | "remove">;
@@ -29,9 +30,10 @@ export interface Projections {
 export function createProjections(
   ledger: Pick<Ledger, "events" | "onAdd" | "onRemove">,
   giver: CloutGiver,
+  trust: CloutTrust,
 ): Projections {
   const projections = {
-    clout: createClout(giver),
+    clout: createClout(giver, trust),
     teases: createTeases(),
     roundTrips: createRoundTrips(),
   };

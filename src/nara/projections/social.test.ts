@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { newSyncEvent } from "../events/sync-event.ts";
+import { unlimited } from "../testing/unlimited-clout.ts";
 import { type CloutGiver, createClout } from "./clout.ts";
 import { createRoundTrips, createTeases } from "./projections.ts";
 
@@ -19,7 +20,7 @@ const journey = (tsNs: bigint, target: string, how: string) =>
 const day = 86_400_000_000_000n;
 
 test("completed journeys raise clout, lost ones lower it, and both effects decrease with time", () => {
-  const clout = createClout(giver);
+  const clout = createClout(giver, unlimited);
   clout.add(journey(day, "alice", "complete"));
   clout.add(journey(day, "bob", "timeout"));
   const fresh = clout.scoreOf("alice", 86_400);
@@ -30,14 +31,14 @@ test("completed journeys raise clout, lost ones lower it, and both effects decre
 });
 
 test("reasons that are names of object properties have no special weight", () => {
-  const clout = createClout(giver);
+  const clout = createClout(giver, unlimited);
   const odd = { type: "observation", actor: "a", target: "b", reason: "constructor" };
   clout.add(newSyncEvent("social", day, odd));
   expect(clout.scores(86_400)).toEqual(new Map());
 });
 
 test("removed events no longer count for clout", () => {
-  const clout = createClout(giver);
+  const clout = createClout(giver, unlimited);
   const events = [tease(day, "alice", "bob"), journey(day, "alice", "pass")];
   for (const event of events) clout.add(event);
   for (const event of events) clout.remove(event);

@@ -101,6 +101,7 @@ export function createNetworkState(
     capacity: settings.memory.maxEvents,
     isKnown: (name) => keyring.keyOf(name) !== undefined,
     tierOf,
+    daysKnownOf: (name) => lives.daysKnownOf(name),
     log,
   });
   settings.onMemoryChange(({ maxEvents }) => {
@@ -125,7 +126,7 @@ export function createNetworkState(
 
   let isConnected = false;
   const offlineTracker = createOfflineTracker(clock, () => isConnected);
-  const lives = createLives({
+  const lives: Lives = createLives({
     me: me.name,
     clock,
     ledger,
@@ -183,7 +184,7 @@ export function createNetworkState(
     trust,
     ignoredEvents,
     eventListeners,
-    projections: createProjections(ledger, identity),
+    projections: createProjections(ledger, identity, trust),
     drops,
     tracer,
     dropEvent(reason, event, origin) {

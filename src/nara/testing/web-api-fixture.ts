@@ -26,6 +26,7 @@ import type { WebApiDeps } from "../web-api/route.ts";
 import { createWebApi, type WebApi } from "../web-api/web-api.ts";
 import { addEvent } from "./add-event.ts";
 import { testIdentityNamed } from "./mesh-nara.ts";
+import { unlimited } from "./unlimited-clout.ts";
 
 type Signer = ReturnType<typeof testIdentityNamed>;
 
@@ -66,10 +67,14 @@ export function createWebApiFixture(settings: WebApiFixtureSettings = {}): WebAp
   const { tierOf = trustAll } = settings;
   const ledger = createLedger({ capacity: 1000, tierOf });
   const averagePersonality = { chill: 50, sociability: 50, agreeableness: 50 };
-  const projections = createProjections(ledger, {
-    soulText: "scene",
-    personality: averagePersonality,
-  });
+  const projections = createProjections(
+    ledger,
+    {
+      soulText: "scene",
+      personality: averagePersonality,
+    },
+    unlimited,
+  );
   const atS = secondsOf(clock.nowNs());
   const coordinates = { x: 1.5, y: -2, height: 0.00001, error: 1 };
   const drops: DropReason[] = [];

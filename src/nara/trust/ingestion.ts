@@ -23,6 +23,7 @@ import { secondsOf } from "../base/nanoseconds.ts";
 import { type Clock, type ErasedNaras, noSharing, type Sharing } from "../base/ports.ts";
 import { isTrustedTier, type TierOf } from "../base/tiers.ts";
 import type { ServicePayload } from "../events/service-event.ts";
+import { journeyStepOf } from "../events/social.ts";
 import {
   carriedKeyOf,
   type EventKindName,
@@ -590,7 +591,9 @@ export function createIgnoredEvents(
       kind === "social" &&
       (payload.type === "tease"
         ? payload.target === me || payload.actor === me
-        : payload.reason === "journey-complete" && payload.target === me && payload.actor === me),
+        : journeyStepOf(payload.reason) === "postcard-return" &&
+          payload.target === me &&
+          payload.actor === me),
     add(event) {
       events.set(event.id, event);
       if (events.size > maxIgnoredEvents) evict();

@@ -3,6 +3,7 @@
  * to 100, called chill, agreeableness and sociability (docs/reference/protocol/events-and-ledger.md
  * §5, social filter and importance rule).
  */
+import { journeyStepOf } from "../events/social.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { Personality } from "../identity/appearance.ts";
 
@@ -100,14 +101,7 @@ export const storesPostcards = ({ sociability }: Personality): boolean =>
   sociability >= lowestSociability.journeys;
 
 function storesSocialObservation(personality: Personality, reason: string): boolean {
-  switch (reason) {
-    case "online":
-    case "offline":
-      return personality.chill <= highestChill.all;
-    case "journey-pass":
-    case "journey-complete":
-      return storesPostcards(personality);
-    default:
-      return true;
-  }
+  if (reason === "online" || reason === "offline") return personality.chill <= highestChill.all;
+  const step = journeyStepOf(reason);
+  return step === undefined || step === "postcard-lost" || storesPostcards(personality);
 }

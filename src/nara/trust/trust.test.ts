@@ -10,6 +10,7 @@ function trustWith(bootstrapPeers: readonly BootstrapPeer[]) {
   const minutes = new Map<string, number>();
   const keyring = createKeyring({ ...withKey("me"), id: "my-id" }, () => time.ms);
   const trust = createTrust({
+    daysKnownOf: () => 0,
     isIsolated: () => false,
     me: "me",
     clock: { monotonicMs: () => time.ms },

@@ -12,7 +12,9 @@
  * | new | all others |
  */
 import type { BootstrapPeer, Clock } from "../base/ports.ts";
-import { type TierOf, type TrustTier, trustTiers } from "../base/tiers.ts";
+import { isTrustedTier, type TierOf, type TrustTier, trustTiers } from "../base/tiers.ts";
+import type { CloutTrust } from "../projections/clout-limits.ts";
+import { limitsFor } from "./clout-allowance.ts";
 import type { Keyring } from "./keyring.ts";
 
 /**
@@ -126,7 +128,7 @@ const isolatedPolicies = {
 } as const satisfies Record<string, BootstrapPolicy>;
 
 /** Assigns each nara a trust tier. */
-export interface Trust {
+export interface Trust extends CloutTrust {
   readonly tierOf: TierOf;
   /** A comparator for names: by tier, and then by minutes online, both descending. */
   mostTrustedFirst(a: string, b: string): number;
@@ -154,6 +156,7 @@ export interface TrustDeps {
   /** See `isInIsolatedVillage`. */
   isIsolated(): boolean;
   onlineMinutesOf(name: string): number;
+  daysKnownOf(name: string): number;
 }
 
 const minutesToStay = 10;
@@ -167,6 +170,7 @@ export function createTrust({
   bootstrapPeers,
   isIsolated,
   onlineMinutesOf,
+  daysKnownOf,
 }: TrustDeps): Trust {
   let keysOfRecommended: ReadonlyMap<string, string> = new Map();
   // The end of the initial trust window. Undefined until the first peer's key is pinned.
@@ -177,7 +181,7 @@ export function createTrust({
   const isInInitialWindow = (atMs: number | undefined): boolean =>
     atMs !== undefined && (trustsUntilMs === undefined || atMs < trustsUntilMs);
 
-  const tierOf: TierOf = (name) => {
+  const earnedTierOf: TierOf = (name) => {
     const publicKey = keyring.keyOf(name);
     if (publicKey === undefined) return "new";
     const all = bootstrapPeers();
@@ -185,14 +189,20 @@ export function createTrust({
     const isVouchedFor =
       all.length > 0
         ? keysOfRecommended.get(name) === publicKey
-        : isInInitialWindow(keyring.pinnedAtMs(name));
+        : name === me || isInInitialWindow(keyring.pinnedAtMs(name));
     const minutes = onlineMinutesOf(name);
-    if (name === me || isVouchedFor || minutes >= minutesToBeTrusted) return "trusted";
+    if (isVouchedFor || minutes >= minutesToBeTrusted) return "trusted";
     return minutes >= minutesToStay ? "stayed" : "new";
+  };
+  const tierOf: TierOf = (name) => {
+    const tier = earnedTierOf(name);
+    return name === me && tier !== "bootstrap" ? "trusted" : tier;
   };
 
   return {
     tierOf,
+    hasEarnedTrust: (name) => isTrustedTier(earnedTierOf(name)),
+    cloutLimitsOf: (name, giver) => limitsFor(giver, daysKnownOf(name)),
     mostTrustedFirst: (a, b) =>
       trustTiers.indexOf(tierOf(b)) - trustTiers.indexOf(tierOf(a)) ||
       onlineMinutesOf(b) - onlineMinutesOf(a),

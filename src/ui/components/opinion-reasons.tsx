@@ -91,6 +91,9 @@ export const OpinionReasons = (props: OpinionReasonsProps) => {
           }}
         </Index>
       </ul>
+      <Show when={props.opinion.limits.length > 0}>
+        <p class="soft">{props.opinion.limits.map(texts.limit).join(" ")}</p>
+      </Show>
       <Show when={props.opinion.blindSpots.length > 0}>
         <Fold title={<Prose text={texts.overlooked(watcher())} />}>
           <p>{props.opinion.blindSpots.map(texts.blindSpot).join(" ")}</p>

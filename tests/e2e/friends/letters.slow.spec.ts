@@ -56,10 +56,12 @@ test("a letter to an offline friend is stored, and is shown first when the frien
   await expect(back.locator(".thing[data-kind=words]", { hasText: "a letter" })).toBeVisible();
   await expect(back.getByRole("link", { name: "Post 1 unread letter" })).toBeVisible();
   await expect(back.locator("html")).toHaveAttribute("data-badge", "1");
-  await expect(back.getByRole("region", { name: "Diary" }).getByRole("listitem")).toContainText([
-    `${shortName(benName)} teases you`,
+  await expect(back.getByRole("region", { name: "While you were away" })).toContainText(
+    `${shortName(benName)} teased you`,
+  );
+  await expect(back.getByRole("region", { name: "Diary" })).toContainText(
     `${shortName(benName)} said yes`,
-  ]);
+  );
   expect(await axeViolationsOf(back)).toEqual([]);
   await expect(bensLetters).toHaveText([/Delivered/]);
   await ben.keyboard.press("Escape");

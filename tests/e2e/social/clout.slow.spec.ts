@@ -4,7 +4,7 @@ import { meshIsJoined } from "../support/joined-mesh.ts";
 import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { listenToPlaza } from "../support/plaza-listener.ts";
 import { startServer } from "../support/server.ts";
-import { findSoul, storeSoul } from "../support/souls.ts";
+import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 
 const residents = 5;
@@ -37,15 +37,26 @@ test("clout survives closing the page, and the clout sheet ranks only people", a
   const server = await startServer("--residents", String(residents), "--passive-residents");
   const plaza = await listenToPlaza(server.plazaUrl);
   try {
-    // Use a sociable soul, because a reserved nara awards no clout for postcards.
-    const soul = findSoul("guest-1", ({ sociability, chill }) => sociability > 50 && chill < 50);
+    const soul = findSociableSoul();
     await storeSoul(page, server.url, soul);
     const name = await visitAfterBirth(page, server.url);
     const card = page.getByRole("link", { name: /^Clout/ });
-    await expect(card).toContainText("0 so far, says your nara");
+    await expect(card).toContainText("0 says your nara");
     await meshIsJoined(server.url, plaza.messages, name);
+    await card.click();
+    const ladder = page.getByRole("dialog", { name: "Clout" });
+    await expect(ladder).toContainText("No one has any clout with your nara yet");
+    await expect(ladder.getByRole("link", { name: /^Send a postcard/ })).toBeVisible();
+    await ladder.getByRole("link", { name: "See who thinks what of you" }).click();
+    await expect(page.getByText("After the first postcard or tease")).toBeVisible();
+    await expect(page.getByRole("grid")).toHaveCount(0);
+
     await openView(page, "/post?text=hello");
+    const earnsNothing = page.getByText("further ones earn no clout");
+    await expect(page.getByRole("button", { name: "Send" })).toBeEnabled();
+    await expect(earnsNothing).toBeHidden();
     await page.getByRole("button", { name: "Send" }).click();
+    await expect(earnsNothing).toBeVisible();
     await navigateTo(page, "Home");
     await expect(card).toContainText("thanks to postcards");
     const before = (await card.locator("[data-clout]").textContent()) ?? "";
@@ -66,14 +77,17 @@ test("clout survives closing the page, and the clout sheet ranks only people", a
       { points: before, note: expect.stringContaining("thanks to postcards") },
     ]);
 
+    await navigateTo(page, "Post");
+    await expect(earnsNothing).toBeVisible();
+    await navigateTo(page, "Home");
     await card.click();
-    const ladder = page.getByRole("dialog", { name: "Clout" });
-    await expect(ladder).toContainText("You get a place once");
+    await expect(ladder).toContainText("You're the only person here so far");
     const other = await browser.newPage();
     await visitAfterBirth(other, server.url);
     await expect(ladder).toContainText("You're 1st of 2 people");
     await other.close();
-    await expect(ladder.locator(".ladder").last().locator(".step")).toHaveCount(residents);
+    // No resident has any clout.
+    await expect(ladder.locator(".ladder")).toHaveCount(1);
     const myStep = ladder.locator(".step").filter({ hasText: "(you)" });
     await expect(myStep.locator("summary strong")).toHaveText(before);
     await myStep.locator("summary").click();

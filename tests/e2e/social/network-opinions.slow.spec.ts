@@ -5,7 +5,7 @@ import { meshIsJoined } from "../support/joined-mesh.ts";
 import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { listenToPlaza } from "../support/plaza-listener.ts";
 import { startServer } from "../support/server.ts";
-import { findSoul, storeSoul } from "../support/souls.ts";
+import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 
 const residents = 7;
@@ -30,7 +30,7 @@ test("Home and the grid show what the residents really think", async ({ page }) 
   );
   const plaza = await listenToPlaza(server.plazaUrl);
   try {
-    const soul = findSoul("guest-1", ({ sociability, chill }) => sociability > 50 && chill < 50);
+    const soul = findSociableSoul();
     await storeSoul(page, server.url, soul);
     const me = await visitAfterBirth(page, server.url);
     await meshIsJoined(server.url, plaza.messages, me);

@@ -18,7 +18,7 @@ import {
 } from "../support/nara-page.ts";
 import { listenToPlaza } from "../support/plaza-listener.ts";
 import { startServer, type TestServer } from "../support/server.ts";
-import { findSoul, storeSoul } from "../support/souls.ts";
+import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 
 const residents = 3;
@@ -28,7 +28,7 @@ const residents = 3;
  */
 const maxCostOfLeaving = residents * 0.04 + 0.11;
 /** A sociable soul, because a reserved nara awards no clout for postcards. */
-const soul = findSoul("guest-1", ({ sociability, chill }) => sociability > 50 && chill < 50);
+const soul = findSociableSoul();
 
 let folder: string;
 let server: TestServer;

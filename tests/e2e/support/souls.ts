@@ -22,6 +22,10 @@ export function findSoul(
   throw new Error(`Found no soul for ${name} with such a personality.`);
 }
 
+/** Returns a soul whose nara awards clout for postcards, which a reserved or chill one ignores. */
+export const findSociableSoul = (name = "guest-1"): ReturnType<typeof findSoul> =>
+  findSoul(name, ({ sociability, chill }) => sociability > 50 && chill < 50);
+
 /**
  * Stores a soul in the browser, so that the page at `url` uses it. Call this before opening the
  * page.

@@ -2,6 +2,7 @@
 import { expect, type Locator, type Page } from "@playwright/test";
 import { addressOf, type ViewName } from "../../../src/shared/addresses.ts";
 import { expectNoAxeViolations } from "../support/axe.ts";
+import { exposeWorkerPort, sendCommand } from "../support/commands.ts";
 import { createMemoryDump } from "../support/memory-dump.ts";
 import {
   firstNeighbourName,
@@ -11,6 +12,7 @@ import {
   visit,
 } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
+import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForAllTests("--residents", "3", "--passive-residents");
@@ -66,8 +68,11 @@ test("axe finds no violation in the settings and in the sheets of the user's own
 });
 
 test("axe finds no violation in the views that show events", async ({ page }) => {
+  await exposeWorkerPort(page.context());
+  await storeSoul(page, server.url, findSociableSoul());
   const neighbour = await openWithNeighbour(page);
-  // The dump contains teases, which fill the clout ranking.
+  // The postcard and the dump's teases fill the clout ranking.
+  await sendCommand(page, "queuePostcard", ["Hello"]);
   const { dump, events } = createMemoryDump(200, neighbour, Date.now());
   await openView(page, "/settings?network");
   await sheet(page).getByLabel("Size").selectOption("Custom");

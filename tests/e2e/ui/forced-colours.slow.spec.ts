@@ -1,8 +1,10 @@
 /** Everything that carries information stays visible in forced-colours mode. */
 import { expect, type Page } from "@playwright/test";
+import { exposeWorkerPort, sendCommand } from "../support/commands.ts";
 import { finishFirstExperiment } from "../support/lab-page.ts";
 import { firstNeighbourName, openView, visit } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
+import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForAllTests("--passive-residents");
@@ -36,12 +38,15 @@ async function findLostShapes(page: Page): Promise<readonly string[]> {
 }
 
 test("no dot, meter or chart disappears with forced colours", async ({ page }) => {
+  await exposeWorkerPort(page.context());
+  await storeSoul(page, server.url, findSociableSoul());
   await visit(page, server.url);
   const resident = await firstNeighbourName(page);
+  await sendCommand(page, "queuePostcard", ["Hello"]);
   for (const [address, content] of [
     ["/", ".swatch"],
     ["/neighbours", ".online-status"],
-    ["/network", ".opinion-grid"],
+    ["/network", ".opinion-grid table"],
     [`/network?nara=${resident}`, ".life-bar"],
     [`/nara/${resident}`, "progress"],
   ] as const) {

@@ -14,6 +14,7 @@ test("a resident of another village appears under its character's name", async (
     character: "lumi",
     village: 2,
     isOnline: true,
+    flair: "",
     id: "id",
     publicKey: btoa("k".repeat(32)),
     aura: { primary: "#8E6BB5", secondary: "#A87315" },

@@ -1,8 +1,9 @@
 /** What a new user can reach and read of the network on a small screen. */
 import { expect, type Locator, type Page } from "@playwright/test";
+import { exposeWorkerPort, sendCommand } from "../support/commands.ts";
 import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
-import { findSoul, storeSoul } from "../support/souls.ts";
+import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 
 const residents = 7;
@@ -53,7 +54,11 @@ for (const viewport of [
     page,
   }) => {
     await page.setViewportSize(viewport);
+    await exposeWorkerPort(page.context());
+    await storeSoul(page, server.url, findSociableSoul(`guest-${viewport.width}`));
     const me = await visitAfterBirth(page, server.url);
+    // Without any clout, a hint takes the grid's place.
+    await sendCommand(page, "queuePostcard", ["Hello"]);
     await useWideFont(page);
     const grid = page.getByRole("grid");
 
@@ -91,8 +96,7 @@ for (const viewport of [
 }
 
 test("the user's row of the ladder is in view, however many people lead it", async ({ page }) => {
-  // A reserved nara awards no clout for postcards, and would have no ladder.
-  const soul = findSoul("guest-1", ({ sociability, chill }) => sociability > 50 && chill < 50);
+  const soul = findSociableSoul();
   await storeSoul(page, server.url, soul);
   await visitAfterBirth(page, server.url);
   await navigateTo(page, "Network");

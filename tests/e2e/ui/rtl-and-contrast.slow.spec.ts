@@ -16,6 +16,7 @@ test("in right-to-left layout, the navigation is mirrored, and nothing scrolls h
   await visitAfterBirth(page, server.url);
   await page.evaluate(() => document.documentElement.setAttribute("dir", "rtl"));
   const links = page.getByRole("navigation").getByRole("link");
+  await expect(links).toHaveCount(5);
   for (const width of [360, 1280]) {
     await page.setViewportSize({ width, height: 800 });
     for (const link of await links.all()) {

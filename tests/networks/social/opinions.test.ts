@@ -67,7 +67,7 @@ test("a resident that stops responding has an empty row, and is not asked again 
   expect(link.requests).toBe(2);
 });
 
-test("the user's nara is not shown below zero, but others are", async () => {
+test("the user's nara is shown below zero like any other, with the reason", async () => {
   const { clock, lumi, page } = await openVillage();
   page.runtime.apiOf(ownCloutService).follow(undefined);
   for (const target of ["page", "bob"]) {
@@ -82,10 +82,10 @@ test("the user's nara is not shown below zero, but others are", async () => {
     points.map((value = NaN) => Math.sign(value)),
   );
   expect(signs).toEqual([
-    [0, -1],
-    [0, -1],
+    [-1, -1],
+    [-1, -1],
   ]);
-  expect(page.view().clout).toMatchObject({ points: 0, cause: "excused" });
+  expect(page.view().clout).toMatchObject({ cause: "lost-postcard" });
 });
 
 /** Opens a page in a village where bob has earned clout before the page's window. */

@@ -22,6 +22,7 @@ import { type AppNetwork, createAppNetwork } from "../../support/app-network.ts"
 import { startGoNara } from "../../support/go-nara/go-nara.ts";
 import { browserHost } from "../../support/lively-village.ts";
 import { onlineStates, realCrypto, seedOf } from "../../support/network.ts";
+import { createScriptedNara } from "../../support/scripted-nara.ts";
 
 const names = ["alice", "bob", "carol", "dave", "erin"];
 
@@ -378,6 +379,26 @@ test("a stuck postcard times out after five minutes", async () => {
     "dave: journey-pass of alice",
     "dave: journey-timeout of alice",
   ]);
+});
+
+test("a lost postcard costs its author nothing if a stranger could have dropped it", async () => {
+  const scene = await startNaras("alice", "dave", "carol");
+  const { network, of } = scene;
+  await network.clock.pass({ minutes: 11 });
+  network.broker.inject(
+    "nara/plaza/hey_there",
+    createScriptedNara("eve", network.crypto).heyThere(network.clock.nowNs(), "100.64.0.66"),
+  );
+  await network.clock.pass({ seconds: 1 });
+  network.mesh.cut(scene.addressOf("alice"));
+  const card = withHop(signedCard("alice", "hello"), "carol", keyPairOf("carol"), 1n);
+  await deliverPostcard(scene, "carol", "dave", card);
+  await network.clock.advance(330_000);
+  const reasons = of("dave")
+    .runtime.ledger.targeting("social", "alice")
+    .map(({ payload }) => payload.reason);
+  expect(reasons).toContain("journey-timeout-uncredited");
+  expect(reasons).not.toContain("journey-timeout");
 });
 
 test("a postcard whose first carrier stops responding is shown as in transit, and then as lost", async () => {

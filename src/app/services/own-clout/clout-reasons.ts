@@ -2,6 +2,7 @@
 
 import type { Personality } from "../../../nara/identity/appearance.ts";
 import type { TypeAndReason } from "../../../nara/projections/clout.ts";
+import { type CloutSource, sumPoints } from "../../../nara/projections/clout-limits.ts";
 import { tenthsOf } from "../../base/rounding.ts";
 import type { BlindSpot } from "./blind-spots.ts";
 
@@ -9,13 +10,18 @@ import type { BlindSpot } from "./blind-spots.ts";
 export const cloutTopics = ["postcard", "lost-postcard", "tease", "kept-note", "news"] as const;
 export type CloutTopic = (typeof cloutTopics)[number];
 
+/** A limit on the clout from untrusted naras (nara/projections/clout-limits.ts). */
+export interface CloutLimit {
+  readonly source: Exclude<CloutSource, "trusted">;
+  readonly effect: "gain" | "loss";
+  /** The most that such events can add or take. */
+  readonly points: number;
+}
+
 /** One term of an opinion. */
 export interface CloutReason {
-  /**
-   * `unseen` is the part of a reported opinion that this nara's events do not account for. `excused`
-   * lifts the clout of the user's nara to zero.
-   */
-  readonly topic: CloutTopic | "unseen" | "excused";
+  /** `unseen` is the part of a reported opinion that this nara's events do not account for. */
+  readonly topic: CloutTopic | "unseen";
   readonly points: number;
   /** The trait because of which the giver discards all of these events. */
   readonly objection?: keyof Personality | undefined;
@@ -28,7 +34,6 @@ export const cloutCauses = [
   "bad-tease",
   "bad-news",
   "unseen",
-  "excused",
   "ignored",
   "balanced",
   "nothing",
@@ -45,9 +50,6 @@ const topicsOfEvents: ReadonlyMap<string, CloutTopic> = new Map([
 export const topicOf = ({ type, reason }: TypeAndReason): CloutTopic =>
   type === "tease" ? "tease" : (topicsOfEvents.get(`${type} ${reason}`) ?? "news");
 
-export const sumPoints = (terms: readonly { readonly points: number }[]): number =>
-  terms.reduce((sum, { points }) => sum + points, 0);
-
 /** Returns what pulls an opinion furthest in its direction, or why the opinion is zero. */
 export function findMainCause(reasons: readonly CloutReason[]): CloutCause {
   const total = sumPoints(reasons);
@@ -55,7 +57,6 @@ export function findMainCause(reasons: readonly CloutReason[]): CloutCause {
   const counted = reasons.filter(({ points }) => tenthsOf(points) !== 0).map(({ topic }) => topic);
   if (main === undefined || tenthsOf(total) === 0) {
     if (reasons.some(({ objection }) => objection) && counted.length === 0) return "ignored";
-    if (counted.includes("excused")) return "excused";
     // The giver may simply not have heard of the events, which is no balance of good and bad.
     if (counted.includes("unseen")) return "unseen";
     return counted.length > 1 ? "balanced" : "nothing";

@@ -6,11 +6,12 @@ import { noLife } from "../../../nara/neighbours/life-record.ts";
 import type { Neighbour } from "../../../nara/neighbours/neighbour.ts";
 import { zeroStatus } from "../../../nara/neighbours/status.ts";
 import { halfLifeS } from "../../../nara/projections/clout.ts";
+import { sumPoints } from "../../../nara/projections/clout-limits.ts";
 import { createProjections } from "../../../nara/projections/projections.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
+import { unlimited } from "../../../nara/testing/unlimited-clout.ts";
 import { createIgnoredEvents } from "../../../nara/trust/ingestion.ts";
 import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
-import { sumPoints } from "./clout-reasons.ts";
 import type { CloutReport } from "./clout-reports.ts";
 import { explainOpinion, giverOf, opinionsOfMe, pointsFrom } from "./opinions.ts";
 
@@ -31,7 +32,7 @@ const neighbours = [
 const postcard = { type: "observation", actor: "twin", target: "ann", reason: "journey-complete" };
 const tease = { type: "tease", actor: "ann", target: "twin", reason: "comeback" };
 
-function createAnn(sociability = 50, chill = 50) {
+function createAnn(sociability = 50, chill = 50, trust = unlimited) {
   const [clock, ledger] = [createVirtualClock(), createLedger({ capacity: 1000 })];
   const personality = { ...personalityWith(sociability), chill };
   const nara = {
@@ -40,7 +41,7 @@ function createAnn(sociability = 50, chill = 50) {
     clock,
     ledger,
     ignoredEvents: createIgnoredEvents("ann"),
-    projections: createProjections(ledger, { soulText: "s", personality }),
+    projections: createProjections(ledger, { soulText: "s", personality }, trust),
     lives: { mayBeGoNara: (name: string) => name === "go" },
     trust: { tierOf: () => "new" as const },
     neighbours: () => neighbours,
@@ -90,6 +91,42 @@ test.each(["ann", "twin", "reserved"])("the events in %s's opinion add up to it"
   expect(events.reduce((sum, event) => sum + event.points, 0)).toBeCloseTo(points!, 9);
 });
 
+test.each(["ann", "twin"])(
+  "%s's explanation names the limits that apply, and still adds up",
+  (name) => {
+    const trust = {
+      hasEarnedTrust: (signer: string) => signer === "twin",
+      cloutLimitsOf: () => ({ allowance: 3, strangerGain: 1, strangerLoss: 1 }),
+    };
+    const { nara, giver, add } = createAnn(50, 50, trust);
+    add(postcard);
+    for (let ageS = 0; ageS < 100; ageS++) {
+      add(tease, ageS);
+      add({ ...postcard, actor: "new", reason: "journey-timeout" }, ageS);
+    }
+    const { reasons, limits, points, cause, eventPoints, limitPoints } = explainOpinion(
+      giver(name),
+      "ann",
+      nara,
+    );
+    const trusted = 0.65 * 1.125;
+    expect(reasons).toMatchObject([
+      { topic: "postcard", points: expect.closeTo(trusted) },
+      { topic: "lost-postcard", points: expect.closeTo(-1) },
+      { topic: "tease", points: expect.closeTo(3) },
+    ]);
+    expect(limits).toEqual([
+      { source: "own", effect: "gain", points: 3 },
+      { source: "strangers", effect: "loss", points: 1 },
+    ]);
+    expect([points, eventPoints + limitPoints]).toEqual(Array(2).fill(expect.closeTo(trusted + 2)));
+    expect(cause).toBe("tease");
+    expect(pointsFrom(giver("go"), "ann", nara)).toBeCloseTo(
+      explainOpinion(giver("go"), "ann", nara).eventPoints,
+    );
+  },
+);
+
 test("an explanation separates an event's base points from personality and age", () => {
   const { nara, giver, add } = createAnn();
   add(postcard, Math.round(halfLifeS(nara.personality)));
@@ -109,7 +146,7 @@ test("an event without proof counts, but names nobody", () => {
 test("many events with invented reasons give few groups and a short explanation", () => {
   const { nara, giver, add } = createAnn();
   for (let index = 0; index < 100; index++) add({ ...tease, reason: `joke ${index}` }, index);
-  expect(nara.projections.clout.groupsOf("ann")).toHaveLength(2);
+  expect(nara.projections.clout.termsOf("ann", 0)).toHaveLength(2);
   expect(explainOpinion(giver("ann"), "ann", nara)).toMatchObject({
     eventCount: 100,
     events: { length: 40 },

@@ -22,18 +22,24 @@ import {
   halfLifeS,
   type TypeAndReason,
 } from "../../../nara/projections/clout.ts";
+import {
+  applyLimits,
+  type CloutLimits,
+  type LimitedTerm,
+  sumPoints,
+} from "../../../nara/projections/clout-limits.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import { storesPostcards } from "../../../nara/trust/personality-filter.ts";
 import { activityOf } from "../../activity/event-activity.ts";
 import { findJourneys } from "../../activity/journeys.ts";
-import { tenthsOf } from "../../base/rounding.ts";
 import { type BlindSpot, findIgnoringTrait, listBlindSpots } from "./blind-spots.ts";
 import {
   type CloutCause,
+  type CloutLimit,
   type CloutReason,
+  type CloutTopic,
   cloutTopics,
   findMainCause,
-  sumPoints,
   topicOf,
 } from "./clout-reasons.ts";
 import type { CloutReport } from "./clout-reports.ts";
@@ -57,10 +63,8 @@ type OpinionDeps = ReaderDeps<
 export type OpinionGiver = {
   readonly name: string;
   readonly personality: Personality | undefined;
-  /** A Go nara stores the events of zines and syncs whatever its personality. */
+  /** A Go nara limits nobody's clout, and stores zines and syncs whatever its personality. */
   readonly isGoNara?: boolean;
-  /** The user's nara. Most of what costs it clout is automatic, so it is never shown below zero. */
-  readonly excusedName?: string | undefined;
 } & (
   | { readonly basis: "reported"; readonly scores: ReadonlyMap<string, number> }
   | {
@@ -116,16 +120,6 @@ export function pointsFrom(
   subject: string,
   nara: OpinionDeps,
 ): number | undefined {
-  const points = formulaPointsFrom(giver, subject, nara);
-  return points !== undefined && subject === giver.excusedName ? Math.max(0, points) : points;
-}
-
-/** Like `pointsFrom`, but by the protocol's formula alone. */
-function formulaPointsFrom(
-  giver: OpinionGiver,
-  subject: string,
-  nara: OpinionDeps,
-): number | undefined {
   const { clout } = nara.projections;
   const nowS = countedAtS(giver, subject, nara);
   switch (giver.basis) {
@@ -137,7 +131,7 @@ function formulaPointsFrom(
       return giver.scores.get(subject) ?? (isComplete ? 0 : undefined);
     }
     case "estimated":
-      return estimate(groupsAbout(subject, nara), giver, nowS);
+      return sumPoints(estimateTerms(giver, subject, nara));
     default:
       return undefined;
   }
@@ -151,19 +145,67 @@ const countedAtS = (giver: OpinionGiver, subject: string, { me, clock }: Opinion
 const ignoredAbout = (subject: string, { ignoredEvents }: OpinionDeps) =>
   ignoredEvents
     .all()
-    .flatMap((event) => (event.kind === "social" && event.payload.actor === subject ? event : []));
+    .flatMap((event) => (event.kind === "social" && event.payload.actor === subject ? event : []))
+    .filter(({ payload }) => basePoints(payload) !== 0);
 
-const toGroup = ({ payload: { type, reason }, tsNs }: SyncEventOf<"social">): CloutGroup => ({
+const toGroup = ({ payload: { type, reason }, tsNs }: SyncEventOf<"social">) => ({
   type,
   reason,
   timesS: [secondsOf(tsNs)],
 });
 
 /** Returns all known events that can affect the subject's clout. */
-const groupsAbout = (subject: string, nara: OpinionDeps): readonly CloutGroup[] => [
-  ...nara.projections.clout.groupsOf(subject),
-  ...ignoredAbout(subject, nara).map(toGroup),
-];
+function groupsAbout(subject: string, nara: OpinionDeps): readonly CloutGroup[] {
+  const { clout } = nara.projections;
+  const source = clout.ownSourceOf(subject);
+  return [
+    ...clout.termsOf(subject, secondsOf(nara.clock.nowNs())),
+    ...ignoredAbout(subject, nara).map((event) => ({ ...toGroup(event), source })),
+  ];
+}
+
+/**
+ * Estimates the terms of an opinion, assuming that the giver trusts the same naras as this one.
+ *
+ * @param liked the share of the teases that the giver likes. The default is the expected share
+ */
+function estimateTerms(giver: OpinionGiver, subject: string, nara: OpinionDeps, liked?: number) {
+  const nowS = countedAtS(giver, subject, nara);
+  const terms = groupsAbout(subject, nara).map((group) => ({
+    ...group,
+    source: giver.isGoNara ? "trusted" : group.source,
+    points: estimate(group, giver, nowS, liked),
+  }));
+  return applyLimits(terms, nara.projections.clout.limitsOf(subject, giver.personality));
+}
+
+/** Returns the terms of an opinion: exact if the giver is this nara, and estimated otherwise. */
+const termsOf = (giver: OpinionGiver, subject: string, nara: OpinionDeps) =>
+  giver.basis === "own"
+    ? nara.projections.clout.termsOf(subject, countedAtS(giver, subject, nara))
+    : estimateTerms(giver, subject, nara);
+
+const withTopic = <Group extends TypeAndReason>(groups: readonly Group[], topic: CloutTopic) =>
+  groups.filter((group) => topicOf(group) === topic);
+
+/** Returns the limits that have changed any of the terms. */
+function findLimits(
+  terms: readonly LimitedTerm[],
+  { allowance, strangerGain, strangerLoss }: CloutLimits,
+): readonly CloutLimit[] {
+  const limits = [
+    { source: "own", effect: "gain", points: allowance },
+    { source: "strangers", effect: "gain", points: strangerGain },
+    { source: "strangers", effect: "loss", points: strangerLoss },
+  ] as const;
+  return limits.filter((limit) =>
+    terms.some(
+      ({ source, points, formulaPoints }) =>
+        source === limit.source &&
+        (limit.effect === "gain" ? points < formulaPoints : points > formulaPoints),
+    ),
+  );
+}
 
 /** Groups an opinion into reasons that add up to it. An unknown opinion has none. */
 function listReasons(
@@ -171,36 +213,21 @@ function listReasons(
   subject: string,
   nara: OpinionDeps,
 ): readonly CloutReason[] {
-  const reasons = listFormulaReasons(giver, subject, nara);
-  const points =
-    (pointsFrom(giver, subject, nara) ?? 0) - (formulaPointsFrom(giver, subject, nara) ?? 0);
-  return tenthsOf(points) > 0 ? [...reasons, { topic: "excused", points }] : reasons;
-}
-
-function listFormulaReasons(
-  giver: OpinionGiver,
-  subject: string,
-  nara: OpinionDeps,
-): readonly CloutReason[] {
-  const total = formulaPointsFrom(giver, subject, nara);
+  const total = pointsFrom(giver, subject, nara);
   if (total === undefined) return [];
-  const nowS = countedAtS(giver, subject, nara);
-  const all = groupsAbout(subject, nara);
+  const [all, allTerms] = [groupsAbout(subject, nara), termsOf(giver, subject, nara)];
   const known = cloutTopics.flatMap((topic) => {
-    const groups = all.filter((group) => topicOf(group) === topic);
+    const [groups, terms] = [withTopic(all, topic), withTopic(allTerms, topic)];
     if (groups.length === 0 || giver.personality === undefined) return [];
     const objections = groups.map((group) => findObjection(giver, group));
     const objection = objections.includes(undefined) ? undefined : objections[0];
-    const points =
-      giver.basis === "own"
-        ? nara.projections.clout.partOfScore(subject, nowS, (group) => topicOf(group) === topic)
-        : estimate(groups, giver, nowS);
-    return { topic, points, objection };
+    return { topic, points: sumPoints(terms), objection };
   });
   if (giver.basis !== "reported") return known;
   // Taste explains a difference from the estimate, between disliking and liking every tease.
-  const teases = all.filter((group) => topicOf(group) === "tease");
-  const [least, most] = [estimate(teases, giver, nowS, 0), estimate(teases, giver, nowS, 1)];
+  const teasePoints = (liked: number): number =>
+    sumPoints(withTopic(estimateTerms(giver, subject, nara, liked), "tease"));
+  const [least, most] = [teasePoints(0), teasePoints(1)];
   const difference = total - sumPoints(known);
   // A nara that ignores postcards knows only of their return, and not of the carriers' events.
   const lacksCarrierEvents =
@@ -299,7 +326,7 @@ export function explainOpinion(
       points:
         basis === "own"
           ? (clout.contributionOf(event, nowS)?.points ?? 0)
-          : estimate([toGroup(event)], giver, nowS),
+          : estimate(toGroup(event), giver, nowS),
     };
   };
   const stored = ledger.newest(
@@ -313,6 +340,8 @@ export function explainOpinion(
   const ignored = ignoredAbout(subject, nara).filter(({ payload }) => isWeighed(payload));
   const points = pointsFrom(giver, subject, nara);
   const reasons = listReasons(giver, subject, nara);
+  const terms = termsOf(giver, subject, nara);
+  const eventPoints = terms.reduce((sum, { formulaPoints }) => sum + formulaPoints, 0);
   const gapTo = (other: CloutOpinion) => Math.abs(other.points - (points ?? other.points));
   return {
     basis,
@@ -333,7 +362,10 @@ export function explainOpinion(
     traits: personality && { ...personality, halfLifeS: halfLifeS(personality) },
     /** The number and the points of the known events that the giver does not discard, listed or not. */
     eventCount,
-    eventPoints: basis === "own" ? clout.scoreOf(subject, nowS) : estimate(groups, giver, nowS),
+    eventPoints,
+    /** What the limits on untrusted naras add to `eventPoints`. */
+    limitPoints: sumPoints(terms) - eventPoints,
+    limits: findLimits(terms, clout.limitsOf(subject, personality)),
     events: [...stored, ...ignored]
       .sort((a, b) => Number(b.tsNs - a.tsNs))
       .slice(0, maxEvents)
@@ -365,15 +397,13 @@ function countOccasions(
 const findObjection = ({ personality, isGoNara }: OpinionGiver, event: TypeAndReason) =>
   personality === undefined || isGoNara ? undefined : findIgnoringTrait(personality, event);
 
-function estimate(
-  groups: readonly CloutGroup[],
+/** Estimates the points of a group of events by the protocol's formula. */
+const estimate = (
+  group: Omit<CloutGroup, "source">,
   giver: OpinionGiver,
   nowS: number,
   liked?: number,
-): number {
-  const { personality } = giver;
-  if (personality === undefined) return 0;
-  return groups
-    .filter((group) => !findObjection(giver, group))
-    .reduce((sum, group) => sum + expectedPoints(group, personality, nowS, liked), 0);
-}
+): number =>
+  giver.personality === undefined || findObjection(giver, group)
+    ? 0
+    : expectedPoints(group, giver.personality, nowS, liked);

@@ -81,14 +81,11 @@ export const ownCloutService = builtInService({
     let openExchanges = 0;
     const startedAtNs = clock.nowNs();
 
-    /** Only a nara with a user is excused. */
-    const excusedName = (): string | undefined => (state === "off" ? undefined : me.name);
     const ownGiver = (selfCountedAtS?: number): OpinionGiver => ({
       name: me.name,
       personality: nara.personality,
       basis: "own",
       selfCountedAtS,
-      excusedName: excusedName(),
     });
     const pointsAt = (atS: number): number => pointsFrom(ownGiver(atS), me.name, nara) ?? 0;
     const pointsNow = (): number => pointsAt(nowS());
@@ -111,8 +108,7 @@ export const ownCloutService = builtInService({
     };
     /** Every query counts this nara's own clout as of the view's time, so all screens agree. */
     const giverNamed = (name: string): OpinionGiver => {
-      if (name !== me.name)
-        return { ...giverOf(name, cloutReports.of(name), nara), excusedName: excusedName() };
+      if (name !== me.name) return giverOf(name, cloutReports.of(name), nara);
       return state === "alone" || state === "fetching"
         ? { name, personality: nara.personality, basis: "catching-up" }
         : ownGiver(validCountAtS());

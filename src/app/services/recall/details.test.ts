@@ -7,6 +7,7 @@ import type { Neighbour } from "../../../nara/neighbours/neighbour.ts";
 import { zeroStatus } from "../../../nara/neighbours/status.ts";
 import { createProjections } from "../../../nara/projections/projections.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
+import { unlimited } from "../../../nara/testing/unlimited-clout.ts";
 import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
 import { describeRelationship, distances, lifeViewOf } from "./details.ts";
 
@@ -23,7 +24,7 @@ function meetingOf(events: EventSpecs, ignored: EventSpecs = []) {
   const clock = createVirtualClock();
   const nowNs = clock.nowNs();
   const ledger = createLedger({ capacity: 1000 });
-  const projections = createProjections(ledger, giver);
+  const projections = createProjections(ledger, giver, unlimited);
   for (const [svc, minutesAgo, payload] of events) {
     const event = newSyncEvent(svc, nowNs - minutesAgo * minute, payload);
     const { observer = "", From = observer } = { ...payload } as Record<string, string>;

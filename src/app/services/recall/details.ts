@@ -51,7 +51,7 @@ export function describeRelationship(
 
 const isPassedOn = (event: SyncEvent, carrier: string, writer: string): boolean =>
   event.kind === "social" &&
-  event.payload.reason === "journey-pass" &&
+  factsOf(event).type === "postcard-hop" &&
   event.payload.actor === carrier &&
   event.payload.target === writer;
 

@@ -27,6 +27,7 @@ import {
 } from "../../../nara/life/incomplete-history.ts";
 import { startClaimsIn, toLifeReports } from "../../../nara/life/life-reports.ts";
 import { foldInput, type Life, type LifeInput, lifeFrom } from "../../../nara/life/lives.ts";
+import { applyLimits, sumPoints } from "../../../nara/projections/clout-limits.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import type { Ingestion } from "../../../nara/trust/ingestion.ts";
 import { activityOf } from "../../activity/event-activity.ts";
@@ -241,19 +242,27 @@ function explainLife(
   });
 }
 
-export function explainClout(
+/** Returns the events behind the clout that this nara gave `name` some time ago, newest first. */
+export function weighEvents(
   name: string,
   agoMs: number,
   { clock, ledger, projections }: ExplanationDeps,
-): Explained {
+) {
   const atMs = msOf(clock.nowNs()) - agoMs;
-  const reasons = newestFirst(ledger.about(name))
+  const atS = Math.floor(atMs / 1000);
+  const terms = newestFirst(ledger.about(name))
     // The present score also counts the events of naras whose clocks are ahead.
     .filter(({ tsNs }) => agoMs === 0 || tsNs <= nsOfMs(atMs + 1))
     .flatMap((event) => {
-      const contribution = projections.clout.contributionOf(event, Math.floor(atMs / 1000));
-      return contribution?.name === name ? { event, value: contribution.points } : [];
+      const contribution = projections.clout.contributionOf(event, atS);
+      return contribution?.name === name ? { ...contribution, event } : [];
     });
-  const value = reasons.reduce((sum, reason) => sum + reason.value, 0);
+  return applyLimits(terms, projections.clout.limitsOf(name));
+}
+
+function explainClout(name: string, agoMs: number, nara: ExplanationDeps): Explained {
+  const terms = weighEvents(name, agoMs, nara);
+  const reasons = terms.map(({ event, points }) => ({ event, value: points }));
+  const value = sumPoints(terms);
   return { belief: "clout", value, online: undefined, summary: undefined, reasons };
 }

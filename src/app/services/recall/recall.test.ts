@@ -4,6 +4,7 @@ import { newSyncEvent, type SyncEvent } from "../../../nara/events/sync-event.ts
 import { createLedger } from "../../../nara/ledger/ledger.ts";
 import { createProjections } from "../../../nara/projections/projections.ts";
 import { addEvent } from "../../../nara/testing/add-event.ts";
+import { unlimited } from "../../../nara/testing/unlimited-clout.ts";
 import { createWatchedLives } from "../../../nara/testing/watched-lives.ts";
 import { createIgnoredEvents } from "../../../nara/trust/ingestion.ts";
 import { createVirtualClock } from "../../../simulation/virtual-clock.ts";
@@ -21,7 +22,7 @@ const giver = { soulText: "s", personality: { agreeableness: 50, sociability: 50
 function memoryOf(events: readonly SyncEvent[], capacity = 1000, personality = giver.personality) {
   const clock = createVirtualClock();
   const ledger = createLedger({ capacity });
-  const projections = createProjections(ledger, giver);
+  const projections = createProjections(ledger, giver, unlimited);
   const { lives, passUntil } = createWatchedLives(msOf(clock.nowNs()), { ledger });
   const ignoredEvents = createIgnoredEvents("me");
   for (const event of events) addEvent(ledger, event);

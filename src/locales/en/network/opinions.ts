@@ -11,6 +11,9 @@ export const opinions = {
   introduction: "Each row is the clout (reputation) that one nara gives. Select a cell to see why.",
   alone:
     "Each nara works out everyone's clout (reputation) for itself. There is nobody to compare with yet.",
+  noClout:
+    "Nobody has any clout (reputation) yet. After the first postcard or tease, you'll see here what each nara makes of it.",
+  noCloutForMe: "Nobody has an opinion of you yet. A postcard or a tease will change that.",
   disagreement: (subject: ShownName, [high, fan]: PointsAndGiver, [low, critic]: PointsAndGiver) =>
     phrase`${fan} gives ${fan === subject ? plain("itself") : subject} ${plain(high)} clout (reputation), but ${critic} gives ${plain(critic === subject ? "itself" : "it")} ${plain(low)}. Select a cell to see why.`,
   grid: "The clout that the nara of each row gives the nara of each column",
@@ -60,6 +63,7 @@ export const opinions = {
   disliked: "didn't like it",
   averaged: "assuming an average reaction",
   unlisted: (count: number) => (count === 1 ? "1 more event" : `${count} more events`),
+  limit: "Limit for new naras",
   total: "Total",
   traits: ({ sociability, chill, agreeableness }: Personality, halfLifeHours: number) =>
     `Sociability (${sociability} of 100) makes events count more, and chill (${chill}) makes them count less. Agreeableness (${agreeableness}) softens some teases if it is high. A nara's soul decides which jokes it likes. An event loses half its weight every ${halfLifeHours} hours.`,

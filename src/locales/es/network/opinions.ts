@@ -5,6 +5,9 @@ export const opinions: typeof english.opinions = {
   title: "Quién piensa qué de quién",
   introduction: "Cada fila es la fama que da un nara. Elige una celda para ver por qué.",
   alone: "Cada nara calcula por su cuenta la fama de todos. Aún no hay nadie con quien comparar.",
+  noClout:
+    "Nadie tiene fama todavía. Tras la primera postal o broma, verás aquí qué le parece a cada nara.",
+  noCloutForMe: "Nadie tiene aún una opinión de ti. Una postal o una broma lo cambiará.",
   disagreement: (subject, [high, fan], [low, critic]) =>
     phrase`${fan} ${fan === subject ? plain(`se da ${high} de fama`) : phrase`le da ${plain(high)} de fama a ${subject}`}, pero ${critic} ${plain(critic === subject ? "se" : "le")} da ${plain(low)}. Elige una celda para ver por qué.`,
   grid: "La fama que el nara de cada fila da al nara de cada columna",
@@ -46,6 +49,7 @@ export const opinions: typeof english.opinions = {
   disliked: "no le gustó",
   averaged: "suponiendo una reacción media",
   unlisted: (count) => (count === 1 ? "1 evento más" : `${count} eventos más`),
+  limit: "Límite para naras nuevos",
   total: "Total",
   traits: ({ sociability, chill, agreeableness }, halfLifeHours) =>
     `La sociabilidad (${sociability} de 100) da más peso a los eventos, y la calma (${chill}) se lo quita. La amabilidad (${agreeableness}), si es alta, suaviza algunas bromas. El alma de cada nara decide cuáles le hacen gracia. Un evento pierde la mitad de su peso cada ${halfLifeHours} horas.`,

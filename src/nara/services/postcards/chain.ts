@@ -48,6 +48,21 @@ export const asScripted = (card: Postcard): Postcard => ({
 
 export const isScripted = ({ id }: Postcard): boolean => id.startsWith(scriptedPrefix);
 
+/** Replaces the beginning of an id, and is followed by Unix seconds as eight hexadecimal digits. */
+const datedPrefix = "sent";
+
+/** Writes the time into a new postcard's id, so that a replay of the signed postcard can be detected. */
+export const withDate = (card: Postcard, sentAtS: number): Postcard => {
+  const prefix = datedPrefix + sentAtS.toString(16).padStart(8, "0");
+  return { ...card, id: prefix + card.id.slice(prefix.length) };
+};
+
+/** Returns when a postcard was sent, in Unix seconds, or undefined if its id has no date. */
+export function dateOf({ id }: Postcard): number | undefined {
+  const digits = id.startsWith(datedPrefix) && /^.{4}([\da-f]{8})/.exec(id)?.[1];
+  return digits ? Number.parseInt(digits, 16) : undefined;
+}
+
 /** Returns a postcard's hops. Some naras encode an empty list as `null`, or omit it. */
 export const hopsOf = (card: Postcard): readonly Hop[] => card.hops ?? [];
 

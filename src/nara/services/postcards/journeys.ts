@@ -13,7 +13,7 @@ import { msOf, nsPerS } from "../../base/nanoseconds.ts";
 import type { Crypto, KeyPair } from "../../base/ports.ts";
 import { err, ok, type Result } from "../../base/result.ts";
 import { utf8Length } from "../../codec/utf8.ts";
-import type { SocialPayload } from "../../events/social.ts";
+import type { JourneyReason, SocialPayload } from "../../events/social.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
 import { hasVisited, hopsOf, isComplete, validateChain, withHop } from "./chain.ts";
@@ -55,6 +55,8 @@ export interface PendingJourney {
   readonly id: string;
   /** The nara that earns the postcard's clout, if any. */
   readonly author: string | undefined;
+  /** Whether an untrusted nara has carried the postcard, or was online and could have done so. */
+  readonly hasUntrustedCarrier?: boolean;
   /** When this nara forwarded the postcard, in monotonic milliseconds. */
   readonly sinceMs: number;
 }
@@ -197,8 +199,6 @@ export function createJourneys(me: string): Journeys {
 const hasTimedOut = ({ sentAtMs }: PendingPostcard, nowMs: number): boolean =>
   nowMs - sentAtMs > journeyTimeoutMs;
 
-export type JourneyReason = "journey-pass" | "journey-complete" | "journey-timeout";
-
 /** Builds the payload of a social event about a journey (§2, Events). */
 export const journeyPayload = (
   me: string,
@@ -245,13 +245,13 @@ export interface ReceivedPostcard {
  * The error text is meant for the response to the sender.
  *
  * @param sender The nara whose request delivered the postcard.
- * @param author The nara that earns the postcard's clout, if any.
+ * @param credit Who earns the postcard's clout.
  */
 export async function receivePostcard(
   deps: ReceivePostcardDeps,
   card: Postcard,
   sender: string,
-  author?: string,
+  credit: Pick<PendingJourney, "author" | "hasUntrustedCarrier"> = { author: undefined },
 ): Promise<Result<ReceivedPostcard>> {
   const { me, keyPair, journeys } = deps;
   const errorBefore = journeys.validateIncoming(card, sender);
@@ -264,6 +264,6 @@ export async function receivePostcard(
   const signed = withHop(card, me, keyPair, deps.nowNs() / nsPerS);
   const isHome = isComplete(signed);
   if (isHome) journeys.complete(signed, msOf(deps.nowNs()));
-  else journeys.addPending({ id: card.id, author, sinceMs: deps.monotonicMs() });
+  else journeys.addPending({ ...credit, id: card.id, sinceMs: deps.monotonicMs() });
   return ok({ card: signed, isHome });
 }

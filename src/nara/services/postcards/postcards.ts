@@ -21,12 +21,12 @@ import type { Failure } from "../../base/failure.ts";
 import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { err, ok, type Result } from "../../base/result.ts";
-import { lowestTier, trustTiers } from "../../base/tiers.ts";
+import { isTrustedTier, lowestTier, trustTiers } from "../../base/tiers.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { decodeBase64 } from "../../codec/base64.ts";
 import { cleanText, validatePostcardMessage } from "../../codec/written-text.ts";
 import { type Stamp, stamps } from "../../events/gestures.ts";
-import { social } from "../../events/social.ts";
+import { type JourneyStep, journeyReasons, journeyStepOf, social } from "../../events/social.ts";
 import { looksLikeGoNara } from "../../life/go-naras.ts";
 import type { PeerRequestError } from "../../mesh/client.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
@@ -50,12 +50,13 @@ import {
   newPostcard,
   type PostcardSigner,
   signAsAuthor,
+  withDate,
 } from "./chain.ts";
+import { creditedAuthor, isCreditDue } from "./credit.ts";
 import {
   buzzOfHomecoming,
   buzzOfPassing,
   createJourneys,
-  type JourneyReason,
   journeyPayload,
   journeySweepMs,
   receivePostcard,
@@ -109,12 +110,16 @@ export const postcardsService = builtInService({
     });
 
     /**
-     * Emits an event about a postcard's journey, which changes the author's clout.
+     * Emits an event about a postcard's journey (§2, Events).
      *
      * @param author the result of `creditedAuthor`
+     * @param mayCredit false if the event must not change the author's clout
      */
-    const emitJourneyEvent = (author: string | undefined, reason: JourneyReason): void => {
-      if (author !== undefined) nara.emit(social, journeyPayload(me, author, reason));
+    const emitJourneyEvent = (author: string | undefined, step: JourneyStep, mayCredit = true) => {
+      if (author === undefined) return;
+      const isCredited = mayCredit && isCreditDue(nara, author, step);
+      const reason = journeyReasons[step][isCredited ? "credited" : "uncredited"];
+      nara.emit(social, journeyPayload(me, author, reason));
     };
 
     /** Returns the candidates for the next hop, in the order in which to try them. */
@@ -164,7 +169,7 @@ export const postcardsService = builtInService({
       };
 
     const completeOwn = (card: Postcard): Result<void> => {
-      emitJourneyEvent(isScripted(card) ? undefined : me, "journey-complete");
+      emitJourneyEvent(isScripted(card) ? undefined : me, "postcard-return");
       nara.emit(notice, noticeOf(card, me));
       presence.own.addBuzz(buzzOfHomecoming);
       changes.notify();
@@ -175,7 +180,7 @@ export const postcardsService = builtInService({
       card: Postcard,
       from: PostcardSigner | undefined,
     ): Promise<Result<void>> => {
-      emitJourneyEvent(creditedAuthor(card, from), "journey-pass");
+      emitJourneyEvent(creditedAuthor(card, from, nowMs(nara)), "postcard-hop");
       presence.own.addBuzz(buzzOfPassing);
       carriedCount += 1;
       // A postcard that cannot be attributed to any nara is counted, but not shown.
@@ -201,13 +206,20 @@ export const postcardsService = builtInService({
         },
         card,
         sender,
-        author,
+        { author, hasUntrustedCarrier: hasUntrustedCarrier(card) },
       );
+
+    const hasUntrustedCarrier = (card: Postcard): boolean => {
+      const carriers = nara.neighbours().filter(canCarry);
+      return [...hopsOf(card).map((hop) => hop.nara), ...carriers.map(({ name }) => name)].some(
+        (name) => name !== card.originator && !isTrustedTier(nara.trust.tierOf(name)),
+      );
+    };
 
     const stopReading = ledger.onAdd(({ event }) => {
       if (event.kind !== "social") return;
       const { reason, actor, target } = event.payload;
-      if (reason !== "journey-pass" || target !== me || actor === me) return;
+      if (journeyStepOf(reason) !== "postcard-hop" || target !== me || actor === me) return;
       if (journeys.addSighting(actor, msOf(event.tsNs), nowMs(nara))) changes.notify();
     });
     const isWithinRate = createRateLimit(clock, maxSenders);
@@ -252,7 +264,7 @@ export const postcardsService = builtInService({
           );
         },
       });
-      const arrived = await receive(card, sender, creditedAuthor(card, from));
+      const arrived = await receive(card, sender, creditedAuthor(card, from, nowMs(nara)));
       if (!arrived.ok) return arrived;
       const signed = arrived.value.card;
       return arrived.value.isHome ? completeOwn(signed) : forward(signed, from);
@@ -273,7 +285,9 @@ export const postcardsService = builtInService({
         return err({ code: "no-way-home", detail: mesh.unreachableReason() });
       }
       const draft = newPostcard(me, message, clock.nowNs());
-      const card = signAsAuthor(origin === "script" ? asScripted(draft) : draft, keyPair);
+      const marked =
+        origin === "script" ? asScripted(draft) : withDate(draft, secondsOf(clock.nowNs()));
+      const card = signAsAuthor(marked, keyPair);
       const next = nextCarriers(card);
       if (next[0] === undefined) return err({ code: "no-carrier" });
       // This sends a pending hey_there, without which the last carrier would not find the way back.
@@ -346,16 +360,18 @@ export const postcardsService = builtInService({
       },
       start() {
         nara.on(notice, ({ payload }) => {
-          emitJourneyEvent(journeys.endPending(payload), "journey-complete");
+          emitJourneyEvent(journeys.endPending(payload), "postcard-return");
         });
         nara.every(
           () => journeySweepMs,
           () => {
-            for (const { author } of journeys.removeExpired(clock.monotonicMs())) {
+            for (const journey of journeys.removeExpired(clock.monotonicMs())) {
               // A timeout event lowers the author's clout. Emit none for an author that runs in a
-              // browser, because its user may simply have closed the page.
-              const writer = nara.neighbours().find(({ name }) => name === author);
-              if (isExpectedToStayOnline(writer)) emitJourneyEvent(author, "journey-timeout");
+              // browser, because its user may simply have closed the page. And a stranger must not be
+              // able to lower it by dropping the postcard.
+              const writer = nara.neighbours().find(({ name }) => name === journey.author);
+              if (isExpectedToStayOnline(writer))
+                emitJourneyEvent(journey.author, "postcard-lost", !journey.hasUntrustedCarrier);
             }
             if (journeys.markLost(nowMs(nara))) changes.notify();
           },
@@ -380,9 +396,5 @@ const mayTravelAfter: Record<PeerRequestError["type"], boolean> = {
   too_large: true,
   untrusted: true,
 };
-
-/** Returns the nara that earns a postcard's clout: its verified author, unless it is scripted. */
-const creditedAuthor = (card: Postcard, from: PostcardSigner | undefined): string | undefined =>
-  from?.role === "author" && !isScripted(card) ? from.name : undefined;
 
 const nowMs = ({ clock }: Pick<ServiceContext, "clock">): number => msOf(clock.nowNs());

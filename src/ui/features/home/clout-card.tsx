@@ -13,6 +13,7 @@ import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
 import { useSuggestion } from "../../context/suggestions.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
+import { useNextCreditMs } from "../post/album-items.ts";
 import { chooseCloutAction, findExtremes, knownClout } from "./clout-model.ts";
 
 /**
@@ -49,7 +50,10 @@ const OwnClout = () => {
   return (
     <Link view="clout" class="fact">
       <span class="fact-label">
-        <b>{texts.title}</b> {texts.meaning} <span class="clout-aside">{texts.subjective}</span>
+        <b>{texts.title}</b>
+        <span class="clout-meaning"> {texts.meaning}</span>
+        <span class="clout-holder"> {texts.ownView}</span>{" "}
+        <span class="clout-aside">{texts.subjective}</span>
       </span>{" "}
       <span class="fact-value" data-clout aria-busy={!view.clout?.isCurrent}>
         {known() ? formatPoints(view.clout?.points ?? 0) : texts.notKnown}
@@ -103,7 +107,7 @@ const ExtremeOpinions = () => {
     <div class="clout-opinions">
       <Index each={extremes()}>{(opinion) => <Opinion of={opinion()} />}</Index>
       <Show when={offersAction()}>
-        <Action />
+        <CloutSuggestion />
       </Show>
       <Show when={extremes().length === 0}>
         <NetworkLink select={{ tab: "opinions" }}>{query.error() ?? texts.seeOpinions}</NetworkLink>
@@ -113,15 +117,17 @@ const ExtremeOpinions = () => {
 };
 
 /** Suggests a way to earn clout, and says for whom it will count. */
-const Action = () => {
+export const CloutSuggestion = () => {
   const { client, names } = usePage();
   const { view } = client;
   const texts = useTexts("clout");
+  const nextCreditMs = useNextCreditMs();
   const action = createMemo(() => {
     // A neighbour without a version has not sent its personality yet.
     const awake = view.neighbours.filter(({ online, version }) => online === "ONLINE" && version);
     const canSendPostcard = view.mesh.address !== undefined && view.mesh.peers > 0;
-    return chooseCloutAction(view.me.personality, names.peopleFirst(awake), canSendPostcard);
+    const wouldPostcardEarn = canSendPostcard && nextCreditMs() === undefined;
+    return chooseCloutAction(view.me.personality, names.peopleFirst(awake), wouldPostcardEarn);
   });
   const note = ({ type, objection } = action()): string =>
     objection ? texts.actionNotes.others(objection) : texts.actionNotes[type];

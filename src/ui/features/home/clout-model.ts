@@ -54,19 +54,20 @@ const events = {
 };
 
 /**
- * Returns an action that at least one nara will count. A postcard is the first choice, because it
- * always earns clout, whereas a tease may fall flat.
+ * Returns an action that at least one nara will count. A postcard is the first choice, because a
+ * tease may fall flat.
  *
  * @param awake the neighbours that are online, in order of preference
+ * @param wouldPostcardEarn whether a postcard can be sent now, and would earn clout
  */
 export function chooseCloutAction(
   own: Personality,
   awake: readonly Pick<NeighbourView, "name" | "personality">[],
-  canSendPostcard: boolean,
+  wouldPostcardEarn: boolean,
 ): CloutAction {
   const ignoring = (personality: Personality, type: keyof typeof events) =>
     findIgnoringTrait(personality, events[type]);
-  for (const type of canSendPostcard ? (["postcard", "tease"] as const) : (["tease"] as const)) {
+  for (const type of wouldPostcardEarn ? (["postcard", "tease"] as const) : (["tease"] as const)) {
     const objection = ignoring(own, type);
     const counting = awake.find(({ personality }) => !ignoring(personality, type));
     const partner = counting ?? (objection ? undefined : awake[0]);

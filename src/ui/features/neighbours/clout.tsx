@@ -20,10 +20,14 @@ import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
 import { buildLadder, type CloutLadder, type CloutPlace } from "../../naras/clout-ladder.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
+import { CloutSuggestion } from "../home/clout-card.tsx";
 import "./neighbours.css";
 
 /** The number of steps that each part of the ladder shows at first. */
 const initialCounts = { people: 10, passersBy: 3, programs: 10 };
+
+const hasNonZeroScore = (steps: readonly CloutPlace[]): boolean =>
+  steps.some(({ points }) => tenthsOf(points) !== 0);
 
 export const Clout = () => {
   const { client, names } = usePage();
@@ -38,17 +42,17 @@ export const Clout = () => {
   createComputed(() =>
     setLadder(reconcile(buildLadder(client.view, names.kindOf, shown() ?? []), { key: "name" })),
   );
-  const hasClout = () =>
-    Object.values(ladder).some((steps: readonly CloutPlace[]) =>
-      steps.some(({ points }) => tenthsOf(points) !== 0),
-    );
+  const hasClout = () => Object.values(ladder).some(hasNonZeroScore);
+  const needsClout = (): boolean =>
+    tenthsOf(client.view.clout?.points ?? 0) <= 0 && !client.view.preferences.readOnly;
   const status = (): string => {
     const { clout } = client.view;
     if (!clout?.isCurrent) return isCutOff(client.view) ? texts.offline : texts.catchingUp;
     if (!shown()) return scores.error() ?? texts.catchingUp;
     const place = ladder.people.find(({ name }) => name === client.view.me.name)?.place;
     const { length } = ladder.people;
-    const rank = place ? texts.rank(place, length) : texts.unranked(length);
+    const unranked = length > 1 ? texts.unranked(length) : texts.alone;
+    const rank = place ? texts.rank(place, length) : unranked;
     return scores.error() ?? (hasClout() ? rank : texts.nobodyHasClout);
   };
   return (
@@ -56,6 +60,11 @@ export const Clout = () => {
       <p class="story-line" role="status">
         {status()}
       </p>
+      <Show when={shown() && needsClout()}>
+        <div class="clout-opinions">
+          <CloutSuggestion />
+        </div>
+      </Show>
       <p class="help">
         {client.lacks("mesh") ? texts.explanationWithoutMesh : texts.explanation}{" "}
         <NetworkLink select={{ tab: "opinions" }}>{texts.seeOpinions}</NetworkLink>
@@ -64,7 +73,7 @@ export const Clout = () => {
         <Ladder steps={ladder.people} initialCount={initialCounts.people} />
         <For each={["passersBy", "programs"] as const}>
           {(part) => (
-            <Show when={ladder[part].length > 0}>
+            <Show when={hasNonZeroScore(ladder[part])}>
               <h3>{texts[part].title}</h3>
               <p class="help">{texts[part].help}</p>
               <Ladder steps={ladder[part]} initialCount={initialCounts[part]} />
@@ -85,7 +94,7 @@ const Ladder = (props: {
   return (
     <ShowMore items={props.steps} initialCount={props.initialCount} isPinned={isMine}>
       {(shown) => (
-        <ol class="ladder">
+        <ol class="ladder" classList={{ unranked: props.steps.every(({ place }) => place === 0) }}>
           <Rows each={shown()}>
             {(step) => <Step step={step} highest={props.steps[0]?.points ?? 0} />}
           </Rows>
@@ -105,7 +114,7 @@ const Step = (props: { readonly step: CloutPlace; readonly highest: number }) =>
   const isAway = (): boolean => !isMine() && appearanceOf(props.step.name)?.online !== "ONLINE";
   return (
     <li class="step" data-mine={isMine() ? "" : undefined}>
-      <span class="step-place">{props.step.place || "–"}</span>
+      <span class="step-place">{props.step.place || ""}</span>
       <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary>
           <Face name={props.step.name} size={44} />

@@ -1,8 +1,16 @@
 /** Reads the album, which the worker fills (app/device/album-collector.ts). */
 
+import { createMemo } from "solid-js";
 import type { Activity } from "../../../app/activity/activity.ts";
 import { fromReturnedCard } from "../../../app/activity/journeys.ts";
-import { type AlbumItem, playedGameOf, postcardOf } from "../../../app/view/album-items.ts";
+import {
+  type AlbumItem,
+  albumItemsOf,
+  playedGameOf,
+  postcardOf,
+  returnedCards,
+} from "../../../app/view/album-items.ts";
+import { findNextCreditMs } from "../../../worker/protocol.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
 
@@ -35,4 +43,19 @@ export function useAlbum() {
     items: (): readonly AlbumItem[] => value() ?? [],
     isLoading: (): boolean => value() === undefined && error() === undefined,
   };
+}
+
+/**
+ * Returns when the user's postcards will earn clout again, or undefined if they do now. The album
+ * knows the postcards of all devices, even if the nara's personality keeps them out of its ledger.
+ */
+export function useNextCreditMs(): () => number | undefined {
+  const { client, now } = usePage();
+  const album = useAlbum();
+  const nextCreditMs = createMemo(() => {
+    const { me, postcards } = client.view;
+    const cards = returnedCards(albumItemsOf(album.items(), me.id), postcards.home);
+    return findNextCreditMs(cards.map(({ homeAtMs }) => homeAtMs));
+  });
+  return () => (nextCreditMs() > now() ? nextCreditMs() : undefined);
 }

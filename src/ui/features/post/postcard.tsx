@@ -24,6 +24,7 @@ import { usePage } from "../../context/page-context.ts";
 import { shortened } from "../../naras/names.ts";
 import { Link, useViews } from "../../navigation/navigation.tsx";
 import { FlagLink } from "../moderation/moderation.tsx";
+import { useNextCreditMs } from "./album-items.ts";
 import { createJustFocused, excessOf, lengthOf, messageError, sharedText } from "./draft.ts";
 import { journeySummary, listStampReplies, postmarkName, sinceLastHop } from "./journey.ts";
 
@@ -274,6 +275,8 @@ export const CarriedPostcard = (props: { readonly card: Card; readonly isOpen?: 
 export const PostcardForm = () => {
   const { client, names, postcardDraft } = usePage();
   const texts = useTexts("postcards");
+  const dates = useTexts("dates");
+  const nextCreditMs = useNextCreditMs();
   const { replace } = useViews();
   const address = useLocation();
   const shared = sharedText(address.search);
@@ -298,7 +301,14 @@ export const PostcardForm = () => {
   const hint = (): string => {
     const { view } = client;
     const cannotReturn = view.mesh.address === undefined && view.plaza.state === "open";
-    return cannotReturn ? texts.cannotReturn : texts.everybodyReads;
+    if (cannotReturn) return texts.cannotReturn;
+    const atMs = nextCreditMs();
+    if (atMs === undefined) return texts.everybodyReads;
+    // Go naras credit every postcard.
+    const hasOutsiders = view.neighbours.some(
+      ({ name, online }) => online === "ONLINE" && names.kindOf(name) === "program",
+    );
+    return `${texts.everybodyReads} ${texts.earnsNothing(dates.time(atMs), hasOutsiders)}`;
   };
 
   const submit = async (event: SubmitEvent): Promise<void> => {

@@ -22,6 +22,8 @@ const opinionFrom = (values: readonly number[]): OpinionExplanation => ({
   traits: undefined,
   points: sumOf(values.toReversed()),
   eventPoints: sumOf(values.toReversed()),
+  limitPoints: 0,
+  limits: [],
   eventCount: values.length,
   events: values.map((points) => ({ ...event, points })),
 });
@@ -40,20 +42,21 @@ test("the rounded terms add up to the total, and each is within a hundredth of i
   );
 });
 
-test("unlisted events and the unknown part of a report are terms of their own", () => {
+test("unlisted events, a limit and the unknown part of a report are terms of their own", () => {
   expect(
     breakDown({
       ...opinionFrom([1]),
       basis: "reported",
       eventCount: 4,
       eventPoints: 3,
-      points: 2.5,
+      limitPoints: -1,
+      points: 1.5,
     }),
   ).toEqual({
     amounts: [100],
     unlisted: { count: 3, amount: 200 },
     unexplained: -50,
-    excused: 0,
-    total: 250,
+    limit: -100,
+    total: 150,
   });
 });

@@ -10,12 +10,12 @@ export function breakDown({
   events,
   eventCount,
   eventPoints,
+  limitPoints,
   points,
-  reasons,
 }: OpinionExplanation) {
   const amounts = roundTerms(events.map((event) => 100 * event.points));
-  const total = hundredthsOf(points ?? eventPoints);
-  const excused = hundredthsOf(reasons.find(({ topic }) => topic === "excused")?.points ?? 0);
+  const total = hundredthsOf(points ?? eventPoints + limitPoints);
+  const limited = hundredthsOf(eventPoints + limitPoints);
   return {
     /** One for each listed event. */
     amounts,
@@ -24,8 +24,8 @@ export function breakDown({
       amount: amounts.reduce((rest, amount) => rest - amount, hundredthsOf(eventPoints)),
     },
     /** The part of a reported opinion that the known events do not account for. */
-    unexplained: total - excused - hundredthsOf(eventPoints),
-    excused,
+    unexplained: total - limited,
+    limit: limited - hundredthsOf(eventPoints),
     total,
   };
 }

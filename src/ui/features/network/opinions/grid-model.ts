@@ -2,6 +2,7 @@
  * The logic of the grid of opinions. A row is a giver of clout, and a column is a subject. The
  * columns are paged, so the grid's size and cost do not depend on the number of naras.
  */
+import { tenthsOf } from "../../../../app/base/rounding.ts";
 import type { NeighbourView } from "../../../../app/view/view.ts";
 import { formatPoints } from "../../../../locales/formats.ts";
 import type { CommandResults } from "../../../../worker/protocol.ts";
@@ -90,6 +91,15 @@ export function findDisagreement({ subjects, rows }: OpinionTable, selected: str
     })
     .sort((a, b) => b.gap - a.gap)[0];
 }
+
+/** Returns whether any cell shows something other than zero, in the column of `subject` if given. */
+export const hasNonZeroCell = ({ subjects, rows }: OpinionTable, subject?: string): boolean =>
+  rows.some(({ points }) =>
+    points.some(
+      (value = 0, column) =>
+        tenthsOf(value) !== 0 && (subject ?? subjects[column]) === subjects[column],
+    ),
+  );
 
 /** Formats a cell. Large values lose their decimal, so that all columns stay narrow. */
 export function formatCell(points: number): string {

@@ -15,7 +15,7 @@ interface OpinionSumProps {
 
 export const OpinionSum = (props: OpinionSumProps) => {
   const texts = useNetworkTexts("opinions");
-  const { tasteAndUnseen, topics } = useTexts("clout");
+  const { tasteAndUnseen } = useTexts("clout");
   const common = useTexts("common");
   const { names, now } = useDisplay();
   const sum = createMemo(() => breakDown(props.opinion));
@@ -69,11 +69,11 @@ export const OpinionSum = (props: OpinionSumProps) => {
               value={formatDecimal(sum().unlisted.amount / 100)}
             />
           </Show>
+          <Show when={sum().limit !== 0}>
+            <Term label={texts.limit} value={formatDecimal(sum().limit / 100)} />
+          </Show>
           <Show when={sum().unexplained !== 0}>
             <Term label={tasteAndUnseen} value={formatDecimal(sum().unexplained / 100)} />
-          </Show>
-          <Show when={sum().excused !== 0}>
-            <Term label={topics.excused()} value={formatDecimal(sum().excused / 100)} />
           </Show>
         </tbody>
 

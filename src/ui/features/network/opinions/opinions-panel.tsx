@@ -1,6 +1,7 @@
 /** The panel "Who thinks what of whom": the grid of clout. */
 
 import { createMemo, createSignal, onCleanup, Show } from "solid-js";
+import { tenthsOf } from "../../../../app/base/rounding.ts";
 import type { ShownText } from "../../../../locales/phrase.ts";
 import { Prose } from "../../../components/nara-name.tsx";
 import { useDisplay } from "../../../context/display-context.ts";
@@ -15,6 +16,7 @@ import {
   findDisagreement,
   formatCell,
   gridWidths,
+  hasNonZeroCell,
   selectAxes,
 } from "./grid-model.ts";
 import { OpinionGrid } from "./opinion-grid.tsx";
@@ -75,10 +77,25 @@ export const OpinionsPanel = (props: PanelProps) => {
     { pollIntervalMs, key: "name" },
   );
 
+  const isOwnNara = (): boolean => kindOf(view.me.name) === "me";
+  /**
+   * A grid of zeros tells the user nothing. Another page of it may have clout, so their nara's scores
+   * count too. In the lab, the zeros are the starting point of an experiment, and stay.
+   */
+  const hasNoClout = createMemo((): boolean => {
+    if (!isOwnNara()) return false;
+    const [shown, own] = [table.value(), scores.value()];
+    return !!shown && !hasNonZeroCell(shown) && !own?.some(({ points }) => tenthsOf(points) !== 0);
+  });
+
   const sentence = (): ShownText => {
     const shown = table.value();
+    if (view.neighbours.length === 0) return texts.alone;
+    if (hasNoClout()) return texts.noClout;
+    if (shown && isOwnNara() && !selected() && !hasNonZeroCell(shown, view.me.name))
+      return texts.noCloutForMe;
     const found = shown && findDisagreement(shown, selected());
-    if (!found) return view.neighbours.length === 0 ? texts.alone : texts.introduction;
+    if (!found) return texts.introduction;
     const { subject, high, low } = found;
     return texts.disagreement(
       shownName(subject),
@@ -92,7 +109,7 @@ export const OpinionsPanel = (props: PanelProps) => {
       title={texts.title}
       class="opinions"
       controls={
-        <Show when={axes().pages > 1}>
+        <Show when={axes().pages > 1 && !hasNoClout()}>
           <Pager page={axes().page} pages={axes().pages} onChange={setPage} />
         </Show>
       }
@@ -106,7 +123,7 @@ export const OpinionsPanel = (props: PanelProps) => {
         class="opinion-grid"
         style={{ "--heading": `${gridWidths.heading}em`, "--column": `${gridWidths.column}em` }}
       >
-        <Show when={table.value()}>
+        <Show when={!hasNoClout() && table.value()}>
           {(shown) => (
             <OpinionGrid
               table={shown()}
