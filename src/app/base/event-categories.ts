@@ -28,5 +28,6 @@ export function categoryOf({
 }: Pick<EventFacts, "type"> & { readonly kind: EventKindName }): EventCategory {
   // A heartbeat is stored as a social event, but is as routine as a ping.
   if (type === "heartbeat") return "ping";
-  return kind === "observation" && statusChanges.includes(type) ? "presence" : categoryOfKind[kind];
+  // A nara reports who comes and goes both in observations and in social events.
+  return statusChanges.includes(type) ? "presence" : categoryOfKind[kind];
 }

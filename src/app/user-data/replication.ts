@@ -268,6 +268,8 @@ export function createReplication(deps: ReplicationDeps) {
       new Set(listedIds).size === segments.size + gaps.size &&
       listedIds.every((id) => segments.has(id) || gaps.has(id)),
     hasGaps: () => gaps.size > 0,
+    /** Returns whether the server had any segment when it last listed them. */
+    hasCopy: () => listedIds.length > 0,
     /** Deletes the server's copy, except for the setting that tells other devices that sync is off. */
     async deleteCopy(): Promise<SyncResult> {
       const isDeleted =

@@ -1,6 +1,6 @@
 /**
  * Provides the parts of the view (the state that the UI shows) that describe this nara, its
- * neighbours, the plaza connection, drop counts and clock skew. These parts change often, so they
+ * neighbours, the plaza connection and drop counts. These parts change often, so they
  * are sent as patches.
  */
 
@@ -23,7 +23,6 @@ export const liveViewsService = builtInService({
     const { own } = presence;
     const patchView: (createPatch: () => NaraViewDelta | undefined) => void = nara.patchView;
     let sentMe: string | undefined;
-    let sentSkewMs: number | null = null;
     let knownPeers = mesh.bootstrapPeers();
 
     const meView = (): MeView => ({
@@ -91,14 +90,6 @@ export const liveViewsService = builtInService({
         return { me };
       });
 
-    const sendClockSkew = (): void =>
-      patchView(() => {
-        const clockSkewMs = nara.clockSkewMs();
-        if (!isSkewChange(sentSkewMs, clockSkewMs)) return undefined;
-        sentSkewMs = clockSkewMs;
-        return { clockSkewMs };
-      });
-
     const sendNeighbour = (name: string): void =>
       patchView(() => {
         const neighbour = presence.neighbour(name);
@@ -106,7 +97,6 @@ export const liveViewsService = builtInService({
       });
 
     presence.onOwnChange(sendMe);
-    presence.onOwnChange(sendClockSkew);
     presence.onNeighbourChange(({ after }) => sendNeighbour(after.name));
     presence.onNeighbourForgotten((name) =>
       patchView(() => ({ neighbours: new Map([[name, null]]) })),
@@ -132,15 +122,7 @@ export const liveViewsService = builtInService({
         neighbours: () => presence.neighbours().map(neighbourView),
         plaza: nara.plaza.state,
         drops: () => drops.all().filter(({ reason }) => isSuspicious(reason)),
-        clockSkewMs: nara.clockSkewMs,
       },
     };
   },
 });
-
-/** Smaller changes in the measured skew are network jitter, and are not sent. */
-const minSkewChangeMs = 1000;
-const isSkewChange = (beforeMs: number | null, nowMs: number | null): boolean =>
-  beforeMs === null || nowMs === null
-    ? beforeMs !== nowMs
-    : Math.abs(nowMs - beforeMs) >= minSkewChangeMs;

@@ -37,10 +37,8 @@ test("neighbours are added, changed and removed by name", () => {
   expect(later.me).toBe(view.me);
 });
 
-test("an unchanged part stays the same object, and the clock skew can become unknown", () => {
-  const view = { ...start, clockSkewMs: 7 };
-  expect(withDelta(view, {}).neighbours).toBe(view.neighbours);
-  expect(withDelta(view, { clockSkewMs: null }).clockSkewMs).toBeNull();
+test("an unchanged part stays the same object", () => {
+  expect(withDelta(start, {}).neighbours).toBe(start.neighbours);
 });
 
 test("without changes, the delta is empty", () => {
@@ -63,7 +61,6 @@ function delta(): fc.Arbitrary<NaraViewDelta> {
       postcards: fc.nat(9).map((carried) => ({ ...start.postcards, carried })),
       stash: fc.nat(9).map((savedAtMs) => ({ ...start.stash, savedAtMs })),
       memory: fc.nat(9).map((held) => ({ ...start.memory, held })),
-      clockSkewMs: fc.option(fc.integer(), { nil: null }),
     },
     { requiredKeys: [] },
   );

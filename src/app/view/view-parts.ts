@@ -24,11 +24,6 @@ type UnpatchedView = {
   readonly plaza: PlazaView;
   /** Oldest first. */
   readonly activities: readonly Activity[];
-  /**
-   * This nara's clock minus the median of its neighbours' clocks, or null until a measurement
-   * exists.
-   */
-  readonly clockSkewMs: number | null;
 };
 
 type ViewPartTable = typeof viewParts;

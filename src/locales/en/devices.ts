@@ -107,10 +107,11 @@ export const devices = {
     adopted: (name: ShownName) => `${name} has moved in, and is now your nara.`,
     restored: "Your backup has been restored.",
     data: {
-      here: "Everything from your online backup is here.",
+      complete: "Everything from your online backup is here.",
       pending: "Waiting for your online backup…",
       partial: "Some things may be missing.",
-      none: "It has no online backup here. If friends or letters are missing, use a backup file.",
+      nothing:
+        "No online backup was found here. If friends or letters are missing, use a backup file.",
     },
   },
   offer: {

@@ -134,7 +134,7 @@ export const missedNews = {
 
 const { duration } = common;
 
-/** Notices about the connection, the clock, a replaced nara, and a new version. */
+/** Notices about the connection, a replaced nara, and a new version. */
 export const notices = {
   notUpToDate: (reason: string) => `This page may be out of date. ${reason}`,
   switchedOff: "Your nara is offline.",
@@ -177,9 +177,6 @@ export const notices = {
   nextTryIn: (waitMs: number) => `Retrying in ${duration(waitMs)}.`,
   nextTryNow: "Retrying now…",
   checkConnection: "Connection details",
-  /** Warns about clock skew. `skewMs` is negative if this device's clock is behind. */
-  wrongClock: (skewMs: number) =>
-    `Your device's clock is ${duration(Math.abs(skewMs))} ${skewMs > 0 ? "fast" : "slow"}. Set it to the right time so your messages get through.`,
   replaced: <Part>(present: Part, former: Part) => [
     present,
     " has moved in, replacing ",

@@ -347,6 +347,7 @@ export const inviting = {
   accepted: (count: number) =>
     count === 1 ? "1 person has accepted." : `${count} people have accepted.`,
   withdraw: "Withdraw",
+  earlierWithdrawn: "The earlier invitation is withdrawn. The link above still works.",
   withdrawn: "Invitation withdrawn. Anyone who already accepted is still your friend.",
   earlier: "Earlier invitations",
   haveOne: "I have an invitation",
@@ -382,7 +383,8 @@ export const friendship = {
   patted: (name: ShownName) => phrase`${name} will find out that someone stopped by.`,
   writeLetter: "Write a letter",
   unread: (count: number) => `${count} unread`,
-  isAsleep: "They're asleep right now.",
+  wasAsleep: "They were asleep.",
+  notSentYet: "Not sent yet. It will go out once your nara can send again.",
   since: (date: string) => `Friends since ${date}.`,
   counts: {
     letter: (mine: number, theirs: number) => `Letters: ${mine} sent, ${theirs} received.`,

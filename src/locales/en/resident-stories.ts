@@ -16,8 +16,9 @@ export const presents = {
 };
 
 export const closeness = {
+  /** These say nothing about how long the two have known each other, which the profile tells. */
   levels: {
-    new: "You two have only just met",
+    new: "You two are still breaking the ice",
     nodding: "You two are on nodding terms",
     close: "You two are good neighbours",
     old: "You two go way back",

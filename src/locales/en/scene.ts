@@ -24,6 +24,7 @@ const neighbours = (count: number): string => `${countInWords(count)} neighbours
 export const scene = {
   introduction: "This is your nara.",
   givePat: "Give it a pat.",
+  plant: "Your nara's plant",
   /**
    * Announces how the plant beside the user's nara will grow tomorrow, keyed by its current stage.
    * Each text must fit into one line on a phone.
@@ -69,7 +70,6 @@ export const scene = {
       phrase`${says(actor, "stamp")} ${target === null ? plain("your postcard") : phrase`a postcard for ${target}`}`,
     postcardEnd: (target: Who): ShownText =>
       target === null ? "your postcard flies home" : phrase`a postcard flies to ${target}`,
-    postcardTravels: "your postcard is doing the rounds…",
     postcardHome: (stamps: number) =>
       `your postcard is back, with ${countInWords(stamps)} ${stamps === 1 ? "stamp" : "stamps"}`,
     postcardCarried: (writer: ShownName) => phrase`you pass on ${writer}'s postcard`,

@@ -158,7 +158,9 @@ export const sync = {
     off: "Sync is off. Everything stays on this device.",
     unsupported: "This site doesn't offer sync. Everything stays on this device.",
   },
-  deleting: "Sync is off. Your online backup will be deleted once the server is reachable.",
+  /** Without a connection, the nara cannot tell whether the backup is gone already. */
+  deleting:
+    "Sync is off. Anything that is left of your online backup will be deleted once the server is reachable.",
   turnOffWarning:
     "This deletes your online backup and turns off sync on all your devices. Each letter will reach only one of them, and your passkey, recovery link and automatic recovery will stop working. Nothing is deleted from this device.",
   turnOff: "Turn off and delete",
@@ -197,7 +199,7 @@ export const name = {
 
 /** Saving and restoring a backup. */
 export const backup = {
-  downloaded: (file: string) => `Downloaded ${file}.`,
+  downloaded: (file: string) => `Download started. Check that you have ${file}.`,
   file: "Backup file",
   pasted: "Or paste its contents",
   name: "Custom name",

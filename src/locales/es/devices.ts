@@ -98,10 +98,11 @@ export const devices: typeof english.devices = {
     adopted: (name) => `${name} se ha mudado aquí y ya es tu nara.`,
     restored: "Tu copia de seguridad se ha restaurado.",
     data: {
-      here: "Ya tienes aquí todo lo de tu copia en línea.",
+      complete: "Ya tienes aquí todo lo de tu copia en línea.",
       pending: "Esperando tu copia en línea…",
       partial: "Puede que falten algunas cosas.",
-      none: "No tiene copia en línea en este sitio. Si faltan amigos o cartas, usa una copia de seguridad.",
+      nothing:
+        "No se encontró ninguna copia en línea en este sitio. Si faltan amigos o cartas, usa una copia de seguridad.",
     },
   },
   offer: {

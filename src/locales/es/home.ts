@@ -170,8 +170,6 @@ export const notices: typeof english.notices = {
   nextTryIn: (waitMs) => `Se reintentará en ${duration(waitMs)}.`,
   nextTryNow: "Reintentando…",
   checkConnection: "Detalles de la conexión",
-  wrongClock: (skewMs) =>
-    `El reloj de tu dispositivo va ${duration(Math.abs(skewMs))} ${skewMs > 0 ? "adelantado" : "atrasado"}. Ponlo en hora para que lleguen tus mensajes.`,
   replaced: (present, former) => ["Ahora vive aquí ", present, " en lugar de ", former, "."],
   bringBack: (former) => ["Recuperar a ", former],
   dismiss: "Ocultar",

@@ -259,7 +259,7 @@ export const clout: typeof english.clout = {
     const most = `como mucho ${points} ${points === 1 ? "punto" : "puntos"}`;
     const say = (verb: string) => (points === 0 ? `no ${verb} nada` : `${verb} ${most}`);
     if (source === "own")
-      return `Hay un límite: por ahora, lo que un nara nuevo cuenta de sí mismo, como sus bromas, ${say("suma")}. Si vuelve otros días, el límite sube hasta 10.`;
+      return `Hay un límite: por ahora, lo que un nara nuevo cuenta por su parte, como sus bromas, ${say("suma")}. Si vuelve otros días, el límite sube hasta 10.`;
     return `Hay un límite: lo que cuentan otros naras nuevos ${say(effect === "gain" ? "suma" : "resta")}.`;
   },
   objections: {
@@ -284,6 +284,7 @@ export const inviting: typeof english.inviting = {
   validUntil: (time) => `Quien tenga este enlace puede aceptar hasta el ${time}.`,
   accepted: (count) => (count === 1 ? "1 persona ha aceptado." : `${count} personas han aceptado.`),
   withdraw: "Retirar",
+  earlierWithdrawn: "Se ha retirado la invitación anterior. El enlace de arriba sigue valiendo.",
   withdrawn: "Invitación retirada. Quienes ya la aceptaron siguen siendo tus amigos.",
   earlier: "Invitaciones anteriores",
   haveOne: "Tengo una invitación",
@@ -318,7 +319,8 @@ export const friendship: typeof english.friendship = {
   patted: (name) => phrase`${name} se enterará de que alguien pasó a saludar.`,
   writeLetter: "Escribir una carta",
   unread: (count) => `${count} sin leer`,
-  isAsleep: "Ahora está durmiendo.",
+  wasAsleep: "Estaba durmiendo.",
+  notSentYet: "Aún no se ha enviado. Saldrá en cuanto tu nara pueda volver a enviar.",
   since: (date) => `Amistad desde el ${date}.`,
   counts: {
     letter: (mine, theirs) => `Cartas enviadas: ${mine}. Recibidas: ${theirs}.`,

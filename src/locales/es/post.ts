@@ -20,9 +20,9 @@ export const postcards: typeof english.postcards = {
   send: "Enviar",
   sending: "Enviando…",
   accepted: "Tu nara se encarga del resto.",
-  underWayTitle: "En camino",
+  underWayTitle: "Aún no han vuelto",
   waits: "Saldrá en cuanto un vecino pueda llevarla.",
-  notBack: "No ha vuelto. Puede que se haya perdido.",
+  notBack: "No ha vuelto, y puede que se haya perdido.",
   sendAgain: "Reenviar",
   discard: "Borrar",
   perhapsLost: (since) =>

@@ -13,7 +13,7 @@ export const presents: typeof english.presents = {
 
 export const closeness: typeof english.closeness = {
   levels: {
-    new: "Apenas te conoce",
+    new: "Aún hay que romper el hielo",
     nodding: "Ya te conoce de vista",
     close: "Ya hay confianza",
     old: "Amistad de toda la vida",

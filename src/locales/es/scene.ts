@@ -21,6 +21,7 @@ const neighbours = (count: number): string => `${countInWords(count)} vecinos`;
 export const scene: typeof english.scene = {
   introduction: "Este es tu nara.",
   givePat: "Acarícialo.",
+  plant: "La planta de tu nara",
   tomorrow: {
     seed: "Tu nara tiene una semilla. Brota mañana.",
     sprout: "¡Un brote! Mañana tendrá hojas.",
@@ -57,7 +58,6 @@ export const scene: typeof english.scene = {
       phrase`${says(actor, "sella")} ${target === null ? plain("tu postal") : phrase`una postal para ${target}`}`,
     postcardEnd: (target) =>
       target === null ? "tu postal vuela a casa" : phrase`una postal vuela hacia ${target}`,
-    postcardTravels: "tu postal va de mano en mano…",
     postcardHome: (stamps) =>
       `tu postal ha vuelto, con ${stamps === 1 ? "un sello" : `${countInWords(stamps)} sellos`}`,
     postcardCarried: (writer) => phrase`llevas ${postcardOf(writer)}`,

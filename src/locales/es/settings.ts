@@ -149,7 +149,7 @@ export const sync: typeof english.sync = {
     unsupported: "Este sitio no ofrece sincronización. Todo se queda en este dispositivo.",
   },
   deleting:
-    "La sincronización está desactivada. Tu copia en línea se borrará en cuanto haya conexión.",
+    "La sincronización está desactivada. Lo que quede de tu copia en línea se borrará en cuanto haya conexión con el servidor.",
   turnOffWarning:
     "Se borrará tu copia en línea y tus dispositivos dejarán de sincronizarse. Cada carta llegará solo a uno, y tu llave de acceso, tu enlace de recuperación y la recuperación automática dejarán de funcionar. No se borrará nada de este dispositivo.",
   turnOff: "Desactivar y borrar",
@@ -187,7 +187,7 @@ export const name: typeof english.name = {
 };
 
 export const backup: typeof english.backup = {
-  downloaded: (file) => `Se ha descargado ${file}.`,
+  downloaded: (file) => `Descarga iniciada. Comprueba que tienes ${file}.`,
   file: "Copia de seguridad",
   pasted: "O pega su contenido",
   name: "Nombre personalizado",

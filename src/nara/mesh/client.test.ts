@@ -34,7 +34,6 @@ let clock: VirtualClock;
 let mesh: InMemoryMesh;
 let peers: PeerRegistry;
 let client: MeshClient;
-let skews: [string, number][];
 let naraBob: MeshNara;
 let bobsTransport: MeshTransport;
 
@@ -45,7 +44,6 @@ beforeEach(() => {
   clock = createVirtualClock();
   mesh = createInMemoryMesh({ clock, latencyMs: 10 });
   peers = createPeerRegistry();
-  skews = [];
   bobsTransport = mesh.join(bobsIp);
   naraBob = naraOf(bob, { meshIp: bobsIp, coordinates: { x: 1, y: 2, height: 0.5, error: 1 } });
   bobsTransport.serve(naraBob.handle);
@@ -57,7 +55,6 @@ beforeEach(() => {
     clock,
     crypto: noble,
     peers,
-    noteSkew: (name, aheadMs) => void skews.push([name, aheadMs]),
   });
 });
 
@@ -228,13 +225,12 @@ describe("responses that alice rejects", () => {
     expect(peers.addressesOf("bob")).toEqual([]);
   });
 
-  test("a response with a stale timestamp, which also reports the clock skew", async () => {
+  test("a response with a stale timestamp", async () => {
     respondAsBob('{"from":"bob","success":true}', bob, clock.nowNs() - 45_000_000_000n);
     expect(await errorOf(client.sendEvent("bob", tease(alice)))).toMatchObject({
       type: "untrusted",
       message: "clock skew with bob is too large",
     });
-    expect(skews).toEqual([["bob", 45_020]]);
   });
 
   test("a list of events that is unsigned or from another nara", async () => {

@@ -227,11 +227,6 @@ export interface MeshClientDeps {
   /** Counts a response that was dropped. */
   countDrop?(reason: DropReason): void;
   readonly tracer?: Tracer<MessageEntry>;
-  /**
-   * Records the clock skew that a signed response shows.
-   * @param aheadMs how far the local clock is ahead of the peer's clock
-   */
-  noteSkew?(name: string, aheadMs: number): void;
 }
 
 export function createMeshClient(deps: MeshClientDeps): MeshClient {
@@ -270,7 +265,6 @@ export function createMeshClient(deps: MeshClientDeps): MeshClient {
       );
     const nowNs = clock.nowNs();
     const aheadMs = Number(nowNs / 1_000_000n - signed.value.atMs);
-    deps.noteSkew?.(name, aheadMs);
     if (isFresh(signed.value, nowNs)) return ok(response);
     const message = `clock skew with ${name} is too large`;
     return untrusted(request, aheadMs > 0 ? "stale" : "future", message);

@@ -287,11 +287,6 @@ export interface ReceiveStageDeps {
   /** The ids of recently verified messages, for deduplication. */
   readonly verifiedIds: Map<string, true>;
   /**
-   * Records the clock skew that a message shows.
-   * @param aheadMs the local time of arrival minus the author's timestamp
-   */
-  noteSkew(author: string, aheadMs: number): void;
-  /**
    * Verifies one signature. Signatures that are submitted in the same tick are verified as a batch.
    */
   verify(claim: SignatureClaim): Promise<boolean>;

@@ -5,7 +5,6 @@
  * views read it.
  */
 
-import { BoundedMap } from "../base/bounded-map.ts";
 import { createDropCounters, type DropCounters, type DropReason } from "../base/drops.ts";
 import { createListeners, type ErrorLog, type Listeners } from "../base/listeners.ts";
 import type { Cancel, Ports } from "../base/ports.ts";
@@ -70,7 +69,6 @@ export interface NetworkState {
   readonly projections: Projections;
   readonly drops: DropCounters;
   readonly tracer: Trace;
-  readonly clockSkew: ClockSkew;
   /** Counts and traces a dropped event. */
   dropEvent(reason: DropReason, event: SyncEvent, origin: TracedOrigin): void;
   /**
@@ -194,7 +192,6 @@ export function createNetworkState(
       const isProven = origin.path === "own" || held !== undefined;
       tracer.record?.({ type: "dropped", reason, event: held ?? event, origin, isProven });
     },
-    clockSkew: createClockSkew(),
     setConnected(canReceive) {
       // The tracker samples the connection whenever it is read. Sampling on both sides of the change
       // makes the interval exact, and independent of when a page has last read a belief.
@@ -235,38 +232,6 @@ function createNeighbourStore(): NeighbourStore {
       if (neighbour === undefined) byName.delete(name);
       else byName.set(name, neighbour);
       all = undefined;
-    },
-  };
-}
-
-/** The number of most recent authors whose skew is tracked. */
-const maxSkewAuthors = 50;
-
-export interface ClockSkew {
-  /**
-   * Records a sample.
-   * @param aheadMs the local time of arrival minus the author's timestamp
-   */
-  note(author: string, aheadMs: number): void;
-  /**
-   * Returns how far the local clock is ahead, including network latency; null if there are no
-   * samples.
-   */
-  medianMs(): number | null;
-}
-
-/**
- * Creates an estimator for the skew between the local clock and the neighbours' clocks. The
- * estimate is the median over the last verified message of each author, so that one wrong clock
- * cannot dominate it.
- */
-export function createClockSkew(): ClockSkew {
-  const aheadMsByAuthor = new BoundedMap<string, number>(maxSkewAuthors);
-  return {
-    note: (author, aheadMs) => void aheadMsByAuthor.set(author, aheadMs),
-    medianMs() {
-      const sorted = [...aheadMsByAuthor.values()].sort((a, b) => a - b);
-      return sorted[Math.floor(sorted.length / 2)] ?? null;
     },
   };
 }

@@ -98,7 +98,6 @@ export function createReceiver(deps: ReceiverDeps) {
   const { clock, crypto, erasures, sharing = noSharing } = deps.ports;
   const { keyring, drops, tracer, dropEvent } = networkState;
   const { tierOf } = networkState.trust;
-  const noteSkew = networkState.clockSkew.note;
   /** The handlers of each behaviour, by `behaviourKey`. */
   const handlers = new Map<string, Listeners<HandlerArguments>>();
   const previews = new Map<string, Preview>();
@@ -280,7 +279,6 @@ export function createReceiver(deps: ReceiverDeps) {
       crypto: verifier,
       keyring,
       tierOf,
-      noteSkew,
       onUnknown: deps.onMissingKey,
     }),
     me: me.name,
@@ -307,7 +305,6 @@ export function createReceiver(deps: ReceiverDeps) {
     clock,
     keyring,
     verifiedIds,
-    noteSkew,
     isWithinRate,
     verify: async (claim) => (await verifier.verify([claim]))[0] ?? false,
   };

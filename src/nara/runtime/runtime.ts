@@ -112,7 +112,7 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
   const isReadOnly = (): boolean => settings.preferences.readOnly;
   const log = createLogger(ports.log, "runtime");
   const networkState = createNetworkState(deps, log);
-  const { keyring, neighbourStore, drops, tracer, clockSkew } = networkState;
+  const { keyring, neighbourStore, drops, tracer } = networkState;
   const mesh = createMesh({
     transport: ports.mesh,
     peers: networkState.peers,
@@ -125,7 +125,6 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
     isReadOnly,
     countDrop: drops.count,
     tracer,
-    noteSkew: clockSkew.note,
   });
   const registry = createRegistry(Object.values(eventKinds));
   /**
@@ -248,7 +247,6 @@ export function createRuntime(deps: RuntimeDeps): Runtime {
       inboxHandled: receiver.handled,
       sendEcho: () => receiver.sendEcho(publishEcho),
       onEvent: networkState.eventListeners.add,
-      clockSkewMs: clockSkew.medianMs,
       extensions: () => [...extensions, ...networkState.serviceKinds.labels()],
     },
   });

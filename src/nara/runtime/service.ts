@@ -334,8 +334,6 @@ export interface ServiceContext extends PublicContext, SharedNetworkState {
    * the labels of their events.
    */
   extensions(): readonly string[];
-  /** Returns how far the local clock is ahead of the neighbours' clocks; null if unknown. */
-  clockSkewMs(): number | null;
   /** Registers a behaviour whose stages depend on the state of the service. Call it in `setup`. */
   register<Registered extends Behaviour>(behaviour: Registered): Registered;
 }

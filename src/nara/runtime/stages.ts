@@ -97,17 +97,11 @@ export const forMe: ReceiveStage = {
     [undefined, me.id, namePrefix + me.name].includes(message.toId) ? proceed : drop("not_for_me"),
 };
 
-/**
- * Drops messages whose timestamp is more than 60 s in the future (docs/reference/differences.md,
- * Trust). Must come after `verified`, because this stage also records the author's clock skew.
- */
+/** Drops messages that are dated more than 60 s ahead (docs/reference/differences.md, Trust). */
 export const notFromFuture: ReceiveStage = {
   name: "in time",
-  run({ message, tools }) {
-    const ageNs = tools.clock.nowNs() - message.tsNs;
-    tools.noteSkew(message.from, msOf(ageNs));
-    return ageNs < -maxFutureNs ? drop("future") : proceed;
-  },
+  run: ({ message, tools }) =>
+    message.tsNs - tools.clock.nowNs() > maxFutureNs ? drop("future") : proceed,
 };
 
 /** Drops messages that are older than `maxAgeMs`, to limit replay attacks. */

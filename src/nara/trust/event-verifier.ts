@@ -11,8 +11,6 @@
  */
 import { createTextHasher } from "#sha256";
 import type { DropError } from "../base/drops.ts";
-import { maxFutureNs } from "../base/limits.ts";
-import { msOf } from "../base/nanoseconds.ts";
 import type { Clock, Crypto, SignatureClaim } from "../base/ports.ts";
 import type { TierOf } from "../base/tiers.ts";
 import { decodeBase64Into, decodePublicKey } from "../codec/base64.ts";
@@ -81,8 +79,6 @@ export interface EventVerifierDeps {
   readonly me: string;
   /** Called if the key of an event's author is unknown. Not called for events from the plaza. */
   readonly onUnknown?: ((name: string) => void) | undefined;
-  /** Records how far the local clock is ahead of the author's clock, including network latency. */
-  noteSkew?(author: string, aheadMs: number): void;
 }
 
 /** Checks the ids and the authorship of events. */
@@ -120,10 +116,7 @@ export function createEventVerifier(deps: EventVerifierDeps): EventVerifier {
     nowNs: bigint,
     slice: BufferSlice,
   ): PreparedEvent => {
-    const reason = validateIncomingEvent(
-      event,
-      isTimeCheckedLast(event, source) ? event.tsNs : nowNs,
-    );
+    const reason = validateIncomingEvent(event, nowNs);
     if (reason !== undefined) return { reason };
     if (kindOf(event).isKnownWrong?.(event.payload) === true) return { reason: "invalid" };
     if (event.kind === "checkpoint") return prepareCheckpoint(event);
@@ -198,12 +191,7 @@ export function createEventVerifier(deps: EventVerifierDeps): EventVerifier {
     return { event: { ...event, emitter: "", emitterId: "", sig: "" }, voucher: source.from };
   };
 
-  const toResult = (
-    prepared: PreparedEvent,
-    validity: readonly boolean[],
-    source: EventOrigin,
-    nowNs: bigint,
-  ): VerificationResult => {
+  const toResult = (prepared: PreparedEvent, validity: readonly boolean[]): VerificationResult => {
     if ("reason" in prepared) return prepared;
     const event = alreadyChecked(prepared.event);
     if (prepared.voucher !== undefined) {
@@ -213,11 +201,6 @@ export function createEventVerifier(deps: EventVerifierDeps): EventVerifier {
     if (votes !== undefined && event.kind === "checkpoint")
       return toCheckpointResult(event, votes, validity);
     if (validity[0] !== true) return { reason: "invalid_signature" };
-    if (isTimeCheckedLast(event, source)) {
-      const aheadNs = nowNs - event.tsNs;
-      deps.noteSkew?.(event.emitter, msOf(aheadNs));
-      if (aheadNs < -maxFutureNs) return { reason: "future" };
-    }
     return { proof: "proven", event, signedWith, claimedId };
   };
 
@@ -240,7 +223,7 @@ export function createEventVerifier(deps: EventVerifierDeps): EventVerifier {
     return prepared.map((entry) => {
       const claimCount = "claims" in entry ? (entry.claims?.length ?? 0) : 0;
       index += claimCount;
-      return toResult(entry, validity.slice(index - claimCount, index), source, nowNs);
+      return toResult(entry, validity.slice(index - claimCount, index));
     });
   };
 
@@ -278,14 +261,6 @@ const signedTextOf = (event: SyncEvent): SignedText => ({
   tsText: String(event.tsNs),
   content: kindOf(event).content(event.payload),
 });
-
-/**
- * Returns whether an event's timestamp is checked after its signature instead of before. Events
- * from the plaza are checked in that order, because their signed timestamps are used to estimate
- * clock skew, even if they are in the future. Checkpoints have no signed timestamp.
- */
-const isTimeCheckedLast = ({ kind }: SyncEvent, { path }: EventOrigin): boolean =>
-  path === "plaza" && kind !== "checkpoint";
 
 type PreparedEvent =
   | DropError

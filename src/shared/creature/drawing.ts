@@ -72,7 +72,7 @@ export function drawCreature(
   // A ring-shaped creature has its face on a small central disc, so move the face less.
   const turnScale = hole > 0 ? 0.5 : halfWidth / 42;
   const face = `<g transform="translate(${round2(turnX * turnScale)} ${round2(eyeY + turnY * turnScale)}) scale(1.12)">${drawFace(expression, eyeX, colours.ink)}</g>`;
-  const accessory = `<g transform="translate(0 ${round2(-top)}) rotate(-7)">${drawAccessory(appearance.trendEmoji ?? "")}</g>`;
+  const accessory = `<g class="accessory" transform="translate(0 ${round2(-top)}) rotate(-7)">${drawAccessory(appearance.trendEmoji ?? "")}</g>`;
   // The prop stands on the right, so a character snores to the left.
   const { character } = appearance;
   const prop = character

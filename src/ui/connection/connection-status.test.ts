@@ -3,7 +3,7 @@ import type { NaraView } from "../../app/view/view-parts.ts";
 import { loadCatalogue } from "../../locales/catalogue.ts";
 import { notices as texts } from "../../locales/en/home.ts";
 import { sampleView } from "../testing/sample-view.ts";
-import { clockSkewText, explainError, offlineText, shownOnline } from "./connection-status.ts";
+import { explainError, offlineText, shownOnline } from "./connection-status.ts";
 import type { NaraClient } from "./nara-client.ts";
 
 test("while the nara is disconnected, no neighbour is shown as online", () => {
@@ -43,11 +43,4 @@ test("an error does not blame the user's connection if the server has refused it
   expect(
     explainError(catalogue, { ok: false, error: "", code: "erase-offline" }, client),
   ).toContain("storage failed");
-});
-
-test("clock skew is reported only above the threshold", () => {
-  expect(clockSkewText(texts, null)).toBeUndefined();
-  expect(clockSkewText(texts, -900)).toBeUndefined();
-  expect(clockSkewText(texts, 125_000)).toMatch(/2 min fast/);
-  expect(clockSkewText(texts, -125_000)).toMatch(/2 min slow/);
 });

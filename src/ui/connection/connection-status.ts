@@ -1,6 +1,6 @@
 /**
  * Derives what the page shows about connectivity: who is online, and warnings about an unresponsive
- * worker, a lost connection and clock skew.
+ * worker and a lost connection.
  */
 
 import type { FriendView, NeighbourView, OnlineState, PlazaView } from "../../app/view/view.ts";
@@ -57,11 +57,6 @@ type OfflinePlaza = Extract<PlazaView, { state: "offline" }>;
  * up instead, so that it never shows 0 s.
  */
 const roundUpToSecondMs = 999;
-/**
- * Clock skew below this is not shown. It is well within the 60 s by which naras allow an event to
- * be in the future.
- */
-const minShownSkewMs = 20_000;
 
 /**
  * Returns a user-facing warning for each problem that currently impairs the nara, the most
@@ -77,7 +72,6 @@ export const listConnectionWarnings = (
     isServerBusy(view) && texts.busy,
     // `RefusalNotice` explains a refused name.
     plaza.state === "offline" && !view.ownName.refusal && disconnectedText(texts, plaza),
-    clockSkewText(texts, view.clockSkewMs),
   ].filter((line) => typeof line === "string");
 };
 
@@ -124,10 +118,3 @@ export const offlineText = (
     ? texts.nextTryIn(nextTryAtMs - nowMs + roundUpToSecondMs)
     : texts.nextTryNow;
 };
-
-/** Returns a warning about the device's clock, or undefined if the skew is unknown or small. */
-export const clockSkewText = (
-  texts: Catalogue["notices"],
-  skewMs: number | null,
-): string | undefined =>
-  skewMs === null || Math.abs(skewMs) < minShownSkewMs ? undefined : texts.wrongClock(skewMs);

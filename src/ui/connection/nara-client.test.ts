@@ -81,8 +81,8 @@ test("a page sends one hello, and exposes the state that the host sends", () => 
   host.say(alive("a"));
   expect(client.host().status).toBe("running");
   expect(client.view.neighbours).toHaveLength(3);
-  host.say({ type: "delta", epoch: "a", seq: 1, delta: { clockSkewMs: 7 } });
-  expect(client.view.clockSkewMs).toBe(7);
+  host.say({ type: "delta", epoch: "a", seq: 1, delta: { gesturesReadUntilMs: 7 } });
+  expect(client.view.gesturesReadUntilMs).toBe(7);
 });
 
 test("a stranger without a known appearance is listed once it has been seen online", () => {
@@ -265,13 +265,13 @@ const delta = (seq: number, epoch = "a"): ToPage => ({
   type: "delta",
   epoch,
   seq,
-  delta: { clockSkewMs: seq },
+  delta: { gesturesReadUntilMs: seq },
 });
 
 test("the replica applies a snapshot and the deltas after it", () => {
   const known = after(welcome, snapshot, delta(4), delta(5));
   expect(known.seq).toBe(5);
-  expect(known.host.status === "running" && known.host.view.clockSkewMs).toBe(5);
+  expect(known.host.status === "running" && known.host.view.gesturesReadUntilMs).toBe(5);
 });
 
 test("a sequence gap, a different epoch or a delta before any snapshot is reported as a gap", () => {

@@ -14,6 +14,7 @@ import {
   useContext,
 } from "solid-js";
 import { createStore } from "solid-js/store";
+import type { SyncView } from "../../app/services/user-data/device-sync.ts";
 import { type Catalogue, languages, loadCatalogue } from "../../locales/catalogue.ts";
 import type { Language } from "../../locales/languages.ts";
 import type { CreatureAppearance } from "../../shared/creature/drawing.ts";
@@ -99,6 +100,11 @@ export interface CompletedSignIn {
   /** Shown until the nara's own data has arrived. */
   readonly nickname: string | undefined;
   readonly source: SignInSource;
+  /**
+   * What has come from the online backup. Undefined if nothing is expected from there. It is recorded
+   * here, because a nara that starts again finds what it has uploaded meanwhile.
+   */
+  readonly restored: SyncView["restored"] | undefined;
   /** Why the data of a backup could not be restored. */
   readonly error: string | undefined;
 }
@@ -128,7 +134,6 @@ export type PageFlag =
   | "birth-shown"
   | "name-asked"
   | "introduced"
-  | "trend-explained"
   /** Home has offered installation, and does not offer it again. */
   | "install-offer-closed"
   | "notifications-offered"

@@ -321,6 +321,5 @@ export const sampleView = (count: number, nowMs: number, mine = 5): PageView => 
       cause: "postcard",
       isCurrent: true,
     },
-    clockSkewMs: 120,
   };
 };

@@ -6,7 +6,7 @@
 import { after, createSystemClock, systemTime } from "../../adapters/clock.ts";
 import { createIndexedDbStore } from "../../adapters/database.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
-import { createServerTime, parseDateHeader } from "../../adapters/server-time.ts";
+import { boundByHeaders, createServerTime, parseDateHeader } from "../../adapters/server-time.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { recoveryCookiePath } from "../../shared/addresses.ts";
 import { capabilitiesHeader } from "../../shared/capabilities.ts";
@@ -123,10 +123,15 @@ function createBrowserHost(scope: WorkerScope, importRuntime: ImportRuntime, loc
     capabilities.update(response.headers.get(capabilitiesHeader));
     return parseDateHeader(response.headers.get("date"));
   };
+  /** The broker is on another host, so the nara does not wait for a static host that is down. */
+  const fetchStaticHostTime = async (): Promise<number> => {
+    const response = await fetchFromSite("", "HEAD");
+    return typeof response === "string" ? Date.now() : boundByHeaders(Date.now(), response.headers);
+  };
   const time = createServerTime({
     device: systemTime,
     after,
-    fetchServerTime: async () => (hasServer ? fetchServerTime() : Date.now()),
+    fetchServerTime: hasServer ? fetchServerTime : fetchStaticHostTime,
   });
   const shared = {
     clock: createSystemClock(time),

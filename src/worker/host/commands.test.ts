@@ -32,7 +32,13 @@ test("an unknown command is rejected", async () => {
 });
 
 const { soulText: soul, name } = mintIdentity(new Uint8Array(32).fill(7));
-const sync = { state: "synced", isEnabled: true, hasUserData: true, syncedAtMs: 1 } as const;
+const sync = {
+  state: "synced",
+  isEnabled: true,
+  hasUserData: true,
+  restored: "complete",
+  syncedAtMs: 1,
+} as const;
 
 // Even an unused nara may matter, for example because its user has embedded it in a website.
 test.each([

@@ -12,7 +12,7 @@ test("a page gets pending changes of the view before the result of a command", a
   const page = await openPage(host);
   const before = page.received.length;
   const nara = host.naras.all[0]!;
-  nara.hosted.flushView = () => nara.change({ clockSkewMs: 5000 });
+  nara.hosted.flushView = () => nara.change({ gesturesReadUntilMs: 5000 });
   await runCommand(host, page, "exportSoul", []);
   expect(page.received.slice(before).map(({ type }) => type)).toEqual(["delta", "result"]);
 });

@@ -506,7 +506,13 @@ test("a nara that was offline syncs before it yields to another device", async (
   await openPage(host);
   const nara = host.naras.first();
   nara.change({
-    sync: { state: "offline", isEnabled: true, hasUserData: true, syncedAtMs: undefined },
+    sync: {
+      state: "offline",
+      isEnabled: true,
+      hasUserData: true,
+      restored: "pending",
+      syncedAtMs: undefined,
+    },
   });
   nara.openOnOtherDevice();
   await host.pass(20);

@@ -176,7 +176,6 @@ const traceFields: TextFields<TraceBatch["entries"]> = {
 type UnfilteredPart =
   | "presents"
   | "album"
-  | "clockSkewMs"
   | "clout"
   | "dreams"
   | "friends"

@@ -31,6 +31,7 @@ const withoutServerService = service({
         state: "unsupported",
         isEnabled: false,
         hasUserData: false,
+        restored: "nothing",
         syncedAtMs: undefined,
       }),
     },

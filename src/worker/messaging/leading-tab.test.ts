@@ -10,7 +10,7 @@ test("when the leading tab closes, the next one resumes the nara without a chau"
   const { openTab, host } = setUp();
   const [first, second, third] = [await openTab(), await openTab(), await openTab()];
   expect(host.workers).toHaveLength(1);
-  host.naras.first().change({ clockSkewMs: 7 });
+  host.naras.first().change({ gesturesReadUntilMs: 7 });
   first.link.leave();
   await host.pass(100);
   expect(host.workers).toHaveLength(2);

@@ -53,6 +53,7 @@ async function open(
         state,
         isEnabled: state !== "off",
         hasUserData: state !== "empty",
+        restored: "nothing",
         syncedAtMs: undefined,
       },
     });

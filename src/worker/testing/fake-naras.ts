@@ -219,7 +219,13 @@ function firstView({ name, id, bondValid }: Identity, address: string): PageView
   const sample = sampleView(0, 0);
   return {
     ...sample,
-    sync: { state: "empty", isEnabled: true, hasUserData: false, syncedAtMs: undefined },
+    sync: {
+      state: "empty",
+      isEnabled: true,
+      hasUserData: false,
+      restored: "nothing",
+      syncedAtMs: undefined,
+    },
     me: { ...sample.me, name, id, bondValid },
     plaza: { state: "connecting", address, attempt: 1 },
   };

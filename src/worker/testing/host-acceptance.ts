@@ -63,7 +63,7 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
       const page = await connectPage(host);
       const before = page.received.length;
       for (let ms = 0; ms < 320; ms++) {
-        host.naras.first().change({ clockSkewMs: ms });
+        host.naras.first().change({ gesturesReadUntilMs: ms });
         await host.pass(1);
       }
       const deltas = page.received.length - before;
@@ -253,7 +253,7 @@ export function hostAcceptance(kind: HostKind, createTestHost: () => TestHost): 
         const leaver = await connectPage(host);
         leaver.send({ type: "leaving" });
         const before = leaver.received.length;
-        host.naras.first().change({ clockSkewMs: 1 });
+        host.naras.first().change({ gesturesReadUntilMs: 1 });
         await host.pass(20);
         expect(leaver.received).toHaveLength(before);
         leaver.send(hello);

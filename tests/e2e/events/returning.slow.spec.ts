@@ -139,9 +139,12 @@ test("Home promises a sprout for tomorrow, and shows it on the next day", async 
   await openView(page, `/nara/${await firstNeighbourName(page)}`);
   await page.getByRole("button", { name: /^Wave at/ }).click();
   await page.keyboard.press("Escape");
+  const plant = page.getByRole("button", { name: "Your nara's plant" });
+  await plant.click();
   await expect(page.getByText("It sprouts tomorrow.")).toBeInViewport({ ratio: 1 });
   expect(await axeViolationsOf(page)).toEqual([]);
   await page.clock.setFixedTime(noon + 86_400_000);
+  await plant.click();
   await expect(page.getByText("A sprout!")).toBeInViewport({ ratio: 1 });
 });
 

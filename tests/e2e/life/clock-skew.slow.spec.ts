@@ -57,7 +57,6 @@ for (const [how, aheadMs, delayMs] of [
     const name = await visitAfterBirth(page, url);
     await expect(neighbours(page)).toHaveCount(2);
     await expect(timeline(page).first().locator("time")).toHaveText(/now|\d s/);
-    await expect(page.getByText("Your device's clock")).toHaveCount(0);
     await navigateTo(page, "Post");
     await page.getByLabel("Message").fill("what time is it?");
     await page.getByRole("button", { name: "Send" }).click();

@@ -38,7 +38,7 @@ async function send(page: Page, message: string): Promise<void> {
 }
 const returned = (page: Page) =>
   page.getByRole("list", { name: "Returned postcards" }).getByRole("article");
-const outbox = (page: Page) => page.getByRole("region", { name: "On their way" });
+const outbox = (page: Page) => page.getByRole("region", { name: "Not back yet" });
 
 test("a postcard returns exactly once, even if sent before connecting or into a half-open connection", async ({
   page,

@@ -1,9 +1,17 @@
 /** The layout of the pages on laptops and phones (docs/explanation/interface.md). */
 import { expect, type Locator, type Page } from "@playwright/test";
 import { axeViolationsOf } from "../support/axe.ts";
-import { exposeWorkerPort, sendCommand } from "../support/commands.ts";
-import { navigateTo, neighbours, visit } from "../support/nara-page.ts";
+import { exposeWorkerPort, newPhone, sendCommand } from "../support/commands.ts";
+import {
+  navigateTo,
+  neighbours,
+  openView,
+  timeline,
+  visit,
+  visitAfterBirth,
+} from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
+import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 
 const server = serverForAllTests("--passive-residents");
@@ -108,4 +116,64 @@ test("the cooldown of a tease does not resize the buttons", async ({ page }) => 
   await tease.click();
   await expect(tease).toHaveAccessibleDescription(/^You can tease again in \d+ min/);
   expect(await boxOf(tease)).toMatchObject({ width, height });
+});
+
+test("in landscape, no page or sheet reaches under a phone's camera", async ({ page }) => {
+  const [width, insetPx] = [844, 47];
+  await page.setViewportSize({ width, height: 390 });
+  const session = await page.context().newCDPSession(page);
+  await session.send("Emulation.setSafeAreaInsetsOverride", {
+    insets: { left: insetPx, right: insetPx },
+  });
+  await visitAfterBirth(page, server.url);
+  const listCovered = () =>
+    page
+      .locator(":is(h1, h2, p, a, button, input, textarea):not(.hidden, .hidden *):visible")
+      .evaluateAll(
+        (elements, [from, to]) =>
+          elements
+            .filter((element) => {
+              const { left, right } = element.getBoundingClientRect();
+              return right > 0 && (left < from || right > to);
+            })
+            .map(({ textContent }) => textContent),
+        [insetPx, width - insetPx] as const,
+      );
+  for (const name of ["Neighbours", "Post", "Network", "Me", "Home"]) {
+    await navigateTo(page, name);
+    await expect.poll(listCovered, name).toEqual([]);
+  }
+  await openView(page, "/settings");
+  await expect(sheet(page).getByRole("region", { name: "Sync" })).toBeVisible();
+  await expect.poll(listCovered).toEqual([]);
+});
+
+test("on a small laptop, the grid of opinions and the table of neighbours are whole", async ({
+  page,
+}) => {
+  await page.setViewportSize(smallLaptop);
+  await exposeWorkerPort(page.context());
+  await storeSoul(page, server.url, findSociableSoul("laptop-1"));
+  await visit(page, server.url);
+  await sendCommand(page, "queuePostcard", ["Hello"]);
+  await navigateTo(page, "Network");
+  const rows = page.getByRole("grid").getByRole("row");
+  await expect(rows.nth(8)).toBeVisible();
+  await expectOnScreen(rows.last());
+  await page.getByRole("region", { name: "Map" }).getByRole("button", { name: "Table" }).click();
+  const table = page.getByRole("region", { name: "Table of neighbours" });
+  await expect(table.getByRole("row").nth(7)).toBeAttached();
+  expect(await table.evaluate((frame) => frame.scrollWidth - frame.clientWidth)).toBe(0);
+});
+
+test("on a small phone, Home shows one notice, and the diary below it", async ({ browser }) => {
+  const [page, friend] = [await newPhone(browser), await newPhone(browser)];
+  await page.setViewportSize({ width: 360, height: 640 });
+  for (const each of [page, friend]) await visitAfterBirth(each, server.url);
+  const { code, from } = await sendCommand(page, "invite", []);
+  await sendCommand(friend, "acceptInvitation", [code]);
+  await sendCommand(friend, "writeLetter", [from.key, "Hello"]);
+  await expect(page.locator(".letter-card")).toBeVisible();
+  await expect(page.locator(".notices > :visible")).toHaveCount(1);
+  await expectOnScreen(timeline(page).first());
 });

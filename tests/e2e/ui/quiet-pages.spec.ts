@@ -25,7 +25,6 @@ test("Home makes one suggestion at a time, and the seed and the nap wait for an 
   browser,
 }) => {
   const page = await newPhone(browser);
-  await page.clock.install();
   await visitAfterBirth(page, server.url);
   const neighbour = await firstNeighbourName(page);
   await expectOnlySuggestion(page, /neighbours call/);
@@ -36,8 +35,6 @@ test("Home makes one suggestion at a time, and the seed and the nap wait for an 
   await expect(page.locator(".garden > g")).toHaveCount(0);
   await sendCommand(page, "wave", [neighbour]);
   await expect(page.locator(".garden > g")).toHaveCount(1);
-  await expectOnlySuggestion(page, /has a seed/);
-  await page.clock.fastForward(20_000);
   await expectOnlySuggestion(page, /Take a nap/);
   await page.context().close();
 });

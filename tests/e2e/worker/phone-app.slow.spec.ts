@@ -15,7 +15,7 @@ test("text shared with the offline app becomes a draft, and is not sent", async 
   await server.stop();
   await page.goto(`${server.url}/post?text=look+at+https%3A%2F%2Fnara.example`);
   await expect(page.getByLabel("Message")).toHaveValue("look at https://nara.example");
-  await expect(page.getByRole("region", { name: "On their way" })).toHaveCount(0);
+  await expect(page.getByRole("region", { name: "Not back yet" })).toHaveCount(0);
 
   // The button is briefly disabled when the window gains the focus, to prevent double-clickjacking:
   // another website could cover the page and trick the user into clicking "Send".

@@ -54,12 +54,21 @@ export type SyncState =
 type FlushResult = "durable" | "volatile" | "offline" | "quota";
 
 /**
+ * What this run has restored from the server's copy. `nothing`: there was no copy when the nara first
+ * asked, whatever it has uploaded since. `partial`: a part of the copy is unreadable.
+ *
+ * @category View
+ */
+export type RestoreState = "pending" | "complete" | "partial" | "nothing";
+
+/**
  * The state of the server's encrypted copy of the user data.
  *
  * @category View
  */
 export interface SyncView {
   readonly state: SyncState;
+  readonly restored: RestoreState;
   /** False if the user has disabled sync, even if the server has not been told yet. */
   readonly isEnabled: boolean;
   /** Whether the user has created any data. */
@@ -100,6 +109,7 @@ export const deviceSyncService = builtInService({
     let state: SyncState = "syncing";
     let syncedAtMs: number | undefined;
     let hasPulled = false;
+    let restored: RestoreState = "pending";
     let cancelBatch: Cancel | undefined;
     let unsubscribe: Cancel | undefined;
 
@@ -150,6 +160,12 @@ export const deviceSyncService = builtInService({
       return cancelBatch === undefined ? "synced" : "syncing";
     };
 
+    const findRestored = (): RestoreState => {
+      // While sync is off, the server's copy holds only that setting.
+      if (!replication.hasCopy() || isEnabled() === false) return "nothing";
+      return replication.hasGaps() ? "partial" : "complete";
+    };
+
     const exchange = async (): Promise<SyncState> => {
       closeBatch();
       // One device is connected at a time, so the copy has normally not changed since the last run.
@@ -160,6 +176,8 @@ export const deviceSyncService = builtInService({
       }
       const pulled = await replication.pull();
       hasPulled = pulled.ok || pulled.error === "unsupported";
+      if (hasPulled && (restored === "pending" || restored === "partial"))
+        restored = findRestored();
       return pulled.ok ? upload() : stateAfter(pulled.error);
     };
 
@@ -251,6 +269,7 @@ export const deviceSyncService = builtInService({
       views: {
         sync: (): SyncView => ({
           state,
+          restored,
           isEnabled: isEnabled() ?? true,
           hasUserData: isEnabled() !== undefined,
           syncedAtMs,

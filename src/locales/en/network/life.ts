@@ -22,6 +22,12 @@ export const life = {
       summarised: "covered by a checkpoint",
       unknown: "unknown",
     },
+    /** Accounts for the uptime that the timeline does not show. */
+    rest: {
+      earlier: (duration: string) => `Another ${duration} of uptime isn't shown in this range.`,
+      forgotten: (duration: string) =>
+        `Another ${duration} of uptime is remembered only as a total, without its times.`,
+    },
     list: "Timeline, newest first",
     milestones: {
       firstSeen: "First seen",

@@ -87,6 +87,12 @@ export const log = {
   ping: (ms: string, distance: number) => `${ms} ms, ${distances[distance]}`,
   seen: (via: string) => channels.get(via) ?? `via ${via}`,
   travelling: (author: ShownName) => phrase`A postcard for ${author} was passed on`,
+  /** The sentences of rows that stand for several naras. */
+  together: {
+    arrival: (count: number) => `${count} residents say hey there`,
+    goodbye: (count: number) => `${count} residents say chau`,
+    checkpoint: (count: number) => `The neighbours agreed on the uptimes of ${count} naras`,
+  },
   rememberedCount: (count: number) => `${events(count)} remembered`,
   unknownRoute: "unknown, because only the postcard itself records it",
   hearsay: (sentence: Phrase) => phrase`Hearsay: ${sentence}`,

@@ -21,6 +21,12 @@ export const life: typeof english.life = {
       summarised: "resumido en un checkpoint",
       unknown: "sin datos",
     },
+    rest: {
+      earlier: (duration) =>
+        `El resto del tiempo en línea (${duration}) no aparece en este periodo.`,
+      forgotten: (duration) =>
+        `Del resto del tiempo en línea (${duration}) solo se recuerda el total, sin las horas.`,
+    },
     list: "Cronología, de más reciente a más antiguo",
     milestones: {
       firstSeen: "Primera aparición",

@@ -77,6 +77,11 @@ export const log: typeof english.log = {
   ping: (ms, distance) => `${ms} ms, ${distances[distance]}`,
   seen: (via) => channels.get(via) ?? `vía ${via}`,
   travelling: (author) => phrase`Una postal para ${author} pasó de mano en mano`,
+  together: {
+    arrival: (count) => `${count} residentes saludan`,
+    goodbye: (count) => `${count} residentes dicen chau`,
+    checkpoint: (count) => `Los vecinos acordaron el tiempo en línea de ${count} naras`,
+  },
   rememberedCount: (count) => `recuerda ${events(count)}`,
   unknownRoute: "desconocida, porque solo consta en la propia postal",
   hearsay: (sentence) => phrase`Rumor: ${sentence}`,

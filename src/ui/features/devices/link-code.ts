@@ -136,6 +136,17 @@ export async function revokeCodes(codes: readonly string[]): Promise<boolean> {
 }
 
 /**
+ * Invalidates a code that this device has sent. It stays in `sentCodes` unless it proves unused, because
+ * a second request could not tell this one from another device's.
+ */
+export async function withdrawCode(
+  page: { readonly sentCodes: Set<string> },
+  code: string,
+): Promise<void> {
+  if ((await fetchText(`rendezvous/${idOf(code)}`))?.status === 200) page.sentCodes.delete(code);
+}
+
+/**
  * Downloads and unwraps the soul that belongs to a recovery key, which comes from a passkey or a
  * recovery link.
  */

@@ -23,7 +23,7 @@ import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { linkWithSecret } from "../../navigation/page-address.ts";
 import { CodeForm, EnterOrShowCode, isOnLoopback, LoopbackNotice, ShownCode } from "./codes.tsx";
-import { isCodeSpent, newLinkCode, pollIntervalMs, revokeCodes, sendSoul } from "./link-code.ts";
+import { isCodeSpent, newLinkCode, pollIntervalMs, sendSoul, withdrawCode } from "./link-code.ts";
 
 /**
  * Returns the sign-in URL for a link code or a recovery key. On a secondary domain, the URL leads
@@ -250,8 +250,7 @@ export const AddDevice = () => {
     if (shown.busy()) return;
     const previous = code()?.text;
     setCode(undefined);
-    // The code stays in `sentCodes`, because this request may fail.
-    if (previous) void revokeCodes([previous]);
+    if (previous) void withdrawCode(page, previous);
     const text = newLinkCode();
     const link = await shown.waitFor(
       send(text).then((sent) => (sent.ok ? createSignInLink(text, errors) : sent)),

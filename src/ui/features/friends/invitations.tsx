@@ -79,8 +79,11 @@ export const Invite = () => {
     if (setShownExpiryMs(unused()?.expiresAtMs) === undefined) void invite();
   });
 
-  const withdraw = ({ code }: OwnInvitation) =>
-    feedback.sendCommand("dismissInvitation", [code], () => texts.withdrawn);
+  const withdraw = ({ code }: OwnInvitation) => {
+    const isEarlier = shown() !== undefined && shown()?.code !== code;
+    const confirmation = isEarlier ? texts.earlierWithdrawn : texts.withdrawn;
+    return feedback.sendCommand("dismissInvitation", [code], () => confirmation);
+  };
   const Validity = (props: { readonly of: OwnInvitation }) => (
     <p class="help">
       {texts.validUntil(dates.dateAndTime(props.of.expiresAtMs))}{" "}

@@ -9,12 +9,12 @@ import { Face } from "../../components/creature.tsx";
 import { Prose } from "../../components/nara-name.tsx";
 import { isCutOff } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
+import { useTurn } from "../../context/notice-slot.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
-import { useSuggestion } from "../../context/suggestions.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
 import { useNextCreditMs } from "../post/album-items.ts";
-import { chooseCloutAction, findExtremes, knownClout } from "./clout-model.ts";
+import { type CloutAction, chooseCloutAction, findExtremes, knownClout } from "./clout-model.ts";
 
 /**
  * The card does not poll. But news takes a while to reach the neighbours, so after it has opened or
@@ -93,7 +93,7 @@ const ExtremeOpinions = () => {
       return [changedAtMs, firstNaras, followUpDelaysMs.filter((delayMs) => quietMs > delayMs)];
     },
   });
-  const offersAction = useSuggestion("clout", () => {
+  const offersAction = useTurn("clout", () => {
     const clout = isCutOff(view) ? undefined : knownClout(view.clout, false);
     return clout !== undefined && tenthsOf(clout.points) <= 0 && !view.preferences.readOnly;
   });
@@ -122,12 +122,17 @@ export const CloutSuggestion = () => {
   const { view } = client;
   const texts = useTexts("clout");
   const nextCreditMs = useNextCreditMs();
-  const action = createMemo(() => {
+  const action = createMemo<CloutAction>((before) => {
     // A neighbour without a version has not sent its personality yet.
     const awake = view.neighbours.filter(({ online, version }) => online === "ONLINE" && version);
     const canSendPostcard = view.mesh.address !== undefined && view.mesh.peers > 0;
     const wouldPostcardEarn = canSendPostcard && nextCreditMs() === undefined;
-    return chooseCloutAction(view.me.personality, names.peopleFirst(awake), wouldPostcardEarn);
+    // The button keeps its recipient while other naras come and go.
+    const preferred = [
+      ...awake.filter(({ name }) => name === before?.name),
+      ...names.peopleFirst(awake),
+    ];
+    return chooseCloutAction(view.me.personality, preferred, wouldPostcardEarn);
   });
   const note = ({ type, objection } = action()): string =>
     objection ? texts.actionNotes.others(objection) : texts.actionNotes[type];

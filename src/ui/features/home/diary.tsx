@@ -1,6 +1,6 @@
 /** The diary on the Home page: a list of stories, each a row about something that has happened. */
 
-import { type Accessor, createEffect, createMemo, For, Show } from "solid-js";
+import { type Accessor, createEffect, createMemo, For, Show, useContext } from "solid-js";
 import type { Activity } from "../../../app/activity/activity.ts";
 import { albumItemsOf } from "../../../app/view/album-items.ts";
 import { roundedAgeMs } from "../../../locales/formats.ts";
@@ -13,6 +13,7 @@ import { Time } from "../../components/time.tsx";
 import { createPageVisibility } from "../../connection/page-visibility.ts";
 import { findFriend } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
+import { NoticeSlotContext } from "../../context/notice-slot.ts";
 import { usePage } from "../../context/page-context.ts";
 import { dayMs, dayOf } from "../../context/time.ts";
 import { Link, useViews } from "../../navigation/navigation.tsx";
@@ -33,6 +34,7 @@ const maxAlbumItemAgeMs = 7 * dayMs;
 export const Diary = () => {
   const texts = useTexts("diary");
   const { client, names, now, missedIds } = usePage();
+  const { holder } = useContext(NoticeSlotContext);
   // Omit the gestures, the letter and the challenge that the Home page already shows on cards.
   const all = useStories(() =>
     withoutPassersBy(client.view.activities, client.view.neighbours, names.kindOf).filter(
@@ -42,8 +44,8 @@ export const Diary = () => {
   const stories = createMemo(() => {
     const writer = writerOnCard(client.view.friends);
     const onCards = [
-      writer && letterStoryId(writer.key),
-      challengerOnCard(client.view.friends)?.game?.id,
+      holder() === "letter" && writer && letterStoryId(writer.key),
+      holder() === "challenge" && challengerOnCard(client.view.friends)?.game?.id,
     ];
     return all().filter(({ id }) => !onCards.includes(id));
   });

@@ -23,8 +23,8 @@ import { hiddenWords, Prose } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
 import { createPageVisibility } from "../../connection/page-visibility.ts";
 import { findFriend, subjectOf } from "../../contacts/friend-names.ts";
+import { useTurn } from "../../context/notice-slot.ts";
 import { type PageContext, usePage } from "../../context/page-context.ts";
-import { useSuggestion } from "../../context/suggestions.ts";
 import { Link, LinkButton, useView } from "../../navigation/navigation.tsx";
 import { type Closeness, groupMissed, type MissedRow } from "./missed-news-model.ts";
 
@@ -99,7 +99,7 @@ export const MissedNews = () => {
     ),
   );
   const senderCount = (): number => groups().rows.length + groups().folded.length;
-  const isShown = useSuggestion("news", () => senderCount() > 0);
+  const isShown = useTurn("news", () => senderCount() > 0);
   const [isUnfolded, setUnfolded] = createSignal(false);
   const dismiss = (): void => {
     markRead(page);
@@ -148,7 +148,7 @@ const Row = (props: { readonly row: MissedRow }) => {
   const page = usePage();
   const { client, catalogue, names, now } = page;
   const { missedNews: texts, diary, jokes, common, scene } = catalogue;
-  const { feedback, toFriend, toNeighbour } = createGestureSender();
+  const { feedback, reply } = createGestureSender();
   const [answeredIds, setAnsweredIds] = page.answeredIds;
   const lead = () => props.row.lead;
   const isAnswered = (): boolean => answeredIds().has(lead().id);
@@ -166,12 +166,8 @@ const Row = (props: { readonly row: MissedRow }) => {
   const answer = async (): Promise<void> => {
     if (isAnswered()) return;
     markRead(page);
-    const [known, { id }] = [friend(), lead()];
-    const sent = await (known
-      ? toFriend(answerType(), known)
-      : toNeighbour(answerType(), lead().actor));
-    const isInDoubt = sent && "route" in sent && sent.route === "neighbour" && !sent.isStored;
-    if (sent !== undefined && !isInDoubt) setAnsweredIds((ids) => new Set([...ids, id]));
+    const { id, actor } = lead();
+    if (await reply(answerType(), actor, friend())) setAnsweredIds((ids) => new Set([...ids, id]));
   };
   return (
     <li>

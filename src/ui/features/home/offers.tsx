@@ -1,5 +1,5 @@
 /**
- * The offers that the Home page makes, one at a time (context/suggestions.ts):
+ * The offers that the Home page makes, one at a time (context/notice-slot.ts):
  * - enabling notifications;
  * - setting up recovery, which restores the nara if the device is lost;
  * - choosing a nickname;
@@ -22,8 +22,8 @@ import { Prose } from "../../components/nara-name.tsx";
 import { canSync, countPasskeysHere } from "../../connection/nara-client.ts";
 import { useNotifications } from "../../contacts/notifications.ts";
 import { useTexts } from "../../context/display-context.ts";
+import { hasUserActed, useTurn } from "../../context/notice-slot.ts";
 import { type PageContext, usePage } from "../../context/page-context.ts";
-import { hasUserActed, useSuggestion } from "../../context/suggestions.ts";
 import { Link, LinkButton, useViews } from "../../navigation/navigation.tsx";
 import { WithDreamViews } from "../dreams/load-dreams.tsx";
 
@@ -33,7 +33,7 @@ export const NotificationOffer = () => {
   const texts = useTexts("notifications");
   const { isOn, obstacle, turnOn } = useNotifications();
   const feedback = createFeedback();
-  const isOffered = useSuggestion(
+  const isOffered = useTurn(
     "notifications",
     () =>
       client.view.friends.all.length > 0 &&
@@ -90,7 +90,7 @@ export const RecoveryOffer = () => {
   const isUpToDate = (): boolean =>
     view.sync.syncedAtMs !== undefined || view.sync.state === "empty" || isLocalOnly();
   // Claim the turn while that data is loading, or the offer to install would take it and stay.
-  const hasTurn = useSuggestion("recovery", () => {
+  const hasTurn = useTurn("recovery", () => {
     const { hasLink, isOfferClosed } = view.recoveryKeys;
     const isDue = view.friends.all.length > 0 || isLaterDay() !== false;
     const isKnownSoon = isUpToDate() || view.sync.state === "syncing";
@@ -135,23 +135,24 @@ export const NamePrompt = () => {
   // Persist that the question is closed, so that it does not reappear after a reload or when the
   // user deletes the nickname.
   createEffect(() => isNamePromptOpen(page) || close());
-  const isAsking = useSuggestion("name", () => isNamePromptOpen(page));
+  const [draft, setDraft] = createSignal("");
+  const isTyping = useTurn("typing", () => isNamePromptOpen(page) && draft() !== "");
+  const isAsking = useTurn("name", () => isNamePromptOpen(page));
 
-  let field!: HTMLInputElement;
   const save = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
-    const changes = { nickname: field.value };
+    const changes = { nickname: draft() };
     if ((await feedback.request("setPreferences", [changes])).ok) close();
   };
   return (
-    <Show when={isAsking()}>
+    <Show when={isTyping() || isAsking()}>
       <div class="notice name-question">
         <form onSubmit={save}>
           <label for="own-name">{texts.question}</label>
           <div class="field-row">
             <input
               id="own-name"
-              ref={field}
+              onInput={({ currentTarget }) => setDraft(currentTarget.value)}
               required
               dir="auto"
               maxlength="200"
@@ -179,10 +180,10 @@ export const NamePrompt = () => {
   );
 };
 
-export const TodaysDreamSlot = () => {
+export const TodaysDreamSlot = (props: { readonly isShown: boolean }) => {
   const { dreams } = usePage().client.view;
   return (
-    <Show when={dreams.today.state === "dream"}>
+    <Show when={props.isShown}>
       <WithDreamViews>
         {({ TodaysDream }) => (
           <Show when={dreams.today.state === "dream" && dreams.today}>
@@ -199,11 +200,8 @@ export const NapOfferSlot = (props: {
   readonly onSleepChange: (isAsleep: boolean) => void;
 }) => {
   const { view } = usePage().client;
-  useSuggestion("napping", () => props.isAsleep);
-  const isOffered = useSuggestion(
-    "nap",
-    () => view.dreams.today.state === "nap" && hasUserActed(view),
-  );
+  useTurn("napping", () => props.isAsleep);
+  const isOffered = useTurn("nap", () => view.dreams.today.state === "nap" && hasUserActed(view));
   return (
     <Show when={props.isAsleep || isOffered()}>
       <WithDreamViews>
@@ -234,13 +232,13 @@ export const InstallOffer = () => {
   runAfter(installOfferDelayMs - performance.now(), () => setDue(true));
   const enablesNotifications = (): boolean =>
     client.view.friends.all.length > 0 && obstacle() === "not-installed";
-  const isOffered = useSuggestion(
+  const isOffered = useTurn(
     "install",
     () => isOpen() && installer.way() !== "no" && (isDue() || enablesNotifications()),
   );
 
   const markSeen = () => flags.set("install-offer-closed", true);
-  /** Other notices and dialogs hide the offer, so rendering it does not mean that it was seen. */
+  /** The offer may be below the fold or behind a dialog, so rendering it does not mean that it was seen. */
   const markWhenVisible = (offer: HTMLElement): void =>
     createEffect(() => {
       if (isSheetOpen()) return;

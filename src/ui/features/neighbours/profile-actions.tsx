@@ -1,6 +1,6 @@
 /** The action buttons on the profile of a neighbour, a friend or a stranger. */
 
-import { createSignal, Show } from "solid-js";
+import { createEffect, createMemo, createSignal, Show } from "solid-js";
 import type { FriendView, NeighbourView } from "../../../app/view/view.ts";
 import type { ShownName } from "../../../shared/display-name.ts";
 import { fetchText } from "../../../worker/base/own-server.ts";
@@ -143,6 +143,9 @@ export const BlockAndRemove = (props: {
     stopConfirming();
     void feedback.sendCommand("removeFriend", [props.nara.publicKey], () => texts.removed);
   };
+  // The two may become friends again while the profile is open.
+  const isFriend = createMemo(() => props.friend !== undefined);
+  createEffect(() => isFriend() && feedback.show(""));
   const RemoveButton = () => (
     <button
       type="button"

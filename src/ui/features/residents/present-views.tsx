@@ -10,6 +10,7 @@ import type { CharacterView, StoryPart } from "../../../app/services/dreams/pres
 import { withTarget } from "../../../nara/events/quips.ts";
 import { Face } from "../../components/creature.tsx";
 import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
+import { useTurn } from "../../context/notice-slot.ts";
 import { usePage } from "../../context/page-context.ts";
 import { PresentPicture } from "./present-pictures.tsx";
 import "./presents.css";
@@ -46,11 +47,22 @@ export const Door = (props: WithStories) => {
     note?.closest("main")?.focus({ preventScroll: true });
     setOpened(undefined);
   };
+  const isWaiting = (): boolean =>
+    view.presents.characters.some((giver) =>
+      giver.presents.some(({ state }) => state === "waiting"),
+    );
+  const hasTurn = useTurn("present", () => opened() !== undefined || isWaiting());
   return (
     <Show
-      when={opened()}
+      when={hasTurn() && opened()}
       keyed
-      fallback={<Parcel texts={props.texts} givers={view.presents.characters} onOpen={show} />}
+      fallback={
+        <Parcel
+          texts={props.texts}
+          givers={hasTurn() ? view.presents.characters : []}
+          onOpen={show}
+        />
+      }
     >
       {({ giver, part }) => (
         <section

@@ -26,7 +26,7 @@ import {
   wavingHand,
   windUp,
 } from "./movements.ts";
-import { type News, postcardHomeAtMs, type routeOf, type Spoken, sceneOf } from "./scenes.ts";
+import { type News, type routeOf, type Spoken, sceneOf } from "./scenes.ts";
 import { bodyRadius, type Point, type Stage, type Timing } from "./stage.ts";
 
 export interface PlayContext {
@@ -49,6 +49,8 @@ type Play<Type extends News["type"]> = (
 
 /** The duration of the animation with which a nara enters the stage. */
 const entranceMs = 700;
+/** The time that a returned postcard takes to retrace its route. */
+const retraceMs = 6000;
 
 /** Schedules the scene for one or more activities, which must all have the same type. */
 export function play<Type extends News["type"]>(
@@ -214,7 +216,7 @@ const plays: { readonly [Type in News["type"]]: Play<Type> } = {
     const mine = stage.body(me);
     if (mine === undefined) return;
     const names = [me, ...route.map(({ nara }) => nara).filter((name) => name !== me), me];
-    const homeMs = flyPostcard(stage, names, route, postcardHomeAtMs - entranceMs);
+    const homeMs = flyPostcard(stage, names, route, retraceMs);
     const card = {
       words,
       caption: spoken.writtenBy(shownName(me)),

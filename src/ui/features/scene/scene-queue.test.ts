@@ -51,7 +51,7 @@ const presence = (type: "howdy" | "arrival" | "goodbye", actor: string): News =>
 test("on a busy network, plays scenes back to back for a minute, and then one every 30 seconds", () => {
   const { playAt } = createTestQueue();
   const seconds = Array.from({ length: 300 }, (_, second) => second).filter(
-    (second) => playAt(second, tease(`nara-${second}`, "me")).length > 0,
+    (second) => playAt(second, tease(`nara-${second}`, "owl")).length > 0,
   );
   expect(seconds).toEqual([0, 8, 16, 24, 32, 40, 48, 56, 64, 94, 124, 154, 184, 214, 244, 274]);
 });
@@ -83,7 +83,7 @@ test("plays the user's actions, a human's actions and a friend's mail at once, e
 
 test("interactions between other humans and a friend's arrival wait only for the current scene", () => {
   const { actorsAt } = createTestQueue();
-  actorsAt(100, tease("fox", "me"));
+  actorsAt(100, tease("fox", "owl"));
   expect(actorsAt(101, presence("arrival", "ben"), presence("arrival", "cleo"))).toBe("");
   expect(actorsAt(108, wave("ben", "owl"))).toBe("cleo");
   expect(actorsAt(114)).toBe("ben");
@@ -108,10 +108,22 @@ test("leaves time to reply to a human's tease, even in the first minute", () => 
   expect(queue.nextAtMs()).toBeGreaterThan(16_000);
 });
 
+test("a scene with a reply button is not followed by its equals or by lesser news for 15 seconds", () => {
+  const others = [tease("owl", "me"), wave("ben", "owl"), presence("arrival", "cleo")];
+  for (const first of [tease("fox", "me"), wave("fox", "me"), wave("ben", "me")]) {
+    const { actorsAt } = createTestQueue();
+    expect(actorsAt(1, first)).toBe(first.actor);
+    const equal = wave(first.actor === "ben" ? "cleo" : "cat", "me");
+    expect(actorsAt(2, equal, ...others)).toBe("");
+    expect(actorsAt(16)).toBe("");
+    expect(actorsAt(20)).not.toBe("");
+  }
+});
+
 test("orders ambient news: about the user's nara first, then goodbyes, then the rest", () => {
   const { actorsAt } = createTestQueue();
   const all = [tease("fox", "owl"), presence("goodbye", "bear"), tease("cat", "me")];
-  expect([actorsAt(1, ...all), actorsAt(10), actorsAt(20)]).toEqual(["cat", "bear", "fox"]);
+  expect([actorsAt(1, ...all), actorsAt(20), actorsAt(28)]).toEqual(["cat", "bear", "fox"]);
 });
 
 test("merges greetings into one scene, and drops further greetings for a minute", () => {

@@ -8,7 +8,7 @@
  */
 import { jokeKeyOf } from "../../../nara/events/quips.ts";
 import type { RecentLines } from "../../naras/spoken-lines.ts";
-import { isAddressedTo, type News, narasIn, onePerActor, sceneOf } from "./scenes.ts";
+import { invitesReply, isAddressedTo, type News, narasIn, onePerActor, sceneOf } from "./scenes.ts";
 
 export interface SceneQueueDeps {
   readonly myName: string;
@@ -33,10 +33,10 @@ const calmIntervalMs = 30_000;
 /** The minimum pause between two scenes. */
 const sceneGapMs = 1000;
 /**
- * After a human has acted on the user's nara, ambient scenes wait for this long, so that the user
- * has time to reply. Applies only while ambient scenes are not throttled.
+ * A new scene replaces the button with which the user can reply to the previous one. So for this long
+ * from the start of such a scene, only news that may interrupt it is played.
  */
-const replyDelayMs = 10_000;
+const replyWindowMs = 18_000;
 /**
  * After a scene of howdys, further howdys get no scene for this long. Neighbours answer a hey_there
  * one after another, and would otherwise cause a series of similar scenes.
@@ -69,13 +69,14 @@ export function createSceneQueue(deps: SceneQueueDeps) {
     endMs: 0,
   };
   let ambientAtMs = 0;
+  let replyEndsAtMs = 0;
   let howdysResumeAtMs = 0;
 
   const startsAtMs = ({ origin }: QueuedNews): number => {
-    if (origin === "ambient") return ambientAtMs;
-    const interrupts =
-      origin === "user" || (origin === "person-to-me" && rankOf(current.origin) > rankOf(origin));
-    return interrupts ? 0 : current.endMs + sceneGapMs;
+    if (origin === "user") return 0;
+    if (origin === "ambient") return Math.max(replyEndsAtMs, ambientAtMs);
+    const interrupts = origin === "person-to-me" && rankOf(current.origin) > rankOf(origin);
+    return interrupts ? 0 : Math.max(replyEndsAtMs, current.endMs + sceneGapMs);
   };
 
   const isPlayable = ({ news, origin }: QueuedNews, nowMs: number): boolean => {
@@ -104,8 +105,7 @@ export function createSceneQueue(deps: SceneQueueDeps) {
   const nextAmbientMs = (origin: Origin, nowMs: number, endMs: number): number => {
     // Do not throttle after an action of the user, so that the reaction to it is played promptly.
     const isLively = origin === "user" || nowMs - deps.visitStartMs() < livelyForMs;
-    if (!isLively) return nowMs + calmIntervalMs;
-    return endMs + (origin === "person-to-me" ? replyDelayMs : sceneGapMs);
+    return isLively ? endMs + sceneGapMs : nowMs + calmIntervalMs;
   };
 
   /**
@@ -149,6 +149,7 @@ export function createSceneQueue(deps: SceneQueueDeps) {
       if (news.type === "goodbye")
         goodbyes = [...goodbyes.filter(({ atMs }) => nowMs - atMs < outdatedAfterMs), ...played];
       current = { origin, endMs: nowMs + durationMs };
+      replyEndsAtMs = invitesReply(news, myName) ? nowMs + replyWindowMs : 0;
       ambientAtMs = nextAmbientMs(origin, nowMs, current.endMs);
       return played.map(withoutRepeatedJoke);
     },

@@ -5,22 +5,19 @@
  * (docs/explanation/interface.md).
  */
 
-import { createEffect, createMemo, createSignal, For, Match, Show, Switch } from "solid-js";
+import { createEffect, createMemo, createSignal, For, Show } from "solid-js";
 import type { NeighbourView } from "../../../app/view/view.ts";
 import { type Mood, temperOf } from "../../../shared/creature/face.ts";
-import { runAfter } from "../../base/scoped.ts";
 import { Creature } from "../../components/creature.tsx";
 import { NaraName } from "../../components/nara-name.tsx";
 import { shownOnline } from "../../connection/connection-status.ts";
 import { isBlockedName } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
-import { hasUserActed, useSuggestion } from "../../context/suggestions.ts";
 import { isPersonalityKnown } from "../../naras/appearance-cache.ts";
 import { listPeople } from "../../naras/people.ts";
 import { Link } from "../../navigation/navigation.tsx";
 import { byLatestLetter } from "../post/letters/unread-letters.tsx";
-import { drawGarden, gardenOf } from "./garden.ts";
 import {
   createSpirits,
   habitAt,
@@ -30,6 +27,7 @@ import {
   playHabit,
   spiritsChangeOf,
 } from "./habits.ts";
+import { Hint } from "./hint.tsx";
 import { createScenePlayer, latestNews } from "./scene-player.ts";
 import { outdatedAfterMs } from "./scene-queue.ts";
 import { type News, namedOnHill } from "./scenes.ts";
@@ -186,12 +184,10 @@ export const Scene = (props: SceneProps) => {
     return !hasJustLeft || friends().includes(name) || sleepers().includes(name);
   };
   const named = createMemo(() => namedOnHill(onHill(), newsInSentence()));
-  const isTrendVisible = (): boolean =>
-    [view.me, ...onHill().map(neighbour)].some((nara) => nara?.trendEmoji);
 
   return (
     <>
-      <Hint isNew={isNew()} isTrendVisible={isTrendVisible()} />
+      <Hint isNew={isNew()} area={props.area} />
       <Sentence
         played={lastScene()}
         lastAboutMe={lastSceneAboutMe()}
@@ -224,88 +220,6 @@ export const Scene = (props: SceneProps) => {
         <div class="fog" />
       </Show>
       <div class="things" aria-hidden="true" ref={things} />
-    </>
-  );
-};
-
-/**
- * How long each hint is shown. `invitation` asks the user to touch the nara, and ends at the first
- * touch.
- */
-const hintDurationsMs = { invitation: 40_000, plant: 20_000, trend: 10_000 };
-/** After this time, the `invitation` hint counts as read and is not shown on later visits. */
-const readAfterMs = 10_000;
-
-interface HintProps {
-  /** True until a new user has touched the nara. */
-  readonly isNew: boolean;
-  /** True if a nara on the hill wears the accessory of a trend (a fashion that naras follow). */
-  readonly isTrendVisible: boolean;
-}
-
-/**
- * Renders the garden, whose plant grows with each day's visit, and a sequence of temporary hints
- * below the nara's name. The first hint invites a new user to touch the nara. The second says what
- * the plant will do tomorrow. The third explains trends, and is shown only once. The first seed and
- * its hint wait until the user has done something.
- */
-const Hint = (props: HintProps) => {
-  const { client, flags } = usePage();
-  const texts = useTexts("scene");
-  const isStored = (): boolean => client.storage() === "working";
-  const garden = createMemo(() => gardenOf(client.view.me.id, client.view.plant.steps));
-  const [past, setPast] = createSignal<readonly string[]>([]);
-  // The name prompt is rendered later than the scene, so its turn is not known yet at first.
-  const suggestsPat = useSuggestion(
-    "pat",
-    () => props.isNew && flags.has("name-asked") && !past().includes("invitation"),
-  );
-  const isFirstSeed = (): boolean => garden().stage === "seed";
-  const hasGarden = createMemo((before) => before || hasUserActed(client.view));
-  const suggestsSeed = useSuggestion(
-    "seed",
-    () => isStored() && isFirstSeed() && hasGarden() && !past().includes("plant"),
-  );
-  const hint = createMemo(() => {
-    const isDue = {
-      invitation: props.isNew,
-      plant: isFirstSeed() ? suggestsSeed() : isStored(),
-      trend: props.isTrendVisible && !flags.has("trend-explained"),
-    };
-    const names = ["invitation", "plant", "trend"] as const;
-    return names.find((name) => isDue[name] && !past().includes(name));
-  });
-  runAfter(readAfterMs, () => flags.set("introduced", true));
-  createEffect(() => {
-    const name = hint();
-    if (name === undefined) return;
-    runAfter(hintDurationsMs[name], () => {
-      setPast([...past(), name]);
-      // If the page is hidden, the user has not read the hint, so show it again on the next visit.
-      if (name === "trend") flags.set("trend-explained", !document.hidden);
-    });
-  });
-  return (
-    <>
-      <svg
-        class="garden"
-        viewBox="-84 -32 168 34"
-        aria-hidden="true"
-        innerHTML={hasGarden() ? drawGarden(garden()) : ""}
-      />
-      <Switch>
-        <Match when={hint() === "invitation"}>
-          <p class="hint">
-            {texts.introduction} {suggestsPat() && texts.givePat}
-          </p>
-        </Match>
-        <Match when={hint() === "plant" && garden()}>
-          {(today) => <p class="hint">{texts.tomorrow[today().stage]}</p>}
-        </Match>
-        <Match when={hint() === "trend"}>
-          <p class="hint">{texts.trendExplanation}</p>
-        </Match>
-      </Switch>
     </>
   );
 };

@@ -37,9 +37,9 @@ test.each(sampleNames)("%s has a sentence without the name of the user's nara", 
   }
 });
 
-test("the sentence reveals that the postcard is back only after the scene has shown its journey", () => {
+test("while a scene retraces a postcard's journey, the sentence agrees with the diary that it is back", () => {
   const { news } = playedNews("postcard-home", view);
-  expect(sentences(news, true)[0]).toBe("your postcard is doing the rounds…");
+  expect(sentences(news, true)[0]).toMatch(/^your postcard is back/);
   expect(sentences(news)[0]).toMatch(/^your postcard is back/);
 });
 

@@ -4,7 +4,7 @@
  * describes it, and which neighbours stand on the hill (docs/explanation/interface.md).
  */
 
-import type { Activity, ActivityOf } from "../../../app/activity/activity.ts";
+import { type Activity, type ActivityOf, isOneOf } from "../../../app/activity/activity.ts";
 import type { Catalogue } from "../../../locales/catalogue.ts";
 import type { Who } from "../../../locales/en/scene.ts";
 import type { ShownText } from "../../../locales/phrase.ts";
@@ -28,12 +28,6 @@ export interface Scene {
   readonly crowd?: keyof SceneTexts["crowds"];
 }
 
-/**
- * The time from the start of the `postcard-home` scene until the postcard is back at the user's
- * nara.
- */
-export const postcardHomeAtMs = 6700;
-
 export const scenes = {
   howdy: { durationMs: 5000, crowd: "greet" },
   arrival: { durationMs: 4500, crowd: "arrive" },
@@ -44,7 +38,7 @@ export const scenes = {
   wave: { durationMs: 5500 },
   stamp: { durationMs: 5500, crowd: "answerPostcard" },
   postcard: { durationMs: 4500 },
-  "postcard-home": { durationMs: 9000, openingMs: postcardHomeAtMs },
+  "postcard-home": { durationMs: 9000 },
   "postcard-carried": { durationMs: 7000 },
   "note-kept": { durationMs: 4500 },
   checkpoint: { durationMs: 6000 },
@@ -67,6 +61,12 @@ export const sceneOf = ({ type }: Pick<News, "type">): Scene => scenes[type];
 /** Returns true if the news is a tease, a wave or a letter for the user's nara. */
 export const isAddressedTo = ({ type, target }: News, myName: string): boolean =>
   target === myName && (type === "tease" || type === "wave" || type === "letter");
+
+/** Returns true if the user may be offered a button with which to reply to the news. */
+export const invitesReply = (news: News, myName: string): boolean =>
+  news.isMine &&
+  news.actor !== myName &&
+  isOneOf(news, ["tease", "wave", "game", "postcard-carried"]);
 
 /** Returns the naras on a postcard's route, with their stamps. The list is empty for other news. */
 export const routeOf = (
@@ -117,7 +117,7 @@ export function sentenceOf(
       return sentences.postcardHop(who(carrier), actor);
     }
     case "postcard-home":
-      return isOpening ? sentences.postcardTravels : sentences.postcardHome(news.card.hops.length);
+      return sentences.postcardHome(news.card.hops.length);
     case "postcard-carried":
       if (news.card.from.role === "forwarder") return sentences.postcardPassedOn(actorName);
       // A postcard has no recipient, but its text may mention the user's nara.

@@ -11,10 +11,11 @@ import { createEffect, createMemo, createSignal, on, Show } from "solid-js";
 import type { ShownText } from "../../../locales/phrase.ts";
 
 import { runAfter } from "../../base/scoped.ts";
-import { createFeedback, Feedback } from "../../components/feedback.tsx";
+import { Feedback } from "../../components/feedback.tsx";
+import { createGestureSender } from "../../components/gestures.ts";
 import { LabLink } from "../../components/lab-link.tsx";
 import { Prose } from "../../components/nara-name.tsx";
-import { subjectOf } from "../../contacts/friend-names.ts";
+import { findFriend, subjectOf } from "../../contacts/friend-names.ts";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { minutesUntil } from "../../context/time.ts";
@@ -177,16 +178,14 @@ const ReplyButton = (props: ReplyButtonProps) => {
       </Link>
     );
   }
-  const feedback = createFeedback();
-  const [wasClicked, setClicked] = createSignal(false);
-  const isSent = (): boolean => wasClicked() && !feedback.hasFailed();
+  const { feedback, reply } = createGestureSender();
+  const [isSent, setSent] = createSignal(false);
   const minutesLeft = (): number => minutesUntil(nextTeaseAtMs, { now, client });
-  const send = (): void => {
-    if (isSent()) return;
-    setClicked(true);
+  const send = async (): Promise<void> => {
+    if (isSent() || feedback.busy()) return;
     props.onSend();
-    if (friendKey === undefined) void feedback.request(kind, [name]);
-    else void feedback.request("greetFriend", [friendKey, kind]);
+    const friend = friendKey === undefined ? undefined : findFriend(client.view, friendKey);
+    setSent(await reply(kind, name, friend));
   };
   return (
     <>
@@ -196,7 +195,9 @@ const ReplyButton = (props: ReplyButtonProps) => {
           <small>{texts.nextTease(minutesLeft())}</small>
         </Show>
       </button>
-      <Feedback feedback={feedback} />
+      <Show when={!isSent()}>
+        <Feedback feedback={feedback} />
+      </Show>
     </>
   );
 };

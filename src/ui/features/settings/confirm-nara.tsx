@@ -60,9 +60,10 @@ export const ConfirmNara = ({ nara, source, onDone, onCancel }: ConfirmNaraProps
     const previousName = client.host().status === "running" ? client.view.me.name : undefined;
     const result = await feedback.request("importSoul", [{ soul, name, userData }]);
     const error = result.ok ? undefined : String(result.error);
+    const restored = source === "soul" && !nara.same ? "pending" : undefined;
     // The nara may be running although its backup could not be merged.
     if (client.host().status === "running" && client.view.me.id === nara.id)
-      setLastSignIn({ naraId: nara.id, nickname, source, error });
+      setLastSignIn({ naraId: nara.id, nickname, source, restored, error });
     if (!result.ok) return;
     if (replaces === undefined) await dismissUndoNotice(previousName);
     if (source === "guest") letServerRemember(name);

@@ -164,7 +164,10 @@ const Nickname = () => {
       <TextField
         label={texts.nickname}
         value={typed()}
-        onInput={setTyped}
+        onInput={(text) => {
+          setTyped(text);
+          feedback.show("");
+        }}
         hint={texts.nicknameHint}
         error={isTooLong() ? tooLong(nicknameLimit.characters) : undefined}
       >

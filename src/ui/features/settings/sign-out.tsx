@@ -3,7 +3,7 @@
  * everywhere.
  */
 
-import { createResource, createSignal, Show } from "solid-js";
+import { createEffect, createResource, createSignal, on, Show } from "solid-js";
 import type { ShownName } from "../../../shared/display-name.ts";
 import { Toggle } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
@@ -30,6 +30,14 @@ export const SignOut = () => {
   const feedback = createFeedback();
   const [isSynced, { refetch }] = createResource(
     async () => (await client.request("syncNow", [])).ok,
+  );
+  // A warning that a lost connection has caused ends with the next successful sync.
+  createEffect(
+    on(
+      () => client.view.sync.syncedAtMs,
+      () => !isSynced.loading && !isSynced() && refetch(),
+      { defer: true },
+    ),
   );
   // Browsers store data per origin, so signing out does not reach the server's other domains.
   const [mayHaveOtherDomains] = createResource(async () => {

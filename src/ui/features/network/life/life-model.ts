@@ -59,7 +59,7 @@ export function periodsOf(evidence: UptimeEvidence, checkpointAtMs = 0): readonl
     const state = next === undefined ? "unknown" : stateBetween(signal, next, timeoutMs);
     return { state, fromMs: signal.atMs, toMs: next?.atMs ?? nowMs };
   });
-  const upMs = durationIn(periods, "online") + durationIn(periods, "presumed");
+  const upMs = uptimeIn(periods);
   const maxUpMs = upMs + durationIn(periods, "unknown");
   const isContradicted = (state: PeriodState): boolean =>
     (state === "presumed" && upMs > life.uptimeMs + timeoutMs) ||
@@ -137,6 +137,10 @@ export const durationIn = (periods: readonly Period[], state: PeriodState): numb
     (sum, period) => sum + (period.state === state ? period.toMs - period.fromMs : 0),
     0,
   );
+
+/** Returns the time for which the periods show the nara as online, or presume that. */
+export const uptimeIn = (periods: readonly Period[]): number =>
+  durationIn(periods, "online") + durationIn(periods, "presumed");
 
 /** Returns up to seven local days that end with the last period, oldest first. */
 export function lastDaysOf(periods: readonly Period[]): readonly TimeRange[] {

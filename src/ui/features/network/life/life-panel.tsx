@@ -55,6 +55,7 @@ export const LifePanel = (props: LifePanelProps) => {
               periods={periods()}
               milestones={milestonesOf(evidence(), chain.value() ?? [])}
               nowMs={evidence().nowMs}
+              uptimeMs={evidence().life.uptimeMs}
               onOpenEvent={props.onShowLog}
             />
           </Show>

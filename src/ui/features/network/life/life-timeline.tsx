@@ -15,17 +15,22 @@ import {
   type Period,
   periodStates,
   type TimeRange,
+  uptimeIn,
 } from "./life-model.ts";
 
 const spansMs = { hour: 3_600_000, day: 86_400_000, week: 7 * 86_400_000, all: Infinity };
 type Span = keyof typeof spansMs;
 /** The number of milestones that are listed at first. */
 const firstMilestones = 4;
+/** Uptimes are not exact to the second anyway. */
+const minRestMs = 60_000;
 
 interface TimelineProps extends OpensEvents {
   readonly periods: readonly Period[];
   readonly milestones: readonly Milestone[];
   readonly nowMs: number;
+  /** The total, which also covers runs whose events are forgotten. */
+  readonly uptimeMs: number;
 }
 
 export const LifeTimeline = (props: TimelineProps) => {
@@ -39,6 +44,7 @@ export const LifeTimeline = (props: TimelineProps) => {
     toMs: props.nowMs,
   }));
   const periods = createMemo(() => clipPeriods(props.periods, range()));
+  const restMs = () => props.uptimeMs - uptimeIn(periods());
   const options = (Object.keys(spansMs) as Span[]).map((value) => ({
     value,
     label: texts.spans[value],
@@ -81,6 +87,11 @@ export const LifeTimeline = (props: TimelineProps) => {
           )}
         </For>
       </ul>
+      <Show when={restMs() >= minRestMs}>
+        <p class="soft">
+          {texts.rest[lengthMs() > spansMs[span()] ? "earlier" : "forgotten"](duration(restMs()))}
+        </p>
+      </Show>
       <ul class="life-milestones" aria-label={texts.list}>
         <For each={listsAll() ? milestones : milestones.slice(0, firstMilestones)}>
           {(milestone) => <MilestoneRow milestone={milestone} onOpenEvent={props.onOpenEvent} />}
@@ -110,7 +121,7 @@ export const DailyUptime = (props: { readonly periods: readonly Period[] }) => {
               <PeriodBar periods={periods()} range={day()} />
               <span>
                 {durationIn(periods(), "unknown") + durationIn(periods(), "summarised") > 0 && "≥ "}
-                {duration(durationIn(periods(), "online") + durationIn(periods(), "presumed"))}
+                {duration(uptimeIn(periods()))}
               </span>
             </li>
           );

@@ -1,6 +1,4 @@
-/** The items of the event log, and their arrangement in rows. */
-import type { Activity } from "../../../../app/activity/activity.ts";
-import { findJourneys, type Journey } from "../../../../app/activity/journeys.ts";
+/** The items of the event log. */
 import type { RecalledEvent } from "../../../../app/services/recall/event-filter.ts";
 import type { TraceBatch, TracedEvent } from "../../../../app/view/trace-view.ts";
 import type { DropReason } from "../../../../nara/base/drops.ts";
@@ -40,14 +38,6 @@ export type TracedDrop = Extract<TraceBatch["entries"][number], { readonly type:
 /** In `LogFilter.categories`, selects the messages. They are too many to be listed by default. */
 export const messagesKind = "messages";
 
-/** The events of one postcard, which share a row. */
-export interface Group {
-  readonly journey: Journey;
-  readonly key: string;
-  readonly atMs: number;
-  readonly items: readonly LogItem[];
-}
-
 /** Returns the item for an event that the nara has: in its ledger, or among those it has ignored. */
 export const toRecalledItem = (event: LoggedEvent): LogItem => ({
   key: event.id,
@@ -86,33 +76,3 @@ export function toDroppedItem(drop: TracedDrop): DroppedItem | undefined {
 
 /** Returns the id of the event to which an item's key refers. */
 export const eventIdOf = (key: string): string => key.replace(/\..*/, "");
-
-/** A rejected event may be a forgery, so it always has a row of its own. */
-const acceptedEventOf = ({ outcome, event }: LogItem) =>
-  outcome === "rejected" ? undefined : event;
-
-/**
- * Arranges the items in rows. The open group is followed by its items.
- *
- * @param cards the postcards that the nara has seen, or undefined to leave journeys ungrouped
- */
-export function groupItems(
-  items: readonly LogItem[],
-  cards: readonly Activity[] | undefined,
-  openKey?: string,
-): readonly (LogItem | Group)[] {
-  const postcards = new Map<Activity | undefined, { journey: Journey; items: LogItem[] }>();
-  const events = items.flatMap((item) => acceptedEventOf(item) ?? []);
-  for (const journey of cards ? findJourneys([...cards, ...events]) : []) {
-    const group = { journey, items: [] };
-    for (const event of journey.events) postcards.set(event, group);
-  }
-  for (const item of items) postcards.get(item.event)?.items.push(item);
-  return items.flatMap((item): readonly (LogItem | Group)[] => {
-    const group = postcards.get(item.event);
-    if (group === undefined) return [item];
-    if (item !== group.items[0]) return [];
-    const row = { ...group, key: `group.${item.key}`, atMs: item.atMs };
-    return row.key === openKey ? [row, ...group.items] : [row];
-  });
-}

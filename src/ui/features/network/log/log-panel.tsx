@@ -13,7 +13,8 @@ import { Panel, Principle, QueryError } from "../base/panel.tsx";
 import type { PanelProps } from "../base/source.ts";
 import { CategoryFilter, type LogCategory, SearchField } from "./log-controls.tsx";
 import { createLogFeed, emptyLog } from "./log-feed.ts";
-import { type Group, groupItems, type LogItem, messagesKind, toRecalledItem } from "./log-items.ts";
+import { type Group, groupItems } from "./log-groups.ts";
+import { type LogItem, messagesKind, toRecalledItem } from "./log-items.ts";
 import { LogList } from "./log-list.tsx";
 import { GroupRow, ItemDetails, ItemRow } from "./log-rows.tsx";
 import { matchesItem, parseSearch } from "./log-search.ts";
@@ -102,15 +103,18 @@ export const LogPanel = (props: PanelProps) => {
     on(selectedKey, (key) => setClickedKeys((keys) => keys.filter((clicked) => clicked === key))),
   );
 
+  const isResident = (name: string): boolean => names.kindOf(name) === "resident";
   const rows = createMemo(() => {
     const first = pinned();
     const cards = listSeenCards(source.view.postcards, source.view.me.name);
-    // A search finds only a part of a journey, which would suggest a wrong outcome.
-    const isSearch = Boolean(filter().nara || filter().terms?.length);
-    const all = groupItems(items(), isSearch ? undefined : cards, openGroup());
+    // A search lists what it has found. A filter by nara finds only a part of a journey, which would
+    // suggest a wrong outcome.
+    const all = filter().terms?.length
+      ? items()
+      : groupItems(items(), filter().nara ? undefined : cards, isResident, openGroup());
     return first ? [first, ...all.filter(({ key }) => key !== first.key)] : all;
   });
-  const nestedItems = createMemo(() =>
+  const nestedItems = createMemo((): readonly LogItem[] =>
     rows().flatMap((row) => (row.key === openGroup() && "items" in row ? row.items : [])),
   );
   const isUnfolded = createMemo(() =>

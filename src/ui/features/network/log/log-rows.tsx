@@ -13,18 +13,20 @@ import { Time } from "../../../components/time.tsx";
 import { useDisplay } from "../../../context/display-context.ts";
 import { dayMs } from "../../../context/time.ts";
 import { useNetworkTexts } from "../base/network-texts.ts";
-import type { Group, LogItem } from "./log-items.ts";
+import type { Group } from "./log-groups.ts";
+import type { LogItem } from "./log-items.ts";
 import { LogLine } from "./log-list.tsx";
 import {
   describeEffect,
+  describeGroup,
+  describeGroupOutcome,
   describeItem,
-  describeJourney,
-  describeJourneyOutcome,
   describeOutcome,
   describeRoute,
   describeSignature,
   explainDrop,
   type LogWording,
+  quoteItem,
   remarkOn,
 } from "./log-wording.ts";
 
@@ -43,7 +45,7 @@ interface GroupProps extends DisclosureProps {
   readonly wording: LogWording;
 }
 
-/** The row of a postcard. Its events follow it as rows of their own while it is open. */
+/** The row of a happening. Its events follow it as rows of their own while it is open. */
 export const GroupRow = (props: GroupProps) => {
   const { texts, names } = props.wording;
   const describeStops = ({ summary: { actor }, route }: Journey): ShownText => {
@@ -62,24 +64,26 @@ export const GroupRow = (props: GroupProps) => {
       >
         <LogLine
           time={<RowTime atMs={props.group.atMs} />}
-          category="social"
-          picture={<Face name={faceOf(props.group.journey.summary)} size={28} />}
+          category={categoryOf(props.group.lead.event)}
+          picture={<Face name={faceOfGroup(props.group)} size={28} />}
           note={
             <>
-              <Prose text={describeJourneyOutcome(props.group, props.wording)} />{" "}
+              <Prose text={describeGroupOutcome(props.group, props.wording)} />{" "}
               <span class="log-chevron" />
             </>
           }
         >
-          <Prose boldNames text={describeJourney(props.group, props.wording)} />
+          <Prose boldNames text={describeGroup(props.group, props.wording)} />
         </LogLine>
       </button>
-      <Show when={props.isOpen}>
-        <div class="log-details">
-          <dl>
-            <Fact name={texts.facts.route} values={[describeStops(props.group.journey)]} />
-          </dl>
-        </div>
+      <Show when={props.isOpen && props.group.journey}>
+        {(journey) => (
+          <div class="log-details">
+            <dl>
+              <Fact name={texts.facts.route} values={[describeStops(journey())]} />
+            </dl>
+          </div>
+        )}
       </Show>
     </div>
   );
@@ -109,6 +113,16 @@ export const ItemRow = (
         note={<Prose text={describeOutcome(props.item, props.wording)} />}
       >
         <Prose boldNames text={describeItem(props.item, props.wording)} />
+        <Show when={quoteItem(props.item, props.wording)}>
+          {(words) => (
+            <>
+              {" "}
+              <span class="log-quote">
+                <Prose text={words()} />
+              </span>
+            </>
+          )}
+        </Show>
       </LogLine>
     </button>
     <Show when={props.isOpen}>{props.children}</Show>
@@ -241,3 +255,6 @@ const senderOf = ({ item, wording }: ItemProps): string | undefined =>
 /** Hearsay gets no face, because a face suggests authorship. */
 const faceOf = (activity: Activity): string | undefined =>
   activity.isHearsay ? undefined : namesOf(activity)[0];
+
+const faceOfGroup = ({ journey, lead }: Group): string | undefined =>
+  faceOf(journey?.summary ?? lead.event);

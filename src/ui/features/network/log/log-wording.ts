@@ -1,6 +1,7 @@
 /** Puts the items of the event log into words. */
 
 import { isOneOf, namesOf } from "../../../../app/activity/activity.ts";
+import type { Journey } from "../../../../app/activity/journeys.ts";
 import type { EventView, Personality } from "../../../../app/view/view.ts";
 import type { Catalogue } from "../../../../locales/catalogue.ts";
 import { describeEvent, jokeOf } from "../../../../locales/event-wording.ts";
@@ -9,9 +10,10 @@ import { type Phrase, phrase, plain, type ShownText } from "../../../../locales/
 import type { EventFacts } from "../../../../nara/events/event-facts.ts";
 import type { TracedOrigin } from "../../../../nara/runtime/trace.ts";
 import type { ShownName } from "../../../../shared/display-name.ts";
-import type { NaraNames } from "../../../naras/names.ts";
+import { isNotableOwnIdea, type NaraNames } from "../../../naras/names.ts";
 import type { NetworkTexts } from "../base/network-texts.ts";
-import type { DroppedItem, Group, LoggedEvent, LogItem } from "./log-items.ts";
+import type { Group } from "./log-groups.ts";
+import type { DroppedItem, LoggedEvent, LogItem } from "./log-items.ts";
 
 export interface LogWording {
   readonly texts: NetworkTexts["log"];
@@ -44,12 +46,26 @@ export const describeWithObserver = (
 ): Phrase =>
   describeEvent(
     namesOf(facts).length > 1 ? { ...events, ...texts.reports } : events,
-    facts,
+    facts.type === "tease" ? { ...facts, isOwnIdea: isNotableOwnIdea(facts, names.kindOf) } : facts,
     names.shownName,
   );
 
-export function describeJourney(
-  { journey, items }: Group,
+/** Returns the sentence of a group's row. */
+export function describeGroup({ journey, items, lead }: Group, wording: LogWording): Phrase {
+  if (journey !== undefined) return describeJourney(journey, items, wording);
+  const { type } = lead.event;
+  const { size } = new Set(
+    items
+      .filter(({ event }) => event.type === type && !event.isHearsay)
+      .map(({ event }) => event.actor),
+  );
+  const together = Object.entries(wording.texts.together).find(([key]) => key === type)?.[1];
+  return together && size > 1 ? plain(together(size)) : describeItem(lead, wording);
+}
+
+function describeJourney(
+  journey: Journey,
+  items: Group["items"],
   { texts, catalogue, names }: LogWording,
 ): Phrase {
   const { actor, state, isHearsay } = journey.summary;
@@ -65,18 +81,21 @@ export function describeJourney(
 /** The round-trip times between the distance classes (docs/reference/protocol/ui-and-api.md §b). */
 const distanceLimitsMs = [10, 50, 150, 300];
 
-/** Returns the remark that an unfolded event shows, if it has one. */
-export function remarkOn(
-  event: LoggedEvent,
+/** Returns what the actor has said, if anything. The words of a rejected event may be forged. */
+export function quoteItem(
+  { event, outcome }: LogItem,
   { texts, catalogue, names }: LogWording,
 ): ShownText | undefined {
+  if (event === undefined || outcome === "rejected") return undefined;
+  if (event.type === "stamp") return event.stamp;
+  if (event.type !== "tease" && event.type !== "gossip") return undefined;
+  const joke = jokeOf(catalogue.jokes, event, names.shownName);
+  return String(joke) === "" ? undefined : texts.quote(joke);
+}
+
+/** Returns the remark that an unfolded event shows, if it has one. */
+export function remarkOn(event: LoggedEvent, { texts }: LogWording): ShownText | undefined {
   switch (event.type) {
-    case "tease":
-      return texts.quote(jokeOf(catalogue.jokes, event, names.shownName));
-    case "gossip":
-      return jokeOf(catalogue.jokes, event, names.shownName);
-    case "stamp":
-      return event.stamp;
     case "restart":
       return texts.restart(event.restarts);
     case "checkpoint":
@@ -92,17 +111,15 @@ export function remarkOn(
   }
 }
 
-/** Returns the note at the end of a row: how the item arrived, or why it was dropped. */
+/** Returns the note at the end of a row: why the item was dropped, or that it was sent. */
 export function describeOutcome(item: LogItem, wording: LogWording): ShownText {
-  const { texts, names } = wording;
+  const { texts } = wording;
   if (item.outcome === "ignored" && item.event === undefined) return texts.unsignedHistory.note;
   if (item.event?.objection)
     return texts.notRemembered(texts.traits[item.event.objection], isOwnAction(item.event));
   if ("reason" in item) return texts[item.outcome](wording.catalogue.drops.meanings[item.reason]);
   if (item.event === undefined) return texts.transports[item.message.transport];
-  const { arrival } = item.event;
-  if (isOwnAction(item.event)) return texts.remembered;
-  return arrival ? texts.paths[arrival.path](senderOf(arrival, names)) : "";
+  return isOwnAction(item.event) ? texts.remembered : "";
 }
 
 /** Returns whether the nara has sent this gesture or postcard, as opposed to reporting on others. */
@@ -111,13 +128,11 @@ const isOwnAction = (event: LoggedEvent): boolean =>
   (isOneOf(event, ["tease", "wave", "stamp"]) ||
     (event.type === "postcard-return" && event.actor === event.target));
 
-/** Returns the note at the end of a postcard's row: how much of the journey the nara remembers. */
-export function describeJourneyOutcome({ items }: Group, wording: LogWording): ShownText {
+/** Returns the note at the end of a group's row: how much of the happening the nara remembers. */
+export function describeGroupOutcome({ items, lead }: Group, wording: LogWording): ShownText {
   const count = items.filter(({ outcome }) => outcome === "stored").length;
-  const item = items.find(({ event }) => event && isOwnAction(event)) ?? items[0];
-  return count === 0 && item
-    ? describeOutcome(item, wording)
-    : wording.texts.rememberedCount(count);
+  const item = items.find(({ event }) => isOwnAction(event)) ?? lead;
+  return count === 0 ? describeOutcome(item, wording) : wording.texts.rememberedCount(count);
 }
 
 /** Returns in a few words why an item was dropped. */

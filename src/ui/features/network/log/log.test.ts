@@ -1,3 +1,4 @@
+import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { activityOf, toActivity } from "../../../../app/activity/event-activity.ts";
 import { eventPage } from "../../../../app/services/recall/event-pages.ts";
@@ -18,15 +19,18 @@ import { findObjectingTrait } from "../../../../nara/trust/personality-filter.ts
 import { asShownName } from "../../../../shared/display-name.ts";
 import { sampleEvent } from "../../../testing/sample-event.ts";
 import { createLogFeed, emptyLog, maxLiveEvents } from "./log-feed.ts";
-import { groupItems, messagesKind } from "./log-items.ts";
+import { groupItems } from "./log-groups.ts";
+import { messagesKind, toRecalledItem } from "./log-items.ts";
 import { matchesItem, parseSearch } from "./log-search.ts";
 import {
   describeEffect,
+  describeGroup,
   describeItem,
   describeOutcome,
   describeRoute,
   describeSignature,
   type LogWording,
+  quoteItem,
   remarkOn,
 } from "./log-wording.ts";
 
@@ -35,11 +39,12 @@ const wording: LogWording = {
   catalogue: await loadCatalogue("en"),
   names: {
     shownName: (name) => asShownName(name === "ann" ? "Lumi" : String(name)),
-    kindOf: () => "resident",
+    kindOf: (name) => (["bram", "pim"].includes(name) ? "resident" : "person"),
     namesMatching: (text) => (hasWords("Lumi", text) ? ["ann"] : []),
   },
   me: { name: "me", personality: { chill: 75, agreeableness: 90, sociability: 10 } },
 };
+const isResident = (name: string): boolean => wording.names.kindOf(name) === "resident";
 const zine = { path: "zine", from: "pim" } as const;
 const nowMs = 1_000_000;
 
@@ -113,10 +118,11 @@ describe("the feed", () => {
     ]);
   });
 
-  test("marks a tease as unprompted unless a user has sent it", async () => {
+  test("marks a tease as unprompted if a person's nara has sent it by itself", async () => {
     const automatic = newSyncEvent("social", 1n, { type: "tease", actor: "ann", target: "bob" });
-    const log = await openLog([automatic, social(2)]);
-    expect(log.lines().map((line) => line.includes("unprompted"))).toEqual([false, true]);
+    const residents = newSyncEvent("social", 2n, { type: "tease", actor: "bram", target: "bob" });
+    const log = await openLog([automatic, residents, social(2)]);
+    expect(log.lines().map((line) => line.includes("unprompted"))).toEqual([false, false, true]);
   });
 
   test("merges the trace into the history by time, and removes what is forgotten", async () => {
@@ -205,7 +211,11 @@ describe("the rows", () => {
     await log.settle();
     expect(log.lines()).toEqual([
       "Claim: Lumi teases bob | rejected: invalid signature",
-      "Lumi teases bob | zine from pim",
+      "Lumi teases bob | ",
+    ]);
+    expect(log.state.items.map((item) => quoteItem(item, wording) !== undefined)).toEqual([
+      false,
+      true,
     ]);
     expect(
       log.state.items.map(({ event }) => String(describeSignature(event!, [], wording))),
@@ -284,9 +294,89 @@ describe("the rows", () => {
     for (const atMs of [7, 2, 9, 4, 1, 8, 3, 6, 5]) log.store(report(atMs, `nara-${atMs % 5}`));
     log.drop(report(3, "eve"), "invalid_signature");
     await log.settle();
-    const rows = groupItems(log.state.items, []);
+    const rows = groupItems(log.state.items, [], isResident);
     expect(rows).toMatchObject([{ outcome: "rejected" }, { items: { length: 9 } }]);
-    expect(groupItems(log.state.items, [], rows[1]?.key)).toHaveLength(11);
+    expect(groupItems(log.state.items, [], isResident, rows[1]?.key)).toHaveLength(11);
+  });
+
+  test("whoever has witnessed it, each arrival and departure is one row that lists its events", async () => {
+    const witnesses = fc.subarray(["bea", "bram", "lumi", "pim"], { minLength: 1 });
+    const visit = fc.record({ witnesses, delayMs: fc.integer({ min: -20_000, max: 60_000 }) });
+    await fc.assert(
+      fc.asyncProperty(fc.array(visit, { minLength: 1, maxLength: 5 }), async (visits) => {
+        const events = visits.flatMap(({ witnesses, delayMs }, index) =>
+          (["hey-there", "chau"] as const).flatMap((kind) => {
+            // The visits of different naras overlap.
+            const atMs = 30_000 + index * 1000 + (kind === "chau" ? 30_000 : 0);
+            const [target, reason] = [`guest-${index}`, kind === "chau" ? "offline" : "online"];
+            const reports = witnesses.map((actor) =>
+              newSyncEvent("social", nsOfMs(atMs + delayMs), {
+                type: "observation",
+                actor,
+                target,
+                reason,
+              }),
+            );
+            return [
+              newSyncEvent(kind, nsOfMs(atMs), { From: target, PublicKey: "key" }),
+              ...reports,
+            ];
+          }),
+        );
+        const log = await openLog(events);
+        await log.feed.search({ categories: ["presence"] });
+        const groups = groupItems(log.state.items, [], isResident).filter((row) => "items" in row);
+        expect(groups.map((group) => String(describeGroup(group, wording))).sort()).toEqual(
+          visits.flatMap((_, index) => [
+            `guest-${index} says chau`,
+            `guest-${index} says hey there`,
+          ]),
+        );
+        const listed = groups.flatMap(({ key }) =>
+          groupItems(log.state.items, [], isResident, key).filter((row) => "outcome" in row),
+        );
+        expect(listed.map(({ key }) => key).sort()).toEqual(events.map(({ id }) => id).sort());
+      }),
+      { numRuns: 30 },
+    );
+  });
+
+  test("the residents arrive in one row, and a second arrival gets another", () => {
+    const arrivals = ["bram", "pim", "bram"].map((From, index) =>
+      toRecalledItem({
+        ...sampleEvent(index, From, index),
+        kind: "hey-there",
+        type: "arrival",
+        arrival: undefined,
+      }),
+    );
+    const rows = groupItems(arrivals.reverse(), [], isResident);
+    expect(
+      rows.map((row) =>
+        String("items" in row ? describeGroup(row, wording) : describeItem(row, wording)),
+      ),
+    ).toEqual(["bram says hey there", "2 residents say hey there"]);
+  });
+
+  test("the checkpoints of several naras are one row", () => {
+    const items = ["pim", "bea", "bram"].map((actor, index) =>
+      toRecalledItem({
+        ...sampleEvent(index, actor, nowMs - index * 300_000),
+        ...({
+          kind: "checkpoint",
+          type: "checkpoint",
+          signers: 6,
+          restarts: 1,
+          uptimeS: 9,
+        } as const),
+        arrival: undefined,
+      }),
+    );
+    expect(
+      groupItems(items, [], isResident).map(
+        (row) => "items" in row && String(describeGroup(row, wording)),
+      ),
+    ).toEqual(["The neighbours agreed on the uptimes of 3 naras"]);
   });
 
   test("remarks show the distance of a ping, and the ordinal of a restart", () => {

@@ -75,7 +75,9 @@ export const NeighbourTable = (props: NeighbourTableProps) => {
                           </bdi>
                         </button>
                       </th>
-                      <For each={columns}>{([, cell]) => <td>{cell(nara)}</td>}</For>
+                      <For each={columns}>
+                        {([title, cell]) => <td data-label={title}>{cell(nara)}</td>}
+                      </For>
                     </tr>
                   )}
                 </For>

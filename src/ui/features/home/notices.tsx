@@ -1,0 +1,164 @@
+/** Home's notices about the connection, a sign-in and failures. They take turns with its offers. */
+import { createEffect, createMemo, For, type ParentProps, Show } from "solid-js";
+import {
+  isOfflineByChoice,
+  listConnectionWarnings,
+  offlineText,
+} from "../../connection/connection-status.ts";
+import { useTexts } from "../../context/display-context.ts";
+import { useTurn } from "../../context/notice-slot.ts";
+import { type CompletedSignIn, usePage } from "../../context/page-context.ts";
+import { fetchReplacedNaras, replacedName } from "../../naras/replaced-nara-list.ts";
+import { Link, LinkButton } from "../../navigation/navigation.tsx";
+import { Requests } from "../friends/requests.tsx";
+
+/** Renders its children while they are due, and it is their turn. */
+export const InTurn = (
+  props: ParentProps<{ readonly name: Parameters<typeof useTurn>[0]; readonly isDue: boolean }>,
+) => {
+  const hasTurn = useTurn(props.name, () => props.isDue);
+  return <Show when={hasTurn()}>{props.children}</Show>;
+};
+
+/** Warns about a lost connection. */
+export const ConnectionNotice = () => {
+  const { client, now, proxyProblem } = usePage();
+  const texts = useTexts("notices");
+  const offline = createMemo(() => {
+    const { plaza } = client.view;
+    // Retrying does not help a blocked user, and `RefusalNotice` explains a refused name.
+    if (plaza.state !== "offline" || plaza.error.code === "blocked") return undefined;
+    return client.view.ownName.refusal ? undefined : plaza;
+  });
+  const warnings = createMemo(() => listConnectionWarnings(texts, client));
+  const isShown = useTurn("connection", () => warnings().length > 0);
+  return (
+    <div classList={{ notice: isShown() }}>
+      <div role="status">
+        <For each={isShown() && warnings()}>{(line) => <p>{line}</p>}</For>
+      </div>
+      {/* The countdown is outside the live region, which would announce every second. */}
+      <Show when={isShown() && offline()}>
+        {(plaza) => (
+          <p>
+            {offlineText(texts, now(), plaza())}{" "}
+            <Show
+              when={
+                isOfflineByChoice(offline()) ||
+                client.settings().plazaUrl !== "" ||
+                proxyProblem() === "websockets-blocked"
+              }
+            >
+              <Link view="settings" search="?network" class="link">
+                {texts.checkConnection}
+              </Link>
+            </Show>
+          </p>
+        )}
+      </Show>
+    </div>
+  );
+};
+
+/** Afterwards, a replaced nara can only be brought back in the settings. */
+const undoOfferDurationMs = 600_000;
+
+/**
+ * Confirms a sign-in, and says whether the nara's data has come with it. For a few minutes, it also
+ * offers to bring back the nara that was replaced.
+ */
+export const SignInNotice = () => {
+  const { client, flags, names, now, lastSignIn } = usePage();
+  const { view } = client;
+  const [anySignIn, setSignIn] = lastSignIn;
+  const { signedIn } = useTexts("devices");
+  const texts = useTexts("notices");
+  const signIn = () =>
+    anySignIn()?.naraId === view.me.id && !view.ownName.refusal ? anySignIn() : undefined;
+  createEffect(() => {
+    const [completed, { restored }] = [signIn(), view.sync];
+    const isOpen = completed?.restored === "pending" || completed?.restored === "partial";
+    if (isOpen && completed.restored !== restored) setSignIn({ ...completed, restored });
+  });
+  const describeSignIn = ({ nickname, source, restored, error }: CompletedSignIn): string => {
+    const name = names.bareName({
+      name: view.me.name,
+      nickname: view.preferences.nickname || nickname,
+    });
+    if (source === "guest") return signedIn.adopted(name);
+    const data = source === "backup" ? signedIn.restored : restored && signedIn.data[restored];
+    return `${signedIn.as(name)} ${error ?? data ?? ""}`;
+  };
+
+  const archive = fetchReplacedNaras(client);
+  const replaced = () => {
+    const nara = archive.naras()?.[0];
+    if (nara === undefined || nara.isErased || now() - nara.replacedAtMs >= undoOfferDurationMs)
+      return undefined;
+    return flags.has(`undo-notice-closed-${nara.replacedAtMs}`) ? undefined : nara;
+  };
+  const dismiss = (): void => {
+    const nara = replaced();
+    if (nara !== undefined) flags.set(`undo-notice-closed-${nara.replacedAtMs}`, true);
+    setSignIn(undefined);
+  };
+  return (
+    <InTurn name="sign-in" isDue={Boolean(signIn() ?? replaced())}>
+      <p class="notice">
+        <Show when={signIn()}>
+          {(completed) => <span role="alert">{describeSignIn(completed())} </span>}
+        </Show>
+        <Show when={replaced()}>
+          {(nara) => {
+            const Former = () => <bdi translate="no">{replacedName(names, nara())}</bdi>;
+            return (
+              <>
+                <Show when={!signIn()}>
+                  {texts.replaced(
+                    <bdi translate="no">{names.shownName(view.me.name)}</bdi>,
+                    <Former />,
+                  )}{" "}
+                </Show>
+                <Link view="settings" class="link">
+                  {texts.bringBack(<Former />)}
+                </Link>{" "}
+              </>
+            );
+          }}
+        </Show>
+        <LinkButton onClick={dismiss}>{texts.dismiss}</LinkButton>
+      </p>
+    </InTurn>
+  );
+};
+
+export const RequestNotice = () => {
+  const { view } = usePage().client;
+  const hasTurn = useTurn("request", () => view.friends.requests.length > 0);
+  return <Requests requests={hasTurn() ? view.friends.requests.slice(-1) : []} />;
+};
+
+/** The states of sync that need the user's attention. */
+const syncWarnings = ["quota", "incomplete"] as const;
+
+export const FailureNotices = () => {
+  const { client, catalogue } = usePage();
+  const syncWarning = () => syncWarnings.find((state) => state === client.view.sync.state);
+  return (
+    <>
+      <InTurn name="postcard" isDue={client.view.outbox.some(({ state }) => state === "failed")}>
+        <p class="notice" role="status">
+          <Link view="post">{catalogue.notices.failedPostcard}</Link>
+        </p>
+      </InTurn>
+      <InTurn name="sync" isDue={syncWarning() !== undefined}>
+        <p class="notice" role="status">
+          <Show when={syncWarning()} keyed>
+            {(state) => catalogue.sync.states[state]}
+          </Show>{" "}
+          <Link view="settings">{catalogue.settings.title}</Link>
+        </p>
+      </InTurn>
+    </>
+  );
+};
