@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { createVirtualClock } from "../simulation/virtual-clock.ts";
-import { boundByHeaders, createServerTime } from "./server-time.ts";
+import { createServerTime } from "./server-time.ts";
 
 function openDevice(aheadMs: number) {
   const clock = createVirtualClock();
@@ -55,17 +55,4 @@ test("no request is sent before the first check or after stop, even if the clock
   time.stop();
   await jump();
   expect(world.requests).toBe(1);
-});
-
-test.each([
-  // The header says 12:00:00, which stands for half a second later.
-  ["a fresh response corrects a fast clock", null, "12:05:00.000", "12:00:00.500"],
-  ["a cached response corrects a slow clock", "600", "11:00:00.000", "12:00:00.500"],
-  ["a cached response leaves a plausible clock alone", "600", "12:05:00.000", "12:05:00.000"],
-  ["a cached response limits a fast clock", "600", "15:00:00.000", "12:10:00.500"],
-  ["a malformed age proves nothing", "old", "15:00:00.000", "15:00:00.000"],
-])("on a static host, %s", (_, age, device, expected) => {
-  const at = (time: string): number => Date.parse(`2026-01-05T${time}Z`);
-  const headers = new Headers({ date: "Mon, 05 Jan 2026 12:00:00 GMT", ...(age && { age }) });
-  expect(boundByHeaders(at(device), headers)).toBe(at(expected));
 });

@@ -5,7 +5,6 @@
  * The offset is estimated from one request and half its round-trip time (Cristian's algorithm).
  * Until the server has responded, the offset is zero.
  */
-import { clamp } from "../nara/base/clamp.ts";
 import { createListeners } from "../nara/base/listeners.ts";
 import type { Cancel, Clock } from "../nara/base/ports.ts";
 import type { TimeSource } from "./clock.ts";
@@ -138,16 +137,4 @@ export function followServerTime(
 export function parseDateHeader(header: string | null): number | undefined {
   const dateMs = Date.parse(header ?? "");
   return Number.isNaN(dateMs) ? undefined : dateMs + 500;
-}
-
-/**
- * Returns the time that a static host's response proves, in Unix milliseconds. A cache may send the
- * `Date` of the original response or its own, so the true time lies within `Age` seconds after that
- * header. The device's time stands unless it lies outside.
- */
-export function boundByHeaders(deviceMs: number, headers: Pick<Headers, "get">): number {
-  const earliestMs = parseDateHeader(headers.get("date"));
-  const ageS = Number(headers.get("age"));
-  if (earliestMs === undefined || !(ageS >= 0)) return deviceMs;
-  return clamp(deviceMs, earliestMs, earliestMs + ageS * 1000);
 }

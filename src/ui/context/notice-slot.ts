@@ -12,28 +12,28 @@ import { createStore } from "solid-js/store";
 import { isOneOf } from "../../app/activity/activity.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
 
-/** What the user is in the middle of. Nothing interrupts it. */
-const occupations = ["napping", "typing"] as const;
 /**
- * In order of priority. What one tap settles precedes what may last for days, except that a lost
- * connection explains why nothing else works.
+ * In order of priority: what the user is in the middle of, why nothing works, the result of the user's
+ * own action, what one tap settles, data at risk, and then what may wait for days.
  */
 const notices = [
-  "news",
-  "dream",
+  "napping",
+  "typing",
   "connection",
   "sign-in",
+  "news",
+  "dream",
   "letter",
+  "sync",
   "challenge",
   "request",
   "present",
   "postcard",
-  "sync",
 ] as const;
 /** Once a question is shown, no other question replaces it. */
 const questions = ["name", "notifications", "recovery", "install"] as const;
 const suggestions = ["pat", "nap", "clout"] as const;
-type Claim = (typeof occupations | typeof notices | typeof questions | typeof suggestions)[number];
+type Claim = (typeof notices | typeof questions | typeof suggestions)[number];
 
 interface NoticeSlot {
   /** Claims the slot while `isDue` returns true. Returns whether it is the claim's turn. */
@@ -47,7 +47,7 @@ export const NoticeSlotContext = createContext<NoticeSlot>({
   holder: () => undefined,
 });
 
-export const useTurn: NoticeSlot["claim"] = (name, isDue) =>
+export const useNoticeSlot: NoticeSlot["claim"] = (name, isDue) =>
   useContext(NoticeSlotContext).claim(name, isDue);
 
 export function createNoticeSlot(): NoticeSlot {
@@ -56,7 +56,7 @@ export function createNoticeSlot(): NoticeSlot {
     asked !== undefined && due[asked] ? asked : questions.find((name) => due[name]),
   );
   const holder = createMemo(() =>
-    [...occupations, ...notices, question(), ...suggestions].find((name) => name && due[name]),
+    [...notices, question(), ...suggestions].find((name) => name && due[name]),
   );
   return {
     claim(name, isDue) {

@@ -233,10 +233,23 @@ export const createPageContext = (
     answeredIds: createSignal<ReadonlySet<string>>(new Set()),
     noteDraft: createSignal<NoteDraft>(),
     postcardDraft: createSignal(""),
-    lastSignIn: createSignal<CompletedSignIn>(),
+    lastSignIn: trackSignIn(client),
     sentCodes: new Set(),
   };
 };
+
+/** Holds the latest sign-in, and completes it once the nara has looked for its online backup. */
+function trackSignIn(client: NaraClient): Signal<CompletedSignIn | undefined> {
+  const [signIn, setSignIn] = createSignal<CompletedSignIn>();
+  createEffect(() => {
+    const open = signIn();
+    if (open?.restored !== "pending" && open?.restored !== "partial") return;
+    if (client.host().status !== "running" || client.view.me.id !== open.naraId) return;
+    const { restored } = client.view.sync;
+    if (restored !== open.restored) setSignIn({ ...open, restored });
+  });
+  return [signIn, setSignIn];
+}
 
 /** The residents have listed the village's naras by the time that the nara has its history. */
 function findSleeperSource(view: HostedView): SleeperSource {

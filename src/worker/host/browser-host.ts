@@ -6,7 +6,7 @@
 import { after, createSystemClock, systemTime } from "../../adapters/clock.ts";
 import { createIndexedDbStore } from "../../adapters/database.ts";
 import { createSystemRandom } from "../../adapters/random.ts";
-import { boundByHeaders, createServerTime, parseDateHeader } from "../../adapters/server-time.ts";
+import { createServerTime, parseDateHeader } from "../../adapters/server-time.ts";
 import type { Log } from "../../nara/base/ports.ts";
 import { recoveryCookiePath } from "../../shared/addresses.ts";
 import { capabilitiesHeader } from "../../shared/capabilities.ts";
@@ -123,10 +123,10 @@ function createBrowserHost(scope: WorkerScope, importRuntime: ImportRuntime, loc
     capabilities.update(response.headers.get(capabilitiesHeader));
     return parseDateHeader(response.headers.get("date"));
   };
-  /** The broker is on another host, so the nara does not wait for a static host that is down. */
-  const fetchStaticHostTime = async (): Promise<number> => {
-    const response = await fetchFromSite("", "HEAD");
-    return typeof response === "string" ? Date.now() : boundByHeaders(Date.now(), response.headers);
+  /** A cached response may carry an old date, but no cache has this path. */
+  const fetchStaticHostTime = async (): Promise<number | undefined> => {
+    const response = await fetchFromSite(`time-${Math.random().toString(36).slice(2)}`, "HEAD");
+    return typeof response === "string" ? undefined : parseDateHeader(response.headers.get("date"));
   };
   const time = createServerTime({
     device: systemTime,

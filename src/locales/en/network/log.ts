@@ -91,6 +91,8 @@ export const log = {
   together: {
     arrival: (count: number) => `${count} residents say hey there`,
     goodbye: (count: number) => `${count} residents say chau`,
+    online: (count: number) => `${count} residents are seen online`,
+    offline: (count: number) => `${count} residents are reported gone`,
     checkpoint: (count: number) => `The neighbours agreed on the uptimes of ${count} naras`,
   },
   rememberedCount: (count: number) => `${events(count)} remembered`,

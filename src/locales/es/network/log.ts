@@ -80,6 +80,8 @@ export const log: typeof english.log = {
   together: {
     arrival: (count) => `${count} residentes saludan`,
     goodbye: (count) => `${count} residentes dicen chau`,
+    online: (count) => `Se ve a ${count} residentes en línea`,
+    offline: (count) => `Se informa de la ausencia de ${count} residentes`,
     checkpoint: (count) => `Los vecinos acordaron el tiempo en línea de ${count} naras`,
   },
   rememberedCount: (count) => `recuerda ${events(count)}`,

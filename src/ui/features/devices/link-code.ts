@@ -136,8 +136,8 @@ export async function revokeCodes(codes: readonly string[]): Promise<boolean> {
 }
 
 /**
- * Invalidates a code that this device has sent. It stays in `sentCodes` unless it proves unused, because
- * a second request could not tell this one from another device's.
+ * Invalidates a code that this device has sent, by fetching it. If this fetch has consumed the code, it
+ * is forgotten, or else `revokeCodes` would report that another device has used it.
  */
 export async function withdrawCode(
   page: { readonly sentCodes: Set<string> },

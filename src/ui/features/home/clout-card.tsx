@@ -9,7 +9,7 @@ import { Face } from "../../components/creature.tsx";
 import { Prose } from "../../components/nara-name.tsx";
 import { isCutOff } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
-import { useTurn } from "../../context/notice-slot.ts";
+import { useNoticeSlot } from "../../context/notice-slot.ts";
 import { usePage } from "../../context/page-context.ts";
 import { createQuery } from "../../context/query.ts";
 import { Link, NetworkLink } from "../../navigation/navigation.tsx";
@@ -93,7 +93,7 @@ const ExtremeOpinions = () => {
       return [changedAtMs, firstNaras, followUpDelaysMs.filter((delayMs) => quietMs > delayMs)];
     },
   });
-  const offersAction = useTurn("clout", () => {
+  const offersAction = useNoticeSlot("clout", () => {
     const clout = isCutOff(view) ? undefined : knownClout(view.clout, false);
     return clout !== undefined && tenthsOf(clout.points) <= 0 && !view.preferences.readOnly;
   });

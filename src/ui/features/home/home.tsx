@@ -23,7 +23,7 @@ import { MissedNews } from "./missed-news.tsx";
 import {
   ConnectionNotice,
   FailureNotices,
-  InTurn,
+  InNoticeSlot,
   RequestNotice,
   SignInNotice,
 } from "./notices.tsx";
@@ -77,12 +77,15 @@ export const Home = () => {
             <div class="notices">
               <ConnectionNotice />
               <SignInNotice />
-              <InTurn name="letter" isDue={writerOnCard(client.view.friends) !== undefined}>
+              <InNoticeSlot name="letter" isDue={writerOnCard(client.view.friends) !== undefined}>
                 <LetterCard />
-              </InTurn>
-              <InTurn name="challenge" isDue={challengerOnCard(client.view.friends) !== undefined}>
+              </InNoticeSlot>
+              <InNoticeSlot
+                name="challenge"
+                isDue={challengerOnCard(client.view.friends) !== undefined}
+              >
                 <ChallengeCard />
-              </InTurn>
+              </InNoticeSlot>
               <RequestNotice />
               <PresentAtDoor />
               <FailureNotices />

@@ -23,7 +23,7 @@ import { hiddenWords, Prose } from "../../components/nara-name.tsx";
 import { Time } from "../../components/time.tsx";
 import { createPageVisibility } from "../../connection/page-visibility.ts";
 import { findFriend, subjectOf } from "../../contacts/friend-names.ts";
-import { useTurn } from "../../context/notice-slot.ts";
+import { useNoticeSlot } from "../../context/notice-slot.ts";
 import { type PageContext, usePage } from "../../context/page-context.ts";
 import { Link, LinkButton, useView } from "../../navigation/navigation.tsx";
 import { type Closeness, groupMissed, type MissedRow } from "./missed-news-model.ts";
@@ -99,7 +99,7 @@ export const MissedNews = () => {
     ),
   );
   const senderCount = (): number => groups().rows.length + groups().folded.length;
-  const isShown = useTurn("news", () => senderCount() > 0);
+  const isShown = useNoticeSlot("news", () => senderCount() > 0);
   const [isUnfolded, setUnfolded] = createSignal(false);
   const dismiss = (): void => {
     markRead(page);

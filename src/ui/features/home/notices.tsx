@@ -1,22 +1,25 @@
 /** Home's notices about the connection, a sign-in and failures. They take turns with its offers. */
-import { createEffect, createMemo, For, type ParentProps, Show } from "solid-js";
+import { createMemo, For, type ParentProps, Show } from "solid-js";
 import {
   isOfflineByChoice,
   listConnectionWarnings,
   offlineText,
 } from "../../connection/connection-status.ts";
 import { useTexts } from "../../context/display-context.ts";
-import { useTurn } from "../../context/notice-slot.ts";
+import { useNoticeSlot } from "../../context/notice-slot.ts";
 import { type CompletedSignIn, usePage } from "../../context/page-context.ts";
 import { fetchReplacedNaras, replacedName } from "../../naras/replaced-nara-list.ts";
 import { Link, LinkButton } from "../../navigation/navigation.tsx";
 import { Requests } from "../friends/requests.tsx";
 
 /** Renders its children while they are due, and it is their turn. */
-export const InTurn = (
-  props: ParentProps<{ readonly name: Parameters<typeof useTurn>[0]; readonly isDue: boolean }>,
+export const InNoticeSlot = (
+  props: ParentProps<{
+    readonly name: Parameters<typeof useNoticeSlot>[0];
+    readonly isDue: boolean;
+  }>,
 ) => {
-  const hasTurn = useTurn(props.name, () => props.isDue);
+  const hasTurn = useNoticeSlot(props.name, () => props.isDue);
   return <Show when={hasTurn()}>{props.children}</Show>;
 };
 
@@ -31,7 +34,7 @@ export const ConnectionNotice = () => {
     return client.view.ownName.refusal ? undefined : plaza;
   });
   const warnings = createMemo(() => listConnectionWarnings(texts, client));
-  const isShown = useTurn("connection", () => warnings().length > 0);
+  const isShown = useNoticeSlot("connection", () => warnings().length > 0);
   return (
     <div classList={{ notice: isShown() }}>
       <div role="status">
@@ -75,11 +78,6 @@ export const SignInNotice = () => {
   const texts = useTexts("notices");
   const signIn = () =>
     anySignIn()?.naraId === view.me.id && !view.ownName.refusal ? anySignIn() : undefined;
-  createEffect(() => {
-    const [completed, { restored }] = [signIn(), view.sync];
-    const isOpen = completed?.restored === "pending" || completed?.restored === "partial";
-    if (isOpen && completed.restored !== restored) setSignIn({ ...completed, restored });
-  });
   const describeSignIn = ({ nickname, source, restored, error }: CompletedSignIn): string => {
     const name = names.bareName({
       name: view.me.name,
@@ -103,7 +101,7 @@ export const SignInNotice = () => {
     setSignIn(undefined);
   };
   return (
-    <InTurn name="sign-in" isDue={Boolean(signIn() ?? replaced())}>
+    <InNoticeSlot name="sign-in" isDue={Boolean(signIn() ?? replaced())}>
       <p class="notice">
         <Show when={signIn()}>
           {(completed) => <span role="alert">{describeSignIn(completed())} </span>}
@@ -128,13 +126,13 @@ export const SignInNotice = () => {
         </Show>
         <LinkButton onClick={dismiss}>{texts.dismiss}</LinkButton>
       </p>
-    </InTurn>
+    </InNoticeSlot>
   );
 };
 
 export const RequestNotice = () => {
   const { view } = usePage().client;
-  const hasTurn = useTurn("request", () => view.friends.requests.length > 0);
+  const hasTurn = useNoticeSlot("request", () => view.friends.requests.length > 0);
   return <Requests requests={hasTurn() ? view.friends.requests.slice(-1) : []} />;
 };
 
@@ -146,19 +144,22 @@ export const FailureNotices = () => {
   const syncWarning = () => syncWarnings.find((state) => state === client.view.sync.state);
   return (
     <>
-      <InTurn name="postcard" isDue={client.view.outbox.some(({ state }) => state === "failed")}>
+      <InNoticeSlot
+        name="postcard"
+        isDue={client.view.outbox.some(({ state }) => state === "failed")}
+      >
         <p class="notice" role="status">
           <Link view="post">{catalogue.notices.failedPostcard}</Link>
         </p>
-      </InTurn>
-      <InTurn name="sync" isDue={syncWarning() !== undefined}>
+      </InNoticeSlot>
+      <InNoticeSlot name="sync" isDue={syncWarning() !== undefined}>
         <p class="notice" role="status">
           <Show when={syncWarning()} keyed>
             {(state) => catalogue.sync.states[state]}
           </Show>{" "}
           <Link view="settings">{catalogue.settings.title}</Link>
         </p>
-      </InTurn>
+      </InNoticeSlot>
     </>
   );
 };

@@ -22,7 +22,7 @@ import { Prose } from "../../components/nara-name.tsx";
 import { canSync, countPasskeysHere } from "../../connection/nara-client.ts";
 import { useNotifications } from "../../contacts/notifications.ts";
 import { useTexts } from "../../context/display-context.ts";
-import { hasUserActed, useTurn } from "../../context/notice-slot.ts";
+import { hasUserActed, useNoticeSlot } from "../../context/notice-slot.ts";
 import { type PageContext, usePage } from "../../context/page-context.ts";
 import { Link, LinkButton, useViews } from "../../navigation/navigation.tsx";
 import { WithDreamViews } from "../dreams/load-dreams.tsx";
@@ -33,7 +33,7 @@ export const NotificationOffer = () => {
   const texts = useTexts("notifications");
   const { isOn, obstacle, turnOn } = useNotifications();
   const feedback = createFeedback();
-  const isOffered = useTurn(
+  const isOffered = useNoticeSlot(
     "notifications",
     () =>
       client.view.friends.all.length > 0 &&
@@ -90,7 +90,7 @@ export const RecoveryOffer = () => {
   const isUpToDate = (): boolean =>
     view.sync.syncedAtMs !== undefined || view.sync.state === "empty" || isLocalOnly();
   // Claim the turn while that data is loading, or the offer to install would take it and stay.
-  const hasTurn = useTurn("recovery", () => {
+  const hasTurn = useNoticeSlot("recovery", () => {
     const { hasLink, isOfferClosed } = view.recoveryKeys;
     const isDue = view.friends.all.length > 0 || isLaterDay() !== false;
     const isKnownSoon = isUpToDate() || view.sync.state === "syncing";
@@ -135,13 +135,13 @@ export const NamePrompt = () => {
   // Persist that the question is closed, so that it does not reappear after a reload or when the
   // user deletes the nickname.
   createEffect(() => isNamePromptOpen(page) || close());
-  const [draft, setDraft] = createSignal("");
-  const isTyping = useTurn("typing", () => isNamePromptOpen(page) && draft() !== "");
-  const isAsking = useTurn("name", () => isNamePromptOpen(page));
+  const [draft, setDraft] = createSignal<string>();
+  const isTyping = useNoticeSlot("typing", () => isNamePromptOpen(page) && draft() !== undefined);
+  const isAsking = useNoticeSlot("name", () => isNamePromptOpen(page));
 
   const save = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
-    const changes = { nickname: draft() };
+    const changes = { nickname: draft() ?? "" };
     if ((await feedback.request("setPreferences", [changes])).ok) close();
   };
   return (
@@ -200,8 +200,11 @@ export const NapOfferSlot = (props: {
   readonly onSleepChange: (isAsleep: boolean) => void;
 }) => {
   const { view } = usePage().client;
-  useTurn("napping", () => props.isAsleep);
-  const isOffered = useTurn("nap", () => view.dreams.today.state === "nap" && hasUserActed(view));
+  useNoticeSlot("napping", () => props.isAsleep);
+  const isOffered = useNoticeSlot(
+    "nap",
+    () => view.dreams.today.state === "nap" && hasUserActed(view),
+  );
   return (
     <Show when={props.isAsleep || isOffered()}>
       <WithDreamViews>
@@ -232,7 +235,7 @@ export const InstallOffer = () => {
   runAfter(installOfferDelayMs - performance.now(), () => setDue(true));
   const enablesNotifications = (): boolean =>
     client.view.friends.all.length > 0 && obstacle() === "not-installed";
-  const isOffered = useTurn(
+  const isOffered = useNoticeSlot(
     "install",
     () => isOpen() && installer.way() !== "no" && (isDue() || enablesNotifications()),
   );

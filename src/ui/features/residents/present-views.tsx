@@ -10,7 +10,7 @@ import type { CharacterView, StoryPart } from "../../../app/services/dreams/pres
 import { withTarget } from "../../../nara/events/quips.ts";
 import { Face } from "../../components/creature.tsx";
 import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
-import { useTurn } from "../../context/notice-slot.ts";
+import { useNoticeSlot } from "../../context/notice-slot.ts";
 import { usePage } from "../../context/page-context.ts";
 import { PresentPicture } from "./present-pictures.tsx";
 import "./presents.css";
@@ -51,7 +51,7 @@ export const Door = (props: WithStories) => {
     view.presents.characters.some((giver) =>
       giver.presents.some(({ state }) => state === "waiting"),
     );
-  const hasTurn = useTurn("present", () => opened() !== undefined || isWaiting());
+  const hasTurn = useNoticeSlot("present", () => opened() !== undefined || isWaiting());
   return (
     <Show
       when={hasTurn() && opened()}

@@ -5,7 +5,7 @@
 import { createEffect, createMemo, createSignal, Show } from "solid-js";
 import { listen, runAfter } from "../../base/scoped.ts";
 import { useTexts } from "../../context/display-context.ts";
-import { hasUserActed, useTurn } from "../../context/notice-slot.ts";
+import { hasUserActed, useNoticeSlot } from "../../context/notice-slot.ts";
 import { usePage } from "../../context/page-context.ts";
 import { drawGarden, gardenOf } from "./garden.ts";
 
@@ -31,7 +31,7 @@ export const Hint = (props: HintProps) => {
   runAfter(readAfterMs, () => flags.set("introduced", true));
   runAfter(introductionDurationMs, () => setIntroductionOver(true));
   // The name prompt is rendered later than the scene, so its turn is not known yet at first.
-  const suggestsPat = useTurn("pat", () => introduces() && flags.has("name-asked"));
+  const suggestsPat = useNoticeSlot("pat", () => introduces() && flags.has("name-asked"));
 
   const garden = createMemo(() => gardenOf(view.me.id, view.plant.steps));
   /** The first seed appears once the user has done something. */

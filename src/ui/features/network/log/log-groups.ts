@@ -14,6 +14,8 @@ export interface Group {
   readonly items: readonly EventItem[];
   /** The item that tells the happening best. */
   readonly lead: EventItem;
+  /** The item whose place and time the row takes. */
+  readonly anchor: EventItem;
   /** Present if the happening is a postcard's journey. */
   readonly journey?: Journey;
 }
@@ -38,19 +40,21 @@ const whoComesOrGoes: Happening["subjectOf"] = ({ actor, target = actor }, isRes
 /** Witnesses notice a change within a minute or so of each other. */
 const witnessedWithinMs = 120_000;
 
+const arrival: Happening = {
+  types: ["arrival", "restart", "first-seen", "online", "seen"],
+  announcement: "arrival",
+  durationMs: witnessedWithinMs,
+  subjectOf: whoComesOrGoes,
+};
+const departure: Happening = {
+  types: ["goodbye", "offline", "missing"],
+  announcement: "goodbye",
+  durationMs: witnessedWithinMs,
+  subjectOf: whoComesOrGoes,
+};
 const happenings: readonly Happening[] = [
-  {
-    types: ["arrival", "restart", "first-seen", "online", "seen"],
-    announcement: "arrival",
-    durationMs: witnessedWithinMs,
-    subjectOf: whoComesOrGoes,
-  },
-  {
-    types: ["goodbye", "offline", "missing"],
-    announcement: "goodbye",
-    durationMs: witnessedWithinMs,
-    subjectOf: whoComesOrGoes,
-  },
+  arrival,
+  departure,
   { types: ["note-kept"], durationMs: witnessedWithinMs, subjectOf: ({ target }) => target },
   { types: ["backfill"], durationMs: witnessedWithinMs, subjectOf: ({ observer }) => observer },
   // Naras that have started together also ask for their checkpoints at about the same time.
@@ -58,8 +62,7 @@ const happenings: readonly Happening[] = [
 ];
 
 /**
- * Arranges the items in rows. A group takes the place of its newest item. If it is open, all its
- * items follow it.
+ * Arranges the items in rows. If a group is open, all its items follow it.
  *
  * @param items newest first
  * @param cards the postcards that the nara has seen, or undefined to leave journeys ungrouped
@@ -84,7 +87,7 @@ export function groupItems(
   return items.flatMap((item): readonly (LogItem | Group)[] => {
     const group = groupOf.get(item);
     if (group === undefined) return [item];
-    if (item !== group.items[0]) return [];
+    if (item !== group.anchor) return [];
     return group.key === openKey ? [group, ...group.items] : [group];
   });
 }
@@ -93,7 +96,7 @@ function groupJourneys(items: readonly EventItem[], cards: readonly Activity[]):
   const itemOf = new Map<Activity, EventItem>(items.toReversed().map((item) => [item.event, item]));
   return findJourneys([...cards, ...itemOf.keys()]).flatMap((journey) => {
     const members = journey.events.flatMap((event) => itemOf.get(event) ?? []);
-    return toGroup(members, members[0], journey);
+    return toGroup(members, members[0], members.at(-1), journey);
   });
 }
 
@@ -124,15 +127,37 @@ function groupHappenings(
   return [...bySubject.values()]
     .flat()
     .filter((members) => members.length > 1)
-    .flatMap((members) => toGroup(members, members.toSorted((a, b) => rankOf(a) - rankOf(b))[0]));
+    .flatMap((members) => {
+      const [lead] = members.toSorted((a, b) => rankOf(a) - rankOf(b));
+      // A late witness must not move an arrival above what the nara did next.
+      return toGroup(members, lead, announcement ? lead : members.at(-1));
+    });
 }
 
 /** @param members oldest first */
-function toGroup(members: readonly EventItem[], lead?: EventItem, journey?: Journey): Group[] {
-  const items = members.toReversed();
-  const [newest] = items;
-  if (newest === undefined || lead === undefined) return [];
-  return [
-    { key: `group.${newest.key}`, atMs: newest.atMs, items, lead, ...(journey && { journey }) },
-  ];
+function toGroup(
+  members: readonly EventItem[],
+  lead?: EventItem,
+  anchor?: EventItem,
+  journey?: Journey,
+): Group[] {
+  if (lead === undefined || anchor === undefined) return [];
+  const [key, items] = [`group.${anchor.key}`, members.toReversed()];
+  return [{ key, atMs: anchor.atMs, items, lead, anchor, ...(journey && { journey }) }];
+}
+
+/** What a row says about several naras. */
+type Together = "arrival" | "online" | "goodbye" | "offline" | "checkpoint";
+
+/** Returns how many naras a group is about, and what is true of all. Undefined if it is about one. */
+export function togetherIn({ items, lead }: Group): { type: Together; count: number } | undefined {
+  const { type } = lead.event;
+  const count = new Set(items.map(({ event }) => event.target ?? event.actor)).size;
+  const proven = items.filter(({ event }) => event.type === type && !event.isHearsay);
+  const provenCount = new Set(proven.map(({ event }) => event.actor)).size;
+  if (type === "checkpoint") return provenCount > 1 ? { type, count: provenCount } : undefined;
+  if (count === 1) return undefined;
+  if ((type === "arrival" || type === "goodbye") && provenCount === count) return { type, count };
+  if (arrival.types.includes(type)) return { type: "online", count };
+  return departure.types.includes(type) ? { type: "offline", count } : undefined;
 }

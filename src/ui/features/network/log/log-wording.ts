@@ -12,7 +12,7 @@ import type { TracedOrigin } from "../../../../nara/runtime/trace.ts";
 import type { ShownName } from "../../../../shared/display-name.ts";
 import { isNotableOwnIdea, type NaraNames } from "../../../naras/names.ts";
 import type { NetworkTexts } from "../base/network-texts.ts";
-import type { Group } from "./log-groups.ts";
+import { type Group, togetherIn } from "./log-groups.ts";
 import type { DroppedItem, LoggedEvent, LogItem } from "./log-items.ts";
 
 export interface LogWording {
@@ -51,16 +51,12 @@ export const describeWithObserver = (
   );
 
 /** Returns the sentence of a group's row. */
-export function describeGroup({ journey, items, lead }: Group, wording: LogWording): Phrase {
-  if (journey !== undefined) return describeJourney(journey, items, wording);
-  const { type } = lead.event;
-  const { size } = new Set(
-    items
-      .filter(({ event }) => event.type === type && !event.isHearsay)
-      .map(({ event }) => event.actor),
-  );
-  const together = Object.entries(wording.texts.together).find(([key]) => key === type)?.[1];
-  return together && size > 1 ? plain(together(size)) : describeItem(lead, wording);
+export function describeGroup(group: Group, wording: LogWording): Phrase {
+  if (group.journey !== undefined) return describeJourney(group.journey, group.items, wording);
+  const together = togetherIn(group);
+  return together === undefined
+    ? describeItem(group.lead, wording)
+    : plain(wording.texts.together[together.type](together.count));
 }
 
 function describeJourney(

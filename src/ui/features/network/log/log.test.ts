@@ -326,12 +326,10 @@ describe("the rows", () => {
         const log = await openLog(events);
         await log.feed.search({ categories: ["presence"] });
         const groups = groupItems(log.state.items, [], isResident).filter((row) => "items" in row);
-        expect(groups.map((group) => String(describeGroup(group, wording))).sort()).toEqual(
-          visits.flatMap((_, index) => [
-            `guest-${index} says chau`,
-            `guest-${index} says hey there`,
-          ]),
-        );
+        expect(groups.map((group) => String(describeGroup(group, wording))).reverse()).toEqual([
+          ...visits.map((_, index) => `guest-${index} says hey there`),
+          ...visits.map((_, index) => `guest-${index} says chau`),
+        ]);
         const listed = groups.flatMap(({ key }) =>
           groupItems(log.state.items, [], isResident, key).filter((row) => "outcome" in row),
         );
@@ -356,6 +354,23 @@ describe("the rows", () => {
         String("items" in row ? describeGroup(row, wording) : describeItem(row, wording)),
       ),
     ).toEqual(["bram says hey there", "2 residents say hey there"]);
+  });
+
+  test("a row about several residents does not name only one of them", async () => {
+    const report = (target: string, atMs: number) =>
+      newSyncEvent("social", nsOfMs(atMs), {
+        type: "observation",
+        actor: "bea",
+        target,
+        reason: "offline",
+      });
+    const log = await openLog([report("bram", 1000), report("pim", 2000)]);
+    await log.feed.search({ categories: ["presence"] });
+    expect(
+      groupItems(log.state.items, [], isResident).map(
+        (row) => "items" in row && String(describeGroup(row, wording)),
+      ),
+    ).toEqual(["2 residents are reported gone"]);
   });
 
   test("the checkpoints of several naras are one row", () => {
