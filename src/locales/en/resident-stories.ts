@@ -16,13 +16,7 @@ export const presents = {
 };
 
 export const closeness = {
-  /** These say nothing about how long the two have known each other, which the profile tells. */
-  levels: {
-    new: "You two are still breaking the ice",
-    nodding: "You two are on nodding terms",
-    close: "You two are good neighbours",
-    old: "You two go way back",
-  },
+  title: (name: string) => `${name}'s story`,
   daysMet: (days: number) => `You've dropped by on ${days} days.`,
   soon: (name: string) => `${name} seems about to tell you something.`,
   later: (name: string) => `${name} opens up a little with each day you drop by.`,

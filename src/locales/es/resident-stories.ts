@@ -12,12 +12,7 @@ export const presents: typeof english.presents = {
 };
 
 export const closeness: typeof english.closeness = {
-  levels: {
-    new: "Aún hay que romper el hielo",
-    nodding: "Ya te conoce de vista",
-    close: "Ya hay confianza",
-    old: "Amistad de toda la vida",
-  },
+  title: (name) => `La historia de ${name}`,
   daysMet: (days) => `Has venido ${days} días.`,
   soon: (name) => `Parece que ${name} quiere contarte algo.`,
   later: (name) => `${name} se suelta un poco más cada día que vienes.`,

@@ -13,16 +13,17 @@ import { isOneOf } from "../../app/activity/activity.ts";
 import type { NaraView } from "../../app/view/view-parts.ts";
 
 /**
- * In order of priority: what the user is in the middle of, why nothing works, the result of the user's
- * own action, what one tap settles, data at risk, and then what may wait for days.
+ * In order of priority: what the user is in the middle of, the result of the user's own action, and then
+ * what one tap settles before what may wait for days. A lost connection is shown even without its turn,
+ * because it explains why nothing works.
  */
 const notices = [
   "napping",
   "typing",
-  "connection",
   "sign-in",
   "news",
   "dream",
+  "connection",
   "letter",
   "sync",
   "challenge",

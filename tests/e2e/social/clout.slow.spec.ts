@@ -48,7 +48,7 @@ test("clout survives closing the page, and the clout sheet ranks only people", a
     await expect(ladder).toContainText("No one has any clout with your nara yet");
     await expect(ladder.getByRole("link", { name: /^Send a postcard/ })).toBeVisible();
     await ladder.getByRole("link", { name: "See who thinks what of you" }).click();
-    await expect(page.getByText("After the first postcard or tease")).toBeVisible();
+    await expect(page.getByText("Once a person sends a postcard or a tease")).toBeVisible();
     await expect(page.getByRole("grid")).toHaveCount(0);
 
     await openView(page, "/post?text=hello");

@@ -160,6 +160,7 @@ test("on a small laptop, the grid of opinions and the table of neighbours are wh
   const rows = page.getByRole("grid").getByRole("row");
   await expect(rows.nth(8)).toBeVisible();
   await expectOnScreen(rows.last());
+  await expectOnScreen(button(page, "Send a postcard"));
   await page.getByRole("region", { name: "Map" }).getByRole("button", { name: "Table" }).click();
   const table = page.getByRole("region", { name: "Table of neighbours" });
   await expect(table.getByRole("row").nth(7)).toBeAttached();

@@ -66,8 +66,8 @@ test("a resident that the nara has known for days is not called a new acquaintan
   await page.getByRole("region", { name: "Residents" }).getByRole("link", { name: "Pim" }).click();
   const profile = page.getByRole("dialog");
   await expect(profile).toContainText("known each other for at least 6 days");
-  await expect(profile).toContainText("You two");
-  await expect(profile).not.toContainText("just met");
+  await expect(profile).toContainText(/each day you drop by|about to tell you/);
+  await expect(profile).not.toContainText("You two");
 });
 
 test("the timeline accounts for the uptime that it does not show", async ({ page }) => {

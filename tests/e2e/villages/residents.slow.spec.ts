@@ -35,7 +35,7 @@ test("on the second day Pim leaves a present, which stays on Pim's profile", asy
   const pim = residents.getByRole("link", { name: "Pim" });
   const profile = page.getByRole("dialog", { name: "Pim" });
   await pim.click();
-  await expect(profile).toContainText("You two are still breaking the ice");
+  await expect(profile).toContainText("Pim's story");
   await expect(profile.locator("progress")).toHaveJSProperty("value", 1);
   await expect(profile).not.toContainText("You've dropped by on");
   await page.keyboard.press("Escape");

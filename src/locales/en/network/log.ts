@@ -95,7 +95,7 @@ export const log = {
     offline: (count: number) => `${count} residents are reported gone`,
     checkpoint: (count: number) => `The neighbours agreed on the uptimes of ${count} naras`,
   },
-  rememberedCount: (count: number) => `${events(count)} remembered`,
+  rememberedCount: (count: number) => events(count),
   unknownRoute: "unknown, because only the postcard itself records it",
   hearsay: (sentence: Phrase) => phrase`Hearsay: ${sentence}`,
   /** An event that was ignored before its signature was checked. */

@@ -12,7 +12,7 @@ export const opinions = {
   alone:
     "Each nara works out everyone's clout (reputation) for itself. There is nobody to compare with yet.",
   noClout:
-    "Nobody has any clout (reputation) yet. After the first postcard or tease, you'll see here what each nara makes of it.",
+    "Nobody has any clout (reputation) yet. Once a person sends a postcard or a tease, you'll see here what each nara makes of it.",
   noCloutForMe: "Nobody has an opinion of you yet. A postcard or a tease will change that.",
   disagreement: (subject: ShownName, [high, fan]: PointsAndGiver, [low, critic]: PointsAndGiver) =>
     phrase`${fan} gives ${fan === subject ? plain("itself") : subject} ${plain(high)} clout (reputation), but ${critic} gives ${plain(critic === subject ? "itself" : "it")} ${plain(low)}. Select a cell to see why.`,

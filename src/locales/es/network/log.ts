@@ -84,7 +84,7 @@ export const log: typeof english.log = {
     offline: (count) => `Se informa de la ausencia de ${count} residentes`,
     checkpoint: (count) => `Los vecinos acordaron el tiempo en línea de ${count} naras`,
   },
-  rememberedCount: (count) => `recuerda ${events(count)}`,
+  rememberedCount: (count) => events(count),
   unknownRoute: "desconocida, porque solo consta en la propia postal",
   hearsay: (sentence) => phrase`Rumor: ${sentence}`,
   overheard: (sentence) => phrase`Oído de pasada: ${sentence}`,

@@ -6,7 +6,7 @@ export const opinions: typeof english.opinions = {
   introduction: "Cada fila es la fama que da un nara. Elige una celda para ver por qué.",
   alone: "Cada nara calcula por su cuenta la fama de todos. Aún no hay nadie con quien comparar.",
   noClout:
-    "Nadie tiene fama todavía. Tras la primera postal o broma, verás aquí qué le parece a cada nara.",
+    "Nadie tiene fama todavía. Cuando una persona envíe una postal o una broma, verás aquí qué le parece a cada nara.",
   noCloutForMe: "Nadie tiene aún una opinión de ti. Una postal o una broma lo cambiará.",
   disagreement: (subject, [high, fan], [low, critic]) =>
     phrase`${fan} ${fan === subject ? plain(`se da ${high} de fama`) : phrase`le da ${plain(high)} de fama a ${subject}`}, pero ${critic} ${plain(critic === subject ? "se" : "le")} da ${plain(low)}. Elige una celda para ver por qué.`,

@@ -34,11 +34,12 @@ export const ConnectionNotice = () => {
     return client.view.ownName.refusal ? undefined : plaza;
   });
   const warnings = createMemo(() => listConnectionWarnings(texts, client));
-  const isShown = useNoticeSlot("connection", () => warnings().length > 0);
+  const isShown = (): boolean => warnings().length > 0;
+  useNoticeSlot("connection", isShown);
   return (
     <div classList={{ notice: isShown() }}>
       <div role="status">
-        <For each={isShown() && warnings()}>{(line) => <p>{line}</p>}</For>
+        <For each={warnings()}>{(line) => <p>{line}</p>}</For>
       </div>
       {/* The countdown is outside the live region, which would announce every second. */}
       <Show when={isShown() && offline()}>

@@ -222,18 +222,11 @@ const Note = (props: WithStories & Present) => {
   return <p class="present-note">{withTarget(template(), names.shownName(client.view.me.name))}</p>;
 };
 
-/** Shows how well the user knows a character, and the progress towards the next present. */
+/** Shows the progress towards a character's next present, which comes with a part of its story. */
 const Closeness = (props: WithStories & { readonly character: CharacterView }) => {
   const { closeness: texts } = props.texts;
   const days = () => props.character.daysMet;
   const next = () => props.character.presents.find(({ state }) => state === "not-due");
-  /**
-   * Returns the level of closeness, which rises by one with each present that has become due.
-   */
-  const level = (): keyof typeof texts.levels => {
-    const part = next()?.part;
-    return part === undefined ? "old" : (["new", "nodding", "close"] as const)[part];
-  };
   const outlook = (): string => {
     const { name, presents } = props.character;
     if (presents.every(({ state }) => state === "opened")) return texts.complete(name);
@@ -243,7 +236,7 @@ const Closeness = (props: WithStories & { readonly character: CharacterView }) =
   };
   return (
     <div class="present-card closeness">
-      <h3>{texts.levels[level()]}</h3>
+      <h3>{texts.title(props.character.name)}</h3>
       <progress aria-hidden="true" value={days()} max={next()?.dueAtDays ?? days()} />
       <p class="help">{outlook()}</p>
     </div>

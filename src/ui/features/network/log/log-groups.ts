@@ -25,6 +25,8 @@ interface Happening {
   readonly types: readonly EventType[];
   /** The type of the event with which a nara announces it. Its next one starts a new happening. */
   readonly announcement?: EventType;
+  /** The announcement of the opposite happening, after which an announcement starts a new one. */
+  readonly opposite?: EventType;
   /** The maximum time between its first and its last event. */
   readonly durationMs: number;
   /** Returns the name of the nara to which it happens, or undefined if it is not about one nara. */
@@ -43,12 +45,14 @@ const witnessedWithinMs = 120_000;
 const arrival: Happening = {
   types: ["arrival", "restart", "first-seen", "online", "seen"],
   announcement: "arrival",
+  opposite: "goodbye",
   durationMs: witnessedWithinMs,
   subjectOf: whoComesOrGoes,
 };
 const departure: Happening = {
   types: ["goodbye", "offline", "missing"],
   announcement: "goodbye",
+  opposite: "arrival",
   durationMs: witnessedWithinMs,
   subjectOf: whoComesOrGoes,
 };
@@ -108,6 +112,11 @@ function groupHappenings(
   const { types, announcement, durationMs, subjectOf } = happening;
   const repeats = (...both: readonly [EventItem, EventItem]): boolean =>
     both.every(({ event }) => event.type === announcement && event.actor === both[0].event.actor);
+  const opposites = items.filter(({ event }) => event.type === happening.opposite);
+  const isUndone = (subject: string | undefined, fromMs: number, toMs: number): boolean =>
+    opposites.some(
+      ({ event, atMs }) => atMs > fromMs && atMs < toMs && subjectOf(event, isResident) === subject,
+    );
   const bySubject = new Map<string | undefined, [EventItem, ...EventItem[]][]>();
   for (const item of items.filter(({ event }) => types.includes(event.type)).reverse()) {
     const subject = subjectOf(item.event, isResident);
@@ -117,7 +126,8 @@ function groupHappenings(
     const continues =
       latest !== undefined &&
       item.atMs - latest[0].atMs <= durationMs &&
-      !latest.some((earlier) => repeats(earlier, item));
+      !latest.some((earlier) => repeats(earlier, item)) &&
+      !(item.event.type === announcement && isUndone(subject, latest[0].atMs, item.atMs));
     if (continues) latest.push(item);
     else found.push([item]);
   }
