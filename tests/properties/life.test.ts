@@ -6,9 +6,13 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { nsOfMs } from "../../src/nara/base/nanoseconds.ts";
-import { newSyncEvent } from "../../src/nara/events/sync-event.ts";
+import { heartbeatPayload } from "../../src/nara/events/social.ts";
+import { newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import {
+  type Evidence,
+  isLivenessEvidence,
   type LivenessEvidence,
+  maxSkewMs,
   maxWitnessedGapMs,
   unknownLife,
 } from "../../src/nara/life/evidence.ts";
@@ -18,19 +22,10 @@ import type { Lives } from "../../src/nara/life/lives.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { changeAt, checkpointAt, restartAt } from "../../src/nara/testing/reports-about-bob.ts";
 import { createWatchedLives } from "../../src/nara/testing/watched-lives.ts";
-
-const startMs = 1_800_000_000_000;
-const timeoutMs = 330_000;
+import { anyEvidence, anyIntervalMs, startMs, timeoutMs } from "./any-evidence.ts";
 
 const anyKind = fc.constantFrom<LivenessEvidence["kind"]>("hey-there", "chau", "event", "contact");
-/** Intervals between evidence: short ones, ones around the fold's timeouts, and long ones. */
-const anyIntervalMs = fc.oneof(
-  fc.integer({ min: 1, max: 70_000 }),
-  fc.integer({ min: 290_000, max: 340_000 }),
-  fc.integer({ min: 1, max: 1_500_000 }),
-);
-
-/** Generates liveness evidence, oldest first, for a nara that first starts at `startMs`. */
+/** Generates the events and contacts, oldest first, of a nara that first starts at `startMs`. */
 const evidenceWith = (intervalMs: fc.Arbitrary<number>): fc.Arbitrary<LivenessEvidence[]> =>
   fc.array(fc.tuple(anyKind, intervalMs), { maxLength: 20, size: "max" }).map((steps) => {
     let atMs = startMs;
@@ -39,7 +34,7 @@ const evidenceWith = (intervalMs: fc.Arbitrary<number>): fc.Arbitrary<LivenessEv
       return { kind, atMs, timeoutMs };
     });
   });
-const anyEvidence = evidenceWith(anyIntervalMs);
+const anyMessages = evidenceWith(anyIntervalMs);
 
 const anyOfflineIntervals = fc
   .array(fc.tuple(anyIntervalMs, anyIntervalMs), { maxLength: 4 })
@@ -51,7 +46,7 @@ const anyOfflineIntervals = fc
     });
   });
 
-const endOf = (evidence: readonly LivenessEvidence[]): number => evidence.at(-1)?.atMs ?? startMs;
+const endOf = (evidence: readonly Evidence[]): number => evidence.at(-1)?.atMs ?? startMs;
 
 function ingest(lives: Lives, { kind, atMs }: LivenessEvidence): void {
   if (kind === "contact") {
@@ -78,27 +73,33 @@ test("any prefix of the evidence can be folded into the summary, at any time bef
         const time = { nowMs: endOf(evidence) + laterMs, offlineIntervals, timeoutMs };
         const splitIndex = count % (evidence.length + 1);
         const [first, rest] = [evidence.slice(0, splitIndex), evidence.slice(splitIndex)];
-        const cutMs =
-          endOf(first) + Math.floor(share * ((rest[0]?.atMs ?? time.nowMs) - endOf(first)));
+        const [next] = rest;
+        // Before a continuous item, there was no silence, but evidence that has been discarded.
+        const isSilent = next === undefined || !("isContinuous" in next);
+        const silenceMs = isSilent ? (next?.atMs ?? time.nowMs) - endOf(first) : 0;
+        const cutMs = endOf(first) + Math.floor(share * silenceMs);
         const { summary, uncertainty } = foldLife(unknownLife, first, { ...time, nowMs: cutMs });
         const whole = foldLife(unknownLife, evidence, time);
         expect(foldLife(summary, rest, { ...time, summaryUncertainty: uncertainty })).toMatchObject(
           {
             summary: whole.summary,
             uptimeMs: whole.uptimeMs,
-            uncertainty: { presumedMs: whole.uncertainty.presumedMs },
+            // A summary comes without an uncertainty, so that of the time before it is not exact.
+            ...(rest.every(isLivenessEvidence) && {
+              uncertainty: { presumedMs: whole.uncertainty.presumedMs },
+            }),
           },
         );
       },
     ),
-    { numRuns: 1000 },
+    { numRuns: 3000 },
   );
 });
 
 test("with each new piece of evidence, the start is stable, restarts never decrease, and uptime is at most the age", () => {
   fc.assert(
     fc.property(
-      anyEvidence,
+      anyMessages,
       anyOfflineIntervals,
       anyIntervalMs,
       (evidence, offlineIntervals, laterMs) => {
@@ -124,7 +125,7 @@ test("with each new piece of evidence, the start is stable, restarts never decre
 test("an observer that discards old evidence agrees with the fold of all evidence, in any order of arrival", () => {
   // The observer may drop the middle one of three items of evidence within a minute, so evidence
   // that dense must arrive in order.
-  const inOrder = fc.tuple(anyEvidence, fc.infiniteStream(fc.constant(0)));
+  const inOrder = fc.tuple(anyMessages, fc.infiniteStream(fc.constant(0)));
   const late = fc.tuple(
     evidenceWith(anyIntervalMs.map((intervalMs) => intervalMs + 30_000)),
     fc.infiniteStream(fc.integer({ min: 0, max: 290_000 })),
@@ -202,7 +203,7 @@ test("reports fill the gaps in the same way, whenever and in whatever order they
     maxLength: 8,
   });
   fc.assert(
-    fc.property(anyEvidence, anyReports, (evidence, reports) => {
+    fc.property(anyMessages, anyReports, (evidence, reports) => {
       const [early, late] = [observer(), observer()];
       const pending = reports.toReversed();
       for (const item of evidence) {
@@ -228,7 +229,7 @@ test("reports fill the gaps in the same way, whenever and in whatever order they
 test("with bootstrap peers, reports can only shorten the grace period of a life after ten minutes", () => {
   const anyReport = reportsFrom(-5000);
   fc.assert(
-    fc.property(anyEvidence, fc.infiniteStream(anyReport), (evidence, reports) => {
+    fc.property(anyMessages, fc.infiniteStream(anyReport), (evidence, reports) => {
       const [withReports, withoutReports] = [observer(true), observer(true)];
       for (const item of evidence) {
         for (const { lives, passUntil } of [withReports, withoutReports]) {
@@ -280,3 +281,78 @@ test("a prefix can be folded into the summary at any time, also between reports"
     { numRuns: 500 },
   );
 });
+
+/** Bob's runs, with the time that his clock is ahead, and how late his greetings reach the observer. */
+const anySkewedVisits = fc.record({
+  aheadMs: fc.integer({ min: 0, max: maxSkewMs - 1000 }),
+  runs: fc.array(
+    fc.record({
+      upMs: fc.oneof(fc.integer({ min: 2000, max: 40_000 }), fc.constant(200_000)),
+      downMs: fc.oneof(fc.integer({ min: 1000, max: 40_000 }), fc.constant(200_000)),
+    }),
+    { minLength: 2, maxLength: 4 },
+  ),
+  delaysMs: fc.infiniteStream(fc.oneof(fc.constant(20), fc.integer({ min: 20, max: 90_000 }))),
+  /** When the observer asks the witness, as shares of the whole time. */
+  queries: fc.array(
+    fc.nat(1000).map((n) => n / 1000),
+    { minLength: 1, maxLength: 3 },
+  ),
+  phaseMs: fc.nat(60_000),
+});
+
+test.each(["summary", "reports"])(
+  "a restart that a witness has counted in its %s is not counted again, before or after compaction",
+  (hearsay) => {
+    fc.assert(
+      fc.property(anySkewedVisits, ({ aheadMs, runs, delaysMs, queries, phaseMs }) => {
+        const witness = observer(true);
+        const page = createWatchedLives(startMs - 120_000 - phaseMs, {
+          silenceTimeoutMs: timeoutMs,
+          hasBootstrapPeers: hearsay === "summary",
+        });
+        const steps: { readonly atMs: number; run(): void }[] = [];
+        let arrivalMs = 0;
+        const say = (kind: "hey-there" | "chau" | "social", atMs: number): void => {
+          const payload = kind === "social" ? heartbeatPayload("bob") : { From: "bob" };
+          const event = { ...newSyncEvent(kind, nsOfMs(atMs + aheadMs), payload), emitter: "bob" };
+          arrivalMs = Math.max(arrivalMs, atMs + (delaysMs.next().value ?? 0));
+          steps.push(
+            { atMs: atMs + 20, run: () => witness.lives.recordEvent(event as SyncEvent) },
+            { atMs: arrivalMs, run: () => page.lives.recordEvent(event as SyncEvent) },
+          );
+        };
+        const askWitness = (): void => {
+          const summary = witness.lives.summaryOf("bob");
+          const { restarts, lastRestartMs } = summary;
+          if (hearsay === "summary") page.lives.adoptFromBootstrapPeers("bob", summary);
+          else if (restarts > 0)
+            addEvent(page.ledger, restartAt(Math.floor(lastRestartMs / 1000), restarts));
+        };
+        let endMs = startMs;
+        for (const { upMs, downMs } of runs) {
+          say("hey-there", endMs);
+          for (let atMs = 35_000; atMs < upMs; atMs += 125_000) say("social", endMs + atMs);
+          say("chau", endMs + upMs);
+          endMs += upMs + downMs;
+        }
+        for (const share of queries)
+          steps.push({
+            atMs: startMs + 100 + Math.floor(share * (endMs - startMs)),
+            run: askWitness,
+          });
+        for (const { atMs, run } of steps.sort((a, b) => a.atMs - b.atMs)) {
+          for (const { passUntil } of [witness, page]) passUntil(atMs);
+          run();
+        }
+
+        page.passUntil(endMs + 100_000);
+        const { restarts } = page.lives.lifeOf("bob");
+        expect(restarts).toBeLessThan(runs.length);
+        page.passUntil(endMs + (hearsay === "summary" ? 1_500_000 : 200_000));
+        expect(page.lives.lifeOf("bob").restarts).toBe(restarts);
+      }),
+      { numRuns: 500 },
+    );
+  },
+);

@@ -5,7 +5,6 @@ import { isReconnect } from "../events/presence.ts";
 import { embedsKey, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
 import {
   byTime,
-  clockAheadMsIn,
   evidenceSpacingMs,
   isLivenessEvidence,
   type LivenessEvidence,
@@ -146,6 +145,13 @@ export function createEvidenceRecorder(deps: LivesDeps, store: LifeStore) {
   };
   return { recorder, recordSelfContact };
 }
+
+/**
+ * Returns how far a nara's clock is ahead. Chaus are not used to measure the skew, because a last
+ * will (a chau that the server publishes on a nara's behalf) is deliberately dated in the future.
+ */
+const clockAheadMsIn = (liveness: readonly LivenessEvidence[]): number =>
+  Math.max(0, ...liveness.map((item) => (item.kind === "chau" ? 0 : (item.aheadMs ?? 0))));
 
 /** Returns whether an event that is shifted to `atMs` would follow a chau that its author dated later. */
 function predatesChau(

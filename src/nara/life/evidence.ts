@@ -122,13 +122,6 @@ export const maxWitnessedGapMs = heartbeatPeriodMs + 25_000;
 /** The tolerated clock skew between two naras. Beyond it, mesh requests fail. */
 export const maxSkewMs = 30_000;
 
-/**
- * Returns how far a nara's clock is ahead. Chaus are not used to measure the skew, because a last
- * will (a chau that the server publishes on a nara's behalf) is deliberately dated in the future.
- */
-export const clockAheadMsIn = (liveness: readonly LivenessEvidence[]): number =>
-  Math.max(0, ...liveness.map((item) => (item.kind === "chau" ? 0 : (item.aheadMs ?? 0))));
-
 /** Returns the earliest time at which a nara is known to have existed, or 0 if there is none. */
 export function firstSeenIn(summary: LifeSummary, evidence: readonly Evidence[]): number {
   if (summary.lastSeenMs === 0) return evidence.find(isLivenessEvidence)?.atMs ?? 0;
@@ -170,14 +163,18 @@ export function withReportsInGaps(
       if (isGap) append(merged, next);
     }
   };
-  let previous: Pick<Evidence, "kind" | "atMs"> = {
-    kind: isRunning(summary) ? "event" : "chau",
-    atMs: summary.lastSeenMs,
-  };
+  const endOf = (life: LifeSummary): Pick<Evidence, "kind" | "atMs"> => ({
+    kind: isRunning(life) ? "event" : "chau",
+    atMs: life.lastSeenMs,
+  });
+  let previous = endOf(summary);
+  const starts = new Map(evidence.filter(isStart).map((item) => [item.atMs, item]));
   for (const item of evidence) {
-    takeReports(item.atMs, !isWitnessed(previous, item));
+    // Several greetings may arrive at once. A report of that moment belongs to the last start.
+    const isEarly = (starts.get(item.atMs) ?? item) !== item;
+    takeReports(item.atMs - Number(isEarly), !isWitnessed(previous, item));
     append(merged, item);
-    previous = item;
+    previous = item.kind === "bootstrapPeers" ? endOf(item.summary) : item;
   }
   takeReports(nowMs, previous.kind === "chau" || nowMs - previous.atMs > timeoutMs);
   return merged;
@@ -202,6 +199,32 @@ function append(merged: (Evidence | LifeReport)[], item: Evidence | LifeReport):
   merged.push(item.kind === "report" && arrival >= 0 ? { ...item, isSelfReported: false } : item);
   for (const report of nearby)
     if (report.type === "restart") merged.push({ ...report, online: undefined });
+}
+
+/**
+ * Matches the starts that others have counted with the observer's own hey_theres. One that arrives late
+ * reveals nothing about its author's clock, and may be dated after that count by as much as the tolerated
+ * skew. Two starts so close are taken for one, because a restart may be missed but never invented.
+ *
+ * - After a summary that has counted its start, a hey_there becomes a plain event.
+ * - A report of a restart moves up to its hey_there, past the chau that may lie between them.
+ */
+export function withStartsMatched(evidence: readonly Evidence[], reports: readonly LifeReport[]) {
+  let countedUntilMs = 0;
+  const matched = evidence.map((item): Evidence => {
+    if (item.kind === "bootstrapPeers")
+      countedUntilMs = Math.max(item.summary.startMs, item.summary.lastRestartMs) + maxSkewMs;
+    return item.kind === "hey-there" && item.atMs <= countedUntilMs
+      ? { ...item, kind: "event" }
+      : item;
+  });
+  const starts = matched.filter(isStart);
+  const moved = reports.map((report) => {
+    const { atMs, lastRestartMs = 0 } = report;
+    const start = starts.findLast((item) => item.atMs <= lastRestartMs + maxSkewMs);
+    return start !== undefined && start.atMs > atMs ? { ...report, atMs: start.atMs } : report;
+  });
+  return { evidence: matched, reports: moved.sort(byTime) };
 }
 
 /** A period that the observer has witnessed without a gap. It may be a single moment. */

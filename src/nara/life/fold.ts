@@ -9,21 +9,22 @@
  *
  * A "run" lasts from a start to the next stop. A start that follows an absence is a restart.
  *
- * Invariants:
- * - Reports never change witnessed time.
- * - The result does not depend on the order in which evidence and reports have arrived.
- * - Folding a prefix into the summary first (`foldPrefix`) does not change the result, unless the
- *   prefix ends with a contact during an absence. Such a contact rules out the reports within a
- *   timeout of it, but the summary does not record it, so those reports may count afterwards.
+ * Invariants, which tests/properties/life.test.ts checks:
+ * 1. Reports never change witnessed time.
+ * 2. The result does not depend on the order in which evidence and reports have arrived.
+ * 3. Folding a prefix into the summary first (`foldPrefix`) does not change the result. The exception is
+ *    a prefix that ends with a contact during an absence. Such a contact rules out the reports within
+ *    a timeout of it, but the summary does not record it, so those reports may count afterwards.
+ * 4. Later evidence never lowers the restarts, or moves the start.
+ * 5. The fold takes the times of its input as they are. Whatever records that input decides about the
+ *    error of its author's clock (evidence-recorder.ts and `withStartsMatched`).
  */
 import { voterTolerance } from "../events/checkpoint.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 import {
-  clockAheadMsIn,
   creditedMsOf,
   type Evidence,
   isAbsent,
-  isLivenessEvidence,
   isRunning,
   isStart,
   isWitnessed,
@@ -140,9 +141,7 @@ export function foldLife(
   const { nowMs, timeoutMs, reports = [], reportedStartMs = 0 } = context;
   const startMs = summary.startMs || reportedStartMs;
   applySummary(state, startMs === summary.startMs ? summary : { ...summary, startMs }, context);
-  const items = withReportsInGaps(summary, evidence, reports, context);
-  const aheadMs = clockAheadMsIn(evidence.filter(isLivenessEvidence));
-  for (const item of aheadMs > 0 ? withoutCountedStarts(items, aheadMs) : items) {
+  for (const item of withReportsInGaps(summary, evidence, reports, context)) {
     if (item.kind === "bootstrapPeers") applySummary(state, item.summary, context);
     else if (item.kind === "report") applyReport(state, item, context);
     else applyEvidence(state, item, context);
@@ -190,25 +189,6 @@ function applySummary(state: FoldState, summary: LifeSummary, context: FoldConte
   state.last = lastSeenMs > 0 ? { source: "observer", atMs: lastSeenMs } : undefined;
   if (online !== undefined)
     addChange(state, online, online === "MISSING" ? graceEndMs(summary, context) : lastSeenMs);
-}
-
-/** Covers the latency in a measured clock skew, and the whole seconds of a reported restart. */
-const restartToleranceMs = 2000;
-
-/**
- * Turns a hey_there into a plain event if a summary or a report has counted its restart already. It
- * can follow them only because its author's clock is ahead, and by no more than that skew.
- */
-function withoutCountedStarts(items: readonly (Evidence | LifeReport)[], aheadMs: number) {
-  let countedUntilMs = 0;
-  return items.map((item): Evidence | LifeReport => {
-    if (item.kind === "hey-there" && item.atMs <= countedUntilMs) return { ...item, kind: "event" };
-    if (item.kind === "bootstrapPeers" || item.kind === "report") {
-      const { lastRestartMs } = item.kind === "report" ? item : item.summary;
-      if (lastRestartMs) countedUntilMs = lastRestartMs + aheadMs + restartToleranceMs;
-    }
-    return item;
-  });
 }
 
 /** What an item of evidence does to a life. After `alive` and both starts, the nara is ONLINE. */

@@ -28,6 +28,7 @@ import {
   withEvidence,
   withoutEarlyEvidence,
   withoutRoutineBefore,
+  withStartsMatched,
   witnessedPeriods,
 } from "./evidence.ts";
 import {
@@ -178,6 +179,8 @@ export function createLifeStore(deps: LivesDeps, capacity: number) {
     const entry = entryOf(name);
     const before = entry.folded;
     Object.assign(entry, changes, { memo: undefined });
+    if (changes.evidence ?? changes.reports)
+      Object.assign(entry, withStartsMatched(entry.evidence, entry.reports));
     entry.folded = foldNow(name, entry).summary;
     if (entries.get(name) === entry && isSame(before, entry.folded)) return;
     entries.set(name, entry);
