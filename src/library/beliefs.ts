@@ -156,7 +156,6 @@ export const beliefsService = builtInService({
           })),
         };
       },
-      fetchAllClout,
       start() {
         nara.every(() => refreshIntervalMs, refresh);
         detach(fetchAllClout(), nara.log);

@@ -5,6 +5,7 @@ import { errors } from "../locales/en/errors.ts";
 import { describeFailure, type FailureTexts } from "../locales/event-wording.ts";
 import { type ErrorsOf, type Failure, withDetail } from "../nara/base/failure.ts";
 import { err, type Result } from "../nara/base/result.ts";
+import type { HistoryGap } from "../nara/services/history/completeness.ts";
 import { asShownName } from "../shared/display-name.ts";
 
 export type BuiltInError = ErrorsOf<ServiceCommands>;
@@ -26,13 +27,14 @@ export type NaraError = (BuiltInError | { readonly code: "not-offered" }) & {
  * |---|---|
  * | `timed-out` | The history has not arrived in time. The nara keeps trying |
  * | `unknown-kind` | The server lacks the plugin for one of the nara's kinds, or this version of it. All other history has arrived |
+ * | `key-conflict` | Neighbours disagree about the key of a name, and no server knows it. The events of all other names have arrived |
  * | `not-offered` | The network has no mesh |
  * | `stopped` | The nara has stopped |
  *
  * @category Nara
  */
 export interface HistoryError {
-  readonly code: "timed-out" | "unknown-kind" | "not-offered" | "stopped";
+  readonly code: "timed-out" | "unknown-kind" | "key-conflict" | "not-offered" | "stopped";
   readonly message: string;
 }
 
@@ -66,6 +68,14 @@ const waitMessages: Record<ConfirmationError["code"], string> = {
 /** Returns the failure of a wait for the history or for a delivery. */
 export const waitError = <Code extends ConfirmationError["code"]>(code: Code) =>
   err({ code, message: waitMessages[code] });
+
+export const historyError = (gap: HistoryGap) =>
+  gap.code === "unknown-kind"
+    ? waitError(gap.code)
+    : err({
+        code: gap.code,
+        message: `The events of ${gap.names.join(", ")} may be missing or forged, because the neighbours disagree about their keys.`,
+      });
 
 /** The failure of a command that can never succeed on the nara's network. */
 export const notOffered = (feature: string) =>

@@ -44,6 +44,7 @@ import {
   type ServiceEvent,
   type ServiceEventKind,
 } from "../nara/runtime/stored-event.ts";
+import type { HistoryGap } from "../nara/services/history/completeness.ts";
 import { historyService } from "../nara/services/history/history.ts";
 import type { Confirmation } from "../nara/services/history/service-events.ts";
 import type { ProtocolService } from "../nara/services/service-list.ts";
@@ -56,6 +57,7 @@ import {
   type BuiltInError,
   type ConfirmationError,
   type HistoryError,
+  historyError,
   notOffered,
   waitError,
   withCustomMessage,
@@ -415,13 +417,10 @@ export function createLibraryNara<Custom extends Service>(
       validateHistoryOptions(options);
       if (serverUrl === undefined) return notOffered("the history");
       const { timeoutMs = defaultTimeoutMs } = options;
-      let isLoaded = false;
-      const loaded = history
-        .waitUntilLoaded()
-        .then(runtime.apiOf(beliefsService).fetchAllClout)
-        .then(() => (isLoaded = true));
-      await waitAtMost(ports.clock, timeoutMs, Promise.race([loaded, closed]));
-      if (isLoaded) return history.hasUnknownKind() ? waitError("unknown-kind") : ok(undefined);
+      let outcome: Result<void, HistoryGap> | undefined;
+      const ended = history.waitUntilComplete().then((result) => (outcome = result));
+      await waitAtMost(ports.clock, timeoutMs, Promise.race([ended, closed]));
+      if (outcome !== undefined) return outcome.ok ? outcome : historyError(outcome.error);
       const message = `The history is still incomplete after ${timeoutMs} ms.`;
       return stopping ? waitError("stopped") : err({ code: "timed-out", message });
     },

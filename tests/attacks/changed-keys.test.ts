@@ -36,11 +36,10 @@ async function createScene() {
     );
   const sendAs = (from: string, events: readonly SyncEvent[]) =>
     Promise.all([ingestion.ingest(events, { path: "sync", from }), clock.pass({ seconds: 1 })]);
-  /**
-   * Evicts the impostor's key, as a flood of names would, and lets the real bob announce himself.
-   */
+  /** Evicts the impostor's key, as a flood of names would, and lets the server name the real bob. */
   const giveNameToOwner = async (): Promise<void> => {
     keyring.forget("bob");
+    keyring.pinFromServer({ name: "bob", publicKey: bob.publicKey });
     broker.inject("nara/plaza/hey_there", bob.heyThere(clock.nowNs()));
     await clock.pass({ seconds: 1 });
     expect(trust.tierOf("bob")).toBe("trusted");
@@ -89,8 +88,7 @@ test.each(["signed", "unsigned"] as const)(
     const lies = repeat(3, (index) => forms[form](lieAbout(1000 + index)));
     const unsubscribe = ledger.onAdd(() => {
       unsubscribe();
-      keyring.forget("bob");
-      keyring.pin("bob", undefined, bob.publicKey);
+      keyring.pinFromServer({ name: "bob", publicKey: bob.publicKey });
     });
     await sendAs("bob", lies);
     expect(keyring.keyOf("bob")).toBe(bob.publicKey);

@@ -65,13 +65,17 @@ test.each(["dora", "bob"])(
   },
 );
 
-test("the same holds if the impostor's key was evicted before the owner came", async () => {
-  const { clock, broker, page, findForgeries } = await createScene("dora");
-  page.runtime.keyring.forget("anna");
-  broker.inject("nara/plaza/hey_there", anna.heyThere(clock.nowNs()));
-  await clock.pass({ seconds: 5 });
-  expect(findForgeries()).toEqual({ held: 0, shown: 0 });
-});
+test.each(["comes", "stays away"])(
+  "the same holds if the impostor's key was evicted, and the owner %s",
+  async (owner) => {
+    const { clock, broker, page, respond, findForgeries } = await createScene("dora");
+    page.runtime.keyring.forget("anna");
+    if (owner === "comes") broker.inject("nara/plaza/hey_there", anna.heyThere(clock.nowNs()));
+    respond();
+    await clock.pass({ seconds: 5 });
+    expect(findForgeries()).toEqual({ held: 0, shown: 0 });
+  },
+);
 
 test("a forgery is not saved for the next visit while the server's check is pending", async () => {
   const { clock, page, open, findForgeries } = await createScene("dora");

@@ -89,7 +89,7 @@ async function countUnsignedDrops(receiver: "alice" | "carol"): Promise<number> 
   if (zine === undefined) throw new Error("alice has sent no zine with the report");
   const { ledger, drops } = naras[receiver].runtime;
   // Purge the original report, or the stripped copy would be dropped as a duplicate.
-  ledger.purgeOnNewKey("dave", naras.dave.runtime.me.publicKey);
+  ledger.purgeOnNewKey("dave", "another key");
   const unsigned = encodeSyncEvent(withoutSignature(report));
   const body = utf8(fromUtf8(zine.body).replace(encodeSyncEvent(report), unsigned));
   const limits = { deadlineMs: 15_000, maxBodyBytes: 1_000_000 };

@@ -18,7 +18,7 @@ type Fields<Value> = { [Key in keyof Required<Value>]: fc.Arbitrary<Value[Key] |
 
 const recordOf = <Value>(fields: Fields<Value>): fc.Arbitrary<Value> =>
   fc
-    .record(fields)
+    .record(fields as Record<string, fc.Arbitrary<unknown>>)
     .map((all) => Object.entries(all).filter(([, value]) => value !== undefined))
     .map((entries) => Object.fromEntries(entries) as Value);
 const sometimes = <Value>(value: fc.Arbitrary<Value>) =>

@@ -15,14 +15,14 @@ import { createMemoryStore } from "../../src/server/store/memory-store.ts";
 import { tables } from "../../src/server/store/tables.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";
 import { withFaults } from "./faulty-store.ts";
-import { createNetwork, seedOf } from "./network.ts";
+import { createNetwork, type JoinOptions, seedOf } from "./network.ts";
 import { createNetworkRelay, type RelaySetup } from "./simulated-relay.ts";
 
 export const fourNames = ["alice", "bob", "carol", "dave"];
 
 const noServices: readonly Service[] = [];
 
-export interface ServerOptions {
+export interface ServerOptions extends Pick<JoinOptions, "wrapMesh"> {
   /** The residents' names. */
   readonly names?: readonly string[];
   /**
@@ -38,6 +38,7 @@ export interface ServerOptions {
 
 export function createServer(options: ServerOptions = {}) {
   const { names = fourNames, hasBootstrapPeers = true, isInCluster = false, seed = "" } = options;
+  const common = options.wrapMesh && { wrapMesh: options.wrapMesh };
   const crypto = createSimulatedCrypto();
   const network = createNetwork({ crypto, plazaLatencyMs: 20, meshLatencyMs: 20 });
   const { clock, broker, mesh } = network;
@@ -112,6 +113,7 @@ export function createServer(options: ServerOptions = {}) {
         const resident = relay.join(
           name,
           {
+            ...common,
             seed: `${name} ${souls}`,
             device: `${name} ${runs}${seed}`,
             plaza,
@@ -146,6 +148,7 @@ export function createServer(options: ServerOptions = {}) {
       addresses.add(addressOf(name));
       if (isUp) mesh.plugIn(addressOf(name));
       return relay.join(name, {
+        ...common,
         device: `${name}${seed}`,
         services,
         plaza,

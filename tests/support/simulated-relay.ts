@@ -185,12 +185,12 @@ export function createSimulatedRelay(network: Pick<Simulation, "createPorts">, s
 export function createNetworkRelay(network: Network, setup: RelaySetup) {
   const relay = createSimulatedRelay(network, setup);
   const join = (name: string, options: JoinOptions = {}, isResident = false): Nara => {
-    const { seed = `${name} of the seed` } = options;
+    const { seed = `${name} of the seed`, wrapMesh = (mesh: MeshTransport) => mesh } = options;
     const publicKey = encodeBase64(network.crypto.keyPair(seedOf(seed)).publicKey);
     return network.join(name, {
       ...options,
       meshIp: privateAddressOf(labelOfName(name)),
-      wrapMesh: (tunnel) => relay.connect({ name, publicKey, isResident }, tunnel),
+      wrapMesh: (tunnel) => wrapMesh(relay.connect({ name, publicKey, isResident }, tunnel)),
     });
   };
   return { ...relay, join };

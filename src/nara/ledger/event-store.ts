@@ -17,6 +17,7 @@ import {
   type SyncEvent,
   targetOf,
 } from "../events/sync-event.ts";
+import { createAuthorKeys } from "./author-keys.ts";
 import { type EventTrust, trustAll } from "./event-trust.ts";
 import { createEvictionQueue, type KnownNaras } from "./eviction-queue.ts";
 import type { MemoryTier } from "./memory-tiers.ts";
@@ -64,6 +65,7 @@ export interface EventStore {
    * Replaces the vouchers of a hearsay event. The new list must include all previous vouchers.
    */
   setVouchers(slot: number, names: readonly string[]): void;
+  authorKeyOf(name: string): string | undefined;
   /** The service events, which the next two functions ignore. */
   readonly serviceShare: Omit<ServiceShare, "add" | "remove">;
   nextToEvict(): number | undefined;
@@ -166,6 +168,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
   const timeline = createSlotOrder(isBefore);
   const queue = createEvictionQueue({ isBefore, eventAt, trustAt, ...naras });
   const serviceShare = createServiceShare();
+  const authorKeys = createAuthorKeys((name) => naras.keyOf?.(name));
 
   return {
     find: ids.find,
@@ -181,6 +184,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
       arrivalOrder.append(allSlots, slot);
       kindOrder.append(listOf(event.kind), slot);
       names.add(slot, event);
+      authorKeys.add(event);
       timeline.add(slot);
       if (event.kind === "service") serviceShare.add(event);
       else queue.add(slot, event, trust);
@@ -193,6 +197,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
       else queue.remove(slot);
       timeline.remove(slot);
       names.remove(slot, event);
+      authorKeys.remove(event);
       kindOrder.remove(listOf(event.kind), slot);
       arrivalOrder.remove(allSlots, slot);
       ids.remove(event.id);
@@ -212,6 +217,7 @@ export function createEventStore(naras: KnownNaras): EventStore {
     trustAt,
     mayShareAt,
     setVouchers,
+    authorKeyOf: authorKeys.keyOf,
     serviceShare,
     nextToEvict: queue.nextToEvict,
     memoryTierOf: queue.memoryTierOf,

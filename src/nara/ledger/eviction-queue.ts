@@ -43,6 +43,8 @@ import { createColumn, createSlotOrder } from "./slots.ts";
 
 /** Lookups for the naras that an event mentions. By default, all naras are known and trusted. */
 export interface KnownNaras {
+  /** Returns the base64 key that is pinned for a name. */
+  readonly keyOf?: ((name: string) => string | undefined) | undefined;
   /** Returns whether the named nara's key is known. */
   readonly isKnown?: ((name: string) => boolean) | undefined;
   readonly tierOf?: TierOf | undefined;

@@ -25,7 +25,6 @@ import type { Cancel, Clock } from "../base/ports.ts";
 import { err, ok, type Result } from "../base/result.ts";
 import { isTrustedTier } from "../base/tiers.ts";
 import {
-  carriedKeyOf,
   type EventKindName,
   isSigned,
   mentionsOf,
@@ -163,16 +162,13 @@ export interface Ledger {
   removeReplaceableAfter(tsNs: bigint): void;
   /**
    * Call this when a key is pinned for a name, so that the new key does not inherit the events of
-   * a previous key. Removes:
-   * - All observations that the named nara signed or vouched for. An observation stays if another
-   *   nara also vouches for it.
-   * - All other events that the named nara signed, unless one of them carries this key. Since every
-   *   pin is followed by this call, the events in one name are all signed with the same key.
+   * a previous key. Unless it is the key of the stored events in that name, removes all that the nara has
+   * signed or vouched for. An observation stays if another nara also vouches for it.
    */
   purgeOnNewKey(name: string, publicKey: string): void;
   /** Returns the service events that a base64 key has signed, oldest first. */
   serviceEventsBy(publicKey: string): readonly SyncEventOf<"service">[];
-  /** Returns the key that has signed the service events in this name, if there are any. */
+  /** Returns the key that has signed the stored events in this name, if there are any. */
   authorKeyOf(name: string): string | undefined;
   has(id: string): boolean;
   get(id: string): SyncEvent | undefined;
@@ -424,10 +420,9 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
   };
 
   const purgeOnNewKey = (name: string, publicKey: string): void => {
-    const signed = [...store.byActor(name)].filter((slot) => store.eventAt(slot).emitter === name);
-    const isSameKey = eventsAt(signed).some((event) => carriedKeyOf(event) === publicKey);
-    const outdated = signed.filter(
-      (slot) => !isSameKey || store.eventAt(slot).kind === "observation",
+    if (store.authorKeyOf(name) === publicKey) return;
+    const outdated = [...store.byActor(name)].filter(
+      (slot) => store.eventAt(slot).emitter === name,
     );
     for (const removed of removeAll([...outdated, ...store.vouchedBy(name)], "removed")) {
       const others = removed.vouchers.filter((voucher) => voucher !== name);
@@ -471,7 +466,7 @@ export function createLedger({ capacity: initialCapacity, log, ...naras }: Ledge
     },
     purgeOnNewKey,
     serviceEventsBy: store.serviceShare.by,
-    authorKeyOf: store.serviceShare.keyOf,
+    authorKeyOf: store.authorKeyOf,
 
     has: (id) => store.find(id) !== undefined,
     get: (id) => readById(id, store.eventAt),

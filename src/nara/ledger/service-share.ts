@@ -20,29 +20,22 @@ export interface ServiceShare {
   size(): number;
   /** Returns the events that a key has signed, oldest first. */
   by(publicKey: string): readonly Held[];
-  /** Returns the key that has signed the events in a name. Ingestion admits only one. */
-  keyOf(name: string): string | undefined;
   /** Returns the event to evict next, which may be the new event `added`. */
   selectLoser(added?: Held): Held | undefined;
 }
 
 export function createServiceShare(): ServiceShare {
   const byKey = new Map<string, readonly Held[]>();
-  const names = new Map<string, { readonly publicKey: string; readonly count: number }>();
   let size = 0;
 
   const by = (publicKey: string): readonly Held[] => byKey.get(publicKey) ?? [];
 
   /** Sets the events of the key that has signed an event, which was added or removed. */
   const update = ({ payload }: Held, events: readonly Held[]): void => {
-    const { author, public_key: publicKey } = payload;
-    const change = events.length - by(publicKey).length;
-    const count = (names.get(author)?.count ?? 0) + change;
-    if (count === 0) names.delete(author);
-    else names.set(author, { publicKey, count });
+    const { public_key: publicKey } = payload;
+    size += events.length - by(publicKey).length;
     if (events.length === 0) byKey.delete(publicKey);
     else byKey.set(publicKey, events);
-    size += change;
   };
 
   const withEvent = (event: Held): readonly Held[] => {
@@ -56,7 +49,6 @@ export function createServiceShare(): ServiceShare {
       const remaining = by(event.payload.public_key).filter((held) => held !== event);
       update(event, remaining);
     },
-    keyOf: (name) => names.get(name)?.publicKey,
     size: () => size,
     by,
     selectLoser(added) {

@@ -92,11 +92,12 @@ export function createNetworkState(
   // Late-bound to break a cycle: `trust` derives tiers from `keyring` and `lives`, which in turn
   // use tiers to decide what to evict.
   const tierOf: TierOf = (name) => trust.tierOf(name);
-  // Service events outlive their author's pin.
+  // Events may outlive their author's pin.
   const formerKeyOf = (name: string) => ledger.authorKeyOf(name);
   const keyring = createKeyring(me, clock.monotonicMs, { tierOf, erasures, formerKeyOf, log });
   const ledger: Ledger = createLedger({
     capacity: settings.memory.maxEvents,
+    keyOf: keyring.keyOf,
     isKnown: (name) => keyring.keyOf(name) !== undefined,
     tierOf,
     daysKnownOf: (name) => lives.daysKnownOf(name),

@@ -1,7 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
-import type { IngestionResult } from "../trust/ingestion.ts";
 import { createDumpReader, dumpLines, restoreDump } from "./dump.ts";
 
 const tease = (index: number, reason = "random") =>
@@ -106,7 +105,7 @@ const dumpOf = (events: readonly SyncEvent[]) => chunksOf(...dumpLines(events));
 /** Creates a fake ingestion that records each batch, and reports one duplicate in each. */
 function createFakeIngestion() {
   const batches: (readonly SyncEvent[])[] = [];
-  const ingest = async (events: readonly SyncEvent[]): Promise<IngestionResult> => {
+  const ingest = async (events: readonly SyncEvent[]) => {
     batches.push(events);
     return { added: events.length - 1, dropped: new Map([["duplicate" as const, 1]]) };
   };

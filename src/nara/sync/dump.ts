@@ -24,7 +24,7 @@ export interface EventArchive {
   /** Returns the events in the ledger, in order of arrival. */
   dumpEvents(): readonly SyncEvent[];
   /** Verifies previously exported events, and adds them to the ledger. Never rejects. */
-  restoreEvents(events: readonly SyncEvent[]): Promise<IngestionResult>;
+  restoreEvents(events: readonly SyncEvent[]): Promise<Pick<IngestionResult, "added" | "dropped">>;
   /**
    * Responds to requests for history with 503 until `restoration` has settled, so that no peer
    * mistakes a part of the ledger for all of it.

@@ -27,6 +27,11 @@ export interface IdOwner {
   readonly publicKey: string;
 }
 
+export interface NewPin extends IdOwner {
+  /** Whether this nara's own server has provided the key, or the key is trusted on first use. */
+  readonly source: "server" | "first-use";
+}
+
 export type PinResult = "pinned" | "known" | Extract<DropReason, "key_conflict" | "id_conflict">;
 
 /** The public key and the id of each known nara, pinned to its name on first use. */
@@ -94,7 +99,7 @@ export interface Keyring {
   /** Calls a listener when a known name or id is used with another key. */
   onConflict(listener: (conflict: KeyConflict) => void): Cancel;
   /** Calls a listener when a key is pinned. */
-  onKeyPinned(listener: (owner: IdOwner) => void): Cancel;
+  onKeyPinned(listener: (pin: NewPin) => void): Cancel;
   /** Calls a listener when a signature first proves a name. */
   onNameProven(listener: (owner: IdOwner) => void): Cancel;
   /**
@@ -175,7 +180,7 @@ export function createKeyring(
 ): Keyring {
   const nameOfId = new Map<string, string>();
   const conflictListeners = createListeners<KeyConflict>(log);
-  const pinListeners = createListeners<IdOwner>(log);
+  const pinListeners = createListeners<NewPin>(log);
   const proofListeners = createListeners<IdOwner>(log);
   const forgetListeners = createListeners<string>(log);
 
@@ -261,13 +266,13 @@ export function createKeyring(
   };
 
   /** Pins a key to a name, replacing any other key. A new pin is provisional. */
-  const setKey = (name: string, publicKey: string): PinnedKey => {
+  const setKey = (name: string, publicKey: string, source: NewPin["source"]): PinnedKey => {
     const known = byName.get(name);
     if (known?.publicKey === publicKey) return known;
     forget(name);
     const pin = newPin(publicKey);
     byName.set(name, pin);
-    pinListeners.notify({ name, publicKey });
+    pinListeners.notify({ name, publicKey, source });
     return pin;
   };
 
@@ -308,7 +313,7 @@ export function createKeyring(
         noteConflict(name);
         return result;
       }
-      const pin = setKey(name, publicKey);
+      const pin = setKey(name, publicKey, "first-use");
       pin.renewedAtMs = nowMs();
       if (nameIsSigned) confirm(name, publicKey);
       if (id === undefined || id === pin.id) return result;
@@ -324,7 +329,7 @@ export function createKeyring(
     },
     pinFromServer({ name, publicKey }) {
       if (name !== self.name && !erasures?.has(name, publicKey))
-        setKey(name, publicKey).isNameProven = true;
+        setKey(name, publicKey, "server").isNameProven = true;
     },
     confirm,
     onConflict: conflictListeners.add,

@@ -3,8 +3,8 @@
  * hey_there the server has missed: those that only gossip, and those that have been on an external
  * broker since before the server started or for longer than a reservation lasts.
  *
- * It also renews the names of the authors of service events. If such a name passed to another key, the
- * events would count as forgeries.
+ * It also renews the names of the authors of service events, which residents may hold without persisting
+ * them. If such a name passed to another key, the events would count as forgeries.
  */
 import pLimit from "p-limit";
 import * as v from "valibot";

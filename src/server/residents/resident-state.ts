@@ -11,15 +11,14 @@
  * - Nothing is restored with a time in the future, and a short run with a slow clock neither loses
  *   nor backdates stored data (future-state.ts).
  * - A run without a plugin does not lose that plugin's events.
+ * - The signer of an event is stored before the event, which reserves its name (stored-signers.ts).
  */
 
-import { createHash } from "node:crypto";
 import pLimit from "p-limit";
 import { msOf } from "../../nara/base/nanoseconds.ts";
 import type { BootstrapPeer, Cancel, Clock, ErasedNaras, Log } from "../../nara/base/ports.ts";
 import type { Result } from "../../nara/base/result.ts";
 import { decodeGo, encodeGo } from "../../nara/codec/go-types.ts";
-import { fromUtf8, utf8 } from "../../nara/codec/utf8.ts";
 import { labelOf } from "../../nara/events/service-event.ts";
 import {
   carriedKeyOf,
@@ -40,11 +39,12 @@ import {
   medianEntries,
   pinAcquaintance,
 } from "../../nara/trust/acquaintances.ts";
-import { dayMs } from "../../relay/base/limits.ts";
+import type { NameOwner } from "../../relay/base/name-registry.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
-import { onStoreError, retryOnStoreError } from "../store/failures.ts";
+import { createChunkedList } from "../store/chunked-list.ts";
+import { retryOnStoreError } from "../store/failures.ts";
 import type { Store, Table } from "../store/store.ts";
-import { tables } from "../store/tables.ts";
+import { locateBackup, openSignerList } from "../store/stored-signers.ts";
 import {
   clampLife,
   type FutureState,
@@ -125,13 +125,7 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
   const { village = firstVillage, clock, residents: keys } = deps;
   const log = (level: "info" | "warn" | "error", text: string): void =>
     deps.log({ level, service: "persistence", text });
-  // The first village has its own table, so that an attacker who creates many villages cannot use
-  // up its capacity. Both tables are always opened, because a NATS cluster cannot create a table
-  // later while one of its nodes is down.
-  const firstVillageTable = deps.store.table(tables.backup);
-  const otherVillagesTable = deps.store.table(tables.villageBackups);
-  const [villageTable, prefix] =
-    village === firstVillage ? [firstVillageTable, "main"] : [otherVillagesTable, `${village}`];
+  const { table: villageTable, prefix } = locateBackup(deps.store, village);
   const abandoned = new AbortController();
   const { signal } = abandoned;
   const table: Table = {
@@ -160,6 +154,8 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     encode: encodeSyncEvent,
     decode: (line) => valueIn(decodeSyncEvent(line)),
   });
+
+  const signerList = openSignerList({ table, prefix }, clock);
 
   const isResident = (name: string): boolean => keys.some((key) => key.name === name);
   /**
@@ -263,7 +259,11 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
    */
   let unrestored: readonly SyncEvent[] | undefined;
   const eventsRead = summaries.then(async () => {
-    unrestored = await readWithRetries(readEvents);
+    const events = await readWithRetries(readEvents);
+    await readWithRetries(async () => (await signerList.read()).items);
+    // The list may be damaged, or the state older than it. A failed write is repeated with the next one.
+    await signerList.write(signersOf([...events, ...future.events], await summaries));
+    unrestored = events;
   });
   const restored: SavedResident[] = [];
   const writeMutex = pLimit(1);
@@ -342,9 +342,11 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
       (event) => !deps.erasures?.has(event.emitter, carriedKeyOf(event)),
     );
     const shared = unrestored && (await sharedEvents(residents, unrestored));
+    const merged = await mergedSummaries(residents);
     const isWritten =
-      (await summaryList.write(await mergedSummaries(residents))) &&
-      (shared === undefined || (await eventList.write(shared)));
+      (await summaryList.write(merged)) &&
+      (shared === undefined ||
+        ((await signerList.write(signersOf(shared, merged))) && (await eventList.write(shared))));
     if (!isWritten) log("error", "the residents' state cannot be written");
   };
 
@@ -366,6 +368,17 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
       abandoned.abort();
     },
   };
+}
+
+/** Returns the signers of the events. A key is in a summary, or in one of the signer's events. */
+function signersOf(events: readonly SyncEvent[], summaries: readonly Acquaintance[]): NameOwner[] {
+  const known = new Map(summaries.map(({ name, publicKey }) => [name, publicKey]));
+  const keys = new Map<string, string>();
+  for (const event of events) {
+    const publicKey = known.get(event.emitter) ?? carriedKeyOf(event);
+    if (publicKey !== undefined) keys.set(event.emitter, publicKey);
+  }
+  return Array.from(keys, ([name, publicKey]) => ({ name, publicKey }));
 }
 
 async function restoreInBatches(resident: SavedResident, events: readonly SyncEvent[]) {
@@ -402,136 +415,3 @@ const encodeSummary = (entry: Acquaintance): string => encodeGo(acquaintanceType
 
 const valueIn = <Value>(decoded: Result<Value, unknown>): Value | undefined =>
   decoded.ok ? decoded.value : undefined;
-
-export interface ChunkedListDeps<Item> {
-  readonly table: Table;
-  readonly prefix: string;
-  readonly clock: Pick<Clock, "nowNs">;
-  /** Returns the item's timestamp in Unix milliseconds, which selects its chunk. */
-  timeOf(item: Item): number;
-  /** Returns a short string that changes whenever the item changes. */
-  versionOf(item: Item): string;
-  /** Encodes an item as one line, without a line feed. */
-  encode(item: Item): string;
-  /** Decodes a line. Returns undefined if the line is corrupt. */
-  decode(line: string): Item | undefined;
-}
-
-/**
- * A chunk ends once it reaches this size. Even with the last line, it stays below the 1 MiB limit
- * for a value in NATS.
- */
-const chunkBytes = 500_000;
-
-/**
- * Stores a long list in a table as lines of text, in chunks that are partitioned by time. Old items
- * rarely change, so a write skips most chunks. Keys have the form `PREFIX/PERIOD/INDEX`, such as
- * `main/events/2026-05-17/0`.
- */
-export function createChunkedList<Item>(deps: ChunkedListDeps<Item>) {
-  const { table, prefix, clock, timeOf, versionOf, encode, decode } = deps;
-  /**
-   * The digest of the stored items of each period. A period without a digest must be written again.
-   */
-  const stored = new Map<string, string | undefined>();
-  const periodIn = (key: string): string => key.slice(prefix.length + 1, key.lastIndexOf("/"));
-  const digestOf = (items: readonly Item[]): string =>
-    createHash("sha256").update(items.map(versionOf).sort().join()).digest("base64");
-
-  const writePeriod = async (period: string, items: readonly Item[]): Promise<boolean> => {
-    const start = `${prefix}/${period}/`;
-    const surplus = new Set(await table.list(start));
-    let part = 0;
-    for (const text of joinIntoChunks(
-      items.toSorted((a, b) => timeOf(a) - timeOf(b)),
-      encode,
-    )) {
-      const key = `${start}${part++}`;
-      if ((await table.put(key, utf8(text))) !== "stored") return false;
-      surplus.delete(key);
-    }
-    for (const key of surplus) await table.delete(key);
-    return true;
-  };
-
-  return {
-    /**
-     * Reads all items, oldest chunk first, and counts corrupt lines. After a crash, an item may
-     * appear twice. It must have succeeded before `write` is called.
-     */
-    async read(): Promise<{ readonly items: readonly Item[]; readonly damaged: number }> {
-      const periods = new Map<string, Item[]>();
-      let damaged = 0;
-      for (const key of (await table.list(`${prefix}/`)).toSorted()) {
-        const bytes = await table.get(key);
-        const items = listAt(periods, periodIn(key));
-        for (const line of fromUtf8(bytes ?? new Uint8Array()).split("\n")) {
-          const item = line === "" ? undefined : decode(line);
-          if (item !== undefined) items.push(item);
-          else if (line !== "") damaged += 1;
-        }
-      }
-      for (const [period, items] of periods)
-        stored.set(period, damaged ? undefined : digestOf(items));
-      return { items: [...periods.values()].flat(), damaged };
-    },
-    /**
-     * Replaces the list. Must not be called concurrently. Returns false if a chunk could not be
-     * stored.
-     */
-    async write(items: readonly Item[]): Promise<boolean> {
-      const periodOf = periodsAt(msOf(clock.nowNs()));
-      const periods = new Map<string, Item[]>();
-      for (const item of items) listAt(periods, periodOf(timeOf(item))).push(item);
-      // For crash safety, an item that moves to another period is written there before it is
-      // removed from its old period. So later periods are written first, and emptied periods last.
-      const emptied = [...stored.keys()].filter((period) => !periods.has(period));
-      for (const period of [...[...periods.keys()].sort().reverse(), ...emptied]) {
-        const inPeriod = periods.get(period) ?? [];
-        const digest = digestOf(inPeriod);
-        if (stored.get(period) === digest) continue;
-        stored.set(period, undefined);
-        if (!(await writePeriod(period, inPeriod).catch(onStoreError(() => false)))) return false;
-        if (inPeriod.length === 0) stored.delete(period);
-        else stored.set(period, digest);
-      }
-      return true;
-    },
-  };
-}
-
-/**
- * Returns a function that maps a timestamp to the name of its period. A period is ten minutes long
- * for timestamps since yesterday, one day long for the last 90 days, and one year long for anything
- * older. This keeps the number of periods small for any distribution of timestamps.
- */
-function periodsAt(nowMs: number): (atMs: number) => string {
-  const todayMs = nowMs - (nowMs % dayMs);
-  return (atMs) => {
-    const ageDays = (todayMs - atMs) / dayMs;
-    const precision = ageDays <= 1 ? "2026-05-17T12:3" : ageDays <= 90 ? "2026-05-17" : "2026";
-    return new Date(atMs).toISOString().slice(0, precision.length);
-  };
-}
-
-function* joinIntoChunks<Item>(
-  items: readonly Item[],
-  encode: (item: Item) => string,
-): Generator<string> {
-  let [text, bytes] = ["", 0];
-  for (const item of items) {
-    const line = `${encode(item)}\n`;
-    text += line;
-    bytes += Buffer.byteLength(line);
-    if (bytes < chunkBytes) continue;
-    yield text;
-    [text, bytes] = ["", 0];
-  }
-  if (text !== "") yield text;
-}
-
-function listAt<Item>(lists: Map<string, Item[]>, key: string): Item[] {
-  const list = lists.get(key) ?? [];
-  lists.set(key, list);
-  return list;
-}

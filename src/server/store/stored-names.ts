@@ -1,6 +1,7 @@
 /**
  * The name registry of a server with a store. An entry in `names` reserves a name for a week after
- * its last use. An entry in `registrations` extends that to a year (api/registrations.ts).
+ * its last use. An entry in `registrations` extends that to a year (api/registrations.ts). Beyond both, a
+ * name stays with its key while the residents' stored events include one that it has signed.
  */
 
 import { LRUCache } from "lru-cache";
@@ -18,6 +19,7 @@ import { dayOf } from "./capacity.ts";
 import { onStoreError } from "./failures.ts";
 import { readOwnerKey } from "./records.ts";
 import { compareAndSwap, createKeyQueues, type Store } from "./store.ts";
+import { createSignerLookUp } from "./stored-signers.ts";
 import { tables } from "./tables.ts";
 
 export interface StoredNamesDeps {
@@ -34,6 +36,7 @@ export function createStoredNames({ store, clock, residents = [] }: StoredNamesD
   const registrations = store.table(tables.registrations);
   /** The keys of the configured residents, and of those that did not fit into a full table. */
   const residentKeys = new Map(residents.map(({ name, publicKey }) => [name, publicKey]));
+  const findSigner = createSignerLookUp(store, clock);
   const queues = createKeyQueues();
   /** The renewals in progress, by name. */
   const renewals = new Map<string, Promise<void>>();
@@ -46,7 +49,7 @@ export function createStoredNames({ store, clock, residents = [] }: StoredNamesD
   const today = (): number => dayOf(msOf(clock.nowNs()));
 
   const ownerOf: NameRegistry["ownerOf"] = async (name) =>
-    residentKeys.get(name) ?? readOwnerKey(store, name);
+    residentKeys.get(name) ?? (await readOwnerKey(store, name)) ?? findSigner(name);
 
   /** A newcomer that could not register would get a name, but lose it again after a week. */
   const isFull = async (): Promise<boolean> => {

@@ -140,7 +140,7 @@ test("a page gets all entries, however many more they are than its window", asyn
     craft(name, name, server.clock.nowNs() - 10n ** 15n, {}, server.crypto),
   );
   for (const resident of server.residents())
-    expect(await resident.restoreEvents(entries)).toEqual({
+    expect(await resident.restoreEvents(entries)).toMatchObject({
       added: authors.length,
       dropped: new Map(),
     });
@@ -203,7 +203,11 @@ test.each([
   const outcome = await signAndWatch(erin, "Hello");
   await server.clock.pass({ ms: 200 });
   expect([outcome(), messagesAt(fred)]).toEqual(["unknown-kind", ["Hello"]]);
-  expect(historyOf(fred).hasUnknownKind()).toBe(true);
+  const [history] = await Promise.all([
+    historyOf(fred).waitUntilComplete(),
+    server.clock.pass({ seconds: 1 }),
+  ]);
+  expect(history).toMatchObject({ error: { code: "unknown-kind" } });
 });
 
 test("a resident whose memory is full refuses an entry that it cannot keep", async () => {
@@ -252,7 +256,7 @@ test("the history includes an entry that is replaced while it is being fetched",
   });
   await server.clock.pass({ ms: 100 });
   const loaded = historyOf(page)
-    .waitUntilLoaded()
+    .waitUntilComplete()
     .then(() => messagesAt(page));
   await server.clock.pass({ seconds: 5 });
   expect(await loaded).toContain("by ivan");
@@ -282,7 +286,7 @@ test("a page has the history within a second, without waiting for howdys", async
   await server.clock.pass({ ms: 100 });
   let found: string[] | undefined;
   void historyOf(page)
-    .waitUntilLoaded()
+    .waitUntilComplete()
     .then(() => (found = messagesAt(page)));
   await server.clock.pass({ seconds: 1 });
   expect(found).toEqual(["Hello", "Hola"]);
@@ -299,7 +303,7 @@ test("a resident that is restoring its ledger supplies no history, and confirms 
   const [page] = [server.openPage("gina", services), server.openPage("hugo", services)];
   let found: string[] | undefined;
   void historyOf(page)
-    .waitUntilLoaded()
+    .waitUntilComplete()
     .then(() => (found = messagesAt(page)));
   await server.clock.pass({ seconds: 1 });
   const outcome = await signAndWatch(page, "Hi");
@@ -461,7 +465,7 @@ test("the history is not loaded until an equal peer has supplied all pages of it
   await Promise.all([ana.restoreEvents(entries), clock.pass({ seconds: 1 })]);
   const reader = join("fred", { meshIp: "100.64.0.9", services });
   const counted = historyOf(reader)
-    .waitUntilLoaded()
+    .waitUntilComplete()
     .then(() => messagesAt(reader).length);
   await clock.pass({ minutes: 2 });
   expect(await counted).toBe(entries.length);
@@ -493,7 +497,7 @@ test("the history counts as loaded once a peer responds, however late that is", 
   const { runtime } = join("cleo", { meshIp: "100.64.0.9" });
   void runtime
     .apiOf(historyService)
-    .waitUntilLoaded()
+    .waitUntilComplete()
     .then(() => (isLoaded = true));
   await clock.pass({ minutes: 4 });
   expect(isLoaded).toBe(false);

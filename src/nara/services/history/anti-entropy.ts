@@ -34,6 +34,8 @@ export interface AntiEntropy {
   bestPeers(): readonly string[];
   /** Returns whether a peer has said that it does not store all requested kinds. */
   lacksKinds(peer: string): boolean;
+  /** Returns the names for which the best peers know another key than this nara. */
+  disputedNames(): readonly string[];
 }
 
 export interface AntiEntropyDeps extends FeedReaderDeps, Pick<PeerInterests, "findInterests"> {
@@ -106,6 +108,7 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
   return {
     bestPeers,
     lacksKinds: (peer) => readers.get(peer)?.lacksKinds() ?? false,
+    disputedNames: () => bestPeers().flatMap((peer) => readers.get(peer)?.disputedNames() ?? []),
     start: () => void nara.after(periodMsFor(followedPeers().length), pollNext),
     async pollNow() {
       const primary = findPrimaryResident(nara);

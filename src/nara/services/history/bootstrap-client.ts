@@ -17,7 +17,8 @@ import { acquaintancesResponse } from "../../mesh/endpoints/acquaintances.ts";
 import { createItemGuard } from "../../runtime/item-guard.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import { type Acquaintance, medianEntries, pinAcquaintance } from "../../trust/acquaintances.ts";
-import { namesPerRequest } from "./missing-keys.ts";
+import { maxPins } from "../../trust/keyring.ts";
+import { namesPerRequest, pinOwners } from "./missing-keys.ts";
 
 /**
  * The number of bootstrap peers to query if the first one does not confirm what this nara believes.
@@ -154,10 +155,11 @@ export function createBootstrapClient(nara: ServiceContext) {
     pinAll,
     fetchAcquaintances,
     startCheckingNames(): void {
-      unchecked = checkNewNames(nara, (name) => listed?.has(name) === true);
+      unchecked = checkNewNames(nara);
     },
     /** Returns false while the relay has yet to confirm which key owns the name. */
     isChecked: (name: string) => !unchecked?.has(name),
+    uncheckedNames: (): readonly string[] => [...(unchecked ?? [])],
   };
 }
 
@@ -182,18 +184,12 @@ const checkDelayMs = { batch: 500, afterFailure: 5000 };
  * a nara sees only its own village, where an impostor could claim the name first. If the relay
  * returns a different key, that key is pinned, which discards the impostor.
  *
- * @param isListed Returns whether the bootstrap peers list a name, in which case they have already
- *   checked it.
  * @returns A live set of the names that are not checked yet.
  */
-function checkNewNames(
-  nara: ServiceContext,
-  isListed: (name: string) => boolean,
-): ReadonlySet<string> {
-  const { keyring, mesh } = nara;
-  const { findOwners } = mesh;
+function checkNewNames(nara: ServiceContext): ReadonlySet<string> {
+  const { keyring, ledger, mesh } = nara;
   const unchecked = new Set<string>();
-  if (findOwners === undefined) return unchecked;
+  if (mesh.findOwners === undefined) return unchecked;
   let isChecking = false;
 
   const guard = createItemGuard(nara, "the look-up of a name");
@@ -209,8 +205,7 @@ function checkNewNames(
 
   const checkBatch = async (): Promise<void> => {
     const names = nextBatch();
-    const owners = names.length === 0 ? [] : await findOwners(names);
-    if (owners === undefined) {
+    if ((await pinOwners(nara, names)) === undefined) {
       for (const name of names) {
         if (failed.has(name) && mesh.unreachableReason() === undefined)
           guard.setAside(name, "the server cannot answer");
@@ -220,20 +215,28 @@ function checkNewNames(
       }
       return void nara.after(checkDelayMs.afterFailure, () => checkBatch());
     }
-    for (const owner of owners) if (names.includes(owner.name)) keyring.pinFromServer(owner);
     for (const name of names) unchecked.delete(name);
     isChecking = unchecked.size > 0;
     if (isChecking) nara.after(0, () => checkBatch());
   };
 
-  keyring.onKeyForgotten((name) => unchecked.delete(name));
+  // The events of an evicted key may still be forged.
+  keyring.onKeyForgotten((name) => {
+    if (ledger.authorKeyOf(name) === undefined || unchecked.size >= maxPins) unchecked.delete(name);
+  });
   const check = (name: string): void => {
     unchecked.add(name);
     if (!isChecking) nara.after(checkDelayMs.batch, () => checkBatch());
     isChecking = true;
   };
-  keyring.onKeyPinned(({ name }) => isListed(name) || check(name));
-  // A service event binds its author's name indefinitely, but the server may since have reassigned it.
-  keyring.onConflict(({ name }) => nara.ledger.authorKeyOf(name) && check(name));
+  keyring.onKeyPinned(({ name, source }) => source === "server" || check(name));
+  // Stored events bind their author's name even without a pin, and service events do so indefinitely.
+  // But the server may since have reassigned the name.
+  keyring.onConflict(({ name }) => {
+    const publicKey = ledger.authorKeyOf(name);
+    if (publicKey === undefined) return;
+    if (keyring.keyOf(name) === undefined || ledger.serviceEventsBy(publicKey).length > 0)
+      check(name);
+  });
   return unchecked;
 }

@@ -4,8 +4,8 @@
  * Invariants:
  * - The cursor passes an event once it has been received. Each event is thus offered once, and what
  *   this nara rejects, ignores or forgets is not fetched again.
- * - The exception is an event for which this nara had no key, or one that does not verify it. When
- *   that name gets another key, the cursor returns to the event.
+ * - The exception is an event for which this nara had no key, or another one. When that name gets a
+ *   new key, the cursor returns to the event, and until it has, a poll does not succeed.
  * - A poll takes bounded time and work, whatever the peer sends.
  */
 import { isTrustedTier } from "../../base/tiers.ts";
@@ -17,25 +17,35 @@ import {
   initialCursor,
   isInteraction,
 } from "../../sync/changes.ts";
-import { fetchKeys, findMissingKeys, maxMissingKeys, pinAuthors } from "./missing-keys.ts";
+import {
+  fetchKeys,
+  findMissingKeys,
+  maxMissingKeys,
+  pinAuthors,
+  restoreKeys,
+} from "./missing-keys.ts";
 import { jobs, kindsAboutLives } from "./policy.ts";
 import { type PullHooks, type RunJob, respondingPeers } from "./pull.ts";
 
 export interface FeedReader {
   /**
-   * Fetches what is new, and resolves with false if a request failed. Concurrent calls share one
-   * poll.
+   * Fetches what is new. Resolves with false if a request failed, or if the cursor may have to return,
+   * because a key has changed or the server has yet to check it. Concurrent calls share one poll.
    */
   poll(): Promise<boolean>;
   /** Returns whether the peer had more events when the last poll ended. */
   isBehind(): boolean;
   /** Returns whether the peer has said that it does not store all requested kinds. */
   lacksKinds(): boolean;
+  /** Returns the names in which the peer has offered events that this nara's key does not verify. */
+  disputedNames(): readonly string[];
 }
 
 export interface FeedReaderDeps extends Required<Pick<PullHooks, "onIngested">> {
   readonly nara: ServiceContext;
   readonly run: RunJob;
+  /** Returns false while the server has yet to say which key owns the name. */
+  isChecked(name: string): boolean;
   /** Returns which events this nara wants to be offered. */
   filter(): Omit<ChangesRequest, "cursor">;
 }
@@ -56,7 +66,7 @@ const maxPollMs = 30_000;
 const pollBudget = { trusted: 200, untrusted: 20, costOfFetch: 10 };
 
 export function createFeedReader(
-  { nara, run, filter, onIngested }: FeedReaderDeps,
+  { nara, run, filter, isChecked, onIngested }: FeedReaderDeps,
   peer: string,
 ): FeedReader {
   const { clock, keyring, ledger } = nara;
@@ -80,25 +90,24 @@ export function createFeedReader(
     const keyCount = keyring.size;
     let received: readonly SyncEvent[] = [];
     let usedKeys: ReadonlyMap<string, string | undefined> = new Map();
-    let [hasFetchedKeys, hasInvalidSignatures] = [false, false];
+    let hasFetchedKeys = false;
+    let disputedNames: Iterable<string> = [];
     const pulled = await run(jobs.listed(ids), [peer], {
       async select(events) {
         if (!(await pinAuthors(nara, events, peer))) return [];
         received = events;
+        restoreKeys(nara, events);
         hasFetchedKeys = await fetchKeys(run, findMissingKeys(keyring, events), peer);
         usedKeys = new Map(events.flatMap(namesIn).map((name) => [name, keyring.keyOf(name)]));
         return events;
       },
       onIngested(result) {
-        hasInvalidSignatures = result.dropped.has("invalid_signature");
+        ({ disputedNames } = result);
         onIngested(result, peer);
       },
     });
     const dropped = received.filter(({ id }) => isWanted(id));
-    const names = new Set([
-      ...findMissingKeys(keyring, dropped),
-      ...(hasInvalidSignatures ? dropped.map(({ emitter }) => emitter) : []),
-    ]);
+    const names = new Set([...disputedNames, ...findMissingKeys(keyring, dropped)]);
     for (const name of names) {
       skipped ??= { cursor, keys: new Map() };
       if (skipped.keys.size >= maxMissingKeys) skipped.keyCount ??= keyCount;
@@ -126,12 +135,15 @@ export function createFeedReader(
       if (!hasMore) break;
       budget -= ids.length > 0 ? pollBudget.costOfFetch : 1;
     }
-    return true;
+    if (skipped === undefined || hasMore) return true;
+    return !hasNewKey(skipped) && [...skipped.keys.keys()].every(isChecked);
   };
 
   return {
     isBehind: () => hasMore,
     lacksKinds: () => lacksKinds,
+    disputedNames: () =>
+      [...(skipped?.keys ?? [])].flatMap(([name, key]) => (key === undefined ? [] : name)),
     poll() {
       activePoll ??= readPages().finally(() => {
         activePoll = undefined;

@@ -7,7 +7,7 @@ import { looksLikeGoNara } from "../../life/go-naras.ts";
 import { canReach, isOnline } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Presence } from "../presence/presence.ts";
-import { fetchKeys, findMissingKeys, maxMissingKeys } from "./missing-keys.ts";
+import { fetchKeys, findMissingKeys, maxMissingKeys, restoreKeys } from "./missing-keys.ts";
 import { bootSizesOf, jobs } from "./policy.ts";
 import {
   type PullHooks,
@@ -54,6 +54,7 @@ export function createFetcher(nara: ServiceContext, presence: Presence) {
 
   /** Selects all events, after fetching from the same peer the keys that verify them. */
   const withKeys = async (events: readonly SyncEvent[], peer: string) => {
+    restoreKeys(nara, events);
     // One request fetches a limited number of keys, and a crowd must not hide the other authors.
     for (let from = 0; from < events.length; from += maxMissingKeys) {
       const missing = findMissingKeys(nara.keyring, events.slice(from, from + maxMissingKeys));

@@ -12,6 +12,7 @@ import { zineSpanNs } from "../../base/limits.ts";
 import { detach } from "../../base/listeners.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
+import type { Result } from "../../base/result.ts";
 import { backoffMs, retry } from "../../base/retry.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { builtInService } from "../../runtime/service.ts";
@@ -20,6 +21,7 @@ import { presenceService } from "../presence/presence.ts";
 import { createAntiEntropy, findBuiltInInterests } from "./anti-entropy.ts";
 import { createBootstrapClient } from "./bootstrap-client.ts";
 import { createCloutFetcher } from "./clout-events.ts";
+import { completeHistory, type HistoryGap } from "./completeness.ts";
 import { builtInFilterOf } from "./feed-reader.ts";
 import { createFetcher, feedBackoff, syncedSpanNs } from "./fetcher.ts";
 import { startFetchingSummaries } from "./peer-summaries.ts";
@@ -57,6 +59,7 @@ export const historyService = builtInService({
     const feedDeps = {
       nara,
       run,
+      isChecked: bootstrapClient.isChecked,
       peers: () => (fetcher.isStopped() ? [] : rankPeers().filter((name) => !isGoNara(name))),
       onIngested(result: IngestionResult, peer: string): void {
         if (!recovery.isDone()) recovery.countIngested(result, peer);
@@ -174,14 +177,15 @@ export const historyService = builtInService({
       rankPeers,
       isChecked: bootstrapClient.isChecked,
       /**
-       * Resolves when peers have supplied the initial history, apart from checkpoints. A pending
-       * hey_there is sent at once, because the fetching follows it.
+       * Resolves when peers have supplied the history, apart from checkpoints. A pending hey_there is
+       * sent at once, because the fetching follows it.
        */
-      waitUntilLoaded(): Promise<void> {
+      async waitUntilComplete(): Promise<Result<void, HistoryGap>> {
         nara.heyThereNeeded.notify();
-        return recovery.loaded;
+        await recovery.loaded;
+        const [{ fetchAllClout }, { uncheckedNames }] = [clout, bootstrapClient];
+        return completeHistory({ nara, antiEntropy, serviceEvents, fetchAllClout, uncheckedNames });
       },
-      hasUnknownKind: serviceEvents.hasUnknownKind,
       deliveryOf: serviceEvents.deliveryOf,
       flushServiceEvents: serviceEvents.flush,
       ...clout,

@@ -12,6 +12,17 @@ export const maxMissingKeys = 100;
 /** The maximum number of names that the relay resolves per request (docs/reference/tunnel.md §5). */
 export const namesPerRequest = 16;
 
+/** Pins again the evicted keys of naras that the events mention, if the ledger still knows them. */
+export function restoreKeys(
+  { keyring, ledger }: Pick<ServiceContext, "keyring" | "ledger">,
+  events: readonly SyncEvent[],
+): void {
+  for (const name of new Set(events.flatMap(mentionsOf))) {
+    const publicKey = keyring.keyOf(name) === undefined ? ledger.authorKeyOf(name) : undefined;
+    if (publicKey !== undefined) keyring.pin(name, undefined, publicKey);
+  }
+}
+
 /** Returns the naras that the events mention, and whose keys are neither known nor included. */
 export function findMissingKeys(
   keyring: Pick<Keyring, "keyOf">,
@@ -37,23 +48,39 @@ export async function fetchKeys(
 }
 
 /**
- * Pins the keys that the server knows for the authors of a peer's service events. These events carry a
- * key, so a peer could otherwise sign one in the name of a nara that this nara has not met. Bootstrap
- * peers have made this check themselves. Returns false if a look-up failed.
+ * Pins the keys of the authors of a peer's service events, as the server knows them. These events carry a
+ * key, so a peer could otherwise sign one in the name of a nara that this nara has not met. A bootstrap
+ * peer has made this check itself, so its keys are the server's. Returns false if a look-up failed.
  */
 export async function pinAuthors(
-  { keyring, mesh: { findOwners }, trust }: Pick<ServiceContext, "keyring" | "mesh" | "trust">,
+  nara: Pick<ServiceContext, "keyring" | "mesh" | "trust">,
   events: readonly SyncEvent[],
   peer: string,
 ): Promise<boolean> {
-  if (findOwners === undefined || trust.tierOf(peer) === "bootstrap") return true;
-  const authors = events.flatMap(({ kind, emitter }) => (kind === "service" ? emitter : []));
-  const remaining = [...new Set(authors)].filter(isValidPeerName);
-  while (remaining.length > 0) {
-    const names = remaining.splice(0, namesPerRequest);
-    const owners = await findOwners(names);
-    if (owners === undefined) return false;
-    for (const owner of owners) if (names.includes(owner.name)) keyring.pinFromServer(owner);
+  if (nara.trust.tierOf(peer) === "bootstrap") {
+    for (const { kind, payload } of events)
+      if (kind === "service")
+        nara.keyring.pinFromServer({ name: payload.author, publicKey: payload.public_key });
+    return true;
   }
-  return true;
+  const authors = events.flatMap(({ kind, emitter }) => (kind === "service" ? emitter : []));
+  return (await pinOwners(nara, [...new Set(authors)])) !== undefined;
+}
+
+/**
+ * Pins the keys that the server knows for the names, and returns the names that it does not know. Without
+ * a server to ask, those are all. Returns undefined if a look-up failed.
+ */
+export async function pinOwners(
+  { keyring, mesh: { findOwners } }: Pick<ServiceContext, "keyring" | "mesh">,
+  names: readonly string[],
+): Promise<readonly string[] | undefined> {
+  const unknown = new Set(names);
+  const remaining = names.filter(isValidPeerName);
+  while (findOwners !== undefined && remaining.length > 0) {
+    const owners = await findOwners(remaining.splice(0, namesPerRequest));
+    if (owners === undefined) return undefined;
+    for (const owner of owners) if (unknown.delete(owner.name)) keyring.pinFromServer(owner);
+  }
+  return [...unknown];
 }

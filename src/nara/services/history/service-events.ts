@@ -19,9 +19,14 @@ import type { SyncEventOf } from "../../events/sync-event.ts";
 import { unknownKindStatus } from "../../mesh/wire/http.ts";
 import { serviceEventsPerMinute } from "../../runtime/emitter.ts";
 import { changesRequest } from "../../sync/changes.ts";
-import { type AntiEntropyDeps, createAntiEntropy, findPrimaryResident } from "./anti-entropy.ts";
+import {
+  type AntiEntropy,
+  type AntiEntropyDeps,
+  createAntiEntropy,
+  findPrimaryResident,
+} from "./anti-entropy.ts";
 
-export interface ServiceEventSync {
+export interface ServiceEventSync extends Pick<AntiEntropy, "disputedNames"> {
   /** Starts polling periodically. */
   start(): void;
   /**
@@ -61,7 +66,7 @@ const maxDeliveries = 1000;
 const maxAuthors = 5000;
 
 export function createServiceEventSync(
-  deps: Pick<AntiEntropyDeps, "nara" | "run" | "peers" | "onIngested">,
+  deps: Pick<AntiEntropyDeps, "nara" | "run" | "peers" | "isChecked" | "onIngested">,
 ): ServiceEventSync {
   const { nara } = deps;
   const { me, ingestion, serviceKinds } = nara;
@@ -181,6 +186,7 @@ export function createServiceEventSync(
       if (serviceKinds.labels().length > 0) antiEntropy.start();
     },
     readAll,
+    disputedNames: antiEntropy.disputedNames,
     hasUnknownKind() {
       const primary = findPrimaryResident(nara);
       return primary !== undefined && antiEntropy.lacksKinds(primary);
