@@ -1,5 +1,5 @@
 # docker build --tag nara-tab .
-# docker run --publish 8080:8080 --volume nara-tab:/var/lib/nara-tab nara-tab
+# docker run --restart unless-stopped --publish 8080:8080 --volume nara-tab:/var/lib/nara-tab nara-tab
 FROM node:24-slim AS build
 WORKDIR /opt/nara-tab
 COPY package.json package-lock.json ./

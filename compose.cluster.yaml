@@ -1,12 +1,18 @@
 # Two servers on three NATS nodes, with HTTPS (docs/how-to/more-than-one-server.md):
 #
-#     echo DOMAIN=nara.example > .env
-#     docker compose --file compose.cluster.yaml up --detach --build
+#     printf 'DOMAIN=nara.example\nCOMPOSE_FILE=compose.cluster.yaml\n' > .env
+#     docker compose up --detach --build
 name: nara-tab-cluster
 
-x-nats: &nats
-  image: nats:2.14
+x-service: &service
   restart: unless-stopped
+  # Unlike the default driver, this one rotates the logs.
+  logging:
+    driver: local
+
+x-nats: &nats
+  <<: *service
+  image: nats:2.14
   # No port is published, so only the other containers can reach NATS.
   entrypoint:
     - /nats-server
@@ -18,8 +24,12 @@ x-nats: &nats
     - --http_port=8222
 
 x-server: &server
+  <<: *service
   build: .
-  restart: unless-stopped
+  read_only: true
+  tmpfs: [/tmp]
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
   depends_on: [nats-1, nats-2, nats-3]
   # Allows time to persist the residents' state before they fail over to another server.
   stop_grace_period: 30s
@@ -44,12 +54,17 @@ services:
     command: [--name=nats-3]
     volumes: ["nats-3:/data"]
 
-  server-1: *server
-  server-2: *server
+  # A server responds to its own host name, so other containers can scrape its metrics.
+  server-1:
+    <<: *server
+    hostname: server-1
+  server-2:
+    <<: *server
+    hostname: server-2
 
   caddy:
+    <<: *service
     image: caddy:2.11
-    restart: unless-stopped
     depends_on: [server-1, server-2]
     ports:
       - "80:80"
@@ -60,6 +75,14 @@ services:
     volumes:
       - ./deploy/cluster.Caddyfile:/etc/caddy/Caddyfile:ro
       - certificates:/data
+
+networks:
+  default:
+    # Without IPv6, all IPv6 visitors would appear as Docker's gateway, and share its limits and blocks.
+    enable_ipv6: true
+    ipam:
+      config:
+        - subnet: fd6e:6172:6100:2::/64
 
 volumes:
   nats-1:

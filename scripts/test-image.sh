@@ -39,7 +39,7 @@ local)
   build() {
     [ "$(node --print 'parseInt(process.versions.node)')" -ge 24 ] || fail "the image needs Node 24"
     mkdir "$work/build" "$work/image" "$work/volume"
-    tar --create --exclude-from .dockerignore . | tar --extract --directory "$work/build"
+    sed -n 's/^!//p' .dockerignore | tar --create --files-from - | tar --extract --directory "$work/build"
     (cd "$work/build" && bash -euxc "$(sed -n 's/^RUN \(npm .*\)/(\1)/p' Dockerfile)")
     sed -n 's|^COPY --from=build /opt/nara-tab/\([^ ]*\) .*|\1|p' Dockerfile |
       while read -r path; do mv "$work/build/$path" "$work/image"; done
