@@ -4,7 +4,9 @@ import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 
 test("the guides write backups outside the source directory", () => {
-  const guides = readdirSync("docs/how-to").map((name) => readFileSync(`docs/how-to/${name}`, "utf8"));
+  const guides = readdirSync("docs/how-to").map((name) =>
+    readFileSync(`docs/how-to/${name}`, "utf8"),
+  );
   const paths = [...guides.join().matchAll(/ export - > ([^\s)]+)/g)].map(([, path]) => path);
   expect(paths).not.toEqual([]);
   expect(paths.filter((path) => !path?.startsWith("~/"))).toEqual([]);

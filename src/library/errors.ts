@@ -5,7 +5,7 @@ import { errors } from "../locales/en/errors.ts";
 import { describeFailure, type FailureTexts } from "../locales/event-wording.ts";
 import { type ErrorsOf, type Failure, withDetail } from "../nara/base/failure.ts";
 import { err, type Result } from "../nara/base/result.ts";
-import type { HistoryGap } from "../nara/services/history/completeness.ts";
+import type { IncompleteReason } from "../nara/services/history/completeness.ts";
 import { asShownName } from "../shared/display-name.ts";
 
 export type BuiltInError = ErrorsOf<ServiceCommands>;
@@ -69,12 +69,12 @@ const waitMessages: Record<ConfirmationError["code"], string> = {
 export const waitError = <Code extends ConfirmationError["code"]>(code: Code) =>
   err({ code, message: waitMessages[code] });
 
-export const historyError = (gap: HistoryGap) =>
-  gap.code === "unknown-kind"
-    ? waitError(gap.code)
+export const historyError = (reason: IncompleteReason) =>
+  reason.code === "unknown-kind"
+    ? waitError(reason.code)
     : err({
-        code: gap.code,
-        message: `The events of ${gap.names.join(", ")} may be missing or forged, because the neighbours disagree about their keys.`,
+        code: reason.code,
+        message: `The events of ${reason.names.join(", ")} may be missing or forged, because the neighbours disagree about their keys.`,
       });
 
 /** The failure of a command that can never succeed on the nara's network. */

@@ -44,7 +44,7 @@ import {
   type ServiceEvent,
   type ServiceEventKind,
 } from "../nara/runtime/stored-event.ts";
-import type { HistoryGap } from "../nara/services/history/completeness.ts";
+import type { IncompleteReason } from "../nara/services/history/completeness.ts";
 import { historyService } from "../nara/services/history/history.ts";
 import type { Confirmation } from "../nara/services/history/service-events.ts";
 import type { ProtocolService } from "../nara/services/service-list.ts";
@@ -139,7 +139,7 @@ export interface NaraControls<View = LibraryView> extends EventReader {
   /**
    * Resolves when a resident has supplied the whole history, which takes about as long as the
    * transfer. Without residents, the neighbours supply it, after about ten seconds. Until then,
-   * `events` and projections know only a part of the past.
+   * `events` and projections know only a part of the past. Each call asks for what is new.
    *
    * @throws `TypeError` if an option is invalid
    */
@@ -417,9 +417,11 @@ export function createLibraryNara<Custom extends Service>(
       validateHistoryOptions(options);
       if (serverUrl === undefined) return notOffered("the history");
       const { timeoutMs = defaultTimeoutMs } = options;
-      let outcome: Result<void, HistoryGap> | undefined;
-      const ended = history.waitUntilComplete().then((result) => (outcome = result));
+      let outcome: Result<void, IncompleteReason> | undefined;
+      const waiting = new AbortController();
+      const ended = history.waitUntilComplete(waiting.signal).then((result) => (outcome = result));
       await waitAtMost(ports.clock, timeoutMs, Promise.race([ended, closed]));
+      waiting.abort();
       if (outcome !== undefined) return outcome.ok ? outcome : historyError(outcome.error);
       const message = `The history is still incomplete after ${timeoutMs} ms.`;
       return stopping ? waitError("stopped") : err({ code: "timed-out", message });

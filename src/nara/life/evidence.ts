@@ -171,8 +171,8 @@ export function withReportsInGaps(
   const starts = new Map(evidence.filter(isStart).map((item) => [item.atMs, item]));
   for (const item of evidence) {
     // Several greetings may arrive at once. A report of that moment belongs to the last start.
-    const isEarly = (starts.get(item.atMs) ?? item) !== item;
-    takeReports(item.atMs - Number(isEarly), !isWitnessed(previous, item));
+    const isFollowedByStart = (starts.get(item.atMs) ?? item) !== item;
+    takeReports(isFollowedByStart ? item.atMs - 1 : item.atMs, !isWitnessed(previous, item));
     append(merged, item);
     previous = item.kind === "bootstrapPeers" ? endOf(item.summary) : item;
   }
@@ -202,7 +202,7 @@ function append(merged: (Evidence | LifeReport)[], item: Evidence | LifeReport):
 }
 
 /**
- * Matches the starts that others have counted with the observer's own hey_theres. One that arrives late
+ * Matches the starts that others have counted with the observer's own hey_theres. A late hey_there
  * reveals nothing about its author's clock, and may be dated after that count by as much as the tolerated
  * skew. Two starts so close are taken for one, because a restart may be missed but never invented.
  *

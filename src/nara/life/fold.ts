@@ -9,15 +9,15 @@
  *
  * A "run" lasts from a start to the next stop. A start that follows an absence is a restart.
  *
- * Invariants, which tests/properties/life.test.ts checks:
+ * Invariants:
  * 1. Reports never change witnessed time.
  * 2. The result does not depend on the order in which evidence and reports have arrived.
  * 3. Folding a prefix into the summary first (`foldPrefix`) does not change the result. The exception is
  *    a prefix that ends with a contact during an absence. Such a contact rules out the reports within
  *    a timeout of it, but the summary does not record it, so those reports may count afterwards.
- * 4. Later evidence never lowers the restarts, or moves the start.
- * 5. The fold takes the times of its input as they are. Whatever records that input decides about the
- *    error of its author's clock (evidence-recorder.ts and `withStartsMatched`).
+ * 4. Later liveness evidence never lowers the restarts, or moves the start.
+ * 5. The fold never uses the skew of the nara's clock. That is decided as its input is recorded
+ *    (evidence-recorder.ts and `withStartsMatched`). It allows only for the clocks of witnesses.
  */
 import { voterTolerance } from "../events/checkpoint.ts";
 import type { OnlineState } from "../identity/appearance.ts";

@@ -84,8 +84,8 @@ export interface IngestedEvent {
 export interface IngestionResult {
   readonly added: number;
   readonly dropped: ReadonlyMap<DropReason, number>;
-  /** The names in which events were dropped because they do not match the known key. */
-  readonly disputedNames: ReadonlySet<string>;
+  /** The signed events that were dropped because they do not match their author's known key. */
+  readonly disputed: readonly SyncEvent[];
 }
 
 /** The path by which other naras' events are verified and enter the ledger. */
@@ -428,10 +428,10 @@ function createListIngestion(
         ? { from: source.from, senderKey: keyring.keyOf(source.from), zineStartNs }
         : undefined;
     let added = 0;
-    const disputedNames = new Set<string>();
+    const disputed: SyncEvent[] = [];
     const drop = (reason: DropReason, event: SyncEvent): void => {
       if (isSigned(event) && (reason === "key_conflict" || reason === "invalid_signature"))
-        disputedNames.add(event.emitter);
+        disputed.push(event);
       dropped.set(reason, (dropped.get(reason) ?? 0) + 1);
       countDrop(reason, event, source);
     };
@@ -481,7 +481,7 @@ function createListIngestion(
     // the other events.
     await ingestInSlices(keyEvents);
     await ingestInSlices(others);
-    return { added, dropped, disputedNames };
+    return { added, dropped, disputed };
   };
 }
 

@@ -1,6 +1,7 @@
 /**
  * The commands `nara-tab inspect`, `erase` and `sweep` (docs/how-to/administration.md).
  */
+
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
 import { err, ok, type Result } from "../../nara/base/result.ts";
@@ -19,8 +20,9 @@ import {
   readErasureTime,
   tombstonesOf,
 } from "../erasure/tombstones.ts";
-import { parseSouls, readOwnerKey, readRegistration } from "../store/records.ts";
+import { parseSouls, readRegistration } from "../store/records.ts";
 import type { Store } from "../store/store.ts";
+import { createOwnerLookUp } from "../store/stored-signers.ts";
 import { type TableSpec, tables } from "../store/tables.ts";
 import { type AdminCommand, formatDate, type ProcessDeps } from "./command.ts";
 import { readPendingSouls } from "./export-import.ts";
@@ -87,14 +89,14 @@ export const sweepCommand: AdminCommand<ProcessDeps> = {
 async function inspect(deps: ProcessDeps, name: string): Promise<Result<ErasureTarget>> {
   const { store, print } = deps;
   if (!isValidPeerName(name)) return err(`${quoted(name)} is not a valid nara name`);
-  const nara = { name, publicKey: await readOwnerKey(store, name) };
+  const nara = { name, publicKey: await createOwnerLookUp(store, deps.clock)(name) };
   const usage = new Map<TableSpec, { label: string; entries: number; bytes: number }>();
   for await (const { spec, label, value } of readOwnEntries(store, nara)) {
     const { entries = 0, bytes = 0 } = usage.get(spec) ?? {};
     usage.set(spec, { label, entries: entries + 1, bytes: bytes + value.length });
   }
   const erasedAtMs = await readErasureTime(store, name);
-  if (usage.size === 0 && erasedAtMs === undefined)
+  if (usage.size === 0 && nara.publicKey === undefined && erasedAtMs === undefined)
     return err(`nothing is stored under the name ${name}. Use its full name, not its nickname`);
 
   const registration = await readRegistration(store, name);

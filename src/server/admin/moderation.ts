@@ -16,8 +16,9 @@ import {
   withoutNamePrefix,
 } from "../access/blocklist.ts";
 import { type AbuseReport, abuseReportSchema } from "../api/abuse-reports.ts";
-import { readAppearance, readOwnerKey } from "../store/records.ts";
+import { readAppearance } from "../store/records.ts";
 import { decodeJson, encodeJson, type Table } from "../store/store.ts";
+import { createOwnerLookUp } from "../store/stored-signers.ts";
 import { tables } from "../store/tables.ts";
 import { type AdminCommand, formatDate } from "./command.ts";
 
@@ -128,7 +129,7 @@ export const blockCommand: AdminCommand = {
     const [target, atMs] = [parsed.value, msOf(clock.nowNs())];
     const isName = classifyBlock(target) === "name";
     const name = withoutNamePrefix(target);
-    const key = isName ? await readOwnerKey(store, name) : undefined;
+    const key = isName ? await createOwnerLookUp(store, clock)(name) : undefined;
     const blocks: StoredBlock[] = [{ target, atMs }];
     if (key !== undefined) blocks.push({ target: key, atMs, keyOf: target });
     for (const block of blocks) {

@@ -42,7 +42,7 @@ import {
 import type { NameOwner } from "../../relay/base/name-registry.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";
 import { createChunkedList } from "../store/chunked-list.ts";
-import { retryOnStoreError } from "../store/failures.ts";
+import { onStoreError, retryOnStoreError } from "../store/failures.ts";
 import type { Store, Table } from "../store/store.ts";
 import { locateBackup, openSignerList } from "../store/stored-signers.ts";
 import {
@@ -155,7 +155,7 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     decode: (line) => valueIn(decodeSyncEvent(line)),
   });
 
-  const signerList = openSignerList({ table, prefix }, clock);
+  const signerList = openSignerList({ table, prefix }, { ...deps, village });
 
   const isResident = (name: string): boolean => keys.some((key) => key.name === name);
   /**
@@ -260,9 +260,8 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
   let unrestored: readonly SyncEvent[] | undefined;
   const eventsRead = summaries.then(async () => {
     const events = await readWithRetries(readEvents);
-    await readWithRetries(async () => (await signerList.read()).items);
-    // The list may be damaged, or the state older than it. A failed write is repeated with the next one.
-    await signerList.write(signersOf([...events, ...future.events], await summaries));
+    const signers = signersOf([...events, ...future.events], await summaries);
+    await retryOnStoreError(clock, () => signerList.restore(signers), signal);
     unrestored = events;
   });
   const restored: SavedResident[] = [];
@@ -333,6 +332,13 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     return withStoredTimes(medianEntries(entries), future.summaries);
   };
 
+  const writeSigners = (events: readonly SyncEvent[], known: readonly Acquaintance[]) => {
+    const authors = events.flatMap(({ kind, emitter }) => (kind === "service" ? emitter : []));
+    return signerList
+      .write(signersOf(events, known), new Set(authors))
+      .catch(onStoreError(() => false));
+  };
+
   const write = async (residents: readonly SavedResident[]): Promise<void> => {
     if (residents.length === 0) return;
     const isComplete = restored.length === keys.length && residents.length === keys.length;
@@ -346,7 +352,7 @@ export function openResidentState(deps: ResidentStateDeps): ResidentState {
     const isWritten =
       (await summaryList.write(merged)) &&
       (shared === undefined ||
-        ((await signerList.write(signersOf(shared, merged))) && (await eventList.write(shared))));
+        ((await writeSigners(shared, merged)) && (await eventList.write(shared))));
     if (!isWritten) log("error", "the residents' state cannot be written");
   };
 

@@ -17,9 +17,8 @@ import type {
 } from "../../relay/base/name-registry.ts";
 import { dayOf } from "./capacity.ts";
 import { onStoreError } from "./failures.ts";
-import { readOwnerKey } from "./records.ts";
 import { compareAndSwap, createKeyQueues, type Store } from "./store.ts";
-import { createSignerLookUp } from "./stored-signers.ts";
+import { createOwnerLookUp } from "./stored-signers.ts";
 import { tables } from "./tables.ts";
 
 export interface StoredNamesDeps {
@@ -36,7 +35,7 @@ export function createStoredNames({ store, clock, residents = [] }: StoredNamesD
   const registrations = store.table(tables.registrations);
   /** The keys of the configured residents, and of those that did not fit into a full table. */
   const residentKeys = new Map(residents.map(({ name, publicKey }) => [name, publicKey]));
-  const findSigner = createSignerLookUp(store, clock);
+  const findOwner = createOwnerLookUp(store, clock);
   const queues = createKeyQueues();
   /** The renewals in progress, by name. */
   const renewals = new Map<string, Promise<void>>();
@@ -49,7 +48,7 @@ export function createStoredNames({ store, clock, residents = [] }: StoredNamesD
   const today = (): number => dayOf(msOf(clock.nowNs()));
 
   const ownerOf: NameRegistry["ownerOf"] = async (name) =>
-    residentKeys.get(name) ?? (await readOwnerKey(store, name)) ?? findSigner(name);
+    residentKeys.get(name) ?? findOwner(name);
 
   /** A newcomer that could not register would get a name, but lose it again after a week. */
   const isFull = async (): Promise<boolean> => {

@@ -9,11 +9,17 @@ import type { MeshTransport } from "../../../src/nara/base/ports.ts";
 import { sleep } from "../../../src/nara/base/retry.ts";
 import { struct, text } from "../../../src/nara/codec/go-types.ts";
 import { fromUtf8 } from "../../../src/nara/codec/utf8.ts";
-import { decodeSyncEvent, type SyncEvent } from "../../../src/nara/events/sync-event.ts";
+import {
+  decodeSyncEvent,
+  newSyncEvent,
+  type SyncEvent,
+  signSyncEvent,
+} from "../../../src/nara/events/sync-event.ts";
 import type { Nara } from "../../../src/nara/nara.ts";
 import { service } from "../../../src/nara/runtime/service.ts";
 import { storedEvent } from "../../../src/nara/runtime/stored-event.ts";
 import { historyService } from "../../../src/nara/services/history/history.ts";
+import { testIdentityNamed } from "../../../src/nara/testing/mesh-nara.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { createStoredNames } from "../../../src/server/store/stored-names.ts";
 import { universalReason } from "../../sim/fuzz/socialise.ts";
@@ -41,6 +47,8 @@ const anyStep = fc.oneof(
   step("false greetings", { names: fc.subarray([...authors], { minLength: 1 }), to: anyNara }),
   step("evict", { author: anyAuthor, at: anyNara }),
   step("claim", { author: anyAuthor }),
+  step("false entry", { to: anyNara }),
+  step("twin greetings", {}),
   step("slow answers", { ms: fc.constantFrom(0, 700, 8000) }),
   step("restart reader", { falseNames: fc.subarray([...authors]) }),
   step("restart server", { outage: fc.constantFrom("short", "8 days", "8 days without plugin") }),
@@ -91,6 +99,25 @@ async function createScene(setup: Setup) {
     await sendZine(to, [...(await Promise.all(impostors.map(greetingOf))), ...teases]);
   };
 
+  /** Signs an entry in a name that only the server knows. */
+  const forgeEntry = async (to: Nara): Promise<void> => {
+    await names.claim({ name: "hugo", ...ownerOf("hugo") }, "server");
+    const { publicKey: public_key, keyPair } = testIdentityNamed("mallory", crypto);
+    const data = entry.encode({ message: "Forged" });
+    const payload = { kind: entry.kind, version: 1, author: "hugo", public_key, data };
+    const event = signSyncEvent<SyncEvent>(
+      newSyncEvent("service", clock.nowNs(), payload),
+      "hugo",
+      keyPair,
+    );
+    forged.push(event);
+    await Promise.all([
+      to.runtime.ingestion.ingest([event], { path: "direct" }),
+      clock.pass({ ms: 1 }),
+    ]);
+    void askForHistory();
+  };
+
   const write = async (author: string): Promise<void> => {
     const owner = ownerOf(author);
     if ((await names.claim({ name: author, ...owner }, "server")) !== "granted")
@@ -127,12 +154,18 @@ async function createScene(setup: Setup) {
   const askForHistory = async () => {
     const [{ runtime }, wanted, planted] = [reader, [...honest], [...forged]];
     const result = await runtime.apiOf(historyService).waitUntilComplete();
-    const lacked = wanted.filter(({ id }) => !runtime.ledger.has(id));
-    const believed = planted.filter(({ id }) => runtime.ledger.has(id));
-    if (result.ok && lacked.length + believed.length > 0)
-      violations.push(`complete, with ${lacked.length} missing and ${believed.length} forged`);
-    // Without a registry, a nara believes the key that it is told first, and must say so.
-    if (!result.ok && (hasRegistry || forged.length === 0)) violations.push(result.error.code);
+    // Without a registry, a nara believes the key that it is told first, and must say where it may be wrong.
+    const error = result?.ok === false ? result.error : undefined;
+    const excused = error?.code === "key-conflict" && !hasRegistry ? error.names : [];
+    if (error && !excused.some((name) => forged.some(({ emitter }) => emitter === name)))
+      violations.push(error.code);
+    const count = (events: readonly SyncEvent[], isHeld: boolean): number =>
+      events.filter(
+        ({ id, emitter }) => runtime.ledger.has(id) === isHeld && !excused.includes(emitter),
+      ).length;
+    const [lacked, believed] = [count(wanted, false), count(planted, true)];
+    if (lacked + believed > 0)
+      violations.push(`complete, with ${lacked} missing and ${believed} forged`);
     return result;
   };
 
@@ -149,6 +182,14 @@ async function createScene(setup: Setup) {
       case "claim":
         if (!written.has(next.author)) return;
         return names.claim({ name: next.author, ...impostorOf(next.author) }, "server");
+      case "false entry":
+        return hasRegistry && forgeEntry(naraNamed(next.to));
+      case "twin greetings":
+        for (const holder of server.residents())
+          await sendZine(holder, [
+            await greetingOf(createScriptedNara("twin", crypto, holder.name)),
+          ]);
+        return;
       case "slow answers":
         answerDelayMs = next.ms;
         return;

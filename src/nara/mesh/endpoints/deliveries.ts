@@ -181,6 +181,7 @@ const isStartingOrStopping = ({ isRestoring, hasSaidChau }: EndpointDeps): boole
 /** Responds to the author of a service's event, which retries until it has a definite response. */
 function confirmServiceEvent(deps: EndpointDeps, id: string, error: DropReason | undefined) {
   if (isStartingOrStopping(deps)) return textResponse(503, "Starting or stopping");
+  if (error === "unknown_sender") return textResponse(503, "Checking the name");
   if (error === "rate_limited") return tooManyRequests(1);
   if (error === "no_handler") return textResponse(unknownKindStatus, "Unknown kind of event");
   // A duplicate is a success, because the response to the first attempt may have been lost.

@@ -30,6 +30,11 @@ export interface AntiEntropy {
    * @param peers by default, the best few peers
    */
   readAll(peers?: readonly string[]): Promise<boolean>;
+  /**
+   * Polls the sources of the history, and resolves with whether nothing is left to fetch. In a village,
+   * these are the hubs, which must all respond. Among equal peers, some may have crashed.
+   */
+  catchUp(): Promise<boolean>;
   /** Returns the few peers that together have the most events: in a village, the hubs. */
   bestPeers(): readonly string[];
   /** Returns whether a peer has said that it does not store all requested kinds. */
@@ -117,6 +122,16 @@ export function createAntiEntropy(deps: AntiEntropyDeps): AntiEntropy {
       // One at a time, because the peers offer mostly the same events.
       for (const peer of peers) if (!(await poll(peer))) silent.push(peer);
       return primary === undefined ? silent.length < peers.size : !silent.some(isBootstrapPeer);
+    },
+    async catchUp() {
+      const isInVillage = findPrimaryResident(nara) !== undefined;
+      const peers = bestPeers().filter((peer) => !isInVillage || isBootstrapPeer(peer));
+      const polled: boolean[] = [];
+      for (const peer of peers) polled.push(await poll(peer));
+      // Go naras have no feed, so equal peers may lack a source.
+      if (peers.length === 0) return !isInVillage;
+      const hasResponse = isInVillage ? polled.every(Boolean) : polled.some(Boolean);
+      return hasResponse && !peers.some((peer) => readers.get(peer)?.isBehind());
     },
     async readAll(peers = bestPeers()) {
       for (const peer of peers) {

@@ -13,7 +13,7 @@ import { pinOwners } from "./missing-keys.ts";
 import type { ServiceEventSync } from "./service-events.ts";
 
 /** Why a history that has arrived is not complete. */
-export type HistoryGap =
+export type IncompleteReason =
   | { readonly code: "unknown-kind" }
   | { readonly code: "key-conflict"; readonly names: readonly string[] };
 
@@ -29,33 +29,40 @@ interface CompletenessDeps {
 
 const backoff = { firstMs: 250, maxMs: 10_000 };
 
-/** Reads the feeds to their ends, however long that takes. */
-export async function completeHistory(deps: CompletenessDeps): Promise<Result<void, HistoryGap>> {
-  const { nara, antiEntropy, serviceEvents, fetchAllClout, uncheckedNames } = deps;
-  const until = (attempt: () => Promise<boolean>) => retry(attempt, { ...backoff, clock: nara });
-
+/** Reads the feeds to their ends, however long that takes. Resolves with undefined if it is aborted. */
+export async function completeHistory(
+  { nara, antiEntropy, serviceEvents, fetchAllClout, uncheckedNames }: CompletenessDeps,
+  signal?: AbortSignal,
+): Promise<Result<void, IncompleteReason> | undefined> {
+  const until = (attempt: () => Promise<boolean>) =>
+    retry(attempt, { ...backoff, clock: nara, signal });
   // Later names do not count, or a stream of strangers could prolong the wait for ever.
   const pending = new Set(uncheckedNames());
-  await until(async () => !uncheckedNames().some((name) => pending.has(name)));
+  const areNamesChecked = async () => !uncheckedNames().some((name) => pending.has(name));
 
-  const readBuiltIn = async (): Promise<boolean> =>
-    nara.trust.policy().fetchesWholeHistory
-      ? antiEntropy.bestPeers().length === 0 || antiEntropy.readAll()
-      : (await antiEntropy.pollNow()) && fetchAllClout();
+  /** In a village, the residents' keys are the server's, so nothing is in dispute. */
+  const listDisputed = (): readonly string[] =>
+    findPrimaryResident(nara) !== undefined
+      ? []
+      : [...new Set([...serviceEvents.disputedNames(), ...antiEntropy.disputedNames()])].filter(
+          (name) => name !== nara.me.name,
+        );
 
-  let undecided: readonly string[] | undefined;
-  await until(async () => {
-    const areRead = await Promise.all([serviceEvents.readAll(), readBuiltIn()]);
-    if (!areRead.every(Boolean)) return false;
-    // In a village, the residents' keys are the server's.
-    if (findPrimaryResident(nara) !== undefined) return true;
-    const disputed = new Set([...serviceEvents.disputedNames(), ...antiEntropy.disputedNames()]);
-    disputed.delete(nara.me.name);
-    const keysOf = (): string => [...disputed].map(nara.keyring.keyOf).join();
-    const keys = keysOf();
-    undecided = await pinOwners(nara, [...disputed]);
-    return undecided !== undefined && keysOf() === keys;
-  });
+  let undecided: readonly string[] = [];
+  const readFeeds = async (): Promise<boolean> => {
+    const areRead = await Promise.all([serviceEvents.catchUp(), antiEntropy.catchUp()]);
+    if (!areRead.every(Boolean) || !(await fetchAllClout())) return false;
+    const keys = new Map(listDisputed().map((name) => [name, nara.keyring.keyOf(name)]));
+    const unknown = await pinOwners(nara, [...keys.keys()]);
+    undecided = unknown ?? [];
+    // After the server has corrected a key, the feeds must be read again.
+    return (
+      unknown !== undefined && [...keys].every(([name, key]) => nara.keyring.keyOf(name) === key)
+    );
+  };
+
+  if (signal?.aborted || !(await until(areNamesChecked)) || !(await until(readFeeds)))
+    return undefined;
   if (serviceEvents.hasUnknownKind()) return err({ code: "unknown-kind" });
-  return undecided?.length ? err({ code: "key-conflict", names: undecided }) : ok(undefined);
+  return undecided.length > 0 ? err({ code: "key-conflict", names: undecided }) : ok(undefined);
 }

@@ -4,8 +4,8 @@
  * Invariants:
  * - The cursor passes an event once it has been received. Each event is thus offered once, and what
  *   this nara rejects, ignores or forgets is not fetched again.
- * - The exception is an event for which this nara had no key, or another one. When that name gets a
- *   new key, the cursor returns to the event, and until it has, a poll does not succeed.
+ * - The exception is an event for which this nara had no key, or a key that does not verify it. When
+ *   that name gets a new key, the cursor returns to the event, and until it has, a poll does not succeed.
  * - A poll takes bounded time and work, whatever the peer sends.
  */
 import { isTrustedTier } from "../../base/tiers.ts";
@@ -33,11 +33,11 @@ export interface FeedReader {
    * because a key has changed or the server has yet to check it. Concurrent calls share one poll.
    */
   poll(): Promise<boolean>;
-  /** Returns whether the peer had more events when the last poll ended. */
+  /** Returns whether the peer had more events when the last poll ended, or the cursor may return. */
   isBehind(): boolean;
   /** Returns whether the peer has said that it does not store all requested kinds. */
   lacksKinds(): boolean;
-  /** Returns the names in which the peer has offered events that this nara's key does not verify. */
+  /** Returns the names in which the peer has offered interactions or service events that this nara's key does not verify. */
   disputedNames(): readonly string[];
 }
 
@@ -72,6 +72,7 @@ export function createFeedReader(
   const { clock, keyring, ledger } = nara;
   let cursor = initialCursor;
   let skipped: SkippedEvents | undefined;
+  const disputedNames = new Set<string>();
   let hasMore = false;
   let lacksKinds = false;
   let activePoll: Promise<boolean> | undefined;
@@ -85,13 +86,16 @@ export function createFeedReader(
     keyCount !== keyring.size ||
     [...keys].some(([name, key]) => (keyring.keyOf(name) ?? key) !== key);
 
+  const mayReturn = (): boolean =>
+    skipped !== undefined && (hasNewKey(skipped) || ![...skipped.keys.keys()].every(isChecked));
+
   /** Fetches events and their keys. Returns the number of events, or undefined if a request failed. */
   const fetchListed = async (ids: readonly string[]): Promise<number | undefined> => {
     const keyCount = keyring.size;
     let received: readonly SyncEvent[] = [];
     let usedKeys: ReadonlyMap<string, string | undefined> = new Map();
     let hasFetchedKeys = false;
-    let disputedNames: Iterable<string> = [];
+    let disputed: readonly SyncEvent[] = [];
     const pulled = await run(jobs.listed(ids), [peer], {
       async select(events) {
         if (!(await pinAuthors(nara, events, peer))) return [];
@@ -102,17 +106,24 @@ export function createFeedReader(
         return events;
       },
       onIngested(result) {
-        ({ disputedNames } = result);
+        ({ disputed } = result);
         onIngested(result, peer);
       },
     });
     const dropped = received.filter(({ id }) => isWanted(id));
-    const names = new Set([...disputedNames, ...findMissingKeys(keyring, dropped)]);
+    const names = new Set([
+      ...disputed.map(({ emitter }) => emitter),
+      ...findMissingKeys(keyring, dropped),
+    ]);
     for (const name of names) {
       skipped ??= { cursor, keys: new Map() };
       if (skipped.keys.size >= maxMissingKeys) skipped.keyCount ??= keyCount;
       else if (!skipped.keys.has(name)) skipped.keys.set(name, usedKeys.get(name));
     }
+    // Greetings and reports under a disputed name are only bookkeeping, which no reader misses.
+    for (const { kind, emitter } of disputed)
+      if ((kind === "social" || kind === "service") && disputedNames.size < maxMissingKeys)
+        disputedNames.add(emitter);
     // One request fetches a limited number of keys, so the next poll may have to ask for the rest.
     if (skipped && usedKeys.size > maxMissingKeys && names.size > 0) skipped.keyCount ??= keyCount;
     return hasFetchedKeys && respondingPeers(pulled).length > 0 ? received.length : undefined;
@@ -120,7 +131,10 @@ export function createFeedReader(
 
   const readPages = async (): Promise<boolean> => {
     // Read to the end first, so that returning cannot keep this nara from the latest events.
-    if (skipped && !hasMore && hasNewKey(skipped)) [cursor, skipped] = [skipped.cursor, undefined];
+    if (skipped && !hasMore && hasNewKey(skipped)) {
+      [cursor, skipped] = [skipped.cursor, undefined];
+      disputedNames.clear();
+    }
     const deadlineMs = clock.monotonicMs() + maxPollMs;
     let budget = isTrustedTier(nara.trust.tierOf(peer)) ? pollBudget.trusted : pollBudget.untrusted;
     while (budget > 0 && clock.monotonicMs() < deadlineMs) {
@@ -135,15 +149,13 @@ export function createFeedReader(
       if (!hasMore) break;
       budget -= ids.length > 0 ? pollBudget.costOfFetch : 1;
     }
-    if (skipped === undefined || hasMore) return true;
-    return !hasNewKey(skipped) && [...skipped.keys.keys()].every(isChecked);
+    return hasMore || !mayReturn();
   };
 
   return {
-    isBehind: () => hasMore,
+    isBehind: () => hasMore || mayReturn(),
     lacksKinds: () => lacksKinds,
-    disputedNames: () =>
-      [...(skipped?.keys ?? [])].flatMap(([name, key]) => (key === undefined ? [] : name)),
+    disputedNames: () => [...disputedNames],
     poll() {
       activePoll ??= readPages().finally(() => {
         activePoll = undefined;

@@ -12,7 +12,6 @@ import { zineSpanNs } from "../../base/limits.ts";
 import { detach } from "../../base/listeners.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { shuffled } from "../../base/random.ts";
-import type { Result } from "../../base/result.ts";
 import { backoffMs, retry } from "../../base/retry.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import { builtInService } from "../../runtime/service.ts";
@@ -21,7 +20,7 @@ import { presenceService } from "../presence/presence.ts";
 import { createAntiEntropy, findBuiltInInterests } from "./anti-entropy.ts";
 import { createBootstrapClient } from "./bootstrap-client.ts";
 import { createCloutFetcher } from "./clout-events.ts";
-import { completeHistory, type HistoryGap } from "./completeness.ts";
+import { completeHistory } from "./completeness.ts";
 import { builtInFilterOf } from "./feed-reader.ts";
 import { createFetcher, feedBackoff, syncedSpanNs } from "./fetcher.ts";
 import { startFetchingSummaries } from "./peer-summaries.ts";
@@ -180,11 +179,14 @@ export const historyService = builtInService({
        * Resolves when peers have supplied the history, apart from checkpoints. A pending hey_there is
        * sent at once, because the fetching follows it.
        */
-      async waitUntilComplete(): Promise<Result<void, HistoryGap>> {
+      async waitUntilComplete(signal?: AbortSignal) {
         nara.heyThereNeeded.notify();
         await recovery.loaded;
-        const [{ fetchAllClout }, { uncheckedNames }] = [clout, bootstrapClient];
-        return completeHistory({ nara, antiEntropy, serviceEvents, fetchAllClout, uncheckedNames });
+        const { uncheckedNames } = bootstrapClient;
+        return completeHistory(
+          { ...clout, nara, antiEntropy, serviceEvents, uncheckedNames },
+          signal,
+        );
       },
       deliveryOf: serviceEvents.deliveryOf,
       flushServiceEvents: serviceEvents.flush,

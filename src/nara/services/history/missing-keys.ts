@@ -50,7 +50,7 @@ export async function fetchKeys(
 /**
  * Pins the keys of the authors of a peer's service events, as the server knows them. These events carry a
  * key, so a peer could otherwise sign one in the name of a nara that this nara has not met. A bootstrap
- * peer has made this check itself, so its keys are the server's. Returns false if a look-up failed.
+ * peer stores them only after this check, so its keys are the server's. Returns false if a look-up failed.
  */
 export async function pinAuthors(
   nara: Pick<ServiceContext, "keyring" | "mesh" | "trust">,

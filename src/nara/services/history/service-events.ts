@@ -26,7 +26,7 @@ import {
   findPrimaryResident,
 } from "./anti-entropy.ts";
 
-export interface ServiceEventSync extends Pick<AntiEntropy, "disputedNames"> {
+export interface ServiceEventSync extends Pick<AntiEntropy, "catchUp" | "disputedNames"> {
   /** Starts polling periodically. */
   start(): void;
   /**
@@ -178,6 +178,9 @@ export function createServiceEventSync(
     // This nara has asked for these events, within its own budget.
     if (path === "sync" || path === "import") return undefined;
     if (path !== "direct") return "wrong_topic";
+    // Pages take a resident's keys for the server's. The author retries until the server has answered.
+    if (nara.trust.tierOf(me.name) === "bootstrap" && !deps.isChecked(emitter))
+      return "unknown_sender";
     return isWithinRate(emitter, 2 * serviceEventsPerMinute) ? undefined : "rate_limited";
   });
 
@@ -186,6 +189,7 @@ export function createServiceEventSync(
       if (serviceKinds.labels().length > 0) antiEntropy.start();
     },
     readAll,
+    catchUp: () => (findPrimaryResident(nara) === undefined ? antiEntropy.catchUp() : readAll()),
     disputedNames: antiEntropy.disputedNames,
     hasUnknownKind() {
       const primary = findPrimaryResident(nara);
