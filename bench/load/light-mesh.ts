@@ -46,8 +46,8 @@ import {
   trustedReceiverCount,
 } from "../../src/nara/services/gossip/gossip.ts";
 import { sameTimeWithinMs } from "../../src/nara/services/history/bootstrap-client.ts";
-import { jobs } from "../../src/nara/services/history/policy.ts";
 import type { PullJob } from "../../src/nara/services/history/pull.ts";
+import { jobs } from "../../src/nara/services/history/pull-jobs.ts";
 import {
   changesRequest,
   changesResponse,

@@ -7,7 +7,7 @@ import type { GameResult, Hand } from "../app/base/hands.ts";
 import type { FriendMessageView, InvitationView, NaraCard } from "../app/view/view.ts";
 import type { Result } from "../nara/base/result.ts";
 import type { NaraPreferences } from "../nara/identity/preferences.ts";
-import type { Delivery, TeaseDelivery } from "../nara/services/gossip/direct.ts";
+import type { Delivery, TeaseDelivery } from "../nara/services/gossip/direct-delivery.ts";
 import type { Note } from "../nara/services/stash/note.ts";
 import type { Opinion } from "./beliefs.ts";
 import type { NaraError } from "./errors.ts";

@@ -158,8 +158,11 @@ export {
   storedEvent,
 } from "../nara/runtime/stored-event.ts";
 export type { EventEntry, TracedOrigin } from "../nara/runtime/trace.ts";
-export type { Delivery, DeliveryRoute, TeaseDelivery } from "../nara/services/gossip/direct.ts";
-export type { PostcardSigner } from "../nara/services/postcards/chain.ts";
+export type {
+  Delivery,
+  DeliveryRoute,
+  TeaseDelivery,
+} from "../nara/services/gossip/direct-delivery.ts";
 export type {
   CarriedPostcard,
   CompletedPostcard,
@@ -167,6 +170,7 @@ export type {
   PostcardHop,
   PostcardsView,
 } from "../nara/services/postcards/postcards-view.ts";
+export type { PostcardSigner } from "../nara/services/postcards/signature-chain.ts";
 export { stashRecovered } from "../nara/services/stash/messages.ts";
 export type { Note } from "../nara/services/stash/note.ts";
 export type { TrendChange } from "../nara/services/trends.ts";

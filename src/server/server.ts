@@ -47,7 +47,7 @@ import { createOccupancy } from "./cluster/occupancy.ts";
 import { openErasures } from "./erasure/erasures.ts";
 import { capabilitiesOf } from "./options/capabilities.ts";
 import type { Options } from "./options/options.ts";
-import { createEmbeddedNaras } from "./residents/embedded-naras.ts";
+import { createAppearanceLookUps } from "./residents/appearances.ts";
 import { createHeapGuard, watchHeap } from "./residents/heap-guard.ts";
 import { openRecentGuests } from "./residents/recent-guests.ts";
 import { createResidentRelay } from "./residents/resident-mesh.ts";
@@ -181,7 +181,7 @@ async function startComponents(
     : undefined;
   atStop(() => notifier?.stop());
   const pats = openPatCounter(shared);
-  const embeddedNaras = createEmbeddedNaras({ store, bus, assignments, blocklist });
+  const appearances = createAppearanceLookUps({ store, bus, assignments, blocklist });
   const recentGuests = openRecentGuests(shared);
   atStop(recentGuests.stop);
   const otherRelays = createClusterRelays(shared);
@@ -199,7 +199,7 @@ async function startComponents(
     rejectsFriendRequests: options.strangers === "hidden",
     ownerOf: names.ownerOf,
     villageOf: assignments.assignedVillageOf,
-    lookUp: embeddedNaras.lookUp,
+    lookUp: appearances.lookUp,
     takePats: pats.take,
     notify: notifier?.notify,
     pushHandlers: notifier?.handlers,
@@ -214,7 +214,7 @@ async function startComponents(
       options,
       identities,
       assignments,
-      embeddedNaras,
+      appearances,
       recentGuests,
       relay: createResidentRelay({ ...shared, relay, otherRelays, identities }),
       createResident: (identity, ports, memory) =>
@@ -259,7 +259,7 @@ async function startComponents(
       pats,
       villages,
       recentGuests,
-      findNara: async (name) => (blocklist.hasNara(name) ? undefined : embeddedNaras.find(name)),
+      findNara: async (name) => (blocklist.hasNara(name) ? undefined : appearances.find(name)),
       metricsText: options.metrics ? async () => context.metrics.text(await sample()) : undefined,
     }),
     pages: createServerPages(builtPage, {
@@ -267,7 +267,7 @@ async function startComponents(
       warn: context.warn,
       publicUrl: publicUrl[0],
       embedOn,
-      findNara: async (name) => (blocklist.hasNara(name) ? undefined : embeddedNaras.lookUp(name)),
+      findNara: async (name) => (blocklist.hasNara(name) ? undefined : appearances.lookUp(name)),
     }),
     arrivals,
     certificate,

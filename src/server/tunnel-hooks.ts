@@ -7,7 +7,11 @@ import type { BootstrapPeer, Cancel, Clock } from "../nara/base/ports.ts";
 import { waitAtMost } from "../nara/base/retry.ts";
 import { type Connection, closeCode } from "../relay/admission/connection.ts";
 import { type NameRegistry, type QuotaOf, quotaPerHolder } from "../relay/base/name-registry.ts";
-import { type AuthenticatedNara, closeTaken, type TunnelHooks } from "../relay/mesh/session.ts";
+import {
+  type AuthenticatedNara,
+  closeTaken,
+  type TunnelHooks,
+} from "../relay/mesh/tunnel-session.ts";
 import type { NaraKey } from "../relay/plaza/last-wills.ts";
 import { erasedReason, firstVillage } from "../tunnel/handshake.ts";
 import type { Api } from "./api/api.ts";

@@ -17,8 +17,8 @@ import {
   unknownLife,
 } from "../../src/nara/life/evidence.ts";
 import { foldLife, foldPrefix } from "../../src/nara/life/fold.ts";
-import { toLifeReports } from "../../src/nara/life/life-reports.ts";
 import type { Lives } from "../../src/nara/life/lives.ts";
+import { toLifeReports } from "../../src/nara/life/report-parsing.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { changeAt, checkpointAt, restartAt } from "../../src/nara/testing/reports-about-bob.ts";
 import { createWatchedLives } from "../../src/nara/testing/watched-lives.ts";

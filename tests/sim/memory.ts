@@ -22,7 +22,7 @@ import type { Ledger } from "../../src/nara/ledger/ledger.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import { createClout } from "../../src/nara/projections/clout.ts";
 import type { EmitError } from "../../src/nara/runtime/behaviour.ts";
-import type { TeaseDelivery } from "../../src/nara/services/gossip/direct.ts";
+import type { TeaseDelivery } from "../../src/nara/services/gossip/direct-delivery.ts";
 import { stashService } from "../../src/nara/services/stash/stash.ts";
 import type { SimulatedNara } from "../../src/simulation/simulated-nara.ts";
 import { hasMesh } from "./convergence.ts";

@@ -18,7 +18,7 @@ import {
   signSyncEvent,
 } from "../../src/nara/events/sync-event.ts";
 import { createLedger, type Ledger } from "../../src/nara/ledger/ledger.ts";
-import { startClaimsIn } from "../../src/nara/life/life-reports.ts";
+import { startClaimsIn } from "../../src/nara/life/report-parsing.ts";
 import { createProjections } from "../../src/nara/projections/projections.ts";
 import { addEvent } from "../../src/nara/testing/add-event.ts";
 import { unlimited } from "../../src/nara/testing/unlimited-clout.ts";

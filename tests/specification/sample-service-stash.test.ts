@@ -222,7 +222,7 @@ describe("5. Using what the runtime offers", () => {
     const { nonce, ciphertext } = vaultOf("alice").seal(utf8("words"));
     expect(nonce).toHaveLength(24);
     expect(ciphertext).toHaveLength(5 + 16);
-    for (const file of ["own-note.ts", "confidant.ts", "messages.ts"]) {
+    for (const file of ["owner.ts", "confidant.ts", "messages.ts"]) {
       expect(sourceOf(file)).not.toMatch(/noble|createVault|symmetricKey/);
     }
   });

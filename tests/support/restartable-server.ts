@@ -7,10 +7,7 @@ import { encodeBase64 } from "../../src/nara/codec/base64.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import type { Service } from "../../src/nara/runtime/service.ts";
 import { labelOfName, privateAddressOf } from "../../src/relay/mesh/addresses.ts";
-import {
-  openResidentState,
-  type ResidentState,
-} from "../../src/server/residents/resident-state.ts";
+import { openResidentState, type ResidentState } from "../../src/server/residents/persistence.ts";
 import { createMemoryStore } from "../../src/server/store/memory-store.ts";
 import { tables } from "../../src/server/store/tables.ts";
 import { createSimulatedCrypto } from "../../src/simulation/simulated-crypto.ts";

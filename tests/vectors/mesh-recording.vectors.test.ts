@@ -10,7 +10,7 @@ import { err, ok } from "../../src/nara/base/result.ts";
 import { utf8 } from "../../src/nara/codec/utf8.ts";
 import { decodeSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import type { Coordinate } from "../../src/nara/identity/barrio.ts";
-import { personalityOf } from "../../src/nara/identity/identity.ts";
+import { personalityOf } from "../../src/nara/identity/personality.ts";
 import { isFresh, verifyRequest, verifyResponse } from "../../src/nara/mesh/wire/auth.ts";
 import { queryValue } from "../../src/nara/mesh/wire/http.ts";
 import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";

@@ -15,7 +15,7 @@ import { meshUrl } from "../../src/nara/mesh/wire/protocol.ts";
 import type { Nara } from "../../src/nara/nara.ts";
 import type { Behaviour } from "../../src/nara/runtime/behaviour.ts";
 import { proposal, vote } from "../../src/nara/services/checkpoints/messages.ts";
-import { journeyNotice } from "../../src/nara/services/postcards/notice.ts";
+import { journeyNotice } from "../../src/nara/services/postcards/completion-notice.ts";
 import { readSyncResponse } from "../../src/nara/sync/sync-response.ts";
 import { readZine } from "../../src/nara/sync/zine.ts";
 import { runAtOnce } from "../../src/nara/testing/event-lists.ts";

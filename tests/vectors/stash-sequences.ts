@@ -15,6 +15,7 @@ import { decodeGo } from "../../src/nara/codec/go-types.ts";
 import { fromUtf8, utf8 } from "../../src/nara/codec/utf8.ts";
 import { createVault, seal, symmetricKey, unseal } from "../../src/nara/identity/seal.ts";
 import { builtInService, type ServiceContext } from "../../src/nara/runtime/service.ts";
+import type { Candidate } from "../../src/nara/services/stash/confidant-selection.ts";
 import {
   type ConfidantClient,
   createConfidantClient,
@@ -25,8 +26,7 @@ import {
   stashResponse,
   stashStore,
 } from "../../src/nara/services/stash/messages.ts";
-import type { Candidate } from "../../src/nara/services/stash/note-plan.ts";
-import { createOwnNote, type OwnNote } from "../../src/nara/services/stash/own-note.ts";
+import { createOwnNote, type OwnNote } from "../../src/nara/services/stash/owner.ts";
 import { stashService } from "../../src/nara/services/stash/stash.ts";
 import {
   createMockRuntime,

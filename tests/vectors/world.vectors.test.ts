@@ -14,6 +14,25 @@ import type { JourneyReason } from "../../src/nara/events/social.ts";
 import { encodeSyncEvent, newSyncEvent, signSyncEvent } from "../../src/nara/events/sync-event.ts";
 import { type Postcard, postcard } from "../../src/nara/mesh/wire/protocol.ts";
 import {
+  journeyNotice,
+  noticeOf,
+  noticeTopic,
+  parseNotice,
+} from "../../src/nara/services/postcards/completion-notice.ts";
+import {
+  buzzOfHomecoming,
+  buzzOfPassing,
+  createJourneys,
+  journeyPayload,
+  receivePostcard,
+} from "../../src/nara/services/postcards/journeys.ts";
+import {
+  forwardText,
+  rankNextCarriers,
+  sendToFirstAccepting,
+  stuckText,
+} from "../../src/nara/services/postcards/route.ts";
+import {
   digestAt,
   hopsOf,
   hopText,
@@ -23,26 +42,7 @@ import {
   stampAfter,
   validateChain,
   withHop,
-} from "../../src/nara/services/postcards/chain.ts";
-import {
-  buzzOfHomecoming,
-  buzzOfPassing,
-  createJourneys,
-  journeyPayload,
-  receivePostcard,
-} from "../../src/nara/services/postcards/journeys.ts";
-import {
-  journeyNotice,
-  noticeOf,
-  noticeTopic,
-  parseNotice,
-} from "../../src/nara/services/postcards/notice.ts";
-import {
-  forwardText,
-  rankNextCarriers,
-  sendToFirstAccepting,
-  stuckText,
-} from "../../src/nara/services/postcards/route.ts";
+} from "../../src/nara/services/postcards/signature-chain.ts";
 import { keyPairOf, publicKeyOf, type Signer } from "./signers.ts";
 import { coverSections, testCases, vectors } from "./support.ts";
 

@@ -8,8 +8,8 @@ import type { TransportChoice, TransportMode } from "../../nara/mesh/transport-m
 import { reachableNeighbours } from "../../nara/neighbours/neighbour.ts";
 import { builtInService } from "../../nara/runtime/service.ts";
 import { gossipService, type ZineCounts } from "../../nara/services/gossip/gossip.ts";
+import type { RecoveryView } from "../../nara/services/history/boot-recovery.ts";
 import { historyService } from "../../nara/services/history/history.ts";
-import type { RecoveryView } from "../../nara/services/history/recovery.ts";
 import { presenceService } from "../../nara/services/presence/presence.ts";
 
 /** The state of the mesh connection. */

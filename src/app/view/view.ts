@@ -24,8 +24,7 @@ export type {
   VoterView,
 } from "../../nara/services/checkpoints/checkpoints-view.ts";
 export type { ZineCounts } from "../../nara/services/gossip/gossip.ts";
-export type { RecoveryView } from "../../nara/services/history/recovery.ts";
-export type { PostcardSigner } from "../../nara/services/postcards/chain.ts";
+export type { RecoveryView } from "../../nara/services/history/boot-recovery.ts";
 export type {
   CarriedPostcard,
   CompletedPostcard,
@@ -33,6 +32,7 @@ export type {
   PostcardHop,
   PostcardsView,
 } from "../../nara/services/postcards/postcards-view.ts";
+export type { PostcardSigner } from "../../nara/services/postcards/signature-chain.ts";
 export type { StashView } from "../../nara/services/stash/stash.ts";
 export type { MeshAbility, MeshView } from "../services/connectivity.ts";
 export type {

@@ -142,7 +142,7 @@ function retentionOf(payload: SocialPayload): Retention {
 export const social = eventKind("social", {
   /**
    * Only heartbeats are published on the plaza automatically (docs/explanation/trust-and-life.md).
-   * A tease is published only if its target is away or unreachable (services/gossip/direct.ts).
+   * A tease is published only if its target is away or unreachable (services/gossip/direct-delivery.ts).
    */
   plaza: {
     filter: "nara/plaza/social",

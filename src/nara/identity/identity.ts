@@ -10,7 +10,6 @@ import { hash64 } from "../codec/hash-id.ts";
 import { utf8 } from "../codec/utf8.ts";
 import type { Personality } from "./appearance.ts";
 import { personalFlair } from "./flair.ts";
-import { createGoRand } from "./go-rand.ts";
 import {
   fallbackNames,
   isGenericName,
@@ -18,6 +17,7 @@ import {
   isValidPeerName,
   nameFromSeed,
 } from "./names.ts";
+import { personalityOf } from "./personality.ts";
 import {
   bindSoul,
   findNonBase58,
@@ -180,18 +180,6 @@ const nameError = (name: string): IdentityError => ({
   code: "invalid-name",
   name: name.slice(0, 80),
 });
-
-/**
- * Derives the personality from the soul (docs/reference/protocol/identity.md §3). The order of the
- * three random numbers is part of the protocol.
- */
-export function personalityOf(soulText: string): Personality {
-  const random = createGoRand(hash64(utf8(soulText)));
-  const agreeableness = random.intn(100);
-  const sociability = random.intn(100);
-  const chill = random.intn(100);
-  return { agreeableness, sociability, chill };
-}
 
 /**
  * Returns a nara's gemstone: the first of its emoji badges, shown only if its bond is valid

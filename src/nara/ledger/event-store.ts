@@ -19,7 +19,7 @@ import {
 } from "../events/sync-event.ts";
 import { createAuthorKeys } from "./author-keys.ts";
 import { type EventTrust, trustAll } from "./event-trust.ts";
-import { createEvictionQueue, type KnownNaras } from "./eviction-queue.ts";
+import { createEvictionQueue, type KnownNaras } from "./eviction.ts";
 import type { MemoryTier } from "./memory-tiers.ts";
 import { createNameIndex } from "./name-index.ts";
 import { createServiceShare, type ServiceShare } from "./service-share.ts";

@@ -250,19 +250,6 @@ test("searching and counting by name stay correct while events are added and evi
   }
 });
 
-test("events that mention unknown naras are evicted first, until those naras become known", () => {
-  const known = new Set(["alice", "bob"]);
-  const ledger = createLedger({ capacity: 2, isKnown: (name) => known.has(name) });
-  const ofStranger = tease(5n, "alice", "stranger");
-  const ofNewcomer = tease(6n, "alice", "newcomer");
-  for (const event of [ofStranger, ofNewcomer, ping(1n)]) addEvent(ledger, event);
-  expect(ledger.events()).toEqual([ofNewcomer, ping(1n)]);
-  expect(addEvent(ledger, ofStranger)).toMatchObject({ error: "ledger_full" });
-  known.add("newcomer");
-  addEvent(ledger, tease(8n));
-  expect(ledger.events()).toEqual([ofNewcomer, tease(8n)]);
-});
-
 test("the latest events are found in order", () => {
   const ledger = ledgerOf(10, tease(3n), ping(5n), tease(1n), tease(4n));
   expect(ledger.newest(2)).toEqual([ping(5n), tease(4n)]);

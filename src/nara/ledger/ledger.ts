@@ -13,7 +13,7 @@
  * | `event-store.ts` | storage and indexes |
  * | `event-trust.ts` | who attests to an event |
  * | `retention.ts` | how bookkeeping replaces itself |
- * | `eviction-queue.ts` | what a full ledger evicts |
+ * | `eviction.ts` | what a full ledger evicts |
  * | `memory-tiers.ts`, `tier-tracker.ts` | that order as users see it, and the counts for it |
  * | `service-share.ts` | the part that holds the events of services |
  * | `untrusted-limits.ts` | quotas for untrusted naras |
@@ -49,7 +49,7 @@ import {
   isTrusted,
   trustAll,
 } from "./event-trust.ts";
-import type { KnownNaras } from "./eviction-queue.ts";
+import type { KnownNaras } from "./eviction.ts";
 import type { MemoryTier } from "./memory-tiers.ts";
 import { attestations, type Contender, selectLoser } from "./retention.ts";
 import { maxServiceEvents } from "./service-share.ts";

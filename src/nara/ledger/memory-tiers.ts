@@ -1,6 +1,6 @@
 /**
  * The order in which a full ledger forgets, as users see it. The eviction queue assigns each event
- * its tier (eviction-queue.ts). This file imports no code, so that pages can share it.
+ * its tier (eviction.ts). This file imports no code, so that pages can share it.
  *
  * Two parts of a ledger have their own quota, so their events can go earlier or later than their
  * tier says: those that mention a newcomer, and those of services (service-share.ts).

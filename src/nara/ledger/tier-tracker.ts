@@ -1,7 +1,7 @@
 /** Follows a ledger, so that an observer can count its events by memory tier without scanning it. */
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { EventTrust } from "./event-trust.ts";
-import { tierByImportance } from "./eviction-queue.ts";
+import { tierByImportance } from "./eviction.ts";
 import type { Ledger } from "./ledger.ts";
 import type { MemoryTier } from "./memory-tiers.ts";
 

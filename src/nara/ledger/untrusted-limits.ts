@@ -18,7 +18,7 @@ import {
 } from "../events/sync-event.ts";
 import type { EventStore } from "./event-store.ts";
 import { attestersOf, isTrusted, trustAll } from "./event-trust.ts";
-import type { KnownNaras } from "./eviction-queue.ts";
+import type { KnownNaras } from "./eviction.ts";
 
 /**
  * Once a ledger holds this many large events (about 1.3 MB), it accepts more only from trusted

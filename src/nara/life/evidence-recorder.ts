@@ -11,9 +11,9 @@ import {
   livenessTtlMs,
 } from "./evidence.ts";
 import { isHeartbeatEvent } from "./go-naras.ts";
-import { isSignedBySubject, toLifeReports } from "./life-reports.ts";
 import { type LifeStore, type LivesDeps, maxEvidence } from "./life-store.ts";
 import { intervalAt } from "./offline-tracker.ts";
+import { isSignedBySubject, toLifeReports } from "./report-parsing.ts";
 
 export interface EvidenceRecorder {
   /**
@@ -67,7 +67,7 @@ export function createEvidenceRecorder(deps: LivesDeps, store: LifeStore) {
 
   /**
    * Tracks the author of an old hey_there or chau. If that may be a Go nara, the event is also
-   * copied to its record, because the ledger retains only the latest few (report-reader.ts).
+   * copied to its record, because the ledger retains only the latest few (report-selection.ts).
    */
   const recordOldGreeting = (event: SyncEvent): void => {
     const { emitter: name, tsNs } = event;

@@ -4,10 +4,10 @@ import { nsOfS, secondsOf } from "../base/nanoseconds.ts";
 import { reconnectTimeNs } from "../events/presence.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import { changeAt, checkpointAt, restartAt, saidAt } from "../testing/reports-about-bob.ts";
-import { missingCorrection } from "./corrections.ts";
 import { type LivenessEvidence, unknownLife, witnessedPeriods } from "./evidence.ts";
 import { type FoldContext, foldLife } from "./fold.ts";
-import { toLifeReports } from "./life-reports.ts";
+import { missingCorrection } from "./report-corrections.ts";
+import { toLifeReports } from "./report-parsing.ts";
 
 const timeoutMs = 330_000;
 const at = (atS: number, kind: LivenessEvidence["kind"]): LivenessEvidence => ({

@@ -5,7 +5,7 @@
  * report in which a Go nara records the start time and restart count that it already knew.
  *
  * The module has two uses:
- * - Reading the start time and restarts of a nara from before this nara met it (life-reports.ts).
+ * - Reading the start time and restarts of a nara from before this nara met it (report-parsing.ts).
  * - Finding the reports that Go naras still need to compute the same life as this nara
  *   (`MissingReport`).
  */

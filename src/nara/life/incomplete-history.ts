@@ -29,7 +29,7 @@ import {
 } from "./evidence.ts";
 import { type FoldContext, foldLife } from "./fold.ts";
 import { reportedPresence } from "./go-accounting.ts";
-import { isRefuted } from "./life-reports.ts";
+import { isRefuted } from "./report-parsing.ts";
 
 /**
  * Returns the time until which a nara's history is incomplete, or 0 if it is complete. The ledger

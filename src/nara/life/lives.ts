@@ -4,7 +4,7 @@
  * computes all values. See docs/explanation/trust-and-life.md.
  *
  * life-store.ts owns the data, and three modules supply it: evidence-recorder.ts with what this nara
- * has seen, report-reader.ts with what others have reported, and summary-adopter.ts with summaries.
+ * has seen, report-selection.ts with what others have reported, and summary-adopter.ts with summaries.
  *
  * Who may fill a gap depends on whether this nara has bootstrap peers, which are residents of its
  * server that it trusts by configuration:
@@ -35,7 +35,7 @@ import { createEvidenceRecorder, type EvidenceRecorder } from "./evidence-record
 import { type FoldContext, type FoldedLife, foldLife } from "./fold.ts";
 import { isRunningGoNara } from "./go-naras.ts";
 import { createLifeStore, type LivesDeps } from "./life-store.ts";
-import { createReportReader } from "./report-reader.ts";
+import { createReportSelector } from "./report-selection.ts";
 import { createSummaryAdopter, type SummaryAdopter } from "./summary-adopter.ts";
 
 /**
@@ -129,7 +129,7 @@ export function createLives(deps: LivesDeps): Lives {
   const store = createLifeStore(deps, maxLives);
   const { find, recordOf, foldNow, nowMs } = store;
   const { recorder, recordSelfContact } = createEvidenceRecorder(deps, store);
-  const reportReader = createReportReader(deps, store);
+  const reportSelector = createReportSelector(deps, store);
 
   ledger.onAdd(({ event }) => {
     if (embedsKey(event) || event.kind === "observation" || event.kind === "checkpoint")
@@ -148,7 +148,7 @@ export function createLives(deps: LivesDeps): Lives {
       const { compactedPeriods, summary, evidence } = recordOf(name);
       return joinPeriods(compactedPeriods, witnessedPeriods(summary, evidence));
     },
-    trustedEventsAbout: reportReader.trustedEventsAbout,
+    trustedEventsAbout: reportSelector.trustedEventsAbout,
     lifeOf: (name) => lifeFrom(foldNow(name)),
     summaryOf: (name) => foldNow(name).summary,
     onlineMinutesOf: (name) => Math.floor(creditedMsOf(find(name)?.folded ?? unknownLife) / 60_000),
@@ -187,7 +187,7 @@ export function createLives(deps: LivesDeps): Lives {
     update() {
       store.applyClockSetback();
       recordSelfContact();
-      store.refresh(reportReader.read);
+      store.refresh(reportSelector.read);
     },
     drainChanged: store.drainChanged,
   };

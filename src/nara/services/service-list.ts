@@ -3,7 +3,7 @@
 import { builtInService, type Service } from "../runtime/service.ts";
 import { checkpointsService } from "./checkpoints/checkpoints.ts";
 import { coordinatesService } from "./coordinates/coordinates.ts";
-import { directService } from "./gossip/direct.ts";
+import { directService } from "./gossip/direct-delivery.ts";
 import { gossipService } from "./gossip/gossip.ts";
 import { historyService } from "./history/history.ts";
 import { postcardsService } from "./postcards/postcards.ts";

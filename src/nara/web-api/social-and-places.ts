@@ -7,7 +7,7 @@ import { nsPerS } from "../base/nanoseconds.ts";
 import { isHeartbeat } from "../events/social.ts";
 import { areInSameBarrio, type BarrioGrid, type Coordinate, monthAt } from "../identity/barrio.ts";
 import type { Postcard } from "../mesh/wire/protocol.ts";
-import { hopsOf, isComplete, rewardsOf } from "../services/postcards/chain.ts";
+import { hopsOf, isComplete, rewardsOf } from "../services/postcards/signature-chain.ts";
 import { quip } from "./event-description.ts";
 import {
   type Json,

@@ -4,7 +4,7 @@ import { secondsOf } from "../base/nanoseconds.ts";
 import { err, ok } from "../base/result.ts";
 import { heartbeatPayload } from "../events/social.ts";
 import { newSyncEvent } from "../events/sync-event.ts";
-import { newPostcard } from "../services/postcards/chain.ts";
+import { newPostcard } from "../services/postcards/signature-chain.ts";
 import type { Note } from "../services/stash/note.ts";
 import { addEvent } from "../testing/add-event.ts";
 import { testIdentityNamed, textOf } from "../testing/mesh-nara.ts";

@@ -39,7 +39,7 @@ import { createEgressHint, type EgressList, publicAddressFilterOf } from "./egre
 import { createMeshServer, forwardExchange, type IngressTarget } from "./ingress.ts";
 import { surveyPlaza, watchOutsideMesh } from "./outside-mesh.ts";
 import { createRoutes } from "./routes.ts";
-import { startSession, type TunnelHooks } from "./session.ts";
+import { startSession, type TunnelHooks } from "./tunnel-session.ts";
 
 export interface RelayDeps extends RelayContext {
   readonly clientIps: ClientIps;

@@ -16,7 +16,7 @@ import { decodeGo } from "../../nara/codec/go-types.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { isValidPeerName } from "../../nara/identity/names.ts";
 import { postcard } from "../../nara/mesh/wire/protocol.ts";
-import { isSignedBy } from "../../nara/services/postcards/chain.ts";
+import { isSignedBy } from "../../nara/services/postcards/signature-chain.ts";
 import type { NameRegistry } from "../../relay/base/name-registry.ts";
 import type { ServerContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";

@@ -8,7 +8,7 @@ import { err, ok } from "../../nara/base/result.ts";
 import { parseJsonAs } from "../../nara/base/schemas.ts";
 import type { Connection } from "../../relay/admission/connection.ts";
 import type { NaraInVillage } from "../../relay/mesh/connected-naras.ts";
-import type { TunnelApi } from "../../relay/mesh/session.ts";
+import type { TunnelApi } from "../../relay/mesh/tunnel-session.ts";
 import {
   type ApiCipher,
   createApiCipher,

@@ -192,7 +192,7 @@ function redactGuests(value: Uint8Array, naras: NaraSet): Uint8Array | undefined
 
 /**
  * Removes the lines about erased naras from a chunk of the residents' persisted state. Each line is
- * an event, or a summary of one nara's uptime and restarts (residents/resident-state.ts).
+ * an event, or a summary of one nara's uptime and restarts (residents/persistence.ts).
  */
 function redactBackup(value: Uint8Array, naras: NaraSet): Uint8Array {
   const isAboutErased = (line: string): boolean => {

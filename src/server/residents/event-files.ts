@@ -2,7 +2,7 @@
  * Imports (`--import-events`) and exports (`--export-events`) the events of the first village's
  * residents, the naras that the server runs itself. The files have one JSON event per line, as in
  * the backup tool of the Go implementation. For the server's own persistence, see
- * resident-state.ts.
+ * persistence.ts.
  */
 
 import { createReadStream, existsSync } from "node:fs";

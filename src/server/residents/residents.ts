@@ -24,9 +24,9 @@ import type { Nara } from "../../nara/nara.ts";
 import { limits } from "../base/limits.ts";
 import type { VillageResidents } from "../villages/villages.ts";
 import { type GuestWelcomeDeps, startGuestWelcome } from "./guest-welcome.ts";
+import { scheduleWrites } from "./persistence.ts";
 import type { SeenNara } from "./recent-guests.ts";
 import { residentLabel } from "./resident-label.ts";
-import { scheduleWrites } from "./resident-state.ts";
 
 export interface ResidentsDeps
   extends Pick<Ports, "clock" | "random" | "crypto" | "plaza" | "log"> {

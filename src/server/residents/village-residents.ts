@@ -39,15 +39,15 @@ import { storeBackoff } from "../store/failures.ts";
 import { type Store, StoreError } from "../store/store.ts";
 import type { VillageId } from "../villages/village-plaza.ts";
 import type { VillageAssignments, VillageResidents } from "../villages/villages.ts";
-import type { EmbeddedNaras } from "./embedded-naras.ts";
+import type { AppearanceLookUps } from "./appearances.ts";
 import { createEntertainers, createWelcome, startDailyLife } from "./entertainers.ts";
 import { createEventFiles } from "./event-files.ts";
 import type { GuardedResident } from "./heap-guard.ts";
 import { claimNeighbourNames } from "./neighbour-names.ts";
 import { minuteOfDay } from "./node-host.ts";
+import { openResidentState, scheduleWrites } from "./persistence.ts";
 import type { RecentGuests } from "./recent-guests.ts";
 import type { ResidentRelay } from "./resident-mesh.ts";
-import { openResidentState, scheduleWrites } from "./resident-state.ts";
 import {
   type Residents,
   startResidents,
@@ -62,7 +62,7 @@ export interface VillageResidentsDeps extends ServerContext {
   /** The identities of the first village's residents. */
   readonly identities: readonly Identity[];
   readonly assignments: Pick<VillageAssignments, "storeAssignment">;
-  readonly embeddedNaras: Pick<EmbeddedNaras, "serveVillage">;
+  readonly appearances: Pick<AppearanceLookUps, "serveVillage">;
   readonly recentGuests: Pick<RecentGuests, "remember">;
   readonly relay: ResidentRelay;
   readonly names: NameRegistry;
@@ -239,7 +239,7 @@ function runVillage(
     hasTunnel: relay.hasVisitor,
   });
   const welcome = createWelcome(entertainers);
-  const lookUps = deps.embeddedNaras.serveVillage(village, keys);
+  const lookUps = deps.appearances.serveVillage(village, keys);
   const storedState = options.persistResidents
     ? openResidentState({ ...deps, village, residents: keys, isInCluster })
     : undefined;

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { sha256 } from "#sha256";
 import { characters } from "../../app/base/characters.ts";
 import { auraOf } from "../../nara/identity/aura.ts";
-import { personalityOf } from "../../nara/identity/identity.ts";
+import { personalityOf } from "../../nara/identity/personality.ts";
 import { bindSoul, formatSoul } from "../../nara/identity/soul.ts";
 import { trendEmojis } from "../../nara/neighbours/status.ts";
 import { hexToOklch, type Oklch } from "../oklch.ts";

@@ -8,7 +8,11 @@ import type { ApiParams } from "../../../src/app/base/server-api.ts";
 import { err, type Result } from "../../../src/nara/base/result.ts";
 import { encodeGo } from "../../../src/nara/codec/go-types.ts";
 import { type Postcard, postcard } from "../../../src/nara/mesh/wire/protocol.ts";
-import { newPostcard, signAsAuthor, withHop } from "../../../src/nara/services/postcards/chain.ts";
+import {
+  newPostcard,
+  signAsAuthor,
+  withHop,
+} from "../../../src/nara/services/postcards/signature-chain.ts";
 import { reportsCommand } from "../../../src/server/admin/moderation.ts";
 import { limits } from "../../../src/server/base/limits.ts";
 import { createMemoryBus } from "../../../src/server/cluster/bus.ts";

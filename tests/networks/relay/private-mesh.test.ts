@@ -5,7 +5,7 @@ import { fromUtf8 } from "../../../src/nara/codec/utf8.ts";
 import { isPrivateAddress, meshUrl, privateHost } from "../../../src/nara/mesh/wire/protocol.ts";
 import type { Nara } from "../../../src/nara/nara.ts";
 import { isOnline } from "../../../src/nara/neighbours/neighbour.ts";
-import { newPostcard } from "../../../src/nara/services/postcards/chain.ts";
+import { newPostcard } from "../../../src/nara/services/postcards/signature-chain.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
 import { privateAddressOf, publicAddressOf } from "../../../src/relay/mesh/addresses.ts";
 import { createSimulatedCrypto } from "../../../src/simulation/simulated-crypto.ts";

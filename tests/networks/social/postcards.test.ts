@@ -11,13 +11,16 @@ import { bindSoul } from "../../../src/nara/identity/soul.ts";
 import { signRequest } from "../../../src/nara/mesh/wire/auth.ts";
 import { meshUrl, type Postcard, postcard } from "../../../src/nara/mesh/wire/protocol.ts";
 import {
+  noticeTopic,
+  parseNotice,
+} from "../../../src/nara/services/postcards/completion-notice.ts";
+import {
   isSignedBy,
   newPostcard,
   signAsAuthor,
   validateChain,
   withHop,
-} from "../../../src/nara/services/postcards/chain.ts";
-import { noticeTopic, parseNotice } from "../../../src/nara/services/postcards/notice.ts";
+} from "../../../src/nara/services/postcards/signature-chain.ts";
 import { type AppNetwork, createAppNetwork } from "../../support/app-network.ts";
 import { startGoNara } from "../../support/go-nara/go-nara.ts";
 import { browserHost } from "../../support/lively-village.ts";

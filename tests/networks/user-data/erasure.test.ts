@@ -11,9 +11,9 @@ import { limits } from "../../../src/server/base/limits.ts";
 import { createMemoryBus } from "../../../src/server/cluster/bus.ts";
 import { singleServerLeases } from "../../../src/server/cluster/leases.ts";
 import { openErasures } from "../../../src/server/erasure/erasures.ts";
-import { createEmbeddedNaras } from "../../../src/server/residents/embedded-naras.ts";
+import { createAppearanceLookUps } from "../../../src/server/residents/appearances.ts";
 import { claimNeighbourNames } from "../../../src/server/residents/neighbour-names.ts";
-import { openResidentState } from "../../../src/server/residents/resident-state.ts";
+import { openResidentState } from "../../../src/server/residents/persistence.ts";
 import { createDailyQuota } from "../../../src/server/store/capacity.ts";
 import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
 import type { Store } from "../../../src/server/store/store.ts";
@@ -55,7 +55,7 @@ test("after erasure of an active nara, neither the store nor the residents retai
   }));
   const residentState = openResidentState({ store, clock, log, residents: bootstrapPeers });
   const assignments = { assignedVillageOf: async () => undefined };
-  const embedded = createEmbeddedNaras({ store, bus, assignments, blocklist });
+  const embedded = createAppearanceLookUps({ store, bus, assignments, blocklist });
   const appearances = embedded.serveVillage(1, []);
   const residents = bootstrapPeers.map(({ name }, index) =>
     network.join(name, { meshIp: `100.64.9.${index + 1}`, erasures }),
@@ -133,7 +133,7 @@ test("a newspaper that is replayed under another name does not tie its key to th
   const [resident, bob] = [elsewhere.join("resident"), elsewhere.join("bob")];
   for (const { clock } of [home, elsewhere]) await clock.pass({ minutes: 2 });
   const [store, bus] = [createMemoryStore(elsewhere.clock), createMemoryBus()];
-  const embedded = createEmbeddedNaras({
+  const embedded = createAppearanceLookUps({
     store,
     bus,
     assignments: { assignedVillageOf: async () => undefined },

@@ -23,7 +23,7 @@ import { limits } from "../../../src/server/base/limits.ts";
 import { createMetrics } from "../../../src/server/base/metrics.ts";
 import { createMemoryBus } from "../../../src/server/cluster/bus.ts";
 import { parseProgramOptions } from "../../../src/server/options/options.ts";
-import { createEmbeddedNaras } from "../../../src/server/residents/embedded-naras.ts";
+import { createAppearanceLookUps } from "../../../src/server/residents/appearances.ts";
 import { createDailyQuota } from "../../../src/server/store/capacity.ts";
 import { ensureFormat } from "../../../src/server/store/format.ts";
 import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
@@ -97,7 +97,7 @@ async function start(source?: Store, daily: Partial<typeof limits.daily> = {}) {
   const assignments = { assignedVillageOf: async () => 2 };
   const server = createMemoryServer(clock, {
     ...deps,
-    lookUp: createEmbeddedNaras({ ...deps, assignments, blocklist: { hasNara: () => false } })
+    lookUp: createAppearanceLookUps({ ...deps, assignments, blocklist: { hasNara: () => false } })
       .lookUp,
     takePats: pats.take,
     notify: notifier.notify,

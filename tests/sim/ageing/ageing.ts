@@ -22,7 +22,7 @@ import {
 import { nameFromSeed } from "../../../src/nara/identity/names.ts";
 import { defaultPreferences } from "../../../src/nara/identity/preferences.ts";
 import { createNara } from "../../../src/nara/nara.ts";
-import type { Delivery, TeaseDelivery } from "../../../src/nara/services/gossip/direct.ts";
+import type { Delivery, TeaseDelivery } from "../../../src/nara/services/gossip/direct-delivery.ts";
 import { historyService } from "../../../src/nara/services/history/history.ts";
 import { storesSocial } from "../../../src/nara/trust/personality-filter.ts";
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";

@@ -15,13 +15,13 @@ import type { Identity } from "../../../src/nara/identity/identity.ts";
 import { createNara, type Nara } from "../../../src/nara/nara.ts";
 import { createLastWills } from "../../../src/relay/plaza/last-wills.ts";
 import { createMemoryBus } from "../../../src/server/cluster/bus.ts";
-import { createEmbeddedNaras } from "../../../src/server/residents/embedded-naras.ts";
+import { createAppearanceLookUps } from "../../../src/server/residents/appearances.ts";
 import {
   createEntertainers,
   createWelcome,
   startDailyLife,
 } from "../../../src/server/residents/entertainers.ts";
-import { openResidentState, scheduleWrites } from "../../../src/server/residents/resident-state.ts";
+import { openResidentState, scheduleWrites } from "../../../src/server/residents/persistence.ts";
 import { mintResidents } from "../../../src/server/residents/souls.ts";
 import { createMemoryStore } from "../../../src/server/store/memory-store.ts";
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
@@ -153,7 +153,7 @@ export function createServer(world: World, settings: ServerSettings): SimulatedS
       if (level === "error") world.judge.report("error", `the server logged: ${text}`);
     };
     const state = openResidentState({ store, clock: runClock, log, residents });
-    const lookUps = createEmbeddedNaras({
+    const lookUps = createAppearanceLookUps({
       store,
       bus: createMemoryBus(),
       assignments: { assignedVillageOf: async () => undefined },

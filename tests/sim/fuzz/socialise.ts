@@ -1,6 +1,6 @@
 /** Gives naras something to remember: teases, postcards and notes. */
 import type { Random } from "../../../src/nara/base/ports.ts";
-import type { TeaseDelivery } from "../../../src/nara/services/gossip/direct.ts";
+import type { TeaseDelivery } from "../../../src/nara/services/gossip/direct-delivery.ts";
 import type { SimulatedNara } from "../../../src/simulation/simulated-nara.ts";
 import type { World } from "../world.ts";
 

@@ -25,8 +25,8 @@ import {
   uptimePeriods,
   withoutIncompleteHistory,
 } from "../../../nara/life/incomplete-history.ts";
-import { startClaimsIn, toLifeReports } from "../../../nara/life/life-reports.ts";
 import { foldInput, type Life, type LifeInput, lifeFrom } from "../../../nara/life/lives.ts";
+import { startClaimsIn, toLifeReports } from "../../../nara/life/report-parsing.ts";
 import { applyLimits, sumPoints } from "../../../nara/projections/clout-limits.ts";
 import type { ReaderDeps } from "../../../nara/runtime/service.ts";
 import type { Ingestion } from "../../../nara/trust/ingestion.ts";

@@ -24,8 +24,8 @@ import {
   pinAuthors,
   restoreKeys,
 } from "./missing-keys.ts";
-import { jobs, kindsAboutLives } from "./policy.ts";
 import { type PullHooks, type RunJob, respondingPeers } from "./pull.ts";
+import { jobs, kindsAboutLives } from "./pull-jobs.ts";
 
 export interface FeedReader {
   /**

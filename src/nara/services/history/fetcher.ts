@@ -8,7 +8,6 @@ import { canReach, isOnline } from "../../neighbours/neighbour.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Presence } from "../presence/presence.ts";
 import { fetchKeys, findMissingKeys, maxMissingKeys, restoreKeys } from "./missing-keys.ts";
-import { bootSizesOf, jobs } from "./policy.ts";
 import {
   type PullHooks,
   type PullJob,
@@ -18,6 +17,7 @@ import {
   type RunJob,
   respondingPeers,
 } from "./pull.ts";
+import { bootSizesOf, jobs } from "./pull-jobs.ts";
 
 const backoffs = {
   /** Polls after a connection loss until a neighbour is reachable again. */

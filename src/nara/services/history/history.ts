@@ -1,7 +1,7 @@
 /**
  * Schedules all fetching of past events. A nara starts with an empty ledger, and recovers its
  * history from its neighbours (docs/reference/protocol/presence-and-life.md §3). This module
- * decides when to fetch, fetcher.ts selects the peers and retries, policy.ts defines the jobs, and
+ * decides when to fetch, fetcher.ts selects the peers and retries, pull-jobs.ts defines the jobs, and
  * pull.ts sends the requests. docs/explanation/events.md (Delivery) lists what is fetched when.
  *
  * Bootstrap peers are residents of this nara's server, which it trusts by configuration. Go naras
@@ -18,15 +18,15 @@ import { builtInService } from "../../runtime/service.ts";
 import type { IngestionResult } from "../../trust/ingestion.ts";
 import { presenceService } from "../presence/presence.ts";
 import { createAntiEntropy, findBuiltInInterests } from "./anti-entropy.ts";
+import { createRecovery } from "./boot-recovery.ts";
 import { createBootstrapClient } from "./bootstrap-client.ts";
-import { createCloutFetcher } from "./clout-events.ts";
+import { createCloutFetcher } from "./clout-fetcher.ts";
 import { completeHistory } from "./completeness.ts";
 import { builtInFilterOf } from "./feed-reader.ts";
 import { createFetcher, feedBackoff, syncedSpanNs } from "./fetcher.ts";
 import { startFetchingSummaries } from "./peer-summaries.ts";
 import { createPlazaExchange } from "./plaza-exchange.ts";
-import { jobs } from "./policy.ts";
-import { createRecovery } from "./recovery.ts";
+import { jobs } from "./pull-jobs.ts";
 import { createServiceEventSync } from "./service-events.ts";
 
 const minuteMs = 60_000;

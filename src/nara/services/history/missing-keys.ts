@@ -4,8 +4,8 @@ import { carriedKeyOf, mentionsOf, type SyncEvent } from "../../events/sync-even
 import { isValidPeerName } from "../../identity/names.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Keyring } from "../../trust/keyring.ts";
-import { jobs } from "./policy.ts";
 import { type RunJob, respondingPeers } from "./pull.ts";
+import { jobs } from "./pull-jobs.ts";
 
 /** The maximum number of keys that are fetched in one request. */
 export const maxMissingKeys = 100;

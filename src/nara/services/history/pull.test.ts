@@ -5,8 +5,8 @@ import { newSyncEvent, type SyncEvent } from "../../events/sync-event.ts";
 import type { PeerRequestError, SyncOptions } from "../../mesh/client.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { SyncResponse } from "../../sync/sync-response.ts";
-import { bootSizesOf, jobs } from "./policy.ts";
 import { type PullBudget, type PullHooks, type PullQuery, pull } from "./pull.ts";
+import { bootSizesOf, jobs } from "./pull-jobs.ts";
 
 type FetchResult = Result<SyncResponse, PeerRequestError>;
 

@@ -1,6 +1,6 @@
 /**
  * Fetches events from peers over the mesh (docs/reference/protocol/events-and-ledger.md §6). All
- * such fetching goes through `pull`, which runs a job: a query and a budget (policy.ts).
+ * such fetching goes through `pull`, which runs a job: a query and a budget (pull-jobs.ts).
  *
  * The first peers in a list are queried round-robin, until they have sent everything or the budget
  * is exhausted. A peer that fails is replaced by a spare, and is not queried again.

@@ -12,7 +12,7 @@ import { type JourneyStep, journeyReasons } from "../../events/social.ts";
 import type { SyncEvent } from "../../events/sync-event.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
 import type { ReaderDeps } from "../../runtime/service.ts";
-import { dateOf, isScripted, type PostcardSigner } from "./chain.ts";
+import { dateOf, isScripted, type PostcardSigner } from "./signature-chain.ts";
 
 export const creditIntervalMs = 4 * 3_600_000;
 

@@ -16,9 +16,9 @@ import { utf8Length } from "../../codec/utf8.ts";
 import type { JourneyReason, SocialPayload } from "../../events/social.ts";
 import { isValidPeerName } from "../../identity/names.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
-import { hasVisited, hopsOf, isComplete, validateChain, withHop } from "./chain.ts";
-import type { JourneyNotice } from "./notice.ts";
+import type { JourneyNotice } from "./completion-notice.ts";
 import { type PendingPostcard, type PostcardsView, shownHops } from "./postcards-view.ts";
+import { hasVisited, hopsOf, isComplete, validateChain, withHop } from "./signature-chain.ts";
 
 /**
  * The TTL of a pending journey, and the interval of the sweep that removes expired ones (§2,

@@ -6,7 +6,7 @@
 import { encodeGo } from "../../codec/go-types.ts";
 import { cleanText } from "../../codec/written-text.ts";
 import { type Postcard, postcard } from "../../mesh/wire/protocol.ts";
-import { hopsOf, type PostcardSigner } from "./chain.ts";
+import { hopsOf, type PostcardSigner } from "./signature-chain.ts";
 
 /**
  * The postcards that this nara has sent or carried

@@ -4,10 +4,10 @@ import { createNobleCrypto } from "../../../adapters/crypto/noble-crypto.ts";
 import { maxPostcardHops } from "../../base/limits.ts";
 import { err, ok } from "../../base/result.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
-import { type Hop, hopsOf, newPostcard, validateChain, withHop } from "./chain.ts";
+import { parseNotice } from "./completion-notice.ts";
 import { createJourneys, type Journeys, journeyTimeoutMs, receivePostcard } from "./journeys.ts";
-import { parseNotice } from "./notice.ts";
 import { type CarrierCandidate, rankNextCarriers, sendToFirstAccepting } from "./route.ts";
+import { type Hop, hopsOf, newPostcard, validateChain, withHop } from "./signature-chain.ts";
 
 const crypto = createNobleCrypto();
 const names = ["alice", "bob", "carol", "dave"];

@@ -42,16 +42,7 @@ import { command, shortText } from "../../runtime/service-api.ts";
 import { coordinatesService } from "../coordinates/coordinates.ts";
 import { presenceService } from "../presence/presence.ts";
 import { socialService } from "../social/social.ts";
-import {
-  asScripted,
-  findSigner,
-  hopsOf,
-  isScripted,
-  newPostcard,
-  type PostcardSigner,
-  signAsAuthor,
-  withDate,
-} from "./chain.ts";
+import { journeyComplete, noticeOf } from "./completion-notice.ts";
 import { creditedAuthor, isCreditDue } from "./credit.ts";
 import {
   buzzOfHomecoming,
@@ -61,7 +52,6 @@ import {
   journeySweepMs,
   receivePostcard,
 } from "./journeys.ts";
-import { journeyComplete, noticeOf } from "./notice.ts";
 import { type CarriedPostcard, type PostcardsView, withCarried } from "./postcards-view.ts";
 import {
   type CarrierCandidate,
@@ -72,6 +62,16 @@ import {
   stuckText,
   wasCarried,
 } from "./route.ts";
+import {
+  asScripted,
+  findSigner,
+  hopsOf,
+  isScripted,
+  newPostcard,
+  type PostcardSigner,
+  signAsAuthor,
+  withDate,
+} from "./signature-chain.ts";
 
 /**
  * The rate limit per sender and trust tier (level of trust). It bounds amplification, because each

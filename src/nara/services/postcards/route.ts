@@ -8,7 +8,7 @@ import { err, ok, type Result } from "../../base/result.ts";
 import { compareUtf8 } from "../../codec/utf8.ts";
 import { type Coordinate, distanceMs, isFiniteCoordinate } from "../../identity/barrio.ts";
 import type { Postcard } from "../../mesh/wire/protocol.ts";
-import { hopsOf } from "./chain.ts";
+import { hopsOf } from "./signature-chain.ts";
 
 /** A neighbour that is online and reachable over the mesh. */
 export interface CarrierCandidate {

@@ -23,7 +23,7 @@
  * Presence depends on no other service. Other services subscribe to its events, and contribute
  * their parts of the Status. The state is in neighbourhood.ts and own-state.ts, messages are
  * received in message-handlers.ts, and they are sent by announcer.ts, howdy-responder.ts,
- * silence.ts and reporter.ts.
+ * liveness-pings.ts and report-signing.ts.
  *
  * See docs/reference/protocol/presence-and-life.md §2, §3, §5, and docs/reference/differences.md,
  * Presence.
@@ -37,12 +37,12 @@ import { type ApiOf, builtInService } from "../../runtime/service.ts";
 import { createAnnouncer } from "./announcer.ts";
 import { howdy } from "./howdy.ts";
 import { createHowdyResponder } from "./howdy-responder.ts";
+import { createSilenceCheck, probeOwnConnection } from "./liveness-pings.ts";
 import { handleMessages } from "./message-handlers.ts";
 import { createNeighbourhood, forgetPeriodMs } from "./neighbourhood.ts";
 import { newspaper } from "./newspaper.ts";
 import { createOwnState } from "./own-state.ts";
-import { createReporter } from "./reporter.ts";
-import { createSilenceCheck, probeOwnConnection } from "./silence.ts";
+import { createReportSigner } from "./report-signing.ts";
 
 const periodsMs = { ownState: 1000, lives: 5000 };
 /** How long a nara is assumed to need to catch up after being offline. */
@@ -73,7 +73,7 @@ export const presenceService = builtInService({
     const own = createOwnState(nara, neighbourhood);
     const announcer = createAnnouncer(nara, own, neighbourhood);
     const howdys = createHowdyResponder(nara, own, neighbourhood, announcer);
-    const reporter = createReporter(nara);
+    const reporter = createReportSigner(nara);
     const checkSilence = createSilenceCheck(nara, neighbourhood, unresponsive.notify);
     let hasLeft = false;
     let lastOwnLife: Neighbour["life"] | undefined;

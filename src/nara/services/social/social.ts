@@ -35,7 +35,7 @@ import {
 } from "../../neighbours/neighbour.ts";
 import { builtInService } from "../../runtime/service.ts";
 import { command, shortText } from "../../runtime/service-api.ts";
-import { directService, type TeaseDelivery } from "../gossip/direct.ts";
+import { directService, type TeaseDelivery } from "../gossip/direct-delivery.ts";
 import type { NeighbourChange } from "../presence/neighbourhood.ts";
 import { presenceService } from "../presence/presence.ts";
 import {

@@ -142,7 +142,7 @@ const returnMs = 45_000;
  *
  * A restarted owner knows no keys yet, and rejects messages from unknown naras, so the message is
  * retried with backoff. If all attempts fail, the note stays here until the owner requests it
- * (own-note.ts).
+ * (owner.ts).
  */
 export function createNoteReturns(
   nara: Pick<ServiceContext, "random" | "after" | "emit">,

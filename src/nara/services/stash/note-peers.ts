@@ -7,7 +7,7 @@ import {
   type NotePeer,
   type NoteRequest,
   type PeerState,
-} from "./note-plan.ts";
+} from "./confidant-selection.ts";
 
 export interface NotePeers {
   all(): readonly NotePeer[];

@@ -10,7 +10,7 @@
  * | stash-refresh, or an owner's hey_there | sends the note back unsolicited |
  * | stash:response | decrypts this nara's own note. The newest version wins |
  *
- * own-note.ts replicates this nara's note to the device and to three confidants, and reports its
+ * owner.ts replicates this nara's note to the device and to three confidants, and reports its
  * recovery to other services with the local message stash:recovered.
  *
  * Sources: docs/reference/protocol/mesh-runtime-checkpoints.md §4; docs/reference/differences.md,
@@ -33,6 +33,7 @@ import {
 } from "../../runtime/service.ts";
 import { command, query } from "../../runtime/service-api.ts";
 import { createNoteReturns, createNoteStore, maxOwners, responseOf } from "./confidant.ts";
+import { type Candidate, upToDateConfidants, wantedConfidants } from "./confidant-selection.ts";
 import {
   createConfidantClient,
   createStashRefresh,
@@ -43,8 +44,7 @@ import {
   stashStore,
   validateRequestPayload,
 } from "./messages.ts";
-import { type Candidate, upToDateConfidants, wantedConfidants } from "./note-plan.ts";
-import { createOwnNote } from "./own-note.ts";
+import { createOwnNote } from "./owner.ts";
 
 /** If the plaza has not opened after this time, the search for the note starts without it. */
 const withoutPlazaMs = 10_000;

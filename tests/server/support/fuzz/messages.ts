@@ -10,7 +10,10 @@ import {
 } from "../../../../src/nara/events/sync-event.ts";
 import { signRequest } from "../../../../src/nara/mesh/wire/auth.ts";
 import { type Envelope, onlyInRuntimeMessages } from "../../../../src/nara/runtime/behaviour.ts";
-import { newPostcard, signAsAuthor } from "../../../../src/nara/services/postcards/chain.ts";
+import {
+  newPostcard,
+  signAsAuthor,
+} from "../../../../src/nara/services/postcards/signature-chain.ts";
 import { stashRequest, stashStore } from "../../../../src/nara/services/stash/messages.ts";
 import { writeImportRequest, zineText } from "../../../../src/nara/testing/event-lists.ts";
 import { topicPatterns as topics } from "../../../../src/relay/plaza/topics.ts";

@@ -4,7 +4,10 @@ import { deriveClientCipher } from "../../../../src/adapters/mesh/tunnel-api.ts"
 import type { ApiMethod, ApiParams } from "../../../../src/app/base/server-api.ts";
 import { encodeBase64 } from "../../../../src/nara/codec/base64.ts";
 import { utf8 } from "../../../../src/nara/codec/utf8.ts";
-import { newPostcard, signAsAuthor } from "../../../../src/nara/services/postcards/chain.ts";
+import {
+  newPostcard,
+  signAsAuthor,
+} from "../../../../src/nara/services/postcards/signature-chain.ts";
 import { encodeFrame } from "../../../../src/tunnel/frames.ts";
 import { apiRequestHead } from "../../../../src/tunnel/relay-requests.ts";
 import { keyOf, requestFrame, seedOf } from "../relay.ts";

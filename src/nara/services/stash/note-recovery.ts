@@ -3,13 +3,13 @@
 import type { Cancel } from "../../base/ports.ts";
 import { backoffMs } from "../../base/retry.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
-import type { NotePeers } from "./note-peers.ts";
 import {
   hasSearchQuorum,
   isFullyReplicated,
   type NotePhase,
   type NoteSituation,
-} from "./note-plan.ts";
+} from "./confidant-selection.ts";
+import type { NotePeers } from "./note-peers.ts";
 
 interface NoteSearchDeps {
   readonly nara: Pick<ServiceContext, "after" | "log">;

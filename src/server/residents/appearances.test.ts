@@ -10,7 +10,7 @@ import { createMemoryBus } from "../cluster/bus.ts";
 import { createMemoryStore } from "../store/memory-store.ts";
 import { type Store, StoreError } from "../store/store.ts";
 import { tables } from "../store/tables.ts";
-import { createEmbeddedNaras, type QueriedResident } from "./embedded-naras.ts";
+import { createAppearanceLookUps, type QueriedResident } from "./appearances.ts";
 
 const newStore = () => createMemoryStore(createVirtualClock());
 
@@ -22,7 +22,7 @@ const depsWith = (store: Store) => ({
 });
 
 async function knownTo(residents: readonly QueriedResident[], store = newStore()) {
-  const known = createEmbeddedNaras(depsWith(store));
+  const known = createAppearanceLookUps(depsWith(store));
   const { add, write, findAppearances } = known.serveVillage(1, []);
   for (const resident of residents) add(resident);
   return { ...known, write, findAppearances };
@@ -222,7 +222,7 @@ test("a resident of any village has its character, even while the village is not
   const network = createNetwork();
   const [alice, dora] = [network.join("alice"), network.join("dora")];
   const roster = [alice, dora].map(({ name, status }) => ({ name, publicKey: status().publicKey }));
-  const known = createEmbeddedNaras(depsWith(newStore()));
+  const known = createAppearanceLookUps(depsWith(newStore()));
   const village = known.serveVillage(2, roster);
   village.add(alice);
   await network.clock.advance(600_000);
@@ -238,7 +238,7 @@ test("a resident of any village has its character, even while the village is not
 });
 
 test("a nara with a resident's name but another key has no character", async () => {
-  const known = createEmbeddedNaras(depsWith(newStore()));
+  const known = createAppearanceLookUps(depsWith(newStore()));
   known.serveVillage(1, [{ name: "alice", publicKey: "other" }]).add(createNetwork().join("alice"));
   expect(await known.find("alice")).not.toHaveProperty("character");
 });

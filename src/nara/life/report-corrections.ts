@@ -16,7 +16,7 @@ import {
 } from "./evidence.ts";
 import type { LifeChange } from "./fold.ts";
 import { type MissingReport, nextWholeSecondMs, statusChange } from "./go-accounting.ts";
-import { isRefuted, toStatusChange } from "./life-reports.ts";
+import { isRefuted, toStatusChange } from "./report-parsing.ts";
 
 /** What this nara, as a witness, has seen of another. */
 export interface WitnessRecord {

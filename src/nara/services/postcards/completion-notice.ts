@@ -28,7 +28,7 @@ import {
   type ReceiveStage,
 } from "../../runtime/behaviour.ts";
 import { notMyOwn, notRetained, toPlaza, verified } from "../../runtime/stages.ts";
-import { digestAt, hopsOf } from "./chain.ts";
+import { digestAt, hopsOf } from "./signature-chain.ts";
 
 export const noticeTopic = "nara/plaza/journey_complete";
 

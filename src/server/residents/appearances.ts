@@ -34,9 +34,9 @@ export type QueriedResident = Pick<
   "name" | "neighbour" | "neighbours" | "runtime" | "status"
 >;
 
-export type EmbeddedNaras = ReturnType<typeof createEmbeddedNaras>;
+export type AppearanceLookUps = ReturnType<typeof createAppearanceLookUps>;
 
-export interface EmbeddedNarasDeps {
+export interface AppearanceLookUpsDeps {
   readonly store: Store;
   readonly bus: Bus;
   readonly assignments: Pick<VillageAssignments, "assignedVillageOf">;
@@ -50,7 +50,12 @@ export interface EmbeddedNarasDeps {
 const subjectOf = (village: number): string => `looks in ${village}`;
 const lookUpTimeoutMs = 2000;
 
-export function createEmbeddedNaras({ store, bus, assignments, blocklist }: EmbeddedNarasDeps) {
+export function createAppearanceLookUps({
+  store,
+  bus,
+  assignments,
+  blocklist,
+}: AppearanceLookUpsDeps) {
   /**
    * `met` stores the appearance of every nara that a resident has met. `embedded` has a longer TTL,
    * and stores the appearance of naras that a website shows.

@@ -1,7 +1,7 @@
 /**
  * Signs reports: observation events about a nara's status changes, restarts and start time. Go
  * naras, which run the reference implementation, compute uptime only from such reports, so this
- * module adds the reports that the ledger lacks (report-rules.ts). Reports about a Go nara reach
+ * module adds the reports that the ledger lacks (missing-reports.ts). Reports about a Go nara reach
  * only our own naras, which use them for the periods that they missed (life/go-naras.ts).
  *
  * Reports travel only in zines, so a nara without a mesh address signs none. A nara that relies on
@@ -21,7 +21,7 @@ import type { ServiceContext } from "../../runtime/service.ts";
 import { createLiaison } from "./go-liaison.ts";
 import { createGoOutbox } from "./go-outbox.ts";
 import { hasGoNeighbours } from "./heartbeats.ts";
-import { findMissingReport } from "./report-rules.ts";
+import { findMissingReport } from "./missing-reports.ts";
 
 /**
  * Limits the work per call of `report`. Each signature takes a millisecond, and one zine can
@@ -37,7 +37,7 @@ const informedAfterMs = 150_000;
 /** A nara that stays online is checked this often, in case a report says that it is absent. */
 const recheckS = 60;
 
-export function createReporter(nara: ServiceContext) {
+export function createReportSigner(nara: ServiceContext) {
   const { me, clock, keyring, ledger, lives, offlineTracker, mesh, trust } = nara;
   /** The naras that need to be checked for missing reports. */
   const unchecked = new Set<string>();

@@ -2,8 +2,8 @@
  * The owner's side of the stash. Stores this nara's note (a text that the user writes) on the
  * device and with three confidants, and recovers the note after a restart.
  * This module holds the versions of the note. It works as a reconciliation loop: after each
- * state change, `step` sends the requests that `planRequests` (note-plan.ts) returns. What each
- * neighbour holds is in note-peers.ts, and the search after a start is in note-search.ts.
+ * state change, `step` sends the requests that `planRequests` (confidant-selection.ts) returns. What each
+ * neighbour holds is in note-peers.ts, and the search after a start is in note-recovery.ts.
  * Invariant: the newest version wins. Every copy is merged by `selectCurrent` (note.ts), whatever
  * its source.
  */
@@ -17,6 +17,17 @@ import { err, ok, type Result } from "../../base/result.ts";
 import { utf8Length } from "../../codec/utf8.ts";
 import { looksLikeGoNara } from "../../life/go-naras.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
+import {
+  type Candidate,
+  confidantsAmong,
+  type NoteRequest,
+  type NoteSituation,
+  type PeerState,
+  planAtStop,
+  planRequests,
+  upToDateConfidants,
+  wantedConfidants,
+} from "./confidant-selection.ts";
 import { type ConfidantClient, type ReturnedNote, stashRecovered } from "./messages.ts";
 import {
   type CurrentVersions,
@@ -29,18 +40,7 @@ import {
   selectCurrent,
 } from "./note.ts";
 import { createNotePeers } from "./note-peers.ts";
-import {
-  type Candidate,
-  confidantsAmong,
-  type NoteRequest,
-  type NoteSituation,
-  type PeerState,
-  planAtStop,
-  planRequests,
-  upToDateConfidants,
-  wantedConfidants,
-} from "./note-plan.ts";
-import { createNoteSearch } from "./note-search.ts";
+import { createNoteSearch } from "./note-recovery.ts";
 
 interface OwnNoteDeps {
   readonly nara: ServiceContext;

@@ -8,8 +8,8 @@ import type { Presence } from "../presence/presence.ts";
 import { type AntiEntropy, findPrimaryResident } from "./anti-entropy.ts";
 import { type Fetcher, feedBackoff } from "./fetcher.ts";
 import type { PlazaExchange } from "./plaza-exchange.ts";
-import { fetchWholeHistory, fromOnePeer, jobs } from "./policy.ts";
 import type { PullHooks } from "./pull.ts";
+import { fetchWholeHistory, fromOnePeer, jobs } from "./pull-jobs.ts";
 import type { ServiceEventSync } from "./service-events.ts";
 
 /** The progress of the recovery at startup, for the page. */

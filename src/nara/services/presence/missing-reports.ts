@@ -5,11 +5,6 @@
 
 import { msOf, nsOfS } from "../../base/nanoseconds.ts";
 import { newSyncEvent, oldestFirst } from "../../events/sync-event.ts";
-import {
-  missingConfirmation,
-  missingCorrection,
-  type WitnessRecord,
-} from "../../life/corrections.ts";
 import { livenessTtlMs, type WitnessedPeriod, witnessedPeriods } from "../../life/evidence.ts";
 import type { FoldedLife, LifeChange } from "../../life/fold.ts";
 import {
@@ -21,10 +16,15 @@ import {
   reportsAbout,
   reportsInLedger,
 } from "../../life/go-accounting.ts";
-import { isRefuted, toStatusChange } from "../../life/life-reports.ts";
 import { settleMs } from "../../life/life-store.ts";
 import { foldInput, type LifeInput } from "../../life/lives.ts";
 import { intervalAt, type OfflineInterval } from "../../life/offline-tracker.ts";
+import {
+  missingConfirmation,
+  missingCorrection,
+  type WitnessRecord,
+} from "../../life/report-corrections.ts";
+import { isRefuted, toStatusChange } from "../../life/report-parsing.ts";
 import type { ServiceContext } from "../../runtime/service.ts";
 import type { Liaison } from "./go-liaison.ts";
 

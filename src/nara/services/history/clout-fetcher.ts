@@ -8,8 +8,8 @@ import { isInteraction, maxChanges } from "../../sync/changes.ts";
 import type { AntiEntropy } from "./anti-entropy.ts";
 import type { Fetcher } from "./fetcher.ts";
 import type { PlazaExchange } from "./plaza-exchange.ts";
-import { jobs } from "./policy.ts";
 import { type PullHooks, respondingPeers } from "./pull.ts";
+import { jobs } from "./pull-jobs.ts";
 
 interface CloutFetcherDeps {
   readonly nara: ServiceContext;

@@ -8,10 +8,10 @@ import { err, ok } from "../../base/result.ts";
 import type { Sealed } from "../../identity/seal.ts";
 import { builtInService } from "../../runtime/service.ts";
 import { createMockRuntime } from "../../testing/mock-runtime.ts";
+import { type Candidate, upToDateConfidants } from "./confidant-selection.ts";
 import type { ConfidantClient, ReturnedNote } from "./messages.ts";
 import { notePlaintext, parseNote } from "./note.ts";
-import { type Candidate, upToDateConfidants } from "./note-plan.ts";
-import { createOwnNote } from "./own-note.ts";
+import { createOwnNote } from "./owner.ts";
 
 const unresponsive = Array.from({ length: 12 }, (_, index) => `silent-${index}`);
 const sybils = ["free-1", "free-2", "free-3"];

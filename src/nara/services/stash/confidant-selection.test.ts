@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { createSeededRandom } from "../../../simulation/seeded-random.ts";
-import { rankByReliability } from "./note-plan.ts";
+import { rankByReliability } from "./confidant-selection.ts";
 
 test("the most reliable nara comes first, then the better half in random order, then the others", () => {
   const candidates = Array.from({ length: 10 }, (_, index) => ({

@@ -1,6 +1,6 @@
 /**
  * Decides which neighbours should be the confidants of this nara's note (the text that it stashes),
- * and which requests to send to them. All functions are pure. The state is in own-note.ts and
+ * and which requests to send to them. All functions are pure. The state is in owner.ts and
  * note-peers.ts.
  * The Go reference implementation prefers the neighbours that report the longest uptime
  * (docs/reference/protocol/mesh-runtime-checkpoints.md §4). This implementation ignores

@@ -1,20 +1,12 @@
 /**
  * Reads from the ledger what others say about a nara: the reports that may fill its gaps, its start
- * time and its absences. life-reports.ts interprets the individual events.
+ * time and its absences. report-parsing.ts interprets the individual events.
  */
 
 import { isTrustedTier } from "../base/tiers.ts";
 import { embedsKey, type SyncEvent } from "../events/sync-event.ts";
 import { isAbsent, isLivenessEvidence, type LifeReport } from "./evidence.ts";
 import { incompleteUntilMs, mergeLifeReports } from "./incomplete-history.ts";
-import {
-  earliest,
-  isRefuted,
-  type StartClaims,
-  startClaimsIn,
-  toLifeReports,
-  toStatusChange,
-} from "./life-reports.ts";
 import {
   isHeartbeatOverdue,
   type LifeStore,
@@ -25,8 +17,16 @@ import {
   type TrackedLife,
 } from "./life-store.ts";
 import { intervalAt } from "./offline-tracker.ts";
+import {
+  earliest,
+  isRefuted,
+  type StartClaims,
+  startClaimsIn,
+  toLifeReports,
+  toStatusChange,
+} from "./report-parsing.ts";
 
-export function createReportReader(deps: LivesDeps, store: LifeStore) {
+export function createReportSelector(deps: LivesDeps, store: LifeStore) {
   const { me, ledger, offlineTracker } = deps;
   const { nowMs, recordOf } = store;
 
