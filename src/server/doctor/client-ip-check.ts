@@ -4,8 +4,9 @@
  */
 
 import type { ForwardingReport } from "../../relay/admission/forwarding-report.ts";
-import { isPublic, scopeOf } from "../../relay/base/network-address.ts";
+import { isInRanges, isPublic, parseIpRanges, scopeOf } from "../../relay/base/network-address.ts";
 import { type Deployment, readFreshDiagnostics } from "./deployment.ts";
+import { readGateways } from "./gateways.ts";
 import { fail, pass, skip, type Verdict, warn } from "./verdict.ts";
 
 /** Reserved for documentation (RFC 5737). The server uses the first only if it trusts the second. */
@@ -19,6 +20,8 @@ interface ClientIpEvidence {
   /** The two ends of the doctor's connection. */
   readonly localAddress: string;
   readonly remoteAddress: string;
+  /** The default gateways of the doctor's machine or container. */
+  readonly gateways: readonly string[];
 }
 
 export async function checkClientIp({ settings, remoteAddress }: Deployment): Promise<Verdict> {
@@ -35,6 +38,7 @@ export async function checkClientIp({ settings, remoteAddress }: Deployment): Pr
     forged: forged.value.diagnostics.forwarding,
     localAddress: plain.value.response.localAddress,
     remoteAddress,
+    gateways: readGateways(),
   });
 }
 
@@ -45,7 +49,7 @@ const chainRemedy =
   "List every proxy and CDN range in --trust-proxy, and make each proxy append to X-Forwarded-For (Caddy: trusted_proxies).";
 
 export function judgeClientIp(evidence: ClientIpEvidence): Verdict {
-  const { plain, forged, localAddress, remoteAddress } = evidence;
+  const { plain, forged, localAddress, remoteAddress, gateways } = evidence;
   const { route, scope, address } = plain;
   const sees = `The server sees you as ${address ?? `a ${scope} address`}`;
   const [isForged, trustsEverybody] = [
@@ -70,8 +74,13 @@ export function judgeClientIp(evidence: ClientIpEvidence): Verdict {
   if (isForged && route === "forwarded" && forged.entries <= forgedAddresses.length)
     return fail(`The proxy lets clients forge their address with X-Forwarded-For. ${headerRemedy}`);
 
-  // Only NAT on the way to the internet explains a different address. A private one may also be the
-  // gateway of a container network, through which only this machine arrives.
+  // A request from a container to a published port of its own host returns with the address of the
+  // gateway (hairpin NAT). That says nothing about the addresses of other clients.
+  if (scope === "private" && isInRanges(address ?? "", parseIpRanges(...gateways)))
+    return skip(
+      `${sees}, your own gateway, as is usual in its container. To check that it tells visitors apart, run this on another machine, outside a container.`,
+    );
+  // Otherwise, only NAT on the way to the internet explains a different address.
   const isExplainedByNat = scope === "public" && isPublic(remoteAddress) && !isPublic(localAddress);
   if (address !== localAddress && !isExplainedByNat)
     return scope === "loopback"

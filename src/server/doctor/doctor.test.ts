@@ -4,6 +4,7 @@ import { directToken, reportForwarding } from "../../relay/admission/forwarding-
 import { parseIpRanges } from "../../relay/base/network-address.ts";
 import { forgedAddresses, judgeClientIp } from "./client-ip-check.ts";
 import { judgeExpiry, judgePlainHttp } from "./deployment.ts";
+import { parseGateways } from "./gateways.ts";
 
 const [user, cdn, proxy] = ["84.1.2.3", "104.16.0.1", "10.0.0.2"];
 type Forward = (sent: readonly string[]) => Record<string, string>;
@@ -34,6 +35,36 @@ test.each<[string, string, string[], Forward, RegExp]>([
     forged: report(forgedAddresses),
     localAddress: "192.168.1.5",
     remoteAddress: "95.1.1.1",
+    gateways: ["192.168.1.1"],
+  });
+  expect(`${status} ${text}`).toMatch(expected);
+});
+
+const containerRoutes = [
+  `Iface\tDestination\tGateway \tFlags\tRefCnt\tUse\tMetric\tMask\t\tMTU\tWindow\tIRTT
+eth0\t00000000\t010012AC\t0003\t0\t0\t0\t00000000\t0\t0\t0
+eth0\t000012AC\t00000000\t0001\t0\t0\t0\t0000FFFF\t0\t0\t0`,
+  `${"0".repeat(32)} 00 ${"0".repeat(32)} 00 fd000018000000000000000000000001 00000400 00000001 00000000 00000003 eth0`,
+] as const;
+const [gateway, caddy] = ["172.18.0.1", "172.18.0.3"];
+
+test.each<[string, string, Forward, RegExp]>([
+  ["Caddy", "172.16.0.0/12", () => list(gateway), /^skip .*gateway.*another machine/],
+  ["Caddy over IPv6", "172.16.0.0/12", () => list("fd00:18::1"), /^skip/],
+  ["a proxy that appends", "172.16.0.0/12", (sent) => list(...sent, gateway), /^skip/],
+  ["a second proxy that hides clients", "172.16.0.0/12", () => list("172.18.0.4"), /^warn/],
+  ["an untrusted proxy", "127.0.0.1", () => list(gateway), /^FAIL .*--trust-proxy/],
+  ["a proxy without the header", "172.16.0.0/12", (sent) => list(...sent), /^FAIL .*no X-Forw/],
+  ["trust in everybody", "0.0.0.0/0", (sent) => list(...sent, gateway), /^FAIL .*forge/],
+])("the client IP from the server's own container, with %s", (_, trusted, forward, expected) => {
+  const report = (sent: readonly string[]) =>
+    reportForwarding(caddy, forward(sent), parseIpRanges(trusted));
+  const { status, text } = judgeClientIp({
+    plain: report([]),
+    forged: report(forgedAddresses),
+    localAddress: "172.18.0.2",
+    remoteAddress: "95.1.1.1",
+    gateways: parseGateways(...containerRoutes),
   });
   expect(`${status} ${text}`).toMatch(expected);
 });
