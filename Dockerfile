@@ -28,6 +28,5 @@ USER 1000:1000
 # When PORT is set, the server listens on that port, on all interfaces, and opens no MQTT port.
 ENV PORT=8080
 EXPOSE 8080
-HEALTHCHECK --start-period=20s \
-  CMD ["node", "--eval", "fetch(`http://127.0.0.1:${process.env.PORT}/healthz`).then(({ ok }) => process.exit(ok ? 0 : 1))"]
+HEALTHCHECK --start-period=20s CMD ["nara-tab", "health"]
 ENTRYPOINT ["node", "/opt/nara-tab/dist/server/main.js"]

@@ -51,9 +51,7 @@ local)
       >"$work/log" 2>&1 &
     pid=$!
   }
-  is_healthy() {
-    PORT=$port node --eval "$(sed -n 's/.*"--eval", "\(.*\)"]$/\1/p' Dockerfile)" 2>/dev/null
-  }
+  is_healthy() { admin health 2>/dev/null; }
   logs() { cat "$work/log"; }
   admin() { (cd "$work/volume" && "$main" "$@"); }
   offline() { admin "$@"; }

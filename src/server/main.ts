@@ -6,8 +6,9 @@ import { shutdownSignals } from "../relay/process/daemon.ts";
 import type { ProcessPorts } from "./run.ts";
 
 /**
- * The entry point of the `nara-tab` command, which runs the full server, only the relay, or the
- * doctor. Each is imported dynamically, so that the relay loads none of the server's code.
+ * The entry point of the `nara-tab` command, which runs the full server, only the relay, the doctor
+ * or the health check. Each is imported dynamically, so that the relay loads none of the server's
+ * code.
  */
 
 /**
@@ -52,6 +53,10 @@ if (command === "relay") {
 } else if (command === "doctor") {
   const { runDoctor } = await import("./doctor/doctor.ts");
   const code = await runDoctor({ ...ports, args });
+  process.stdout.write("", () => process.exit(code));
+} else if (command === "health") {
+  const { runHealthCheck } = await import("./doctor/health.ts");
+  const code = await runHealthCheck({ ...ports, args }, script);
   process.stdout.write("", () => process.exit(code));
 } else {
   const [{ run }, { launchServer }] = await Promise.all([

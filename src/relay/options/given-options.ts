@@ -64,7 +64,8 @@ export function normaliseArguments(args: readonly string[]): readonly string[] {
   const [first, second] = args;
   if (first === "--") return normaliseArguments(args.slice(1));
   if (first === "help") return [...args.slice(1), "--help"];
-  if ((first === "relay" || first === "doctor") && second === "help") return [first, "--help"];
+  if ((first === "relay" || first === "doctor" || first === "health") && second === "help")
+    return [first, "--help"];
   return args.map((arg) => (arg === "-h" ? "--help" : arg));
 }
 

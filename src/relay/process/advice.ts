@@ -72,7 +72,7 @@ export function createAdviceCompleter(
       return [...kept.map(({ text }) => text), advice];
     }
     const command = advice.replace("nara-tab ", "");
-    const usesData = !/^(-|relay|doctor)/.test(command);
+    const usesData = !/^(-|relay|doctor|health)/.test(command);
     const kept = given.filter(({ row }) => usesData && row?.selectsData);
     return [command, ...kept.map(({ text }) => text)];
   };

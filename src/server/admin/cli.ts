@@ -84,6 +84,7 @@ export function parseCommandLine(args: readonly string[]): Result<CommandLine> {
   if (command === undefined) {
     if (name === "relay") return err("relay must come first: `nara-tab relay [options]`");
     if (name === "doctor") return err("doctor must come first: `nara-tab doctor URL`");
+    if (name === "health") return err("health must come first: `nara-tab health`");
     // Report an unknown command only if it is the first argument. A later word may be the value of
     // a mistyped option, and the option parser reports that mistake.
     const isMistyped = tokens[0]?.kind === "positional";

@@ -46,6 +46,7 @@ export const helpText = (): string =>
     "Usage: nara-tab [options]",
     "       nara-tab relay [options]  (only the relay; see nara-tab relay --help)",
     "       nara-tab doctor URL       (check a server; see nara-tab doctor --help)",
+    "       nara-tab health           (check liveness; see nara-tab health --help)",
     "       nara-tab COMMAND          (administer a server; see the last section)",
     'In a source checkout, type "npm start --" in place of "nara-tab".',
     "",

@@ -103,6 +103,7 @@ test.each([
   ["dist/server/main.js help", "nara-tab [options]"],
   ["dist/server/main.js help relay", "nara-tab relay"],
   ["dist/server/main.js doctor -h", "nara-tab doctor"],
+  ["dist/server/main.js health -h", "nara-tab health"],
   ["scripts/build-static.mjs --help", "npm run build:static"],
 ])("%s prints the usage", (line, usage) => {
   expect(spawnSync(process.execPath, line.split(" "), { encoding: "utf8" })).toMatchObject({
