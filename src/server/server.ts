@@ -172,8 +172,9 @@ async function startComponents(
   // Services for clients: push notifications, embeds, the relay and the server API.
   const sendPush = createPushEgress({
     ...shared,
+    environment: process.env,
     allowed: options.allowEgress,
-    publicAddressFilter: publicAddressFilterOf(context.clock, options),
+    publicAddressFilter: publicAddressFilterOf(context, options),
     resolve: resolveHost,
   });
   const notifier = capabilities.has("push")

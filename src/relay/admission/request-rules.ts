@@ -280,14 +280,23 @@ export function createOwnHosts(named: readonly string[], machine: MachineNames =
 
 const thisMachine: MachineNames = {
   name: hostname,
-  addresses: () => interfaceAddresses().map(({ address }) => address.replace(/%.*$/, "")),
+  addresses: () =>
+    interfaceAddresses()?.map(({ address }) => address.replace(/%.*$/, "")) ?? ["127.0.0.1", "::1"],
 };
 
-/** Returns the addresses of all of this machine's network interfaces. */
-export const interfaceAddresses = (): readonly (NetworkInterfaceInfo & { name: string })[] =>
-  Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) =>
-    addresses.map((address) => ({ ...address, name })),
-  );
+/**
+ * Returns the addresses of all of this machine's network interfaces, or undefined if the system
+ * refuses to list them, as Android and a systemd unit without `AF_NETLINK` do.
+ */
+export function interfaceAddresses(): (NetworkInterfaceInfo & { name: string })[] | undefined {
+  try {
+    return Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) =>
+      addresses.map((address) => ({ ...address, name })),
+    );
+  } catch {
+    return undefined;
+  }
+}
 
 const normaliseHost = (host: string): string | undefined =>
   parseHost(isIP(host) === 6 ? `[${host}]` : host)?.host;

@@ -7,6 +7,7 @@ test("the server's own networks and public addresses are denied, and refreshed a
   let addresses: readonly string[] = ["9.9.9.9", "2600:9999::1"];
   let lookups = 0;
   const publicAddressFilter = createPublicAddressFilter({
+    warn() {},
     nowMs: () => nowMs,
     publicHosts: ["relay.example", "1.1.1.1"],
     resolve: async () => {

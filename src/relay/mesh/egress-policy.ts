@@ -6,9 +6,10 @@
 
 import { lookup, Resolver } from "node:dns/promises";
 import { isIP } from "node:net";
-import type { Clock, Log } from "../../nara/base/ports.ts";
+import type { Log } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { interfaceAddresses } from "../admission/request-rules.ts";
+import type { RelayContext } from "../base/context.ts";
 import {
   type Authority,
   type IpRange,
@@ -92,7 +93,7 @@ export const resolveHost: Resolve = async (host, trusted) => {
  */
 export type PublicAddressFilter = () => Promise<(address: string) => boolean>;
 
-export interface PublicAddressFilterDeps {
+export interface PublicAddressFilterDeps extends Pick<RelayContext, "warn"> {
   readonly nowMs: () => number;
   /**
    * The public host names and addresses of this server. Behind a NAT, no network interface has the
@@ -101,7 +102,7 @@ export interface PublicAddressFilterDeps {
   readonly publicHosts: readonly string[];
   readonly resolve: Resolve;
   /** Returns the networks of this machine's interfaces, such as `192.0.2.7/24`. For tests. */
-  readonly interfaceNetworks?: () => readonly string[];
+  readonly interfaceNetworks?: () => readonly string[] | undefined;
 }
 
 /**
@@ -109,8 +110,12 @@ export interface PublicAddressFilterDeps {
  */
 const ownNetworksTtlMs = 60_000;
 
+const unknownNetworksWarning =
+  "the system refuses to list the network interfaces, so push notifications and mesh requests go " +
+  "only to the targets of --allow-egress. Under systemd, RestrictAddressFamilies must include AF_NETLINK";
+
 export function createPublicAddressFilter(deps: PublicAddressFilterDeps): PublicAddressFilter {
-  const { nowMs, publicHosts, resolve, interfaceNetworks = readInterfaceNetworks } = deps;
+  const { nowMs, publicHosts, resolve, warn, interfaceNetworks = readInterfaceNetworks } = deps;
   /** The last known addresses of each public host. They stay in effect if a DNS lookup fails. */
   const addressesOfHosts = new Map<string, readonly string[]>();
   let readAtMs = 0;
@@ -125,9 +130,15 @@ export function createPublicAddressFilter(deps: PublicAddressFilterDeps): Public
     );
   };
   const loadPredicate = async (): Promise<(address: string) => boolean> => {
+    const networks = interfaceNetworks();
+    // Without the list, any public address may be this machine's or a neighbour's.
+    if (networks === undefined) {
+      warn("egress", unknownNetworksWarning);
+      return () => false;
+    }
     await resolveHosts();
     const ownAddresses = [...addressesOfHosts.values()].flat();
-    const own = parseIpRanges(...interfaceNetworks(), ...ownAddresses);
+    const own = parseIpRanges(...networks, ...ownAddresses);
     return (address) => isPublic(address) && !isInRanges(address, own);
   };
   return () => {
@@ -141,11 +152,12 @@ export function createPublicAddressFilter(deps: PublicAddressFilterDeps): Public
 
 /** Creates the public-address filter for a server with these settings, using real DNS. */
 export const publicAddressFilterOf = (
-  clock: Clock,
+  { clock, warn }: Pick<RelayContext, "clock" | "warn">,
   settings: Parameters<typeof publicHostsOf>[0],
 ): PublicAddressFilter =>
   createPublicAddressFilter({
     nowMs: clock.monotonicMs,
+    warn,
     resolve: resolveHost,
     publicHosts: publicHostsOf(settings),
   });
@@ -165,8 +177,8 @@ export function publicHostsOf({
   ];
 }
 
-const readInterfaceNetworks = (): readonly string[] =>
-  interfaceAddresses().flatMap(({ cidr }) => (cidr === null ? [] : [cidr]));
+const readInterfaceNetworks = (): readonly string[] | undefined =>
+  interfaceAddresses()?.flatMap(({ cidr }) => (cidr === null ? [] : [cidr]));
 
 /**
  * Called for each denied target. It may log a hint to allow the target, but only if the target is

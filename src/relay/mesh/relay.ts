@@ -125,7 +125,7 @@ export function createRelay(deps: RelayDeps, settings: RelaySettings): Relay {
     announced,
     allowed: settings.allowEgress,
     hint: createEgressHint(deps.log),
-    publicAddressFilter: publicAddressFilterOf(clock, settings),
+    publicAddressFilter: publicAddressFilterOf(deps, settings),
     onResponse: (address) => isGoAddress(address) && outside.recordTraffic("outbound"),
   });
   const routes = createRoutes({ ...deps, egress, connected, endpoint });

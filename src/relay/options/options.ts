@@ -1,12 +1,13 @@
 /** The configuration of the relay: its parsed options, and the settings that derive from them. */
 
-import { isIPv4 } from "node:net";
+import { isIP, isIPv4 } from "node:net";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import type { CertificateFiles } from "../admission/http-server.ts";
 import { interfaceAddresses } from "../admission/request-rules.ts";
 import {
   isInRanges,
   isLoopbackHost,
+  isPublic,
   parseIpRanges,
   tailnetRanges,
 } from "../base/network-address.ts";
@@ -76,14 +77,18 @@ export function deriveRelayOptions(
   values: RelayValues,
   { addresses, isOnPlatform }: HostMachine,
 ): Result<RelayOptions> {
-  const lanAddresses = values.lan ? lanAddressesOf(addresses) : [];
+  if (addresses === undefined && values.lan)
+    return err(`--lan ${noInterfacesError}. Use --host with this machine's address instead`);
+  if (addresses === undefined && values.tailnet)
+    return err(`--tailnet ${noInterfacesError}. Use --mesh-host and --allow-egress instead`);
+  const lanAddresses = values.lan ? lanAddressesOf(addresses ?? []) : [];
   if (values.lan && lanAddresses.length === 0)
     return err(
       "--lan requires a network connection, but this machine has no external IPv4 address",
     );
   const { publicUrl, tlsCert: certFile, tlsKey: keyFile } = values;
   const host = values.lan ? "0.0.0.0" : values.host;
-  const meshHost = values.tailnet ? findTailnetAddress(addresses) : values.meshHost;
+  const meshHost = values.tailnet ? findTailnetAddress(addresses ?? []) : values.meshHost;
   if (values.tailnet && meshHost === undefined) return err(noTailnetError);
   return ok({
     ...values,
@@ -102,6 +107,8 @@ export function deriveRelayOptions(
     meshBindHost: bindHostOf(meshHost ?? host, addresses),
   });
 }
+
+const noInterfacesError = "needs the network interfaces, but the system refuses to list them";
 
 const noTailnetError =
   '--tailnet found no tailnet interface on this machine. Start tailscaled, and run "tailscale up". ' +
@@ -124,9 +131,14 @@ function findTailnetAddress(addresses: readonly MachineAddress[]): string | unde
 }
 
 /** A DNS name, or the public address of a NAT, may lead to any interface. */
-function bindHostOf(meshHost: string, addresses: readonly MachineAddress[]): string {
+function bindHostOf(meshHost: string, addresses: HostMachine["addresses"]): string {
   if (isLoopbackHost(meshHost)) return isIPv4(meshHost) ? meshHost : "127.0.0.1";
-  return addresses.some(({ address }) => address === meshHost) ? meshHost : "0.0.0.0";
+  // Without the list, only a public IPv4 address is assumed to be a NAT's. Otherwise a mesh that is
+  // meant for a private network would be open on all interfaces.
+  const isOwn =
+    addresses?.some(({ address }) => address === meshHost) ??
+    (isIP(meshHost) !== 0 && !(isIPv4(meshHost) && isPublic(meshHost)));
+  return isOwn ? meshHost : "0.0.0.0";
 }
 
 /**

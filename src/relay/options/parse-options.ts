@@ -27,8 +27,8 @@ export interface OptionParser<Table extends OptionTable, Parsed> extends OptionS
 }
 
 export interface HostMachine {
-  /** The addresses of the network interfaces, for `--lan` and `--tailnet`. */
-  readonly addresses: readonly MachineAddress[];
+  /** The addresses of the network interfaces, if the system lists them. */
+  readonly addresses: readonly MachineAddress[] | undefined;
   /** Whether the environment variable `PORT` is set, as in containers and on hosting platforms. */
   readonly isOnPlatform: boolean;
 }
@@ -54,7 +54,7 @@ export function parseCommand<Table extends OptionTable, Parsed>(
   parser: OptionParser<Table, Parsed>,
   args: readonly string[],
   environment: Environment,
-  addresses: readonly MachineAddress[],
+  addresses: HostMachine["addresses"],
 ): Result<ParsedCommand<Parsed>> {
   const given = collectOptions(parser, args, environment);
   if (!given.ok) return given;

@@ -12,25 +12,37 @@ import {
   type PublicAddressFilter,
   type Resolve,
 } from "../../relay/mesh/egress-policy.ts";
+import type { Environment } from "../../relay/options/given-options.ts";
 import { limits } from "../base/limits.ts";
 import type { PushEgress } from "./push.ts";
 
-interface PushEgressDeps extends Pick<RelayContext, "metrics"> {
+interface PushEgressDeps extends Pick<RelayContext, "metrics" | "warn"> {
+  readonly environment: Environment;
   readonly clientIps: ClientIps;
   readonly allowed: EgressList;
   readonly publicAddressFilter: PublicAddressFilter;
   readonly resolve: Resolve;
 }
 
+const proxyVariables = ["HTTPS_PROXY", "https_proxy", "ALL_PROXY", "all_proxy"];
+/** The failures of a network that can be left only through a proxy. */
+const connectionFailures = ["unknown host", "unreachable", "deadline"];
+
 /**
  * Creates the function that sends a Web Push request to a browser's push service. A nara can supply
  * any URL, so the URL must be on the operator's allowlist, or use HTTPS on port 443 at a public
- * address.
+ * address. No proxy is used, because the connection must go to the address that was checked.
  */
 export function createPushEgress(deps: PushEgressDeps): PushEgress {
-  const { metrics, clientIps, allowed, publicAddressFilter, resolve } = deps;
+  const { metrics, warn, clientIps, allowed, publicAddressFilter, resolve } = deps;
+  const proxyVariable = proxyVariables.find((name) => deps.environment[name]);
   const reject = (reason: string, { isTransient = false } = {}) => {
     metrics.countRejection(`push: ${reason}`);
+    if (proxyVariable !== undefined && connectionFailures.includes(reason))
+      warn(
+        "push",
+        `notifications use no proxy, although ${proxyVariable} is set. They need DNS and direct access to port 443`,
+      );
     return err({ reason, isTransient });
   };
 

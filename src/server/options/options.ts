@@ -18,7 +18,6 @@ import { deriveRelayOptions, type RelayOptions } from "../../relay/options/optio
 import {
   findConflict,
   type HostMachine,
-  type MachineAddress,
   type OptionParser,
   type ParsedCommand,
   parseCommand,
@@ -73,7 +72,7 @@ const parser: OptionParser<typeof optionTable, Options> = {
 export function parseOptions(
   args: readonly string[],
   environment: Environment,
-  addresses: readonly MachineAddress[] = interfaceAddresses(),
+  addresses: HostMachine["addresses"] = interfaceAddresses(),
 ): Result<ServerCommand> {
   return parseCommand(parser, args, environment, addresses);
 }

@@ -13,6 +13,7 @@
  * redirected to the default picture.
  */
 import { createRequire } from "node:module";
+import { homedir } from "node:os";
 import type { SKRSContext2D } from "@napi-rs/canvas";
 import { Hono } from "hono";
 import { accepts } from "hono/accepts";
@@ -25,6 +26,7 @@ import { buzzLevel } from "../../locales/formats.ts";
 import type { Clock } from "../../nara/base/ports.ts";
 import { charactersOf } from "../../nara/codec/written-text.ts";
 import type { ClientIp } from "../../relay/admission/client-ips.ts";
+import { errorCode } from "../../relay/base/text-file.ts";
 import { type StaticFile, toStaticFile } from "../../relay/web/static-pages.ts";
 import { streamInChunks, type WebRoutes } from "../../relay/web/web-routes.ts";
 import {
@@ -67,7 +69,10 @@ export function createCards({ clock, log, findNara }: CardsDeps): WebRoutes {
 
   const reportLoadError = (error: Error): undefined => {
     const [cause] = error.message.split("\n");
-    const text = `preview images of naras are disabled. To enable them, run "npm install @napi-rs/canvas" and restart the server (${cause})`;
+    const text =
+      errorCode(error) === "ERR_MODULE_NOT_FOUND"
+        ? `preview images of naras are disabled. To enable them, run "npm install @napi-rs/canvas" and restart the server (${cause})`
+        : `preview images of naras are disabled, because the renderer failed to load (${cause})`;
     log({ level: "warn", service: "web", text });
   };
 
@@ -251,6 +256,9 @@ const lettersOfFont = /^[\p{Script=Latin}\p{Script=Cyrillic}\p{Script=Common}]*$
  * memory.
  */
 export async function loadCardDrawing(): Promise<DrawCard> {
+  // The library looks for fonts in the home directory while it loads, and throws if there is none.
+  // Cards bring their own font.
+  if (!hasHomeDirectory()) process.env.DISABLE_SYSTEM_FONTS_LOAD = "1";
   const { createCanvas, GlobalFonts, loadImage } = await import("@napi-rs/canvas");
   const { resolve } = createRequire(import.meta.url);
   for (const subset of fontSubsets) {
@@ -272,6 +280,15 @@ export async function loadCardDrawing(): Promise<DrawCard> {
     drawLine(context, card.caption, caption, tokens);
     return new Uint8Array(await canvas.encode("png"));
   };
+}
+
+function hasHomeDirectory(): boolean {
+  try {
+    homedir();
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /** Draws a centred line of text. Text with characters that the font lacks is omitted. */

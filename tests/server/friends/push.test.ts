@@ -22,24 +22,33 @@ import { serverForTest } from "../support/fixtures.ts";
 
 const payload = { notice: "letter", from: { name: "ben" }, toKey: "ana", language: "es" } as const;
 
-async function start({ isListed = true, addresses = ["127.0.0.1"] } = {}) {
+async function start({ isListed = true, addresses = ["127.0.0.1"], environment = {} } = {}) {
   const service = await startPushService();
   onTestFinished(service.stop);
   const { clock } = createNetwork();
   const metrics = createMetrics();
   const resolve = async () => addresses;
+  const warnings: string[] = [];
+  const warn = (_: string, text: string) => void warnings.push(text);
   const send = createPushEgress({
+    warn,
+    environment,
     metrics,
     resolve,
     clientIps: createClientIps({
       clock: createSystemClock(),
       metrics,
-      warn() {},
+      warn,
       trustedProxies: [],
       blocklist: emptyBlocklist,
     }),
     allowed: { authorities: isListed ? [service.host] : [], ranges: [] },
-    publicAddressFilter: createPublicAddressFilter({ nowMs: () => 0, publicHosts: [], resolve }),
+    publicAddressFilter: createPublicAddressFilter({
+      nowMs: () => 0,
+      publicHosts: [],
+      resolve,
+      warn,
+    }),
   });
   const store = createMemoryStore(clock);
   const deps = { clock, store, send, publicUrl: ["https://nara.example"] };
@@ -49,7 +58,7 @@ async function start({ isListed = true, addresses = ["127.0.0.1"] } = {}) {
     const target = { subscription, quietHours: null, timeZone: "UTC", language: "es" };
     return client.push(target, payload, msOf(clock.nowNs()));
   };
-  return { ...service, clock, deps, client, push };
+  return { ...service, clock, deps, client, push, warnings };
 }
 
 test("the browser can decrypt the notification, and the push service can verify the VAPID signature", async () => {
@@ -105,6 +114,23 @@ test("redirects are not followed, and Retry-After and network errors are reporte
   expect(await push()).toMatchObject({ type: "transient", retryAtMs: msOf(clock.nowNs()) + 1000 });
   stop();
   expect(await push()).toEqual({ type: "transient", reason: "unreachable" });
+});
+
+test("if a proxy is configured, a failed connection is explained without the proxy's URL", async () => {
+  const environment = { HTTPS_PROXY: "http://user:secret@proxy.example:3128" };
+  const explanation = expect.stringMatching(/^(?!.*secret).*no proxy.*HTTPS_PROXY/);
+  const { push, stop, warnings } = await start({ environment, addresses: [] });
+  await push();
+  expect(warnings).toEqual([]);
+  await push("https://push.example/");
+  expect(warnings).toEqual([explanation]);
+  stop();
+  await push();
+  expect(warnings).toEqual([explanation, explanation]);
+
+  const withoutProxy = await start({ addresses: [] });
+  await withoutProxy.push("https://push.example/");
+  expect(withoutProxy.warnings).toEqual([]);
 });
 
 test("the server logs a 502 without the endpoint, and still pushes the next letter", async () => {

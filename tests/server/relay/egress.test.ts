@@ -66,7 +66,7 @@ describe("with public addresses", () => {
   const pingResponses = new Map<string, string>();
   const startOnFakeInternet = (
     options: readonly string[],
-    networks = ["8.8.8.8/24", "2600:1f18::7/64"],
+    networks: string[] | null = ["8.8.8.8/24", "2600:1f18::7/64"],
   ) => {
     const laterNames = { "changing.example": ["10.0.0.1"] };
     return startRelay(options, {
@@ -120,6 +120,24 @@ describe("with public addresses", () => {
     expect(logged("connect")).toContain("8.8.4.4 7433");
     expect(await relay.metric("egress_requests_total")).toBeGreaterThan(0);
     expect(await relay.metric("egress_bytes_total")).toBeGreaterThan(0);
+  });
+
+  test("if the interfaces cannot be listed, only listed addresses are reachable", async () => {
+    const [own, listed] = ["8.8.8.8:7433", "1.1.1.1:7433"];
+    const confined = await forThisTest(startOnFakeInternet(["--allow-egress", listed], null));
+    const caller = await confined.join("caller");
+    await announce([own, listed], confined);
+    await expectForbidden([own], caller);
+    expect(await caller.fetchText(listed)).toBe("200 hello");
+    await expect.poll(confined.server.stderr).toMatch(/network interfaces.*--allow-egress/);
+  });
+
+  test.each([
+    ["100.64.0.8", "100.64.0.8"],
+    ["9.9.8.8", "0.0.0.0"],
+  ])("if the interfaces cannot be listed, the mesh at %s binds to %s", async (host, bound) => {
+    await forThisTest(startOnFakeInternet(["--mesh-host", host], null));
+    expect(logged("listen")).toEqual([`${bound} 7433`]);
   });
 
   test("addresses that no nara has announced are blocked, and their names are not resolved", async () => {

@@ -5,7 +5,8 @@
  *
  * The environment variable `FAKE_INTERNET` holds the configuration as JSON:
  * - `port` is the local port that receives the redirected connections.
- * - `networks` are CIDR ranges that are added to the machine's interfaces.
+ * - `networks` are CIDR ranges that are added to the machine's interfaces. With null, listing the
+ *   interfaces fails.
  * - `names` maps each host name to its addresses.
  * - `laterNames` overrides `names` after the first lookup, to simulate DNS rebinding.
  * - `log` is a file that gets a line for each lookup, connection and redirected listener.
@@ -17,16 +18,22 @@ import { isIP, Server, Socket } from "node:net";
 import os from "node:os";
 
 /** @typedef {Record<string, string[]>} AddressesByName */
-/** @type {{ port: number, networks: string[], names: AddressesByName, laterNames: AddressesByName, log: string }} */
+/** @type {{ port: number, networks: string[] | null, names: AddressesByName, laterNames: AddressesByName, log: string }} */
 const { port, networks, names, laterNames, log } = JSON.parse(process.env.FAKE_INTERNET ?? "");
 const loopback = /^(127\.|::1$)/;
 
-const fake = networks.map((cidr) => {
+const fake = networks?.map((cidr) => {
   const [address = ""] = cidr.split("/");
   return { address, cidr, family: `IPv${isIP(address)}`, internal: false };
 });
 const interfaces = { ...os.networkInterfaces(), fake };
-Object.assign(os, { networkInterfaces: () => interfaces });
+Object.assign(os, {
+  networkInterfaces() {
+    if (networks === null)
+      throw new Error("uv_interface_addresses returned Unknown system error 97");
+    return interfaces;
+  },
+});
 
 const lookedUp = new Set();
 /** @type {(host: string, family?: number) => Promise<string[]>} */
