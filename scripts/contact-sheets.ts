@@ -11,7 +11,7 @@ import { join } from "node:path";
 import { createCanvas, loadImage } from "@napi-rs/canvas";
 import { characters } from "../src/app/base/characters.ts";
 import { auraOf } from "../src/nara/identity/aura.ts";
-import { personalityOf } from "../src/nara/identity/identity.ts";
+import { personalityOf } from "../src/nara/identity/personality.ts";
 import { bindSoul, formatSoul } from "../src/nara/identity/soul.ts";
 import { trendEmojis } from "../src/nara/neighbours/status.ts";
 import { type CreatureAppearance, creatureSvg } from "../src/shared/creature/drawing.ts";

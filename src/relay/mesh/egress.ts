@@ -42,7 +42,7 @@ import {
   type PublicAddressFilter,
   resolveHost,
 } from "./egress-policy.ts";
-import { type Egress, fieldsFromRaw, forwardedFields } from "./forwarding.ts";
+import { type Egress, fieldsFromRaw, forwardedFields } from "./request-limits.ts";
 
 interface EgressDeps extends Pick<RelayContext, "clock" | "metrics"> {
   readonly clientIps: ClientIps;

@@ -41,7 +41,7 @@ import type { VillageId } from "../villages/village-plaza.ts";
 import type { VillageAssignments, VillageResidents } from "../villages/villages.ts";
 import type { AppearanceLookUps } from "./appearances.ts";
 import { createEntertainers, createWelcome, startDailyLife } from "./entertainers.ts";
-import { createEventFiles } from "./event-files.ts";
+import { createEventFiles } from "./event-import-export.ts";
 import type { GuardedResident } from "./heap-guard.ts";
 import { claimNeighbourNames } from "./neighbour-names.ts";
 import { minuteOfDay } from "./node-host.ts";

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { newSyncEvent, type SyncEvent } from "../../nara/events/sync-event.ts";
 import { dumpLines, type EventArchive } from "../../nara/sync/dump.ts";
 import { toSingleLine } from "../../relay/base/context.ts";
-import { createEventFiles } from "./event-files.ts";
+import { createEventFiles } from "./event-import-export.ts";
 
 let folder = "";
 let logLines: string[] = [];
