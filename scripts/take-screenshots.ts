@@ -1,13 +1,16 @@
 /**
  * Takes the screenshots for the documents, the web app manifest and link previews. It starts the built
- * server, and acts out a morning in the life of three friends:
+ * server on a copy of an aged village, and acts out a morning in the life of three friends:
  *
- *     npm run build && node scripts/run.mjs scripts/take-screenshots.ts
+ *     npm run sim -- --days 7 --data-dir .nara/aged
+ *     npm run build && node scripts/run.mjs scripts/take-screenshots.ts .nara/aged
  *
  * The page uses system fonts, so install Roboto, Palatino (or P052) and an emoji font. The friends
  * have fixed souls, but the residents and their traffic vary, so review the images before committing.
  */
-import { writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { chromium, type Page } from "@playwright/test";
 import { mintIdentity } from "../src/nara/identity/identity.ts";
 import { ensureChromium } from "../tests/e2e/support/chromium.ts";
@@ -19,35 +22,39 @@ import { storeSoul } from "../tests/e2e/support/souls.ts";
 const phone = { width: 390, height: 844 };
 const desktop = { width: 1280, height: phone.height };
 /** A seed determines a nara's shape and colours. */
-const seeds = { Mochi: 23, Ben: 17, Ana: 5 };
+const seeds = { Mochi: 23, Theo: 17, Iris: 5 };
 type Nickname = keyof typeof seeds;
 const identityOf = (nickname: Nickname) => mintIdentity(new Uint8Array(32).fill(seeds[nickname]));
 /** The time zone in which it is now 10 a.m. In `Etc/GMT+N`, N counts the hours behind UTC. */
 const hoursBehindUtc = ((new Date().getUTCHours() + 4) % 24) - 14;
 const timezoneId = `Etc/GMT${hoursBehindUtc < 0 ? "" : "+"}${hoursBehindUtc}`;
 
-const server = await startServerOf("dist", "--passive-residents");
+const village = process.argv.at(-1) ?? "";
+if (village.endsWith(".ts")) throw new Error("Pass the data directory of an aged village.");
+const dataDir = mkdtempSync(join(tmpdir(), "nara-screenshots-"));
+cpSync(village, dataDir, { recursive: true });
+const server = await startServerOf("dist", "--passive-residents", "--data-dir", dataDir);
 const browser = await chromium.launch({ executablePath: ensureChromium() });
 try {
   const mochi = await openNara("Mochi");
-  const ben = await openNara("Ben");
-  await befriend(mochi, ben);
+  const theo = await openNara("Theo");
+  await befriend(mochi, theo);
   for (const offer of ["Yes, notify me", "Set up recovery"]) {
     await mochi.getByRole("button", { name: offer }).waitFor();
     await mochi.getByRole("button", { name: "No thanks" }).click();
   }
-  const ana = await openNara("Ana");
-  await befriend(mochi, ana);
+  const iris = await openNara("Iris");
+  await befriend(mochi, iris);
   // The nap removes its offer from Home.
   await sendCommand(mochi, "takeNap", []);
   await sendCommand(mochi, "dismissDream", []);
-  const network = await captureNetwork(mochi, ben, ana);
+  const network = await captureNetwork(mochi, theo, iris);
 
   await mochi.setViewportSize(phone);
   await navigateTo(mochi, "Home");
-  await mochi.getByRole("link", { name: "Ana, on the hill" }).waitFor();
+  await mochi.getByRole("link", { name: "Iris, on the hill" }).waitFor();
   const bubble = mochi.locator(".thing[data-kind=words]", { hasText: "a letter" });
-  await Promise.all([writeLetter(ben, "Are we still on for Friday?"), bubble.waitFor()]);
+  await Promise.all([writeLetter(theo, "Are we still on for Friday?"), bubble.waitFor()]);
   // Reduced motion pauses the nara in the middle of its hop, where the bubble covers its head.
   await mochi.evaluate(() => {
     for (const animation of document.getAnimations()) {
@@ -68,10 +75,11 @@ try {
 } finally {
   await browser.close();
   await server.stop();
+  rmSync(dataDir, { recursive: true });
 }
 
 /** Captures the Network page while a tease and a stash are in transit. */
-async function captureNetwork(page: Page, ben: Page, ana: Page): Promise<Buffer> {
+async function captureNetwork(page: Page, theo: Page, iris: Page): Promise<Buffer> {
   await page.setViewportSize(desktop);
   await navigateTo(page, "Network");
   await page.getByText("mesh · 9 peers").waitFor();
@@ -81,15 +89,15 @@ async function captureNetwork(page: Page, ben: Page, ana: Page): Promise<Buffer>
   await status.getByRole("button", { name: "Close" }).click();
   // Let the residents welcome everybody, and gossip fill the ledger.
   await page.waitForTimeout(75_000);
-  await sendCommand(page, "tease", [identityOf("Ben").name]);
-  await sendCommand(ben, "wave", [identityOf("Mochi").name]);
-  await sendCommand(ana, "wave", [identityOf("Mochi").name]);
-  await sendCommand(ben, "tease", [identityOf("Mochi").name]);
-  await page.locator(".log-row button", { hasText: "Ben teases" }).first().click();
+  await sendCommand(page, "tease", [identityOf("Theo").name]);
+  await sendCommand(theo, "wave", [identityOf("Mochi").name]);
+  await sendCommand(iris, "wave", [identityOf("Mochi").name]);
+  await sendCommand(theo, "tease", [identityOf("Mochi").name]);
+  await page.locator(".log-row", { hasText: "Theo teases" }).first().waitFor();
   await page.locator(".sky-signal", { hasText: "teases Mochi" }).waitFor({ state: "detached" });
   // The map shows a message only briefly, so pause the page's timers. The nara keeps running.
   await page.clock.pauseAt(Date.now() + 5000);
-  await sendCommand(ana, "tease", [identityOf("Mochi").name]);
+  await sendCommand(iris, "tease", [identityOf("Mochi").name]);
   await sendCommand(page, "writeNote", ["water the fern"]);
   await page.waitForTimeout(2000);
   await page.clock.runFor(300);
