@@ -15,13 +15,14 @@ import { secureHeaders } from "hono/secure-headers";
 import { serveStatic } from "hono/serve-static";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { type View, viewAt } from "../../shared/addresses.ts";
+import { appHeaders, embedderPolicy, inlineScriptOf } from "../../shared/app-headers.ts";
 import { labPolicy } from "../../shared/lab-policy.ts";
 import { streamInChunks } from "./web-routes.ts";
 
 export interface BuiltPage {
   readonly indexHtml: string;
-  /** The CSP sources for scripts, with the hash of the one inline script (retry-failed-assets.ts). */
-  readonly scriptSrc: string[];
+  /** The SHA-256 hash of the inline script, in base64, for the Content-Security-Policy. */
+  readonly scriptHash: string;
   /** The ETag of each file, by its name. */
   readonly etags: Readonly<Record<string, string>>;
   fileNamed(name: string): StaticFile | undefined;
@@ -50,11 +51,6 @@ export const builtPageFolder = join(dirname(fileURLToPath(import.meta.url)), "..
 
 /** Matches files with a content hash in their name, which can be cached forever. */
 export const hashedName = /^(lab\/)?assets\/[^/]+-[A-Za-z0-9_-]{8,}\.[a-z0-9]+$/;
-/**
- * Scripts need this header, because an iframe with a Cross-Origin-Embedder-Policy may only start
- * workers whose script has the header too.
- */
-const embedderPolicy = "cross-origin-embedder-policy";
 
 /** Loads the files in `folder`. Returns an error if there is no `index.html`. */
 export function loadBuiltPage(folder: string): Result<BuiltPage> {
@@ -62,10 +58,9 @@ export function loadBuiltPage(folder: string): Result<BuiltPage> {
   if (!existsSync(indexFile)) return err(`the page is not built: ${folder} has no index.html`);
   const indexHtml = readFileSync(indexFile, "utf8");
   const files = new Map(readFiles(folder));
-  const script = /<script>(.*?)<\/script>/s.exec(indexHtml)?.[1] ?? "";
-  const scriptSrc = [self, `'sha256-${createHash("sha256").update(script).digest("base64")}'`];
+  const scriptHash = createHash("sha256").update(inlineScriptOf(indexHtml)).digest("base64");
   const etags = Object.fromEntries([...files].map(([name, file]) => [name, file.etag]));
-  return ok({ indexHtml, scriptSrc, etags, fileNamed: (name) => files.get(name) });
+  return ok({ indexHtml, scriptHash, etags, fileNamed: (name) => files.get(name) });
 }
 
 export function createStaticPages(built: BuiltPage, hooks?: StaticPageHooks): Hono {
@@ -74,7 +69,7 @@ export function createStaticPages(built: BuiltPage, hooks?: StaticPageHooks): Ho
   const headersAt = (path: string) =>
     /^\/lab(\/|$)/.test(path) ? labHeaders : (hooks?.headersAt(path) ?? headers);
   app.use((context, next) => headersAt(rawPathOf(context))(context, next));
-  app.use(etag({ retainedHeaders: [...RETAINED_304_HEADERS, embedderPolicy] }));
+  app.use(etag({ retainedHeaders: [...RETAINED_304_HEADERS, embedderPolicy.name] }));
   app.get("*", async (context, next) => {
     const view = viewAt(rawPathOf(context));
     if (view === undefined) return next();
@@ -112,7 +107,7 @@ const serve = (find: (name: string) => StaticFile | undefined, path?: string) =>
       header("cache-control", `${caching}, no-transform`);
       // Set `Vary` only for the plain file, because Hono adds it to compressed responses itself.
       header("vary", extension === undefined && file.gzipped ? "Accept-Encoding" : undefined);
-      if (name.endsWith(".js")) header(embedderPolicy, "require-corp");
+      if (name.endsWith(".js")) header(embedderPolicy.name, embedderPolicy.value);
       return streamInChunks(bytes);
     },
   });
@@ -172,26 +167,19 @@ export function toStaticFile(bytes: Uint8Array<ArrayBuffer>): StaticFile {
 export const etagOf = (bytes: Uint8Array): string =>
   `W/"${createHash("sha256").update(bytes).digest("base64url").slice(0, 22)}"`;
 
-export const self = "'self'";
-export const none = "'none'";
-
 /**
- * No HSTS, because it would affect the operator's whole domain. No X-Frame-Options, because the CSP
+ * The headers of a page that other websites may frame, even if they are cross-origin isolated. No
+ * HSTS, because it would affect the operator's whole domain. No X-Frame-Options, because the CSP
  * controls framing.
  */
-const commonHeaders = {
+export const framedHeaders = {
   strictTransportSecurity: false,
   xFrameOptions: false,
   originAgentCluster: false,
-};
-/** The headers of a page that other websites may frame, even if they are cross-origin isolated. */
-export const framedHeaders = {
-  ...commonHeaders,
   crossOriginOpenerPolicy: false,
   crossOriginEmbedderPolicy: "require-corp",
   crossOriginResourcePolicy: "cross-origin",
 };
-export const commonPolicy = { baseUri: [none], formAction: [none], objectSrc: [none] };
 
 /** The lab's page contains its policy too, but only the header applies to its worker. */
 const labHeaders: MiddlewareHandler = async (context, next) => {
@@ -199,23 +187,10 @@ const labHeaders: MiddlewareHandler = async (context, next) => {
   context.res.headers.set("content-security-policy", labPolicy);
 };
 
-/** Creates the security headers of the app, which no other page may frame. */
-const pageHeaders = ({ scriptSrc }: BuiltPage): MiddlewareHandler =>
-  secureHeaders({
-    ...commonHeaders,
-    contentSecurityPolicy: {
-      ...commonPolicy,
-      defaultSrc: [self],
-      scriptSrc,
-      // Users can connect to any MQTT broker.
-      connectSrc: [self, "ws:", "wss:"],
-      imgSrc: [self, "data:"],
-      styleSrc: [self],
-      // The colours of an aura are set in inline styles.
-      styleSrcAttr: ["'unsafe-inline'"],
-      workerSrc: [self],
-      frameAncestors: [none],
-    },
-    // The camera is needed to scan the QR code for linking a device.
-    permissionsPolicy: { camera: ["self"], geolocation: [], microphone: [] },
-  });
+function pageHeaders({ scriptHash }: BuiltPage): MiddlewareHandler {
+  const headers = Object.entries(appHeaders(scriptHash));
+  return async (context, next) => {
+    await next();
+    for (const [name, value] of headers) context.res.headers.set(name, value);
+  };
+}

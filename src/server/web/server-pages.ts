@@ -7,12 +7,9 @@ import type { Clock } from "../../nara/base/ports.ts";
 import type { Warn } from "../../relay/base/context.ts";
 import {
   type BuiltPage,
-  commonPolicy,
   createStaticPages,
   framedHeaders,
-  none,
   type StaticFile,
-  self,
   toStaticFile,
 } from "../../relay/web/static-pages.ts";
 import type { View } from "../../shared/addresses.ts";
@@ -30,6 +27,9 @@ import { handleOembed, viewInPreview, withLinkPreview } from "./link-preview.ts"
 export const isForEmbeds = (path: string): boolean =>
   // The second check resolves `..`, so that a path such as `/embed/../settings` does not match.
   path.startsWith("/embed") && new URL(path, "http://localhost").pathname.startsWith("/embed");
+
+const self = "'self'";
+const none = "'none'";
 
 interface ServerPagesDeps {
   readonly clock: Pick<Clock, "after">;
@@ -124,14 +124,16 @@ function findRefusedEmbedder(
 
 /** Creates the security headers for the two iframes: a single nara, and a website's village. */
 function iframeHeaders(
-  { scriptSrc }: BuiltPage,
+  { scriptHash }: BuiltPage,
   embedders: readonly string[],
   publicUrl: string | undefined,
 ): Readonly<Record<"nara" | "village", MiddlewareHandler>> {
   const popups = ["allow-popups", "allow-popups-to-escape-sandbox"];
   // To allow all embedders, omit `frame-ancestors`: `*` would exclude `file:` pages.
   const iframePolicy = {
-    ...commonPolicy,
+    baseUri: [none],
+    formAction: [none],
+    objectSrc: [none],
     ...(embedders.length > 0 && { frameAncestors: [self, ...embedders] }),
   };
   // In WebKit, `'self'` matches nothing if a `sandbox` attribute has made the origin opaque, so name
@@ -161,7 +163,7 @@ function iframeHeaders(
       contentSecurityPolicy: {
         ...iframePolicy,
         defaultSrc: [self],
-        scriptSrc,
+        scriptSrc: [self, `'sha256-${scriptHash}'`],
         sandbox: ["allow-scripts", "allow-same-origin", ...popups],
       },
     }),

@@ -5,7 +5,7 @@
  * A new build activates as soon as it is cached. It does not wait for open pages to close, because
  * a broken or frozen page would block the update.
  */
-import { cacheNames } from "workbox-core";
+import { cacheNames, setCacheNameDetails } from "workbox-core";
 import {
   addPlugins,
   cleanupOutdatedCaches,
@@ -21,6 +21,7 @@ import { identifyResponder } from "../../shared/proxies.ts";
 import { findHeldDownBuild, recordActivation } from "../base/last-update.ts";
 import { hasServer } from "../base/own-server.ts";
 import type { ToServiceWorker } from "../page/app-updates.ts";
+import { createBuiltResponse } from "./built-response.ts";
 import { showNotifications } from "./notifications.ts";
 import { offlineLabPage } from "./offline-lab.ts";
 
@@ -66,6 +67,8 @@ async function serveLoginOrApp(request: Request): Promise<Response> {
   return (await matchPrecache("index.html")) ?? fetched;
 }
 
+// Each build has its own cache, because even an unchanged file is stored with its build's headers.
+setCacheNameDetails({ precache: `precache-${buildId}` });
 precacheAndRoute(files, {
   // The query string never affects which file is served.
   ignoreURLParametersMatching: [/./],
@@ -77,19 +80,15 @@ cleanupOutdatedCaches();
 showNotifications(self);
 
 /**
- * Returns what to cache for a download, if anything. `fetch` has checked the hash of all files but the
- * page, to which an operator's proxy may add something, such as analytics. If the page's own tags have
- * changed too, it may depend on a loader that will not last, so the build's text replaces it.
+ * Returns what to cache for a download, if anything. Whatever a proxy has added would outlive the
+ * proxy's configuration, so the headers and the page's text come from the build. `fetch` has checked
+ * the hash of all other files.
  */
 async function toCacheable(path: string, response: Response): Promise<Response | undefined> {
   if (!response.ok) return undefined;
-  if (!path.endsWith(".html")) return response;
-  const html = await response.clone().text();
-  if (readBuildMarker(html) !== buildId) return undefined;
-  const loadingTags = injectedPage.match(/<script[^>]*>|<link rel="stylesheet"[^>]*>/g) ?? [];
-  return loadingTags.every((tag) => html.includes(tag))
-    ? response
-    : new Response(injectedPage, { headers: response.headers });
+  const isPage = path.endsWith(".html");
+  if (isPage && readBuildMarker(await response.text()) !== buildId) return undefined;
+  return createBuiltResponse(path, isPage ? injectedPage : response.body, injectedPage);
 }
 
 addPlugins([

@@ -30,6 +30,7 @@ test("with an injected script, the app installs, updates and opens offline", asy
 }) => {
   await using proxy = await startInjectingProxy(gateway.url);
   const name = await visit(page, proxy.url);
+  await expect(page.locator("#injected")).toBeAttached();
   await appIsCached(page);
 
   gateway.forwardTo(next.url);
@@ -38,7 +39,7 @@ test("with an injected script, the app installs, updates and opens offline", asy
 
   await proxy.stop();
   expect(await visit(page, `${proxy.url}/?from=launcher`)).toBe(name);
-  await expect(page.locator("#injected")).toBeAttached();
+  await expect(page.locator("#injected")).toHaveCount(0);
   await expect(page.locator("script[src$='next.js']")).toBeAttached();
 });
 

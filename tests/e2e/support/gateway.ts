@@ -32,6 +32,8 @@ export interface Gateway {
   injectFault(paths: RegExp, fault: Fault, times?: number): void;
   clearFault(): void;
   forwardTo(serverUrl: string): void;
+  /** Sets these headers on every forwarded response. Overrides the previous call. */
+  setHeaders(headers: Readonly<Record<string, string>>): void;
   /**
    * Rewrites the challenge of new tunnels, so that it offers a protocol version that no page
    * supports.
@@ -48,6 +50,7 @@ export async function startGateway(
   const host = "127.0.0.1";
   let { port } = new URL(serverUrl);
   let rule: { paths: RegExp; fault: Fault; times: number } | undefined;
+  let ownHeaders = {};
   let faultCount = 0;
   let hasReachedPlaza = false;
   let hasOtherTunnelVersion = false;
@@ -60,7 +63,7 @@ export async function startGateway(
     const forwarded = request({ host, port, path, method, headers: rewrite(headers) }, (upstream) =>
       pipeline(
         upstream,
-        response.writeHead(upstream.statusCode ?? 502, upstream.headers),
+        response.writeHead(upstream.statusCode ?? 502, { ...upstream.headers, ...ownHeaders }),
         () => {},
       ),
     );
@@ -90,6 +93,9 @@ export async function startGateway(
     },
     forwardTo: (url) => {
       port = new URL(url).port;
+    },
+    setHeaders: (headers) => {
+      ownHeaders = headers;
     },
     changeTunnelVersion: () => {
       hasOtherTunnelVersion = true;
