@@ -9,20 +9,26 @@ export const serverHeader = "nara-server";
  */
 export const reconnectPath = "reconnect";
 
-export type Responder = "server" | "login" | "proxy";
+/**
+ * How a proxy keeps a request from the server. Browsers hide the status and the target of a
+ * redirect, so it may lead to a login or to the site's new domain.
+ */
+export type Interception = "login-required" | "redirected";
 
 /**
- * Returns who has sent a response. A login proxy redirects, denies access, or serves its form.
+ * Returns undefined for the server's own responses, and for a proxy's errors.
  * @param response fetched with `redirect: "manual"`, because a cross-origin redirect would
  *   otherwise look like a network error
  */
-export function identifyResponder(
+export function findInterception(
   response: Pick<Response, "type" | "status" | "headers">,
-): Responder {
+): Interception | undefined {
   const { type, status, headers } = response;
-  if (headers.has(serverHeader)) return "server";
+  if (isFromServer(response)) return undefined;
+  if (type === "opaqueredirect") return "redirected";
   const isForm = status === 200 && headers.get("content-type")?.includes("html");
-  return type === "opaqueredirect" || [401, 403, 511].includes(status) || isForm
-    ? "login"
-    : "proxy";
+  return [401, 403, 511].includes(status) || isForm ? "login-required" : undefined;
 }
+
+export const isFromServer = ({ headers }: Pick<Response, "headers">): boolean =>
+  headers.has(serverHeader);

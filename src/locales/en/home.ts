@@ -143,6 +143,11 @@ export const notices = {
   noConnection: "No connection.",
   loginRequired: "This site needs you to log in again.",
   logIn: "Log in",
+  redirected: "This site has moved, or needs you to log in again.",
+  backUpBeforeMove:
+    "Save a backup first. At a new address, you can restore it in Me › Settings to get your nara back.",
+  saveBackup: "Save a backup",
+  followRedirect: "Continue",
   updateFailing:
     "Couldn't update the app. We'll keep trying. If this continues, pause your ad blocker or tell whoever runs this site.",
   refused: (untranslatedDetail: string) =>

@@ -136,6 +136,11 @@ export const notices: typeof english.notices = {
   noConnection: "Sin conexión.",
   loginRequired: "Este sitio necesita que vuelvas a identificarte.",
   logIn: "Identificarse",
+  redirected: "Este sitio ha cambiado de dirección o necesita que vuelvas a identificarte.",
+  backUpBeforeMove:
+    "Guarda antes una copia. En una dirección nueva, puedes restaurarla en Yo › Ajustes para recuperar tu nara.",
+  saveBackup: "Guardar una copia",
+  followRedirect: "Continuar",
   updateFailing:
     "No se ha podido actualizar la app. Seguiremos intentándolo. Si continúa, pausa tu bloqueador de anuncios o avisa a quien administra este sitio.",
   refused: () =>

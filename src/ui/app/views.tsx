@@ -24,7 +24,7 @@ import {
 } from "../../shared/addresses.ts";
 import { Boundary, createLazyComponent, Deferred } from "../components/boundary.tsx";
 import { Dialog } from "../components/layout.tsx";
-import { LoginNotice, UpdateNotice } from "../components/site-notices.tsx";
+import { InterceptionNotice, UpdateNotice } from "../components/site-notices.tsx";
 import { watchHiddenTime, waveOnReturn } from "../connection/page-visibility.ts";
 import { useSubject } from "../contacts/friend-names.ts";
 import { followNotifications } from "../contacts/notifications.ts";
@@ -252,7 +252,7 @@ export const Announcements = () => {
     <>
       <StorageNotice />
       <NameNotice />
-      <LoginNotice />
+      <InterceptionNotice />
       <UpdateNotice />
     </>
   );

@@ -15,6 +15,7 @@ import {
 import { errorText } from "../../nara/base/failure.ts";
 import type { ShownName } from "../../shared/display-name.ts";
 import type { HostState } from "../../worker/protocol.ts";
+import { saveBackup } from "../components/backups.ts";
 import { Fold } from "../components/controls.tsx";
 import { createFeedback, Feedback } from "../components/feedback.tsx";
 import { CardScreen } from "../components/layout.tsx";
@@ -22,7 +23,6 @@ import { useTexts } from "../context/display-context.ts";
 import { usePage } from "../context/page-context.ts";
 import { revokeCodes } from "../features/devices/link-code.ts";
 import { UnsavedText } from "../features/notebook/data-loss-warnings.tsx";
-import { saveBackup } from "../features/settings/backups.ts";
 import { ReplacedNaras } from "../features/settings/replaced-naras.tsx";
 import { SignIn } from "../features/settings/sign-in.tsx";
 import { SignOut } from "../features/settings/sign-out.tsx";

@@ -6,7 +6,7 @@ import { type JSX, type ParentProps, Show } from "solid-js";
 import { createPageLayout, useViews } from "../navigation/navigation.tsx";
 import { RefusalNotice } from "./refusal-notice.tsx";
 import { Sheet, type SheetProps } from "./sheet.tsx";
-import { LoginNotice } from "./site-notices.tsx";
+import { InterceptionNotice } from "./site-notices.tsx";
 
 /** A sheet with a route of its own, so the browser's Back button closes it too. */
 export const Dialog = (props: Omit<SheetProps, "isPane" | "onClose">) => {
@@ -16,7 +16,7 @@ export const Dialog = (props: Omit<SheetProps, "isPane" | "onClose">) => {
     <Sheet {...props} isPane={hasPane()} onClose={closeSheets}>
       {/* A modal dialog covers the page's own notice. */}
       <Show when={!hasPane()}>
-        <LoginNotice />
+        <InterceptionNotice />
         <RefusalNotice />
       </Show>
       {props.children}
@@ -41,7 +41,7 @@ export const CardScreen = (
   <main class="splash">
     <div class="splash-card">
       <h1>{props.title}</h1>
-      <LoginNotice />
+      <InterceptionNotice />
       {props.children}
     </div>
     {props.footer}

@@ -3,12 +3,13 @@
  * has failed, so the page probes the server after a failure.
  */
 import { type Accessor, createEffect, createMemo, createSignal, on } from "solid-js";
-import { loginRequiredEvent, probeServer } from "../../worker/base/own-server.ts";
+import type { Interception } from "../../shared/proxies.ts";
+import { interceptionEvent, probeServer } from "../../worker/base/own-server.ts";
 import { listen, runAfter } from "../base/scoped.ts";
 import { isOfflineByChoice, isServerBusy } from "./connection-status.ts";
 import type { NaraClient } from "./nara-client.ts";
 
-export type ProxyProblem = "login-required" | "websockets-blocked";
+export type ProxyProblem = Interception | "websockets-blocked";
 
 /** Plain HTTP, or the path of a WebSocket. */
 type ProbeTarget = "http" | "/mqtt" | "/tunnel";
@@ -34,7 +35,7 @@ export function trackProxyProblem(client: NaraClient): Accessor<ProxyProblem | u
   });
   createEffect(on([suspect, nextAttempt], () => runAfter(probeDelayMs, probe)));
   listen(document, "visibilitychange", probe);
-  listen(window, loginRequiredEvent, () => setProblem("login-required"));
+  listen(window, interceptionEvent, ({ detail }: CustomEvent<Interception>) => setProblem(detail));
   return problem;
 }
 
@@ -55,8 +56,9 @@ function findFailingEndpoint(client: NaraClient): ProbeTarget | undefined {
 
 async function diagnose(endpoint: ProbeTarget): Promise<ProxyProblem | undefined> {
   const server = await probeServer();
-  if (server === "login-required") return server;
-  if (server === "unreachable" || endpoint === "http") return undefined;
+  if (server === "unreachable") return undefined;
+  if (server !== "reachable") return server;
+  if (endpoint === "http") return undefined;
   // The server completes every handshake, even to reject a client, unless it has just stopped.
   const isBlocked = (await failsHandshake(endpoint)) && (await probeServer()) === "reachable";
   return isBlocked ? "websockets-blocked" : undefined;

@@ -3,7 +3,7 @@
  * server. The alternative is static hosting, which provides neither a plaza nor access to the mesh
  * (docs/how-to/hosting.md).
  */
-import { identifyResponder } from "../../shared/proxies.ts";
+import { findInterception, type Interception, isFromServer } from "../../shared/proxies.ts";
 import { operatorPath } from "../../shared/server-contract.ts";
 
 /**
@@ -20,15 +20,15 @@ export interface TextResponse {
   readonly text: string;
 }
 
-/** Dispatched on the global object whenever a login proxy intercepts a request. */
-export const loginRequiredEvent = "nara-login-required";
+/** Dispatched on the global object, with the `Interception` of a request as its `detail`. */
+export const interceptionEvent = "nara-interception";
 
-export type RequestFailure = "login-required" | "unreachable";
+export type RequestFailure = Interception | "unreachable";
 
 const timeoutMs = 8000;
 
 /**
- * Sends an uncached request. The response may be a reverse proxy's, but never that of a login.
+ * Sends an uncached request. The response may be a reverse proxy's, but never a login or a redirect.
  * @param path relative to the app's base URL
  */
 export async function fetchFromSite(
@@ -47,9 +47,10 @@ export async function fetchFromSite(
     signal: AbortSignal.timeout(timeoutMs),
   }).catch(() => undefined);
   if (response === undefined) return "unreachable";
-  if (identifyResponder(response) !== "login") return response;
-  dispatchEvent(new Event(loginRequiredEvent));
-  return "login-required";
+  const interception = findInterception(response);
+  if (interception === undefined) return response;
+  dispatchEvent(new CustomEvent(interceptionEvent, { detail: interception }));
+  return interception;
 }
 
 /** Like {@link fetchFromSite}, but resolves with undefined unless the server itself responds. */
@@ -59,7 +60,7 @@ export async function fetchText(
   body?: string,
 ): Promise<TextResponse | undefined> {
   const response = await fetchFromSite(path, method, body);
-  if (typeof response === "string" || identifyResponder(response) !== "server") return undefined;
+  if (typeof response === "string" || !isFromServer(response)) return undefined;
   return response.text().then(
     (text) => ({ status: response.status, text }),
     () => undefined,
@@ -71,5 +72,5 @@ export async function probeServer(): Promise<"reachable" | RequestFailure> {
   if (!hasServer) return "unreachable";
   const response = await fetchFromSite(operatorPath, "HEAD");
   if (typeof response === "string") return response;
-  return response.ok && identifyResponder(response) === "server" ? "reachable" : "unreachable";
+  return response.ok && isFromServer(response) ? "reachable" : "unreachable";
 }

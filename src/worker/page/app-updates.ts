@@ -142,7 +142,7 @@ export async function collectLedger(): Promise<Blob | undefined> {
   });
 }
 
-/** Returns whether an outage, an expired login or the hold-down time explains a failure. */
+/** Returns whether an outage, a login, a redirect or the hold-down time explains a failure. */
 const isExpected = async (failure: "check-failed" | "install-failed"): Promise<boolean> =>
   failure === "check-failed"
     ? (await probeServer()) !== "reachable"

@@ -17,7 +17,7 @@ import {
 import { type ViewName, viewAt } from "../../shared/addresses.ts";
 import { buildId } from "../../shared/build-id.ts";
 import { readBuildMarker } from "../../shared/build-marker.ts";
-import { identifyResponder } from "../../shared/proxies.ts";
+import { findInterception } from "../../shared/proxies.ts";
 import { findHeldDownBuild, recordActivation } from "../base/last-update.ts";
 import { hasServer } from "../base/own-server.ts";
 import type { ToServiceWorker } from "../page/app-updates.ts";
@@ -63,7 +63,7 @@ async function serveLoginOrApp(request: Request): Promise<Response> {
     fetched.then(resolve, () => resolve(undefined));
     setTimeout(resolve, loginTimeoutMs);
   });
-  if (response && identifyResponder(response) === "login") return response;
+  if (response && findInterception(response) !== undefined) return response;
   return (await matchPrecache("index.html")) ?? fetched;
 }
 

@@ -11,7 +11,7 @@ import { encodeBase64 } from "../../nara/codec/base64.ts";
 import { defaultPreferences } from "../../nara/identity/preferences.ts";
 import { unwrap } from "../../nara/testing/unwrap.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
-import { readSoulFile } from "../../ui/features/settings/backups.ts";
+import { readSoulFile } from "../../ui/components/backups.ts";
 import { createFakeNaras } from "../testing/fake-naras.ts";
 import {
   createProfile,

@@ -1,6 +1,7 @@
 /** Visitors who have cached the app when its proxy changes (docs/explanation/browser.md). */
 import { type Browser, expect, type Page } from "@playwright/test";
-import { openView, visit } from "../support/nara-page.ts";
+import { continueAs, openSetting } from "../support/devices.ts";
+import { openView, visit, visitAfterBirth } from "../support/nara-page.ts";
 import { appIsCached, test } from "../support/two-builds.ts";
 
 /** Like `default-src https:` on a secure site, it allows everything but the WebSockets. */
@@ -76,4 +77,32 @@ test("an update drops the headers that an older build has cached", async ({
   expect(await page.evaluate(() => caches.keys())).not.toContainEqual(
     expect.stringContaining("precache-v2"),
   );
+});
+
+test("after a redirect to a new domain, a backup brings the nara along", async ({
+  page,
+  current,
+  gateway,
+}) => {
+  const name = await visitAfterBirth(page, gateway.url);
+  await appIsCached(page);
+  const newUrl = current.url.replace("127.0.0.1", "localhost");
+  gateway.injectFault(/./, (response) =>
+    response.writeHead(301, { location: newUrl + response.req.url }).end(),
+  );
+  await page.reload();
+  const notice = page.getByRole("alert").filter({ hasText: "This site has moved, or" });
+  const download = page.waitForEvent("download");
+  await notice.getByRole("button", { name: "Save a backup" }).click();
+  const backup = await download;
+  const file = test.info().outputPath(backup.suggestedFilename());
+  await backup.saveAs(file);
+
+  await notice.getByRole("button", { name: "Continue" }).click();
+  await page.waitForURL(`${newUrl}/`);
+  expect(await visitAfterBirth(page, newUrl)).not.toBe(name);
+  await openSetting(page, "I already have a nara");
+  await page.getByText("Use a backup file").click();
+  await page.getByLabel("Backup file").setInputFiles(file);
+  await continueAs(page, name);
 });

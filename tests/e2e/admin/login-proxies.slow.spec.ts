@@ -96,14 +96,15 @@ for (const [kind, description, style] of [
     await page.getByLabel("Your note").fill("milk");
 
     await site.expireLogin();
-    await button(page.getByRole("dialog"), "Log in").click({ timeout: 60_000 });
+    const label = style.status === 302 ? "Continue" : "Log in";
+    await button(page.getByRole("dialog"), label).click({ timeout: 60_000 });
     await button(page, "Enter").click();
     await expect(page.getByLabel("Your note")).toHaveValue("milk");
     expect(await naraNameOn(page)).toBe(name);
     await openView(page, "/settings?network");
     await expect(page.locator("[data-plaza=open]")).toBeVisible({ timeout: 60_000 });
     await expect(page.getByText("No incoming connections.")).toHaveCount(0);
-    await expect(button(page, "Log in")).toHaveCount(0);
+    await expect(button(page, label)).toHaveCount(0);
   });
 }
 
@@ -131,7 +132,7 @@ test("an invitation survives the login, whose site never sees it", async ({
   await install(page, site.url);
   await site.expireLogin();
   await page.goto(`${site.url}/accept${hash}`);
-  const logIn = button(page.getByRole("dialog"), "Log in");
+  const logIn = button(page.getByRole("dialog"), "Continue");
   await expect(logIn).toBeVisible();
   await page.screenshot({ path: testInfo.outputPath("login.png") });
   await logIn.click();
@@ -169,7 +170,7 @@ test("Firefox returns from a login on another site to the same URL", async () =>
       .toBe("activated");
     await read(tab, `location.hash = "fragment"`);
     await site.expireLogin();
-    await press("Log in");
+    await press("Continue");
     await press("Enter");
     expect(await nameOfNara(tab)).toBe(name);
     expect(await read(tab, "location.href")).toBe(`${site.url}/#fragment`);

@@ -21,12 +21,13 @@ import type { NaraClient, ShownResult } from "../../connection/nara-client.ts";
 /**
  * Returns the URL fragment, and removes it from the address bar and the tab's history. Waits first
  * if an app update is about to reload the page. A link code works only once, so it must be left for
- * the reloaded page. It is also left if the user has to log in at a proxy first.
+ * the reloaded page. It is also left if a proxy intercepts requests, as it does before a login.
  */
 export async function takeSecretFromAddress(): Promise<string> {
   const secret = location.hash;
   const [server] = await Promise.all([probeServer(), waitForPendingUpdate()]);
-  if (server !== "login-required" && location.hash === secret)
+  const isIntercepted = server === "login-required" || server === "redirected";
+  if (!isIntercepted && location.hash === secret)
     history.replaceState(history.state, "", location.pathname);
   return secret;
 }

@@ -7,6 +7,7 @@
  */
 
 import { onMount, Show } from "solid-js";
+import { saveBackup } from "../../components/backups.ts";
 import { GuardedButton } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
@@ -17,7 +18,6 @@ import { LinkButton } from "../../navigation/navigation.tsx";
 import { currentAddress } from "../../navigation/page-address.ts";
 import type { UnwrappedNara } from "../devices/link-code.ts";
 import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
-import { saveBackup } from "./backups.ts";
 
 export interface SignInCandidate extends UnwrappedNara {
   /** The user data of a backup file. */

@@ -3,6 +3,7 @@
 import { createSignal, For, Show } from "solid-js";
 import { errorText } from "../../../nara/base/failure.ts";
 import type { ReplacedNara } from "../../../worker/protocol.ts";
+import { saveBackup } from "../../components/backups.ts";
 import { Confirmation, Fold } from "../../components/controls.tsx";
 import { Creature } from "../../components/creature.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
@@ -14,7 +15,6 @@ import {
   replacedName,
 } from "../../naras/replaced-nara-list.ts";
 import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
-import { saveBackup } from "./backups.ts";
 
 /** How long after a replacement the list starts expanded. */
 const expandedForMs = 86_400_000;

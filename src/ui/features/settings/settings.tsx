@@ -6,6 +6,7 @@ import type { Language } from "../../../locales/languages.ts";
 import { cleanText, excessCharacters } from "../../../nara/codec/written-text.ts";
 import { addressOf } from "../../../shared/addresses.ts";
 import { nicknameLimit } from "../../../worker/protocol.ts";
+import { saveBackup } from "../../components/backups.ts";
 import {
   Confirmation,
   createSettingChanges,
@@ -27,7 +28,6 @@ import { usePage } from "../../context/page-context.ts";
 import { fetchReplacedNaras } from "../../naras/replaced-nara-list.ts";
 import { useViews } from "../../navigation/navigation.tsx";
 import { AddDevice, RecoveryOptions } from "../devices/recovery-options.tsx";
-import { saveBackup } from "./backups.ts";
 import { NetworkSettings } from "./network-settings.tsx";
 import { ReplacedNaras } from "./replaced-naras.tsx";
 import { formatMinute, parseMinute } from "./settings-input.ts";

@@ -7,6 +7,7 @@
 import { createResource, createSignal, type JSX, onCleanup, onMount, Show } from "solid-js";
 import { listen } from "../../base/scoped.ts";
 import { isIosApp } from "../../browser/installer.ts";
+import { type BackupFile, maxSoulFileBytes, readSoulFile } from "../../components/backups.ts";
 import { Fold, TextField } from "../../components/controls.tsx";
 import {
   type CommandFeedback,
@@ -31,7 +32,6 @@ import {
   type UnwrappedNara,
 } from "../devices/link-code.ts";
 import { canUsePasskeys, readPasskey } from "../devices/recovery-options.tsx";
-import { type BackupFile, maxSoulFileBytes, readSoulFile } from "./backups.ts";
 import { ConfirmNara, type SignInCandidate } from "./confirm-nara.tsx";
 
 interface SignInProps {

@@ -5,6 +5,7 @@
 
 import { createEffect, createResource, createSignal, on, Show } from "solid-js";
 import type { ShownName } from "../../../shared/display-name.ts";
+import { saveBackup } from "../../components/backups.ts";
 import { Toggle } from "../../components/controls.tsx";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { canSync, countPasskeysHere, type ShownResult } from "../../connection/nara-client.ts";
@@ -14,7 +15,6 @@ import { usePage } from "../../context/page-context.ts";
 import { ShownCode } from "../devices/codes.tsx";
 import { createRecoveryLink } from "../devices/recovery-options.tsx";
 import { NoteLossWarning } from "../notebook/data-loss-warnings.tsx";
-import { saveBackup } from "./backups.ts";
 import { ReplacedNarasWarning } from "./replaced-naras.tsx";
 
 type Risk = "none" | "onlyCopy" | "unsynced" | "onlyLink" | "noWayBack" | "unknown";

@@ -4,11 +4,11 @@
  */
 
 import { createSignal, Show } from "solid-js";
+import { saveBackup } from "../../components/backups.ts";
 import { createFeedback, Feedback } from "../../components/feedback.tsx";
 import { useTexts } from "../../context/display-context.ts";
 import { usePage } from "../../context/page-context.ts";
 import { LinkButton } from "../../navigation/navigation.tsx";
-import { saveBackup } from "./backups.ts";
 
 export const StorageNotice = () => {
   const page = usePage();

@@ -5,9 +5,9 @@
  * The nara's name is in the file name.
  */
 
-import { downloadFile } from "../../browser/downloads.ts";
-import type { CommandFeedback } from "../../components/feedback.tsx";
-import type { PageContext } from "../../context/page-context.ts";
+import { downloadFile } from "../browser/downloads.ts";
+import type { PageContext } from "../context/page-context.ts";
+import type { CommandFeedback } from "./feedback.tsx";
 
 /**
  * Downloads a backup. If the user data cannot be read, saves the soul alone and says so.
