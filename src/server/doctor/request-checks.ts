@@ -10,6 +10,7 @@ import { operatorPath, strangerPolicyHeader } from "../../shared/server-contract
 import type { ProbeResponse, ProbeResult } from "./client.ts";
 import { type Deployment, offers, readDiagnostics } from "./deployment.ts";
 import { explainResult } from "./explanations.ts";
+import { findBlockingDirective } from "./security-policy.ts";
 import { fail, groupByFinding, pass, skip, summarise, type Verdict, warn } from "./verdict.ts";
 import { judgeFailedUpgrade } from "./web-socket-checks.ts";
 
@@ -67,7 +68,11 @@ async function checkUpload({ settings }: Deployment): Promise<Verdict | undefine
 }
 
 export async function checkHeaders({ client, health, settings }: Deployment): Promise<Verdict> {
-  const page = await client.request("/");
+  // A worker obeys the policy of its own script, and this one opens the WebSockets.
+  const [page, worker] = await Promise.all([
+    client.request("/"),
+    client.request("/nara-worker.js"),
+  ]);
   const isAnnounced = [serverHeader, capabilitiesHeader, strangerPolicyHeader].every(
     (name) => health.ok && name in health.value.headers,
   );
@@ -79,7 +84,11 @@ export async function checkHeaders({ client, health, settings }: Deployment): Pr
             "/healthz lacks the nara-* headers, from which pages learn the server's features. The proxy must forward that path and its headers, not answer it.",
           ),
       page.ok && page.value.status === 200
-        ? judgePolicies(policiesOf(page.value), new URL(settings.origin).hostname)
+        ? judgePolicies(
+            policiesOf(page.value),
+            worker.ok ? policiesOf(worker.value) : [],
+            settings.origin,
+          )
         : skip("The page's headers were not checked, because it does not load."),
     ],
     "The server's capabilities and security policy arrive.",
@@ -90,28 +99,21 @@ export async function checkHeaders({ client, health, settings }: Deployment): Pr
 const policiesOf = ({ headers }: ProbeResponse): readonly string[] =>
   headers["content-security-policy"]?.toString().split(",") ?? [];
 
-/** The directives that must allow the app's origin, each with its fallbacks (CSP 3 §6.8.3). */
-const neededDirectives = [
-  ["script-src", "default-src"],
-  ["style-src", "default-src"],
-  ["connect-src", "default-src"],
-  ["worker-src", "child-src", "script-src", "default-src"],
-];
-
-function judgePolicies(policies: readonly string[], host: string): Verdict | undefined {
+function judgePolicies(
+  ofPage: readonly string[],
+  ofWorker: readonly string[],
+  origin: string,
+): Verdict | undefined {
   const remedy = "Make the proxy forward the server's policy, and add none.";
-  const blocking = policies
-    .map((policy) => policy.split(";").map((directive) => directive.trim()))
-    .flatMap((directives) =>
-      neededDirectives.flatMap((names) =>
-        names.flatMap((name) => directives.filter((one) => one.split(" ")[0] === name)).slice(0, 1),
-      ),
-    )
-    .find((directive) => !/ ('self'|\*|https?:)( |$)/.test(directive) && !directive.includes(host));
+  const [blocking] = [...ofPage, ...ofWorker].flatMap(
+    (policy) => findBlockingDirective(policy, origin) ?? [],
+  );
   if (blocking !== undefined)
-    return fail(`A Content-Security-Policy blocks the app (${blocking}). ${remedy}`);
+    return fail(
+      `A Content-Security-Policy blocks ${blocking.url} (${blocking.directive}). ${remedy}`,
+    );
   // Only the server knows the hash of the page's inline script.
-  return policies.length === 1 && policies[0]?.includes("'sha256-")
+  return ofPage.length === 1 && ofPage[0]?.includes("'sha256-")
     ? undefined
     : warn(`The Content-Security-Policy is missing or changed. ${remedy}`);
 }

@@ -1,7 +1,8 @@
-/** `nara-tab doctor` against servers without a proxy. */
+/** `nara-tab doctor` against servers, without nginx or Caddy. */
 import { expect, onTestFinished, test } from "vitest";
 import { createSystemClock } from "../../../src/adapters/clock.ts";
 import { freePort } from "../../e2e/support/free-port.ts";
+import { startGateway } from "../../e2e/support/gateway.ts";
 import { writeTestCertificate } from "../support/certificate.ts";
 import { doctor, folderOnDisk } from "../support/doctor.ts";
 import { inProcess } from "../support/in-process.ts";
@@ -64,6 +65,23 @@ test("one run names several faults", async () => {
     /FAIL storage .*memory/,
   ])
     expect(output).toMatch(line);
+});
+
+test.each(["/", "/nara-worker.js"])("a policy at %s that blocks WebSockets fails", async (path) => {
+  const { url } = await start(["--data-dir", "off"]);
+  const gateway = await startGateway(url);
+  onTestFinished(gateway.stop);
+  const original = await fetch(url + path);
+  const headers = {
+    "content-type": String(original.headers.get("content-type")),
+    "content-security-policy": "default-src http:",
+  };
+  const body = await original.text();
+  gateway.injectFault(new RegExp(`^${path}(\\?|$)`), (response) =>
+    response.writeHead(200, headers).end(body),
+  );
+  const { output } = await doctor([gateway.url, "--quick"]);
+  expect(output).toMatch(/FAIL headers .*blocks ws:.*default-src http:/);
 });
 
 test("no check passes if the server is down", async () => {
