@@ -89,22 +89,25 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
     matchesHost(origin, host) && (!usesTls || new URL(origin).protocol === "https:");
   const isAllowedPage = (origin: string, host: string): boolean =>
     allowedOrigins.has(normaliseOrigin(origin)) || isOwnPage(origin, host);
-  const logged = (error: AccessError): AccessError => {
-    warn("web", error.message);
+  /** @param advice only for the log, because the reason of a WebSocket's close frame is short */
+  const logged = (error: AccessError, advice?: string): AccessError => {
+    warn("web", advice === undefined ? error.message : `${error.message} ${advice}`);
     return error;
   };
   const unknownHost = (text: string): AccessError => {
     const host = parseHost(text)?.host ?? text;
-    return logged({
-      status: 421,
-      reason: "unknown host name",
-      // The name is attacker-controlled, so do not suggest a complete option that an operator might
-      // paste.
-      message:
-        `This server does not know the host name ${host}. ` +
-        "If it is this server's, add it with `--public-url URL`.",
-    });
+    // The name is attacker-controlled, so do not suggest a complete option that an operator might
+    // paste.
+    const message =
+      `This server does not know the host name ${host}. ` +
+      "If it is this server's, add it with `--public-url URL`.";
+    return logged(
+      { status: 421, reason: "unknown host name", message },
+      "If only a proxy uses that name, list the URL from the browser's address bar before it.",
+    );
   };
+  const crossOrigin = (message: string, advice?: string): AccessError =>
+    logged({ status: 403, reason: "cross-origin request not allowed", message }, advice);
 
   /** Memoized, because every request has a `Host`, and the URL parser is slow. */
   const readCachedHost = memoize(256, (host: string) => parseHost(host));
@@ -119,7 +122,10 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
     const { host = "" } = headers;
     const requested = readCachedHost(host);
     if (requested === undefined) {
-      return { status: 400, reason: "invalid Host header", message: "The Host header is invalid." };
+      return logged(
+        { status: 400, reason: "invalid Host header", message: "The Host header is invalid." },
+        "A proxy must forward the browser's, and `--public-url URL` must name that host.",
+      );
     }
     if (isIP(requested.host) !== 0 || ownHosts.has(requested.host)) return undefined;
     const mayTrustProxy = deps.isAddressUnknown && (isResponsePublic || isWebSocket(headers));
@@ -130,48 +136,48 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
     const { origin, host = "", "sec-fetch-site": site = "" } = headers;
     if (origin === undefined) return undefined;
     if (["cross-site", "same-site"].includes(site) && mayBeRewritten(headers))
-      return logged({
-        status: 403,
-        reason: "cross-origin request not allowed",
-        message: "Requests from other websites are not allowed if a proxy rewrites their Origin.",
-      });
+      return crossOrigin(
+        "Requests from other websites are not allowed if a proxy rewrites their Origin.",
+        "To allow a website, forward that header unchanged, and add it with `--origin URL`.",
+      );
     if (isAllowedPage(origin, host)) return undefined;
     const page = normaliseOrigin(origin);
-    return logged({
-      status: 403,
-      reason: "cross-origin request not allowed",
-      message:
-        page === "null"
-          ? "Requests from an opaque origin are not allowed."
-          : `The origin ${page} is not allowed. Add it with \`--origin URL\`, or if it is ours, \`--public-url URL\`.`,
-    });
+    return page === "null"
+      ? crossOrigin(
+          "Requests from an opaque origin are not allowed.",
+          "To allow a page, serve it over HTTP without a sandbox, and add it with `--origin URL`.",
+        )
+      : crossOrigin(`The origin ${page} is not allowed. ${adviseOnOrigin(site)}`);
   };
   const validateEmbedding = (headers: IncomingHttpHeaders): AccessError | undefined => {
     if (headers.origin !== undefined || !isEmbedded(headers)) return undefined;
-    return logged({
-      status: 403,
-      reason: "cross-origin request not allowed",
-      message: "Cross-site embedding of a nara's mesh address is not allowed.",
-    });
+    return crossOrigin(
+      "Cross-site embedding of a nara's mesh address is not allowed.",
+      "To allow a website, make it send CORS requests, and add it with `--origin URL`.",
+    );
   };
   const validateCrossSite = (headers: IncomingHttpHeaders): AccessError | undefined =>
     validateOrigin(headers) ?? validateEmbedding(headers);
-  const counted = (error: AccessError | undefined): AccessError | undefined => {
+  /** Takes the results of all checks, so that the log names every missing option at once. */
+  const countFirst = (...errors: readonly (AccessError | undefined)[]): AccessError | undefined => {
+    const error = errors.find((found) => found !== undefined);
     if (error !== undefined) metrics.countRejection(error.reason);
     return error;
   };
 
   return {
     validate: (headers: IncomingHttpHeaders) =>
-      counted(validateHost(headers) ?? validateCrossSite(headers)),
+      countFirst(validateHost(headers), validateCrossSite(headers)),
     validatePageRequest: (headers: IncomingHttpHeaders) =>
-      counted(validateHost(headers, true) ?? validateOrigin(headers)),
+      countFirst(validateHost(headers, true), validateOrigin(headers)),
     findPageOrigin(headers, statedPort) {
-      const { origin = "" } = headers;
+      const { origin, host = "" } = headers;
+      if (origin === undefined) return void warn("web", missingOriginAdvice);
       const hasStatedPort = (url: URL): boolean => portOf(url) === statedPort;
       if (URL.canParse(origin) && hasStatedPort(new URL(origin))) return new URL(origin);
-      if (!mayBeRewritten(headers)) return undefined;
-      const page = publicUrls.map((url) => new URL(url)).find(hasStatedPort);
+      // A proxy that rewrites `Origin` sets it to the address that it forwards to, like `Host`.
+      const candidates = matchesHost(origin, host) ? publicUrls : [];
+      const page = candidates.map((url) => new URL(url)).find(hasStatedPort);
       if (page === undefined) warn("web", forwardedPortAdvice);
       return page;
     },
@@ -189,6 +195,20 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
     },
   };
 }
+
+/**
+ * Names the option that allows a page. `--origin` is not enough for one of the server's own, whose
+ * tunnel also needs its host name to be known.
+ * @param site `Sec-Fetch-Site`, which browsers omit over plain HTTP, and some with WebSockets
+ */
+function adviseOnOrigin(site: string | readonly string[]): string {
+  if (site === "same-origin") return "If it is this server's, add it with `--public-url URL`.";
+  if (site !== "") return "To allow that website, add it with `--origin URL`.";
+  return "Add it with `--public-url URL` if this server serves that page, and otherwise with `--origin URL`.";
+}
+
+const missingOriginAdvice =
+  "A request for the recovery cookie has no Origin header. A proxy must forward that header.";
 
 const forwardedPortAdvice =
   "A page was opened through a proxy that hides its address, such as the forwarded port of a " +

@@ -23,7 +23,12 @@ export interface ProgramCall {
   readonly environment: Environment;
 }
 
-export type CompleteAdvice = (message: string) => string;
+/**
+ * @param lists the current values of list options, by name. An argument would override those from a
+ *   variable or a file, so advice that adds a value repeats them
+ */
+export type CompleteAdvice = (message: string, lists?: Lists) => string;
+type Lists = Readonly<Record<string, readonly string[]>>;
 
 /**
  * Returns what the user types before the program's arguments, such as `npm start --`.
@@ -65,19 +70,25 @@ export function createAdviceCompleter(
     return value && isNeeded ? `--${name}=${value}` : [];
   });
   const given = [...typed, ...describeArguments(fromVariables, table)];
-  const wordsFor = (advice: string): readonly string[] => {
+  const wordsFor = (advice: string, lists: Lists): readonly string[] => {
     if (advice.startsWith("--")) {
-      const replaced = table[advice.slice(2).replace(/ .*/, "")];
+      const name = advice.slice(2).replace(/ .*/, "");
+      const replaced = table[name];
       const kept = given.filter(({ row }) => row === undefined || row.isList || row !== replaced);
-      return [...kept.map(({ text }) => text), advice];
+      const untyped = kept.some(({ row }) => row === replaced) ? [] : (lists[name] ?? []);
+      const repeated = describeArguments(
+        untyped.map((value) => `--${name}=${value}`),
+        table,
+      );
+      return [...[...kept, ...repeated].map(({ text }) => text), advice];
     }
     const command = advice.replace("nara-tab ", "");
     const usesData = !/^(-|relay|doctor|health)/.test(command);
     const kept = given.filter(({ row }) => usesData && row?.selectsData);
     return [command, ...kept.map(({ text }) => text)];
   };
-  return (message) =>
-    message.replace(advicePattern, (advice) => [launcher, ...wordsFor(advice)].join(" "));
+  return (message, lists = {}) =>
+    message.replace(advicePattern, (advice) => [launcher, ...wordsFor(advice, lists)].join(" "));
 }
 
 /**

@@ -65,7 +65,8 @@ export function exitWithError(ports: CommandPorts, error: string): void {
 /** Creates the log that the options select, and writes the warnings about them to it. */
 export function openLog(ports: CommandPorts, { options, warnings }: RunRequest<RelayOptions>): Log {
   const write = createLog(options.logFormat, options.verbose, ports.printError);
-  const log: Log = (line) => write({ ...line, text: ports.completeAdvice(line.text) });
+  const lists = { "public-url": options.publicUrl, origin: options.origin };
+  const log: Log = (line) => write({ ...line, text: ports.completeAdvice(line.text, lists) });
   for (const text of warnings) log({ level: "warn", service: "options", text });
   return log;
 }

@@ -12,6 +12,7 @@ import type { WebSocketServer } from "ws";
 import { webSockets } from "../../adapters/commonjs.ts";
 import { messageLimits } from "../../adapters/plaza/mqtt-node.ts";
 import { maxWrappedSoulBytes } from "../../nara/base/limits.ts";
+import { err, ok, type Result } from "../../nara/base/result.ts";
 import {
   type Capabilities,
   capabilitiesHeader,
@@ -199,11 +200,16 @@ function createUpgrade({
   const plazaSockets = webSocketServer(limits.connection.bodyBytes, "mqtt", "mqttv3.1");
   const tunnelSockets = webSocketServer(maxFrameBytes, tunnelProtocol);
 
-  const admit = (connection: Connection, request: IncomingMessage, plaza?: PlazaEntrance) => {
-    if (plaza !== undefined) return plaza.admit(connection);
+  /** Runs all checks of a handshake, so that the log names every missing option at once. */
+  const validateHandshake = (
+    request: IncomingMessage,
+    plaza: PlazaEntrance | undefined,
+  ): Result<(connection: Connection) => void, AccessError> => {
+    const error = rules.validate(request.headers);
+    if (plaza !== undefined) return error ? err(error) : ok((client) => plaza.admit(client));
     const host = rules.requestedHost(request.headers, dialledHostOf(request));
-    if (host.ok) admitTunnel(connection, host.value);
-    else closeWithError(connection, host.error);
+    if (error !== undefined) return err(error);
+    return host.ok ? ok((client) => admitTunnel(client, host.value)) : host;
   };
 
   return (
@@ -231,12 +237,12 @@ function createUpgrade({
           ),
         () => socket.destroy(),
       );
-    const enter = () => accept((connection) => admit(connection, request, plaza));
     const tryLater = (reason: string) => accept(({ close }) => close(closeCode.tryLater, reason));
 
     if (limitError !== undefined) return void tryLater(limitError);
-    const error = rules.validate(request.headers);
-    if (error !== undefined) return void accept((connection) => closeWithError(connection, error));
+    const admit = validateHandshake(request, plaza);
+    if (!admit.ok) return void accept((connection) => closeWithError(connection, admit.error));
+    const enter = () => accept(admit.value);
     // A visitor waits only once, for its tunnel. Other MQTT clients know no retry time.
     if (plaza?.audience === "visitors") return void enter();
     arrivals.add(clientIp.network, {
