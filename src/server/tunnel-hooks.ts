@@ -13,7 +13,7 @@ import {
   type TunnelHooks,
 } from "../relay/mesh/tunnel-session.ts";
 import type { NaraKey } from "../relay/plaza/last-wills.ts";
-import { erasedReason, firstVillage } from "../tunnel/handshake.ts";
+import { erasedReason } from "../tunnel/handshake.ts";
 import type { Api } from "./api/api.ts";
 import { createApiAllowance, openApiSession } from "./api/api-session.ts";
 import type { Erasures } from "./erasure/erasures.ts";
@@ -35,9 +35,10 @@ interface TunnelHooksDeps {
 
 /**
  * If a nara joins a village whose residents are not running yet, its welcome is delayed by up to
- * this long. The residents can then connect first, receive its hey_there and greet it.
+ * this long. The residents can then connect first, receive its hey_there and greet it. The time
+ * covers the staggered start of seven residents, and the restoration of their state.
  */
-const maxWaitForResidentsMs = 3000;
+const maxWaitForResidentsMs = 5000;
 
 export function createTunnelHooks(deps: TunnelHooksDeps): TunnelHooks {
   const { clock, erasures, assignments } = deps;
@@ -72,7 +73,9 @@ export function createTunnelHooks(deps: TunnelHooksDeps): TunnelHooks {
       connection.onClose(leave);
       connection.onClose(countAsActive(nara.name, connection));
       const bootstrapPeers = await deps.bootstrapPeersOf(village);
-      if (village !== firstVillage) await waitAtMost(clock, maxWaitForResidentsMs, whenReady());
+      // A nara without a preference joins its plaza regardless of the welcome, so waiting is useless.
+      if (nara.villagePreference !== undefined)
+        await waitAtMost(clock, maxWaitForResidentsMs, whenReady());
       const api = openApiSession(deps.api, { ...nara, village }, connection, allowanceOf(clientIp));
       return { village, bootstrapPeers, lastWills: plaza.lastWills, api };
     },

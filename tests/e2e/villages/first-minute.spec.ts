@@ -19,13 +19,7 @@ test.afterEach(async () => {
 test("within a minute, a new nara has a name, a creature, howdys and diary entries", async ({
   page,
 }, testInfo) => {
-  const testStartMs = performance.now();
-  // Residents start one by one, and cannot reply to a hey_there from before they connected.
-  const listener = await listenToPlaza(server.plazaUrl);
-  const newspapers = () => listener.messages().filter(({ topic }) => topic.includes("/newspaper/"));
-  await expect.poll(() => new Set(newspapers().map(({ topic }) => topic)).size).toBe(7);
-
-  test.setTimeout(performance.now() - testStartMs + 60_000);
+  test.setTimeout(60_000);
   const expectOnLaptopAndPhone = async (view: string, element: Locator) => {
     for (const width of [1280, 390]) {
       await page.setViewportSize({ width, height: 844 });
@@ -34,6 +28,7 @@ test("within a minute, a new nara has a name, a creature, howdys and diary entri
     }
   };
   await page.setViewportSize({ width: 390, height: 844 });
+  const listener = await listenToPlaza(server.plazaUrl);
   const name = await visit(page, server.url);
   const greeters = () => listener.greetersOf(name).length;
   await expect.poll(greeters, { timeout: 50_000 }).toBeGreaterThanOrEqual(3);

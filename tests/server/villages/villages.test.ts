@@ -51,6 +51,16 @@ test.concurrent("naras fill one village after the other, and a free slot goes to
   expect(await villagesOf(relay, ["alice", "bob", "carol"])).toEqual([1, 3, 4]);
 });
 
+test.concurrent("a nara that arrives as soon as the server has started gets its howdys", async (context) => {
+  const relay = await relayFor(context, "--residents 3");
+  await relay.openRawTunnel("alice", anywhere);
+  const alice = await joinPlaza(relay.server, "alice", { filter: "nara/plaza/howdy" });
+  alice.publish(heyThereTopic, heyThereOf("alice", ""));
+  const residents = residentsOf(relay.server);
+  expect(residents).toHaveLength(3);
+  for (const name of residents) await alice.waitForMessage(`"From":"${name}"`, '"To":"alice"');
+});
+
 test.concurrent("an invited nara joins its friend's village, unless that village is too far above its size", async (context) => {
   const relay = await relayFor(context, "--village-size 2");
   expect(await villagesOf(relay, ["a", "b", "alice", "d"])).toEqual([1, 1, 2, 2]);
