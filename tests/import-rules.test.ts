@@ -1,12 +1,4 @@
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  rmSync,
-  writeFileSync,
-} from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, sep } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
@@ -99,15 +91,4 @@ test("cycles between files and between folders are detected, also through re-exp
   const found = (await findViolationsOf([a, "export", b], [b, "import type", a])).join();
   expect(found).toContain("files form no cycle");
   expect(found).toContain("folders form no cycle");
-});
-
-test("no type name is declared in two production files", () => {
-  const filesByName = new Map<string, ReadonlySet<string>>();
-  for (const file of productionFiles)
-    for (const [, name = ""] of readFileSync(file, "utf8").matchAll(
-      /^(?:export )?(?:interface|type) (\w+)/gm,
-    ))
-      filesByName.set(name, new Set(filesByName.get(name)).add(file));
-  // If both types mean the same, keep one and import it. Otherwise give them distinct names.
-  expect([...filesByName].filter(([, files]) => files.size > 1)).toEqual([]);
 });

@@ -23,7 +23,7 @@ import { mintSuitableIdentity, withNextSuitableName } from "../nara/identity/ide
 import type { Service } from "../nara/runtime/service.ts";
 import { suitsWish, validatePersonality } from "./attentive.ts";
 import { ConnectionError, findConnectionFailure, findPlazaFailure } from "./connection-error.ts";
-import { createLibraryNara, type LibraryNara, type LibraryNaraDeps } from "./library-nara.ts";
+import { createLibraryNara, type LibraryNaraDeps, type Nara } from "./library-nara.ts";
 import { codeIn, type NaraOptions, parseIdentity, validateNaraOptions } from "./options.ts";
 import { throwPersistenceError } from "./persistence-error.ts";
 import { createReplaceableNara, type Replacements } from "./replaceable-nara.ts";
@@ -55,7 +55,7 @@ export interface NaraStorage {
 export async function createNaraOn<Custom extends Service>(
   platform: LibraryPlatform,
   options: NaraOptions<Custom>,
-): Promise<LibraryNara<Custom>> {
+): Promise<Nara<Custom>> {
   validateNaraOptions(options);
   // On a plain broker, nothing checks this time, so it remains that of the device.
   const time = createServerTime({
@@ -102,7 +102,7 @@ export async function createNaraOn<Custom extends Service>(
   };
   let current: ReturnType<typeof createAs>;
 
-  const replaceAs = async (identity: Identity): Promise<LibraryNara<Custom>> => {
+  const replaceAs = async (identity: Identity): Promise<Nara<Custom>> => {
     const { userData } = current;
     current = createAs(identity, true);
     if (storage.device === undefined) await current.userData.merge([...userData.records.values()]);
@@ -110,7 +110,7 @@ export async function createNaraOn<Custom extends Service>(
   };
 
   /** Creates the nara again after a failed start, which has released its folder or database. */
-  const reopen = async (): Promise<LibraryNara<Custom>> => {
+  const reopen = async (): Promise<Nara<Custom>> => {
     const { identity } = current;
     if (storage.close === undefined) return replaceAs(identity);
     storage = await open(identity);

@@ -51,12 +51,12 @@ export interface HistoryError {
  *
  * @category Nara
  */
-export interface ConfirmationError {
+export interface DeliveryError {
   readonly code: "timed-out" | "unknown-kind" | "refused" | "forgotten" | "stopped";
   readonly message: string;
 }
 
-const waitMessages: Record<ConfirmationError["code"], string> = {
+const waitMessages: Record<DeliveryError["code"], string> = {
   "timed-out": "There is no confirmation yet.",
   "unknown-kind":
     "The server does not store this kind of event. It needs the service as a plugin, in this version.",
@@ -66,7 +66,7 @@ const waitMessages: Record<ConfirmationError["code"], string> = {
 };
 
 /** Returns the failure of a wait for the history or for a delivery. */
-export const waitError = <Code extends ConfirmationError["code"]>(code: Code) =>
+export const waitError = <Code extends DeliveryError["code"]>(code: Code) =>
   err({ code, message: waitMessages[code] });
 
 export const historyError = (reason: IncompleteReason) =>

@@ -6,7 +6,7 @@
 import type { Service } from "../nara/runtime/service.ts";
 import { browserPlatform } from "./browser-platform.ts";
 import { createNaraOn } from "./create-nara.ts";
-import type { LibraryNara } from "./library-nara.ts";
+import type { Nara } from "./library-nara.ts";
 import type { NaraOptions } from "./options.ts";
 
 /**
@@ -26,7 +26,7 @@ import type { NaraOptions } from "./options.ts";
  */
 export function createNara<Custom extends Service = never>(
   options: NaraOptions<Custom>,
-): Promise<LibraryNara<Custom>> {
+): Promise<Nara<Custom>> {
   return createNaraOn(browserPlatform(), options);
 }
 
@@ -180,9 +180,9 @@ export type { CloutExplanation, NaraBeliefs, Opinion } from "./beliefs.ts";
 export { collection } from "./collection.ts";
 export type { InvitationLink, NaraCommands, SentTease } from "./commands.ts";
 export { ConnectionError, type ConnectionErrorCode } from "./connection-error.ts";
-export type { ConfirmationError, HistoryError, NaraError } from "./errors.ts";
-export type { LibraryNara as Nara, NaraControls } from "./library-nara.ts";
-export type { LibraryView as NaraView } from "./library-view.ts";
+export type { DeliveryError, HistoryError, NaraError } from "./errors.ts";
+export type { Nara, NaraControls } from "./library-nara.ts";
+export type { NaraView } from "./library-view.ts";
 export type {
   LetterEvent,
   NaraEvents,

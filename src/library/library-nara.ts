@@ -46,7 +46,7 @@ import {
 } from "../nara/runtime/stored-event.ts";
 import type { IncompleteReason } from "../nara/services/history/completeness.ts";
 import { historyService } from "../nara/services/history/history.ts";
-import type { Confirmation } from "../nara/services/history/service-events.ts";
+import type { DeliveryResult } from "../nara/services/history/service-events.ts";
 import type { ProtocolService } from "../nara/services/service-list.ts";
 import { listServices } from "../nara/services/service-list.ts";
 import { addressOf } from "../shared/addresses.ts";
@@ -55,7 +55,7 @@ import type { NaraCommands } from "./commands.ts";
 import { ConnectionError, type ConnectionFailure } from "./connection-error.ts";
 import {
   type BuiltInError,
-  type ConfirmationError,
+  type DeliveryError,
   type HistoryError,
   historyError,
   notOffered,
@@ -63,7 +63,7 @@ import {
   withCustomMessage,
   withMessage,
 } from "./errors.ts";
-import type { LibraryView } from "./library-view.ts";
+import type { NaraView } from "./library-view.ts";
 import {
   englishJokeOf,
   eventsService,
@@ -92,9 +92,7 @@ import { createViewSnapshots } from "./view-snapshots.ts";
  * @typeParam Custom the union of the custom services, such as `typeof knocksService`
  * @category Nara
  */
-export type LibraryNara<Custom extends Service = never> = NaraControls<
-  LibraryView & ViewsOf<Custom>
-> &
+export type Nara<Custom extends Service = never> = NaraControls<NaraView & ViewsOf<Custom>> &
   NaraCommands &
   CommandsOf<Custom, { readonly message: string }>;
 
@@ -103,7 +101,7 @@ export type LibraryNara<Custom extends Service = never> = NaraControls<
  *
  * @category Nara
  */
-export interface NaraControls<View = LibraryView> extends EventReader {
+export interface NaraControls<View = NaraView> extends EventReader {
   /** The nara's unique name, such as `noisy-bear-189`. It can change during `start`. */
   readonly name: string;
   /** The public key in base64, by which friends address this nara. */
@@ -161,7 +159,7 @@ export interface NaraControls<View = LibraryView> extends EventReader {
    * The event then survives this nara, and an orderly restart of a server that persists its residents.
    * A crash of the server can lose the last minute's events, unless a running nara still holds them.
    */
-  waitForDelivery(event: ServiceEvent): Promise<Result<void, ConfirmationError>>;
+  waitForDelivery(event: ServiceEvent): Promise<Result<void, DeliveryError>>;
   /** Returns the clout that this nara gives the nara `name`, and the events behind it. */
   explainClout(name: string): CloutExplanation;
   /** Adds a listener. Add it before `start`, so that it misses no event. */
@@ -277,7 +275,7 @@ export const asyncDispose: typeof Symbol.asyncDispose =
 /** @throws if a custom service uses a name that is taken, or if its `setup` throws */
 export function createLibraryNara<Custom extends Service>(
   deps: LibraryNaraDeps,
-): { readonly nara: LibraryNara<Custom>; readonly userData: UserData } {
+): { readonly nara: Nara<Custom>; readonly userData: UserData } {
   const { identity, ports, serverUrl, transport } = deps;
   const address = serverUrl ?? ports.plaza.address;
   const log = createLogger(ports.log, "nara");
@@ -433,7 +431,7 @@ export function createLibraryNara<Custom extends Service>(
     },
     async waitForDelivery({ id }) {
       if (typeof id !== "string") throw new TypeError("Expected the event that emit has returned.");
-      let delivery: Confirmation | undefined;
+      let delivery: DeliveryResult | undefined;
       const ended = history.deliveryOf(id).then((result) => (delivery = result));
       await waitAtMost(ports.clock, defaultTimeoutMs, Promise.race([ended, closed]));
       if (delivery === undefined) return waitError(stopping ? "stopped" : "timed-out");
@@ -454,7 +452,7 @@ export function createLibraryNara<Custom extends Service>(
       events.unsubscribe(name, listener);
       return controls;
     },
-    view: () => snapshots.view() as LibraryView,
+    view: () => snapshots.view() as NaraView,
     watch: snapshots.watch,
     trace: (listener) => watchTrace(nara, ports.clock, isolated(listener, log)),
   };
@@ -513,7 +511,7 @@ export function createLibraryNara<Custom extends Service>(
     dismissInvitation: (link) => methods.dismissInvitation(codeIn(String(link))),
   };
   return {
-    nara: joinTables<object>([commands], controls) as LibraryNara<Custom>,
+    nara: joinTables<object>([commands], controls) as Nara<Custom>,
     userData,
   };
 }

@@ -13,7 +13,7 @@ import type {
   Score,
   SyncView,
 } from "../app/view/view.ts";
-import type { NaraView } from "../app/view/view-parts.ts";
+import type { NaraView as PageView } from "../app/view/view-parts.ts";
 import { errorText, type Failure } from "../nara/base/failure.ts";
 import type { NaraPreferences } from "../nara/identity/preferences.ts";
 import { connectionErrors } from "../shared/connection-errors.ts";
@@ -26,7 +26,7 @@ import type { NaraBeliefs } from "./beliefs.ts";
  *
  * @category View
  */
-export interface LibraryView {
+export interface NaraView {
   /** This nara's identity and appearance. */
   readonly me: MeView;
   /** The known naras of the village, online or not, in no particular order. */
@@ -62,16 +62,16 @@ export interface LibraryView {
 
 /** Adds an English message to the failure in a part of the view. */
 export function toLibraryPart(name: string, value: unknown): unknown {
-  if (name === "plaza") return toLibraryPlaza(value as NaraView["plaza"]);
-  return name === "mesh" ? toLibraryMesh(value as NaraView["mesh"]) : value;
+  if (name === "plaza") return toLibraryPlaza(value as PageView["plaza"]);
+  return name === "mesh" ? toLibraryMesh(value as PageView["mesh"]) : value;
 }
 
-const toLibraryPlaza = (plaza: NaraView["plaza"]): LibraryView["plaza"] =>
+const toLibraryPlaza = (plaza: PageView["plaza"]): NaraView["plaza"] =>
   plaza.state === "offline"
     ? { ...plaza, error: { ...plaza.error, message: errorText(connectionErrors, plaza.error) } }
     : plaza;
 
-const toLibraryMesh = (mesh: NaraView["mesh"]): LibraryView["mesh"] => ({
+const toLibraryMesh = (mesh: PageView["mesh"]): NaraView["mesh"] => ({
   ...mesh,
   error: mesh.error && { ...mesh.error, message: mesh.error.detail },
 });

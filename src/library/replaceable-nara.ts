@@ -7,15 +7,15 @@
 import type { Cancel } from "../nara/base/ports.ts";
 import { withCleanup } from "../nara/runtime/follow.ts";
 import type { Service } from "../nara/runtime/service.ts";
-import { asyncDispose, type LibraryNara, type NaraControls } from "./library-nara.ts";
+import { asyncDispose, type Nara, type NaraControls } from "./library-nara.ts";
 import type { Listener } from "./nara-events.ts";
 import { type StartOptions, validateStartOptions } from "./options.ts";
 
 export interface Replacements<Custom extends Service> {
   /** Returns another nara to try at once after a failed start, or undefined to give up. */
-  next?(error: unknown, options: StartOptions): Promise<LibraryNara<Custom> | undefined>;
+  next?(error: unknown, options: StartOptions): Promise<Nara<Custom> | undefined>;
   /** Returns the nara with which the program tries again. It follows a call of `close`. */
-  reopen(): Promise<LibraryNara<Custom>>;
+  reopen(): Promise<Nara<Custom>>;
   /** Releases what the naras share. */
   close?(): Promise<void>;
 }
@@ -24,9 +24,9 @@ export interface Replacements<Custom extends Service> {
 type Phase = "new" | "failed" | "started" | "stopped";
 
 export function createReplaceableNara<Custom extends Service>(
-  first: LibraryNara<Custom>,
+  first: Nara<Custom>,
   replacements: Replacements<Custom>,
-): LibraryNara<Custom> {
+): Nara<Custom> {
   let current = first as NaraControls;
   let phase: Phase = "new";
   let starting: Promise<void> | undefined;
@@ -36,7 +36,7 @@ export function createReplaceableNara<Custom extends Service>(
   /** Aborts when the current nara is known to be the last one. */
   const lastNara = new AbortController();
 
-  const replaceWith = async (next: LibraryNara<Custom>): Promise<void> => {
+  const replaceWith = async (next: Nara<Custom>): Promise<void> => {
     current = next as NaraControls;
     Object.assign(facade, { name: next.name });
     for (const renew of renewals) renew();
@@ -183,7 +183,7 @@ export function createReplaceableNara<Custom extends Service>(
     trace: (listener) => keepSubscribed(() => current.trace(listener)),
   };
   // Hide the secret from `console.log(nara)` and `JSON.stringify(nara)`.
-  return Object.defineProperty(facade, "soul", { enumerable: false }) as LibraryNara<Custom>;
+  return Object.defineProperty(facade, "soul", { enumerable: false }) as Nara<Custom>;
 }
 
 /** Returns the methods of an object, each of which calls the current target. */

@@ -18,7 +18,7 @@ import { createSeededRandom } from "../simulation/seeded-random.ts";
 import { createSimulation } from "../simulation/simulation.ts";
 import type { VirtualClock } from "../simulation/virtual-clock.ts";
 import { suitsWish, validatePersonality } from "./attentive.ts";
-import { createLibraryNara, type LibraryNara } from "./library-nara.ts";
+import { createLibraryNara, type Nara } from "./library-nara.ts";
 import { type NaraOptions, parseIdentity, validateNaraOptions } from "./options.ts";
 import { createReplaceableNara } from "./replaceable-nara.ts";
 import { createFaults, type Faults, type TestNara } from "./test-faults.ts";
@@ -42,9 +42,9 @@ export interface TestNetwork extends Faults {
    * Creates a nara without starting it, so that you can add listeners first. Start it with
    * `await network.run(nara.start())`.
    */
-  create<Custom extends Service = never>(options?: JoinOptions<Custom>): LibraryNara<Custom>;
+  create<Custom extends Service = never>(options?: JoinOptions<Custom>): Nara<Custom>;
   /** Creates and starts a nara, and advances the clock by ten seconds, so that it meets the others. */
-  join<Custom extends Service = never>(options?: JoinOptions<Custom>): Promise<LibraryNara<Custom>>;
+  join<Custom extends Service = never>(options?: JoinOptions<Custom>): Promise<Nara<Custom>>;
   /**
    * Advances the clock until `promise` settles, and returns its result. Wrap each command that
    * waits for another nara: `await network.run(alice.play(bob.name, "rock"))`.
@@ -71,7 +71,7 @@ export type JoinOptions<Custom extends Service = never> = Pick<
 /** What all instances of a restarted nara share. */
 interface Member {
   readonly host: TestHost;
-  createInstance(): TestNara & Pick<LibraryNara, "start">;
+  createInstance(): TestNara & Pick<Nara, "start">;
 }
 
 const serverUrl = "http://nara.test";
@@ -155,7 +155,7 @@ export function createTestNetwork(seed = 1): TestNetwork {
     const boot = (isReplacement: boolean) =>
       createLibraryNara<Custom>({ ...options, ...host.boot(), identity, serverUrl, isReplacement })
         .nara;
-    const createInstance = (): LibraryNara<Custom> => {
+    const createInstance = (): Nara<Custom> => {
       const nara = createReplaceableNara(boot(false), { reopen: async () => boot(true) });
       members.set(nara, { host, createInstance });
       return nara;
@@ -163,7 +163,7 @@ export function createTestNetwork(seed = 1): TestNetwork {
     return createInstance();
   };
 
-  const startAndMeet = async <Instance extends Pick<LibraryNara, "start">>(nara: Instance) => {
+  const startAndMeet = async <Instance extends Pick<Nara, "start">>(nara: Instance) => {
     await run(nara.start());
     await clock.advance(meetingMs);
     return nara;

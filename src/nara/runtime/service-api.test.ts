@@ -2,7 +2,7 @@ import * as v from "valibot";
 import { expect, expectTypeOf, test } from "vitest";
 import { createIdleNara } from "../../app/testing/idle-nara.ts";
 import { mergeDeltas, withDelta } from "../../app/view/view-parts.ts";
-import type { LibraryNara } from "../../library/library-nara.ts";
+import type { Nara } from "../../library/library-nara.ts";
 import { createSimulatedCrypto } from "../../simulation/simulated-crypto.ts";
 import { createVirtualClock } from "../../simulation/virtual-clock.ts";
 import { err, ok, type Result } from "../base/result.ts";
@@ -45,7 +45,7 @@ test("the commands of a service are methods of its nara, and its views are parts
 });
 
 test("the library knows the types of the views and commands of a given service", () => {
-  type Mine = LibraryNara<Counter>;
+  type Mine = Nara<Counter>;
   expectTypeOf<Mine["add"]>().toEqualTypeOf<
     (amount: number) => Promise<Result<number, CommandError & { readonly message: string }>>
   >();

@@ -39,7 +39,7 @@ export interface ServiceEventSync extends Pick<AntiEntropy, "catchUp" | "dispute
   /** Returns whether the residents have said that they do not store one of this nara's kinds. */
   hasUnknownKind(): boolean;
   /** Resolves when the delivery of a recent event of this nara has ended, which may be never. */
-  deliveryOf(id: string): Promise<Confirmation>;
+  deliveryOf(id: string): Promise<DeliveryResult>;
   /** Resolves when the deliveries of all new events have ended. */
   flush(): Promise<unknown>;
 }
@@ -51,7 +51,7 @@ export interface ServiceEventSync extends Pick<AntiEntropy, "catchUp" | "dispute
  * | `refused` | they do, but have dropped this event, for example because their memory is full |
  * | `forgotten` | this nara no longer holds the event, for example because it was replaced |
  */
-export type Confirmation = Result<void, "unknown-kind" | "refused" | "forgotten">;
+export type DeliveryResult = Result<void, "unknown-kind" | "refused" | "forgotten">;
 
 type OwnEvent = SyncEventOf<"service">;
 
@@ -71,7 +71,7 @@ export function createServiceEventSync(
   const { nara } = deps;
   const { me, ingestion, serviceKinds } = nara;
   const { client } = nara.mesh;
-  const deliveries = new BoundedMap<string, Promise<Confirmation>>(maxDeliveries);
+  const deliveries = new BoundedMap<string, Promise<DeliveryResult>>(maxDeliveries);
 
   /** Returns undefined until the nara's Status is known. */
   const findLabels = (name: string): readonly string[] | undefined =>
@@ -104,7 +104,7 @@ export function createServiceEventSync(
     peersFor([labelOf(payload)]).slice(0, maxReceivers);
 
   /** Resolves as soon as one peer has stored the event, and with undefined if none has. */
-  const sendToPeers = (event: OwnEvent): Promise<Confirmation | undefined> =>
+  const sendToPeers = (event: OwnEvent): Promise<DeliveryResult | undefined> =>
     new Promise((resolve) => {
       const requests = receiversOf(event).map(async (name) => {
         const sent = await client.sendEvent(name, event);
@@ -120,7 +120,7 @@ export function createServiceEventSync(
   const sendToResident = async (
     name: string,
     event: OwnEvent,
-  ): Promise<Confirmation | undefined> => {
+  ): Promise<DeliveryResult | undefined> => {
     const sent = await client.sendEvent(name, event);
     if (!sent.ok && sent.error.status !== unknownKindStatus) return undefined;
     for (const other of receiversOf(event))
@@ -129,8 +129,8 @@ export function createServiceEventSync(
     return sent.value ? ok(undefined) : err("refused");
   };
 
-  const deliver = async (event: OwnEvent): Promise<Confirmation> => {
-    let delivery: Confirmation | undefined;
+  const deliver = async (event: OwnEvent): Promise<DeliveryResult> => {
+    let delivery: DeliveryResult | undefined;
     const attempt = async (): Promise<boolean> => {
       if (!nara.ledger.has(event.id)) return true;
       const primary = findPrimaryResident(nara);
@@ -144,11 +144,11 @@ export function createServiceEventSync(
   };
 
   /** The undelivered events, oldest first, each with the function that reports its outcome. */
-  const outbox = new Map<OwnEvent, (delivery: Confirmation) => void>();
+  const outbox = new Map<OwnEvent, (delivery: DeliveryResult) => void>();
   /** The labels whose events are being sent. */
   const activeLabels = new Set<string>();
 
-  const finish = (event: OwnEvent, delivery: Confirmation): void => {
+  const finish = (event: OwnEvent, delivery: DeliveryResult): void => {
     outbox.get(event)?.(delivery);
     outbox.delete(event);
   };
