@@ -1,16 +1,19 @@
 import * as v from "valibot";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { createAppNetwork } from "../../tests/support/app-network.ts";
 import {
+  bool,
   collection,
   command,
   ephemeral,
   err,
+  float64,
   list,
   local,
   meshRequest,
   type Service,
   type ServiceContext,
+  safeInt,
   service,
   shortText,
   stashRecovered,
@@ -116,6 +119,108 @@ test("a schema in place of a codec causes one type error, and a TypeError that n
   };
   expect(declare).toThrow(/the field "name" must be a codec, such as text/);
   expect(() => list(shortText as never)).toThrow("the element of a list must be a codec");
+});
+
+describe("an invalid payload", () => {
+  const item = struct({ name: text, count: safeInt, price: float64, isGift: bool });
+  const order = struct({ items: list(item), notes: list(list(text)) });
+  const stored = storedEvent("stored", order);
+  const broadcast = ephemeral("broadcast", order, { topic: "nara/custom/order", perMinute: 10 });
+  const internal = local("internal", order);
+  const response = meshRequest("response", order, { perMinute: 10 });
+  const request = meshRequest("request", order, { perMinute: 10, response });
+
+  const soup = { name: "soup", count: 1, price: 2.5, isGift: false };
+  const valid = { items: [soup], notes: null };
+  const withItem = (changes: object) => ({ ...valid, items: [soup, { ...soup, ...changes }] });
+
+  async function joinShop(network = createTestNetwork()) {
+    let context!: ServiceContext;
+    const shop = service({
+      name: "shop",
+      events: [stored],
+      messages: [broadcast, internal, request],
+      setup(nara) {
+        context = nara;
+        nara.onRequest(request, () => withItem({ count: 1.5 }));
+        const run = (_order: { counts: number[] }) => err({ code: "closed" });
+        const schema = v.object({ counts: v.array(v.number()) });
+        return { commands: { order: command({ takes: [schema], sends: false, run }) } };
+      },
+    });
+    const nara = await network.join({ services: [shop] });
+    return { network, nara, context };
+  }
+
+  test("gets its path, what was expected and what was given, however it is sent", async () => {
+    const { context } = await joinShop();
+    const to = { name: "bob", id: "id" };
+    const cases: readonly (readonly [unknown, string])[] = [
+      [undefined, "payload must be an object, but is undefined"],
+      [null, "payload must be an object, but is null"],
+      [[], "payload must be an object, but is an array"],
+      [{}, "payload.items must be an array or null, but is undefined"],
+      [{ items: "soup" }, 'payload.items must be an array or null, but is "soup"'],
+      [{ items: new Set() }, "payload.items must be an array or null, but is an object"],
+      [{ items: [null] }, "payload.items[0] must be an object, but is null"],
+      [{ items: new Array(1) }, "payload.items[0] must be an object, but is undefined"],
+      [{ ...valid, notes: [[], ["a", 7]] }, "payload.notes[1][1] must be a string, but is 7"],
+      [withItem({ name: null }), "payload.items[1].name must be a string, but is null"],
+      [withItem({ name: () => "" }), "payload.items[1].name must be a string, but is a function"],
+      [withItem({ count: 1.5 }), "payload.items[1].count must be a safe integer, but is 1.5"],
+      [withItem({ count: "1" }), 'payload.items[1].count must be a safe integer, but is "1"'],
+      [withItem({ count: 1n }), "payload.items[1].count must be a safe integer, but is 1n"],
+      [withItem({ count: 1e21 }), "payload.items[1].count must be a safe integer, but is 1e+21"],
+      [withItem({ price: 0 / 0 }), "payload.items[1].price must be a finite number, but is NaN"],
+      [withItem({ isGift: 1 }), "payload.items[1].isGift must be a boolean, but is 1"],
+    ];
+    for (const [given, problem] of cases) {
+      const payload = given as never;
+      const failure = (kind: string, code = "invalid-payload") =>
+        err({ code, message: `${kind} is invalid: ${problem}` });
+      expect(context.emit(stored, payload)).toEqual(failure("stored"));
+      expect(context.emit(broadcast, payload)).toEqual(failure("broadcast"));
+      expect(context.emit(internal, payload)).toEqual(failure("internal"));
+      expect(await context.request(request, payload, { to, timeoutMs: 1000 })).toEqual(
+        failure("request", "not-sent"),
+      );
+    }
+  });
+
+  test("includes one that is too large for its recipients to parse", async () => {
+    const { context } = await joinShop();
+    const longName = withItem({ name: "é".repeat(2049) });
+    const longList = { ...valid, notes: new Array(5001).fill(null) };
+    expect(context.emit(broadcast, longName)).toMatchObject({
+      error: {
+        message: expect.stringContaining("[1].name must have at most 4096 bytes, but has 4098"),
+      },
+    });
+    expect(context.emit(broadcast, longList)).toMatchObject({
+      error: {
+        message: expect.stringContaining("notes must have at most 5000 elements, but has 5001"),
+      },
+    });
+    expect(context.emit(stored, longName)).toMatchObject({ error: { code: "too-large" } });
+    expect(context.emit(internal, longName).ok).toBe(true);
+  });
+
+  test("is logged if a handler returns it as a response", async () => {
+    const { network, nara } = await joinShop();
+    const { context } = await joinShop(network);
+    const to = context.contact(nara.name) ?? expect.unreachable();
+    await network.run(context.request(request, valid, { to, timeoutMs: 1000 }));
+    expect(network.log.filter(({ level }) => level === "error")).toMatchObject([
+      { text: "response is invalid: payload.items[1].count must be a safe integer, but is 1.5" },
+    ]);
+  });
+
+  test("of a command gets its path too", async () => {
+    const { nara } = await joinShop();
+    expect(await nara.order({ counts: [1, "2" as never] })).toMatchObject({
+      error: { message: expect.stringMatching(/arguments\[0]\.counts\[1]: .*number.*"2"/) },
+    });
+  });
 });
 
 test("mistakes that only plain JavaScript allows have clear errors", async () => {

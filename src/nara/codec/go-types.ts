@@ -43,6 +43,7 @@ import {
   plainStruct,
   plainText,
 } from "./plain-form.ts";
+import { utf8Length } from "./utf8.ts";
 
 /**
  * The JSON codec for one Go type. Codecs describe the payloads of messages, so that they are
@@ -76,6 +77,16 @@ export interface GoType<Value> {
   /** Encodes a value as JSON. */
   print(value: Value): string;
   /**
+   * Returns why a value cannot be encoded, or could not be decoded within `limits`. Only the
+   * library's codecs have this check, because plain JavaScript can pass them anything.
+   *
+   * @param path names the value in the message, such as `payload.tags[2]`
+   * @internal
+   */
+  readonly validate?:
+    | ((value: unknown, path: string, limits?: JsonLimits) => string | undefined)
+    | undefined;
+  /**
    * The fast path for canonically encoded input (plain-form.ts), if the type has one.
    *
    * @internal
@@ -97,6 +108,24 @@ export function assertCodec(value: unknown, subject: string): void {
       `${subject} must be a codec, such as text or struct({ name: text }). A schema, such as shortText, is only for commands`,
     );
 }
+
+const mismatch = (path: string, expected: string, given: unknown): string =>
+  `${path} must be ${expected}, but is ${describeValue(given)}`;
+
+const maxQuotedLength = 40;
+
+function describeValue(value: unknown): string {
+  if (typeof value === "string")
+    return value.length > maxQuotedLength ? "a string" : JSON.stringify(value);
+  if (typeof value === "bigint") return `${value}n`;
+  if (typeof value === "function") return "a function";
+  if (typeof value !== "object" || value === null) return String(value);
+  return Array.isArray(value) ? "an array" : "an object";
+}
+
+const expecting =
+  (expected: string, matches: (value: unknown) => boolean) => (value: unknown, path: string) =>
+    matches(value) ? undefined : mismatch(path, expected, value);
 
 /** Decodes `source`, which must contain exactly one JSON value. Never throws. */
 export function decodeGo<Value>(
@@ -147,6 +176,12 @@ export const text: GoType<string> = {
   },
   isEmpty: (value) => value === "",
   print: printString,
+  validate(value, path, limits) {
+    if (typeof value !== "string") return mismatch(path, "a string", value);
+    return limits && utf8Length(value) > limits.stringBytes
+      ? `${path} must have at most ${limits.stringBytes} bytes, but has ${utf8Length(value)}`
+      : undefined;
+  },
   plain: plainText,
 };
 
@@ -165,6 +200,7 @@ export const bool: GoType<boolean> = {
   },
   isEmpty: (value) => !value,
   print: String,
+  validate: expecting("a boolean", (value) => typeof value === "boolean"),
   plain: plainBool,
 };
 
@@ -182,6 +218,7 @@ export const float64: GoType<number> = {
   },
   isEmpty: (value) => value === 0,
   print: goFloat,
+  validate: expecting("a finite number", Number.isFinite),
   plain: plainFloat,
 };
 
@@ -205,6 +242,7 @@ export const safeInt: GoType<number> = {
   },
   isEmpty: (value) => value === 0,
   print: String,
+  validate: expecting("a safe integer", Number.isSafeInteger),
 };
 
 /** Any JSON value as its unparsed source text, like Go's `json.RawMessage`. "" if absent. */
@@ -257,6 +295,17 @@ export const list = <Value>(
     isEmpty: (value) => value === null || value.length === 0,
     print: (value) =>
       value === null ? "null" : `[${value.map((item) => type.print(item)).join(",")}]`,
+    validate(value, path, limits) {
+      if (value === null) return undefined;
+      if (!Array.isArray(value)) return mismatch(path, "an array or null", value);
+      if (limits && value.length > limits.entries)
+        return `${path} must have at most ${limits.entries} elements, but has ${value.length}`;
+      for (const [index, item] of value.entries()) {
+        const problem = type.validate?.(item, `${path}[${index}]`, limits);
+        if (problem !== undefined) return problem;
+      }
+      return undefined;
+    },
   };
 };
 
@@ -363,6 +412,15 @@ export function struct<const F extends Readonly<Record<string, unknown>>>(
       }
       return `{${printed}}`;
     },
+    validate(value, path, limits) {
+      if (typeof value !== "object" || value === null || Array.isArray(value))
+        return mismatch(path, "an object", value);
+      for (const { name, type } of members) {
+        const problem = type.validate?.(Reflect.get(value, name), `${path}.${name}`, limits);
+        if (problem !== undefined) return problem;
+      }
+      return undefined;
+    },
   };
 }
 
@@ -444,6 +502,7 @@ export const convertedType = <Wire, Converted>(
   return {
     ...type,
     plain: undefined,
+    validate: undefined,
     zero: () => zero,
     read: (reader, previous) =>
       fromWire(type.read(reader, previous === zero ? type.zero() : toWire(previous))),

@@ -17,7 +17,7 @@
  */
 import type { DropError, DropReason } from "../base/drops.ts";
 import type { Clock, KeyPair, PlazaQos, SignatureClaim } from "../base/ports.ts";
-import type { Result } from "../base/result.ts";
+import { err, type Result } from "../base/result.ts";
 import type { EventKind } from "../events/event-kind.ts";
 import type { EventKindName, Payloads } from "../events/sync-event.ts";
 import type { Keyring } from "../trust/keyring.ts";
@@ -125,6 +125,8 @@ export interface Decoded<Payload = unknown> {
  * bytes are signed.
  */
 export interface Envelope<Payload = unknown> {
+  /** Returns why a payload is invalid. The other methods assume that it is valid. */
+  validate?(payload: unknown): string | undefined;
   id(draft: Draft<Payload>): string;
   signedBytes(message: Message<Payload>): Uint8Array;
   encode(message: Message<Payload>): string;
@@ -195,7 +197,7 @@ export interface RequestBehaviour<Payload = unknown, Reply = unknown> extends Be
  * |---|---|
  * | `undeclared` | No service of this nara lists the declaration |
  * | `read-only`, `stopped` | The nara is in read-only mode, or has stopped |
- * | `invalid-payload`, `too-large` | The payload does not match its codec, or exceeds 2 KB |
+ * | `invalid-payload`, `too-large` | A field, which the message names, does not match its codec, or an event's payload exceeds 2 KB |
  * | `no-mesh` | An event needs the mesh, but the network has none, or the nara is disconnected |
  * | `rate-limited` | The nara has emitted too many events in the last minute |
  * | `not-stored` | The ledger has rejected the event, for example because the clock was set back |
@@ -219,6 +221,9 @@ export interface EmitError {
   /** A technical explanation in English. */
   readonly message: string;
 }
+
+export const invalidPayload = (kind: string, problem: string) =>
+  err<EmitError>({ code: "invalid-payload", message: `${kind} is invalid: ${problem}` });
 
 /**
  * Why a request has no response.

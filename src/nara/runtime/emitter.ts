@@ -9,7 +9,7 @@ import { err, errorMessage, ok, type Result } from "../base/result.ts";
 import { retry } from "../base/retry.ts";
 import { perMinute, TokenBucket } from "../base/token-bucket.ts";
 import { utf8 } from "../codec/utf8.ts";
-import { maxDataBytes, serviceEvent, sizeOfData } from "../events/service-event.ts";
+import { serviceEvent } from "../events/service-event.ts";
 import {
   type EventKindName,
   encodeSyncEvent,
@@ -34,6 +34,7 @@ import {
   type EmitStageDeps,
   type EventBehaviour,
   frozen,
+  invalidPayload,
   isLocal,
   type Message,
   namePrefix,
@@ -145,6 +146,11 @@ export function createEmitter(deps: EmitterDeps): Emitter {
       : fail("unsupported", `${to} has not announced support for ${behaviour.kind}`);
   };
 
+  const validatePayload = ({ kind, envelope }: Behaviour, payload: unknown) => {
+    const problem = envelope.validate?.(payload);
+    return problem === undefined ? undefined : invalidPayload(kind, problem);
+  };
+
   const publish = <Kind extends EventKindName>(
     { kind, plaza }: EventBehaviour<Kind>,
     event: SyncEventOf<Kind>,
@@ -214,14 +220,7 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     if (!deps.networkState.serviceKinds.has(declared))
       return fail("undeclared", describeUndeclared(declared));
     const fields = encodePayload(declared, payload);
-    if (!fields.ok)
-      return fail("invalid-payload", `the payload of ${kind} is invalid: ${fields.error}`);
-    const bytes = sizeOfData(fields.value.data);
-    if (bytes > maxDataBytes)
-      return fail(
-        "too-large",
-        `the payload of ${kind} has ${bytes} bytes, and the limit is ${maxDataBytes}`,
-      );
+    if (!fields.ok) return fields;
     if (mesh.address() === undefined && !deps.isStopping())
       return fail("no-mesh", `${kind} needs the mesh, to which this nara is not connected`);
     if (!serviceEventBudget.take())
@@ -291,7 +290,10 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     if (behaviour.type === "service-event") return emitServiceEvent(behaviour, payload);
     // The cast is safe, because the overloads of `emit` pair each behaviour with its payload type.
     if (behaviour.type === "event") return emitEvent(behaviour, payload as never, options);
-    return emitMessage(behaviour, draftOf(behaviour, payload, options));
+    return (
+      validatePayload(behaviour, payload) ??
+      emitMessage(behaviour, draftOf(behaviour, payload, options))
+    );
   };
 
   return {
@@ -299,6 +301,9 @@ export function createEmitter(deps: EmitterDeps): Emitter {
     sign,
     publish,
     request(behaviour, payload, { to, timeoutMs }) {
+      const rejection = validatePayload(behaviour, payload);
+      if (rejection !== undefined)
+        return Promise.resolve(err({ code: "not-sent", message: rejection.error.message }));
       const draft = draftOf(behaviour, payload, { to });
       const id = requestKey(behaviour.envelope.id(draft), to.name);
       // Register the request before sending it, because a peer in the same process may respond

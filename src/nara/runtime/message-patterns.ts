@@ -213,11 +213,19 @@ export const local = <Payload>(
   options: VersionOptions = {},
 ): Behaviour<Payload> =>
   behaviour(kind, {
-    ...versionedEnvelope(kind, payload, options),
+    ...versionedEnvelope(kind, payload, { ...options, limits: noLimits }),
     scope: "local",
     emit: [toServices],
     receive: [],
   });
+
+/** A local message is never parsed, so the parser's limits do not apply to it. */
+const noLimits: JsonLimits = {
+  size: Number.POSITIVE_INFINITY,
+  depth: Number.POSITIVE_INFINITY,
+  entries: Number.POSITIVE_INFINITY,
+  stringBytes: Number.POSITIVE_INFINITY,
+};
 
 function versionedEnvelope<Payload>(
   kind: string,
@@ -262,6 +270,7 @@ export function runtimeMessage<Payload>(
   const print = (message: Draft<Payload>): string => type.print(message.payload);
 
   return {
+    validate: (payload) => type.validate?.(payload, "payload", limits),
     id: (draft) => messageId(draft.kind, draft.fromId, timeText(draft.tsNs), print(draft)),
     signedBytes: (message) => signedText(message, timeText(message.tsNs), print(message)),
     encode: (message) =>

@@ -160,6 +160,12 @@ export interface CheckedCommand {
   run(args: unknown): Promise<Result<unknown, Failure>>;
 }
 
+/** Prefixes valibot's message with the path of the value, such as `arguments[0].nickname`. */
+function describeIssue({ path, message }: v.BaseIssue<unknown>): string {
+  const steps = path?.map(({ key }) => (typeof key === "number" ? `[${key}]` : `.${String(key)}`));
+  return `arguments${steps?.join("") ?? ""}: ${message}`;
+}
+
 /**
  * Returns the commands of all services by name, wrapped with argument validation and the check for
  * read-only mode.
@@ -181,7 +187,7 @@ export function checkedCommands(
       const parsed = v.safeParse(v.tuple(takes), args);
       // The cast is safe, because `command` has checked that the schemas match the parameters.
       if (parsed.success) return run(...(parsed.output as never));
-      return err({ code: "invalid-input", detail: parsed.issues[0].message });
+      return err({ code: "invalid-input", detail: describeIssue(parsed.issues[0]) });
     },
   });
   const all = joinTables(apis.map(({ commands = {} }) => commands));

@@ -164,8 +164,11 @@ function createContext(
       on(behaviour, (message: Message<never>) => {
         const to = { name: message.from, id: message.fromId };
         const send = (payload: unknown): void => {
-          if (payload !== undefined)
-            shared.emit(behaviour.response, payload as never, { to, inReplyTo: message.id });
+          if (payload === undefined) return;
+          const options = { to, inReplyTo: message.id };
+          const sent = shared.emit(behaviour.response, payload as never, options);
+          // The handler cannot see this result, so the log must report its mistake.
+          if (!sent.ok && sent.error.code === "invalid-payload") log.error(sent.error.message);
         };
         const result = handler(message);
         return result instanceof Promise ? result.then(send) : send(result);

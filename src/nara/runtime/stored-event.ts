@@ -15,8 +15,15 @@ import { msOf } from "../base/nanoseconds.ts";
 import { err, errorMessage, ok, type Result } from "../base/result.ts";
 import { decodeGo, type GoType } from "../codec/go-types.ts";
 import { hashId } from "../codec/hash-id.ts";
-import { isServiceKindName, labelOf, type ServicePayload } from "../events/service-event.ts";
+import {
+  isServiceKindName,
+  labelOf,
+  maxDataBytes,
+  type ServicePayload,
+  sizeOfData,
+} from "../events/service-event.ts";
 import type { SyncEventOf } from "../events/sync-event.ts";
+import { type EmitError, invalidPayload } from "./behaviour.ts";
 import { validateDeclaration } from "./message-patterns.ts";
 
 /**
@@ -110,10 +117,9 @@ export function storedEvent<Payload>(
     kind,
     version,
     encode(value) {
-      const json = payload.print(value);
-      const decoded = decodeGo(payload, json);
-      if (decoded.ok) assertSameTypes(decoded.value, value, "payload");
-      return json;
+      const problem = payload.validate?.(value, "payload");
+      if (problem !== undefined) throw new TypeError(problem);
+      return payload.print(value);
     },
     decode(json) {
       const decoded = decodeGo(payload, json);
@@ -128,31 +134,30 @@ export const isServiceEventKind = (value: unknown): value is ServiceEventKind =>
 
 type EncodedPayload = Pick<ServicePayload, "data" | "replaces">;
 
-/** Returns the fields for a payload, or why it is invalid. */
+/** Returns the fields for a payload, or why it cannot be emitted. */
 export function encodePayload<Payload>(
   declared: ServiceEventKind<Payload>,
   payload: Payload,
-): Result<EncodedPayload> {
+): Result<EncodedPayload, EmitError> {
+  const { kind } = declared;
   try {
-    return readFields(declared, declared.encode(payload));
+    const data = declared.encode(payload);
+    const bytes = sizeOfData(data);
+    if (bytes > maxDataBytes) {
+      const message = `the payload of ${kind} has ${bytes} bytes, and the limit is ${maxDataBytes}`;
+      return err({ code: "too-large", message });
+    }
+    const fields = readFields(declared, data);
+    return fields.ok ? fields : invalidPayload(kind, fields.error);
   } catch (error) {
-    return err(errorMessage(error));
+    return invalidPayload(kind, errorMessage(error));
   }
-}
-
-/** Codecs trust the compiler, so they would turn `undefined` into a text, for example. */
-function assertSameTypes(decoded: unknown, given: unknown, path: string): void {
-  if (typeof decoded !== typeof given)
-    throw new TypeError(`${path} must be of type ${typeof decoded}, not ${typeof given}`);
-  if (typeof decoded !== "object" || decoded === null) return;
-  for (const [field, value] of Object.entries(decoded))
-    assertSameTypes(value, Object(given)[field], `${path}.${field}`);
 }
 
 function readFields(declared: ServiceEventKind, data: string): Result<EncodedPayload> {
   try {
     const decoded = declared.decode(data);
-    if (decoded === undefined) return err("it does not match the codec");
+    if (decoded === undefined) return err("the payload cannot be decoded");
     const { key } = decoded;
     if (key === undefined) return ok({ data, replaces: "" });
     if (typeof key === "string") return ok({ data, replaces: hashId(key) });
