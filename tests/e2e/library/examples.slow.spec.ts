@@ -3,15 +3,7 @@
  * against the packed package. They share a file, so that the package is built only once.
  */
 import { execFile } from "node:child_process";
-import {
-  cpSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
+import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { type Browser, expect, type Page } from "@playwright/test";
@@ -23,7 +15,13 @@ import {
 import type * as library from "../../../src/library/index.ts";
 import { createNara } from "../../../src/library/node.ts";
 import { unwrap } from "../../../src/nara/testing/unwrap.ts";
-import { findTypeErrors, installPackage, runIn } from "../support/installed-package.ts";
+import {
+  compileTutorials,
+  findTypeErrors,
+  installPackage,
+  runIn,
+  tsc,
+} from "../support/installed-package.ts";
 import { startProgram } from "../support/program.ts";
 import { startRelayCommand, startServerOf, type TestServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
@@ -44,7 +42,6 @@ test.describe("the examples and the tutorials", () => {
   let server: TestServer;
   let website: Website;
   const withServerUrl = (code: string) => code.replaceAll("http://127.0.0.1:8080", server.url);
-  const tsc = `"${resolve("node_modules/.bin/tsc")}"`;
 
   /** Runs a program until it exits by itself, and returns its output. */
   const runToEnd = async (file: string): Promise<string> => {
@@ -62,17 +59,9 @@ test.describe("the examples and the tutorials", () => {
     cpSync(join(folder, "node_modules/nara-tab/examples"), join(folder, "examples"), {
       recursive: true,
     });
-    for (const name of readdirSync("docs/tutorials")) {
-      const tutorial = readFileSync(join("docs/tutorials", name), "utf8");
-      for (const [, code = ""] of tutorial.matchAll(/^```[jt]s\n(.*?)^```/gms)) {
-        const [, file = ""] = /^\/\/ (\S+)\n/.exec(code) ?? [];
-        expect(file, `the file name of ${code}`).not.toBe("");
-        writeFileSync(join(folder, file), code);
-      }
-    }
     const [, readmeCode = ""] = /^```js\n(.*?)^```/ms.exec(readFileSync("README.md", "utf8")) ?? [];
     writeFileSync(join(folder, "readme.js"), readmeCode);
-    run(`${tsc} --init && ${tsc}`);
+    expect(compileTutorials(folder)).toBe("");
     const plugins = ["poll.js", "knocks.js", "greetings.js", "examples/fortunes/plugin.js"];
     website = await startWebsite();
     server = await startServerOf(

@@ -1,9 +1,10 @@
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { expect } from "@playwright/test";
 import { freePort } from "../support/free-port.ts";
 import {
   archive,
+  compileTutorials,
   findTypeErrors,
   installPackage,
   runIn,
@@ -99,6 +100,13 @@ test("the types have no internal members, compile on their own, and still check 
     (await createNara({ services: [ages] })).view().oldest satisfies number;`,
   );
   expect(findTypeErrors(folder, "types.ts")).toBe("");
+});
+
+test("the tutorials compile with the settings of `tsc --init`, and the vote awaits its delivery", () => {
+  const project = join(folder, "tutorials");
+  mkdirSync(project);
+  expect(compileTutorials(project)).toBe("");
+  expect(readFileSync(join(project, "vote.js"), "utf8")).toContain("await nara.waitForDelivery(");
 });
 
 test("the links of the README, the changelog, the tutorials and the examples stay in the package", () => {
