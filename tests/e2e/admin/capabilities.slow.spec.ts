@@ -76,6 +76,7 @@ test("behind a proxy that hides the capabilities, the page promises nothing", as
   await using proxy = await createTunnelProxy(server.url, "/healthz");
   await visitAfterBirth(page, proxy.url);
   await openView(page, "/about");
+  await expect(page.getByRole("link", { name: "eljojo/nara" })).toBeVisible();
   await expect(page.getByRole("dialog")).not.toContainText("cookie");
   await openSetting(page, "Delete my nara");
   await expect(page.getByText("This site doesn't offer sync.")).toBeVisible();

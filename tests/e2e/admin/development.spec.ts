@@ -14,6 +14,7 @@ import { freePort } from "../support/free-port.ts";
 import { expectOwnName, naraNameOn } from "../support/nara-page.ts";
 import { type Program, startProgram } from "../support/program.ts";
 import { test } from "../support/test.ts";
+import { evaluateAll } from "../support/waiting-reads.ts";
 
 const sources = ["src", "scripts", "public", "index.html", "village.html", "vite.config.ts"];
 const manifests = ["package.json", "package-lock.json", "tsconfig.json"];
@@ -36,10 +37,8 @@ test.afterEach(async () => {
 const output = (): string => program?.output() ?? "";
 const append = (file: string, code: string): void => appendFileSync(join(folder, file), code);
 
-const neighboursOn = async (page: Page) => {
-  await expect(page.locator("[data-name]").first()).toBeAttached();
-  return page.locator("[data-name]").evaluateAll((all) => all.map(({ dataset }) => dataset.name));
-};
+const neighboursOn = (page: Page) =>
+  evaluateAll(page.locator("[data-name]"), (all) => all.map(({ dataset }) => dataset.name));
 
 test("other websites cannot write to the terminal, open the editor or read sources", async ({
   request,

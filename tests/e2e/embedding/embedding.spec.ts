@@ -168,6 +168,7 @@ test("with a large font, a narrow iframe grows to fit all text", async ({ page }
   website.html += "<style>nara-embed { width: 240px }</style>";
   await page.goto(website.url);
   await expect(page.locator("iframe")).toHaveCSS("opacity", "1");
+  await expect(iframeOn(page).getByRole("heading", { name: "Pim" })).toBeVisible();
   const root = iframeOn(page).locator("html");
   await root.evaluate(({ style }) => style.setProperty("font-size", "32px"));
   const clippedElements = () =>

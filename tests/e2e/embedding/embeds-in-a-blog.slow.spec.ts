@@ -7,6 +7,7 @@ import { naraSnippet, villageSnippet } from "../../../src/ui/navigation/embeddin
 import { Blog } from "../support/react-blog.ts";
 import { startServer, type TestServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
+import { allOf, boxOf } from "../support/waiting-reads.ts";
 import { startWebsite, type Website } from "../support/website.ts";
 
 let server: TestServer;
@@ -51,12 +52,12 @@ for (const [width, layout] of [
     website.html = `<main style="width:${width}px;${layout}">${snippets}</main>`;
     const loadScript = await openWithoutScript(page);
     await expect(page.getByRole("link", { name: "naras", exact: true })).toBeVisible();
-    const column = await page.getByRole("main").boundingBox();
+    const column = await boxOf(page.getByRole("main"));
     loadScript();
     await expectBothEmbeds(page);
-    for (const iframe of await page.locator("iframe").all())
-      expect(await iframe.boundingBox()).toMatchObject({ x: column?.x, width });
-    expect(await page.getByRole("main").boundingBox()).toEqual(column);
+    for (const iframe of await allOf(page.locator("iframe")))
+      expect(await boxOf(iframe)).toMatchObject({ x: column.x, width });
+    expect(await boxOf(page.getByRole("main"))).toEqual(column);
   });
 }
 

@@ -9,6 +9,7 @@ import { chromiumArgs } from "../support/chromium-args.ts";
 import { expectOwnName, visit as openOwnPage, shortName } from "../support/nara-page.ts";
 import { startServer, type TestServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
+import { boxOf } from "../support/waiting-reads.ts";
 import { startWebsite, type Website } from "../support/website.ts";
 
 let server: TestServer;
@@ -69,7 +70,7 @@ test("guests of one website are neighbours, and guests of another website are no
   const [ana, ben] = [await visitWithMotion(), await visit()];
   const elsewhere = await visit(website.url.replace("localhost", "news.localhost"));
   const [name, stranger] = [await choose(ana, ben), await ownName(elsewhere)];
-  const size = await ana.locator("nara-embed").boundingBox();
+  const size = await boxOf(ana.locator("nara-embed"));
   // The scene lasts only a few seconds, so wait for all its parts concurrently.
   await Promise.all([
     expect(iframeOn(ben).getByRole("status")).toContainText(`you call out to ${shortName(name)}`),
@@ -77,10 +78,10 @@ test("guests of one website are neighbours, and guests of another website are no
     expect(iframeOn(ana).locator(".thing[data-kind=pebble]")).toBeAttached(),
     iframeOn(ben).getByRole("button", { name: "Tease" }).click(),
   ]);
-  expect(await ana.locator("nara-embed").boundingBox()).toEqual(size);
-  const stage = await iframeOn(ana).locator(".things").boundingBox();
-  const buttons = await iframeOn(ana).locator("footer").boundingBox();
-  expect((stage?.y ?? 0) + (stage?.height ?? Number.NaN)).toBeLessThan(buttons?.y ?? 0);
+  expect(await boxOf(ana.locator("nara-embed"))).toEqual(size);
+  const stage = await boxOf(iframeOn(ana).locator(".things"));
+  const buttons = await boxOf(iframeOn(ana).locator("footer"));
+  expect(stage.y + stage.height).toBeLessThan(buttons.y);
   await expect(iframeOn(ben).getByRole("button", { name: shortName(stranger) })).toBeHidden();
 });
 
@@ -218,9 +219,7 @@ test("the scene shows the same hand as the status text", async () => {
   const iframe = await chooseResident(320, 240);
   for (const [hand, icon] of Object.entries(handIcons)) {
     await playHand(iframe, hand);
-    await expect
-      .poll(() => iframe.locator(".thing[data-kind=sign]").allTextContents())
-      .toContain(icon);
+    await expect(iframe.locator(".thing[data-kind=sign]", { hasText: icon })).not.toHaveCount(0);
   }
 });
 
@@ -244,12 +243,13 @@ test("the script adds no second village if the website adds one itself", async (
 test("a guest can hide the others, and the choice persists", async () => {
   const page = await visitWithMotion();
   const creatures = iframeOn(page).getByRole("listitem");
-  await expect(creatures).not.toHaveCount(1);
+  await expect(creatures.nth(1)).toBeAttached();
   await iframeOn(page).getByRole("button", { name: "Say hello" }).click();
   await iframeOn(page).getByRole("button", { name: "What is this?" }).click();
   const things = iframeOn(page).locator(".thing");
   await expect(things).not.toHaveCount(0);
   await iframeOn(page).getByRole("button", { name: "Hide others" }).click();
+  // biome-ignore lint/plugin: Waiting would also pass if the scene merely ended.
   expect(await things.count()).toBe(0);
   await expect(creatures).toHaveCount(1);
   await page.reload();

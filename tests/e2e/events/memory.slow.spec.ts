@@ -12,6 +12,7 @@ import {
 } from "../support/nara-page.ts";
 import { startServer, type TestServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
+import { allOf } from "../support/waiting-reads.ts";
 
 /** The capacity of the short memory mode, and a smaller count for tests that need fewer events. */
 const largeCount = 20_000;
@@ -72,7 +73,7 @@ test("all 20 000 events can be scrolled through without long tasks, and the keyb
   await openView(page, "/network");
   await expect(logPanel(page).getByText(/from 20\s\d{3} events/)).toBeVisible();
   await expect(rows(page).first()).toHaveAttribute("aria-posinset", "1");
-  expect(await rows(page).count()).toBeLessThan(60);
+  expect((await allOf(rows(page))).length).toBeLessThan(60);
 
   const stop = await recordLongTasks(page);
   const frames = await scrollToEnd(list(page), 3000);
@@ -90,7 +91,7 @@ test("all 20 000 events can be scrolled through without long tasks, and the keyb
     }));
   expect(position).toBeGreaterThanOrEqual(largeCount);
   expect(size).toBe(position);
-  expect(await rows(page).count()).toBeLessThan(60);
+  expect((await allOf(rows(page))).length).toBeLessThan(60);
 
   await list(page).press("Home");
   await expect(rows(page).first()).toHaveAttribute("aria-posinset", "1");
@@ -112,8 +113,9 @@ test("the list is filtered by kind and by name", async ({ page }) => {
   const box = page.getByLabel("Search events");
   for (const wanted of [name, other]) {
     await box.fill(wanted);
-    await expect(rows(page).filter({ hasNotText: shortName(wanted) })).toHaveCount(0);
     await expect(summary(page)).toHaveText(`${countTeases(wanted)} found`);
+    await expect(rows(page).first()).toContainText(shortName(wanted));
+    await expect(rows(page).filter({ hasNotText: shortName(wanted) })).toHaveCount(0);
   }
   await box.fill("nobody-at-all");
   await expect(summary(page)).toHaveText("No events found.");

@@ -14,6 +14,7 @@ import { startServer, type TestServer } from "../support/server.ts";
 import { findSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
 import { doubleTextSize } from "../support/text-size.ts";
+import { boxOf } from "../support/waiting-reads.ts";
 
 /** Each test has its own server, so that its nara does not meet the nara of another test. */
 let server: TestServer;
@@ -158,10 +159,10 @@ test("at 200 % text size, a phone shows the joke of a tease, and the stamp butto
   const joke = page.locator(".diary li", { hasText: "teases you" }).first();
   await expect(joke.getByText(/“.+”/)).toBeVisible({ timeout: 60_000 });
   // The button appears because a resident sends a postcard to every new nara.
-  const button = await page
-    .getByRole("link", { name: "Send a stamp" })
-    .boundingBox({ timeout: 60_000 });
-  const tab = await page.getByRole("link", { name: "Home", exact: true }).boundingBox();
-  expect(button!.y + button!.height).toBeLessThanOrEqual(tab!.y);
+  const stamp = page.getByRole("link", { name: "Send a stamp" });
+  await expect(stamp).toBeVisible({ timeout: 60_000 });
+  const button = await boxOf(stamp);
+  const tab = await boxOf(page.getByRole("link", { name: "Home", exact: true }));
+  expect(button.y + button.height).toBeLessThanOrEqual(tab.y);
   expect(await axeViolationsOf(page)).toEqual([]);
 });

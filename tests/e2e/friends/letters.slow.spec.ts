@@ -12,6 +12,7 @@ import {
 } from "../support/nara-page.ts";
 import { startServer, type TestServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
+import { boxOf } from "../support/waiting-reads.ts";
 
 let server: TestServer;
 
@@ -99,9 +100,9 @@ test("a letter that arrives in an open conversation is announced, has working li
   await ana.getByRole("link", { name: "Write the first letter" }).click();
 
   const field = ana.getByLabel("Your letter");
-  const emptyHeight = (await field.boundingBox())!.height;
+  const emptyHeight = (await boxOf(field)).height;
   await field.fill("one\ntwo\nthree");
-  expect((await field.boundingBox())!.height).toBeGreaterThan(emptyHeight);
+  expect((await boxOf(field)).height).toBeGreaterThan(emptyHeight);
 
   await sendCommand(ben, "writeLetter", [from.key, "Look: https://example.org/soup.\nשלום!"]);
   await sendCommand(ben, "writeLetter", [from.key, "Bring a spoon"]);

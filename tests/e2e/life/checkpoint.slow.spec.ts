@@ -5,6 +5,7 @@ import { neighbours, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { listenToPlaza, type PlazaListener } from "../support/plaza-listener.ts";
 import { startServer, type TestServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
+import { evaluateAll } from "../support/waiting-reads.ts";
 
 /**
  * The timeouts are long, because naras can agree on a checkpoint only once they know its subject's
@@ -53,11 +54,11 @@ test("seven residents and a page agree on a checkpoint about the page's nara", {
   const signers = chain(page).getByRole("list", { name: "Signers" }).getByRole("listitem");
   const others = signers.filter({ hasText: "verified" });
   await expect(others.nth(4)).toBeVisible();
-  const names = await others
-    .locator("bdi")
-    .evaluateAll((all) => all.map((bdi) => bdi.dataset.name));
+  const names = await evaluateAll(others.locator("bdi"), (all) =>
+    all.map((bdi) => bdi.dataset.name),
+  );
   expect(names).not.toContain(name);
-  expect(new Set(names).size).toBe(await others.count());
+  await expect(others).toHaveCount(new Set(names).size);
   await expect(map.getByText(/^Checkpoint recorded: \d+ naras agreed/)).toBeVisible();
   await expect(map.getByRole("button").filter({ hasText: "agrees" }).nth(4)).toBeVisible();
   await map.getByText("Details", { exact: true }).click();
@@ -67,6 +68,7 @@ test("seven residents and a page agree on a checkpoint about the page's nara", {
   // valid.
   const { checkpoint } = finalOn(listener, name);
   const keys = keysOn(listener);
+  expect(checkpoint.voter_ids).not.toEqual([]);
   expect(new Set(checkpoint.voter_ids).size).toBe(checkpoint.voter_ids.length);
   for (const [index, id] of checkpoint.voter_ids.entries()) {
     const signature = Buffer.from(checkpoint.signatures[index] ?? "", "base64");

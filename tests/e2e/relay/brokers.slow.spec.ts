@@ -32,7 +32,7 @@ test.afterEach(async () => {
 
 test("a page meets the residents on an external broker, through its server", async ({ page }) => {
   await visit(page, server.url);
-  await expect.poll(() => neighbours(page).count()).toBeGreaterThan(0);
+  await expect(neighbours(page)).not.toHaveCount(0);
 });
 
 test("a page meets the residents directly on the broker's WebSocket, bypassing its server", async ({
@@ -42,7 +42,7 @@ test("a page meets the residents directly on the broker's WebSocket, bypassing i
   await visitAfterBirth(page, elsewhere.url);
   const credentials = `${user}:${encodeURIComponent(password)}`;
   await changePlaza(page, plaza.webSocketUrl.replace("://", `://${credentials}@`));
-  await expect.poll(() => neighbours(page).count()).toBeGreaterThan(0);
+  await expect(neighbours(page)).not.toHaveCount(0);
 });
 
 test("a page with a wrong password shows the authentication error", async ({ page }) => {

@@ -6,6 +6,7 @@ import { navigateTo, neighbours, passIntroduction, visitAfterBirth } from "../su
 import { serverForAllTests } from "../support/shared-server.ts";
 import { findSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
+import { textsOf } from "../support/waiting-reads.ts";
 
 const server = serverForAllTests("--residents", "7", "--passive-residents");
 
@@ -95,7 +96,8 @@ for (const { name, matches, notes, blindSpot, ownOpinion = /^thanks to postcards
 
     const cells = page.getByRole("grid").getByRole("button");
     await test.step("the lowest cell is explained, with the blind spot one tap away", async () => {
-      const values = (await cells.allTextContents()).map(numberIn);
+      await expect(cells.filter({ hasText: /\d/ })).not.toHaveCount(0);
+      const values = (await textsOf(cells)).map(numberIn);
       await cells.nth(values.indexOf(Math.min(...values.filter(Number.isFinite)))).click();
       const details = page.locator(".opinion-details");
       await expect(details.locator(".opinion-sentence")).toBeVisible();

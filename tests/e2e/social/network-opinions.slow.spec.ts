@@ -7,6 +7,7 @@ import { listenToPlaza } from "../support/plaza-listener.ts";
 import { startServer } from "../support/server.ts";
 import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
+import { evaluateAll, textsOf } from "../support/waiting-reads.ts";
 
 const residents = 7;
 
@@ -48,7 +49,7 @@ test("Home and the grid show what the residents really think", async ({ page }) 
         await navigateTo(page, "Home");
         await card.first().waitFor({ timeout: 3000 });
         const points = (await fetchReports(apiPort)).map(({ clout }) => clout[me] ?? 0);
-        expect((await card.locator("b").allTextContents()).map(numberIn)).toEqual(
+        expect((await textsOf(card.locator("b"))).map(numberIn)).toEqual(
           [Math.max(...points), Math.min(...points)].map((value) => roundedFrom(value)),
         );
       }).toPass();
@@ -62,11 +63,10 @@ test("Home and the grid show what the residents really think", async ({ page }) 
     await test.step("each resident's row equals what its web API says", () =>
       expect(async () => {
         for (const { server: name, clout } of await fetchReports(apiPort)) {
-          const cells = await panel
-            .locator(`[data-giver="${name}"][data-basis="reported"] td`)
-            .evaluateAll((all) =>
-              all.map((cell) => [cell.dataset.subject!, cell.textContent!] as const),
-            );
+          const cells = await evaluateAll(
+            panel.locator(`[data-giver="${name}"][data-basis="reported"] td`),
+            (all) => all.map((cell) => [cell.dataset.subject!, cell.textContent!] as const),
+          );
           expect(cells.length).toBeGreaterThan(4);
           for (const [subject, text] of cells)
             expect(numberIn(text)).toEqual(roundedFrom(clout[subject]));
@@ -80,10 +80,9 @@ test("Home and the grid show what the residents really think", async ({ page }) 
       await tabStop.press("ArrowDown");
       await page.keyboard.press("Enter");
       await expect(details).toContainText("told us the figure");
-      const reasons = await details
-        .locator(".opinion-figure, .opinion-reasons")
-        .locator("strong")
-        .allTextContents();
+      const reasons = await textsOf(
+        details.locator(".opinion-figure, .opinion-reasons").locator("strong"),
+      );
       expect(reasons.map(numberIn).reduce((rest, term) => rest - term)).toBeCloseTo(0, 9);
       await page.keyboard.press("Escape");
       await expect(page).toHaveURL(/network\?tab=opinions$/);
@@ -91,9 +90,7 @@ test("Home and the grid show what the residents really think", async ({ page }) 
       await expect(details).toContainText("This is exact");
       await details.getByText("Show the arithmetic").click();
       await expect(details.getByRole("table")).toBeVisible();
-      const terms = (await details.locator(".opinion-sum td:last-child").allTextContents()).map(
-        numberIn,
-      );
+      const terms = (await textsOf(details.locator(".opinion-sum td:last-child"))).map(numberIn);
       const total = terms.pop()!;
       expect(terms.reduce((sum, term) => sum + term)).toBeCloseTo(total, 9);
       expect(cell).toEqual(roundedFrom(total));

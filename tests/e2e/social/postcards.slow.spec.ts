@@ -5,6 +5,7 @@ import { neighbours, openView, shortName, visitAfterBirth } from "../support/nar
 import { listenToPlaza, type PlazaListener } from "../support/plaza-listener.ts";
 import { startServer, type TestServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
+import { textsOf } from "../support/waiting-reads.ts";
 
 /**
  * Timeout for discovering neighbours. Naras learn each other's keys from newspapers, which are
@@ -66,7 +67,7 @@ test("a postcard travels through residents and another page, and returns with al
   await expect(alice.page).toHaveURL(`${server.url}/post`);
   const wall = postcards(alice.page);
   await wall.getByText(/^5 stops in/).click();
-  const hops = await wall.locator("ol").getByRole("listitem").locator("bdi").allTextContents();
+  const hops = await textsOf(wall.locator("ol").getByRole("listitem").locator("bdi"));
   expect(hops).toContain(shortName(bob.name));
   expect(new Set(hops).size).toBe(5);
   expect(hops.at(-1)).toBe(shortName(alice.name));

@@ -13,6 +13,7 @@ import {
 } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { test } from "../support/test.ts";
+import { allOf } from "../support/waiting-reads.ts";
 
 /** Accessibility: axe checks, reflow, keyboard navigation, focus and reduced motion. */
 test.describe.configure({ mode: "default" });
@@ -104,7 +105,7 @@ test("at 200 % text size, the details of a neighbour fit on a phone", async ({ p
   await devTools.send("Page.setFontSizes", { fontSizes: { standard: 32 } });
   const values = page.locator(".belief");
   await expect(values).toHaveCount(6);
-  for (const value of await values.all()) {
+  for (const value of await allOf(values)) {
     expect(await value.evaluate((element) => element.scrollWidth - element.clientWidth)).toBe(0);
   }
   expect(
@@ -126,6 +127,7 @@ test("the keyboard reaches every control, and closing a dialog restores the focu
   });
   // Incoming events add controls, so keep tabbing until no unreached control is left.
   let unreached = await unreachedControls(page);
+  expect(unreached).not.toEqual([]);
   const maxSteps = 20 * unreached.length;
   for (let step = 0; step < maxSteps && unreached.length > 0; step++) {
     await page.keyboard.press("Tab");
@@ -185,13 +187,14 @@ test.describe("with reduced motion", () => {
       () => document.getAnimations().filter(({ playState }) => playState === "running").length,
     );
     expect(running).toBe(0);
+    await expect(page.locator(".pat .creature")).toBeVisible();
     const countDistinctFrames = () =>
       page.evaluate(async () => {
-        const creature = document.querySelector(".pat .creature");
+        const creature = document.querySelector(".pat .creature")!;
         const seen = new Set<string>();
         for (let frame = 0; frame < 30; frame++) {
           await new Promise(requestAnimationFrame);
-          seen.add(creature?.innerHTML ?? "");
+          seen.add(creature.innerHTML);
         }
         return seen.size;
       });

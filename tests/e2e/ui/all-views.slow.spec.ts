@@ -14,6 +14,7 @@ import {
 import { serverForAllTests } from "../support/shared-server.ts";
 import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
+import { allOf } from "../support/waiting-reads.ts";
 
 const server = serverForAllTests("--residents", "3", "--passive-residents");
 
@@ -48,8 +49,8 @@ test("axe finds no violation in the settings and in the sheets of the user's own
   await closeSheet(page);
   await checkSheet(page, addressOf("embed", await naraNameOn(page)), "Paste this");
   await closeSheet(page);
-  await checkSheet(page, addressOf("settings"));
-  for (const summary of await sheet(page).locator("summary").all()) await summary.click();
+  await checkSheet(page, addressOf("settings"), "Quiet hours");
+  for (const summary of await allOf(sheet(page).locator("summary"))) await summary.click();
   await expectNoAxeViolations(page, "settings with all sections expanded");
   await closeSheet(page);
   const views: readonly ViewName[] = [

@@ -8,6 +8,7 @@ import { naraSnippet, villageSnippet } from "../../../src/ui/navigation/embeddin
 import { firstNeighbourName, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { test } from "../support/test.ts";
+import { textsOf } from "../support/waiting-reads.ts";
 import { startWebsite } from "../support/website.ts";
 
 const server = serverForAllTests("--residents", "2", "--passive-residents");
@@ -45,7 +46,7 @@ test.beforeEach(async ({ page }) => {
 test.afterEach(() => expect(errors).toEqual([]));
 
 const translatedNames = async (page: Pick<Page, "locator">): Promise<string[]> =>
-  (await page.locator("font font").allTextContents()).filter((text) =>
+  (await textsOf(page.locator("font font"))).filter((text) =>
     /[A-Z]+-[A-Z]+-\d{3}|[A-Z\d]{30}|:\/\/\w/.test(text.replace("LIKE NOISY-BEAR-189", "")),
   );
 

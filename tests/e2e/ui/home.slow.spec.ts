@@ -4,11 +4,12 @@ import { axeViolationsOf } from "../support/axe.ts";
 import { openView, skipNamePrompt, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { test } from "../support/test.ts";
+import { boxOf, evaluateAll } from "../support/waiting-reads.ts";
 
 const server = serverForAllTests("--residents", "3");
 
-const boxOf = async (element: Locator) => {
-  const { x, y, width, height } = (await element.boundingBox())!;
+const edgesOf = async (element: Locator) => {
+  const { x, y, width, height } = await boxOf(element);
   return { left: x, top: y, right: x + width, bottom: y + height };
 };
 
@@ -44,7 +45,7 @@ for (const viewport of [
     ];
     for (const element of elements) await expect(element).toBeInViewport({ ratio: 0.99 });
     const findOverlaps = async () => {
-      const boxes = await Promise.all(elements.map(boxOf));
+      const boxes = await Promise.all(elements.map(edgesOf));
       return boxes.flatMap((box, index) =>
         boxes
           .slice(index + 1)
@@ -54,9 +55,9 @@ for (const viewport of [
     };
     // Poll, because a new event can move the rows between two measurements.
     await expect.poll(findOverlaps).toEqual([]);
-    const tags = await page
-      .locator(".name-tag")
-      .evaluateAll((all) => all.map((tag) => tag.getBoundingClientRect().toJSON()));
+    const tags = await evaluateAll(page.locator(".name-tag"), (all) =>
+      all.map((tag) => tag.getBoundingClientRect().toJSON()),
+    );
     expect(tags.filter(({ left, right }) => left < 0 || right > viewport.width)).toEqual([]);
 
     await page.getByRole("link", { name: /^Aura/ }).click();

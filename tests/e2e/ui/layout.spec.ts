@@ -13,6 +13,7 @@ import {
 import { serverForAllTests } from "../support/shared-server.ts";
 import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
+import { allOf, boxOf, evaluateAll } from "../support/waiting-reads.ts";
 
 const server = serverForAllTests("--passive-residents");
 
@@ -24,7 +25,6 @@ const button = (page: Page, name: string | RegExp): Locator => page.getByRole("b
 const link = (page: Page, name: string | RegExp): Locator => page.getByRole("link", { name });
 const residentLinks = (page: Page): Locator =>
   page.getByRole("region", { name: "Residents" }).getByRole("link");
-const boxOf = async (element: Locator) => (await element.boundingBox())!;
 
 /** Expects all of an element on the screen. On a phone, it must also be clear of the navigation. */
 async function expectOnScreen(element: Locator): Promise<void> {
@@ -70,7 +70,7 @@ for (const viewport of [smallLaptop, phone]) {
       .evaluate(({ style }) => style.setProperty("height", "3lh"));
     await expectOnScreen(button(page, "Wake up"));
     const brand = await boxOf(page.locator(".brand"));
-    for (const plant of await page.locator(".landscape use").all())
+    for (const plant of await allOf(page.locator(".landscape use")))
       expect((await boxOf(plant)).y).toBeGreaterThan(brand.y + brand.height);
   });
 }
@@ -127,18 +127,17 @@ test("in landscape, no page or sheet reaches under a phone's camera", async ({ p
   });
   await visitAfterBirth(page, server.url);
   const listCovered = () =>
-    page
-      .locator(":is(h1, h2, p, a, button, input, textarea):not(.hidden, .hidden *):visible")
-      .evaluateAll(
-        (elements, [from, to]) =>
-          elements
-            .filter((element) => {
-              const { left, right } = element.getBoundingClientRect();
-              return right > 0 && (left < from || right > to);
-            })
-            .map(({ textContent }) => textContent),
-        [insetPx, width - insetPx] as const,
-      );
+    evaluateAll(
+      page.locator(":is(h1, h2, p, a, button, input, textarea):not(.hidden, .hidden *):visible"),
+      (elements, [from, to]) =>
+        elements
+          .filter((element) => {
+            const { left, right } = element.getBoundingClientRect();
+            return right > 0 && (left < from || right > to);
+          })
+          .map(({ textContent }) => textContent),
+      [insetPx, width - insetPx] as const,
+    );
   for (const name of ["Neighbours", "Post", "Network", "Me", "Home"]) {
     await navigateTo(page, name);
     await expect.poll(listCovered, name).toEqual([]);

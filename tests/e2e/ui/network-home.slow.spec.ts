@@ -6,6 +6,7 @@ import { conversation, shortName, timeline, visitAfterBirth } from "../support/n
 import { serverForAllTests } from "../support/shared-server.ts";
 import { test } from "../support/test.ts";
 import { doubleTextSize } from "../support/text-size.ts";
+import { allOf, evaluateAll } from "../support/waiting-reads.ts";
 
 const server = serverForAllTests("--residents", "5", "--passive-residents");
 const laptop = { width: 1440, height: 900 };
@@ -29,7 +30,7 @@ test("on a laptop, a new user sees six diary rows, the clout and the offers", as
   await visitAfterBirth(page, server.url);
   const residents = page.locator(".hill > li");
   await expect(residents.nth(3)).toBeVisible();
-  for (const name of await residents.evaluateAll((all) => all.map(({ dataset }) => dataset.nara)))
+  for (const name of await evaluateAll(residents, (all) => all.map(({ dataset }) => dataset.nara)))
     await sendCommand(page, "tease", [name!]);
 
   for (const size of [laptop, { width: 1280, height: 720 }, { width: 1920, height: 1080 }]) {
@@ -45,7 +46,7 @@ test("on a laptop, a new user sees six diary rows, the clout and the offers", as
 
 /** Lists the items of the header and the dock that overlap, leave the screen or leave their row. */
 const misplacedItems = (page: Page): Promise<readonly string[]> =>
-  page.locator(".bar > *, .navigation a").evaluateAll((items) =>
+  evaluateAll(page.locator(".bar > *, .navigation a"), (items) =>
     items
       .filter((item) => {
         const box = item.getBoundingClientRect();
@@ -73,7 +74,7 @@ for (const locale of ["en", "es"]) {
       await visitAfterBirth(page, server.url);
       await receiveLetter(page, browser, "The badge of this letter widens the navigation.");
       const checkAt = async (widths: readonly number[]): Promise<void> => {
-        for (const link of await page.locator(".navigation a").all()) {
+        for (const link of await allOf(page.locator(".navigation a"))) {
           await link.click();
           await expect(link).toHaveAttribute("aria-current");
           for (const width of widths) {

@@ -5,6 +5,7 @@ import { navigateTo, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { findSociableSoul, storeSoul } from "../support/souls.ts";
 import { test } from "../support/test.ts";
+import { evaluateAll } from "../support/waiting-reads.ts";
 
 const residents = 7;
 const server = serverForAllTests("--residents", String(residents), "--passive-residents");
@@ -16,7 +17,7 @@ const useWideFont = (page: Page): Promise<void> =>
 
 /** Lists the elements that are off the screen, or covered by something such as the dock. */
 const listHidden = (elements: Locator): Promise<readonly string[]> =>
-  elements.evaluateAll((all) =>
+  evaluateAll(elements, (all) =>
     all
       .filter((element) => {
         const { left, right, top, bottom } = element.getBoundingClientRect();

@@ -3,6 +3,7 @@ import { axeViolationsOf } from "../support/axe.ts";
 import { neighbourNamed, openView, visitAfterBirth } from "../support/nara-page.ts";
 import { startServer, type TestServer } from "../support/server.ts";
 import { test } from "../support/test.ts";
+import { evaluateAll } from "../support/waiting-reads.ts";
 
 /**
  * A nara's preferences (quiet hours, read-only mode, public web API), and explanations in the page.
@@ -39,8 +40,8 @@ test("preferences apply without a restart, and persist across a reload", async (
   await panel.getByRole("checkbox", { name: /^Quiet hours/ }).check();
   await expect(panel.getByLabel("From")).toBeVisible();
   // Enter both times in one task, so that the first is saved only after the second was entered.
-  await panel.locator("input[type=time]").evaluateAll((inputs: HTMLInputElement[]) => {
-    for (const input of inputs) {
+  await evaluateAll(panel.locator("input[type=time]"), (inputs) => {
+    for (const input of inputs as HTMLInputElement[]) {
       input.value = "21:30";
       input.dispatchEvent(new Event("change"));
     }

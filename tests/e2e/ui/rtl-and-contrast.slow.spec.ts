@@ -3,6 +3,7 @@ import { expect, type Locator } from "@playwright/test";
 import { openView, visitAfterBirth } from "../support/nara-page.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { test } from "../support/test.ts";
+import { allOf, evaluateAll } from "../support/waiting-reads.ts";
 
 const server = serverForAllTests("--residents", "1");
 
@@ -19,14 +20,14 @@ test("in right-to-left layout, the navigation is mirrored, and nothing scrolls h
   await expect(links).toHaveCount(5);
   for (const width of [360, 1280]) {
     await page.setViewportSize({ width, height: 800 });
-    for (const link of await links.all()) {
+    for (const link of await allOf(links)) {
       await link.click();
       await expect(link).toHaveAttribute("aria-current");
       await expect(page.locator("main :is(h1, h2):not(.hidden)").first()).toBeInViewport();
       const pageWidth = await page.evaluate(() => document.documentElement.scrollWidth);
       expect(pageWidth).toBeLessThanOrEqual(width);
     }
-    const edges = await links.evaluateAll((all) =>
+    const edges = await evaluateAll(links, (all) =>
       all.map((link) => link.getBoundingClientRect().x),
     );
     expect(edges).toEqual([...edges].sort((a, b) => b - a));

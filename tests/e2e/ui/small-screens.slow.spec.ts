@@ -4,6 +4,7 @@ import { navigateTo, openView, skipNamePrompt, visitAfterBirth } from "../suppor
 import { serverForAllTests } from "../support/shared-server.ts";
 import { test } from "../support/test.ts";
 import { doubleTextSize } from "../support/text-size.ts";
+import { allOf, boxOf, evaluateAll } from "../support/waiting-reads.ts";
 
 const server = serverForAllTests("--residents", "1");
 
@@ -21,6 +22,7 @@ test("the settings and the Network page fit a narrow phone, even at 200 % text s
   await openView(page, "/network");
   for (const name of ["Events", "Opinions", "Map", "Memory"]) {
     await page.getByRole("tab", { name }).click();
+    await expect(page.getByRole("tab", { name, selected: true })).toBeVisible();
     expect(await overflowPxOf(page.locator(".dashboard")), name).toBe(0);
   }
   await openView(page, "/settings?network");
@@ -37,9 +39,11 @@ test("at 200 % text size, a phone shows the name, the navigation and unbroken ti
   await expect(page.getByRole("heading", { level: 1 })).toBeInViewport({ ratio: 1 });
   const links = page.getByRole("navigation").getByRole("link");
   await expect(links).toHaveCount(5);
-  const edges = await links.evaluateAll((all) => all.map((link) => link.getBoundingClientRect().y));
+  const edges = await evaluateAll(links, (all) =>
+    all.map((link) => link.getBoundingClientRect().y),
+  );
   expect(new Set(edges).size).toBe(1);
-  for (const link of await links.all()) await expect(link).toBeInViewport({ ratio: 1 });
+  for (const link of await allOf(links)) await expect(link).toBeInViewport({ ratio: 1 });
 
   await openView(page, "/notebook");
   const titleLines = await page.getByRole("heading", { name: "Notebook" }).evaluate((title) => {
@@ -78,9 +82,9 @@ test("the first visit explains what a nara is, and the next visit offers to inst
   await page.reload();
   await expect(page.getByRole("button", { name: "Install" })).toBeVisible();
   await expect(introduction).toHaveCount(0);
-  const diary = await page.getByRole("region", { name: "Diary" }).boundingBox();
-  const offer = await page.locator(".install-offer").boundingBox();
-  expect(offer!.y + offer!.height).toBeLessThanOrEqual(diary!.y);
+  const diary = await boxOf(page.getByRole("region", { name: "Diary" }));
+  const offer = await boxOf(page.locator(".install-offer"));
+  expect(offer.y + offer.height).toBeLessThanOrEqual(diary.y);
   await navigateTo(page, "Post");
   await expect(page.getByRole("button", { name: "Install" })).toHaveCount(0);
   await page.getByRole("link", { name: "Me", exact: true }).click();

@@ -27,6 +27,7 @@ import {
 import { startServer, type TestServer } from "../support/server.ts";
 import { type SilentProxy, startSilentProxy } from "../support/silent-proxy.ts";
 import { test } from "../support/test.ts";
+import { textsOf } from "../support/waiting-reads.ts";
 import { startWebsite } from "../support/website.ts";
 
 test.use({ viewport: { width: 390, height: 844 } });
@@ -70,11 +71,12 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
     await openView(page, `/letters/${from}`);
     const dialog = conversation(page);
     const envelope = dialog.getByRole("button", { name: "Tap to open" });
+    const texts = dialog.locator(".letter-text");
+    await expect(envelope.or(texts)).not.toHaveCount(0, { timeout: 60_000 });
     // Letters may still be arriving, each in a new envelope.
     await expect(async () => {
       if (await envelope.isVisible()) await envelope.click({ timeout: 2000 });
-      const shown = await dialog.locator(".letter-text").allTextContents();
-      expect(shown.toSorted()).toEqual(letters.toSorted());
+      expect((await textsOf(texts)).toSorted()).toEqual(letters.toSorted());
     }).toPass({ timeout: 60_000 });
   };
   await write(friend, "Hello, phone");
@@ -229,6 +231,7 @@ test("linking is confirmed on both devices and the unused nara stays out of sigh
   await expect(laptop.getByText("You're signed in as Ana. Everything")).toBeInViewport();
   await expect(phone.getByRole("heading", { name: "Device added" })).toBeVisible();
   await inspect(phone, "device-added");
+  await expect(timeline(laptop).first()).toBeVisible();
   await expect(rowsOn(laptop)).toHaveCount(0);
   await expect(laptop.getByText("Bring back")).toHaveCount(0);
   await expect(phone.getByText("Sync is off")).toHaveCount(0);

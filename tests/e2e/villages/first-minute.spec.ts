@@ -32,7 +32,7 @@ test("within a minute, a new nara has a name, a creature, howdys and diary entri
   const name = await visit(page, server.url);
   const greeters = () => listener.greetersOf(name).length;
   await expect.poll(greeters, { timeout: 50_000 }).toBeGreaterThanOrEqual(3);
-  await expect.poll(() => timeline(page).count(), { timeout: 50_000 }).toBeGreaterThanOrEqual(4);
+  await expect(timeline(page).nth(3)).toBeAttached({ timeout: 50_000 });
   await expect(page.getByRole("button", { name: "Skip the animation" })).toHaveCount(0);
   // The minute does not include the screenshots.
   test.setTimeout(testInfo.project.timeout);

@@ -6,6 +6,7 @@ import { copyAsNextBuild } from "../support/next-build.ts";
 import { startServerOf } from "../support/server.ts";
 import { serverForAllTests } from "../support/shared-server.ts";
 import { test } from "../support/test.ts";
+import { boxOf } from "../support/waiting-reads.ts";
 
 const server = serverForAllTests("--residents", "1");
 let gateway: Gateway;
@@ -30,11 +31,7 @@ for (const width of [390, 1280]) {
     await expect(page.locator(".creature")).toHaveAttribute("data-mood", "stirring");
     await page.screenshot({ path: info.outputPath("starting.png") });
     const measure = () =>
-      Promise.all([
-        heading(page).textContent(),
-        heading(page).boundingBox(),
-        patButton(page).boundingBox(),
-      ]);
+      Promise.all([heading(page).textContent(), boxOf(heading(page)), boxOf(patButton(page))]);
     const before = await measure();
     gateway.clearFault();
     await page.locator("[data-me]").waitFor();

@@ -12,6 +12,7 @@ export async function startChromium(
     openTab: async (url, screen = laptop) => {
       const page = await context.newPage();
       const findEmbeds = async (): Promise<Frame[]> =>
+        // biome-ignore lint/plugin: Most pages have no embed, and the callers poll for one.
         (await page.locator("nara-embed").count()) > 0 ? page.mainFrame().childFrames() : [];
       // An iframe of another site runs in its own process, which has its own font settings.
       const sessions = new Map<Frame, CDPSession>();
