@@ -15,6 +15,7 @@ import {
   onCleanup,
   Show,
   Switch,
+  useContext,
 } from "solid-js";
 import { runAfter } from "../../base/scoped.ts";
 import { createFeedback, ErrorFeedback } from "../../components/feedback.tsx";
@@ -22,7 +23,7 @@ import { Prose } from "../../components/nara-name.tsx";
 import { canSync, countPasskeysHere } from "../../connection/nara-client.ts";
 import { useNotifications } from "../../contacts/notifications.ts";
 import { useTexts } from "../../context/display-context.ts";
-import { hasUserActed, useNoticeSlot } from "../../context/notice-slot.ts";
+import { hasUserActed, NoticeSlotContext, useNoticeSlot } from "../../context/notice-slot.ts";
 import { type PageContext, usePage } from "../../context/page-context.ts";
 import { Link, LinkButton, useViews } from "../../navigation/navigation.tsx";
 import { WithDreamViews } from "../dreams/load-dreams.tsx";
@@ -138,6 +139,11 @@ export const NamePrompt = () => {
   const [draft, setDraft] = createSignal<string>();
   const isTyping = useNoticeSlot("typing", () => isNamePromptOpen(page) && draft() !== undefined);
   const isAsking = useNoticeSlot("name", () => isNamePromptOpen(page));
+  const isShown = (): boolean => isTyping() || isAsking();
+  const { holder } = useContext(NoticeSlotContext);
+  // A user who has a nara elsewhere need not wait until the new one is connected.
+  const offersSignIn = (): boolean =>
+    isShown() || (holder() === "connection" && isNamePromptOpen(page));
 
   const save = async (event: SubmitEvent): Promise<void> => {
     event.preventDefault();
@@ -145,38 +151,40 @@ export const NamePrompt = () => {
     if ((await feedback.request("setPreferences", [changes])).ok) close();
   };
   return (
-    <Show when={isTyping() || isAsking()}>
-      <div class="notice name-question">
-        <form onSubmit={save}>
-          <label for="own-name">{texts.question}</label>
-          <div class="field-row">
-            <input
-              id="own-name"
-              onInput={({ currentTarget }) => setDraft(currentTarget.value)}
-              required
-              dir="auto"
-              maxlength="200"
-              autocomplete="nickname"
-              autocapitalize="words"
-              enterkeyhint="done"
-              placeholder={texts.placeholder}
-            />
-            <button type="submit" class="primary">
-              {texts.done}
-            </button>
-            <LinkButton onClick={close}>{texts.skip}</LinkButton>
-          </div>
-          <ErrorFeedback feedback={feedback} />
-        </form>
-      </div>
-      <Show when={!page.lastSignIn[0]()}>
+    <>
+      <Show when={isShown()}>
+        <div class="notice name-question">
+          <form onSubmit={save}>
+            <label for="own-name">{texts.question}</label>
+            <div class="field-row">
+              <input
+                id="own-name"
+                onInput={({ currentTarget }) => setDraft(currentTarget.value)}
+                required
+                dir="auto"
+                maxlength="200"
+                autocomplete="nickname"
+                autocapitalize="words"
+                enterkeyhint="done"
+                placeholder={texts.placeholder}
+              />
+              <button type="submit" class="primary">
+                {texts.done}
+              </button>
+              <LinkButton onClick={close}>{texts.skip}</LinkButton>
+            </div>
+            <ErrorFeedback feedback={feedback} />
+          </form>
+        </div>
+      </Show>
+      <Show when={offersSignIn() && !page.lastSignIn[0]()}>
         <p class="sign-in-offer">
           <Link view="signIn" class="link">
             {signIn.title}
           </Link>
         </p>
       </Show>
-    </Show>
+    </>
   );
 };
 
@@ -216,7 +224,7 @@ export const NapOfferSlot = (props: {
 
 /**
  * The time from page load until installation is offered on the first visit. The delay is long so
- * that the offer does not compete with the hints for new users (scene/scene.tsx).
+ * that the offer does not compete with the hints for new users (scene/hint.tsx).
  */
 const installOfferDelayMs = 120_000;
 
