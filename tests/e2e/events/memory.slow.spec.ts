@@ -89,7 +89,8 @@ test("all 20 000 events can be scrolled through without long tasks, and the keyb
       position: Number(row.getAttribute("aria-posinset")),
       size: Number(row.getAttribute("aria-setsize")),
     }));
-  expect(position).toBeGreaterThanOrEqual(largeCount);
+  // Each event has a row of its own, except that the 40 reports of a restart share 8 rows.
+  expect(position).toBeGreaterThanOrEqual(largeCount - 40 + 8);
   expect(size).toBe(position);
   expect((await allOf(rows(page))).length).toBeLessThan(60);
 

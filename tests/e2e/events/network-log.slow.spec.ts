@@ -54,12 +54,12 @@ test("the log streams, holds still, exposes forgeries and finds residents", asyn
 
     await test.step("a neighbour's tease appears without any input", async () => {
       await publish("social", tease());
-      await expect(teases).toContainText("plaza");
+      await expect(teases).toBeVisible();
     });
 
     await test.step("an unfolded event holds the list still", async () => {
       await teases.getByRole("button").press("Enter");
-      await expect(teases).toContainText(/valid, by zoe.*zoe's clout/);
+      await expect(teases).toContainText(/valid, by zoe.*plaza.*zoe's clout/);
       await publish("social", tease());
       const showNew = page.getByRole("button", { name: /^\d+ new$/ });
       await expect(showNew).toBeVisible();

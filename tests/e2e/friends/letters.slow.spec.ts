@@ -54,7 +54,10 @@ test("a letter to an offline friend is stored, and is shown first when the frien
 
   const back = await ana.context().newPage();
   await visit(back, server.url);
-  await expect(back.locator(".thing[data-kind=words]", { hasText: "a letter" })).toBeVisible();
+  // The scene of a tease holds back the next one, so that the user has time to reply.
+  await expect(back.locator(".thing[data-kind=words]", { hasText: "a letter" })).toBeVisible({
+    timeout: 60_000,
+  });
   await expect(back.getByRole("link", { name: "Post 1 unread letter" })).toBeVisible();
   await expect(back.locator("html")).toHaveAttribute("data-badge", "1");
   await expect(back.getByRole("region", { name: "While you were away" })).toContainText(
@@ -67,6 +70,8 @@ test("a letter to an offline friend is stored, and is shown first when the frien
   await expect(bensLetters).toHaveText([/Delivered/]);
   await ben.keyboard.press("Escape");
 
+  // Home shows the letter's card once the news is dismissed.
+  await back.getByRole("button", { name: "Dismiss" }).click();
   await back.getByRole("link", { name: `A letter from ${shortName(benName)}` }).click();
   const envelope = back.getByRole("button", { name: "Tap to open" });
   await expect(envelope).toBeVisible();

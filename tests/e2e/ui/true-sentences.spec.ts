@@ -67,7 +67,7 @@ test("a resident that the nara has known for days is not called a new acquaintan
   const profile = page.getByRole("dialog");
   await expect(profile).toContainText("known each other for at least 6 days");
   await expect(profile).toContainText(/each day you drop by|about to tell you/);
-  await expect(profile).not.toContainText("You two");
+  await expect(profile).not.toContainText("just met");
 });
 
 test("the timeline accounts for the uptime that it does not show", async ({ page }) => {

@@ -79,7 +79,6 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
       expect((await textsOf(texts)).toSorted()).toEqual(letters.toSorted());
     }).toPass({ timeout: 60_000 });
   };
-  await write(friend, "Hello, phone");
 
   const link = await test.step("the first friendship offers a passkey", async () => {
     await addAuthenticator(phone);
@@ -97,12 +96,17 @@ test("a user alternates between two devices, and recovers by cookie, passkey and
     return shown;
   });
 
+  // An unread letter would have taken the place of the offers above.
+  await write(friend, "Hello, phone");
+
   await test.step("a linked laptop takes over", async () => {
     await openSetting(phone, "Add a device");
     const code = await shownCode(phone);
     await write(friend, "Written while the code is shown");
     await useLink(laptop, `${proxy.url}/sign-in#${code}`);
     await continueAs(laptop, ana);
+    // The notice of the sign-in would hide an offer in any case.
+    await button(laptop, "Dismiss").click();
     await expect(useHereButton(phone)).toBeVisible();
     await inspect(phone, "use-here");
     await write(friend, "Hello, laptop");
@@ -234,6 +238,8 @@ test("linking is confirmed on both devices and the unused nara stays out of sigh
   await expect(timeline(laptop).first()).toBeVisible();
   await expect(rowsOn(laptop)).toHaveCount(0);
   await expect(laptop.getByText("Bring back")).toHaveCount(0);
+  // The notice of the sign-in would hide the link in any case.
+  await button(laptop, "Dismiss").click();
   await expect(phone.getByText("Sync is off")).toHaveCount(0);
   await expect(signIn).toHaveCount(0);
   await openView(laptop, "/settings");

@@ -54,7 +54,8 @@ test("on the second day Pim leaves a present, which stays on Pim's profile", asy
 
   await navigateTo(page, "Neighbours");
   await pim.click();
-  await expect(profile).toContainText("You two are on nodding terms");
+  await expect(profile).toContainText("You've dropped by on 2 days.");
+  await expect(profile.locator("progress")).toHaveJSProperty("value", 2);
   await expect(profile.getByRole("region", { name: "From Pim" })).toContainText("second-best");
   expect(await axeViolationsOf(page)).toEqual([]);
 });

@@ -40,6 +40,9 @@ test("a visit on the second day offers recovery once", async ({ openBrowser }) =
   const later = await browser.newPage();
   await later.clock.install({ time: Date.now() + 24 * 3_600_000 });
   await visit(later, server.url);
+  // The night's dream and the resident's present come before any question.
+  for (const name of [/^Good/, /^Open$/, "Thanks, Pim"])
+    await later.getByRole("button", { name }).click();
   await skipNamePrompt(later);
   await later.getByRole("button", { name: "Set up recovery" }).click();
   await expect(later.getByRole("button", { name: "Show recovery link" })).toBeVisible();
