@@ -14,6 +14,7 @@ import type { Identity } from "../nara/identity/identity.ts";
 import type { Nara } from "../nara/nara.ts";
 import { createArrivalQueue } from "../relay/admission/arrival-queue.ts";
 import { createClientIps } from "../relay/admission/client-ips.ts";
+import { createRequestRules } from "../relay/admission/host-and-origin.ts";
 import {
   explainListenError,
   hostAndPort,
@@ -21,7 +22,6 @@ import {
   readCertificate,
   tryToListen,
 } from "../relay/admission/http-server.ts";
-import { createRequestRules } from "../relay/admission/request-rules.ts";
 import { quotaPerHolder } from "../relay/base/name-registry.ts";
 import { withProvisionalNames } from "../relay/base/provisional-names.ts";
 import { type AtStop, startInOrder, unwrapOrThrow } from "../relay/base/startup.ts";

@@ -3,7 +3,7 @@
  * and loads their TLS certificate. Every request passes these steps before it reaches its handler:
  *
  * 1. The request is charged to the rate limit of its client IP (client-ips.ts).
- * 2. `Host` and `Origin` are validated (request-rules.ts).
+ * 2. `Host` and `Origin` are validated (host-and-origin.ts).
  * 3. The whole body is read, and counts towards the client IP's memory limit until the response is
  *    sent.
  * 4. The handler is scheduled fairly among client IPs, so that a flood from one does not delay
@@ -24,7 +24,7 @@ import type { Boundary } from "../base/boundary.ts";
 import { limits } from "../base/limits.ts";
 import { errorReason, readTextFile } from "../base/text-file.ts";
 import { type ClientIp, type ClientIps, limitMessages, type MemoryHold } from "./client-ips.ts";
-import type { AccessError } from "./request-rules.ts";
+import type { AccessError } from "./host-and-origin.ts";
 
 export interface HttpExchange {
   readonly request: IncomingMessage;

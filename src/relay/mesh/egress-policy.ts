@@ -8,7 +8,7 @@ import { lookup, Resolver } from "node:dns/promises";
 import { isIP } from "node:net";
 import type { Log } from "../../nara/base/ports.ts";
 import { err, ok, type Result } from "../../nara/base/result.ts";
-import { interfaceAddresses } from "../admission/request-rules.ts";
+import { interfaceAddresses } from "../admission/host-and-origin.ts";
 import type { RelayContext } from "../base/context.ts";
 import {
   type Authority,

@@ -17,6 +17,7 @@ import {
 } from "../../tunnel/frames.ts";
 import type { TunnelResponse } from "../../tunnel/tunnel.ts";
 import { type ClientIps, limitMessages } from "../admission/client-ips.ts";
+import type { RequestRules } from "../admission/host-and-origin.ts";
 import {
   createHttpServer,
   dataOnlyHeaders,
@@ -24,7 +25,6 @@ import {
   holdUntilClosed,
   rejectRequest,
 } from "../admission/http-server.ts";
-import type { RequestRules } from "../admission/request-rules.ts";
 import type { RelayContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { isLabel, userOfAuthorization } from "./addresses.ts";

@@ -2,8 +2,8 @@
 
 import { isIP, isIPv4 } from "node:net";
 import { err, ok, type Result } from "../../nara/base/result.ts";
+import { interfaceAddresses } from "../admission/host-and-origin.ts";
 import type { CertificateFiles } from "../admission/http-server.ts";
-import { interfaceAddresses } from "../admission/request-rules.ts";
 import {
   isInRanges,
   isLoopbackHost,

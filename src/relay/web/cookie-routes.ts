@@ -6,8 +6,8 @@
 import { type Context, Hono } from "hono";
 import { setCookie } from "hono/cookie";
 import { recoveryCookiePath } from "../../shared/addresses.ts";
+import type { RequestRules } from "../admission/host-and-origin.ts";
 import type { HttpExchange } from "../admission/http-server.ts";
-import type { RequestRules } from "../admission/request-rules.ts";
 import { scriptsOnly, type WebRoutes } from "./web-routes.ts";
 
 export const cookieName = "nara-recovery";

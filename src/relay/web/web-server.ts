@@ -36,6 +36,7 @@ import {
   createWebSocketConnection,
   maxReasonBytes,
 } from "../admission/connection.ts";
+import type { AccessError, RequestRules } from "../admission/host-and-origin.ts";
 import {
   type Certificate,
   createHttpServer,
@@ -44,7 +45,6 @@ import {
   renewCertificate,
   scheduleWhileOpen,
 } from "../admission/http-server.ts";
-import type { AccessError, RequestRules } from "../admission/request-rules.ts";
 import type { RelayContext } from "../base/context.ts";
 import { UnavailableError } from "../base/failures.ts";
 import { limits } from "../base/limits.ts";

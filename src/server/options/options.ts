@@ -7,7 +7,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { err, ok, type Result } from "../../nara/base/result.ts";
 import { defaultPreferences, type NaraPreferences } from "../../nara/identity/preferences.ts";
-import { interfaceAddresses } from "../../relay/admission/request-rules.ts";
+import { interfaceAddresses } from "../../relay/admission/host-and-origin.ts";
 import {
   type Environment,
   type GivenOptions,

@@ -8,7 +8,7 @@ import { getCookie } from "hono/cookie";
 import type { Clock } from "../../nara/base/ports.ts";
 import { sha256Hex } from "../../nara/codec/sha256.ts";
 import { fromUtf8 } from "../../nara/codec/utf8.ts";
-import type { RequestRules } from "../../relay/admission/request-rules.ts";
+import type { RequestRules } from "../../relay/admission/host-and-origin.ts";
 import {
   type CookieEnv,
   cookieName,
@@ -42,7 +42,7 @@ const keyPattern = /^[0-9a-f]{64}$/;
  * 503, and never 410.
  *
  * Cookies are not isolated by port (RFC 6265 §8.5), so the path contains the page's port. Reading
- * uses POST because browsers then always send `Origin`, which request-rules.ts validates to prevent
+ * uses POST because browsers then always send `Origin`, which host-and-origin.ts validates to prevent
  * CSRF.
  */
 export function createRecoveryRoutes(store: Store, rules: RequestRules): Hono<CookieEnv> {

@@ -4,7 +4,7 @@ import type { IncomingMessage } from "node:http";
 import { Hono } from "hono";
 import type { EmbeddedNara } from "../../app/view/view.ts";
 import { copyText } from "../../nara/codec/json-reader.ts";
-import type { AccessError, RequestRules } from "../../relay/admission/request-rules.ts";
+import type { AccessError, RequestRules } from "../../relay/admission/host-and-origin.ts";
 import type { WebRoutes } from "../../relay/web/web-routes.ts";
 import { pathOf, type WebServerDeps } from "../../relay/web/web-server.ts";
 import { firstVillage } from "../../tunnel/handshake.ts";

@@ -9,6 +9,7 @@ import { clientIpHeader } from "../../nara/mesh/wire/http.ts";
 import { maxListeners, streamPath, type WebApi } from "../../nara/web-api/web-api.ts";
 import { type ClientIps, limitMessages } from "../../relay/admission/client-ips.ts";
 import { openEventStream } from "../../relay/admission/connection.ts";
+import type { RequestRules } from "../../relay/admission/host-and-origin.ts";
 import {
   createHttpServer,
   dataOnlyHeaders,
@@ -18,7 +19,6 @@ import {
   listenOn,
   rejectRequest,
 } from "../../relay/admission/http-server.ts";
-import type { RequestRules } from "../../relay/admission/request-rules.ts";
 import type { Boundary } from "../../relay/base/boundary.ts";
 import { fromFieldText, toFieldText } from "../../tunnel/frames.ts";
 

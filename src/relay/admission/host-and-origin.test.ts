@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createOwnHosts, parseHost } from "./request-rules.ts";
+import { createOwnHosts, parseHost } from "./host-and-origin.ts";
 
 test("the server's own hosts are localhost, the configured hosts, and the machine's names and addresses", () => {
   const own = createOwnHosts(["Nara.Example", "::1", "[2001:DB8::7]"], {
