@@ -35,7 +35,7 @@ x-server: &server
   stop_grace_period: 30s
   environment:
     NARA_TAB_NATS: nats://nats-1:4222,nats://nats-2:4222,nats://nats-3:4222
-    NARA_TAB_PUBLIC_URL: https://${DOMAIN:?set DOMAIN to the domain name of this machine}
+    NARA_TAB_PUBLIC_URL: https://${DOMAIN:?set DOMAIN to the domain name of this machine}${OLD_DOMAIN:+,https://${OLD_DOMAIN:-}}
     # Docker chooses Caddy's address from a private network. The server's port is not published.
     NARA_TAB_TRUST_PROXY: private
     NARA_TAB_METRICS: "on"
@@ -70,7 +70,7 @@ services:
       - "80:80"
       - "443:443"
     environment:
-      DOMAIN: ${DOMAIN}
+      DOMAIN: ${DOMAIN} ${OLD_DOMAIN:-}
       UPSTREAMS: server-1:8080 server-2:8080
     volumes:
       - ./deploy/cluster.Caddyfile:/etc/caddy/Caddyfile:ro

@@ -13,7 +13,7 @@ test("the guides write backups outside the source directory", () => {
 });
 
 test("Git ignores a backup that is written there nevertheless", () => {
-  const names = ["backup.gz", "backup.new", "nara.gz", "nara.gz.incomplete"];
+  const names = ["backup.gz", "backup.new", "nara.new", "nara.gz", "nara.gz.incomplete"];
   const ignored = execFileSync("git", ["check-ignore", ...names], { encoding: "utf8" });
   expect(ignored.trim().split("\n")).toEqual(names);
 });

@@ -280,7 +280,7 @@ export const importRules: Rule[] = [
     "the library uses neither the worker nor the page",
     sources("library/"),
     ["^(?!src/(?:worker|ui)/)"],
-    [sources("ui/embed/embed-element.ts")],
+    [sources("ui/embed/embed-types.ts")],
   ),
 
   ...allowOnly("the page bundles no nara", sources("ui/(?!lab/|features/network/)"), forPages, [

@@ -175,7 +175,7 @@ export { stashRecovered } from "../nara/services/stash/messages.ts";
 export type { Note } from "../nara/services/stash/note.ts";
 export type { TrendChange } from "../nara/services/trends.ts";
 export type { EventOrigin } from "../nara/trust/event-verifier.ts";
-export type { EmbedNews, NaraEmbedElement, NaraEmbedEvents } from "../ui/embed/embed-element.ts";
+export type { EmbedNews, NaraEmbedElement, NaraEmbedEvents } from "../ui/embed/embed-types.ts";
 export type { CloutExplanation, NaraBeliefs, Opinion } from "./beliefs.ts";
 export { collection } from "./collection.ts";
 export type { InvitationLink, NaraCommands, SentTease } from "./commands.ts";

@@ -6,7 +6,7 @@
  */
 
 import type { DetailedHTMLProps, HTMLAttributes } from "react";
-import type { NaraEmbedElement, NaraEmbedEvents } from "../ui/embed/embed-element.ts";
+import type { NaraEmbedElement, NaraEmbedEvents } from "../ui/embed/embed-types.ts";
 
 /** The props of `<nara-embed>` in React 19. */
 export interface NaraEmbedProps

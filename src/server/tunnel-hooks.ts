@@ -73,7 +73,7 @@ export function createTunnelHooks(deps: TunnelHooksDeps): TunnelHooks {
       connection.onClose(leave);
       connection.onClose(countAsActive(nara.name, connection));
       const bootstrapPeers = await deps.bootstrapPeersOf(village);
-      // A nara without a preference joins its plaza regardless of the welcome, so waiting is useless.
+      // Only a nara that uses this server's plaza states a preference, and joins after the welcome.
       if (nara.villagePreference !== undefined)
         await waitAtMost(clock, maxWaitForResidentsMs, whenReady());
       const api = openApiSession(deps.api, { ...nara, village }, connection, allowanceOf(clientIp));

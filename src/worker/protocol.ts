@@ -22,7 +22,7 @@ export { maxBootstrapPeers } from "../nara/base/ports.ts";
 export { nicknameLimit, postcardLimit } from "../nara/codec/written-text.ts";
 export { stamps } from "../nara/events/gestures.ts";
 export { maxMemoryEvents, minPageMemoryEvents } from "../nara/identity/host.ts";
-export { type MemoryTier, memoryTiers } from "../nara/ledger/memory-tiers.ts";
+export { type MemoryTier, memoryTiers } from "../nara/ledger/eviction-tiers.ts";
 export { transportChoices } from "../nara/mesh/transport-mode.ts";
 export { findNextCreditMs } from "../nara/services/postcards/credit.ts";
 export { buildId } from "../shared/build-id.ts";

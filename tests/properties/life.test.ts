@@ -78,16 +78,18 @@ test("any prefix of the evidence can be folded into the summary, at any time bef
         const isSilent = next === undefined || !("isContinuous" in next);
         const silenceMs = isSilent ? (next?.atMs ?? time.nowMs) - endOf(first) : 0;
         const cutMs = endOf(first) + Math.floor(share * silenceMs);
-        const { summary, uncertainty } = foldLife(unknownLife, first, { ...time, nowMs: cutMs });
+        const { summary, uncertainty } = foldLife(unknownLife, first, {
+          ...time,
+          nowMs: cutMs,
+          // An item records the timeout that applied during the silence before it.
+          timeoutMs: next && isLivenessEvidence(next) ? next.timeoutMs : timeoutMs,
+        });
         const whole = foldLife(unknownLife, evidence, time);
         expect(foldLife(summary, rest, { ...time, summaryUncertainty: uncertainty })).toMatchObject(
           {
             summary: whole.summary,
             uptimeMs: whole.uptimeMs,
-            // A summary comes without an uncertainty, so that of the time before it is not exact.
-            ...(rest.every(isLivenessEvidence) && {
-              uncertainty: { presumedMs: whole.uncertainty.presumedMs },
-            }),
+            uncertainty: { presumedMs: whole.uncertainty.presumedMs },
           },
         );
       },

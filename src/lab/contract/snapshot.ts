@@ -5,7 +5,7 @@ import type { NeighbourView } from "../../app/view/view.ts";
 import type { DropReason } from "../../nara/base/drops.ts";
 import type { ErrorsOf } from "../../nara/base/failure.ts";
 import type { TracedMessage } from "../../nara/base/tracer.ts";
-import type { MemoryTier } from "../../nara/ledger/memory-tiers.ts";
+import type { MemoryTier } from "../../nara/ledger/eviction-tiers.ts";
 import type { CommandsOf } from "../../nara/runtime/service-api.ts";
 import type { TracedOrigin } from "../../nara/runtime/trace.ts";
 import type { BallotError } from "../../nara/services/checkpoints/checkpoints-view.ts";

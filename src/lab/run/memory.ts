@@ -1,5 +1,5 @@
 /** Counts a ledger's events by tier as they come and go. */
-import type { MemoryTier } from "../../nara/ledger/memory-tiers.ts";
+import type { MemoryTier } from "../../nara/ledger/eviction-tiers.ts";
 import { trackTiers } from "../../nara/ledger/tier-tracker.ts";
 import { type CastName, castNamed } from "../contract/script.ts";
 import type { MemoryTruth } from "../contract/snapshot.ts";

@@ -145,7 +145,7 @@ export const notices = {
   logIn: "Log in",
   redirected: "This site has moved, or needs you to log in again.",
   backUpBeforeMove:
-    "Save a backup first. At a new address, you can restore it in Me › Settings to get your nara back.",
+    "If it has moved, you'll meet a new nara there. To keep yours, save a backup now, and keep it private. Then choose Me › Settings › I already have a nara.",
   saveBackup: "Save a backup",
   followRedirect: "Continue",
   updateFailing:

@@ -138,7 +138,7 @@ export const notices: typeof english.notices = {
   logIn: "Identificarse",
   redirected: "Este sitio ha cambiado de dirección o necesita que vuelvas a identificarte.",
   backUpBeforeMove:
-    "Guarda antes una copia. En una dirección nueva, puedes restaurarla en Yo › Ajustes para recuperar tu nara.",
+    "Si ha cambiado, allí verás un nara nuevo. Para conservar el tuyo, guarda ahora una copia y no la compartas. Luego elige Yo › Ajustes › Ya tengo un nara.",
   saveBackup: "Guardar una copia",
   followRedirect: "Continuar",
   updateFailing:

@@ -20,7 +20,7 @@ import {
 import { createAuthorKeys } from "./author-keys.ts";
 import { type EventTrust, trustAll } from "./event-trust.ts";
 import { createEvictionQueue, type KnownNaras } from "./eviction.ts";
-import type { MemoryTier } from "./memory-tiers.ts";
+import type { MemoryTier } from "./eviction-tiers.ts";
 import { createNameIndex } from "./name-index.ts";
 import { createServiceShare, type ServiceShare } from "./service-share.ts";
 import {

@@ -38,7 +38,7 @@ import { isTrustedTier, type TierOf } from "../base/tiers.ts";
 import type { Priority } from "../events/event-kind.ts";
 import { embedsKey, mentionsOf, priorityOf, type SyncEvent } from "../events/sync-event.ts";
 import { type EventTrust, isTrusted, trustAll } from "./event-trust.ts";
-import { type MemoryTier, tierOfPriority } from "./memory-tiers.ts";
+import { type MemoryTier, tierOfPriority } from "./eviction-tiers.ts";
 import { createColumn, createSlotOrder } from "./slots.ts";
 
 /** Lookups for the naras that an event mentions. By default, all naras are known and trusted. */

@@ -14,7 +14,7 @@
  * | `event-trust.ts` | who attests to an event |
  * | `retention.ts` | how bookkeeping replaces itself |
  * | `eviction.ts` | what a full ledger evicts |
- * | `memory-tiers.ts`, `tier-tracker.ts` | that order as users see it, and the counts for it |
+ * | `eviction-tiers.ts`, `tier-tracker.ts` | that order as users see it, and the counts for it |
  * | `service-share.ts` | the part that holds the events of services |
  * | `untrusted-limits.ts` | quotas for untrusted naras |
  * | `queries.ts` | queries for proven events and checkpoints |
@@ -50,7 +50,7 @@ import {
   trustAll,
 } from "./event-trust.ts";
 import type { KnownNaras } from "./eviction.ts";
-import type { MemoryTier } from "./memory-tiers.ts";
+import type { MemoryTier } from "./eviction-tiers.ts";
 import { attestations, type Contender, selectLoser } from "./retention.ts";
 import { maxServiceEvents } from "./service-share.ts";
 import { createCheckpointLimit, createNameLimit, maxLargeEvents } from "./untrusted-limits.ts";

@@ -2,8 +2,8 @@
 import type { SyncEvent } from "../events/sync-event.ts";
 import type { EventTrust } from "./event-trust.ts";
 import { tierByImportance } from "./eviction.ts";
+import type { MemoryTier } from "./eviction-tiers.ts";
 import type { Ledger } from "./ledger.ts";
-import type { MemoryTier } from "./memory-tiers.ts";
 
 export interface TierListeners {
   /** An event has entered a tier or, with -1, has left the tier in which it was reported. */

@@ -12,7 +12,7 @@ import {
 } from "./evidence.ts";
 import { isHeartbeatEvent } from "./go-naras.ts";
 import { type LifeStore, type LivesDeps, maxEvidence } from "./life-store.ts";
-import { intervalAt } from "./offline-tracker.ts";
+import { intervalAt } from "./own-offline-intervals.ts";
 import { isSignedBySubject, toLifeReports } from "./report-parsing.ts";
 
 export interface EvidenceRecorder {

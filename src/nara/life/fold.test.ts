@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { type LivenessEvidence, unknownLife } from "./evidence.ts";
 import { type FoldContext, foldLife } from "./fold.ts";
-import type { OfflineInterval } from "./offline-tracker.ts";
+import type { OfflineInterval } from "./own-offline-intervals.ts";
 
 const minuteMs = 60_000;
 const timeoutMs = 5.5 * minuteMs;

@@ -22,6 +22,7 @@
 import { voterTolerance } from "../events/checkpoint.ts";
 import type { OnlineState } from "../identity/appearance.ts";
 import {
+  type BootstrapSummary,
   creditedMsOf,
   type Evidence,
   isAbsent,
@@ -35,7 +36,7 @@ import {
   unknownLife,
   withReportsInGaps,
 } from "./evidence.ts";
-import { intervalAt, longestConnectedMs, type OfflineInterval } from "./offline-tracker.ts";
+import { intervalAt, longestConnectedMs, type OfflineInterval } from "./own-offline-intervals.ts";
 
 export interface FoldContext {
   readonly nowMs: number;
@@ -142,7 +143,7 @@ export function foldLife(
   const startMs = summary.startMs || reportedStartMs;
   applySummary(state, startMs === summary.startMs ? summary : { ...summary, startMs }, context);
   for (const item of withReportsInGaps(summary, evidence, reports, context)) {
-    if (item.kind === "bootstrapPeers") applySummary(state, item.summary, context);
+    if (item.kind === "bootstrapPeers") applyLaterSummary(state, item, context);
     else if (item.kind === "report") applyReport(state, item, context);
     else applyEvidence(state, item, context);
   }
@@ -189,6 +190,14 @@ function applySummary(state: FoldState, summary: LifeSummary, context: FoldConte
   state.last = lastSeenMs > 0 ? { source: "observer", atMs: lastSeenMs } : undefined;
   if (online !== undefined)
     addChange(state, online, online === "MISSING" ? graceEndMs(summary, context) : lastSeenMs);
+}
+
+/** A summary replaces the life, but what the observer has presumed until then stays uncertain. */
+function applyLaterSummary(state: FoldState, item: BootstrapSummary, context: FoldContext): void {
+  const { life } = state;
+  if (isRunning(life) && wasWatching(context, life.lastSeenMs, item.atMs, livenessTtlMs))
+    state.uncertainty.presumedMs += graceEndMs(life, context) - life.lastSeenMs;
+  applySummary(state, item.summary, context);
 }
 
 /** What an item of evidence does to a life. After `alive` and both starts, the nara is ONLINE. */

@@ -18,7 +18,7 @@ import type { Ledger } from "../ledger/ledger.ts";
 import { latestCheckpoint } from "../ledger/queries.ts";
 import { maxSkewMs } from "./evidence.ts";
 import type { FoldedLife } from "./fold.ts";
-import { intervalAt, type OfflineInterval } from "./offline-tracker.ts";
+import { intervalAt, type OfflineInterval } from "./own-offline-intervals.ts";
 
 /** An online state, and the event that shows it. */
 export interface ReportedPresence {

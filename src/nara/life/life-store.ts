@@ -40,7 +40,7 @@ import {
   type Uncertainty,
 } from "./fold.ts";
 import { firstHeartbeatWithinMs } from "./go-naras.ts";
-import type { OfflineTracker, Setback } from "./offline-tracker.ts";
+import type { OfflineTracker, Setback } from "./own-offline-intervals.ts";
 
 export interface LivesDeps {
   /** The name of this nara. */

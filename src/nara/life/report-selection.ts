@@ -16,7 +16,7 @@ import {
   settleMs,
   type TrackedLife,
 } from "./life-store.ts";
-import { intervalAt } from "./offline-tracker.ts";
+import { intervalAt } from "./own-offline-intervals.ts";
 import {
   earliest,
   isRefuted,

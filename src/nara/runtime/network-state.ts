@@ -14,7 +14,7 @@ import { createLedger, type Ledger, trimInSteps } from "../ledger/ledger.ts";
 import { heartbeatPeriodMs, livenessTtlMs } from "../life/evidence.ts";
 import { isInIsolatedVillage } from "../life/go-naras.ts";
 import { createLives, type Lives } from "../life/lives.ts";
-import { createOfflineTracker, type OfflineTracker } from "../life/offline-tracker.ts";
+import { createOfflineTracker, type OfflineTracker } from "../life/own-offline-intervals.ts";
 import { createPeerRegistry, type PeerRegistry } from "../mesh/peers.ts";
 import { canReach, type Neighbour } from "../neighbours/neighbour.ts";
 import type { CloutGiver } from "../projections/clout.ts";

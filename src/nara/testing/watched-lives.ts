@@ -6,7 +6,7 @@ import { nsOfMs } from "../base/nanoseconds.ts";
 import { createLedger } from "../ledger/ledger.ts";
 import { livenessTtlMs } from "../life/evidence.ts";
 import { createLives } from "../life/lives.ts";
-import { createOfflineTracker } from "../life/offline-tracker.ts";
+import { createOfflineTracker } from "../life/own-offline-intervals.ts";
 
 const updatePeriodMs = 5000;
 

@@ -14,7 +14,7 @@ import { trustAll } from "../ledger/event-trust.ts";
 import { createLedger, type Ledger } from "../ledger/ledger.ts";
 import { livenessTtlMs, unknownLife } from "../life/evidence.ts";
 import { createLives, type Lives } from "../life/lives.ts";
-import { createOfflineTracker } from "../life/offline-tracker.ts";
+import { createOfflineTracker } from "../life/own-offline-intervals.ts";
 import { createWorkBudget } from "../mesh/endpoints/work-budget.ts";
 import { signRequest } from "../mesh/wire/auth.ts";
 import { notFound } from "../mesh/wire/http.ts";

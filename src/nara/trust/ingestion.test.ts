@@ -183,10 +183,11 @@ test("an event is dropped if its author's key changes during verification", asyn
     personality: { agreeableness: 50, sociability: 50, chill: 50 },
     countDrop: () => {},
   });
-  const result = await ingestion.ingest([signSyncEvent(event(0), "bob", bob.keyPair)], {
+  const signed = signSyncEvent(event(0), "bob", bob.keyPair);
+  const result = await ingestion.ingest([signed], {
     path: "direct",
   });
-  expect(result).toEqual({ added: 0, dropped: new Map([["key_conflict", 1]]) });
+  expect(result).toEqual({ added: 0, dropped: new Map([["key_conflict", 1]]), disputed: [signed] });
 });
 
 test("a recent event is still known as second-hand after a long history has arrived", async () => {

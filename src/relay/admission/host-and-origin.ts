@@ -103,7 +103,7 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
       "If it is this server's, add it with `--public-url URL`.";
     return logged(
       { status: 421, reason: "unknown host name", message },
-      "If only a proxy uses that name, list the URL from the browser's address bar before it.",
+      "If the browser shows another URL, pass both to that option, the browser's first.",
     );
   };
   const crossOrigin = (message: string, advice?: string): AccessError =>
@@ -124,7 +124,7 @@ export function createRequestRules(deps: RequestRulesDeps): RequestRules {
     if (requested === undefined) {
       return logged(
         { status: 400, reason: "invalid Host header", message: "The Host header is invalid." },
-        "A proxy must forward the browser's, and `--public-url URL` must name that host.",
+        "A proxy must forward the browser's Host header, and `--public-url URL` must name that host.",
       );
     }
     if (isIP(requested.host) !== 0 || ownHosts.has(requested.host)) return undefined;

@@ -42,7 +42,7 @@ import {
   type PublicAddressFilter,
   resolveHost,
 } from "./egress-policy.ts";
-import { type Egress, fieldsFromRaw, forwardedFields } from "./request-limits.ts";
+import { type Egress, fieldsFromRaw, forwardedFields } from "./forwarded-request.ts";
 
 interface EgressDeps extends Pick<RelayContext, "clock" | "metrics"> {
   readonly clientIps: ClientIps;

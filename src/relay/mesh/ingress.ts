@@ -28,7 +28,7 @@ import {
 import type { RelayContext } from "../base/context.ts";
 import { limits } from "../base/limits.ts";
 import { isLabel, userOfAuthorization } from "./addresses.ts";
-import { chargeRequest, fieldsFromRaw, forwardedFields } from "./request-limits.ts";
+import { chargeRequest, fieldsFromRaw, forwardedFields } from "./forwarded-request.ts";
 import type { Routes } from "./routes.ts";
 
 interface IngressDeps extends Pick<RelayContext, "metrics" | "boundaryAt"> {

@@ -21,7 +21,7 @@ import {
   type RelayEndpoint,
 } from "./addresses.ts";
 import type { ConnectedNaras, NaraInVillage, OtherRelays } from "./connected-naras.ts";
-import { type Egress, forwardedFields, isForwarded } from "./request-limits.ts";
+import { type Egress, forwardedFields, isForwarded } from "./forwarded-request.ts";
 
 export interface Routes {
   /** Returns the number of requests in flight. */

@@ -59,7 +59,7 @@ import { withCompression } from "./compression.ts";
 import { type ConnectedNaras, type NaraInVillage, nameTakenError } from "./connected-naras.ts";
 import type { Directory } from "./directory.ts";
 import { jsonResponse } from "./egress.ts";
-import { chargeRequest } from "./request-limits.ts";
+import { chargeRequest } from "./forwarded-request.ts";
 import type { Routes } from "./routes.ts";
 
 /**

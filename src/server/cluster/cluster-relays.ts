@@ -13,7 +13,7 @@ import type { ClientIps } from "../../relay/admission/client-ips.ts";
 import { cacheCapacity } from "../../relay/base/limits.ts";
 import { parseMeshAddress } from "../../relay/mesh/addresses.ts";
 import type { NaraInVillage, OtherRelays } from "../../relay/mesh/connected-naras.ts";
-import { chargeRequest } from "../../relay/mesh/request-limits.ts";
+import { chargeRequest } from "../../relay/mesh/forwarded-request.ts";
 import { decodeFrame, encodeFrame, type RequestHead, validateHead } from "../../tunnel/frames.ts";
 import { type ExchangeResult, type SendRequest, tunnelLimits } from "../../tunnel/tunnel.ts";
 import type { Bus } from "./bus.ts";

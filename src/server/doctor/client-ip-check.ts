@@ -78,7 +78,7 @@ export function judgeClientIp(evidence: ClientIpEvidence): Verdict {
   // gateway (hairpin NAT). That says nothing about the addresses of other clients.
   if (scope === "private" && isInRanges(address ?? "", parseIpRanges(...gateways)))
     return skip(
-      `${sees}, your own gateway, as is usual in its container. To check that it tells visitors apart, run this on another machine, outside a container.`,
+      `${sees}, your own gateway, as is usual inside a container. To check that it tells visitors apart, run this on another machine, outside a container.`,
     );
   // Otherwise, only NAT on the way to the internet explains a different address.
   const isExplainedByNat = scope === "public" && isPublic(remoteAddress) && !isPublic(localAddress);

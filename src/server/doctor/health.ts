@@ -13,8 +13,8 @@ const helpText = `Usage: nara-tab health [relay] [options]
 Requests /healthz from the server or relay that these options would start.
 Exits with 0 if it responds, and otherwise with 1.
 
-On Linux, the options default to those of the server or relay that is running in
-the working directory.`;
+Without arguments, on Linux, it uses the options of the server or relay that is
+running in the working directory.`;
 
 /**
  * Resolves with the exit code.
@@ -24,7 +24,10 @@ export async function runHealthCheck(
   ports: Pick<DaemonPorts, "args" | "environment" | "print" | "printError">,
   script: string,
 ): Promise<number> {
-  const call = ports.args.length === 0 ? (findServerCall(script) ?? ports) : ports;
+  const running = ports.args.length === 0 ? findServerCall(script) : undefined;
+  // A process's initial environment lacks the variables of `node --env-file`.
+  const environment = { ...ports.environment, ...running?.environment };
+  const call = { args: (running ?? ports).args, environment };
   const result = await checkHealth(call);
   if (result.ok) ports.print(result.value);
   else ports.printError(`nara-tab: ${toSingleLine(result.error)}`);

@@ -24,3 +24,10 @@ test.each([
 ])("the policy %j blocks %s", (policy, url) => {
   expect(findBlockingDirective(policy, https)?.url.href).toBe(url);
 });
+
+test.each(["sandbox", "require-trusted-types-for 'script'", "script-src 'self' 'strict-dynamic'"])(
+  "%s blocks the app, although it allows its URLs",
+  (policy) => {
+    expect(findBlockingDirective(policy, "https://nara.example")?.directive).toBe(policy);
+  },
+);

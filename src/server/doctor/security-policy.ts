@@ -20,6 +20,8 @@ export function findBlockingDirective(
   origin: string,
 ): { readonly directive: string; readonly url: URL } | undefined {
   const directives = policy.split(";").map((text) => text.trim().toLowerCase().split(/\s+/));
+  const fatal = directives.find(blocksAllScripts);
+  if (fatal !== undefined) return { directive: fatal.join(" "), url: new URL("/assets/", origin) };
   const pageScheme = new URL(origin).protocol;
   for (const [url, names] of listNeeds(origin)) {
     const [words] = names.flatMap((name) => directives.filter(([first]) => first === name));
@@ -28,6 +30,12 @@ export function findBlockingDirective(
   }
   return undefined;
 }
+
+/** These stop the app's scripts or its worker, whichever sources the policy lists. */
+const blocksAllScripts = ([name, ...values]: readonly string[]): boolean =>
+  name === "sandbox"
+    ? !values.includes("allow-scripts") || !values.includes("allow-same-origin")
+    : name === "require-trusted-types-for" || values.includes("'strict-dynamic'");
 
 const hostSource = /^(?:([a-z]+:)\/\/)?([^/:']+)(?::(\d+|\*))?(\/.*)?$/;
 

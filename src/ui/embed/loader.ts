@@ -11,7 +11,7 @@
  */
 
 import { withLanguage } from "../navigation/embedding.ts";
-import type { EmbedNews, NaraEmbedElement } from "./embed-element.ts";
+import type { EmbedNews, NaraEmbedElement } from "./embed-types.ts";
 import { embedTextsIn, type FromFrame, languageForFrame, type ToFrame } from "./host-page.ts";
 
 const script = document.currentScript as HTMLScriptElement;

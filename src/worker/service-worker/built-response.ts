@@ -1,4 +1,5 @@
 import { appHeaders, embedderPolicy, inlineScriptOf } from "../../shared/app-headers.ts";
+import { hasServer } from "../base/own-server.ts";
 
 /** The types of the precached files (`globPatterns` in vite.config.ts), by extension. */
 const contentTypes: Readonly<Record<string, string>> = {
@@ -18,9 +19,10 @@ export async function createBuiltResponse(
   page: string,
 ): Promise<Response> {
   const extension = path.slice(path.lastIndexOf(".") + 1);
-  const headers = new Headers(appHeaders(await hashOf(inlineScriptOf(page))));
+  // A static build has no headers of its own, and its host may allow framing.
+  const headers = new Headers(hasServer ? appHeaders(await hashOf(inlineScriptOf(page))) : {});
   headers.set("content-type", contentTypes[extension] ?? "application/octet-stream");
-  if (extension === "js") headers.set(embedderPolicy.name, embedderPolicy.value);
+  if (hasServer && extension === "js") headers.set(embedderPolicy.name, embedderPolicy.value);
   return new Response(body, { headers });
 }
 

@@ -43,6 +43,11 @@ const viewNameAt = ({ pathname }: URL): ViewName | undefined =>
 
 /** The views whose paths a login proxy may use too, as in `/?code=…` or `/sign-in?next=…`. */
 const viewsSharedWithLogins: readonly (ViewName | undefined)[] = ["home", "signIn"];
+/** What other websites append to links. Such a visit must not follow a redirect to a new domain. */
+const trackingParameter = /^(utm_\w+|\w+clid|igshid|mc_\w+|ref)$/;
+const mayBelongToLogin = (url: URL): boolean =>
+  viewsSharedWithLogins.includes(viewNameAt(url)) &&
+  [...url.searchParams.keys()].some((name) => !trackingParameter.test(name));
 const loginTimeoutMs = 5000;
 
 // The first listener that responds wins, so this one must precede that of the precache.
@@ -52,8 +57,7 @@ self.addEventListener("fetch", (event) => {
   const url = new URL(request.url);
   if (url.pathname.replace(/\/$/, "") === `${basePath}lab`)
     event.respondWith(fetch(request).catch(() => offlineLabPage(url)));
-  else if (hasServer && url.search !== "" && viewsSharedWithLogins.includes(viewNameAt(url)))
-    event.respondWith(serveLoginOrApp(request));
+  else if (hasServer && mayBelongToLogin(url)) event.respondWith(serveLoginOrApp(request));
 });
 
 /** Lets a login proxy respond to a navigation. If none does in time, serves the cached app. */

@@ -90,7 +90,7 @@ test("after a redirect to a new domain, a backup brings the nara along", async (
   gateway.injectFault(/./, (response) =>
     response.writeHead(301, { location: newUrl + response.req.url }).end(),
   );
-  await page.reload();
+  await page.goto(`${gateway.url}/?utm_source=chat`);
   const notice = page.getByRole("alert").filter({ hasText: "This site has moved, or" });
   const download = page.waitForEvent("download");
   await notice.getByRole("button", { name: "Save a backup" }).click();

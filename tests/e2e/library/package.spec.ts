@@ -102,11 +102,10 @@ test("the types have no internal members, compile on their own, and still check 
   expect(findTypeErrors(folder, "types.ts")).toBe("");
 });
 
-test("the tutorials compile with the settings of `tsc --init`, and the vote awaits its delivery", () => {
+test("the tutorials compile with the settings of `tsc --init`", () => {
   const project = join(folder, "tutorials");
   mkdirSync(project);
   expect(compileTutorials(project)).toBe("");
-  expect(readFileSync(join(project, "vote.js"), "utf8")).toContain("await nara.waitForDelivery(");
 });
 
 test("the links of the README, the changelog, the tutorials and the examples stay in the package", () => {

@@ -1,6 +1,6 @@
 /**
  * Tests that a nara which cannot keep up with the plaza does not mark other naras as MISSING
- * because of its own backlog (src/nara/life/offline-tracker.ts).
+ * because of its own backlog (src/nara/life/own-offline-intervals.ts).
  */
 import { expect, test } from "vitest";
 import type { Plaza, PlazaFrame } from "../../../src/nara/base/ports.ts";

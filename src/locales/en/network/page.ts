@@ -10,7 +10,7 @@ export const page = {
   showAll: "Show all naras",
   panels: "Panels",
   tabs: { log: "Events", opinions: "Opinions", map: "Map", memory: "Memory" },
-  /** The names of the memory tiers (src/nara/ledger/memory-tiers.ts), and of the log's filters. */
+  /** The names of the memory tiers (src/nara/ledger/eviction-tiers.ts), and of the log's filters. */
   tiers: {
     stranger: "news of strangers",
     ping: "pings",

@@ -1,7 +1,7 @@
 /**
  * Signs reports: observation events about a nara's status changes, restarts and start time. Go
  * naras, which run the reference implementation, compute uptime only from such reports, so this
- * module adds the reports that the ledger lacks (missing-reports.ts). Reports about a Go nara reach
+ * module adds the reports that the ledger lacks (next-report.ts). Reports about a Go nara reach
  * only our own naras, which use them for the periods that they missed (life/go-naras.ts).
  *
  * Reports travel only in zines, so a nara without a mesh address signs none. A nara that relies on
@@ -21,7 +21,7 @@ import type { ServiceContext } from "../../runtime/service.ts";
 import { createLiaison } from "./go-liaison.ts";
 import { createGoOutbox } from "./go-outbox.ts";
 import { hasGoNeighbours } from "./heartbeats.ts";
-import { findMissingReport } from "./missing-reports.ts";
+import { selectNextReport } from "./next-report.ts";
 
 /**
  * Limits the work per call of `report`. Each signature takes a millisecond, and one zine can
@@ -90,7 +90,7 @@ export function createReportSigner(nara: ServiceContext) {
    * report to the ledger queues the nara for another check.
    */
   const reportAbout = (subject: string, isInformed: boolean): boolean => {
-    const missing = findMissingReport(nara, liaison, subject, isInformed);
+    const missing = selectNextReport(nara, liaison, subject, isInformed);
     if (missing !== undefined) sign(subject, missing);
     return missing !== undefined;
   };

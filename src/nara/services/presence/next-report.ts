@@ -18,7 +18,7 @@ import {
 } from "../../life/go-accounting.ts";
 import { settleMs } from "../../life/life-store.ts";
 import { foldInput, type LifeInput } from "../../life/lives.ts";
-import { intervalAt, type OfflineInterval } from "../../life/offline-tracker.ts";
+import { intervalAt, type OfflineInterval } from "../../life/own-offline-intervals.ts";
 import {
   missingConfirmation,
   missingCorrection,
@@ -62,7 +62,7 @@ type Rule = (known: Knowledge) => MissingReport | undefined;
 const maxReportsWithCorrections = 8;
 
 /** Returns the next report to sign about `subject`, or undefined if none is missing. */
-export function findMissingReport(
+export function selectNextReport(
   nara: ServiceContext,
   liaison: Liaison,
   subject: string,

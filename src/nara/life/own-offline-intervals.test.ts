@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { nsOfMs } from "../base/nanoseconds.ts";
-import { createOfflineTracker, maxIntervals } from "./offline-tracker.ts";
+import { createOfflineTracker, maxIntervals } from "./own-offline-intervals.ts";
 
 /**
  * Creates a tracker that starts at time 0. `run` advances the clocks, and polls the tracker every
