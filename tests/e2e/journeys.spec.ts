@@ -138,6 +138,9 @@ for (const engineName of engineNames) {
 
     test("Network: it shows the map, events, opinions and memory", async ({ server, open }) => {
       const tab = await open(`${server.url}/network`);
+      // The grid of opinions appears once somebody has clout.
+      await click(tab, "[role=tab]", "Map");
+      await click(tab, "button", "Send a postcard");
       for (const [panel, selector, text] of [
         ["Map", ".sky-naras", "Pim"],
         ["Events", "[role=log]", /\d\d:\d\d/],

@@ -260,7 +260,8 @@ function createUpgrade({
 }
 
 function closeWithError(connection: Connection, { message }: AccessError): void {
-  const tooLong = "Origin or host not allowed. See the server log for the missing option.";
+  const tooLong =
+    "Origin or host not allowed. The server's log says whether it needs `--public-url` or `--origin`.";
   const fits = Buffer.byteLength(message) <= maxReasonBytes;
   connection.close(closeCode.policy, fits ? message : tooLong);
 }
