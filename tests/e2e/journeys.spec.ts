@@ -18,6 +18,7 @@ import {
   textOf,
 } from "./support/engines/tab-actions.ts";
 import { readyStepButton } from "./support/lab-page.ts";
+import { findSociableSoul, putInStore } from "./support/souls.ts";
 
 for (const engineName of engineNames) {
   test.describe(engineName, () => {
@@ -137,8 +138,13 @@ for (const engineName of engineNames) {
     });
 
     test("Network: it shows the map, events, opinions and memory", async ({ server, open }) => {
+      // The grid of opinions appears once somebody has clout, which this soul gives for a postcard.
+      const { soul, name } = findSociableSoul();
+      const entry = JSON.stringify({ key: "soul", value: { soul, name } });
+      await (await open(`${server.url}/healthz`)).evaluate(
+        `(${putInStore})(${entry}).then(() => true)`,
+      );
       const tab = await open(`${server.url}/network`);
-      // The grid of opinions appears once somebody has clout.
       await click(tab, "[role=tab]", "Map");
       await click(tab, "button", "Send a postcard");
       for (const [panel, selector, text] of [

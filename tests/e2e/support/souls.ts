@@ -37,22 +37,22 @@ export async function storeSoul(page: Page, url: string, { soul, name }: NamedSo
 
 /** Stores a value in the app's IndexedDB store. The page must be on the server's origin. */
 export async function storeValue(page: Page, key: string, value: unknown): Promise<void> {
-  await page.evaluate(
-    ({ key, value }) =>
-      new Promise<void>((resolve, reject) => {
-        const opening = indexedDB.open("nara");
-        opening.onupgradeneeded = () => opening.result.createObjectStore("keep");
-        opening.onerror = () => reject(opening.error);
-        opening.onsuccess = () => {
-          const storing = opening.result.transaction("keep", "readwrite");
-          storing.objectStore("keep").put(value, key);
-          storing.onerror = () => reject(storing.error);
-          storing.oncomplete = () => {
-            opening.result.close();
-            resolve();
-          };
-        };
-      }),
-    { key, value },
-  );
+  await page.evaluate(putInStore, { key, value });
 }
+
+/** Runs in the page. */
+export const putInStore = ({ key, value }: { key: string; value: unknown }) =>
+  new Promise<void>((resolve, reject) => {
+    const opening = indexedDB.open("nara");
+    opening.onupgradeneeded = () => opening.result.createObjectStore("keep");
+    opening.onerror = () => reject(opening.error);
+    opening.onsuccess = () => {
+      const storing = opening.result.transaction("keep", "readwrite");
+      storing.objectStore("keep").put(value, key);
+      storing.onerror = () => reject(storing.error);
+      storing.oncomplete = () => {
+        opening.result.close();
+        resolve();
+      };
+    };
+  });
