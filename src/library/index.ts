@@ -51,7 +51,7 @@ export type {
 export type { NaraCard } from "../app/services/friends/mail.ts";
 export type { MailboxState } from "../app/services/friends/mailbox.ts";
 export type { Score } from "../app/services/rock-paper-scissors/rock-paper-scissors.ts";
-export type { SyncState, SyncView } from "../app/services/user-data/device-sync.ts";
+export type { RestoreState, SyncState, SyncView } from "../app/services/user-data/device-sync.ts";
 export type { DreamPicture, Portrait } from "../app/user-data/dream-picture.ts";
 export type { Collection } from "../app/user-data/records.ts";
 export { type Transaction, type UserData, userDataService } from "../app/user-data/user-data.ts";
