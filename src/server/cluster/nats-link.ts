@@ -188,7 +188,12 @@ async function connectToFirst(
       await connection.close();
       throw new Error("JetStream is not enabled. Start it with --jetstream");
     } catch (error) {
-      errors.push(`NATS at ${nameOf(address)} cannot be used: ${explainError(error)}`);
+      // The reset that follows a rejected certificate can overtake the alert that explains it.
+      const mayLackCertificate = tls !== undefined && /ECONNRESET|EPIPE/.test(errorMessage(error));
+      const hint = mayLackCertificate
+        ? ". If it requires a client certificate, check --nats-tlscert and --nats-tlskey"
+        : "";
+      errors.push(`NATS at ${nameOf(address)} cannot be used: ${explainError(error)}${hint}`);
     }
   }
   return err(errors.join("; "));
