@@ -83,7 +83,7 @@ const faults: readonly PlantedFault[] = [
   {
     title: "a forgery outlives its impostor's key",
     file: "ledger/ledger.ts",
-    edit: ["!isSameKey ||", ""],
+    edit: ["if (store.authorKeyOf(name) === publicKey) return;", "return;"],
     network: "village",
     rules: ["forgery"],
   },
