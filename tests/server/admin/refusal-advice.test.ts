@@ -29,7 +29,7 @@ async function visit(options: readonly string[], headers: Headers, isOwnPage: bo
 
 /** Returns the options that the log asks for. `--origin` gets the origin that its line names. */
 function followAdvice(log: string): string[] {
-  const proxyName = /host name (backend)\b.*address bar before it/.exec(log)?.[1];
+  const proxyName = /host name (backend)\b.*pass both to that option/.exec(log)?.[1];
   const website = /The origin (\S+) is not allowed.*--origin URL`/.exec(log)?.[1];
   return [
     ...(log.includes("--public-url URL`") ? ["--public-url", own] : []),
