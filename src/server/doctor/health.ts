@@ -24,10 +24,7 @@ export async function runHealthCheck(
   ports: Pick<DaemonPorts, "args" | "environment" | "print" | "printError">,
   script: string,
 ): Promise<number> {
-  const running = ports.args.length === 0 ? findServerCall(script) : undefined;
-  // A process's initial environment lacks the variables of `node --env-file`.
-  const environment = { ...ports.environment, ...running?.environment };
-  const call = { args: (running ?? ports).args, environment };
+  const call = ports.args.length === 0 ? (findServerCall(script) ?? ports) : ports;
   const result = await checkHealth(call);
   if (result.ok) ports.print(result.value);
   else ports.printError(`nara-tab: ${toSingleLine(result.error)}`);
