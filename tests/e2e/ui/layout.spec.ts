@@ -142,6 +142,8 @@ test("in landscape, no page or sheet reaches under a phone's camera", async ({ p
     await navigateTo(page, name);
     await expect.poll(listCovered, name).toEqual([]);
   }
+  await expect(neighbours(page)).toHaveCount(6);
+  await expect.poll(listCovered).toEqual([]);
   await openView(page, "/settings");
   await expect(sheet(page).getByRole("region", { name: "Sync" })).toBeVisible();
   await expect.poll(listCovered).toEqual([]);
