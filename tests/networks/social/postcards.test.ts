@@ -1,5 +1,6 @@
 /** Tests postcards: their journey from nara to nara, their signature chain and their rate limits. */
 
+import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { AppNara } from "../../../src/app/app-nara.ts";
 import type { PostcardsView } from "../../../src/app/view/view.ts";
@@ -138,7 +139,7 @@ test("a newcomer's postcard does not overtake its hey_there", async () => {
   expect(author.view().postcards.home).toHaveLength(1);
 });
 
-test("a newcomer that has not met the author yet leaves the postcard with the author", async () => {
+test("a newcomer that has not met the author yet carries the postcard once it has", async () => {
   const { network, of } = await startNaras("alice");
   const { clock, published } = network;
   const alice = of("alice");
@@ -148,12 +149,29 @@ test("a newcomer that has not met the author yet leaves the postcard with the au
   bob.runtime.keyring.pin("alice", id, publicKey);
   while (published("nara/plaza/hey_there", "bob").length === 0) await clock.pass({ ms: 1 });
   await clock.pass({ ms: 1 });
-  expect(await sendPostcard(network, alice, "hello")).toMatchObject({
-    error: { code: "postcard-not-taken" },
-  });
-  await sendPostcard(network, alice, "hello");
+  expect((await sendPostcard(network, alice, "hello")).ok).toBe(true);
   expect(alice.view().postcards.home).toHaveLength(1);
   expect(bob.view().postcards.carried).toBe(1);
+});
+
+test("a postcard comes home even if it overtakes its author's hey_there", async () => {
+  await fc.assert(
+    fc.asyncProperty(fc.nat(1500), fc.nat(6000), async (plazaLatencyMs, waitMs) => {
+      const network = createAppNetwork({ plazaLatencyMs });
+      const bob = network.join("bob", { meshIp: "100.64.0.2" });
+      await network.clock.advance(30_000);
+      const bootstrapPeers = [{ name: "bob", publicKey: bob.runtime.me.publicKey }];
+      const alice = network.join("alice", { meshIp: "100.64.0.1", bootstrapPeers });
+      // A relay supplies the key of an unknown caller.
+      bob.runtime.keyring.pin("alice", alice.runtime.me.id, alice.runtime.me.publicKey);
+      while (onlineStates(alice).bob !== "ONLINE") await network.clock.pass({ ms: 10 });
+      await network.clock.pass({ ms: waitMs });
+      expect(await sendPostcard(network, alice, "hello")).toMatchObject({ ok: true });
+      expect(alice.view().postcards.home).toHaveLength(1);
+      expect(bob.view().postcards.carried).toBe(1);
+    }),
+    { numRuns: 20 },
+  );
 });
 
 test("watchers are notified about postcards in transit and postcards that have returned", async () => {

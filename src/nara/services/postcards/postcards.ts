@@ -21,6 +21,7 @@ import type { Failure } from "../../base/failure.ts";
 import { createListeners } from "../../base/listeners.ts";
 import { msOf, secondsOf } from "../../base/nanoseconds.ts";
 import { err, ok, type Result } from "../../base/result.ts";
+import { backoffMs, sleep } from "../../base/retry.ts";
 import { isTrustedTier, lowestTier, trustTiers } from "../../base/tiers.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import { decodeBase64 } from "../../codec/base64.ts";
@@ -57,6 +58,7 @@ import {
   type CarrierCandidate,
   type ForwardError,
   forwardText,
+  noWayBackText,
   rankNextCarriers,
   sendToFirstAccepting,
   stuckText,
@@ -86,6 +88,8 @@ const maxPostcardsPerSenderPerMinute = 30;
 const maxPostcardsPerTierPerMinute = { bootstrap: 120, trusted: 120, stayed: 30, new: 30 };
 /** The maximum number of senders that the rate limiter tracks. */
 const maxSenders = 1000;
+/** A postcard can overtake the hey_there or howdy that introduces its author to the first carrier. */
+const introductionBackoff = { firstMs: 250, maxRetries: 4 };
 
 export type PostcardError =
   | Failure<"empty-postcard" | "no-way-home" | "no-carrier" | "postcard-not-taken">
@@ -253,7 +257,7 @@ export const postcardsService = builtInService({
       if (!isWithinLimits(card, sender, isReplay)) return err("too many postcards at once");
       // A newcomer may not know the way back yet. As long as it has not signed, the author can retry.
       if (sender === card.originator && sender !== me && nextCarriers(card).length === 0)
-        return err("no way back to the originator yet");
+        return err(noWayBackText);
       const from = await findSigner(card, isReplay ? undefined : sender, {
         verify: nara.crypto.verify,
         keyOf: nara.keyring.keyOf,
@@ -297,11 +301,18 @@ export const postcardsService = builtInService({
       changes.notify();
       let mayTravel = false;
       const sendCardTo = sendTo(card);
-      const result = await sendToFirstAccepting(next, async (name) => {
-        const sent = await sendCardTo(name);
-        if (!sent.ok) mayTravel ||= sent.error.mayTravel || wasCarried(sent.error.message);
-        return sent;
-      });
+      const offer = () =>
+        sendToFirstAccepting(next, async (name) => {
+          const sent = await sendCardTo(name);
+          if (!sent.ok) mayTravel ||= sent.error.mayTravel || wasCarried(sent.error.message);
+          return sent;
+        });
+      let result = await offer();
+      for (let retries = 0; retries < introductionBackoff.maxRetries; retries++) {
+        if (result.ok || mayTravel || !result.error.message.includes(noWayBackText)) break;
+        await sleep(nara, backoffMs(introductionBackoff, retries));
+        result = await offer();
+      }
       if (result.ok) journeys.markTaken(card.id, result.value);
       else if (!mayTravel) journeys.forget(card.id);
       changes.notify();

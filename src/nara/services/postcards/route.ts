@@ -96,6 +96,8 @@ export async function sendToFirstAccepting(
 
 /** Error texts for the response to the nara that sent the postcard (§2, Receive). */
 export const stuckText = "journey stuck - no next nara available";
+/** Only our naras send this, and only before they have signed the postcard. */
+export const noWayBackText = "no way back to the originator yet";
 export const forwardText = (name: string, error: string): string =>
   `failed to forward to ${name}: ${error}`;
 
