@@ -16,6 +16,7 @@ import {
   read,
   sendLetter,
   textOf,
+  waitForServiceWorker,
 } from "./support/engines/tab-actions.ts";
 import { readyStepButton } from "./support/lab-page.ts";
 import { findSociableSoul, putInStore } from "./support/souls.ts";
@@ -68,9 +69,7 @@ for (const engineName of engineNames) {
     test("offline: the app opens with the same nara", async ({ server, open }) => {
       const online = await open(server.url);
       const name = await nameOfNara(online);
-      await expect
-        .poll(() => read(online, "navigator.serviceWorker.controller?.state"))
-        .toBe("activated");
+      await waitForServiceWorker(online);
       await online.close();
       await server.stop();
 

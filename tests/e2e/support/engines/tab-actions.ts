@@ -17,6 +17,13 @@ export async function nameOfNara(tab: Tab): Promise<string> {
 export const read = (tab: BrowsingContext, expression: string): Promise<unknown> =>
   tab.evaluate(expression).catch(() => undefined);
 
+/**
+ * Waits until a service worker controls the tab, which it does only once it has cached the app. Its
+ * `state` is no evidence, because WebKit sometimes leaves it at "installing".
+ */
+export const waitForServiceWorker = (tab: Tab): Promise<void> =>
+  expect.poll(() => read(tab, "navigator.serviceWorker.controller !== null")).toBe(true);
+
 /** Returns the text of the first element that matches the selector, or "" if there is none. */
 export const textOf = async (tab: BrowsingContext, selector: string): Promise<string> =>
   String((await read(tab, `${find(selector)}?.textContent.trim()`)) ?? "");
