@@ -40,6 +40,7 @@ const anyLiveness = (kind: LivenessEvidence["kind"]) => (atMs: number) =>
     isContinuous: sometimes(fc.constant(true)),
     id: sometimes(fc.constant(`${kind} ${atMs}`)),
     aheadMs: sometimes(fc.integer({ min: 1, max: 60_000 })),
+    datedMs: sometimes(fc.integer({ min: atMs, max: atMs + 60_000 })),
     agreedUptimeMs: sometimes(fc.nat(atMs - startMs + 60_000)),
   });
 

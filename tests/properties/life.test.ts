@@ -6,6 +6,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { nsOfMs } from "../../src/nara/base/nanoseconds.ts";
+import { markedTimeNs } from "../../src/nara/events/presence.ts";
 import { heartbeatPayload } from "../../src/nara/events/social.ts";
 import { newSyncEvent, type SyncEvent } from "../../src/nara/events/sync-event.ts";
 import {
@@ -284,7 +285,7 @@ test("a prefix can be folded into the summary at any time, also between reports"
   );
 });
 
-/** Bob's runs, with the time that his clock is ahead, and how late his greetings reach the observer. */
+/** Bob's runs, with the time that his clock is ahead, and how late each of his events arrives. */
 const anySkewedVisits = fc.record({
   aheadMs: fc.integer({ min: 0, max: maxSkewMs - 1000 }),
   runs: fc.array(
@@ -314,11 +315,12 @@ test.each(["summary", "reports"])(
           hasBootstrapPeers: hearsay === "summary",
         });
         const steps: { readonly atMs: number; run(): void }[] = [];
-        let arrivalMs = 0;
         const say = (kind: "hey-there" | "chau" | "social", atMs: number): void => {
           const payload = kind === "social" ? heartbeatPayload("bob") : { From: "bob" };
-          const event = { ...newSyncEvent(kind, nsOfMs(atMs + aheadMs), payload), emitter: "bob" };
-          arrivalMs = Math.max(arrivalMs, atMs + (delaysMs.next().value ?? 0));
+          const nowNs = nsOfMs(atMs + aheadMs);
+          const tsNs = kind === "chau" ? markedTimeNs(nowNs) : nowNs;
+          const event = { ...newSyncEvent(kind, tsNs, payload), emitter: "bob" };
+          const arrivalMs = atMs + (delaysMs.next().value ?? 0);
           steps.push(
             { atMs: atMs + 20, run: () => witness.lives.recordEvent(event as SyncEvent) },
             { atMs: arrivalMs, run: () => page.lives.recordEvent(event as SyncEvent) },

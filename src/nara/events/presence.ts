@@ -62,19 +62,24 @@ export const heyThere = eventKind("hey-there", {
 });
 
 /**
- * The protocol has one hey_there for a start and for a reconnect, and an observer that has lost the
- * heartbeats before it cannot tell which it is. Our naras therefore date a reconnect this many
- * nanoseconds after a whole millisecond. The timestamp is signed, and Go naras notice nothing.
+ * Our naras mark two kinds of greeting, which the protocol does not distinguish, by dating them this
+ * many nanoseconds after a whole millisecond. The timestamp is signed, and Go naras notice nothing.
+ *
+ * - The hey_there of a reconnect. An observer that has lost the heartbeats before it could not tell
+ *   it from a start.
+ * - A chau that is said in person. Unlike a last will, it is not postdated.
  */
-const reconnectMarkNs = 777n;
+const markNs = 777n;
 const nsPerMs = 1_000_000n;
 
-/** Returns the timestamp for the hey_there of a nara that has kept running. */
-export const reconnectTimeNs = (nowNs: bigint): bigint =>
-  nowNs - (nowNs % nsPerMs) + reconnectMarkNs;
+/** Returns the timestamp for a reconnect, or for a chau that is sent at once. */
+export const markedTimeNs = (nowNs: bigint): bigint => nowNs - (nowNs % nsPerMs) + markNs;
 
 /** Returns whether a hey_there with this timestamp is known not to begin a run. */
-export const isReconnect = (tsNs: bigint): boolean => tsNs % nsPerMs === reconnectMarkNs;
+export const isReconnect = (tsNs: bigint): boolean => tsNs % nsPerMs === markNs;
+
+/** Returns whether a chau with this timestamp may have been signed in advance. */
+export const mayBeLastWill = (tsNs: bigint): boolean => tsNs % nsPerMs !== markNs;
 
 export const heyTherePayload = (
   me: Introducer & {

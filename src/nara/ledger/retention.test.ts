@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { nsOfS, secondsOf } from "../base/nanoseconds.ts";
-import { reconnectTimeNs } from "../events/presence.ts";
+import { markedTimeNs } from "../events/presence.ts";
 import { heartbeatPayload } from "../events/social.ts";
 import { newSyncEvent, type SyncEvent } from "../events/sync-event.ts";
 import { addEvent } from "../testing/add-event.ts";
@@ -22,7 +22,7 @@ const allSeries: [string, (atS: number) => SyncEvent, number[]][] = [
   ["starts", (atS) => saidAt(atS, "hey-there"), [1, ...range(21, 30)]],
   [
     "reconnects",
-    (atS) => newSyncEvent("hey-there", reconnectTimeNs(ns(atS)), { From: "bob", PublicKey: "key" }),
+    (atS) => newSyncEvent("hey-there", markedTimeNs(ns(atS)), { From: "bob", PublicKey: "key" }),
     [29, 30],
   ],
   ["chaus", (atS) => saidAt(atS, "chau"), range(21, 30)],

@@ -1,7 +1,7 @@
 /** Turns the events and contacts that this nara receives into liveness evidence (evidence.ts). */
 
 import { msOf } from "../base/nanoseconds.ts";
-import { isReconnect } from "../events/presence.ts";
+import { isReconnect, mayBeLastWill } from "../events/presence.ts";
 import { embedsKey, type SyncEvent, type SyncEventOf } from "../events/sync-event.ts";
 import {
   byTime,
@@ -42,12 +42,12 @@ export function createEvidenceRecorder(deps: LivesDeps, store: LifeStore) {
    * covers its time.
    *
    * @param dated The evidence with its original timestamp. The author's clock may be ahead.
-   * @param isHeartbeat A heartbeat counts even if a chau is dated later, which may be a last will.
+   * @param event The event that the evidence comes from, if the nara has signed it.
    */
   const addEvidence = (
     name: string,
     dated: Omit<LivenessEvidence, "timeoutMs">,
-    isHeartbeat = false,
+    event?: SyncEvent,
   ): void => {
     const { kind, id, atMs: datedMs } = dated;
     const { summary, evidence } = recordOf(name);
@@ -58,11 +58,19 @@ export function createEvidenceRecorder(deps: LivesDeps, store: LifeStore) {
     const atMs = Math.min(datedMs - clockAheadMs, nowMs());
     const isKnown = id !== undefined && liveness.some((item) => item.id === id);
     if (isKnown || atMs <= summary.lastSeenMs) return;
-    // The shift is only an estimate, so it must not move an event past its author's chau.
+    // The shift is only an estimate, so it must not move an event past its author's chau. A heartbeat
+    // counts nevertheless, because it refutes a last will that was published too soon.
+    const isHeartbeat = event !== undefined && isHeartbeatEvent(event);
     if (kind === "event" && !isHeartbeat && predatesChau(liveness, datedMs, atMs)) return;
-    const item = { ...dated, atMs, timeoutMs: timeoutMsFor(name) };
-    const aheadMs = datedMs - (kind === "chau" ? atMs : nowMs());
-    store.addEvidence(name, aheadMs > 0 ? { ...item, aheadMs } : item);
+    // A last will is deliberately dated in the future, so it says nothing about the clock.
+    const aheadMs = event?.kind === "chau" && mayBeLastWill(event.tsNs) ? 0 : datedMs - nowMs();
+    store.addEvidence(name, {
+      ...dated,
+      atMs,
+      timeoutMs: timeoutMsFor(name),
+      ...(aheadMs > 0 && { aheadMs }),
+      ...(kind === "chau" && { datedMs }),
+    });
   };
 
   /**
@@ -131,7 +139,7 @@ export function createEvidenceRecorder(deps: LivesDeps, store: LifeStore) {
       const atMs = msOf(tsNs);
       if (isRecent(atMs) || (embedsKey(event) && wasMissedAsBootstrapPeer(name, atMs))) {
         const isBoundary = kind === "chau" || (kind === "hey-there" && !isReconnect(tsNs));
-        addEvidence(name, { kind: isBoundary ? kind : "event", atMs, id }, isHeartbeatEvent(event));
+        addEvidence(name, { kind: isBoundary ? kind : "event", atMs, id }, event);
       } else if (embedsKey(event)) recordOldGreeting(event);
       if (isHeartbeatEvent(event)) recordAsOurs(name);
     },
@@ -146,12 +154,9 @@ export function createEvidenceRecorder(deps: LivesDeps, store: LifeStore) {
   return { recorder, recordSelfContact };
 }
 
-/**
- * Returns how far a nara's clock is ahead. Chaus are not used to measure the skew, because a last
- * will (a chau that the server publishes on a nara's behalf) is deliberately dated in the future.
- */
+/** Returns how far a nara's clock is known to be ahead. */
 const clockAheadMsIn = (liveness: readonly LivenessEvidence[]): number =>
-  Math.max(0, ...liveness.map((item) => (item.kind === "chau" ? 0 : (item.aheadMs ?? 0))));
+  Math.max(0, ...liveness.map(({ aheadMs = 0 }) => aheadMs));
 
 /** Returns whether an event that is shifted to `atMs` would follow a chau that its author dated later. */
 function predatesChau(
@@ -160,5 +165,5 @@ function predatesChau(
   atMs: number,
 ): boolean {
   const chau = liveness.findLast((item) => item.kind === "chau" && item.atMs <= atMs);
-  return chau !== undefined && datedMs <= chau.atMs + (chau.aheadMs ?? 0);
+  return chau?.datedMs !== undefined && datedMs <= chau.datedMs;
 }

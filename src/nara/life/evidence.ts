@@ -66,11 +66,10 @@ export interface LivenessEvidence {
   readonly isContinuous?: true;
   /** The id of the event. Absent if the evidence does not come from an event. */
   readonly id?: string;
-  /**
-   * How far the event's timestamp was in the future on arrival, which indicates clock skew. For a chau,
-   * it is how far the timestamp lies after `atMs`.
-   */
+  /** How far the event's timestamp was in the future on arrival, which measures its author's clock. */
   readonly aheadMs?: number;
+  /** Set for a chau: its own timestamp, which may lie after `atMs`. */
+  readonly datedMs?: number;
   /** Set for a checkpoint: the uptime that its voters agreed on. */
   readonly agreedUptimeMs?: number;
 }

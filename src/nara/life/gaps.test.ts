@@ -1,7 +1,7 @@
 /** Tests how reports fill an observer's gaps, and which reports it must send as a witness. Times are seconds. */
 import { describe, expect, test } from "vitest";
 import { nsOfS, secondsOf } from "../base/nanoseconds.ts";
-import { reconnectTimeNs } from "../events/presence.ts";
+import { markedTimeNs } from "../events/presence.ts";
 import type { SyncEvent } from "../events/sync-event.ts";
 import { changeAt, checkpointAt, restartAt, saidAt } from "../testing/reports-about-bob.ts";
 import { type LivenessEvidence, unknownLife, witnessedPeriods } from "./evidence.ts";
@@ -184,7 +184,7 @@ describe("while the observer sleeps", () => {
         .restarts;
     const start = saidAt(3000, "hey-there");
     expect(restartsAfter(start)).toBe(1);
-    expect(restartsAfter({ ...start, tsNs: reconnectTimeNs(nsOfS(3000n)) })).toBe(0);
+    expect(restartsAfter({ ...start, tsNs: markedTimeNs(nsOfS(3000n)) })).toBe(0);
   });
 });
 

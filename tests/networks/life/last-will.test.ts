@@ -4,8 +4,8 @@
  */
 import { expect, test } from "vitest";
 import { utf8 } from "../../../src/nara/codec/utf8.ts";
-import { chauTopic } from "../../../src/nara/events/presence.ts";
-import { decodeSyncEvent, mentionsOf } from "../../../src/nara/events/sync-event.ts";
+import { chauTopic, mayBeLastWill } from "../../../src/nara/events/presence.ts";
+import { decodeSyncEvent, mentionsOf, oldestFirst } from "../../../src/nara/events/sync-event.ts";
 import { presenceService } from "../../../src/nara/services/presence/presence.ts";
 import { createSimulatedCrypto } from "../../../src/simulation/simulated-crypto.ts";
 import {
@@ -48,6 +48,15 @@ test("the last will is always dated later than every event that other naras have
   }
   await Promise.all([alice.stop(), clock.pass({ seconds: 5 })]);
   expect(wills.slice(-1)).toEqual([undefined]);
+});
+
+test("observers can tell a chau that is said in person from a last will", async () => {
+  const { clock, alice, bob, wills, publish } = await startNaras();
+  const will = wills.at(-1);
+  await Promise.all([alice.stop(), clock.pass({ seconds: 5 })]);
+  await publish(will);
+  const chaus = oldestFirst(bob.runtime.ledger.ofKind("chau"));
+  expect(chaus.map(({ tsNs }) => mayBeLastWill(tsNs))).toEqual([false, true]);
 });
 
 test("a published last will marks a nara as offline until it reconnects", async () => {

@@ -20,7 +20,7 @@
  */
 
 import { createListeners } from "../../base/listeners.ts";
-import { msOf } from "../../base/nanoseconds.ts";
+import { msOf, nsOfMs } from "../../base/nanoseconds.ts";
 import type { Cancel } from "../../base/ports.ts";
 import { createRateLimit } from "../../base/token-bucket.ts";
 import {
@@ -28,7 +28,7 @@ import {
   chauPayload,
   heyThere,
   heyTherePayload,
-  reconnectTimeNs,
+  markedTimeNs,
 } from "../../events/presence.ts";
 import { oldestFirst } from "../../events/sync-event.ts";
 import { goReconnectMs, looksLikeGoNara } from "../../life/go-naras.ts";
@@ -215,7 +215,7 @@ export function createAnnouncer(
     if (address === undefined && previous?.address) newspapers.retractAddress(previous.atMs);
     // A nara that has moved here from another device or worker continues its run.
     const isStart = lastHeyThere === undefined && nara.settings.earlierLife === undefined;
-    const atNs = isStart ? clock.nowNs() : reconnectTimeNs(clock.nowNs());
+    const atNs = isStart ? clock.nowNs() : markedTimeNs(clock.nowNs());
     lastHeyThere = { atMs, address };
     own.noteAnnouncement();
     own.addBuzz(buzzOf.ownHeyThere);
@@ -286,7 +286,8 @@ export function createAnnouncer(
     // Before the first hey_there, nobody has the key to verify a chau, yet others would still
     // forward it for minutes.
     if (lastHeyThere === undefined) return;
-    nara.emit(chau, chauPayload(me));
+    // The mark rounds down, but a chau must be later than every other event of its author.
+    nara.emit(chau, chauPayload(me), { atNs: markedTimeNs(clock.nowNs() + nsOfMs(1)) });
     lastWill.withdraw();
   };
 
