@@ -164,6 +164,31 @@ test("an observer that discards old evidence agrees with the fold of all evidenc
   );
 });
 
+test("a restart counts, whatever a nara has done in the seconds before its hey_there", () => {
+  const anyLeadMs = fc.oneof(fc.nat(1), fc.nat(maxSkewMs));
+  const anyEarly = fc.array(fc.tuple(fc.constantFrom("event", "contact"), anyLeadMs));
+  fc.assert(
+    fc.property(anyEarly, anyIntervalMs, (early, downMs) => {
+      const { lives, passUntil } = observer(true);
+      const restartMs = startMs + 60_000 + maxSkewMs + downMs;
+      const heartbeat = newSyncEvent("social", nsOfMs(startMs + 1000), heartbeatPayload("bob"));
+      passUntil(startMs + 1000);
+      ingest(lives, { kind: "hey-there", atMs: startMs, timeoutMs });
+      lives.recordEvent({ ...heartbeat, emitter: "bob" } as SyncEvent);
+      const steps = [
+        ["chau", restartMs - startMs - 60_000],
+        ...early.toSorted(([, a], [, b]) => b - a),
+        ["hey-there", 0],
+      ] as const;
+      for (const [kind, leadMs] of steps) {
+        passUntil(restartMs - leadMs);
+        ingest(lives, { kind, atMs: restartMs - leadMs, timeoutMs });
+      }
+      expect(lives.lifeOf("bob")).toMatchObject({ online: "ONLINE", restarts: 1 });
+    }),
+  );
+});
+
 /** Generates reports about bob that are dated from `fromS` to 5,000 s after his start. */
 function reportsFrom(fromS: number) {
   const anyS = fc.integer({ min: startMs / 1000 + fromS, max: startMs / 1000 + 5000 });

@@ -304,10 +304,10 @@ export function withEvidence(evidence: readonly Evidence[], item: LivenessEviden
  * active some seconds before its hey_there, which would then follow no silence and count no restart.
  */
 export function withoutEarlyEvidence(evidence: readonly Evidence[]): Evidence[] {
-  const boundaries = evidence.filter((item) => isStart(item) || item.kind === "chau");
-  return evidence.filter(({ kind, atMs }) => {
+  return evidence.filter(({ kind, atMs }, index) => {
     if (kind !== "contact" && kind !== "event") return true;
-    const next = boundaries.find((boundary) => boundary.atMs > atMs);
+    // Only the position tells the order of items from the same millisecond.
+    const next = evidence.find((item, at) => at > index && (isStart(item) || item.kind === "chau"));
     return next === undefined || !isStart(next) || next.atMs - atMs > maxSkewMs;
   });
 }
