@@ -1,10 +1,11 @@
 /** Measures the memory in use. */
-import { setFlagsFromString } from "node:v8";
+import { getHeapSpaceStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
 /**
  * Returns the bytes used by the heap and buffers after garbage collection. It collects several
- * times, because objects of the current task are freed only in a later one.
+ * times, because objects of the current task are freed only in a later one. Machine code does not
+ * count, because its amount depends on the timing of the compiler's threads.
  */
 export async function usedBytes(): Promise<number> {
   setFlagsFromString("--expose-gc");
@@ -14,5 +15,8 @@ export async function usedBytes(): Promise<number> {
     await new Promise(setImmediate);
   }
   const { heapUsed, arrayBuffers } = process.memoryUsage();
-  return heapUsed + arrayBuffers;
+  const codeBytes = getHeapSpaceStatistics()
+    .filter(({ space_name }) => space_name.startsWith("code_"))
+    .reduce((sum, { space_used_size }) => sum + space_used_size, 0);
+  return heapUsed - codeBytes + arrayBuffers;
 }
