@@ -67,10 +67,13 @@ export async function reportLighthouse(isSmall: boolean, checkout?: string): Pro
   }
 }
 
-/** Runs Lighthouse once. Its default preset emulates a phone. */
-function measure(url: string, options: readonly string[]): LighthouseReport {
+/**
+ * Measures the page once. Lighthouse's default preset emulates a phone.
+ * @param attempts Chromium's trace sometimes lacks the navigation, and Lighthouse then asks for another run
+ */
+function measure(url: string, options: readonly string[], attempts = 3): LighthouseReport {
   const flags = ["--headless=new", ...chromiumArgs("partitioned"), ...sandboxFlags];
-  const { status, stdout } = spawnSync(
+  const { status, stdout, stderr } = spawnSync(
     "npx",
     [
       "--yes",
@@ -85,11 +88,14 @@ function measure(url: string, options: readonly string[]): LighthouseReport {
       encoding: "utf8",
       env: { ...process.env, CHROME_PATH: ensureChromium() },
       maxBuffer: 2 ** 28,
-      stdio: ["ignore", "pipe", "inherit"],
+      stdio: ["ignore", "pipe", "pipe"],
     },
   );
-  if (status !== 0) throw new Error("Lighthouse could not measure the page");
-  return JSON.parse(stdout);
+  if (status === 0) return JSON.parse(stdout);
+  if (attempts === 1 || !stderr?.includes("NO_NAVSTART"))
+    throw new Error(`Lighthouse could not measure the page: ${stderr}`);
+  console.log("      A run is repeated, because its trace was incomplete.");
+  return measure(url, options, attempts - 1);
 }
 
 function printMedianRun(reports: readonly LighthouseReport[]): void {
